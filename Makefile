@@ -71,8 +71,9 @@ WARNINGS := -Wall -Wextra -Wno-missing-field-initializers -Wshadow -Wstrict-prot
             -Wmissing-prototypes $(if $(WERROR),-Werror)
 INSTRUMENTS := $(if $(SANITIZE),-fsanitize=$(SANITIZE) -fno-sanitize-recover=all \
                    -fno-omit-frame-pointer) $(if $(COVERAGE),--coverage -fprofile-update=atomic)
-# No contraction of a*b+c: results must not depend on the processor.
-COMMON := -std=gnu17 $(WARNINGS) $(CFLAGS) -ffp-contract=off $(INSTRUMENTS) -MMD -MP -Iinclude
+# No contraction of a*b+c: results must not depend on the processor. No vectors for the members of
+# structures: to put them together takes longer than to store them one by one.
+COMMON := -std=gnu17 $(WARNINGS) $(CFLAGS) -ffp-contract=off -fno-tree-slp-vectorize $(INSTRUMENTS) -MMD -MP -Iinclude
 HOST_CFLAGS = $(COMMON) -Isim -DDASIM_VERSION='"$(VERSION)"' \
     $(if $(strip $(INSTRUMENTS)),-DDASIM_INSTRUMENTED) $(HASH_CFLAGS) \
     $(if $(filter $(MAIN),$<),-include $(BUILD_DIR)/commit.h) \

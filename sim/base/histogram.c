@@ -9,6 +9,7 @@
  */
 #include "base/histogram.h"
 
+#include "base/hints.h"
 #include "base/varint.h"
 
 #include <stdlib.h>
@@ -19,7 +20,7 @@ enum {
     EXACT = 2 << STEP_BITS, /* a lower value is its own step */
     POWERS = 63 - STEP_BITS - 1,
     STEPS = EXACT + (POWERS << STEP_BITS),
-    FEW_MIN = 64,
+    FEW_MIN = 256,
     FEW_MAX = 4096,
     COLLECTED_MAX = 256, /* values that are counted together */
     PPM = 1000000
@@ -35,11 +36,6 @@ struct histogram {
     int64_t *few;     /* the list: values that are not in the table */
     uint32_t listed, room;
 };
-
-typedef struct step_count {
-    uint32_t step;
-    uint64_t count;
-} step_count;
 
 static void *checked(void *block)
 {
@@ -90,7 +86,7 @@ static void make_table(histogram *h)
     h->few = resized(h->few, h->room * sizeof *h->few);
 }
 
-static void make_room(histogram *h)
+static NOINLINE void make_room(histogram *h)
 {
     if (h->steps) {
         empty_list(h);
@@ -119,51 +115,35 @@ static void complete(const histogram *h)
     }
 }
 
-/* Sorts the steps of the list into sorted[count]: a radix sort by the low byte, then by the high
- * byte. */
-static void sort_few(const histogram *h, uint16_t *sorted)
+/* Replaces each count by the sum of those before it. */
+static void sum_up(uint16_t *counts, uint32_t last)
 {
-    uint16_t spare[FEW_MAX];
-    const uint16_t *from = sorted;
-    uint16_t *to = spare;
-    for (uint64_t i = 0; i < h->count; i++) {
-        sorted[i] = (uint16_t)step_of(h->few[i]);
-    }
-    for (int shift = 0; shift <= 8; shift += 8) {
-        uint32_t begin[257] = {0};
-        for (uint64_t i = 0; i < h->count; i++) {
-            begin[(from[i] >> shift & 255) + 1]++;
-        }
-        for (int byte = 0; byte < 256; byte++) {
-            begin[byte + 1] += begin[byte];
-        }
-        for (uint64_t i = 0; i < h->count; i++) {
-            to[begin[from[i] >> shift & 255]++] = from[i];
-        }
-        from = spare;
-        to = sorted;
+    for (uint32_t i = 0, sum = 0; i <= last; i++) {
+        uint32_t count = counts[i];
+        counts[i] = (uint16_t)sum;
+        sum += count;
     }
 }
 
-/* Returns the next step that occurs, and moves *at after it. *at is an index of the table, or of
- * `sorted` if there is no table. There must be another step. */
-static step_count next_step(const histogram *h, const uint16_t *sorted, uint32_t *at)
+/* Sorts the steps of the list into sorted[listed]: a radix sort by the low byte, then by the high
+ * byte. */
+static void sort_few(const histogram *h, uint16_t *sorted)
 {
-    step_count next = {0};
-    if (h->steps) {
-        while (h->steps[*at] == 0) {
-            ++*at;
-        }
-        next = (step_count){*at, h->steps[*at]};
-        ++*at;
-        return next;
+    uint16_t spare[FEW_MAX], low[256] = {0}, high[256] = {0};
+    const uint32_t count = h->listed;
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t step = sorted[i] = (uint16_t)step_of(h->few[i]);
+        low[step & 255]++;
+        high[step >> 8]++;
     }
-    next.step = sorted[*at];
-    while (*at < h->count && sorted[*at] == next.step) {
-        next.count++;
-        ++*at;
+    sum_up(low, 255);
+    sum_up(high, step_of(h->max) >> 8);
+    for (uint32_t i = 0; i < count; i++) {
+        spare[low[sorted[i] & 255]++] = sorted[i];
     }
-    return next;
+    for (uint32_t i = 0; i < count; i++) {
+        sorted[high[spare[i] >> 8]++] = spare[i];
+    }
 }
 
 histogram *histogram_new(void)
@@ -187,14 +167,29 @@ void histogram_reset(histogram *h)
     *h = (histogram){0};
 }
 
-void histogram_add(histogram *h, int64_t value)
+static ALWAYS_INLINE void add_with_room(histogram *h, int64_t value)
 {
-    value = value < 0 ? 0 : value;
-    add_value(h, value);
+    h->few[h->listed++] = value;
     h->min = h->count == 0 || value < h->min ? value : h->min;
     h->max = value > h->max ? value : h->max;
     h->sum += (uint64_t)value;
     h->count++;
+}
+
+static NOINLINE void add_without_room(histogram *h, int64_t value)
+{
+    make_room(h);
+    add_with_room(h, value);
+}
+
+void histogram_add(histogram *h, int64_t value)
+{
+    value = value < 0 ? 0 : value;
+    if (LIKELY(h->listed < h->room)) {
+        add_with_room(h, value);
+    } else {
+        add_without_room(h, value);
+    }
 }
 
 void histogram_merge(histogram *into, const histogram *from)
@@ -313,9 +308,34 @@ size_t histogram_pack_size(const histogram *h)
     return (5 + 2 * used) * VARINT_MAX;
 }
 
-size_t histogram_pack(const histogram *h, void *bytes)
+static unsigned char *pack_table(const histogram *h, unsigned char *out)
+{
+    for (uint32_t step = 0, last = 0; step < STEPS; step++) {
+        if (h->steps[step] > 0) {
+            out = varint_put(varint_put(out, step - last), h->steps[step]);
+            last = step;
+        }
+    }
+    return out;
+}
+
+static unsigned char *pack_list(const histogram *h, unsigned char *out)
 {
     uint16_t sorted[FEW_MAX];
+    const uint32_t count = h->listed;
+    sort_few(h, sorted);
+    for (uint32_t i = 0, last = 0; i < count;) {
+        uint32_t first = i, step = sorted[i];
+        while (++i < count && sorted[i] == step) {
+        }
+        out = varint_put(varint_put(out, step - last), i - first);
+        last = step;
+    }
+    return out;
+}
+
+size_t histogram_pack(const histogram *h, void *bytes)
+{
     unsigned char *out = varint_put(bytes, h->count);
     if (h->count == 0) {
         return 1;
@@ -323,16 +343,7 @@ size_t histogram_pack(const histogram *h, void *bytes)
     complete(h);
     out = varint_put(varint_put(out, (uint64_t)h->sum), (uint64_t)(h->sum >> 64));
     out = varint_put(varint_put(out, (uint64_t)h->min), (uint64_t)h->max);
-    if (h->steps == NULL) {
-        sort_few(h, sorted);
-    }
-    uint32_t at = 0, last = 0;
-    for (uint64_t seen = 0; seen < h->count;) {
-        step_count next = next_step(h, sorted, &at);
-        out = varint_put(varint_put(out, next.step - last), next.count);
-        last = next.step;
-        seen += next.count;
-    }
+    out = h->steps ? pack_table(h, out) : pack_list(h, out);
     return (size_t)(out - (unsigned char *)bytes);
 }
 

@@ -11,6 +11,8 @@
  */
 #include "base/queue_internal.h"
 
+#include "base/hints.h"
+
 #include <string.h>
 
 enum {
@@ -57,13 +59,19 @@ void queue_front_reserve(queue *q, uint32_t capacity)
     }
 }
 
-/* Faster than a comparison of keys. */
-static inline bool is_before(const queue_entry *a, const queue_entry *b)
+/* Puts the entry into the sorted entries from `first` to before `end`, after all that are less or
+ * equal. Two loops are faster than one that compares keys: times are seldom equal. */
+static ALWAYS_INLINE void insert_sorted(const queue_entry *first, queue_entry *end, queue_entry e)
 {
-    return a->at < b->at || (a->at == b->at && a->tie < b->tie);
+    for (; end > first && end[-1].at > e.at; end--) {
+        *end = end[-1];
+    }
+    for (; end > first && UNLIKELY(end[-1].at == e.at) && end[-1].tie > e.tie; end--) {
+        *end = end[-1];
+    }
+    *end = e;
 }
 
-/* Inserts the entry after all that are less or equal. */
 static void front_insert(queue *q, queue_entry e)
 {
     if (q->front_end == q->front_capacity) {
@@ -73,22 +81,17 @@ static void front_insert(queue *q, queue_entry e)
         q->front_first = 0;
         queue_front_reserve(q, q->front_end + 1);
     }
-    const queue_entry *first = q->front + q->front_first;
-    queue_entry *at = q->front + q->front_end++;
-    for (; at > first && is_before(&e, at - 1); at--) {
-        *at = at[-1];
-    }
-    *at = e;
+    insert_sorted(q->front + q->front_first, q->front + q->front_end++, e);
 }
 
 /* Moves the front back into buckets, except entries below the new floor. */
 static void spill(queue *q)
 {
     uint32_t kept = q->front_first, end = q->front_end;
-    while (kept < end && key_of(q->front[kept]) < q->last) {
+    while (kept < end && key_of(q->front[kept]) < key_of(q->last)) {
         kept++;
     }
-    q->floor = q->last;
+    q->floor = key_of(q->last);
     q->limited = false;
     q->front_end = kept;
     for (uint32_t i = kept; i < end; i++) {
@@ -98,13 +101,9 @@ static void spill(queue *q)
 
 static void sort_front(queue *q)
 {
-    for (uint32_t i = 1; i < q->front_end; i++) {
-        queue_entry e = q->front[i];
-        uint32_t k = i;
-        for (; k > 0 && is_before(&e, &q->front[k - 1]); k--) {
-            q->front[k] = q->front[k - 1];
-        }
-        q->front[k] = e;
+    queue_entry *first = q->front, *end = first + q->front_end;
+    for (queue_entry *next = first; next < end; next++) {
+        insert_sorted(first, next, *next);
     }
 }
 
@@ -140,7 +139,7 @@ static void move_to_front(queue *q, uint32_t number)
 /* All buckets are empty: from now on, every entry goes into the front, until there are too many. */
 static void use_only_front(queue *q)
 {
-    q->floor = q->last;
+    q->floor = key_of(q->last);
     q->limit = ~(wide)0;
     q->limited = true;
 }
@@ -179,7 +178,7 @@ static void distribute(queue *q, uint32_t number, wide smallest)
     }
 }
 
-/* Halves the pool until at smallest an eighth is used. */
+/* Halves the pool until at least an eighth is used. */
 static void trim(queue *q)
 {
     uint32_t capacity = q->pool_capacity;
@@ -288,7 +287,7 @@ uint64_t queue_count(const queue *q)
     return q->count;
 }
 
-void queue_push(queue *q, queue_entry entry)
+static NOINLINE void push_anywhere(queue *q, queue_entry entry)
 {
     wide key = key_of(entry);
     if (q->count++ == 0) {
@@ -298,7 +297,7 @@ void queue_push(queue *q, queue_entry entry)
         return;
     }
     if (q->front_first < q->front_end && q->limited && key <= q->limit) {
-        if (q->front_end - q->front_first < FRONT_SPILL || q->last < q->floor) {
+        if (q->front_end - q->front_first < FRONT_SPILL || key_of(q->last) < q->floor) {
             front_insert(q, entry);
             return;
         }
@@ -312,25 +311,46 @@ void queue_push(queue *q, queue_entry entry)
     }
 }
 
-bool queue_pop(queue *q, int64_t limit, queue_entry *entry)
+void queue_push(queue *q, queue_entry entry)
 {
-    if (q->front_first == q->front_end && !refill(q, limit)) {
-        return false;
+    uint32_t first = q->front_first, end = q->front_end;
+    bool has_room = first < end && end - first < FRONT_SPILL && end < q->front_capacity;
+    if (has_room && q->limited && key_of(entry) <= q->limit) {
+        q->count++;
+        q->front_end++;
+        insert_sorted(q->front + first, q->front + end, entry);
+    } else {
+        push_anywhere(q, entry);
     }
+}
+
+static ALWAYS_INLINE bool pop_front(queue *q, int64_t limit, queue_entry *entry)
+{
     const queue_entry *first = &q->front[q->front_first];
-    if (first->at > limit) {
+    if (UNLIKELY(first->at > limit)) {
         return false;
     }
-    *entry = *first;
-    q->last = key_of(*first);
+    *entry = q->last = *first;
     q->front_first++;
     q->count--;
     return true;
 }
 
-const queue_entry *queue_ahead(const queue *q, uint32_t ahead)
+static NOINLINE bool pop_after_refill(queue *q, int64_t limit, queue_entry *entry)
 {
-    return ahead < q->front_end - q->front_first ? &q->front[q->front_first + ahead] : NULL;
+    return refill(q, limit) && pop_front(q, limit, entry);
+}
+
+bool queue_pop(queue *q, int64_t limit, queue_entry *entry)
+{
+    return LIKELY(q->front_first < q->front_end) ? pop_front(q, limit, entry)
+                                                 : pop_after_refill(q, limit, entry);
+}
+
+const queue_entry *queue_ahead(const queue *q, uint32_t *count)
+{
+    *count = q->front_end - q->front_first;
+    return q->front + q->front_first;
 }
 
 void queue_sweep(queue *q, queue_dead dead, queue_move move, void *context)

@@ -31,9 +31,9 @@ void queue_push(queue *q, queue_entry entry);
 /* Removes the first entry if its `at` is at most `limit`. Otherwise returns false. */
 bool queue_pop(queue *q, int64_t limit, queue_entry *entry);
 
-/* For prefetching: the entry that will be popped after `ahead` others, or NULL if the queue has not
- * sorted it yet. */
-const queue_entry *queue_ahead(const queue *q, uint32_t ahead);
+/* For prefetching: the next entries that will be popped, as many as the queue has sorted. They are
+ * valid until it changes. */
+const queue_entry *queue_ahead(const queue *q, uint32_t *count);
 
 /* Removes all entries for which `dead` returns true, and replaces the items of the others by what
  * `move` returns. Both can be NULL. The order stays the same. */

@@ -22,7 +22,7 @@ void queue_save(const queue *q, void *image)
     head.front_count = q->front_end - q->front_first;
     head.limited = q->limited;
     head.floor = q->floor;
-    head.last = q->last;
+    head.last = key_of(q->last);
     head.limit = q->limit;
     unsigned char *to = (unsigned char *)image + sizeof head;
     memcpy(to, q->front + q->front_first, head.front_count * sizeof *q->front);
@@ -63,7 +63,7 @@ void queue_load(queue *q, const void *image, size_t size)
     q->count = head.count;
     q->limited = head.limited != 0;
     q->floor = head.floor;
-    q->last = head.last;
+    q->last = (queue_entry){.at = (int64_t)(head.last >> 32), .tie = (uint32_t)head.last};
     q->limit = head.limit;
     for (uint32_t number = 0; number < BUCKETS; number++) {
         for (uint64_t i = 0; i < head.bucket_count[number]; i++, from += sizeof(queue_entry)) {

@@ -36,7 +36,7 @@ typedef struct bucket {
 struct queue {
     uint64_t count;
     wide floor;   /* of the buckets */
-    wide last;    /* the key that was popped last */
+    queue_entry last; /* the entry that was popped last */
     wide limit;   /* the highest key that belongs into the front */
     bool limited; /* new entries up to `limit` go into the front */
     uint32_t front_first, front_end, front_capacity;

@@ -47,10 +47,11 @@ static void double_slots(recent *r)
     free(old.slots);
 }
 
-void recent_displace(recent *r, recent_entry *slot)
+void recent_displace(recent *r, uint64_t key, int64_t value)
 {
+    recent_entry *slot = &r->slots[key & r->mask];
     map_put(&r->older, slot->key - 1, slot->value);
-    slot->key = 0;
+    *slot = (recent_entry){key + 1, value};
     if (map_count(&r->older) > r->mask / OLDER_SHARE) {
         double_slots(r);
     }

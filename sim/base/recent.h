@@ -7,6 +7,7 @@
 #ifndef DASIM_BASE_RECENT_H
 #define DASIM_BASE_RECENT_H
 
+#include "base/hints.h"
 #include "base/map.h"
 
 typedef struct recent_entry {
@@ -24,30 +25,37 @@ void recent_init(recent *r);
 void recent_clear(recent *r); /* frees its memory */
 size_t recent_bytes(const recent *r);
 
-/* Moves the entry of a slot to the older ones; private to recent_put(). */
-void recent_displace(recent *r, recent_entry *slot);
+/* Private to recent_put(): the slot of the key has another entry. */
+void recent_displace(recent *r, uint64_t key, int64_t value);
 
 /* The key is new, and not UINT64_MAX. */
 static inline void recent_put(recent *r, uint64_t key, int64_t value)
 {
     recent_entry *slot = &r->slots[key & r->mask];
-    if (__builtin_expect(slot->key != 0, 0)) {
-        recent_displace(r, slot);
-        slot = &r->slots[key & r->mask]; /* there can be more slots now */
+    if (LIKELY(slot->key == 0)) {
+        *slot = (recent_entry){key + 1, value};
+    } else {
+        recent_displace(r, key, value);
     }
-    *slot = (recent_entry){key + 1, value};
+}
+
+/* As recent_take(), but calls no function: it also returns false if the entry is an older one. */
+static inline bool recent_take_from_slot(recent *r, uint64_t key, int64_t *value)
+{
+    recent_entry *slot = &r->slots[key & r->mask];
+    if (UNLIKELY(slot->key != key + 1)) {
+        return false;
+    }
+    *value = slot->value;
+    slot->key = 0;
+    return true;
 }
 
 /* Removes the entry. Returns false if there is none. */
 static inline bool recent_take(recent *r, uint64_t key, int64_t *value)
 {
-    recent_entry *slot = &r->slots[key & r->mask];
-    if (__builtin_expect(slot->key != key + 1, 0)) {
-        return map_count(&r->older) > 0 && map_take(&r->older, key, value);
-    }
-    *value = slot->value;
-    slot->key = 0;
-    return true;
+    return recent_take_from_slot(r, key, value) ||
+           (map_count(&r->older) > 0 && map_take(&r->older, key, value));
 }
 
 #endif

@@ -8,6 +8,7 @@
  */
 #include "base/sample.h"
 
+#include "base/hints.h"
 #include "base/sample_tables.h"
 
 enum { LOG_BITS = 57, NORMAL_BITS = 44, TAIL_BITS = 54, BILLION = 1000000000 };
@@ -35,7 +36,7 @@ static int64_t clamp(__int128 value, int64_t min, int64_t max)
 /* ---------------------------------------------------------------------- log2 and 2^x */
 
 /* log2 of a mantissa 1 <= m < 2, Q63 with its leading bit, as Q57. */
-static uint64_t log2_mantissa(uint64_t m)
+static ALWAYS_INLINE uint64_t log2_mantissa(uint64_t m)
 {
     static const int64_t c[] = {0x5C551D94AE0BF85E, 0x2E2A8ECA5705FC2F, 0x1EC709DC3A03FD75,
                                 0x171547652B82FE17, 0x12776C50EF9BFE79, 0x0F6384EE1D01FEBA};
@@ -53,13 +54,13 @@ static uint64_t log2_mantissa(uint64_t m)
 }
 
 /* -log2((w + 1/2) / 2^64), Q57: 0 (exclusive) .. 65. */
-static uint64_t negative_log2(uint64_t w)
+static ALWAYS_INLINE uint64_t negative_log2(uint64_t w)
 {
     if (w == 0) {
         return UINT64_C(65) << LOG_BITS;
     }
     int zeros = __builtin_clzll(w);
-    uint64_t m = zeros ? w << zeros | UINT64_C(1) << (zeros - 1) : w;
+    uint64_t m = w << zeros | UINT64_C(1) << zeros >> 1; /* a branch would be a guess */
     uint64_t whole = (uint64_t)(zeros + 1) << LOG_BITS;
     uint64_t part = log2_mantissa(m);
     return whole > part ? whole - part : 1;
@@ -188,10 +189,11 @@ static int64_t uniform(const distribution *d, uint64_t u)
     return (int64_t)((uint64_t)d->a + high(u, span));
 }
 
-static int64_t exponential(const distribution *d, uint64_t u)
+static ALWAYS_INLINE int64_t exponential(const distribution *d, uint64_t u)
 {
     /* Q57 * integer < 2^53, rounded to nearest */
-    return (int64_t)rounded_shift((__int128)high(negative_log2(~u), ln2_q64) * d->a, LOG_BITS);
+    unsigned __int128 value = (unsigned __int128)high(negative_log2(~u), ln2_q64) * (uint64_t)d->a;
+    return (int64_t)rounded_shift((__int128)value, LOG_BITS);
 }
 
 static int64_t log_normal(const distribution *d, uint64_t u)
@@ -224,8 +226,6 @@ static __int128 unclamped(const distribution *d, uint64_t u)
     switch (d->kind) {
     case DISTRIBUTION_UNIFORM:
         return uniform(d, u);
-    case DISTRIBUTION_EXPONENTIAL:
-        return exponential(d, u);
     case DISTRIBUTION_NORMAL:
         return d->a + rounded_shift((__int128)normal_quantile(u) * d->b, NORMAL_BITS);
     case DISTRIBUTION_LOG_NORMAL:
@@ -241,13 +241,18 @@ static __int128 unclamped(const distribution *d, uint64_t u)
     }
 }
 
+static NOINLINE int64_t sample_other(const distribution *d, uint64_t u)
+{
+    return clamp(unclamped(d, u), d->min, d->max);
+}
+
 int64_t distribution_sample(const distribution *d, uint64_t u)
 {
-    if (__builtin_expect(d->kind == DISTRIBUTION_EXPONENTIAL, 1)) {
-        int64_t value = exponential(d, u);
-        return value < d->min ? d->min : value > d->max ? d->max : value;
+    if (UNLIKELY(d->kind != DISTRIBUTION_EXPONENTIAL)) {
+        return sample_other(d, u);
     }
-    return clamp(unclamped(d, u), d->min, d->max);
+    int64_t value = exponential(d, u);
+    return value < d->min ? d->min : value > d->max ? d->max : value;
 }
 
 static bool is_shape(int64_t ppb)

@@ -9,6 +9,8 @@
 #ifndef DASIM_BASE_SLAB_H
 #define DASIM_BASE_SLAB_H
 
+#include "base/hints.h"
+
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -57,12 +59,12 @@ void slab_load(slab *s, const void *image, size_t size);
 /* -------------------------------------------------------- inline functions, and their parts */
 
 void slab_grow(slab *s);
-void slab_refuse(void); /* aborts */
+_Noreturn void slab_refuse(void);
 
 static inline uint32_t slab_take(slab *s)
 {
     uint32_t slot = s->free_head;
-    if (__builtin_expect(slot != SLAB_NONE, 1)) {
+    if (LIKELY(slot != SLAB_NONE)) {
         __builtin_memcpy(&s->free_head, slab_at(s, slot), sizeof s->free_head);
     } else {
         if (s->used == s->capacity) {
@@ -77,7 +79,7 @@ static inline uint32_t slab_take(slab *s)
 
 static inline void slab_give(slab *s, uint32_t slot)
 {
-    if (__builtin_expect(!slab_is_live(s, slot), 0)) {
+    if (UNLIKELY(!slab_is_live(s, slot))) {
         slab_refuse();
     }
     s->generations[slot]++;

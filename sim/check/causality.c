@@ -130,7 +130,7 @@ static bool is_part(const causality *c, const uint64_t *part, const uint64_t *al
 }
 
 /* The node also knows what the sender of the message knew. */
-static void learn(causality *c, uint32_t node, uint32_t received)
+static ALWAYS_INLINE void learn(causality *c, uint32_t node, uint32_t received)
 {
     const uint64_t *theirs = row(c, received), *ours = row(c, c->own[node]);
     if (is_part(c, theirs, ours)) {
@@ -162,7 +162,7 @@ static void on_send(causality *c, const record *r)
     }
 }
 
-static void on_receive(causality *c, const record *r)
+static NOINLINE void on_receive(causality *c, const record *r)
 {
     int64_t index;
     if (recent_take(&c->messages, r->cause, &index)) {
@@ -183,7 +183,7 @@ static void forget(causality *c, uint64_t message)
     }
 }
 
-static void on_lost(causality *c, const record *r)
+static NOINLINE void on_lost(causality *c, const record *r)
 {
     if (r->reason != REASON_DOWN && r->reason != REASON_CUT && r->reason != REASON_PARTITION &&
         r->reason != REASON_CORRUPT) {

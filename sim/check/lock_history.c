@@ -26,16 +26,15 @@ static lock_step step_of_several(waiting_clients *self, const record *r, uint32_
     return r->type == CLIENT_QUITS && *count == 0 ? LOCK_ABANDON : LOCK_OTHER;
 }
 
-lock_step waiting_clients_step(waiting_clients *self, uint32_t component, uint32_t resources,
-                               const record *r, uint32_t *resource)
+lock_step waiting_clients_change(waiting_clients *self, uint32_t resources, const record *r,
+                                 uint32_t *resource)
 {
     const client_body *body = r->body;
-    if (r->kind != RECORD_CLIENT) {
-        for (uint32_t i = 0;
-             r->kind == RECORD_CRASH && map_count(&self->counts) > 0 && i < resources; i++) {
+    if (r->kind == RECORD_CRASH) {
+        for (uint32_t i = 0; map_count(&self->counts) > 0 && i < resources; i++) {
             map_take(&self->counts, key_of(r->node, i), NULL);
         }
-        return lock_step_of(component, resources, r, resource);
+        return LOCK_CRASH;
     }
     bool is_step = r->type == CLIENT_WAITS || r->type == CLIENT_HOLDS || r->type == CLIENT_QUITS;
     if (!is_step || body == NULL || r->size < sizeof *body || body->resource >= resources) {

@@ -57,9 +57,19 @@ typedef struct waiting_clients {
 
 void waiting_clients_init(waiting_clients *self);
 void waiting_clients_clear(waiting_clients *self);
+/* Private to the next function: for a RECORD_CLIENT or a RECORD_CRASH. */
+lock_step waiting_clients_change(waiting_clients *self, uint32_t resources, const record *r,
+                                 uint32_t *resource);
+
 /* As lock_step_of(), with two further steps. Needs all records of WAITING_CLIENT_RECORDS. */
-lock_step waiting_clients_step(waiting_clients *self, uint32_t component, uint32_t resources,
-                               const record *r, uint32_t *resource);
+static inline lock_step waiting_clients_step(waiting_clients *self, uint32_t component,
+                                             uint32_t resources, const record *r,
+                                             uint32_t *resource)
+{
+    return r->kind == RECORD_CLIENT || r->kind == RECORD_CRASH
+               ? waiting_clients_change(self, resources, r, resource)
+               : lock_step_of(component, resources, r, resource);
+}
 
 /* Returns true if the stack contains a lock that uses another lock. Such a lock can see the
  * wait-for graph, so the properties of deadlock detectors apply. */

@@ -3,6 +3,7 @@
 #include "check/followups.h"
 
 #include "base/duration.h"
+#include "base/hints.h"
 #include "base/map.h"
 #include "observe/names.h"
 
@@ -90,7 +91,7 @@ static void on_stop(setbacks *s, const record *r)
 }
 
 /* What is rare is not inlined, so that setbacks_record() needs no stack. */
-__attribute__((cold, noinline)) static void on_fault(setbacks *s, const record *r)
+COLD static void on_fault(setbacks *s, const record *r)
 {
     if (r->kind == RECORD_RECEIVE) { /* it replaces a lost message */
         map_take(&s->lost, way_of(s, r, r->peer, r->node), NULL);

@@ -9,7 +9,7 @@
  * The time INT64_MAX, on a clock as in the simulation, means never. So the run ends before a clock
  * shows it (world_end_of_time), and no sum of times wraps around.
  */
-#include "kernel/internal.h"
+#include "kernel/events.h"
 
 enum { RATE_MAX = 500000000, SLEW_DEFAULT = 500000 };
 
@@ -85,7 +85,7 @@ static bool has_effect(const distribution *d)
 static void schedule(world *w, uint32_t node, event_kind kind, int64_t after)
 {
     event e = {.node = node, .peer = NOBODY, .kind = (uint8_t)kind};
-    event_new(w, duration_after(w->g.now, after), &e, (uint64_t)w->g.now);
+    event_new(w, duration_after(w->g.now, after), &e, NULL, (uint64_t)w->g.now);
     w->g.background++;
 }
 

@@ -172,7 +172,7 @@ int64_t component_timeout(const component_config *c);
 /* What it assumes with these parameters: DASIM_RELIABLE, ... */
 uint32_t component_assumes(const component_config *c);
 
-enum { STACK_MAX = 8, DRIVERS_MAX = 8, OBSERVERS_MAX = 64, ARGUMENT_MAX = 1048576 };
+enum { STACK_MAX = 8, DRIVERS_MAX = 8, ARGUMENT_MAX = 1048576 };
 
 typedef struct world_config {
     uint32_t nodes;     /* 1 .. 2^30 */

@@ -1,7 +1,4 @@
-/*
- * Implements include/dasim.h: the functions that a handler can call. Requests and indications wait
- * in a list until the handler has returned.
- */
+/* Implements include/dasim.h: the functions that a handler can call. */
 #include "kernel/internal.h"
 
 #include <inttypes.h>
@@ -11,7 +8,7 @@
 /* A handler that calls functions of dasim may use this part of the stack. The rest is for them. */
 enum { COMPONENT_NONE = 0xFF, STACK_BYTES = 4 << 20, PAGE_BYTES = 4096 };
 
-__attribute__((cold, noinline)) static void abandon_wrong_self(void)
+COLD static _Noreturn void abandon_wrong_self(void)
 {
     module_abandon(MODULE_MISUSE, "it called a function of dasim.h with a wrong `self`");
 }
@@ -71,7 +68,7 @@ __attribute__((cold)) static bool misuse_number(dasim_node *self, const char *wh
 }
 
 /* The handler may not call another function. */
-__attribute__((cold, noinline)) static void end_calls(const handler *h)
+COLD static void end_calls(const handler *h)
 {
     char text[128];
     if (h->function == ACCEPTS) { /* see message_is_accepted() */
@@ -90,36 +87,60 @@ __attribute__((cold, noinline)) static void end_calls(const handler *h)
     module_abandon(MODULE_CRASH, "its stack is full; is there an endless recursion?");
 }
 
-/* Each function that a handler can call begins with this. */
-static inline handler *enter(dasim_node *self)
+static ALWAYS_INLINE bool has_stack_left(const world *w)
 {
-    if (UNLIKELY(processor_flags() != 0)) {
+    return w->stack_top - (const char *)__builtin_frame_address(0) <= STACK_BYTES;
+}
+
+/* True if enter() only has to count the call. */
+static ALWAYS_INLINE bool is_usual_call(const world *w, const dasim_node *self)
+{
+    return processor_flags() == 0 && self == &w->view->self && w->handler.calls_left != 1 &&
+           has_stack_left(w);
+}
+
+COLD static void enter_with_checks(dasim_node *self)
+{
+    if (processor_flags() != 0) {
         module_restore_processor(running);
     }
     handler *h = handler_of(self);
-    const char *here = __builtin_frame_address(0);
-    if (UNLIKELY(--h->calls_left == 0 || h->world->stack_top - here > STACK_BYTES)) {
+    if (--h->calls_left == 0 || !has_stack_left(h->world)) {
         end_calls(h);
     }
-    return h;
+}
+
+/* Each function that a handler can call begins with this. */
+static ALWAYS_INLINE handler *enter(dasim_node *self)
+{
+    if (LIKELY(is_usual_call(running, self))) {
+        running->handler.calls_left--;
+    } else {
+        enter_with_checks(self);
+    }
+    return &running->handler;
 }
 
 /* Reads a byte of each page, so that a wrong pointer of a module crashes here, before the world has
  * changed. */
-static inline bool is_readable(dasim_node *self, const void *bytes, size_t size)
+static ALWAYS_INLINE void touch(const void *bytes, size_t size)
 {
     const volatile char *from = bytes;
-    if (size == 0) {
-        return true;
-    }
-    if (UNLIKELY(from == NULL)) {
-        return misuse(self, "it passed NULL as the address of %zu bytes", size);
-    }
     for (size_t i = 0; UNLIKELY(i + PAGE_BYTES < size); i += PAGE_BYTES) {
         (void)from[i];
     }
-    (void)from[0];
-    (void)from[size - 1];
+    if (size > 0) {
+        (void)from[0];
+        (void)from[size - 1];
+    }
+}
+
+static bool is_readable(dasim_node *self, const void *bytes, size_t size)
+{
+    if (UNLIKELY(bytes == NULL && size > 0)) {
+        return misuse(self, "it passed NULL as the address of %zu bytes", size);
+    }
+    touch(bytes, size);
     return true;
 }
 
@@ -132,19 +153,14 @@ void handler_needs_link(world *w, uint32_t to)
 }
 
 /* Bytes that no field describes must be 0: see padding.c. */
-__attribute__((noinline)) static bool has_no_padding(dasim_node *self, const component_info *l,
-                                                     uint32_t list, uint32_t index,
-                                                     const void *body, size_t size)
+static bool has_no_padding(dasim_node *self, const body_form *form, const void *body, size_t size)
 {
-    const dasim_message *const lists[PADDED] = {l->algorithm->messages, l->algorithm->requests,
-                                                l->algorithm->indications};
-    const uint32_t *offsets = l->padding[list] ? l->padding[list][index] : NULL;
-    uint32_t at = offsets ? padding_used(offsets, body, size) : NO_PADDING;
+    uint32_t at = padding_used(form, body, size);
     return at == NO_PADDING ||
            misuse(self,
                   "byte %" PRIu32 " of %s is not 0, but belongs to no field; give the structure a "
                   "member for each gap, and set it to 0",
-                  at, lists[list][index].name);
+                  at, form->declared->name);
 }
 
 /* ------------------------------------------------------------------------------ messages */
@@ -174,39 +190,58 @@ static bool may_send(handler *h)
 }
 
 /* A body can be shorter than declared, but must not end within a value. */
-__attribute__((noinline)) static bool has_whole_values(dasim_node *self, const dasim_message *m,
-                                                       size_t size)
+static bool has_whole_values(dasim_node *self, body_form *form, size_t size)
 {
     const world *w = handler_of(self)->world;
+    const dasim_message *m = form->declared;
     uint32_t from = 0;
-    const dasim_field *cut = field_cut(m->fields, size, w->node_count, w->config.resources, &from);
-    return cut == NULL || misuse(self,
-                                 "it sent %s with %zu bytes, but a value of the field %s begins at "
-                                 "byte %" PRIu32 " and needs more",
-                                 m->name, size, cut->name, from);
+    const dasim_field *cut =
+        size == form->valid_size
+            ? NULL
+            : field_cut(m->fields, size, w->node_count, w->config.resources, &from);
+    if (cut) {
+        return misuse(self,
+                      "it sent %s with %zu bytes, but a value of the field %s begins at "
+                      "byte %" PRIu32 " and needs more",
+                      m->name, size, cut->name, from);
+    }
+    form->valid_size = size;
+    return true;
 }
 
-__attribute__((always_inline)) static inline bool can_send(dasim_node *self, uint32_t type,
-                                                           const void *body, size_t size)
+static bool can_send(dasim_node *self, uint32_t type, const void *body, size_t size)
 {
     const component_info *l = &handler_of(self)->world->stack[handler_of(self)->component];
     if (UNLIKELY(type >= l->message_count)) {
         return misuse_number(self, "it sent message type", type, ".messages", l->message_count);
     }
-    const dasim_message *message = &l->algorithm->messages[type];
-    if (UNLIKELY(size > message->size)) {
+    body_form *form = &l->forms[FORMS_OF_MESSAGES][type];
+    if (UNLIKELY(size > form->declared->size)) {
         return misuse(self, "it sent %s with %zu bytes, but .messages declares .size = %" PRIu32,
-                      message->name, size, message->size);
+                      form->declared->name, size, form->declared->size);
     }
-    if (UNLIKELY(size < message->size) && !has_whole_values(self, message, size)) {
-        return false;
-    }
-    return is_readable(self, body, size) &&
-           (LIKELY(l->padding[PADDED_MESSAGES] == NULL) ||
-            has_no_padding(self, l, PADDED_MESSAGES, type, body, size));
+    return has_whole_values(self, form, size) && is_readable(self, body, size) &&
+           has_no_padding(self, form, body, size);
 }
 
-static void api_send(dasim_node *self, uint32_t to, uint32_t type, const void *body, size_t size)
+/* True if can_send() has accepted this type and size before, and would accept the body, too. */
+static ALWAYS_INLINE bool is_usual_message(const world *w, uint32_t type, const void *body,
+                                           size_t size)
+{
+    const component_info *l = &w->stack[w->handler.component];
+    if (UNLIKELY(type >= l->message_count)) {
+        return false;
+    }
+    const body_form *form = &l->forms[FORMS_OF_MESSAGES][type];
+    if (UNLIKELY(size != form->valid_size || size > PAGE_BYTES || (size > 0 && body == NULL))) {
+        return false;
+    }
+    touch(body, size);
+    return padding_used(form, body, size) == NO_PADDING;
+}
+
+static NOINLINE void send_with_checks(dasim_node *self, uint32_t to, uint32_t type,
+                                      const void *body, size_t size)
 {
     handler *h = enter(self);
     if (UNLIKELY(to >= h->world->node_count)) {
@@ -215,10 +250,25 @@ static void api_send(dasim_node *self, uint32_t to, uint32_t type, const void *b
     } else if (LIKELY(can_send(self, type, body, size))) {
         h->in_module = false;
         if (LIKELY(may_send(h))) {
-            link_send(h->world, h->core, h->node, to, h->component, type, body, (uint32_t)size);
+            link_send(h->world, to, type, body, (uint32_t)size);
         }
         h->in_module = true;
     }
+}
+
+static void api_send(dasim_node *self, uint32_t to, uint32_t type, const void *body, size_t size)
+{
+    world *w = running;
+    handler *h = &w->handler;
+    if (UNLIKELY(!is_usual_call(w, self) || to >= w->node_count || h->sends_left != UINT32_MAX ||
+                 !is_usual_message(w, type, body, size))) {
+        send_with_checks(self, to, type, body, size);
+        return;
+    }
+    h->calls_left--;
+    h->in_module = false;
+    link_send(w, to, type, body, (uint32_t)size);
+    h->in_module = true;
 }
 
 static void api_broadcast(dasim_node *self, uint32_t type, const void *body, size_t size)
@@ -230,7 +280,7 @@ static void api_broadcast(dasim_node *self, uint32_t type, const void *body, siz
     h->in_module = false;
     for (uint32_t to = 0; to < h->world->node_count; to++) {
         if (to != h->node && may_send(h)) {
-            link_send(h->world, h->core, h->node, to, h->component, type, body, (uint32_t)size);
+            link_send(h->world, to, type, body, (uint32_t)size);
         }
     }
     h->in_module = true;
@@ -342,13 +392,12 @@ static bool can_pass(dasim_node *self, uint32_t component, bool is_request, uint
                        sizeof error)) {
         return misuse(self, "%s", error);
     }
-    const dasim_algorithm *a = w->stack[component].algorithm;
-    return op < DASIM_OWN ||
-           (has_whole_values(self, &(is_request ? a->requests : a->indications)[op - DASIM_OWN],
-                             size) &&
-            has_no_padding(self, &w->stack[component],
-                           is_request ? PADDED_REQUESTS : PADDED_INDICATIONS, op - DASIM_OWN, arg,
-                           size));
+    if (op < DASIM_OWN) {
+        return true;
+    }
+    body_form *forms = w->stack[component].forms[is_request ? FORMS_OF_REQUESTS : FORMS_OF_INDICATIONS];
+    return has_whole_values(self, &forms[op - DASIM_OWN], size) &&
+           has_no_padding(self, &forms[op - DASIM_OWN], arg, size);
 }
 
 static uint32_t use_count(const dasim_algorithm *a)
@@ -524,205 +573,4 @@ module_context module_context_of(const dasim_node *self)
                             .algorithm = h->world->stack[h->component].algorithm,
                             .stable_is_new = h->stable_is_new,
                             .can_crash = h->sends_left != UINT32_MAX};
-}
-
-void call_push(world *w, uint32_t node, uint32_t component, bool is_request, uint32_t op,
-               const void *arg, size_t size)
-{
-    if (w->call_count == w->call_capacity) {
-        uint32_t capacity = w->call_capacity ? w->call_capacity * 2 : 16; /* a power of two */
-        waiting_call *larger = kernel_allocate(capacity * sizeof *larger);
-        for (uint32_t i = 0; i < w->call_count; i++) {
-            larger[i] = w->calls[(w->call_first + i) & (w->call_capacity - 1)];
-        }
-        free(w->calls);
-        w->calls = larger;
-        w->call_capacity = capacity;
-        w->call_first = 0;
-    }
-    waiting_call *c = &w->calls[(w->call_first + w->call_count++) & (w->call_capacity - 1)];
-    c->call = (component_call){.cause = w->cause,
-                               .node = node,
-                               .incarnation = core_of(w, node)->incarnation,
-                               .op = op,
-                               .size = (uint32_t)size,
-                               .component = (uint8_t)component,
-                               .is_request = is_request};
-    memset(c->arg, 0, sizeof c->arg); /* faster than to set all of *c with one instruction */
-    if (UNLIKELY(size > ARGUMENT_INLINE)) {
-        c->block = kernel_allocate(size);
-        memcpy(c->block, arg, size);
-    } else if (size > 0) {
-        memcpy(c->arg, arg, size);
-    }
-}
-
-/* Removes the first pending call and returns the new address of its argument. */
-static const void *call_take(world *w, component_call *call)
-{
-    waiting_call *first = &w->calls[w->call_first];
-    const void *arg;
-    *call = first->call;
-    if (LIKELY(call->size <= ARGUMENT_INLINE)) {
-        arg = input_set(w, first->arg, call->size, ARGUMENT_INLINE);
-    } else {
-        view_reserve(w, call->size);
-        arg = input_set(w, first->block, call->size, 0);
-        free(first->block);
-    }
-    w->call_first = (w->call_first + 1) & (w->call_capacity - 1);
-    w->call_count--;
-    return arg;
-}
-
-void calls_forget(world *w)
-{
-    component_call call;
-    while (w->call_count > 0) {
-        call_take(w, &call);
-    }
-    w->post_count = 0;
-}
-
-/* Calls the components that use this one, and the drivers if clients receive its indications. */
-static void indicate(world *w, core *c, const component_call *call, const void *arg)
-{
-    const component_info *l = &w->stack[call->component];
-    for (uint32_t i = 0; i < l->upper_count && is_running(c, call->incarnation); i++) {
-        const component_user *user = &l->upper[i];
-        const dasim_algorithm *upper = w->stack[user->component].algorithm;
-        if (upper->on_indication && hears(user, call->op)) {
-            handler_begin(w, c, call->node, user->component, ON_INDICATION, arg, call->size);
-            upper->on_indication(&w->view->self, user->use, call->op, arg, call->size);
-            handler_end(w);
-        }
-    }
-    for (uint32_t i = 0; l->is_heard && i < w->driver_count && is_running(c, call->incarnation);
-         i++) {
-        driver *d = &w->drivers[i];
-        if (d->on_indication) {
-            d->on_indication(d->self, w, call->node, call->component, call->op, arg, call->size);
-        }
-    }
-}
-
-static void call_handle(world *w, const component_call *call, const void *arg)
-{
-    core *c = core_of(w, call->node);
-    if (!is_running(c, call->incarnation) || ((c->flags & CORE_CRASHING) && call->is_request)) {
-        return;
-    }
-    w->cause = emit(w, call->is_request ? RECORD_REQUEST : RECORD_INDICATION, call->component,
-                    call->node, NOBODY, call->op, call->cause, arg, call->size, REASON_NONE);
-    if (call->is_request) {
-        handler_begin(w, c, call->node, call->component, ON_REQUEST, arg, call->size);
-        w->stack[call->component].algorithm->on_request(&w->view->self, call->op, arg, call->size);
-        handler_end(w);
-    } else {
-        indicate(w, c, call, arg);
-    }
-    if (UNLIKELY(c->flags & CORE_CRASHING)) {
-        w->cause = call->cause;
-        crash_after_indications(w, call->node);
-    }
-    if (UNLIKELY(w->is_selective)) {
-        node_wake(w, call->node, c); /* perhaps it now accepts a message that waits */
-    }
-}
-
-/* The last handler has sent a request or indication that leads to the next one, and so on. */
-__attribute__((cold, noinline)) static void end_endless_calls(world *w, uint64_t calls)
-{
-    char text[160];
-    snprintf(text, sizeof text,
-             "one event has led to %" PRIu64 " requests and indications; do the components of this "
-             "node answer each other without end?",
-             calls);
-    module_fail(w, MODULE_ENDLESS, text, 0, NOBODY);
-}
-
-/* Handles all calls in order. If there are none, handles the next post; it can lead to new
- * calls. */
-void calls_drain(world *w)
-{
-    uint32_t done = 0;
-    uint64_t calls = 0;
-    for (;;) {
-        if (w->g.failed || w->halted) { /* the run is over */
-            calls_forget(w);
-            return;
-        }
-        if (w->call_count > 0) {
-            if (UNLIKELY(++calls > w->calls_max)) {
-                end_endless_calls(w, calls);
-                continue;
-            }
-            component_call next;
-            const void *arg = call_take(w, &next);
-            call_handle(w, &next, arg);
-        } else if (done < w->post_count) {
-            post next = w->posts[done++];
-            w->cause = next.cause;
-            w->drivers[next.driver].on_post(w->drivers[next.driver].self, w, next.data);
-        } else {
-            w->post_count = 0;
-            return;
-        }
-    }
-}
-
-bool world_request(world *w, uint32_t node, uint32_t component, uint32_t op, const void *arg,
-                   size_t size)
-{
-    ALWAYS(node < w->node_count && component < w->config.stack_size && size <= ARGUMENT_MAX);
-    if (!(core_of(w, node)->flags & CORE_UP) || w->stack[component].algorithm->on_request == NULL) {
-        return false;
-    }
-    call_push(w, node, component, true, op, arg, size);
-    return true;
-}
-
-void world_note(world *w, uint32_t node, uint32_t client, const char *text, size_t size)
-{
-    ALWAYS(node < w->node_count && size <= ARGUMENT_MAX);
-    emit(w, RECORD_NOTE, 0, node, NOBODY, client, w->cause, text, (uint32_t)size, REASON_NONE);
-}
-
-void world_client(world *w, uint32_t node, client_step step, client_body body)
-{
-    ALWAYS(node < w->node_count);
-    emit(w, RECORD_CLIENT, 0, node, NOBODY, step, w->cause, &body, sizeof body, REASON_NONE);
-}
-
-void world_process(world *w, uint32_t node, process_step step, uint64_t cause, const void *body,
-                   size_t size)
-{
-    ALWAYS(node < w->node_count && size <= ARGUMENT_MAX);
-    emit(w, RECORD_PROCESS, 0, node, NOBODY, step, cause, body, (uint32_t)size, REASON_NONE);
-}
-
-void world_post(world *w, uint32_t driver_index, uint64_t data)
-{
-    ALWAYS(driver_index < w->driver_count && w->drivers[driver_index].on_post);
-    if (w->post_count == w->post_capacity) {
-        w->post_capacity = w->post_capacity ? w->post_capacity * 2 : 16;
-        w->posts = realloc(w->posts, w->post_capacity * sizeof *w->posts);
-        NEED_MEMORY(w->posts != NULL);
-    }
-    w->posts[w->post_count++] = (post){w->cause, data, driver_index};
-}
-
-void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uint64_t data)
-{
-    ALWAYS(driver_index < w->driver_count && w->drivers[driver_index].on_alarm);
-    ALWAYS(at >= w->g.now && (node == NOBODY || node < w->node_count));
-    event e = {.cause = w->cause,
-               .node = node,
-               .peer = NOBODY,
-               .size = sizeof data,
-               .kind = EVENT_ALARM,
-               .component = (uint8_t)driver_index,
-               .generation = node == NOBODY ? 0 : core_of(w, node)->incarnation};
-    uint64_t n = (uint64_t)at ^ data * UINT64_C(0x9E3779B97F4A7C15); /* equal for equal alarms */
-    memcpy(event_body(w, event_new(w, at, &e, n)), &data, sizeof data);
 }

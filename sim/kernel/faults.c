@@ -8,7 +8,7 @@
  * reach the components above and the clients, although the kernel handles them after the handler.
  * Requests to components below would begin a handler that the node does not reach.
  */
-#include "kernel/internal.h"
+#include "kernel/events.h"
 
 static void drop_waiting(world *w, core *c)
 {

@@ -2,7 +2,7 @@
  * Saves, restores and hashes a world. The image consists of the single values and then each block,
  * with its size before it. It contains no addresses.
  */
-#include "kernel/internal.h"
+#include "kernel/events.h"
 
 #include "base/sparse.h"
 
@@ -216,7 +216,7 @@ static void hash_event(const world *w, digest *d, int64_t at, uint32_t slot)
                         (uint64_t)e->type << 16 | (uint64_t)e->kind << 8 | e->component};
     digest_add(d, head, sizeof head);
     if (e->size > 0) {
-        digest_add(d, event_body((world *)(uintptr_t)w, slot), e->size);
+        digest_add(d, event_body(w, slot), e->size);
     }
 }
 

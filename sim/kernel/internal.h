@@ -18,6 +18,7 @@
 #include "kernel/world.h"
 
 #include "base/duration.h"
+#include "base/hints.h"
 #include "base/jump.h"
 #include "base/map.h"
 #include "base/processor.h"
@@ -28,9 +29,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-
-#define LIKELY(x) __builtin_expect(!!(x), 1)
-#define UNLIKELY(x) __builtin_expect(!!(x), 0)
 
 /* An invariant that holds in every build. */
 #define ALWAYS(condition) (LIKELY(condition) ? (void)0 : kernel_abort(#condition, __LINE__))
@@ -130,18 +128,26 @@ static inline bool hears(const component_user *user, uint32_t op)
     return op < DASIM_OWN ? user->hears_known : user->hears_own;
 }
 
-enum { PADDED_MESSAGES, PADDED_REQUESTS, PADDED_INDICATIONS, PADDED };
+/* What the kernel checks in the body of a declared message or operation. */
+typedef struct body_form {
+    const dasim_message *declared;
+    const uint32_t *padding; /* offsets of bytes that must be 0, then NO_PADDING; see padding.c */
+    size_t valid_size;       /* the last size that was found valid; SIZE_MAX: none */
+} body_form;
+
+enum { FORMS_OF_MESSAGES, FORMS_OF_REQUESTS, FORMS_OF_INDICATIONS, FORM_LISTS };
 
 /* The properties of a component, the same on all nodes. */
 typedef struct component_info {
     const dasim_algorithm *algorithm;
     const int64_t *params;
+    dasim_node self;        /* what its handlers receive, without the members that depend on the node */
     uint32_t state_offset;  /* in the block of a node */
     uint32_t stable_offset; /* in the stable storage of a node */
     uint32_t state_size, stable_size;
     uint32_t timer_first, timer_count;
     uint32_t message_count;
-    uint32_t **padding[PADDED]; /* of messages, own requests, own indications: see padding.c */
+    body_form *forms[FORM_LISTS]; /* of messages, own requests, own indications */
     uint32_t below;             /* one bit for each service of its `uses` that is there */
     uint8_t lower[USES_MAX];    /* the component that provides each of them; 0xFF: none */
     component_user upper[STACK_MAX * USES_MAX]; /* the components that use it, bottom first */
@@ -154,7 +160,7 @@ typedef struct component_call {
     uint32_t node, incarnation;
     uint32_t op, size;
     uint8_t component; /* the one that provides the service */
-    uint8_t is_request, unused[6];
+    uint8_t is_request;
 } component_call;
 
 /* A request or indication that waits until the current handler has returned. No call remains after
@@ -259,6 +265,7 @@ typedef struct globals {
 typedef enum world_mode { WORLD_SIMULATES, WORLD_REPLAYS, WORLD_REPLAYS_STATELESS } world_mode;
 
 struct world {
+    world_head head; /* first */
     globals g;
     uint64_t cause; /* number of the record that is being handled */
     unsigned char *nodes;
@@ -273,6 +280,7 @@ struct world {
     uint32_t node_count;
     bool keeps_unsynced;  /* see world_keep_unsynced() */
     bool blocked;         /* there is a cut or partition */
+    bool is_large;        /* its nodes do not fit into the fastest caches of a processor */
     bool is_selective;    /* an algorithm does not accept every message at any time */
     bool clock_was_read;  /* by a handler; see steps.h */
     int64_t steps_clock;  /* what all clocks show in single steps; 0: there are none */
@@ -304,7 +312,6 @@ struct world {
     chooser choose;
     void *choose_context;
     const volatile sig_atomic_t *interrupt;
-    int64_t worked_until;         /* for observers */
     record duplicates[STACK_MAX]; /* see world_first_duplicate() */
 
     quality_rule *qualities; /* see link_rules.c */
@@ -322,13 +329,13 @@ struct world {
     uint32_t *ring_positions;   /* NULL: the ring has the order of the IDs */
 
     digest *digest;
-    observer observers[OBSERVERS_MAX];
-    uint64_t observers_of[RECORD_KINDS]; /* a bit for each observer that needs such records */
+    observer *observers; /* one list for each kind of record; each ends with an empty entry */
+    observer *observers_of[RECORD_KINDS]; /* where these lists begin */
     driver drivers[DRIVERS_MAX];
     unsigned char *driver_state[DRIVERS_MAX];
-    uint32_t observer_count, driver_count;
+    uint32_t observer_entries, driver_count;
     bool watched;       /* an observer or driver receives records */
-    bool shows_to_more; /* than observers, see show() */
+    bool shows_to_more; /* than observers, see publish.c */
     bool has_foreign;   /* a module is foreign: see foreign.c */
     bool intercepted;   /* a driver sees messages before they are sent */
 
@@ -419,12 +426,7 @@ void field_set(void *block, const dasim_field *field, uint32_t offset, uint32_t 
 
 /* ---------------------------------------------------------------------------- the loop */
 
-/* Adds a pending event and returns its slot. The caller writes the body, at event_body(). `n`
- * distinguishes events of the same source for the tie draw (shuffle_ties). */
-uint32_t event_new(world *w, int64_t at, const event *head, uint64_t n);
-void *event_body(world *w, uint32_t slot);
-void event_drop(world *w, uint32_t slot); /* frees its memory */
-void events_overflow(world *w);           /* too many events are pending */
+void events_overflow(world *w); /* too many events are pending */
 
 void calls_drain(world *w);
 void calls_forget(world *w); /* drops all pending calls */
@@ -502,7 +504,9 @@ typedef uint64_t guard_words __attribute__((vector_size(16), aligned(1), may_ali
 
 static inline void guard_set(unsigned char *end)
 {
-    memset(end, GUARD_PATTERN, GUARD_AFTER);
+    const uint64_t pattern = UINT64_C(0x0101010101010101) * GUARD_PATTERN;
+    guard_words *words = (guard_words *)(void *)end;
+    words[0] = words[1] = words[2] = words[3] = (guard_words){pattern, pattern};
 }
 
 static inline bool guard_holds(const unsigned char *end)
@@ -527,12 +531,21 @@ void guards_free(world *w);
 
 #define NO_PADDING UINT32_MAX /* ends each list */
 
-/* For each message of the list: the offsets of its padding, or NULL. The result is NULL if there is
- * none in all of them. */
-uint32_t **padding_of(const dasim_message *list, uint32_t nodes, uint32_t resources);
-void padding_free(uint32_t **all, const dasim_message *list);
+/* A form for each entry of the list, which can be NULL, and an empty one after them. */
+body_form *forms_new(const dasim_message *list, uint32_t nodes, uint32_t resources);
+void forms_free(body_form *forms); /* NULL is allowed */
+
 /* The offset of the first byte of padding that is not 0, or NO_PADDING. */
-uint32_t padding_used(const uint32_t *offsets, const void *body, size_t size);
+static inline uint32_t padding_used(const body_form *form, const void *body, size_t size)
+{
+    const unsigned char *bytes = body;
+    for (const uint32_t *offset = form->padding; *offset < size; offset++) {
+        if (UNLIKELY(bytes[*offset] != 0)) {
+            return *offset;
+        }
+    }
+    return NO_PADDING;
+}
 
 /* -------------------------------------------------------------------------- handlers */
 
@@ -569,8 +582,7 @@ static inline void set_for_module(const uint32_t *member, uint32_t value)
 /* Copies a body or an argument to the memory that handlers can read, and returns its address. It is
  * valid until the next event or call. The first `least` bytes are always copied: a constant number
  * is faster. */
-__attribute__((always_inline)) static inline const void *input_set(world *w, const void *bytes,
-                                                                   size_t size, size_t least)
+static ALWAYS_INLINE const void *input_set(world *w, const void *bytes, size_t size, size_t least)
 {
     unsigned char *end = (unsigned char *)w->view;
     return LIKELY(size <= least) ? memcpy(end - least, bytes, least)
@@ -579,28 +591,25 @@ __attribute__((always_inline)) static inline const void *input_set(world *w, con
 
 /* Before each call of a handler of a component. `input`: the body or argument of the handler. These
  * two functions are inline because they are a part of every event. */
-static inline void handler_begin(world *w, core *c, uint32_t node, uint32_t component,
-                                 module_function function, const void *input, size_t size)
+static ALWAYS_INLINE void handler_begin(world *w, core *c, uint32_t node, uint32_t component,
+                                        module_function function, const void *input, size_t size)
 {
     handler *h = &w->handler;
     const component_info *l = &w->stack[component];
     unsigned char *state = (unsigned char *)c + l->state_offset;
-    dasim_node *self = &w->view->self;
-    self->api = &kernel_api;
-    self->state = l->state_size > 0 ? state : UNDECLARED_STATE;
-    h->state_end = state + l->state_size;
-    self->stable = UNDECLARED_STABLE;
-    h->stable_end = NULL;
+    unsigned char *state_end = state + l->state_size, *stable_end = NULL;
+    dasim_node *self = memcpy(&w->view->self, &l->self, sizeof *self);
+    set_for_module(&self->id, node);
+    if (LIKELY(state_end != state)) {
+        self->state = state;
+    }
     if (l->stable_size > 0) {
         self->stable = w->stable + (size_t)node * w->stable_stride + l->stable_offset;
-        h->stable_end = (unsigned char *)self->stable + l->stable_size;
-        guard_set(h->stable_end);
+        stable_end = (unsigned char *)self->stable + l->stable_size;
+        guard_set(stable_end);
     }
-    self->params = l->params;
-    self->below = l->below;
-    set_for_module(&self->id, node);
-    set_for_module(&self->nodes, w->node_count);
-    set_for_module(&self->resources, w->config.resources);
+    h->state_end = state_end;
+    h->stable_end = stable_end;
     h->core = c;
     h->node = node;
     h->component = component;
@@ -609,7 +618,7 @@ static inline void handler_begin(world *w, core *c, uint32_t node, uint32_t comp
     h->function = function;
     h->input_size = size;
     h->is_fully_checked = false;
-    guard_set(h->state_end);
+    guard_set(state_end);
     if (UNLIKELY(w->g.unchecked-- == 0)) {
         guard_remember(w, input, size);
     }
@@ -617,7 +626,7 @@ static inline void handler_begin(world *w, core *c, uint32_t node, uint32_t comp
 }
 
 /* After it. */
-static inline void handler_end(world *w)
+static ALWAYS_INLINE void handler_end(world *w)
 {
     handler *h = &w->handler;
     if (UNLIKELY((processor_flags() | (processor_rounding() ^ w->rounding)) != 0)) {
@@ -652,37 +661,32 @@ static inline int64_t local_now(const world *w, uint32_t node)
 
 /* ---------------------------------------------------------------------------- records */
 
-void show(world *w, const record *r); /* to observers and drivers */
+void observers_init(world *w); /* there are none yet */
+/* Gives a record to the digest, the observers and the drivers. */
+void publish_record(world *w, const record *r);
+/* The same, but sets its local time first. */
+void publish_new_record(world *w, record *r);
 
 /* Adds a record and returns its number. The structure is built only if somebody reads it. */
-__attribute__((always_inline)) static inline uint64_t emit(world *w, record_kind kind,
-                                                           uint32_t component, uint32_t node,
-                                                           uint32_t peer, uint32_t type,
-                                                           uint64_t cause, const void *body,
-                                                           uint32_t size, record_reason reason)
+static ALWAYS_INLINE uint64_t emit(world *w, record_kind kind, uint32_t component, uint32_t node,
+                                   uint32_t peer, uint32_t type, uint64_t cause, const void *body,
+                                   uint32_t size, record_reason reason)
 {
     uint64_t number = ++w->g.records;
-    if (w->digest == NULL && !w->watched) {
-        return number;
-    }
-    record r = {.at = w->g.now,
-                .local = node == NOBODY ? w->g.now : local_now(w, node),
-                .number = number,
-                .cause = cause,
-                .node = node,
-                .peer = peer,
-                .type = type,
-                .size = size,
-                .kind = (uint16_t)kind,
-                .reason = (uint8_t)reason,
-                .component = (uint8_t)component,
-                .body = body};
-    if (w->digest) {
-        record_pack(w->digest, &r, w->clocks != NULL);
-    }
-    if (w->watched) {
-        record copy = r; /* `r` itself can stay in registers */
-        show(w, &copy);
+    if (w->digest || w->watched) {
+        record r; /* with an initialiser, compilers would set all bytes to zero first */
+        r.at = r.local = w->g.now;
+        r.number = number;
+        r.cause = cause;
+        r.node = node;
+        r.peer = peer;
+        r.type = type;
+        r.size = size;
+        r.kind = (uint16_t)kind;
+        r.reason = (uint8_t)reason;
+        r.component = (uint8_t)component;
+        r.body = body;
+        publish_new_record(w, &r);
     }
     return number;
 }
@@ -700,9 +704,8 @@ void rules_free(world *w);
 void rules_without_faults(world *w);
 void rules_reserve(world *w, uint32_t count); /* room for so many rules */
 void links_changed(world *w, uint32_t from, uint32_t to, record_reason reason); /* emits LINKS */
-/* Sends a message: emits SEND, and LOST or a pending event. */
-void link_send(world *w, core *c, uint32_t from, uint32_t to, uint32_t component, uint32_t type,
-               const void *body, uint32_t size);
+/* The handler that runs sends a message: emits SEND, and LOST or a pending event. */
+void link_send(world *w, uint32_t to, uint32_t type, const void *body, uint32_t size);
 /* The component whose handler runs has sent a message to a node that it cannot reach: this ends the
  * run if it assumes that every message arrives. */
 void handler_needs_link(world *w, uint32_t to);

@@ -10,7 +10,7 @@
  * before, so links need no memory for them. A pair_state exists only for pairs whose links must
  * remember something (FIFO, bursts), from the first message of the pair on.
  */
-#include "kernel/internal.h"
+#include "kernel/events.h"
 
 #include <stddef.h>
 
@@ -260,15 +260,21 @@ static int64_t reordering_delay(const transmission *t)
     return delay > 0 ? delay : 0;
 }
 
-static int64_t arrival_time(const transmission *t, int64_t leaves)
+/* The latency of message number `n` of its sender. */
+static ALWAYS_INLINE int64_t draw_latency(world *w, const distribution *time, uint32_t from,
+                                          uint32_t to, uint64_t n)
 {
-    const distribution *time = &t->rule->quality.delay;
     int64_t delay = time->a;
     if (LIKELY(time->kind != DISTRIBUTION_FIXED)) {
-        uint64_t draw = choose(t->w, PURPOSE_DELAY, pair_key(t->from, t->to), t->n, 0);
-        delay = distribution_sample(time, draw);
+        delay = distribution_sample(time, choose(w, PURPOSE_DELAY, pair_key(from, to), n, 0));
     }
-    int64_t arrival = duration_after(leaves, delay > 0 ? delay : 0);
+    return delay > 0 ? delay : 0;
+}
+
+static int64_t arrival_time(const transmission *t, int64_t leaves)
+{
+    int64_t latency = draw_latency(t->w, &t->rule->quality.delay, t->from, t->to, t->n);
+    int64_t arrival = duration_after(leaves, latency);
     if (LIKELY(t->rule->features == 0)) {
         return arrival;
     }
@@ -306,10 +312,7 @@ static void schedule_arrival(const transmission *t, const event *head, const voi
         part.number = (uint32_t)t->n;
         head = &part;
     }
-    uint32_t slot = event_new(t->w, arrival_time(t, leaves), head, t->n);
-    if (head->size > 0) {
-        memcpy(event_body(t->w, slot), body, head->size);
-    }
+    uint32_t slot = event_new(t->w, arrival_time(t, leaves), head, body, t->n);
     if (UNLIKELY(has(t, LINK_CORRUPT)) && strikes(t, PURPOSE_CORRUPT, t->rule->quality.corrupt,
                                                   t->rule->quality.corrupt < UINT64_MAX)) {
         corrupt(t, slot, head->size);
@@ -387,23 +390,20 @@ static void pass_link(transmission *t, const event *head, const void *body,
     }
 }
 
-static void send_with_features(transmission *t, const event *head, const void *body)
+/* The path of a message if not all links are the same, or if more than their latency matters. */
+static NOINLINE void send_with_features(world *w, event head, const void *body, uint64_t n)
 {
     interception by_drivers = {0};
-    if (t->w->intercepted) {
-        by_drivers = intercept(t->w, head, body);
+    if (w->intercepted) {
+        by_drivers = intercept(w, &head, body);
     }
-    event changed = *head;
     if (by_drivers.changed) {
-        changed.kind |= EVENT_CHANGED;
-        head = &changed;
+        head.kind |= EVENT_CHANGED;
         body = by_drivers.body;
     }
-    if (t->w->forwards) {
-        t->to = hop_after(t->w, t->from, head->node);
-        t->rule = rule_of(t->w, t->from, t->to);
-    }
-    pass_link(t, head, body, &by_drivers);
+    uint32_t from = head.peer, to = w->forwards ? hop_after(w, from, head.node) : head.node;
+    const quality_rule *rule = w->quality_count == 1 ? w->qualities : rule_of(w, from, to);
+    pass_link(&(transmission){w, rule, NULL, from, to, n}, &head, body, &by_drivers);
 }
 
 static void relay(world *w, const event *head, const void *body)
@@ -445,41 +445,47 @@ void link_continue(world *w, const event *head, const void *body)
     }
     event next = *head;
     next.kind = (to == head->node ? EVENT_MESSAGE : EVENT_RELAY) | (head->kind & EVENT_FLAGS);
-    uint32_t slot = event_new(w, at, &next, head->number);
-    if (head->size > 0) {
-        memcpy(event_body(w, slot), body, head->size);
-    }
+    event_new(w, at, &next, body, head->number);
 }
 
-void link_send(world *w, core *c, uint32_t from, uint32_t to, uint32_t component, uint32_t type,
-               const void *body, uint32_t size)
+static ALWAYS_INLINE bool only_latency_matters(const world *w)
 {
+    return w->quality_count == 1 && w->qualities->features == 0 && !w->blocked && !w->intercepted &&
+           !w->neighbours;
+}
+
+static ALWAYS_INLINE event message_head(const handler *h, uint64_t send, uint32_t to, uint32_t type,
+                                        uint32_t size)
+{
+    return (event){.cause = send,
+                   .node = to,
+                   .peer = h->node,
+                   .size = size,
+                   .type = (uint16_t)type,
+                   .kind = EVENT_MESSAGE,
+                   .component = (uint8_t)h->component};
+}
+
+void link_send(world *w, uint32_t to, uint32_t type, const void *body, uint32_t size)
+{
+    const handler *h = &w->handler;
     if (UNLIKELY(w->halted)) {
         return;
     }
-    uint64_t number =
-        emit(w, RECORD_SEND, component, from, to, type, w->cause, body, size, REASON_NONE);
-    event head = {.cause = number,
-                  .node = to,
-                  .peer = from,
-                  .size = size,
-                  .type = (uint16_t)type,
-                  .kind = EVENT_MESSAGE,
-                  .component = (uint8_t)component};
-    if (UNLIKELY(from == to)) { /* uses no link and takes no time */
-        uint32_t slot = event_new(w, w->g.now, &head, c->sent);
-        if (size > 0) {
-            memcpy(event_body(w, slot), body, size);
+    uint64_t send =
+        emit(w, RECORD_SEND, h->component, h->node, to, type, w->cause, body, size, REASON_NONE);
+    uint64_t n = h->core->sent;
+    int64_t latency = 0;
+    if (LIKELY(to != h->node)) { /* a message to the node itself uses no link and takes no time */
+        h->core->sent++;
+        if (UNLIKELY(!only_latency_matters(w))) {
+            send_with_features(w, message_head(h, send, to, type, size), body, n);
+            return;
         }
-        return;
+        latency = draw_latency(w, &w->qualities->quality.delay, h->node, to, n);
     }
-    const quality_rule *rule = LIKELY(w->quality_count == 1) ? w->qualities : rule_of(w, from, to);
-    transmission t = {w, rule, NULL, from, to, c->sent++};
-    if (LIKELY((rule->features | w->blocked | w->intercepted) == 0) && !w->neighbours) {
-        schedule_arrival(&t, &head, body, w->g.now);
-    } else {
-        send_with_features(&t, &head, body);
-    }
+    const event head = message_head(h, send, to, type, size);
+    event_new(w, duration_after(w->g.now, latency), &head, body, n);
 }
 
 bool world_is_reachable(const world *w, uint32_t from, uint32_t to)

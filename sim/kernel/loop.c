@@ -5,78 +5,13 @@
  * The slot of an event is freed before its handler runs. So the first message that the handler
  * sends takes the same slot, which is still in the cache.
  */
-#include "kernel/internal.h"
+#include "kernel/events.h"
 
-enum { COMPACT_EVERY = 1 << 20, AHEAD_EVENT = 4, AHEAD_NODE = 2 };
-
-/* ------------------------------------------------------------------------- pending events */
-
-/* The tie draw of an event depends only on its own source and on `n`, so no other part of the run
- * can change the order. Events with equal draws keep the order in which they were scheduled. */
-static uint32_t tie_of(world *w, const event *head, uint64_t n)
-{
-    uint32_t source = head->peer;
-    if (source == NOBODY) { /* it is no message */
-        source = UINT32_C(1) << 31 | (uint32_t)head->kind << 24 | (uint32_t)head->component << 16 |
-                 head->type;
-    }
-    return (uint32_t)choose(w, PURPOSE_TIE, pair_key(head->node, source), n, UINT64_C(1) << 32);
-}
-
-uint32_t event_new(world *w, int64_t at, const event *head, uint64_t n)
-{
-    uint32_t slot = slab_take(&w->events);
-    event *e = event_at(w, slot);
-    *e = *head;
-    if (UNLIKELY(head->size > w->inline_size)) {
-        uint32_t long_body = slab_take(&w->long_bodies);
-        memcpy(e + 1, &long_body, sizeof long_body);
-    }
-    if (UNLIKELY(w->events.live > w->events_max || w->long_bodies.live > w->long_bodies_max)) {
-        events_overflow(w);
-    }
-    uint32_t tie = 0;
-    if (UNLIKELY(w->config.shuffle_ties)) {
-        tie = tie_of(w, head, n);
-    }
-    queue_push(w->pending, (queue_entry){at, tie, slot});
-    return slot;
-}
-
-void *event_body(world *w, uint32_t slot)
-{
-    event *e = event_at(w, slot);
-    if (LIKELY(e->size <= w->inline_size)) {
-        return e + 1;
-    }
-    uint32_t long_body;
-    memcpy(&long_body, e + 1, sizeof long_body);
-    return slab_at(&w->long_bodies, long_body);
-}
-
-void event_drop(world *w, uint32_t slot)
-{
-    event *e = event_at(w, slot);
-    if (UNLIKELY(e->size > w->inline_size)) {
-        uint32_t long_body;
-        memcpy(&long_body, e + 1, sizeof long_body);
-        slab_give(&w->long_bodies, long_body);
-    }
-    slab_give(&w->events, slot);
-}
-
-/* Removes a pending event from the slab and returns the new address of its body. */
-static const void *event_take(world *w, uint32_t slot, event *copy)
-{
-    *copy = *event_at(w, slot);
-    const void *body = input_set(w, event_body(w, slot), copy->size, INLINE_MIN);
-    event_drop(w, slot);
-    return body;
-}
+enum { COMPACT_EVERY = 1 << 20, AHEAD_EVENT = 8, AHEAD_NODE = 3 };
 
 /* ------------------------------------------------------------------------------- handlers */
 
-static void handle_message(world *w, core *c, uint32_t slot)
+static ALWAYS_INLINE void handle_message(world *w, core *c, uint32_t slot)
 {
     event e;
     const void *body = event_take(w, slot, &e);
@@ -143,7 +78,7 @@ static void handle_event(world *w, core *c, uint32_t slot)
 }
 
 /* The node continues: a slow node with one waiting event, any other with all of them. */
-static void handle_wake(world *w, core *c, uint32_t slot)
+static NOINLINE void handle_wake(world *w, core *c, uint32_t slot)
 {
     event e = *event_at(w, slot);
     event_drop(w, slot);
@@ -178,14 +113,15 @@ static void lose_on_arrival(world *w, uint32_t slot, record_reason reason)
 }
 
 /* A message has passed a part of its way. */
-static void continue_message(world *w, uint32_t slot)
+static NOINLINE void continue_message(world *w, uint32_t slot)
 {
     event e;
     const void *body = event_take(w, slot, &e);
     link_continue(w, &e, body);
 }
 
-static void arrive(world *w, uint32_t slot)
+/* A message arrives, but something can keep its node from handling it now. */
+static NOINLINE void arrive_with_checks(world *w, uint32_t slot)
 {
     const event *e = event_at(w, slot);
     core *c = core_of(w, e->node);
@@ -204,13 +140,20 @@ static void arrive(world *w, uint32_t slot)
         lose_on_arrival(w, slot, reason);
     } else if (LIKELY(c->flags == CORE_UP)) {
         if (LIKELY(!w->is_selective) || event_is_accepted(w, slot)) {
-            handle_message(w, c, slot);
+            handle_event(w, c, slot);
         } else {
             wait_put(w, c, slot);
         }
     } else {
         wait_add(w, c, e->node, slot);
     }
+}
+
+/* Is it a message that its node handles now, with nothing unusual about it? */
+static ALWAYS_INLINE bool is_usual_arrival(const world *w, const event *e)
+{
+    return e->kind == EVENT_MESSAGE && core_of(w, e->node)->flags == CORE_UP &&
+           !(w->blocked | w->is_selective);
 }
 
 static void alarm(world *w, uint32_t slot)
@@ -231,13 +174,17 @@ static void alarm(world *w, uint32_t slot)
     }
 }
 
-/* Handles an event that is not a message. */
-static void handle_other(world *w, uint32_t slot, event_kind kind)
+/* Handles an event that is not a usual arrival. */
+static NOINLINE void handle_other(world *w, uint32_t slot)
 {
     const event *e = event_at(w, slot);
+    event_kind kind = e->kind & ~EVENT_FLAGS;
     uint32_t node = e->node;
     core *c = node == NOBODY ? NULL : core_of(w, node);
     switch (kind) {
+    case EVENT_MESSAGE:
+        arrive_with_checks(w, slot);
+        break;
     case EVENT_TIMER:
         if (!timer_is_valid(w, e)) {
             w->g.stale--;
@@ -271,22 +218,45 @@ static void handle_other(world *w, uint32_t slot, event_kind kind)
     }
 }
 
-/* The next events are known, so the processor can load their memory in advance. */
-static void prefetch(world *w)
+/* Loads what the handler of an event will use: the core of its node, and both ends of the state. */
+static ALWAYS_INLINE void prefetch_node(const world *w, const event *e)
 {
-    const queue_entry *next = queue_ahead(w->pending, AHEAD_EVENT);
-    if (next) {
-        __builtin_prefetch(event_at(w, next->item), 1);
+    if (LIKELY(e->node < w->node_count)) {
+        const component_info *l = &w->stack[e->component % STACK_MAX]; /* of an alarm: any */
+        const char *node = (const char *)core_of(w, e->node), *state = node + l->state_offset;
+        __builtin_prefetch(node, 1);
+        __builtin_prefetch(state, 1);
+        __builtin_prefetch(state + l->state_size + GUARD_AFTER - 1, 1);
     }
-    next = queue_ahead(w->pending, AHEAD_NODE);
-    if (next) {
-        uint32_t node = event_at(w, next->item)->node;
-        if (LIKELY(node < w->node_count)) {
-            const char *node_block = (const char *)core_of(w, node);
-            __builtin_prefetch(node_block, 1);
-            __builtin_prefetch(node_block + 64, 1);
+}
+
+static ALWAYS_INLINE void prefetch_event(const world *w, uint32_t slot)
+{
+    __builtin_prefetch(event_at(w, slot), 1);
+    __builtin_prefetch(&w->events.generations[slot], 1);
+}
+
+/* The next events are known, so the processor can load their memory in advance. `known`: how many
+ * the last call has seen; if none, the queue has just sorted new ones. Returns that number. */
+static ALWAYS_INLINE uint32_t prefetch(const world *w, uint32_t known)
+{
+    uint32_t count;
+    const queue_entry *next = queue_ahead(w->pending, &count);
+    if (UNLIKELY(known == 0)) {
+        for (uint32_t i = 0; i < count && i < AHEAD_EVENT; i++) {
+            prefetch_event(w, next[i].item);
+        }
+        for (uint32_t i = 0; i < count && i < AHEAD_NODE; i++) {
+            prefetch_node(w, event_at(w, next[i].item));
         }
     }
+    if (count > AHEAD_EVENT) {
+        prefetch_event(w, next[AHEAD_EVENT].item);
+    }
+    if (count > AHEAD_NODE) {
+        prefetch_node(w, event_at(w, next[AHEAD_NODE].item));
+    }
+    return count;
 }
 
 /* A clock that was set back reaches the end of time later. */
@@ -315,6 +285,7 @@ static world_status status_without_event(world *w, int64_t limit)
 static world_status handle_all(world *w, int64_t limit, uint64_t events)
 {
     queue_entry next;
+    uint32_t known = 0;
     for (uint64_t left = events; !w->g.stopped && !*w->interrupt && !w->halted; left--) {
         if (UNLIKELY(w->g.background > 0) &&
             queue_count(w->pending) <= w->g.background + w->g.stale) {
@@ -336,12 +307,14 @@ static world_status handle_all(world *w, int64_t limit, uint64_t events)
         } else if (UNLIKELY(++w->g.at_instant > STUCK_AFTER)) {
             left = 1; /* handle this event, then stop */
         }
-        prefetch(w);
-        event_kind kind = event_at(w, next.item)->kind & ~EVENT_FLAGS;
-        if (LIKELY(kind == EVENT_MESSAGE)) {
-            arrive(w, next.item);
+        if (w->is_large) {
+            known = prefetch(w, known);
+        }
+        const event *e = event_at(w, next.item);
+        if (LIKELY(is_usual_arrival(w, e))) {
+            handle_message(w, core_of(w, e->node), next.item);
         } else {
-            handle_other(w, next.item, kind);
+            handle_other(w, next.item);
         }
         if (w->call_count | w->post_count) {
             calls_drain(w);

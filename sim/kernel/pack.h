@@ -7,15 +7,12 @@
  *   with clocks    local
  *   RECEIVE        nothing else, unless the message is corrupted: it is the SEND that caused it
  *   others         node, peer; type, size; the body, filled with zeros to a multiple of 8
- *
- * The kernel writes the bytes into the digest directly, without an observer: with a structure and a
- * call for each record, two records took more than half of the time of a small event (measured with
- * a ring of 1,000 nodes).
  */
 #ifndef DASIM_KERNEL_PACK_H
 #define DASIM_KERNEL_PACK_H
 
 #include "base/digest.h"
+#include "base/short_copy.h"
 #include "kernel/record.h"
 
 #include <dasim_channel.h>
@@ -25,19 +22,7 @@
 _Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__,
                "digests are defined over little-endian bytes");
 
-static inline void pack_body(digest *d, const void *body, uint32_t size)
-{
-    static const unsigned char zeros[8];
-    if (size <= DIGEST_PIECE) {
-        const size_t words = (size + 7) / 8;
-        uint64_t *to = digest_reserve(d, words * sizeof *to);
-        to[words - 1] = 0;
-        memcpy(to, body, size);
-        return;
-    }
-    digest_add(d, body, size);
-    digest_add(d, zeros, (8 - size % 8) % 8);
-}
+enum { PACK_HEAD_MAX = 5 * sizeof(uint64_t) }; /* bytes before the body */
 
 /* Number of bytes of the body that are packed. An access to shared memory ends with the line of the
  * scenario that made it, which `race_free` reports. Traces, which are written through a tap,
@@ -47,36 +32,69 @@ static inline uint32_t packed_size(const digest *d, const record *r)
 {
     bool is_call = r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION;
     bool is_access = is_call && (r->type == DASIM_LOAD || r->type == DASIM_STORE);
-    return is_access && d->tap == NULL && r->size > sizeof(dasim_call) ? sizeof(dasim_call)
+    return r->size > sizeof(dasim_call) && is_access && d->tap == NULL ? sizeof(dasim_call)
                                                                        : r->size;
 }
 
-/* `with_local`: local times can differ from simulated time. Inline, because a known kind and reason
- * remove most of the code. */
-__attribute__((always_inline)) static inline void record_pack(digest *d, const record *r,
-                                                              bool with_local)
+/* Writes what comes before the body, and returns its end. *has_body: does the body follow? */
+static ALWAYS_INLINE uint64_t *pack_head(uint64_t *to, const record *r, bool with_local,
+                                         bool *has_body)
 {
-    uint64_t *to = digest_reserve(d, 5 * sizeof *to), *end = to;
-    uint64_t first =
-        r->cause << 24 | (uint64_t)r->reason << 16 | (uint64_t)r->component << 8 | r->kind;
-    *end++ = first;
-    if (r->kind != RECORD_SEND) {
-        *end++ = (uint64_t)r->at;
+    const uint64_t first = r->cause << 24 | (uint64_t)r->reason << 16 | (uint64_t)r->component << 8 | r->kind;
+    *to++ = first;
+    if ((first & 0xFF) != RECORD_SEND) {
+        *to++ = (uint64_t)r->at;
     }
     if (with_local) {
-        *end++ = (uint64_t)r->local;
+        *to++ = (uint64_t)r->local;
     }
+    *has_body = false;
     /* Compared in a register: the fields were only just written, so a read of both would wait. */
     if ((first & 0xFF00FF) != (REASON_NONE << 16 | RECORD_RECEIVE)) {
-        *end++ = (uint64_t)r->node << 32 | r->peer;
-        *end++ = (uint64_t)r->type << 32 | r->size;
-        d->used -= (size_t)((char *)(to + 5) - (char *)end);
-        if (r->size > 0) {
-            pack_body(d, r->body, packed_size(d, r));
-        }
-    } else {
-        d->used -= (size_t)((char *)(to + 5) - (char *)end);
+        *to++ = (uint64_t)r->node << 32 | r->peer;
+        *to++ = (uint64_t)r->type << 32 | r->size;
+        *has_body = r->size > 0;
     }
+    return to;
+}
+
+/* `with_local`: local times can differ from simulated time. */
+static inline void record_pack(digest *d, const record *r, bool with_local)
+{
+    static const unsigned char zeros[8];
+    bool has_body;
+    uint64_t *end = pack_head(digest_reserve(d, PACK_HEAD_MAX), r, with_local, &has_body);
+    d->used = (size_t)((unsigned char *)end - d->buffer);
+    uint32_t size = has_body ? packed_size(d, r) : 0;
+    if (size > DIGEST_PIECE) {
+        digest_add(d, r->body, size);
+        digest_add(d, zeros, (8 - size % 8) % 8);
+    } else if (size > 0) {
+        const size_t words = (size + 7) / 8;
+        uint64_t *to = digest_reserve(d, words * sizeof *to);
+        to[words - 1] = 0;
+        memcpy(to, r->body, size);
+    }
+}
+
+/* Can pack_short() be used? It calls no function. */
+static ALWAYS_INLINE bool pack_is_short(const digest *d, const record *r)
+{
+    return r->size <= SHORT_COPY_MAX && d->used <= DIGEST_BUFFER - PACK_HEAD_MAX - SHORT_COPY_MAX;
+}
+
+/* The same as record_pack() without local times. */
+static ALWAYS_INLINE void pack_short(digest *d, const record *r)
+{
+    bool has_body;
+    uint64_t *end = pack_head((uint64_t *)(void *)(d->buffer + d->used), r, false, &has_body);
+    if (has_body) {
+        const size_t size = packed_size(d, r), words = (size + 7) / 8;
+        end[words - 1] = 0;
+        short_copy(end, r->body, size);
+        end += words;
+    }
+    d->used = (size_t)((unsigned char *)end - d->buffer);
 }
 
 #endif

@@ -58,42 +58,41 @@ static uint32_t find_padding(const unsigned char *alignment, uint32_t size, uint
     return count;
 }
 
-uint32_t **padding_of(const dasim_message *list, uint32_t nodes, uint32_t resources)
+static const uint32_t no_padding = NO_PADDING;
+
+static const uint32_t *padding_of(const dasim_message *m, uint32_t nodes, uint32_t resources)
 {
-    uint32_t messages = 0, **all = NULL;
-    while (list && list[messages].name) {
-        messages++;
+    uint32_t size = size_with_fields(m, nodes, resources), *offsets = NULL;
+    unsigned char *alignment = describe_body(m, size, nodes, resources);
+    uint32_t count = find_padding(alignment, size, NULL);
+    if (count > 0) {
+        offsets = kernel_allocate((count + 1) * sizeof *offsets);
+        find_padding(alignment, size, offsets);
+        offsets[count] = NO_PADDING;
     }
-    for (uint32_t i = 0; i < messages; i++) {
-        uint32_t size = size_with_fields(&list[i], nodes, resources);
-        unsigned char *alignment = describe_body(&list[i], size, nodes, resources);
-        uint32_t count = find_padding(alignment, size, NULL);
-        if (count > 0) {
-            all = all ? all : kernel_allocate((messages + 1) * sizeof *all);
-            all[i] = kernel_allocate((count + 1) * sizeof **all);
-            find_padding(alignment, size, all[i]);
-            all[i][count] = NO_PADDING;
-        }
-        free(alignment);
-    }
-    return all;
+    free(alignment);
+    return offsets ? offsets : &no_padding;
 }
 
-void padding_free(uint32_t **all, const dasim_message *list)
+body_form *forms_new(const dasim_message *list, uint32_t nodes, uint32_t resources)
 {
-    for (uint32_t i = 0; all && list[i].name; i++) {
-        free(all[i]);
+    uint32_t count = 0;
+    while (list && list[count].name) {
+        count++;
     }
-    free(all);
+    body_form *forms = kernel_allocate((count + 1) * sizeof *forms);
+    for (uint32_t i = 0; i < count; i++) {
+        forms[i] = (body_form){&list[i], padding_of(&list[i], nodes, resources), SIZE_MAX};
+    }
+    return forms;
 }
 
-uint32_t padding_used(const uint32_t *offsets, const void *body, size_t size)
+void forms_free(body_form *forms)
 {
-    const unsigned char *bytes = body;
-    for (; *offsets < size; offsets++) {
-        if (bytes[*offsets] != 0) {
-            return *offsets;
+    for (const body_form *form = forms; form && form->declared; form++) {
+        if (form->padding != &no_padding) {
+            free((void *)(uintptr_t)form->padding);
         }
     }
-    return NO_PADDING;
+    free(forms);
 }

@@ -110,10 +110,7 @@ void world_replay(world *w, const record *r)
     } else if (r->node != NOBODY) {
         follow_node(w, r);
     }
-    if (w->digest) {
-        record_pack(w->digest, r, w->clocks != NULL);
-    }
-    show(w, r);
+    publish_record(w, r);
     if (r->kind == RECORD_CRASH && r->node != NOBODY) {
         core_of(w, r->node)->flags = 0;
     }

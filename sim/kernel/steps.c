@@ -1,6 +1,6 @@
 #include "kernel/steps.h"
 
-#include "kernel/internal.h"
+#include "kernel/events.h"
 
 #include <stdio.h>
 
@@ -167,10 +167,7 @@ bool steps_request(world *w, uint32_t node, uint32_t component, uint32_t op, con
 static bool handle_event_of(world *w, const event *e, const void *body, message_taker take,
                             void *context)
 {
-    uint32_t slot = event_new(w, w->g.now, e, 0);
-    if (e->size > 0) {
-        memcpy(event_body(w, slot), body, e->size);
-    }
+    event_new(w, w->g.now, e, body, 0);
     w->g.unchecked = UINT32_MAX;
     w->clock_was_read = false;
     world_run(w, w->g.now, 1);

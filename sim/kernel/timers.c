@@ -4,7 +4,7 @@
  * The loop ignores invalid events; if they are more than half of all pending events, they are
  * removed.
  */
-#include "kernel/internal.h"
+#include "kernel/events.h"
 
 enum { SWEEP_MIN = 4096, COMPACT_MIN = 65536 };
 
@@ -48,7 +48,7 @@ static void schedule(world *w, uint32_t node, uint32_t component, uint32_t timer
                .type = (uint16_t)timer,
                .kind = EVENT_TIMER,
                .component = (uint8_t)component};
-    event_new(w, clock_simulated(w, node, slot->deadline), &e, slot->generation);
+    event_new(w, clock_simulated(w, node, slot->deadline), &e, NULL, slot->generation);
 }
 
 bool timer_is_valid(const world *w, const event *e)
@@ -166,7 +166,7 @@ static void visit_alarm(void *context, const queue_entry *entry)
     const event *e = event_at(s->w, entry->item);
     if ((e->kind & ~EVENT_FLAGS) == EVENT_ALARM && e->component == s->driver) {
         uint64_t data;
-        memcpy(&data, event_body((world *)(uintptr_t)s->w, entry->item), sizeof data);
+        memcpy(&data, event_body(s->w, entry->item), sizeof data);
         s->visit(s->context, entry->at, e->node, data);
     }
 }

@@ -3,13 +3,13 @@
  * accept a message yet. They are handled in the order in which they arrived, but a message that is
  * not accepted lets the others pass. It is offered again after each handler of the node.
  */
-#include "kernel/internal.h"
+#include "kernel/events.h"
 
 void wake_later(world *w, uint32_t node, core *c, int64_t at)
 {
     event e = {.node = node, .peer = NOBODY, .generation = c->incarnation, .kind = EVENT_WAKE};
     c->wake_pending = 1;
-    event_new(w, at, &e, (uint64_t)w->g.now);
+    event_new(w, at, &e, NULL, (uint64_t)w->g.now);
 }
 
 void node_wake(world *w, uint32_t node, core *c)

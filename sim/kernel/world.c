@@ -5,12 +5,13 @@
  */
 #include "kernel/internal.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 
 enum { NODES_MAX = 1 << 30, COMPONENT_NONE = 0xFF, LINE = 64 /* bytes of a cache line */ };
+
+enum { CACHED_BYTES = 128 << 10 };
 
 /* A handler that calls more functions of dasim.h never ends. An algorithm can have something to do
  * for each resource and node. */
@@ -163,9 +164,9 @@ static const char *size_component(const world *w, component_info *l, component_s
     l->state_size = (uint32_t)sizes->state;
     l->stable_size = (uint32_t)sizes->stable;
     if (!w->replays) {
-        l->padding[PADDED_MESSAGES] = padding_of(a->messages, config.nodes, config.resources);
-        l->padding[PADDED_REQUESTS] = padding_of(a->requests, config.nodes, config.resources);
-        l->padding[PADDED_INDICATIONS] = padding_of(a->indications, config.nodes, config.resources);
+        l->forms[FORMS_OF_MESSAGES] = forms_new(a->messages, config.nodes, config.resources);
+        l->forms[FORMS_OF_REQUESTS] = forms_new(a->requests, config.nodes, config.resources);
+        l->forms[FORMS_OF_INDICATIONS] = forms_new(a->indications, config.nodes, config.resources);
     }
     while (a->timers && a->timers[l->timer_count]) {
         l->timer_count++;
@@ -262,6 +263,18 @@ static void set_algorithms(world *w)
     }
 }
 
+static void describe_self(const world *w, component_info *l)
+{
+    const dasim_node self = {.api = &kernel_api,
+                             .state = UNDECLARED_STATE,
+                             .stable = UNDECLARED_STABLE,
+                             .params = l->params,
+                             .nodes = w->node_count,
+                             .resources = w->config.resources,
+                             .below = l->below};
+    memcpy(&l->self, &self, sizeof self);
+}
+
 static const char *compute_layout(world *w)
 {
     uint64_t node_size = sizeof(core), stable = 0;
@@ -287,6 +300,7 @@ static const char *compute_layout(world *w)
     }
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
         w->stack[i].is_heard = w->stack[i].upper_count == 0 || w->config.stack[i].offered;
+        describe_self(w, &w->stack[i]);
         w->is_selective |= !w->replays && w->stack[i].algorithm->accepts != NULL;
     }
     node_size = align16(node_size + w->timer_count * sizeof(timer_slot)) + GUARD_BEFORE;
@@ -322,6 +336,7 @@ static const char *compute_layout(world *w)
 static void allocate_blocks(world *w)
 {
     w->nodes = block_new(nodes_bytes(w));
+    w->is_large = nodes_bytes(w) > CACHED_BYTES;
     w->stable = block_new(stable_bytes(w));
     w->stable_copy = kernel_allocate(w->stable_stride);
     for (uint32_t i = 0; i < w->node_count; i++) {
@@ -407,12 +422,13 @@ world *world_build(const world_config *config, world_mode mode, const char **err
     w->replays = mode;
     w->g.end = INT64_MAX - 1;
     w->interrupt = &never_interrupted;
-    w->worked_until = INT64_MAX;
+    w->head.worked_until = INT64_MAX;
     w->node_count = config->nodes;
     for (uint32_t i = 0; i < PURPOSE_DRIVER; i++) {
         w->keys[i] = rng_key_of(config->seed, i, 0);
     }
     w->handler.world = w;
+    observers_init(w);
     w->calls_max = CALLS_MAX + calls_per_pair * config->resources * config->nodes;
     *error = build(w);
     if (*error) {
@@ -428,10 +444,9 @@ void world_free(world *w)
         return;
     }
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        const dasim_algorithm *a = w->config.stack[i].algorithm;
-        padding_free(w->stack[i].padding[PADDED_MESSAGES], a->messages);
-        padding_free(w->stack[i].padding[PADDED_REQUESTS], a->requests);
-        padding_free(w->stack[i].padding[PADDED_INDICATIONS], a->indications);
+        for (uint32_t list = 0; list < FORM_LISTS; list++) {
+            forms_free(w->stack[i].forms[list]);
+        }
     }
     rules_free(w);
     map_clear(&w->pairs);
@@ -453,6 +468,7 @@ void world_free(world *w)
     free(w->clocks);
     free(w->disks);
     free(w->changed_body);
+    free(w->observers);
     free(w->calls);
     free(w->posts);
     if (w->pending) {
@@ -467,18 +483,6 @@ void world_free(world *w)
 }
 
 /* --------------------------------------------------------------------- observers, drivers */
-
-void world_observe(world *w, const observer *o)
-{
-    ALWAYS(!w->g.started && w->observer_count < OBSERVERS_MAX && o->on_record);
-    for (uint32_t kind = 0; kind < RECORD_KINDS; kind++) {
-        if (o->records == 0 || o->records & RECORDS(kind)) {
-            w->observers_of[kind] |= UINT64_C(1) << w->observer_count;
-        }
-    }
-    w->observers[w->observer_count++] = *o;
-    w->watched = true;
-}
 
 uint32_t world_drive(world *w, const driver *d)
 {
@@ -515,45 +519,6 @@ void world_set_chooser(world *w, chooser choose_instead, void *context)
     w->choose_context = context;
 }
 
-/* What a driver posts is caused by this record, not by the event before it. */
-static void show_to_drivers(world *w, const record *r)
-{
-    uint64_t cause = w->cause;
-    w->cause = r->number;
-    for (uint32_t i = 0; i < w->driver_count; i++) {
-        if (w->drivers[i].on_record) {
-            w->drivers[i].on_record(w->drivers[i].self, w, r);
-        }
-    }
-    w->cause = cause;
-}
-
-static inline void show_to_observers(const world *w, const record *r)
-{
-    for (uint64_t left = w->observers_of[r->kind]; left != 0; left &= left - 1) {
-        const observer *o = &w->observers[__builtin_ctzll(left)];
-        o->on_record(o->self, w, r);
-    }
-}
-
-/* If a module is foreign, errno belongs to its node. Writing a trace must not change it. */
-__attribute__((noinline)) static void show_to_more(world *w, const record *r)
-{
-    int error = errno;
-    show_to_observers(w, r);
-    show_to_drivers(w, r);
-    errno = error;
-}
-
-void show(world *w, const record *r)
-{
-    if (UNLIKELY(w->shows_to_more)) {
-        show_to_more(w, r);
-    } else {
-        show_to_observers(w, r);
-    }
-}
-
 void world_set_interrupt(world *w, const volatile sig_atomic_t *flag)
 {
     w->interrupt = flag ? flag : &never_interrupted;
@@ -561,12 +526,7 @@ void world_set_interrupt(world *w, const volatile sig_atomic_t *flag)
 
 void world_set_worked_until(world *w, int64_t at)
 {
-    w->worked_until = at;
-}
-
-int64_t world_worked_until(const world *w)
-{
-    return w->worked_until;
+    w->head.worked_until = at;
 }
 
 bool world_is_interrupted(const world *w)

@@ -22,6 +22,11 @@
 
 typedef struct world world;
 
+/* A world begins with this, so that world_worked_until() needs no call for each record. */
+typedef struct world_head {
+    int64_t worked_until;
+} world_head;
+
 typedef struct observer {
     void *self;
     void (*on_record)(void *self, const world *w, const record *r);
@@ -209,7 +214,10 @@ bool world_is_interrupted(const world *w);
 /* Observers that measure the work of clients can ask until when it lasted: INT64_MAX while it goes
  * on. In the replay of a trace, this is known from the beginning. */
 void world_set_worked_until(world *w, int64_t at);
-int64_t world_worked_until(const world *w);
+static inline int64_t world_worked_until(const world *w)
+{
+    return ((const world_head *)(const void *)w)->worked_until;
+}
 
 /* Most pending events, and bytes of long messages among them. */
 void world_limit_pending(world *w, uint64_t events, uint64_t bytes);

@@ -19,17 +19,13 @@
 void measured_work_begin(metrics *m);
 void measured_work_free(metrics *m);
 
-/* The end of the work has changed, or this record comes after it. */
-void measured_work_changed(metrics *m, int64_t clients_end_at, const record *r);
-/* To be called before a record is counted: it counts only if the work has not ended, or goes on.
- * Inline, because it is called for every record. */
-static inline void measured_work_record(metrics *m, const world *w, const record *r)
+/* Has the end of the work changed, or does this record come after it? */
+static inline bool measured_work_changes(const metrics *m, const world *w, const record *r)
 {
-    int64_t clients_end_at = world_worked_until(w);
-    if (clients_end_at != m->clients_end_at || r->at > m->work_ends_at) {
-        measured_work_changed(m, clients_end_at, r);
-    }
+    return world_worked_until(w) != m->clients_end_at || r->at > m->work_ends_at;
 }
+/* If so, this must be called before the record is counted: it counts only if the work goes on. */
+void measured_work_changed(metrics *m, int64_t clients_end_at, const record *r);
 /* A request from the time `since` is completed now. */
 void measured_work_completed(metrics *m, int64_t since, int64_t now);
 /* At the end of the run: forgets what does not count. `worked_until` as for metrics_end(). */

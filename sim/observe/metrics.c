@@ -33,7 +33,7 @@ typedef struct fence {
 
 /* ------------------------------------------------------------------------------- messages */
 
-static message_count *count_of(metrics *m, const record *r)
+static ALWAYS_INLINE message_count *count_of(metrics *m, const record *r)
 {
     uint32_t which = m->component_first[r->component] + r->type;
     g_assert(which < m->component_first[r->component + 1]);
@@ -51,7 +51,7 @@ static void count_since_completion(const metrics *m, message_count *count)
 }
 
 /* A message from a node to itself costs nothing. */
-static void on_send(metrics *m, const record *r)
+static NOINLINE void on_send(metrics *m, const record *r)
 {
     if (r->node == r->peer || r->at < m->warm_up) {
         return;
@@ -61,11 +61,11 @@ static void on_send(metrics *m, const record *r)
     count->sent++;
     count->measured += r->at <= m->end;
     count->bytes += r->size;
-    recent_put(&m->in_flight, r->number, m->is_of_timer ? ~r->at : r->at);
     m->following += !m->is_of_timer;
     if (r->at > m->completed_at) {
         count_since_completion(m, count);
     }
+    recent_put(&m->in_flight, r->number, m->is_of_timer ? ~r->at : r->at);
 }
 
 /* An entry or an access is completed: everything until now belongs to the measured part. */
@@ -103,31 +103,60 @@ static bool take_lost(metrics *m, uint64_t send, int64_t *sent_at)
     return is_found;
 }
 
-/* The first copy of a duplicated message that arrives determines the delay. */
-static void on_arrival(metrics *m, const record *r)
+static ALWAYS_INLINE bool is_counted(const metrics *m, const record *arrival)
 {
-    if (r->node == r->peer || m->first_counted == 0 || r->cause < m->first_counted) {
-        return;
-    }
-    message_count *count = count_of(m, r);
+    return arrival->node != arrival->peer && m->first_counted > 0 &&
+           arrival->cause >= m->first_counted;
+}
+
+static void on_lost(metrics *m, const record *r)
+{
     int64_t sent_at;
-    bool is_first = recent_take(&m->in_flight, r->cause, &sent_at);
-    m->following -= is_first && sent_at >= 0;
-    if (r->kind == RECORD_LOST) {
-        if (is_first) {
-            remember_lost(m, r->cause, sent_at);
-        }
-        m->lost++;
-        m->lost_by[r->reason]++;
-        count->lost++;
+    if (!is_counted(m, r)) {
         return;
     }
-    bool known = is_first || take_lost(m, r->cause, &sent_at);
-    m->is_of_timer = known && sent_at < 0; /* the handler of this message runs now */
+    if (recent_take(&m->in_flight, r->cause, &sent_at)) {
+        m->following -= sent_at >= 0;
+        remember_lost(m, r->cause, sent_at);
+    }
+    m->lost++;
+    m->lost_by[r->reason]++;
+    count_of(m, r)->lost++;
+}
+
+/* The first copy of a duplicated message that arrives determines the delay. */
+static ALWAYS_INLINE void add_delay(metrics *m, const record *r, int64_t sent_at)
+{
+    m->is_of_timer = sent_at < 0; /* the handler of this message runs now */
+    histogram_add(m->delay, r->at - (sent_at < 0 ? ~sent_at : sent_at));
+}
+
+/* The message has been in flight for long, or is a copy. */
+static NOINLINE void on_late_receive(metrics *m, const record *r)
+{
+    int64_t sent_at;
+    m->is_of_timer = false;
+    if (recent_take(&m->in_flight, r->cause, &sent_at)) {
+        m->following -= sent_at >= 0;
+        add_delay(m, r, sent_at);
+    } else if (take_lost(m, r->cause, &sent_at)) {
+        add_delay(m, r, sent_at);
+    }
+}
+
+static NOINLINE void on_receive(metrics *m, const record *r)
+{
+    int64_t sent_at;
+    if (!is_counted(m, r)) {
+        return;
+    }
     m->received++;
-    count->received++;
-    if (known) {
-        histogram_add(m->delay, r->at - (sent_at < 0 ? ~sent_at : sent_at));
+    count_of(m, r)->received++;
+    if (recent_take_from_slot(&m->in_flight, r->cause, &sent_at)) {
+        m->following -= sent_at >= 0;
+        add_delay(m, r, sent_at);
+    } else {
+        on_late_receive(m, r);
     }
 }
 
@@ -426,7 +455,7 @@ static void on_response(metrics *m, const record *r)
 
 /* What clients do, of any service. Not inline: most records are about messages, and come here only
  * with a memory and after a fault. */
-__attribute__((noinline)) static void on_service(metrics *m, const record *r)
+static NOINLINE void on_service(metrics *m, const record *r)
 {
     if (m->follows_recovery || (RECORDS(r->kind) & RECOVERY_RECORDS)) {
         m->follows_recovery = recovery_on_record(m->recovery, r);
@@ -445,34 +474,18 @@ __attribute__((noinline)) static void on_service(metrics *m, const record *r)
 }
 
 /* Not inline: it happens twice in a run. */
-__attribute__((noinline)) static void pass_part(metrics *m, int64_t now)
+static NOINLINE void pass_part(metrics *m, int64_t now)
 {
     costs_pass(&m->lock_costs, now, m->messages);
     costs_pass(&m->memory_costs, now, m->messages);
     m->part_ends_at = MIN(costs_next(&m->lock_costs), costs_next(&m->memory_costs));
 }
 
-static void on_record(void *self, const world *w, const record *r)
+static NOINLINE void on_other(metrics *m, const record *r)
 {
-    metrics *m = self;
-    m->last = r->at;
-    measured_work_record(m, w, r);
-    if (r->at > m->part_ends_at) {
-        pass_part(m, r->at);
-    }
-    if (m->first_counted == 0 && r->at >= m->warm_up) {
-        m->first_counted = r->number;
-    }
-    if (m->service_records & RECORDS(r->kind)) {
-        on_service(m, r);
-    }
     switch ((record_kind)r->kind) {
-    case RECORD_SEND:
-        on_send(m, r);
-        break;
-    case RECORD_RECEIVE:
     case RECORD_LOST:
-        on_arrival(m, r);
+        on_lost(m, r);
         break;
     case RECORD_TIMER:
         m->is_of_timer = true;
@@ -495,6 +508,47 @@ static void on_record(void *self, const world *w, const record *r)
         break;
     default:
         break;
+    }
+}
+
+static ALWAYS_INLINE void count_record(metrics *m, const record *r)
+{
+    if (r->kind == RECORD_SEND) {
+        on_send(m, r);
+    } else if (r->kind == RECORD_RECEIVE) {
+        on_receive(m, r);
+    } else {
+        on_other(m, r);
+    }
+}
+
+/* The same, if the warm-up, the work or one of its parts can end, or a service needs the record. */
+static NOINLINE void count_with_checks(metrics *m, const world *w, const record *r)
+{
+    if (measured_work_changes(m, w, r)) {
+        measured_work_changed(m, world_worked_until(w), r);
+    }
+    if (r->at > m->part_ends_at) {
+        pass_part(m, r->at);
+    }
+    if (m->first_counted == 0 && r->at >= m->warm_up) {
+        m->first_counted = r->number;
+    }
+    if (m->service_records & RECORDS(r->kind)) {
+        on_service(m, r);
+    }
+    count_record(m, r);
+}
+
+static void on_record(void *self, const world *w, const record *r)
+{
+    metrics *m = self;
+    m->last = r->at;
+    if (UNLIKELY(measured_work_changes(m, w, r) || r->at > m->part_ends_at ||
+                 m->first_counted == 0 || (m->service_records & RECORDS(r->kind)))) {
+        count_with_checks(m, w, r);
+    } else {
+        count_record(m, r);
     }
 }
 

@@ -56,8 +56,9 @@ static void pop(queue_and_heap *t, int64_t limit)
     queue_entry expected, found = {-1, 0, 0};
     bool any = heap_pop(t->heap, limit, &expected);
     if (any) {
-        const queue_entry *ahead = queue_ahead(t->queue, 0);
-        cr_assert(ahead == NULL || ahead->item == expected.item);
+        uint32_t sorted;
+        const queue_entry *ahead = queue_ahead(t->queue, &sorted);
+        cr_assert(sorted == 0 || ahead->item == expected.item);
         t->now = expected.at;
     }
     cr_assert_eq(queue_pop(t->queue, limit, &found), any);
@@ -275,9 +276,9 @@ Test (queue, the_entries_that_it_announces_pop_next) {
         queue_push(q, (queue_entry){(int64_t)(rng_draw(key, i) >> 40), 0, i});
     }
     while (queue_count(q) > 0) {
-        uint32_t items[4], seen = 0;
-        for (const queue_entry *e; seen < 4 && (e = queue_ahead(q, seen)) != NULL; seen++) {
-            items[seen] = e->item;
+        uint32_t items[4], seen = 0, sorted;
+        for (const queue_entry *ahead = queue_ahead(q, &sorted); seen < 4 && seen < sorted; seen++) {
+            items[seen] = ahead[seen].item;
         }
         known += seen;
         for (uint32_t i = 0; i < seen; i++) {

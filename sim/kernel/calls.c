@@ -1,0 +1,222 @@
+/*
+ * Requests and indications, and the calls of drivers. They wait in a list until the handler that
+ * has made them returns, so no handler runs inside of another one.
+ */
+#include "kernel/events.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+static NOINLINE void calls_grow(world *w)
+{
+    uint32_t capacity = w->call_capacity ? w->call_capacity * 2 : 8; /* a power of two */
+    waiting_call *larger = kernel_allocate(capacity * sizeof *larger);
+    for (uint32_t i = 0; i < w->call_count; i++) {
+        larger[i] = w->calls[(w->call_first + i) & (w->call_capacity - 1)];
+    }
+    free(w->calls);
+    w->calls = larger;
+    w->call_capacity = capacity;
+    w->call_first = 0;
+}
+
+static NOINLINE void keep_long_argument(waiting_call *c, const void *arg, size_t size)
+{
+    void *to = c->arg;
+    if (size > ARGUMENT_INLINE) {
+        to = c->block = kernel_allocate(size);
+    }
+    memcpy(to, arg, size);
+}
+
+void call_push(world *w, uint32_t node, uint32_t component, bool is_request, uint32_t op,
+               const void *arg, size_t size)
+{
+    if (UNLIKELY(w->call_count == w->call_capacity)) {
+        calls_grow(w);
+    }
+    waiting_call *c = &w->calls[(w->call_first + w->call_count++) & (w->call_capacity - 1)];
+    c->call = (component_call){.cause = w->cause,
+                               .node = node,
+                               .incarnation = core_of(w, node)->incarnation,
+                               .op = op,
+                               .size = (uint32_t)size,
+                               .component = (uint8_t)component,
+                               .is_request = is_request};
+    memset(c->arg, 0, sizeof c->arg); /* faster than to set all of *c with one instruction */
+    if (LIKELY(size <= SHORT_COPY_MAX)) {
+        short_copy(c->arg, arg, size);
+    } else {
+        keep_long_argument(c, arg, size);
+    }
+}
+
+/* Removes the first pending call and returns the new address of its argument. */
+static ALWAYS_INLINE const void *call_take(world *w, component_call *call)
+{
+    waiting_call *first = &w->calls[w->call_first];
+    const void *arg;
+    *call = first->call;
+    if (LIKELY(call->size <= ARGUMENT_INLINE)) {
+        arg = input_set(w, first->arg, call->size, ARGUMENT_INLINE);
+    } else {
+        view_reserve(w, call->size);
+        arg = input_set(w, first->block, call->size, 0);
+        free(first->block);
+    }
+    w->call_first = (w->call_first + 1) & (w->call_capacity - 1);
+    w->call_count--;
+    return arg;
+}
+
+NOINLINE void calls_forget(world *w)
+{
+    component_call call;
+    while (w->call_count > 0) {
+        call_take(w, &call);
+    }
+    w->post_count = 0;
+}
+
+/* Calls the components that use this one, and the drivers if clients receive its indications. */
+static void indicate(world *w, core *c, const component_call *call, const void *arg)
+{
+    const component_info *l = &w->stack[call->component];
+    for (uint32_t i = 0; i < l->upper_count && is_running(c, call->incarnation); i++) {
+        const component_user *user = &l->upper[i];
+        const dasim_algorithm *upper = w->stack[user->component].algorithm;
+        if (upper->on_indication && hears(user, call->op)) {
+            handler_begin(w, c, call->node, user->component, ON_INDICATION, arg, call->size);
+            upper->on_indication(&w->view->self, user->use, call->op, arg, call->size);
+            handler_end(w);
+        }
+    }
+    for (uint32_t i = 0; l->is_heard && i < w->driver_count && is_running(c, call->incarnation);
+         i++) {
+        driver *d = &w->drivers[i];
+        if (d->on_indication) {
+            d->on_indication(d->self, w, call->node, call->component, call->op, arg, call->size);
+        }
+    }
+}
+
+static void call_handle(world *w, const component_call *call, const void *arg)
+{
+    core *c = core_of(w, call->node);
+    if (!is_running(c, call->incarnation) || ((c->flags & CORE_CRASHING) && call->is_request)) {
+        return;
+    }
+    w->cause = emit(w, call->is_request ? RECORD_REQUEST : RECORD_INDICATION, call->component,
+                    call->node, NOBODY, call->op, call->cause, arg, call->size, REASON_NONE);
+    if (call->is_request) {
+        handler_begin(w, c, call->node, call->component, ON_REQUEST, arg, call->size);
+        w->stack[call->component].algorithm->on_request(&w->view->self, call->op, arg, call->size);
+        handler_end(w);
+    } else {
+        indicate(w, c, call, arg);
+    }
+    if (UNLIKELY(c->flags & CORE_CRASHING)) {
+        w->cause = call->cause;
+        crash_after_indications(w, call->node);
+    }
+    if (UNLIKELY(w->is_selective)) {
+        node_wake(w, call->node, c); /* perhaps it now accepts a message that waits */
+    }
+}
+
+/* The last handler has sent a request or indication that leads to the next one, and so on. */
+COLD static void end_endless_calls(world *w, uint64_t calls)
+{
+    char text[160];
+    snprintf(text, sizeof text,
+             "one event has led to %" PRIu64 " requests and indications; do the components of this "
+             "node answer each other without end?",
+             calls);
+    module_fail(w, MODULE_ENDLESS, text, 0, NOBODY);
+}
+
+/* Handles all calls in order. If there are none, handles the next post; it can lead to new
+ * calls. */
+void calls_drain(world *w)
+{
+    uint32_t done = 0;
+    uint64_t calls = 0;
+    for (;;) {
+        if (w->g.failed || w->halted) { /* the run is over */
+            calls_forget(w);
+            return;
+        }
+        if (w->call_count > 0) {
+            if (UNLIKELY(++calls > w->calls_max)) {
+                end_endless_calls(w, calls);
+                continue;
+            }
+            component_call next;
+            const void *arg = call_take(w, &next);
+            call_handle(w, &next, arg);
+        } else if (done < w->post_count) {
+            post next = w->posts[done++];
+            w->cause = next.cause;
+            w->drivers[next.driver].on_post(w->drivers[next.driver].self, w, next.data);
+        } else {
+            w->post_count = 0;
+            return;
+        }
+    }
+}
+
+bool world_request(world *w, uint32_t node, uint32_t component, uint32_t op, const void *arg,
+                   size_t size)
+{
+    ALWAYS(node < w->node_count && component < w->config.stack_size && size <= ARGUMENT_MAX);
+    if (!(core_of(w, node)->flags & CORE_UP) || w->stack[component].algorithm->on_request == NULL) {
+        return false;
+    }
+    call_push(w, node, component, true, op, arg, size);
+    return true;
+}
+
+void world_note(world *w, uint32_t node, uint32_t client, const char *text, size_t size)
+{
+    ALWAYS(node < w->node_count && size <= ARGUMENT_MAX);
+    emit(w, RECORD_NOTE, 0, node, NOBODY, client, w->cause, text, (uint32_t)size, REASON_NONE);
+}
+
+void world_client(world *w, uint32_t node, client_step step, client_body body)
+{
+    ALWAYS(node < w->node_count);
+    emit(w, RECORD_CLIENT, 0, node, NOBODY, step, w->cause, &body, sizeof body, REASON_NONE);
+}
+
+void world_process(world *w, uint32_t node, process_step step, uint64_t cause, const void *body,
+                   size_t size)
+{
+    ALWAYS(node < w->node_count && size <= ARGUMENT_MAX);
+    emit(w, RECORD_PROCESS, 0, node, NOBODY, step, cause, body, (uint32_t)size, REASON_NONE);
+}
+
+void world_post(world *w, uint32_t driver_index, uint64_t data)
+{
+    ALWAYS(driver_index < w->driver_count && w->drivers[driver_index].on_post);
+    if (w->post_count == w->post_capacity) {
+        w->post_capacity = w->post_capacity ? w->post_capacity * 2 : 16;
+        w->posts = realloc(w->posts, w->post_capacity * sizeof *w->posts);
+        NEED_MEMORY(w->posts != NULL);
+    }
+    w->posts[w->post_count++] = (post){w->cause, data, driver_index};
+}
+
+void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uint64_t data)
+{
+    ALWAYS(driver_index < w->driver_count && w->drivers[driver_index].on_alarm);
+    ALWAYS(at >= w->g.now && (node == NOBODY || node < w->node_count));
+    event e = {.cause = w->cause,
+               .node = node,
+               .peer = NOBODY,
+               .size = sizeof data,
+               .kind = EVENT_ALARM,
+               .component = (uint8_t)driver_index,
+               .generation = node == NOBODY ? 0 : core_of(w, node)->incarnation};
+    uint64_t n = (uint64_t)at ^ data * UINT64_C(0x9E3779B97F4A7C15); /* equal for equal alarms */
+    event_new(w, at, &e, &data, n);
+}

@@ -1,0 +1,46 @@
+/* Pending events with a long body or a tie draw; see events.h. */
+#include "kernel/events.h"
+
+/* The tie draw of an event depends only on its own source and on `n`, so no other part of the run
+ * can change the order. Events with equal draws keep the order in which they were scheduled. */
+static uint32_t tie_of(world *w, const event *head, uint64_t n)
+{
+    uint32_t source = head->peer;
+    if (source == NOBODY) { /* it is no message */
+        source = UINT32_C(1) << 31 | (uint32_t)head->kind << 24 | (uint32_t)head->component << 16 |
+                 head->type;
+    }
+    return (uint32_t)choose(w, PURPOSE_TIE, pair_key(head->node, source), n, UINT64_C(1) << 32);
+}
+
+void event_complete(world *w, uint32_t slot, int64_t at, const void *body, uint64_t n)
+{
+    event *e = event_at(w, slot);
+    if (e->size > w->inline_size) {
+        uint32_t long_body = slab_take(&w->long_bodies);
+        memcpy(e + 1, &long_body, sizeof long_body);
+    }
+    if (e->size > 0) {
+        memcpy(event_body(w, slot), body, e->size);
+    }
+    if (w->events.live > w->events_max || w->long_bodies.live > w->long_bodies_max) {
+        events_overflow(w);
+    }
+    queue_push(w->pending, (queue_entry){at, w->config.shuffle_ties ? tie_of(w, e, n) : 0, slot});
+}
+
+void event_drop(world *w, uint32_t slot)
+{
+    const event *e = event_at(w, slot);
+    if (e->size > w->inline_size) {
+        slab_give(&w->long_bodies, long_body_of(e));
+    }
+    slab_give(&w->events, slot);
+}
+
+const void *event_take_long(world *w, uint32_t slot)
+{
+    const void *body = input_set(w, event_body(w, slot), event_at(w, slot)->size, 0);
+    event_drop(w, slot);
+    return body;
+}

@@ -1,0 +1,77 @@
+/*
+ * Adds and removes pending events. Only sim/kernel includes this. The usual cases are inline,
+ * because every event passes them; events.c has the others.
+ */
+#ifndef DASIM_KERNEL_EVENTS_H
+#define DASIM_KERNEL_EVENTS_H
+
+#include "kernel/internal.h"
+
+#include "base/short_copy.h"
+
+_Static_assert((int)SHORT_COPY_MAX <= INLINE_MIN, "a short body fits into its event");
+
+/* The slot in `long_bodies` of an event whose body is longer than `inline_size`. */
+static inline uint32_t long_body_of(const event *e)
+{
+    uint32_t slot;
+    memcpy(&slot, e + 1, sizeof slot);
+    return slot;
+}
+
+static inline void *event_body(const world *w, uint32_t slot)
+{
+    event *e = event_at(w, slot);
+    return LIKELY(e->size <= w->inline_size) ? e + 1 : slab_at(&w->long_bodies, long_body_of(e));
+}
+
+/* Private to event_new(): gives the event its body and its place in the queue. */
+void event_complete(world *w, uint32_t slot, int64_t at, const void *body, uint64_t n);
+
+/* Adds a pending event with a body of head->size bytes, and returns its slot. `n` distinguishes
+ * events of the same source for the tie draw (shuffle_ties). */
+static ALWAYS_INLINE uint32_t event_new(world *w, int64_t at, const event *head, const void *body,
+                                        uint64_t n)
+{
+    uint32_t slot = slab_take(&w->events);
+    event *e = event_at(w, slot);
+    /* With one assignment, compilers build the head on the stack first, and the processor waits. */
+    e->cause = head->cause;
+    e->node = head->node;
+    e->peer = head->peer;
+    e->next = head->next;
+    e->size = head->size;
+    e->generation = head->generation;
+    e->type = head->type;
+    e->kind = head->kind;
+    e->component = head->component;
+    if (UNLIKELY(head->size > SHORT_COPY_MAX || w->events.live > w->events_max ||
+                 w->config.shuffle_ties)) {
+        event_complete(w, slot, at, body, n);
+    } else {
+        short_copy(e + 1, body, head->size);
+        queue_push(w->pending, (queue_entry){at, 0, slot});
+    }
+    return slot;
+}
+
+/* Frees the memory of an event that is no longer in the queue. */
+void event_drop(world *w, uint32_t slot);
+
+/* Private to event_take(), for a body of more than INLINE_MIN bytes. */
+const void *event_take_long(world *w, uint32_t slot);
+
+/* Frees such an event, and returns a copy of its body that handlers can read. */
+static ALWAYS_INLINE const void *event_take(world *w, uint32_t slot, event *copy)
+{
+    const event *e = event_at(w, slot);
+    *copy = *e;
+    if (UNLIKELY(copy->size > INLINE_MIN)) {
+        return event_take_long(w, slot);
+    }
+    const void *body = input_set(w, e + 1, copy->size, INLINE_MIN);
+    slab_give(&w->events, slot);
+    return body;
+}
+
+#endif
