@@ -25,7 +25,6 @@ digest *digest_new(void)
     if (d == NULL || (d->state = XXH3_createState()) == NULL) {
         abort();
     }
-    d->tap = NULL;
     d->used = 0;
     XXH3_128bits_reset(d->state);
     return d;
@@ -39,25 +38,9 @@ void digest_free(digest *d)
     }
 }
 
-void digest_set_tap(digest *d, void (*tap)(void *context, const void *bytes, size_t size),
-                    void *context)
-{
-    d->tap = tap;
-    d->tap_context = context;
-}
-
-static void consume(digest *d, const void *bytes, size_t size)
-{
-    if (d->tap == NULL) {
-        update(d->state, bytes, size);
-    } else if (size > 0) {
-        d->tap(d->tap_context, bytes, size);
-    }
-}
-
 void digest_flush(digest *d)
 {
-    consume(d, d->buffer, d->used);
+    update(d->state, d->buffer, d->used);
     d->used = 0;
 }
 
@@ -68,7 +51,7 @@ void digest_add(digest *d, const void *bytes, size_t size)
     } else {
         size_t tail = size % 8; /* so the buffer is aligned if the caller fills up to 8 */
         digest_flush(d);
-        consume(d, bytes, size - tail);
+        update(d->state, bytes, size - tail);
         memcpy(digest_reserve(d, tail), (const unsigned char *)bytes + size - tail, tail);
     }
 }

@@ -13,10 +13,6 @@ enum { DIGEST_BUFFER = 16384, DIGEST_PIECE = 4096 };
 typedef struct digest {
     size_t used;
     void *state; /* of libxxhash */
-    /* If it is not NULL, it receives all bytes, in order and in parts of any size; the digest then
-     * has no value. */
-    void (*tap)(void *context, const void *bytes, size_t size);
-    void *tap_context;
     unsigned char buffer[DIGEST_BUFFER];
 } digest;
 
@@ -26,9 +22,6 @@ typedef struct digest_value {
 
 digest *digest_new(void);
 void digest_free(digest *d);
-/* Call it before the first byte. */
-void digest_set_tap(digest *d, void (*tap)(void *context, const void *bytes, size_t size),
-                    void *context);
 
 void digest_flush(digest *d); /* empties the buffer */
 

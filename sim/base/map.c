@@ -4,6 +4,7 @@
  */
 #include "base/map.h"
 
+#include "base/hints.h"
 #include "base/rng.h"
 
 #include <stdlib.h>
@@ -21,15 +22,16 @@ static uint64_t *entry_at(const map *m, uint32_t slot)
     return (uint64_t *)(void *)(m->bytes + (size_t)slot * m->stride);
 }
 
-/* The slot of `key`, or the free slot for it. */
-static uint32_t slot_of(const map *m, uint64_t key)
+/* The entry of `key`, or the free one for it. */
+static ALWAYS_INLINE uint64_t *entry_of(const map *m, uint64_t key, uint32_t *slot)
 {
     uint32_t mask = m->capacity - 1;
-    uint32_t slot = (uint32_t)spread(key) & mask;
-    while (*entry_at(m, slot) != 0 && *entry_at(m, slot) != key + 1) {
-        slot = (slot + 1) & mask;
+    for (*slot = (uint32_t)spread(key) & mask;; *slot = (*slot + 1) & mask) {
+        uint64_t *entry = entry_at(m, *slot);
+        if (*entry == key + 1 || *entry == 0) {
+            return entry;
+        }
     }
-    return slot;
 }
 
 static unsigned char *zeroed(size_t size)
@@ -41,7 +43,7 @@ static unsigned char *zeroed(size_t size)
     return bytes;
 }
 
-static void resize(map *m, uint32_t capacity)
+static NOINLINE void resize(map *m, uint32_t capacity)
 {
     map old = *m;
     if (capacity == 0) { /* more than 2^31 slots */
@@ -52,34 +54,24 @@ static void resize(map *m, uint32_t capacity)
     for (uint32_t slot = 0; slot < old.capacity; slot++) {
         const uint64_t *entry = entry_at(&old, slot);
         if (*entry != 0) {
-            memcpy(entry_at(m, slot_of(m, *entry - 1)), entry, m->stride);
+            uint32_t unused;
+            memcpy(entry_of(m, *entry - 1, &unused), entry, m->stride);
         }
     }
     free(old.bytes);
 }
 
-/* A call of memcpy() would take longer for so few words. */
-static void copy_words(uint64_t *to, const uint64_t *from, uint32_t bytes)
-{
-    for (uint32_t i = 0; i < bytes / sizeof *to; i++) {
-        to[i] = from[i];
-    }
-}
-
-static void close_gap(map *m, uint32_t gap)
+static NOINLINE void close_gap(map *m, uint32_t gap)
 {
     uint32_t mask = m->capacity - 1;
     for (uint32_t slot = (gap + 1) & mask; *entry_at(m, slot) != 0; slot = (slot + 1) & mask) {
         uint32_t home = (uint32_t)spread(*entry_at(m, slot) - 1) & mask;
         if (((slot - home) & mask) >= ((slot - gap) & mask)) {
-            copy_words(entry_at(m, gap), entry_at(m, slot), m->stride);
+            memcpy(entry_at(m, gap), entry_at(m, slot), m->stride);
             gap = slot;
         }
     }
-    uint64_t *free_entry = entry_at(m, gap);
-    for (uint32_t i = 0; i < m->stride / sizeof *free_entry; i++) {
-        free_entry[i] = 0;
-    }
+    memset(entry_at(m, gap), 0, m->stride);
 }
 
 void map_init(map *m, size_t value_size)
@@ -101,24 +93,33 @@ void *map_find(const map *m, uint64_t key)
     if (m->count == 0 || key == UINT64_MAX) {
         return NULL;
     }
-    uint64_t *entry = entry_at(m, slot_of(m, key));
+    uint32_t slot;
+    uint64_t *entry = entry_of(m, key, &slot);
     return *entry ? entry + 1 : NULL;
 }
 
-void *map_at(map *m, uint64_t key)
+static ALWAYS_INLINE void *find_or_add(map *m, uint64_t key)
+{
+    uint32_t slot;
+    uint64_t *entry = entry_of(m, key, &slot);
+    m->count += *entry == 0;
+    *entry = key + 1;
+    return entry + 1;
+}
+
+static NOINLINE void *grow_and_add(map *m, uint64_t key)
 {
     if (key == UINT64_MAX) {
         abort();
     }
-    if (m->count >= m->capacity / 2) {
-        resize(m, m->capacity ? m->capacity * 2 : CAPACITY_MIN);
-    }
-    uint64_t *entry = entry_at(m, slot_of(m, key));
-    if (*entry == 0) {
-        *entry = key + 1;
-        m->count++;
-    }
-    return entry + 1;
+    resize(m, m->capacity ? m->capacity * 2 : CAPACITY_MIN);
+    return find_or_add(m, key);
+}
+
+void *map_at(map *m, uint64_t key)
+{
+    bool has_room = m->count < m->capacity / 2 && key != UINT64_MAX;
+    return LIKELY(has_room) ? find_or_add(m, key) : grow_and_add(m, key);
 }
 
 bool map_take(map *m, uint64_t key, void *value)
@@ -126,13 +127,13 @@ bool map_take(map *m, uint64_t key, void *value)
     if (m->count == 0 || key == UINT64_MAX) {
         return false;
     }
-    uint32_t slot = slot_of(m, key);
-    const uint64_t *entry = entry_at(m, slot);
+    uint32_t slot;
+    const uint64_t *entry = entry_of(m, key, &slot);
     if (*entry == 0) {
         return false;
     }
-    for (uint32_t i = 1; value && i < m->stride / sizeof *entry; i++) {
-        memcpy((char *)value + (i - 1) * sizeof *entry, entry + i, sizeof *entry);
+    if (value) {
+        memcpy(value, entry + 1, m->stride - sizeof *entry);
     }
     close_gap(m, slot);
     m->count--;

@@ -9,12 +9,12 @@
 #ifndef DASIM_EXPORT_NATIVE_BYTES_H
 #define DASIM_EXPORT_NATIVE_BYTES_H
 
+#include "base/varint.h"
+
 #include <glib.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
-
-enum { NUMBER_MAX = 10 }; /* bytes of the largest number */
 
 typedef struct blob {
     unsigned char *bytes;
@@ -35,21 +35,21 @@ static inline void blob_clear(blob *b)
     *b = (blob){0};
 }
 
-/* The caller has reserved NUMBER_MAX bytes. */
+/* The caller has reserved VARINT_MAX bytes. */
 static inline void put_number_fast(blob *b, uint64_t value)
 {
-    unsigned char *at = b->bytes + b->size;
-    while (value >= 0x80) {
-        *at++ = (unsigned char)(value | 0x80);
-        value >>= 7;
+    unsigned char *end = b->bytes + b->size;
+    if (value < 0x80) {
+        b->size++;
+        *end = (unsigned char)value;
+    } else {
+        b->size += (size_t)(varint_put(end, value) - end);
     }
-    *at++ = (unsigned char)value;
-    b->size = (size_t)(at - b->bytes);
 }
 
 static inline void put_number(blob *b, uint64_t value)
 {
-    blob_reserve(b, NUMBER_MAX);
+    blob_reserve(b, VARINT_MAX);
     put_number_fast(b, value);
 }
 

@@ -6,29 +6,15 @@
 #include "export/native_columns.h"
 
 #include "base/map.h"
+#include "base/short_copy.h"
 
 #include <stdlib.h>
 
-enum {
-    SHAPE_SLOTS = 16384,
-    WORD = 8,
-    PACKED_CHANGES = RECORD_KINDS, /* the kind of packed changes: no record has it */
-};
-
-/* Packed changes: a header, and the values. */
-typedef struct packed_header {
-    uint64_t kind : 8, count : 56;
-    uint64_t record, node;
-} packed_header;
-
-typedef struct packed_change {
-    uint64_t slot;
-    int64_t old, new;
-} packed_change;
+enum { SHAPE_SLOTS = 16384 };
 
 typedef struct shape {
-    uint64_t what;  /* reason, component, kind as the kernel packs them */
-    uint64_t bytes; /* type and size as the kernel packs them; 0: not stored */
+    uint64_t what;  /* reason << 16 | component << 8 | kind */
+    uint64_t bytes; /* type << 32 | size; 0: not stored */
 } shape;
 
 /* The value of a slot of a node at the end of a frame. */
@@ -80,9 +66,9 @@ columns *columns_new(bool keeps_clocks)
     map_init(&c->last, sizeof(int64_t));
     c->snapshot = g_array_new(FALSE, FALSE, sizeof(value_now));
     for (int i = COLUMN_SHAPE; i < COLUMN_BODY; i++) {
-        blob_reserve(&c->column[i], (size_t)FRAME_RECORDS * NUMBER_MAX);
+        blob_reserve(&c->column[i], (size_t)FRAME_RECORDS * VARINT_MAX);
     }
-    blob_reserve(&c->column[COLUMN_BODY], FRAME_BODIES);
+    blob_reserve(&c->column[COLUMN_BODY], FRAME_BODIES + SHORT_COPY_MAX);
     begin_frame(c);
     return c;
 }
@@ -99,48 +85,30 @@ void columns_free(columns *c)
 
 /* ------------------------------------------------------------------------------------ changes */
 
-void columns_pack(digest *to, const change *all, size_t count)
-{
-    if (count == 0) {
-        return;
-    }
-    packed_header *header = digest_reserve(to, sizeof *header);
-    *header = (packed_header){PACKED_CHANGES, count, all->record, all->node};
-    for (size_t i = 0; i < count; i++) {
-        packed_change *next = digest_reserve(to, sizeof *next);
-        *next = (packed_change){all[i].slot, all[i].old, all[i].new};
-    }
-}
-
 /* The values of a node have fewer than 2^32 slots, because its state has fewer bytes. */
 static uint64_t value_key(uint64_t node, uint64_t slot)
 {
     return node << 32 | slot;
 }
 
-static size_t take_changes(columns *c, const unsigned char *bytes)
+void columns_add_changes(columns *c, const change *all, size_t count)
 {
-    packed_header header;
-    memcpy(&header, bytes, sizeof header);
-    bytes += sizeof header;
     blob *to = &c->column[COLUMN_CHANGES];
     uint64_t found = c->first + c->count, slot = 0;
-    blob_reserve(to, (4 + 2 * header.count) * NUMBER_MAX);
-    put_number_fast(to, found - c->change_at);
-    put_number_fast(to, found - header.record);
-    put_number_fast(to, folded((int64_t)header.node - c->change_node));
-    put_number_fast(to, header.count);
-    for (uint64_t i = 0; i < header.count; i++) {
-        packed_change next;
-        memcpy(&next, bytes + i * sizeof next, sizeof next);
-        put_number_fast(to, next.slot - slot);
-        put_number_fast(to, folded((int64_t)((uint64_t)next.new - (uint64_t)next.old)));
-        map_put(&c->last, value_key(header.node, next.slot), next.new);
-        slot = next.slot;
+    blob_reserve(to, (4 + 2 * count) * VARINT_MAX);
+    unsigned char *at = varint_put(to->bytes + to->size, found - c->change_at);
+    at = varint_put(at, found - all->record);
+    at = varint_put(at, folded((int64_t)all->node - c->change_node));
+    at = varint_put(at, count);
+    for (const change *next = all; next < all + count; next++) {
+        at = varint_put(at, next->slot - slot);
+        at = varint_put(at, folded((int64_t)((uint64_t)next->new - (uint64_t)next->old)));
+        map_put(&c->last, value_key(next->node, next->slot), next->new);
+        slot = next->slot;
     }
+    to->size = (size_t)(at - to->bytes);
     c->change_at = found;
-    c->change_node = (int64_t)header.node;
-    return sizeof header + header.count * sizeof(packed_change);
+    c->change_node = all->node;
 }
 
 static int by_key(const void *a, const void *b)
@@ -175,14 +143,7 @@ static void put_snapshot(columns *c)
 
 /* ------------------------------------------------------------------------------------ records */
 
-static uint64_t word_at(const unsigned char *bytes, size_t which)
-{
-    uint64_t word;
-    memcpy(&word, bytes + which * WORD, sizeof word);
-    return word;
-}
-
-static uint32_t find_shape(columns *c, uint64_t what, uint64_t bytes)
+static NOINLINE uint32_t find_shape(columns *c, uint64_t what, uint64_t bytes)
 {
     uint64_t hash = (what ^ bytes * UINT64_C(0x9E3779B97F4A7C15)) * UINT64_C(0xD6E8FEB86659FD93);
     uint32_t slot = (uint32_t)(hash >> 50);
@@ -211,20 +172,12 @@ static uint32_t shape_of(columns *c, uint64_t what, uint64_t bytes)
 }
 
 /* The columns contain node + 1; 0 is no node. */
-static void put_nodes(columns *c, uint64_t word)
+static void put_nodes(columns *c, const record *r)
 {
-    int64_t node = (uint32_t)((word >> 32) + 1), peer = (uint32_t)(word + 1);
+    int64_t node = (uint32_t)(r->node + 1), peer = (uint32_t)(r->peer + 1);
     put_number_fast(&c->column[COLUMN_NODE], folded(node - c->node));
     put_number_fast(&c->column[COLUMN_PEER], peer == 0 ? 0 : folded(peer - node) + 1);
     c->node = node;
-}
-
-/* The number of 8-byte words before the body; it depends on the kind, see kernel/pack.h. */
-static size_t words_of(const columns *c, uint64_t first)
-{
-    uint32_t kind = first & 0xFF, reason = first >> 16 & 0xFF;
-    bool has_local = c->keeps_clocks || kind == RECORD_CLOCK;
-    return 1 + (kind != RECORD_SEND) + has_local + 2 * is_told(kind, reason);
 }
 
 static void put_local(columns *c, int64_t local)
@@ -234,65 +187,53 @@ static void put_local(columns *c, int64_t local)
     c->ahead = ahead;
 }
 
-/* Takes the record at `bytes`: its words, and a body of `size` bytes. */
-static void put_record(columns *c, const unsigned char *bytes, size_t words, uint32_t size)
+static NOINLINE void put_long_body(blob *to, const record *r)
 {
-    uint64_t first = word_at(bytes, 0), number = c->first + c->count, cause = first >> 24;
-    uint32_t kind = first & 0xFF, reason = first >> 16 & 0xFF;
-    size_t next = 1;
-    if (kind != RECORD_SEND) {
-        int64_t at = (int64_t)word_at(bytes, next++);
-        put_number_fast(&c->column[COLUMN_TIME], (uint64_t)(at - c->at));
-        c->at = at;
+    put_bytes(to, r->body, r->size);
+}
+
+/* A frame that is not full has room for a short body. */
+static void put_body(columns *c, const record *r)
+{
+    blob *to = &c->column[COLUMN_BODY];
+    if (r->size > SHORT_COPY_MAX) {
+        put_long_body(to, r);
+    } else {
+        unsigned char *end = to->bytes + to->size;
+        to->size += r->size;
+        short_copy(end, r->body, r->size);
     }
-    if (kind == RECORD_CLOCK && !c->keeps_clocks) {
+}
+
+void columns_add_record(columns *c, const record *r)
+{
+    if (r->kind != RECORD_SEND) {
+        put_number_fast(&c->column[COLUMN_TIME], (uint64_t)(r->at - c->at));
+        c->at = r->at;
+    }
+    if (r->kind == RECORD_CLOCK && !c->keeps_clocks) {
         c->keeps_clocks = true;
         c->clocked = c->count;
     }
     if (c->keeps_clocks) {
-        put_local(c, (int64_t)word_at(bytes, next++));
+        put_local(c, r->local);
     }
-    put_number_fast(&c->column[COLUMN_CAUSE], cause == 0 ? 0 : number - cause);
-    uint64_t form = 0;
-    if (is_told(kind, reason)) {
-        put_nodes(c, word_at(bytes, next));
-        form = word_at(bytes, next + 1);
-        put_bytes(&c->column[COLUMN_BODY], bytes + words * WORD, size);
-    }
-    put_number_fast(&c->column[COLUMN_SHAPE], shape_of(c, first & 0xFFFFFF, form));
+    put_number_fast(&c->column[COLUMN_CAUSE], r->cause == 0 ? 0 : c->first + c->count - r->cause);
+    bool is_whole = is_told(r->kind, r->reason);
+    uint64_t what = (uint64_t)r->reason << 16 | (uint64_t)r->component << 8 | r->kind;
+    put_number_fast(&c->column[COLUMN_SHAPE],
+                    shape_of(c, what, is_whole ? (uint64_t)r->type << 32 | r->size : 0));
     c->count++;
+    if (is_whole) {
+        put_nodes(c, r);
+        put_body(c, r);
+    }
 }
 
-static size_t take_record(columns *c, const unsigned char *bytes)
-{
-    uint64_t first = word_at(bytes, 0);
-    size_t words = words_of(c, first);
-    uint32_t size =
-        is_told(first & 0xFF, first >> 16 & 0xFF) ? (uint32_t)word_at(bytes, words - 1) : 0;
-    put_record(c, bytes, words, size);
-    return words * WORD + ((size_t)size + WORD - 1) / WORD * WORD;
-}
-
-static bool is_full(const columns *c)
+bool columns_are_full(const columns *c)
 {
     return c->count == FRAME_RECORDS || c->column[COLUMN_BODY].size >= FRAME_BODIES ||
            c->column[COLUMN_CHANGES].size >= FRAME_BODIES;
-}
-
-size_t columns_take(columns *c, const unsigned char *bytes, size_t size)
-{
-    size_t taken = 0;
-    while (taken < size) {
-        const unsigned char *at = bytes + taken;
-        if (*at == PACKED_CHANGES) {
-            taken += take_changes(c, at);
-        } else if (is_full(c)) {
-            break;
-        } else {
-            taken += take_record(c, at);
-        }
-    }
-    return taken;
 }
 
 uint64_t columns_frame(columns *c, blob *out, uint32_t *count)

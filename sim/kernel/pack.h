@@ -25,14 +25,13 @@ _Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__,
 enum { PACK_HEAD_MAX = 5 * sizeof(uint64_t) }; /* bytes before the body */
 
 /* Number of bytes of the body that are packed. An access to shared memory ends with the line of the
- * scenario that made it, which `race_free` reports. Traces, which are written through a tap,
- * contain this line. The digest of a run does not: a new comment in the scenario must not change
- * it. */
-static inline uint32_t packed_size(const digest *d, const record *r)
+ * scenario that made it, which `race_free` reports. Traces contain this line. The digest of a run
+ * does not: a new comment in the scenario must not change it. */
+static inline uint32_t packed_size(const record *r)
 {
     bool is_call = r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION;
     bool is_access = is_call && (r->type == DASIM_LOAD || r->type == DASIM_STORE);
-    return r->size > sizeof(dasim_call) && is_access && d->tap == NULL ? sizeof(dasim_call)
+    return r->size > sizeof(dasim_call) && is_access ? sizeof(dasim_call)
                                                                        : r->size;
 }
 
@@ -65,7 +64,7 @@ static inline void record_pack(digest *d, const record *r, bool with_local)
     bool has_body;
     uint64_t *end = pack_head(digest_reserve(d, PACK_HEAD_MAX), r, with_local, &has_body);
     d->used = (size_t)((unsigned char *)end - d->buffer);
-    uint32_t size = has_body ? packed_size(d, r) : 0;
+    uint32_t size = has_body ? packed_size(r) : 0;
     if (size > DIGEST_PIECE) {
         digest_add(d, r->body, size);
         digest_add(d, zeros, (8 - size % 8) % 8);
@@ -89,7 +88,7 @@ static ALWAYS_INLINE void pack_short(digest *d, const record *r)
     bool has_body;
     uint64_t *end = pack_head((uint64_t *)(void *)(d->buffer + d->used), r, false, &has_body);
     if (has_body) {
-        const size_t size = packed_size(d, r), words = (size + 7) / 8;
+        const size_t size = packed_size(r), words = (size + 7) / 8;
         end[words - 1] = 0;
         short_copy(end, r->body, size);
         end += words;

@@ -5,6 +5,7 @@
  */
 #include "observe/changes.h"
 
+#include "base/hints.h"
 #include "base/sparse.h"
 
 #include <glib.h>
@@ -30,7 +31,8 @@ typedef struct layout {
 /* A value of a short block, within one of its words. */
 typedef struct value {
     uint64_t bits; /* those of the word that the value consists of */
-    const layout *layout;
+    uint64_t slot;
+    const dasim_field *field;
     uint32_t index;
     uint8_t shift; /* of the lowest bit */
     bool is_signed;
@@ -71,7 +73,8 @@ static bool add_value(block *b, GArray *all, const layout *s, uint32_t index)
 {
     size_t at = s->offset + index * s->stride;
     value next = {.bits = UINT64_MAX >> (64 - 8 * s->size) << at % WORD * 8,
-                  .layout = s,
+                  .slot = s->slot + index,
+                  .field = s->field,
                   .index = index,
                   .shift = at % WORD * 8,
                   .is_signed = s->field->type == DASIM_I32};
@@ -159,26 +162,31 @@ void changes_free(changes *c)
     g_free(c);
 }
 
-/* Changes are ordered by slot, although the values of several fields can be interleaved. */
-static void add_change(changes *c, const block *b, const layout *s, uint32_t index, int64_t old,
-                       int64_t new)
+static NOINLINE void grow_changes(changes *c)
 {
-    if (c->count == c->capacity) {
-        c->capacity = MAX(2 * c->capacity, 64);
-        c->found = g_renew(change, c->found, c->capacity);
+    c->capacity = MAX(2 * c->capacity, 64);
+    c->found = g_renew(change, c->found, c->capacity);
+}
+
+/* Changes are ordered by slot, although the values of several fields can be interleaved. */
+static ALWAYS_INLINE void add_change(changes *c, const block *b, const value *v, int64_t old,
+                                     int64_t new)
+{
+    if (UNLIKELY(c->count == c->capacity)) {
+        grow_changes(c);
     }
-    size_t at = c->count++;
-    for (; at > 0 && c->found[at - 1].slot > s->slot + index; at--) {
-        c->found[at] = c->found[at - 1];
+    change *at = c->found + c->count++;
+    for (; at > c->found && at[-1].slot > v->slot; at--) {
+        *at = at[-1];
     }
-    c->found[at] = (change){.record = c->record,
-                            .field = s->field,
-                            .old = old,
-                            .new = new,
-                            .node = c->touched,
-                            .index = index,
-                            .stable = b->stable,
-                            .slot = s->slot + index};
+    *at = (change){.record = c->record,
+                   .field = v->field,
+                   .old = old,
+                   .new = new,
+                   .node = c->touched,
+                   .index = v->index,
+                   .stable = b->stable,
+                   .slot = v->slot};
 }
 
 static void compare_long_field(changes *c, const block *b, const layout *s,
@@ -195,13 +203,13 @@ static void compare_long_field(changes *c, const block *b, const layout *s,
             int64_t old = field_value(copy, s->field, s->offset, i);
             int64_t new = field_value(now, s->field, s->offset, i);
             if (old != new) {
-                add_change(c, b, s, i, old, new);
+                add_change(c, b, &(value){.slot = s->slot + i, .field = s->field, .index = i}, old, new);
             }
         }
     }
 }
 
-static void compare_long_block(changes *c, const block *b, unsigned char *copy,
+static NOINLINE void compare_long_block(changes *c, const block *b, unsigned char *copy,
                                const unsigned char *now)
 {
     size_t before = c->count;
@@ -238,7 +246,7 @@ static int64_t value_in(uint64_t word, const value *v)
 }
 
 /* Looks at the values of a word that differs, and copies it. */
-static void compare_word(changes *c, const block *b, size_t at, unsigned char *copy, uint64_t new)
+static ALWAYS_INLINE void compare_word(changes *c, const block *b, size_t at, unsigned char *copy, uint64_t new)
 {
     uint64_t old = word_at(copy + at), different = old ^ new;
     while (different != 0) {
@@ -246,7 +254,7 @@ static void compare_word(changes *c, const block *b, size_t at, unsigned char *c
         uint16_t found = b->value[at + byte];
         if (found > 0) {
             const value *v = &b->values[found - 1];
-            add_change(c, b, v->layout, v->index, value_in(old, v), value_in(new, v));
+            add_change(c, b, v, value_in(old, v), value_in(new, v));
             different &= ~v->bits;
         } else { /* a module may write to padding */
             different &= ~(UINT64_C(0xFF) << byte * 8);
@@ -255,14 +263,25 @@ static void compare_word(changes *c, const block *b, size_t at, unsigned char *c
     memcpy(copy + at, &new, WORD);
 }
 
-static void compare_short_block(changes *c, const block *b, unsigned char *copy,
-                                const unsigned char *now)
+/* One bit for each of the first `words` words: 1 if they differ. There is no branch that the
+ * processor would have to guess. */
+static uint64_t different_words(const unsigned char *a, const unsigned char *b, size_t words)
+{
+    uint64_t bits = 0;
+#pragma GCC unroll 4
+    while (words-- > 0) {
+        bits = 2 * bits + (word_at(a + words * WORD) != word_at(b + words * WORD));
+    }
+    return bits;
+}
+
+static ALWAYS_INLINE void compare_short_block(changes *c, const block *b, unsigned char *copy,
+                                              const unsigned char *now)
 {
     size_t end = b->size - b->size % WORD;
-    for (size_t at = 0; at < end; at += WORD) {
-        if (word_at(copy + at) != word_at(now + at)) {
-            compare_word(c, b, at, copy, word_at(now + at));
-        }
+    for (uint64_t left = different_words(copy, now, end / WORD); left != 0; left &= left - 1) {
+        size_t at = (size_t)__builtin_ctzll(left) * WORD;
+        compare_word(c, b, at, copy, word_at(now + at));
     }
     if (end < b->size && word_at(copy + end) != rest_of(now, b->size)) {
         compare_word(c, b, end, copy, rest_of(now, b->size));
@@ -277,21 +296,29 @@ const change *changes_end(changes *c, const world *w, size_t *count)
         unsigned char *copy = c->copies + (size_t)c->touched * c->stride + b->offset;
         const unsigned char *now = b->stable ? world_stable(w, c->touched, b->component)
                                              : world_state(w, c->touched, b->component);
-        (b->values ? compare_short_block : compare_long_block)(c, b, copy, now);
+        if (b->values) {
+            compare_short_block(c, b, copy, now);
+        } else {
+            compare_long_block(c, b, copy, now);
+        }
     }
     c->touched = NOBODY;
     *count = c->count;
     return c->count > 0 ? c->found : NULL;
 }
 
-const change *changes_record(changes *c, const world *w, const record *r, size_t *count)
+static NOINLINE const change *begin_handler(changes *c, const world *w, const record *r,
+                                            size_t *count)
 {
-    *count = 0;
-    if (r->kind == RECORD_SEND || r->kind == RECORD_LOST || r->kind == RECORD_CHECK) {
-        return NULL;
-    }
     const change *found = changes_end(c, w, count);
     c->touched = r->kind == RECORD_LINKS ? NOBODY : r->node;
     c->record = r->number;
     return found;
+}
+
+const change *changes_record(changes *c, const world *w, const record *r, size_t *count)
+{
+    *count = 0;
+    bool is_of_handler = r->kind == RECORD_SEND || r->kind == RECORD_LOST || r->kind == RECORD_CHECK;
+    return is_of_handler ? NULL : begin_handler(c, w, r, count);
 }

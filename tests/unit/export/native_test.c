@@ -270,38 +270,22 @@ static size_t allocated(void) /* bytes; always 0 with the address sanitizer */
     return now.uordblks + now.hblkhd;
 }
 
-static void append(void *to, const void *from, size_t size)
-{
-    put_bytes(to, from, size);
-}
-
 Test (native, columns_need_bounded_memory) {
     enum { RECORDS = 1000000 };
     columns *c = columns_new(false);
-    digest *packer = digest_new();
-    blob packed = {0}, frame = {0};
+    blob frame = {0};
     uint32_t count;
     size_t before = 0;
-    digest_set_tap(packer, append, &packed);
     for (uint64_t i = 1; i <= RECORDS; i++) {
-        const change all = {.record = i - 1, .old = 1, .new = 2};
-        const uint64_t content[2] = {RECORD_RECEIVE, i};
-        columns_pack(packer, &all, 1);
-        digest_add(packer, content, sizeof content);
-        digest_flush(packer);
-        size_t taken = columns_take(c, packed.bytes, packed.size);
-        if (taken < packed.size) { /* the record is the first one of the next frame */
+        columns_add_changes(c, &(change){.record = i - 1, .old = 1, .new = 2}, 1);
+        if (columns_are_full(c)) { /* the record is the first one of the next frame */
             columns_frame(c, &frame, &count);
             cr_assert_eq(count, FRAME_RECORDS);
-            taken += columns_take(c, packed.bytes + taken, packed.size - taken);
         }
-        cr_assert_eq(taken, packed.size);
-        packed.size = 0;
+        columns_add_record(c, &(record){.kind = RECORD_RECEIVE, .at = (int64_t)i, .number = i});
         before = i == RECORDS / 10 ? allocated() : before;
     }
     cr_expect_leq(allocated(), before);
     columns_free(c);
-    digest_free(packer);
-    blob_clear(&packed);
     blob_clear(&frame);
 }
