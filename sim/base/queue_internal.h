@@ -35,10 +35,10 @@ typedef struct bucket {
 
 struct queue {
     uint64_t count;
-    wide floor;   /* of the buckets */
+    wide floor;       /* of the buckets */
     queue_entry last; /* the entry that was popped last */
-    wide limit;   /* the highest key that belongs into the front */
-    bool limited; /* new entries up to `limit` go into the front */
+    wide limit;       /* the highest key that belongs into the front */
+    bool limited;     /* new entries up to `limit` go into the front */
     uint32_t front_first, front_end, front_capacity;
     queue_entry *front;
     chunk *pool;

@@ -104,7 +104,7 @@ static void row_drop(causality *c, uint32_t index)
 }
 
 /* Returns a row that belongs only to the node, so that it may change; NONE at the memory limit. */
-static uint32_t row_to_change(causality *c, uint32_t node)
+static ALWAYS_INLINE uint32_t row_to_change(causality *c, uint32_t node)
 {
     uint32_t old = c->own[node];
     if (c->references[old] == 1) {
@@ -119,37 +119,67 @@ static uint32_t row_to_change(causality *c, uint32_t node)
     return new;
 }
 
-/* Does `all` contain each open event of `part`? */
-static bool is_part(const causality *c, const uint64_t *part, const uint64_t *all)
+/* Two words at any address: the compiler uses one instruction for them. */
+typedef uint64_t word_pair __attribute__((vector_size(16), aligned(8), may_alias));
+
+static word_pair pair_at(const uint64_t *words)
 {
-    uint32_t i = 0;
-    while (i < c->words && !(part[i] & ~all[i] & c->open[i])) {
-        i++;
-    }
-    return i == c->words;
+    return *(const word_pair *)(const void *)words;
 }
 
-/* The node also knows what the sender of the message knew. */
-static ALWAYS_INLINE void learn(causality *c, uint32_t node, uint32_t received)
+/* The open events that only one of two rows has, folded into one word for each row. */
+typedef struct row_difference {
+    uint64_t only_ours, only_theirs;
+} row_difference;
+
+/* It has no branch that the processor would have to guess. Rows that are longer than a word have an
+ * even number of words. */
+static ALWAYS_INLINE row_difference compare_rows(const causality *c, const uint64_t *ours,
+                                                 const uint64_t *theirs)
 {
-    const uint64_t *theirs = row(c, received), *ours = row(c, c->own[node]);
-    if (is_part(c, theirs, ours)) {
-        return;
+    if (c->words == 1) {
+        return (row_difference){*ours & ~*theirs & *c->open, *theirs & ~*ours & *c->open};
     }
-    if (is_part(c, ours, theirs)) {
-        c->references[received]++;
-        row_drop(c, c->own[node]);
-        c->own[node] = received;
-        return;
+    word_pair only_ours = {0}, only_theirs = {0};
+    for (uint32_t i = 0; i < c->words; i += 2) {
+        word_pair own = pair_at(ours + i),
+                  different = (own ^ pair_at(theirs + i)) & pair_at(c->open + i);
+        only_ours |= different & own;
+        only_theirs |= different & ~own;
     }
+    return (row_difference){only_ours[0] | only_ours[1], only_theirs[0] | only_theirs[1]};
+}
+
+static NOINLINE void join_rows(causality *c, uint32_t node, uint32_t received)
+{
     uint32_t index = row_to_change(c, node);
     if (index == NONE) {
         return;
     }
     uint64_t *joined = row(c, index);
-    theirs = row(c, received);
-    for (uint32_t i = 0; i < c->words; i++) {
+    const uint64_t *theirs = row(c, received);
+    for (uint32_t i = 0, words = c->words; i < words; i++) {
         joined[i] |= theirs[i];
+    }
+    row_drop(c, received);
+}
+
+/* The node also knows what the sender of the message knew. The message no longer refers to its
+ * row. */
+static ALWAYS_INLINE void learn(causality *c, uint32_t node, uint32_t received)
+{
+    uint32_t own = c->own[node];
+    row_difference news = {0, 0};
+    if (own != received) {
+        news = compare_rows(c, row(c, own), row(c, received));
+    }
+    if (news.only_theirs == 0) {
+        row_drop(c, received);
+    } else if (news.only_ours == 0) {
+        c->own[node] = received;
+        row_drop(c, own);
+    } else {
+        join_rows(c, node, received);
     }
 }
 
@@ -162,16 +192,22 @@ static void on_send(causality *c, const record *r)
     }
 }
 
-static NOINLINE void on_receive(causality *c, const record *r)
+/* The message has been in flight for long, or it has no row. */
+static NOINLINE void on_late_receive(causality *c, const record *r)
 {
     int64_t index;
     if (recent_take(&c->messages, r->cause, &index)) {
-        if (c->own[r->node] != (uint32_t)index) {
-            learn(c, r->node, (uint32_t)index);
-        }
-        if (!c->is_full) {
-            row_drop(c, (uint32_t)index);
-        }
+        learn(c, r->node, (uint32_t)index);
+    }
+}
+
+static NOINLINE void on_receive(causality *c, const record *r)
+{
+    int64_t index;
+    if (recent_take_from_slot(&c->messages, r->cause, &index)) {
+        learn(c, r->node, (uint32_t)index);
+    } else {
+        on_late_receive(c, r);
     }
 }
 

@@ -13,6 +13,8 @@
 #include "check/lock_history.h"
 #include "check/safety.h"
 
+#include <string.h>
+
 static const size_t memory_max = (size_t)256 << 20;
 
 typedef struct request {
@@ -25,11 +27,17 @@ typedef struct request {
     bool reads;
 } request;
 
+/* The requests that wait for a resource, oldest first. */
+typedef struct request_list {
+    request *all;
+    uint32_t count, capacity;
+} request_list;
+
 typedef struct ordering {
     uint32_t component, resources;
     causality *past;
-    GArray **requests; /* by resource: those that wait, oldest first; NULL: there was none yet */
-    uint64_t waiting;  /* requests for all resources */
+    request_list *requests; /* by resource */
+    uint64_t waiting;       /* requests for all resources */
     waiting_clients clients;
 } ordering;
 
@@ -38,7 +46,7 @@ static void start(void *state, const world *w)
     ordering *self = state;
     self->component = world_component(w, DASIM_MUTEX);
     self->resources = world_config_of(w)->resources;
-    self->requests = g_new0(GArray *, self->resources);
+    self->requests = g_new0(request_list, self->resources);
     self->past = causality_new(world_nodes(w), memory_max);
     waiting_clients_init(&self->clients);
 }
@@ -47,73 +55,69 @@ static void clear(void *state)
 {
     ordering *self = state;
     for (uint32_t i = 0; i < self->resources; i++) {
-        if (self->requests[i]) {
-            g_array_free(self->requests[i], TRUE);
-        }
+        g_free(self->requests[i].all);
     }
     causality_free(self->past);
     waiting_clients_clear(&self->clients);
     g_free(self->requests);
 }
 
-static request *request_at(const ordering *self, uint32_t resource, guint i)
+/* The request of the node for the resource; NULL: it has none. */
+static request *find(const ordering *self, uint32_t node, uint32_t resource)
 {
-    return &g_array_index(self->requests[resource], request, i);
-}
-
-/* Index of the node's request for the resource; G_MAXUINT: it has none. */
-static guint find(const ordering *self, uint32_t node, uint32_t resource)
-{
-    for (guint i = 0; self->requests[resource] && i < self->requests[resource]->len; i++) {
-        if (request_at(self, resource, i)->node == node) {
-            return i;
+    const request_list *list = &self->requests[resource];
+    for (uint32_t i = 0; i < list->count; i++) {
+        if (list->all[i].node == node) {
+            return &list->all[i];
         }
     }
-    return G_MAXUINT;
+    return NULL;
 }
 
-static void end_request(ordering *self, uint32_t node, uint32_t resource)
+/* `ended` can be NULL. */
+static void end_request(ordering *self, request *ended, uint32_t resource)
 {
-    guint i = find(self, node, resource);
-    if (i != G_MAXUINT) {
-        causality_drop(self->past, request_at(self, resource, i)->known);
-        causality_close(self->past, request_at(self, resource, i)->event);
-        g_array_remove_index(self->requests[resource], i);
+    request_list *list = &self->requests[resource];
+    if (ended) {
+        causality_drop(self->past, ended->known);
+        causality_close(self->past, ended->event);
+        memmove(ended, ended + 1, (size_t)(&list->all[--list->count] - ended) * sizeof *ended);
         self->waiting--;
     }
 }
 
 static void on_acquire(ordering *self, const record *r, uint32_t resource)
 {
-    if (find(self, r->node, resource) != G_MAXUINT) {
+    request_list *list = &self->requests[resource];
+    if (find(self, r->node, resource)) {
         return;
     }
-    if (self->requests[resource] == NULL) {
-        self->requests[resource] = g_array_new(FALSE, FALSE, sizeof(request));
+    if (list->count == list->capacity) {
+        list->capacity = MAX(2 * list->capacity, 4);
+        list->all = g_renew(request, list->all, list->capacity);
     }
-    request new = {.node = r->node,
-                   .record = r->number,
-                   .at = r->at,
-                   .reads = r->type == DASIM_ACQUIRE_SHARED};
-    new.event = causality_open(self->past, r->node);
-    new.known = causality_keep(self->past, r->node);
-    g_array_append_val(self->requests[resource], new);
+    request *new = &list->all[list->count++];
+    *new = (request){.node = r->node,
+                     .record = r->number,
+                     .at = r->at,
+                     .reads = r->type == DASIM_ACQUIRE_SHARED};
+    new->event = causality_open(self->past, r->node);
+    new->known = causality_keep(self->past, r->node);
     self->waiting++;
 }
 
 static void abandon(const ordering *self, uint32_t node, uint32_t resource)
 {
-    guint i = find(self, node, resource);
-    if (i != G_MAXUINT) {
-        request_at(self, resource, i)->is_abandoned = true;
+    request *abandoned = find(self, node, resource);
+    if (abandoned) {
+        abandoned->is_abandoned = true;
     }
 }
 
 /* A client waits for a request that others have abandoned. For this client, it begins now. */
 static void resume(ordering *self, const record *r, uint32_t resource)
 {
-    guint i = find(self, r->node, resource);
-    request *resumed = i != G_MAXUINT ? request_at(self, resource, i) : NULL;
+    request *resumed = find(self, r->node, resource);
     if (resumed && resumed->is_abandoned) {
         causality_close(self->past, resumed->event);
         resumed->event = causality_open(self->past, r->node);
@@ -137,20 +141,20 @@ static char *sentence(const record *r, uint32_t resource, const request *earlier
 
 static bool on_granted(ordering *self, const record *r, uint32_t resource, finding *v)
 {
-    guint index = find(self, r->node, resource);
-    if (index == G_MAXUINT) {
+    const request_list *list = &self->requests[resource];
+    request *granted = find(self, r->node, resource);
+    if (granted == NULL) {
         return false; /* a grant without a request: there is no order to keep */
     }
-    const request *granted = request_at(self, resource, index);
-    for (guint i = 0; i < self->requests[resource]->len; i++) {
-        const request *other = request_at(self, resource, i);
-        if (i != index && !other->is_abandoned && !(other->reads && granted->reads) &&
+    /* Only an older request can have happened before. */
+    for (const request *other = list->all; other < granted; other++) {
+        if (!other->is_abandoned && !(other->reads && granted->reads) &&
             causality_knows(self->past, granted->known, other->event)) {
             v->reason = sentence(r, resource, other, granted);
             return true;
         }
     }
-    end_request(self, r->node, resource);
+    end_request(self, granted, resource);
     return false;
 }
 
@@ -171,7 +175,7 @@ static bool on_client(ordering *self, const record *r, finding *v)
         break;
     case LOCK_CRASH:
         for (resource = 0; self->waiting > 0 && resource < self->resources; resource++) {
-            end_request(self, r->node, resource);
+            end_request(self, find(self, r->node, resource), resource);
         }
         break;
     default:

@@ -195,10 +195,9 @@ static bool has_whole_values(dasim_node *self, body_form *form, size_t size)
     const world *w = handler_of(self)->world;
     const dasim_message *m = form->declared;
     uint32_t from = 0;
-    const dasim_field *cut =
-        size == form->valid_size
-            ? NULL
-            : field_cut(m->fields, size, w->node_count, w->config.resources, &from);
+    const dasim_field *cut = size == form->valid_size ? NULL
+                                                      : field_cut(m->fields, size, w->node_count,
+                                                                  w->config.resources, &from);
     if (cut) {
         return misuse(self,
                       "it sent %s with %zu bytes, but a value of the field %s begins at "
@@ -395,7 +394,8 @@ static bool can_pass(dasim_node *self, uint32_t component, bool is_request, uint
     if (op < DASIM_OWN) {
         return true;
     }
-    body_form *forms = w->stack[component].forms[is_request ? FORMS_OF_REQUESTS : FORMS_OF_INDICATIONS];
+    body_form *forms =
+        w->stack[component].forms[is_request ? FORMS_OF_REQUESTS : FORMS_OF_INDICATIONS];
     return has_whole_values(self, &forms[op - DASIM_OWN], size) &&
            has_no_padding(self, &forms[op - DASIM_OWN], arg, size);
 }

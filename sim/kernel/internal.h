@@ -141,15 +141,15 @@ enum { FORMS_OF_MESSAGES, FORMS_OF_REQUESTS, FORMS_OF_INDICATIONS, FORM_LISTS };
 typedef struct component_info {
     const dasim_algorithm *algorithm;
     const int64_t *params;
-    dasim_node self;        /* what its handlers receive, without the members that depend on the node */
+    dasim_node self; /* what its handlers receive, without the members that depend on the node */
     uint32_t state_offset;  /* in the block of a node */
     uint32_t stable_offset; /* in the stable storage of a node */
     uint32_t state_size, stable_size;
     uint32_t timer_first, timer_count;
     uint32_t message_count;
     body_form *forms[FORM_LISTS]; /* of messages, own requests, own indications */
-    uint32_t below;             /* one bit for each service of its `uses` that is there */
-    uint8_t lower[USES_MAX];    /* the component that provides each of them; 0xFF: none */
+    uint32_t below;               /* one bit for each service of its `uses` that is there */
+    uint8_t lower[USES_MAX];      /* the component that provides each of them; 0xFF: none */
     component_user upper[STACK_MAX * USES_MAX]; /* the components that use it, bottom first */
     uint8_t upper_count;
     bool is_heard; /* clients receive its indications */
@@ -666,6 +666,9 @@ void observers_init(world *w); /* there are none yet */
 void publish_record(world *w, const record *r);
 /* The same, but sets its local time first. */
 void publish_new_record(world *w, record *r);
+/* The same, but faster, for the two most frequent kinds. */
+void publish_send(world *w, record *r);
+void publish_receive(world *w, record *r);
 
 /* Adds a record and returns its number. The structure is built only if somebody reads it. */
 static ALWAYS_INLINE uint64_t emit(world *w, record_kind kind, uint32_t component, uint32_t node,
@@ -686,7 +689,9 @@ static ALWAYS_INLINE uint64_t emit(world *w, record_kind kind, uint32_t componen
         r.reason = (uint8_t)reason;
         r.component = (uint8_t)component;
         r.body = body;
-        publish_new_record(w, &r);
+        (kind == RECORD_SEND      ? publish_send
+         : kind == RECORD_RECEIVE ? publish_receive
+                                  : publish_new_record)(w, &r);
     }
     return number;
 }

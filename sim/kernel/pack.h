@@ -27,29 +27,27 @@ enum { PACK_HEAD_MAX = 5 * sizeof(uint64_t) }; /* bytes before the body */
 /* Number of bytes of the body that are packed. An access to shared memory ends with the line of the
  * scenario that made it, which `race_free` reports. Traces contain this line. The digest of a run
  * does not: a new comment in the scenario must not change it. */
-static inline uint32_t packed_size(const record *r)
+static inline uint32_t packed_size(const record *r, record_kind kind)
 {
-    bool is_call = r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION;
+    bool is_call = kind == RECORD_REQUEST || kind == RECORD_INDICATION;
     bool is_access = is_call && (r->type == DASIM_LOAD || r->type == DASIM_STORE);
-    return r->size > sizeof(dasim_call) && is_access ? sizeof(dasim_call)
-                                                                       : r->size;
+    return r->size > sizeof(dasim_call) && is_access ? sizeof(dasim_call) : r->size;
 }
 
-/* Writes what comes before the body, and returns its end. *has_body: does the body follow? */
-static ALWAYS_INLINE uint64_t *pack_head(uint64_t *to, const record *r, bool with_local,
-                                         bool *has_body)
+/* Writes what comes before the body, and returns its end. *has_body: does the body follow? `kind`
+ * is that of the record; if it is a constant, most of the code disappears. */
+static ALWAYS_INLINE uint64_t *pack_head(uint64_t *to, const record *r, record_kind kind,
+                                         bool with_local, bool *has_body)
 {
-    const uint64_t first = r->cause << 24 | (uint64_t)r->reason << 16 | (uint64_t)r->component << 8 | r->kind;
-    *to++ = first;
-    if ((first & 0xFF) != RECORD_SEND) {
+    *to++ = r->cause << 24 | (uint64_t)r->reason << 16 | (uint64_t)r->component << 8 | kind;
+    if (kind != RECORD_SEND) {
         *to++ = (uint64_t)r->at;
     }
     if (with_local) {
         *to++ = (uint64_t)r->local;
     }
     *has_body = false;
-    /* Compared in a register: the fields were only just written, so a read of both would wait. */
-    if ((first & 0xFF00FF) != (REASON_NONE << 16 | RECORD_RECEIVE)) {
+    if (kind != RECORD_RECEIVE || r->reason != REASON_NONE) {
         *to++ = (uint64_t)r->node << 32 | r->peer;
         *to++ = (uint64_t)r->type << 32 | r->size;
         *has_body = r->size > 0;
@@ -62,9 +60,9 @@ static inline void record_pack(digest *d, const record *r, bool with_local)
 {
     static const unsigned char zeros[8];
     bool has_body;
-    uint64_t *end = pack_head(digest_reserve(d, PACK_HEAD_MAX), r, with_local, &has_body);
+    uint64_t *end = pack_head(digest_reserve(d, PACK_HEAD_MAX), r, r->kind, with_local, &has_body);
     d->used = (size_t)((unsigned char *)end - d->buffer);
-    uint32_t size = has_body ? packed_size(r) : 0;
+    uint32_t size = has_body ? packed_size(r, r->kind) : 0;
     if (size > DIGEST_PIECE) {
         digest_add(d, r->body, size);
         digest_add(d, zeros, (8 - size % 8) % 8);
@@ -83,12 +81,12 @@ static ALWAYS_INLINE bool pack_is_short(const digest *d, const record *r)
 }
 
 /* The same as record_pack() without local times. */
-static ALWAYS_INLINE void pack_short(digest *d, const record *r)
+static ALWAYS_INLINE void pack_short(digest *d, const record *r, record_kind kind)
 {
     bool has_body;
-    uint64_t *end = pack_head((uint64_t *)(void *)(d->buffer + d->used), r, false, &has_body);
+    uint64_t *end = pack_head((uint64_t *)(void *)(d->buffer + d->used), r, kind, false, &has_body);
     if (has_body) {
-        const size_t size = packed_size(r), words = (size + 7) / 8;
+        const size_t size = packed_size(r, kind), words = (size + 7) / 8;
         end[words - 1] = 0;
         short_copy(end, r->body, size);
         end += words;

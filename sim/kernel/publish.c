@@ -47,9 +47,9 @@ static void show_to_drivers(world *w, const record *r)
     w->cause = cause;
 }
 
-static ALWAYS_INLINE void show_to_observers(const world *w, const record *r)
+static ALWAYS_INLINE void show_to_observers(const world *w, const record *r, record_kind kind)
 {
-    for (const observer *o = w->observers_of[r->kind]; o->on_record; o++) {
+    for (const observer *o = w->observers_of[kind]; o->on_record; o++) {
         o->on_record(o->self, w, r);
     }
 }
@@ -62,7 +62,7 @@ NOINLINE void publish_record(world *w, const record *r)
         record_pack(w->digest, r, w->clocks != NULL);
     }
     if (w->watched) {
-        show_to_observers(w, r);
+        show_to_observers(w, r, r->kind);
         show_to_drivers(w, r);
     }
     errno = error;
@@ -74,13 +74,28 @@ static NOINLINE void publish_unusual(world *w, record *r)
     publish_record(w, r);
 }
 
-void publish_new_record(world *w, record *r)
+static ALWAYS_INLINE void publish_of_kind(world *w, record *r, record_kind kind)
 {
     digest *d = w->digest;
     if (UNLIKELY(w->clocks || w->shows_to_more || d == NULL || !pack_is_short(d, r))) {
         publish_unusual(w, r);
         return;
     }
-    pack_short(d, r);
-    show_to_observers(w, r);
+    pack_short(d, r, kind);
+    show_to_observers(w, r, kind);
+}
+
+void publish_new_record(world *w, record *r)
+{
+    publish_of_kind(w, r, r->kind);
+}
+
+void publish_send(world *w, record *r)
+{
+    publish_of_kind(w, r, RECORD_SEND);
+}
+
+void publish_receive(world *w, record *r)
+{
+    publish_of_kind(w, r, RECORD_RECEIVE);
 }

@@ -203,14 +203,15 @@ static void compare_long_field(changes *c, const block *b, const layout *s,
             int64_t old = field_value(copy, s->field, s->offset, i);
             int64_t new = field_value(now, s->field, s->offset, i);
             if (old != new) {
-                add_change(c, b, &(value){.slot = s->slot + i, .field = s->field, .index = i}, old, new);
+                add_change(c, b, &(value){.slot = s->slot + i, .field = s->field, .index = i}, old,
+                           new);
             }
         }
     }
 }
 
 static NOINLINE void compare_long_block(changes *c, const block *b, unsigned char *copy,
-                               const unsigned char *now)
+                                        const unsigned char *now)
 {
     size_t before = c->count;
     for (const layout *s = b->layouts; s < b->layouts + b->count; s++) {
@@ -246,7 +247,8 @@ static int64_t value_in(uint64_t word, const value *v)
 }
 
 /* Looks at the values of a word that differs, and copies it. */
-static ALWAYS_INLINE void compare_word(changes *c, const block *b, size_t at, unsigned char *copy, uint64_t new)
+static ALWAYS_INLINE void compare_word(changes *c, const block *b, size_t at, unsigned char *copy,
+                                       uint64_t new)
 {
     uint64_t old = word_at(copy + at), different = old ^ new;
     while (different != 0) {
@@ -319,6 +321,7 @@ static NOINLINE const change *begin_handler(changes *c, const world *w, const re
 const change *changes_record(changes *c, const world *w, const record *r, size_t *count)
 {
     *count = 0;
-    bool is_of_handler = r->kind == RECORD_SEND || r->kind == RECORD_LOST || r->kind == RECORD_CHECK;
+    bool is_of_handler =
+        r->kind == RECORD_SEND || r->kind == RECORD_LOST || r->kind == RECORD_CHECK;
     return is_of_handler ? NULL : begin_handler(c, w, r, count);
 }

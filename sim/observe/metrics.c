@@ -180,16 +180,18 @@ static void on_acquire(metrics *m, const record *r, uint32_t resource)
         m->requests++;
         m->entries_of[r->node] += m->entries_of[r->node] == 0;
     }
-    if (map_find(&m->uses, client) == NULL) {
+    uint64_t others = map_count(&m->uses);
+    lock_use *use = map_at(&m->uses, client);
+    if (map_count(&m->uses) > others) { /* it has no request yet */
         bool begins = m->together == 1 || m->requests_of[r->node].open == 0;
         if (r->at >= m->warm_up && begins) {
-            costs_request(&m->lock_costs, entry_of(m, r->node, resource), r->at,
-                          map_count(&m->uses) > 0, m->messages);
+            costs_request(&m->lock_costs, entry_of(m, r->node, resource), r->at, others > 0,
+                          m->messages);
         }
         if (m->requests_of[r->node].open++ == 0) {
             m->requests_of[r->node].since = r->at;
         }
-        *(lock_use *)map_at(&m->uses, client) = (lock_use){r->at, -1, -1};
+        *use = (lock_use){r->at, -1, -1};
         m->waiters[resource]++;
     }
 }

@@ -28,8 +28,9 @@ typedef struct execution {
     const run_options *options;
     run_result *result;
     session *session;
-    checker *checker;  /* NULL if the options exclude results */
-    checker *measures; /* the same for measure() in the scenario */
+    checker *checker;        /* NULL if the options exclude results */
+    checker *measures;       /* the same for measure() in the scenario */
+    const property **needed; /* NULL: all properties are judged */
     digest *digest;
     fault_hits *hits;       /* NULL without chaos */
     uint64_t restore_after; /* 0: never, or it is done */
@@ -87,6 +88,18 @@ static bool outlives_clients(const execution *x)
                                     expected->len);
 }
 
+static void make_checker(execution *x)
+{
+    const world *w = x->session->world;
+    const property *const *properties = properties_of(x->scenario);
+    const GArray *all = x->scenario->expectations;
+    const expectation *expected = (const expectation *)(const void *)all->data;
+    if (x->options->only_needed) {
+        properties = x->needed = verdicts_needed(w, properties, expected, all->len);
+    }
+    x->checker = checker_new(w, properties, expected, all->len);
+}
+
 static void make_observers(execution *x)
 {
     x->digest = digest_new();
@@ -97,9 +110,7 @@ static void make_observers(execution *x)
         x->result->notes = x->scenario->process_count > 0 ? notes_new() : NULL;
         x->result->breaches = breaches_new(x->session->world);
         x->result->reach = reach_new(x->scenario);
-        const GArray *expected = x->scenario->expectations;
-        x->checker = checker_new(x->session->world, properties_of(x->scenario),
-                                 (const expectation *)(const void *)expected->data, expected->len);
+        make_checker(x);
         x->measures = checker_new(x->session->world, measures_of(x->scenario), NULL, 0);
     }
 }
@@ -539,7 +550,8 @@ static void forget_short_end(run_result *r)
     bool is_missing = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        is_missing |= v->finding.verdict == VERDICT_INCONCLUSIVE;
+        is_missing |= v->finding.verdict == VERDICT_INCONCLUSIVE &&
+                      (v->property->liveness || v->expected != EXPECT_ANY);
     }
     if (r->status == RUN_SHORT && !is_missing) {
         r->status = RUN_DONE;
@@ -569,6 +581,7 @@ static void finish(execution *x)
         finish_measures(x, w, end_of_status(r->status));
         checker_free(x->checker);
         checker_free(x->measures);
+        g_free(x->needed);
         forget_short_end(r);
         const GError *error = scenario_callback_error(x->scenario);
         if (error) { /* perhaps of a property that was checked only now */

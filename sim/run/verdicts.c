@@ -1,5 +1,6 @@
 #include "run/verdicts.h"
 
+#include "base/hints.h"
 #include "check/operations.h"
 #include "check/safety.h"
 
@@ -147,6 +148,24 @@ GPtrArray *verdicts_expected(const world *w, const property *const *properties,
     return asked;
 }
 
+const property **verdicts_needed(const world *w, const property *const *properties,
+                                 const expectation *expectations, size_t count)
+{
+    size_t all = 0, kept = 0;
+    while (properties[all]) {
+        all++;
+    }
+    const property **needed = g_new(const property *, all + 1);
+    for (const property *const *p = properties; *p; p++) {
+        if ((*p)->liveness || expectation_find(expectations, count, (*p)->name) ||
+            is_promised(w, *p)) {
+            needed[kept++] = *p;
+        }
+    }
+    needed[kept] = NULL;
+    return needed;
+}
+
 bool verdicts_outlive_clients(const world *w, const property *const *properties,
                               const expectation *expectations, size_t count)
 {
@@ -200,7 +219,7 @@ static bool ignore(void *state, const world *w, const record *r, finding *v)
 }
 
 /* A safety property is violated. Nothing that comes later matters to it. */
-static void end_check(const checker *c, void *violated, const finding *v)
+static NOINLINE void end_check(const checker *c, void *violated, const finding *v)
 {
     safety_violate(violated, v);
     for (uint32_t i = 0; i < c->first_of[RECORD_KINDS]; i++) {
@@ -210,17 +229,21 @@ static void end_check(const checker *c, void *violated, const finding *v)
     }
 }
 
+static finding violation_at(const record *r)
+{
+    return (finding){.verdict = VERDICT_VIOLATED, .record = r->number, .at = r->at};
+}
+
 static void show(const checker *c, const world *w, const record *r)
 {
-    const finding here = {.verdict = VERDICT_VIOLATED, .record = r->number, .at = r->at};
-    finding v = here;
+    finding v = violation_at(r);
     const receiver *end = c->by_kind + c->first_of[r->kind + 1];
     for (const receiver *each = c->by_kind + c->first_of[r->kind]; each < end; each++) {
         if (each->step == NULL) {
             each->on_record(each->self, w, r);
         } else if (each->step(each->self, w, r, &v)) {
             end_check(c, each->check, &v);
-            v = here;
+            v = violation_at(r);
         }
     }
 }

@@ -28,6 +28,11 @@ bool verdicts_outlive_clients(const world *w, const property *const *properties,
 GPtrArray *verdicts_expected(const world *w, const property *const *properties,
                              const expectation *expectations, size_t count);
 
+/* `properties` without the safety properties that no algorithm promises and `expect` does not name.
+ * The last entry is NULL. Free the list with g_free(). */
+const property **verdicts_needed(const world *w, const property *const *properties,
+                                 const expectation *expectations, size_t count);
+
 typedef struct checker checker;
 
 /* `properties`: all that can be judged, sorted by name, NULL-ended; those of a scenario or

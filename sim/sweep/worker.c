@@ -70,7 +70,7 @@ static bool load(worker *w, uint32_t cell, uint64_t seed, GError **error)
 static void run_seed(worker *w, uint32_t cell, uint64_t seed)
 {
     GError *error = NULL;
-    run_options options = {0};
+    run_options options = {.only_needed = true};
     bool loaded = load(w, cell, seed, &error);
     const char *chaos = w->loader->grid->chaos;
     options.chaos = loaded && chaos ? chaos_kinds(chaos, &w->scenario->world) : 0;

@@ -277,7 +277,8 @@ Test (queue, the_entries_that_it_announces_pop_next) {
     }
     while (queue_count(q) > 0) {
         uint32_t items[4], seen = 0, sorted;
-        for (const queue_entry *ahead = queue_ahead(q, &sorted); seen < 4 && seen < sorted; seen++) {
+        for (const queue_entry *ahead = queue_ahead(q, &sorted); seen < 4 && seen < sorted;
+             seen++) {
             items[seen] = ahead[seen].item;
         }
         known += seen;
