@@ -374,11 +374,14 @@ static size_t stable_size(const dasim_config *config)
 
 /* ------------------------------------------------------------------------------ the language */
 
+static const char any_service[] = "SERVICE"; /* as error messages show it */
+
 static const dasim_algorithm external = {
     .magic = DASIM_MAGIC,
     .abi = DASIM_ABI,
     .size = sizeof(dasim_algorithm),
     .name = "external",
+    .provides = any_service,
     .title = "programs that read and write lines of JSON",
     .messages = (const dasim_message[]){{"LINE", LINE_MAX_SIZE}, {0}},
     .timers =
@@ -393,10 +396,10 @@ static const dasim_algorithm external = {
     .on_timer = on_timer,
 };
 
-static int make_external(lua_State *L)
+/* `service` is NULL for external { ... }, until external_choose_service() is called. */
+static int make_for_service(lua_State *L, const char *service)
 {
     static const char *const keys[] = {"command", NULL};
-    const char *service = lua_tostring(L, lua_upvalueindex(1));
     location p;
     only_in_file(L, "external");
     reader r = reader_of_argument(L, 1, "external", keys, false);
@@ -405,9 +408,9 @@ static int make_external(lua_State *L)
     data_keep_program(L, -1, &p);
     if (external_launcher < 0 && !files_missing(script_of(L)->files)) { /* a trace needs no run */
         fail_at(L, r.line,
-                "%s.external starts programs: allow it with `dasim run --programs` or `dasim "
+                "%s%sexternal starts programs: allow it with `dasim run --programs` or `dasim "
                 "sweep --programs`",
-                service);
+                service ? service : "", service ? "." : "");
     }
     external_algorithm *a = script_allocate(L, sizeof *a);
     size_t folder_size = strlen(folder) + 1;
@@ -420,11 +423,41 @@ static int make_external(lua_State *L)
     memcpy(start + folder_size, command, strlen(command));
     a->start = start;
     a->algorithm = external;
-    external_describe(service, &a->algorithm);
+    if (service) {
+        external_describe(service, &a->algorithm);
+    }
     component_maker_push(L, &a->algorithm);
     lua_newtable(L);
     lua_call(L, 1, 1);
     return 1;
+}
+
+static int make_with_service(lua_State *L)
+{
+    return make_for_service(L, lua_tostring(L, lua_upvalueindex(1)));
+}
+
+static int make_without_service(lua_State *L)
+{
+    return make_for_service(L, NULL);
+}
+
+const language_function external_functions[] = {
+    {"external", make_without_service, true},
+    {NULL},
+};
+
+void external_choose_service(lua_State *L, int line, const dasim_algorithm *a, const char *service)
+{
+    if (a->provides != any_service) {
+        return;
+    }
+    if (service == NULL || !external_describe(service, (dasim_algorithm *)(uintptr_t)a)) {
+        fail_at(L, line,
+                "external { ... } needs lock_clients or memory_clients as the workload; for other "
+                "clients, name the service: echo.external, broadcast.external, counter.external, "
+                "register.external, mutex.external, ...");
+    }
 }
 
 bool external_is_used(const scenario *s)
@@ -443,7 +476,7 @@ bool external_push_maker(lua_State *L, const char *service)
     bool known = external_describe(service, &unused);
     if (known) {
         lua_pushstring(L, service);
-        lua_pushcclosure(L, make_external, 1);
+        lua_pushcclosure(L, make_with_service, 1);
     }
     return known;
 }

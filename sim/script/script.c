@@ -246,7 +246,7 @@ static void open_language(script *s)
         workload_functions,  memory_workload_functions, request_workload_functions,
         pattern_functions,   fault_functions,           callback_functions,
         property_functions,  process_functions,         experiment_functions,
-        algorithm_functions,
+        algorithm_functions, external_functions,
     };
     lua_checkstack(s->L, 20);
     lua_pushglobaltable(s->L);

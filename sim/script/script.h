@@ -261,7 +261,7 @@ void functions_open(lua_State *L, const language_function *functions);
 extern const language_function param_functions[], network_functions[], matrix_functions[],
     workload_functions[], memory_workload_functions[], request_workload_functions[],
     pattern_functions[], fault_functions[], callback_functions[], property_functions[],
-    process_functions[], experiment_functions[];
+    process_functions[], experiment_functions[], external_functions[];
 
 /* Files that make functions from a table of their own add them to the table on top of the Lua
  * stack. */
@@ -272,6 +272,8 @@ void stack_open(lua_State *L);
 void component_maker_push(lua_State *L, const dasim_algorithm *a);
 /* The same for SERVICE.external, whose nodes are programs; false if there is none. */
 bool external_push_maker(lua_State *L, const char *service);
+/* If the algorithm is external { ... }, which names no service, it gets that of the workload. */
+void external_choose_service(lua_State *L, int line, const dasim_algorithm *a, const char *service);
 /* Pushes the table of a service that dasim does not know, if there is a module that provides it. */
 bool stack_push_service(lua_State *L, const char *name);
 /* "; did you mean mutex.NAME { ... }?" if `name` is an algorithm, else "". */
@@ -357,6 +359,8 @@ struct workload_handle {
 
 /* Pushes one. */
 workload_handle *workload_new_handle(lua_State *L, const char *name, const char *service);
+/* The service that the workload of scenario { ... } uses; NULL: any, or there is no workload. */
+const char *workload_service(const reader *r);
 /* Read and check the keys `clients` and `pick`. `number` is set if `pick` is a number. */
 void clients_read(const reader *r, const uint32_t **clients, uint32_t *count);
 void clients_check(lua_State *L, const workload_handle *h, const uint32_t *clients, uint32_t count);

@@ -470,13 +470,14 @@ static const char *common_request(const dasim_algorithm *a, const dasim_algorith
 
 /* Offers the component on top of the Lua stack to clients. There can be one component for each
  * service, but several channels, because the call of a process shows which channel it needs. */
-static void offer(lua_State *L, const location *p, scenario *out)
+static void offer(lua_State *L, const location *p, const char *workload_uses, scenario *out)
 {
     const component_handle *h = handle_at(L, -1, HANDLE_COMPONENT);
     if (h == NULL) {
         fail_value(L, -1, p, "", "an algorithm such as mutex.coordinator {}");
     }
     const dasim_algorithm *a = h->component->algorithm;
+    external_choose_service(L, h->component->line, a, workload_uses);
     for (uint32_t i = 0; i < out->world.stack_size; i++) {
         const dasim_algorithm *other = out->world.stack[i].algorithm;
         const char *common = common_service(a, other);
@@ -517,7 +518,7 @@ static void check_offers(lua_State *L, const component *c, const scenario *out)
     }
 }
 
-static void read_list(const reader *run, scenario *out)
+static void read_list(const reader *run, const char *workload_uses, scenario *out)
 {
     location p;
     size_t count = lua_rawlen(run->L, run->table);
@@ -525,7 +526,7 @@ static void read_list(const reader *run, scenario *out)
         fail_at(run->L, run->line, "run is empty; write run = mutex.NAME { ... }");
     }
     for (size_t i = 1; i <= count && reader_entry(run, i, &p); i++) {
-        offer(run->L, &p, out);
+        offer(run->L, &p, workload_uses, out);
         lua_pop(run->L, 1);
     }
     for (size_t i = 1; i <= count && reader_entry(run, i, &p); i++) {
@@ -541,9 +542,9 @@ void stack_read(const reader *r, scenario *out)
     reader_need(r, "run", "run = mutex.NAME { ... }", &p);
     if (lua_type(r->L, -1) == LUA_TTABLE) {
         reader run = reader_of_value(r->L, -1, &p, NULL, true);
-        read_list(&run, out);
+        read_list(&run, workload_service(r), out);
     } else {
-        offer(r->L, &p, out);
+        offer(r->L, &p, workload_service(r), out);
     }
     lua_pop(r->L, 1);
 }

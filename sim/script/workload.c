@@ -98,6 +98,17 @@ void pick_check(lua_State *L, const workload_handle *h, load_pick pick, uint32_t
     }
 }
 
+const char *workload_service(const reader *r)
+{
+    location p;
+    if (!reader_get(r, "workload", &p)) {
+        return NULL;
+    }
+    const workload_handle *h = handle_at(r->L, -1, HANDLE_WORKLOAD);
+    lua_pop(r->L, 1);
+    return h ? h->service : NULL;
+}
+
 void workload_read(const reader *r, scenario *out)
 {
     location p;
