@@ -495,4 +495,16 @@ __attribute__((noreturn)) static inline void dasim_leave(dasim_node *self, const
     self->api->leave(self, reason);
 }
 
+/* For foreign modules. A library can contain calls that this module never reaches, for example of
+ * fopen(). dasim accepts the module if one of its files has a line for each such function, outside
+ * of all functions: DASIM_NEVER_CALLED(fopen); If the library does call it, the run ends. */
+#define DASIM_NEVER_CALLED(function)                                                               \
+    void dasim_unexpected_call(const char *name);                                                  \
+    void dasim_instead_of_##function(void) __asm__(#function);                                     \
+    void dasim_instead_of_##function(void)                                                         \
+    {                                                                                              \
+        dasim_unexpected_call(#function);                                                          \
+    }                                                                                              \
+    _Static_assert(true, "a semicolon follows")
+
 #endif

@@ -42,3 +42,13 @@ void __stack_chk_fail(void)
 {
     dasim_leave(node(), "it wrote past the end of a local variable");
 }
+
+/* DASIM_NEVER_CALLED() has replaced the function with this name. */
+void dasim_unexpected_call(const char *name);
+void dasim_unexpected_call(const char *name)
+{
+    char text[160];
+    snprintf(text, sizeof text, "it called %s(), although the module has DASIM_NEVER_CALLED(%s)",
+             name, name);
+    dasim_leave(node(), text);
+}

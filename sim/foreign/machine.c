@@ -5,6 +5,7 @@
 #define _GNU_SOURCE
 #include "foreign/internal.h"
 
+#include <locale.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/random.h>
@@ -145,6 +146,14 @@ char *secure_getenv(const char *name)
 {
     (void)name;
     return NULL;
+}
+
+/* Libraries that read or write numbers ask for the decimal point. The locale is always "C". */
+struct lconv *localeconv(void)
+{
+    static char point[] = ".", none[] = "";
+    static struct lconv numbers = {.decimal_point = point, .thousands_sep = none, .grouping = none};
+    return &numbers;
 }
 
 /* Each node is a machine with one process. */

@@ -12,9 +12,11 @@
 
 enum { TEXT_MAX = 4096 };
 
-static char streams[2];
+static char streams[3];
 FILE *stdout = (FILE *)(void *)&streams[0];
 FILE *stderr = (FILE *)(void *)&streams[1];
+/* Nothing can read it. But the linker fails if a library mentions that of the machine. */
+FILE *stdin = (FILE *)(void *)&streams[2];
 
 static void end_line(void)
 {

@@ -39,6 +39,8 @@ enum { DT_RELRSZ = 35, DT_RELR = 36 };
 #define USE_FOREIGN_FLAGS "link it with the flags of `pkg-config --libs dasim-foreign`"
 #define BUILD_FOREIGN                                                                              \
     "build it with `pkg-config --cflags dasim-foreign` and `pkg-config --libs dasim-foreign`"
+#define OMIT_WEAK_SYMBOLS                                                                          \
+    ". If the library can do without it, link with -Wl,-z,nodynamic-undefined-weak"
 
 typedef struct report {
     const char *file;
@@ -229,7 +231,9 @@ static bool inspect_symbol(const report *r, const elf_file *e, uint64_t i)
     }
     if (i > 0 && *name != '\0' && r->is_foreign) {
         const char *reason = foreign_call_refusal(name);
-        return reason == NULL || refuse(r, "the module needs %.80s: %s", name, reason);
+        bool is_weak = ELF64_ST_BIND(symbol->st_info) == STB_WEAK;
+        return reason == NULL || refuse(r, "the module needs %.80s: %s%s", name, reason,
+                                        is_weak ? OMIT_WEAK_SYMBOLS : "");
     }
     return INSTRUMENTED || i == 0 || *name == '\0' ||
            refuse(r, "the module uses %.80s, but it may call only the functions of dasim.h%s", name,
@@ -254,6 +258,52 @@ static bool inspect_symbols(const report *r, const elf_file *e, bool all)
         }
     }
     return true;
+}
+
+static int by_name(const void *first, const void *second)
+{
+    return strcmp(*(const char *const *)first, *(const char *const *)second);
+}
+
+/* The functions that a foreign module needs but may not call, sorted: linkers differ in order. */
+static GPtrArray *refused_calls(const elf_file *e)
+{
+    GPtrArray *names = g_ptr_array_new();
+    for (uint32_t i = 1; i < e->symbol_count; i++) {
+        const ElfW(Sym) *symbol = elf_symbol(e, i);
+        const char *name = symbol ? elf_string(e, symbol->st_name) : NULL;
+        if (name && *name != '\0' && symbol->st_shndx == SHN_UNDEF && !is_explained_later(e, i) &&
+            foreign_call_refusal(name)) {
+            g_ptr_array_add(names, (void *)(uintptr_t)name);
+        }
+    }
+    g_ptr_array_sort(names, by_name);
+    return names;
+}
+
+/* Names all of them, because a library often contains many calls that the module never reaches. */
+static bool inspect_foreign_calls(const report *r, const elf_file *e)
+{
+    enum { NAMES_MAX = 50 };
+    if (!r->is_foreign) {
+        return true;
+    }
+    GPtrArray *names = refused_calls(e);
+    GString *others = g_string_new(NULL);
+    for (guint i = 1; i < MIN(names->len, NAMES_MAX); i++) {
+        g_string_append_printf(others, "%s%.40s", i == 1 ? " The module also needs " : ", ",
+                               (const char *)names->pdata[i]);
+    }
+    g_string_append(others, names->len > NAMES_MAX ? " and more" : "");
+    const char *first = names->len > 0 ? names->pdata[0] : NULL;
+    bool good = first == NULL ||
+                refuse(r,
+                       "the module needs %.80s: %s. For each function that the library never "
+                       "calls here, write a line such as DASIM_NEVER_CALLED(%.80s);%s",
+                       first, foreign_call_refusal(first), first, others->str);
+    g_string_free(others, TRUE);
+    g_ptr_array_free(names, TRUE);
+    return good;
 }
 
 /* The dynamic linker writes an address of the module to `place`. */
@@ -348,8 +398,8 @@ bool inspect_module(const char *file, const void *bytes, size_t size, GError **e
         return refuse_damage(&r);
     }
     r.is_foreign = is_foreign(&e);
-    return inspect_end(&r, &e) && inspect_symbols(&r, &e, false) && inspect_entries(&r, &e) &&
-           inspect_memory(&r, &e) && inspect_symbols(&r, &e, true) &&
+    return inspect_end(&r, &e) && inspect_foreign_calls(&r, &e) && inspect_symbols(&r, &e, false) &&
+           inspect_entries(&r, &e) && inspect_memory(&r, &e) && inspect_symbols(&r, &e, true) &&
            inspect_relocations(&r, &e, DT_RELA, DT_RELASZ) &&
            inspect_relocations(&r, &e, DT_JMPREL, DT_PLTRELSZ) && inspect_packed(&r, &e);
 }

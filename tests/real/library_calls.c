@@ -1,8 +1,10 @@
 /* Calls functions of the C library whose results would depend on the machine, on other nodes or on
  * dasim itself. Each assertion is what a library can expect. */
+#include <arpa/inet.h>
 #include <assert.h>
 #include <dasim.h>
 #include <errno.h>
+#include <locale.h>
 #include <math.h>
 #include <pthread.h>
 #include <stdio.h>
@@ -37,6 +39,15 @@ static void check_dates(void)
     assert(strcmp(ctime(&moment), "Thu Feb 29 12:34:56 2024\n") == 0);
 }
 
+static void check_texts(void)
+{
+    char text[INET_ADDRSTRLEN];
+    struct in_addr address;
+    assert(inet_pton(AF_INET, "10.0.0.7", &address) == 1);
+    assert(strcmp(inet_ntop(AF_INET, &address, text, sizeof text), "10.0.0.7") == 0);
+    assert(strcmp(localeconv()->decimal_point, ".") == 0);
+}
+
 static void check_locks(void)
 {
     pthread_mutexattr_t type;
@@ -56,6 +67,7 @@ static void on_boot(dasim_node *self, bool recovering)
     assert(errno == 0);
     check_random_numbers();
     check_dates();
+    check_texts();
     check_locks();
     assert(strcmp(strtok(words, ","), "one") == 0);
     assert(pow(2, 0.5) * pow(2, 0.5) - 2 < 1e-15 && log10(1000) == 3 && exp(0) == 1);

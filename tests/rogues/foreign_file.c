@@ -1,7 +1,9 @@
 /* A foreign module that opens a file.
  *
  * refused: the module needs fopen: there are no files; keep what must survive a crash in the
- *   stable storage
+ *   stable storage.
+ *   For each function that the library never calls here, write a line such as
+ *   DASIM_NEVER_CALLED(fopen);
  * foreign: yes
  */
 #include <dasim.h>

@@ -1,6 +1,8 @@
 /* A foreign module that starts a program.
  *
- * refused: the module needs system: a node has no other processes and no signals
+ * refused: the module needs system: a node has no other processes and no signals.
+ *   For each function that the library never calls here, write a line such as
+ *   DASIM_NEVER_CALLED(system);
  * foreign: yes
  */
 #include <dasim.h>

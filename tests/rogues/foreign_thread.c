@@ -1,6 +1,8 @@
 /* A foreign module that starts a thread.
  *
- * refused: the module needs pthread_create: threads cannot run here
+ * refused: the module needs pthread_create: threads cannot run here.
+ *   For each function that the library never calls here, write a line such as
+ *   DASIM_NEVER_CALLED(pthread_create);
  * foreign: yes
  */
 #include <dasim.h>

@@ -1,7 +1,9 @@
 /* A foreign module that calls a function about which dasim knows nothing.
  *
  * refused: the module needs getloadavg: dasim does not know whether it does the same in each
- *   run
+ *   run.
+ *   For each function that the library never calls here, write a line such as
+ *   DASIM_NEVER_CALLED(getloadavg);
  * foreign: yes
  */
 #include <dasim.h>
