@@ -10,9 +10,10 @@
 #define MODULE_FAILED "a module failed"
 
 enum {
-    REASON_MAX = 120, /* characters */
-    LINES_MAX = 40,   /* of a small scenario */
-    GROUPS_MAX = 12   /* in a terminal */
+    REASON_MAX = 120,        /* characters */
+    MODULE_REASON_MAX = 300, /* characters */
+    LINES_MAX = 40,          /* of a small scenario */
+    GROUPS_MAX = 12          /* in a terminal */
 };
 
 /* Similar violations or failures; the strings are those of the run with the fewest records. */
@@ -137,6 +138,13 @@ static void find_small_scenario(failure_group *g, const analysis *a, const analy
     g->small = g_string_free(command, FALSE);
 }
 
+/* A crash of a module has a record. If a whole worker has crashed, the reason is only a signal. */
+static bool is_module_failure(const failure_group *g)
+{
+    return g_str_equal(g->what, MODULE_FAILED) ||
+           (g_str_equal(g->what, "crashed") && strstr(g->reason, ", after record "));
+}
+
 static void find_small(failure_group *g, const analysis *a, const analysis_cell *c, uint64_t seed)
 {
     static const char violated[] = " violated";
@@ -144,7 +152,7 @@ static void find_small(failure_group *g, const analysis *a, const analysis_cell 
         char *name = g_strndup(g->what, strlen(g->what) - strlen(violated));
         find_small_scenario(g, a, c, name, seed);
         g_free(name);
-    } else if (g_str_equal(g->what, MODULE_FAILED)) {
+    } else if (is_module_failure(g)) {
         find_small_scenario(g, a, c, NULL, seed);
     }
 }
@@ -205,12 +213,14 @@ static int by_count(const void *first, const void *second)
 
 /* ----------------------------------------------------------------------------------- printing */
 
-static char *shortened(const char *reason)
+/* The reason why a module has failed is at the end of its text, and so are the functions. */
+static char *short_reason(const failure_group *g)
 {
-    if (g_utf8_strlen(reason, -1) <= REASON_MAX) {
-        return g_strdup(reason);
+    glong max = is_module_failure(g) ? MODULE_REASON_MAX : REASON_MAX;
+    if (g_utf8_strlen(g->reason, -1) <= max) {
+        return g_strdup(g->reason);
     }
-    char *begin = g_utf8_substring(reason, 0, REASON_MAX);
+    char *begin = g_utf8_substring(g->reason, 0, max);
     char *text = g_strconcat(begin, " ...", NULL);
     g_free(begin);
     return text;
@@ -232,7 +242,7 @@ static void append_table(const GPtrArray *groups, GString *out)
         const failure_group *g = groups->pdata[i];
         text_table_take(t, g_strdup_printf("%" PRIu64, g->count));
         text_table_add(t, g->what);
-        text_table_take(t, shortened(g->reason));
+        text_table_take(t, short_reason(g));
         text_table_take(t, g->record > 0 ? g_strdup_printf("%" PRId64, g->record) : g_strdup("-"));
         text_table_take_as(t, TEXT_CELL_CODE, g_strdup(g->command));
         if (has_small) {
@@ -270,7 +280,7 @@ static void append_list(const GPtrArray *groups, GString *out)
 {
     for (guint i = 0; i < groups->len && i < GROUPS_MAX; i++) {
         const failure_group *g = groups->pdata[i];
-        char *reason = shortened(g->reason);
+        char *reason = short_reason(g);
         g_string_append_printf(out, "  %" PRIu64 " run%s: %s", g->count, g->count == 1 ? "" : "s",
                                g->what);
         if (g->record > 0) {

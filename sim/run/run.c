@@ -571,7 +571,9 @@ static void finish(execution *x)
         checker_free(x->measures);
         forget_short_end(r);
         const GError *error = scenario_callback_error(x->scenario);
-        if (error) { /* perhaps of a property that was checked only now */
+        /* Perhaps of a property that was checked only now. If a module has failed, that is the
+         * cause: for example, the nodes after it have not started and have no state. */
+        if (error && r->status != RUN_CHECK && r->status != RUN_CRASH) {
             end_by_scenario(x, error);
         }
     }
