@@ -6,6 +6,14 @@
 
 enum { BODY_MAX = 65536 };
 
+/* The flags of modules fill each local variable with a pattern. For a buffer of BODY_MAX bytes,
+ * this would take a quarter of the time of a run. */
+#if __has_attribute(uninitialized)
+#define NOT_FILLED __attribute__((uninitialized))
+#else
+#define NOT_FILLED
+#endif
+
 typedef struct vote_request {
     uint64_t term, last_index, last_term;
     uint32_t candidate, pre_vote, disrupt, unused;
@@ -164,7 +172,7 @@ static int send_message(struct raft_io *io, struct raft_io_send *request,
     if (m->server_address == NULL) {
         dasim_leave(self, "the library sends a message to server 0, and its address is NULL");
     }
-    _Alignas(8) unsigned char body[BODY_MAX];
+    _Alignas(8) unsigned char body[BODY_MAX] NOT_FILLED;
     size_t size = pack(body, m);
     dasim_send(self, (uint32_t)m->server_id - 1, m->type - 1u, body, size);
     sent *s = malloc(sizeof *s), **end = &all_sent;
