@@ -60,10 +60,12 @@ void queue_front_reserve(queue *q, uint32_t capacity)
 }
 
 /* Puts the entry into the sorted entries from `first` to before `end`, after all that are less or
- * equal. Two loops are faster than one that compares keys: times are seldom equal. */
-static ALWAYS_INLINE void insert_sorted(const queue_entry *first, queue_entry *end, queue_entry e)
+ * equal. Two loops are faster than one that compares keys: times are seldom equal. `has_stop`:
+ * the entry before `first` is not later than `e`. */
+static ALWAYS_INLINE void insert_sorted(const queue_entry *first, queue_entry *end, queue_entry e,
+                                        bool has_stop)
 {
-    for (; end > first && end[-1].at > e.at; end--) {
+    for (; (has_stop || end > first) && end[-1].at > e.at; end--) {
         *end = end[-1];
     }
     for (; end > first && UNLIKELY(end[-1].at == e.at) && end[-1].tie > e.tie; end--) {
@@ -81,7 +83,7 @@ static void front_insert(queue *q, queue_entry e)
         q->front_first = 0;
         queue_front_reserve(q, q->front_end + 1);
     }
-    insert_sorted(q->front + q->front_first, q->front + q->front_end++, e);
+    insert_sorted(q->front + q->front_first, q->front + q->front_end++, e, false);
 }
 
 /* Moves the front back into buckets, except entries below the new floor. */
@@ -103,7 +105,7 @@ static void sort_front(queue *q)
 {
     queue_entry *first = q->front, *end = first + q->front_end;
     for (queue_entry *next = first; next < end; next++) {
-        insert_sorted(first, next, *next);
+        insert_sorted(first, next, *next, false);
     }
 }
 
@@ -315,10 +317,11 @@ void queue_push(queue *q, queue_entry entry)
 {
     uint32_t first = q->front_first, end = q->front_end;
     bool has_room = first < end && end - first < FRONT_SPILL && end < q->front_capacity;
-    if (has_room && q->limited && key_of(entry) <= q->limit) {
+    bool has_stop = first > 0; /* the entry before the first one has been popped */
+    if (has_room && has_stop && q->limited && key_of(entry) <= q->limit) {
         q->count++;
         q->front_end++;
-        insert_sorted(q->front + first, q->front + end, entry);
+        insert_sorted(q->front + first, q->front + end, entry, true);
     } else {
         push_anywhere(q, entry);
     }

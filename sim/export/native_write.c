@@ -15,7 +15,11 @@
 
 #include <zstd.h>
 
-enum { FRAMES = 3, COMPRESSION = 1 };
+enum { FRAMES = 3 };
+
+/* With level 1 and shorter matches, a trace is a sixth smaller, but takes half as long again to
+ * compress. */
+enum { COMPRESSION_LEVEL = -1, SHORTEST_MATCH = 7 /* bytes */ };
 
 typedef struct raw_frame {
     frame_header header; /* kind, first and count */
@@ -47,8 +51,8 @@ static void write_frame(native_writer *x, const raw_frame *frame)
 {
     size_t max = ZSTD_compressBound(frame->bytes.size);
     blob_reserve(&x->packed, FRAME_HEADER + max + FRAME_CHECKSUM);
-    size_t size = ZSTD_compressCCtx(x->compressor, x->packed.bytes + FRAME_HEADER, max,
-                                    frame->bytes.bytes, frame->bytes.size, COMPRESSION);
+    size_t size = ZSTD_compress2(x->compressor, x->packed.bytes + FRAME_HEADER, max,
+                                 frame->bytes.bytes, frame->bytes.size);
     g_assert(!ZSTD_isError(size));
     frame_header header = frame->header;
     header.magic = FRAME_MAGIC;
@@ -128,6 +132,8 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     x->file = file;
     x->compressor = ZSTD_createCCtx();
     g_assert(x->compressor != NULL);
+    ZSTD_CCtx_setParameter(x->compressor, ZSTD_c_compressionLevel, COMPRESSION_LEVEL);
+    ZSTD_CCtx_setParameter(x->compressor, ZSTD_c_minMatch, SHORTEST_MATCH);
     x->full = g_async_queue_new();
     x->empty = g_async_queue_new();
     for (int i = 1; i < FRAMES; i++) {

@@ -126,6 +126,16 @@ double run_seconds(const bench_run *what, uint64_t *records)
     return took;
 }
 
+void remove_output(const char *file)
+{
+    static const char *const ends[] = {"", "-wal", "-shm"};
+    for (size_t i = 0; i < G_N_ELEMENTS(ends); i++) {
+        char *name = g_strconcat(file, ends[i], NULL);
+        remove(name);
+        g_free(name);
+    }
+}
+
 char *in_build(const char *name)
 {
     return g_build_filename(build_folder, name, NULL);
@@ -142,7 +152,7 @@ int main(int argc, char **argv)
         {"starts", measure_starts},   {"processes", measure_processes},
         {"sweeps", measure_sweeps},   {"confinement", measure_confinement},
         {"exports", measure_exports}, {"search", measure_search},
-        {"foreign", measure_foreign},
+        {"foreign", measure_foreign}, {"before", measure_before},
     };
     if (argc < 3) {
         fprintf(stderr, "usage: bench BUILD JSON [PART]...\n");

@@ -50,6 +50,7 @@ double bare_event_ns(uint64_t pending);
 /* The build folder, and files in it. The result belongs to the caller. */
 extern const char *build_folder;
 char *in_build(const char *name);
+void remove_output(const char *file); /* and the files that SQLite keeps beside it */
 
 /* Prints how much longer an event of PHOLD takes in other simulators than `event_ns`; peers.c. */
 void compare_peers(uint32_t nodes, double event_ns);
@@ -66,5 +67,6 @@ void measure_confinement(void); /* confinement.c */
 void measure_exports(void);     /* exports.c */
 void measure_search(void);      /* search.c */
 void measure_foreign(void);     /* foreign.c */
+void measure_before(void);      /* before.c */
 
 #endif

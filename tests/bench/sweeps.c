@@ -3,7 +3,6 @@
 
 #include "sweep/sweep.h"
 
-#include <glib/gstdio.h>
 #include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,16 +26,6 @@ static void bind_to(int processors)
     sched_setaffinity(0, sizeof set, &set);
 }
 
-static void remove_database(const char *database)
-{
-    static const char *const ends[] = {"", "-wal", "-shm"};
-    for (size_t i = 0; i < G_N_ELEMENTS(ends); i++) {
-        char *name = g_strconcat(database, ends[i], NULL);
-        g_unlink(name);
-        g_free(name);
-    }
-}
-
 /* Runs a second; processor time of a run in *run_us. */
 static double sweep_once(const char *const *path, const char *database, uint32_t jobs,
                          double *run_us)
@@ -47,7 +36,7 @@ static double sweep_once(const char *const *path, const char *database, uint32_t
     grid_set_seeds(g, seeds, NULL);
     sweep_options o =
         {.file = file, .grid = g, .path = path, .database = database, .jobs = jobs, .shards = 1};
-    remove_database(database);
+    remove_output(database);
     double before = processor_time();
     gint64 begin = g_get_monotonic_time();
     sweep_run(&o, &s);
@@ -61,7 +50,7 @@ static double sweep_once(const char *const *path, const char *database, uint32_t
     sweep_clear(&s);
     grid_free(g);
     g_free(seeds);
-    remove_database(database);
+    remove_output(database);
     return RUNS / seconds;
 }
 

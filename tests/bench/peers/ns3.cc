@@ -1,5 +1,4 @@
-// PHOLD as in ../modules/phold.c, with the scheduler and the random variables of ns-3 alone: no
-// packets, links or digest.
+// PHOLD (../modules/phold.c) with only the scheduler and the random variables of ns-3.
 #include <ctime>
 #include <iostream>
 #include <vector>

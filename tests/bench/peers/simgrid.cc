@@ -1,5 +1,4 @@
-// PHOLD as in ../modules/phold.c, with actors and mailboxes of SimGrid; each link has a latency of
-// 1 ms.
+// PHOLD (../modules/phold.c) with actors and mailboxes of SimGrid, and latencies of 1 ms.
 #include <ctime>
 #include <iostream>
 #include <random>
