@@ -145,6 +145,9 @@ STAMP := $(BUILD_DIR)/flags
 # $(call accepts,FLAG): the flag if the compiler knows it.
 accepts = $(shell echo | $(CC) -Werror $(1) -x c -c -o /dev/null - 2>/dev/null && echo '$(1)')
 
+# Before the goals, which need the name of its result.
+include sim/live/live.mk
+
 # ------------------------------------------------------------------------------------- goals
 .PHONY: all live lecture demo certificates figures test test-browser contact-sheets lint format bench mpi soak fuzz coverage install uninstall clean help FORCE
 all: $(PROGRAM) $(MODULES) $(MODULE_ARCHIVE) $(FOREIGN_ARCHIVE) $(FOREIGN_LAST) $(ARCHIVE) \
@@ -442,8 +445,6 @@ $(BUILD_DIR)/module-sources: FORCE
 	@mkdir -p $(@D); printf '%s\n' $(ALGORITHMS) $(ALGORITHM_PARTS) >$@.new; \
 	    if cmp -s $@.new $@; then rm $@.new; \
 	    else rm -rf '$(BUILD_DIR)/modules' && mv $@.new $@; fi
-
-include sim/live/live.mk
 
 FORCE:
 

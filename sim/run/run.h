@@ -42,9 +42,8 @@ typedef struct run_observer {
 typedef struct run_options {
     const run_observer *observers; /* at most RUN_OBSERVERS_MAX */
     size_t observer_count;
-    bool without_results; /* compute only the digest, but no metrics and no verdicts */
-    bool
-        only_needed; /* judge only the properties of verdicts_needed(): the exit status is the same */
+    bool without_results;   /* compute only the digest, but no metrics and no verdicts */
+    bool only_needed;       /* judge only verdicts_needed(); the exit status is the same */
     uint64_t restore_after; /* after this many events, save the world, restore it into a new one and
                              * continue there; 0: never. For tests and `dasim verify` */
     uint32_t chaos;         /* bits: kinds of random faults (drive/chaos.h); 0: none */
