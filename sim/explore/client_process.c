@@ -42,6 +42,7 @@ static bool add_action(recording *r, const operation *o)
     client_action a =
         lock_action(r->world, o->object, o->kind == OPERATION_UNLOCK, r->time, "sleep");
     uint64_t position = scenario_process_exact_position(r->scenario, r->process);
+    a.op = a.acquires && o->value != 0 ? DASIM_ACQUIRE_SHARED : a.op;
     a.gap = r->gap;
     r->time = (time_bounds){0, 0};
     r->gap = gap_after(r, o->kind == OPERATION_UNLOCK ? 0 : INT64_MAX, false);
@@ -61,7 +62,7 @@ static bool take_operation(recording *r, const operation *o)
     case OPERATION_NOTE:
         return true;
     case OPERATION_LOCK:
-        return o->value == 0 && o->timeout < 0 ? add_action(r, o) : refuse(r, "locks with options");
+        return o->timeout < 0 ? add_action(r, o) : refuse(r, "locks with a timeout");
     case OPERATION_UNLOCK:
         return add_action(r, o);
     case OPERATION_FAIL:

@@ -4,6 +4,7 @@
 
 #include "explore/interval.h"
 
+#include <dasim.h>
 #include <stdbool.h>
 
 enum { CLIENT_RESOURCES_MAX = 32, CLIENT_ARGUMENT_MAX = 96 /* bytes */ };
@@ -39,6 +40,12 @@ typedef struct client_program {
     time_bounds start;     /* before the time of the first action; 0: none */
     interval first;        /* both together, in ticks, if there is a `start` */
 } client_program;
+
+/* Does the client request a resource that it can share with other readers? */
+static inline bool client_action_reads(const client_action *a)
+{
+    return a->acquires && a->op == DASIM_ACQUIRE_SHARED;
+}
 
 /* The first action after this one and those that the client can do instead. */
 static inline uint32_t client_program_after(const client_program *p, uint32_t index)

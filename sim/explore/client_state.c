@@ -64,6 +64,8 @@ bool client_act(client *c, const client_program *p, uint32_t action)
     uint32_t bit = UINT32_C(1) << a->resource;
     bool has_lost = a->releases && !(c->held & bit);
     c->held &= a->releases ? ~bit : UINT32_MAX;
+    c->reads &= a->releases ? ~bit : UINT32_MAX;
+    c->reads |= client_action_reads(a) ? bit : 0;
     c->next = action;
     if (a->answer != 0) {
         c->waits = 1;
@@ -86,6 +88,7 @@ void client_hear_lock(client *c, const client_program *p, uint32_t op, uint32_t 
         go_on(c, p);
     } else if (op == DASIM_LOST && (c->held & bit)) {
         c->held &= ~bit;
+        c->reads &= ~bit;
         if (p->has_entries) {
             go_to(c, p, 0);
         }

@@ -15,6 +15,7 @@ typedef struct client {
     uint32_t next;   /* index of its next action, or of the one for which it waits */
     uint32_t rounds; /* that are left, see client_program; 0: it does nothing more */
     uint32_t held;   /* a bit for each resource */
+    uint32_t reads;  /* the same for those that it holds or requests as a reader */
     uint32_t waits;  /* 1: for the answer to its request */
     interval wait;   /* until it acts */
     uint32_t has_called, leader, led; /* see node_view */

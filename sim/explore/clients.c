@@ -96,9 +96,24 @@ static const char *fault_of(const scenario *s, const lock_clients_config *c)
     if (s->world.resources > 1 || c->together > 1) {
         return "its `lock_clients` use more than one resource; use processes";
     }
-    return c->shared > 0 ? "its clients share the lock"
-           : c->isolated ? "its clients are `isolated`"
-                         : NULL;
+    return c->isolated ? "its clients are `isolated`" : NULL;
+}
+
+/* One entry: as a writer or as a reader, as far as the scenario allows both. */
+static GArray *entry_actions(const world *w, const lock_clients_config *c)
+{
+    GArray *actions = new_actions();
+    client_action a = lock_action(w, 0, false, bounds_of(&c->think), "think");
+    if (c->shared < UINT64_MAX) {
+        g_array_append_val(actions, a);
+    }
+    if (c->shared > 0) {
+        a.op = DASIM_ACQUIRE_SHARED;
+        a.is_other = actions->len > 0;
+        g_array_append_val(actions, a);
+    }
+    a = lock_action(w, 0, true, bounds_of(&c->hold), "hold");
+    return g_array_append_val(actions, a);
 }
 
 static const char *read_lock_clients(const scenario *s, const world *w, uint32_t entries,
@@ -109,19 +124,14 @@ static const char *read_lock_clients(const scenario *s, const world *w, uint32_t
     if (problem) {
         return problem;
     }
-    const client_action actions[] = {lock_action(w, 0, false, bounds_of(&c->think), "think"),
-                                     lock_action(w, 0, true, bounds_of(&c->hold), "hold")};
     bool is_endless = c->entries == 0 || c->entries >= UINT32_MAX;
+    uint32_t rounds = entries ? entries : is_endless ? UINT32_MAX : (uint32_t)c->entries;
     for (uint32_t i = 0; i < s->world.nodes; i++) {
         if (lock_clients_has_client(c, i)) {
-            programs[i] = (client_program){.actions = g_memdup2(actions, sizeof actions),
-                                           .count = G_N_ELEMENTS(actions),
-                                           .rounds = entries      ? entries
-                                                     : is_endless ? UINT32_MAX
-                                                                  : (uint32_t)c->entries,
-                                           .start = bounds_of(&c->start),
-                                           .has_entries = true,
-                                           .returns = RETURN_TO_ENTRY};
+            set_program(&programs[i], entry_actions(w, c), rounds);
+            programs[i].start = bounds_of(&c->start);
+            programs[i].has_entries = true;
+            programs[i].returns = RETURN_TO_ENTRY;
         }
     }
     return NULL;

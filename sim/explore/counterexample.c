@@ -147,7 +147,8 @@ static int64_t handled_at(const exploration *x, const schedule *t, guint i)
 
 /* ---------------------------------------------------------------------------------- the clients */
 
-static void append_call(GString *out, int64_t *now, int64_t at, const char *call, uint32_t resource)
+static void append_call(GString *out, int64_t *now, int64_t at, const char *call, uint32_t resource,
+                        bool reads)
 {
     if (at > *now) {
         g_string_append(out, " p:sleep(");
@@ -155,7 +156,8 @@ static void append_call(GString *out, int64_t *now, int64_t at, const char *call
         g_string_append_c(out, ')');
     }
     *now = at;
-    g_string_append_printf(out, " p:%s(%" G_GUINT32_FORMAT ")", call, resource);
+    g_string_append_printf(out, " p:%s(%" G_GUINT32_FORMAT "%s)", call, resource,
+                           reads ? ", { shared = true }" : "");
 }
 
 /* The request, if the client makes one in this step; else NULL. */
@@ -177,7 +179,8 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
         const search_step *s = step_at(x, i);
         const client_action *a = s->node == node ? action_at(x, s) : NULL;
         if (a && (a->acquires || a->releases)) {
-            append_call(out, &now, t->at[i], a->releases ? "unlock" : "lock", a->resource);
+            append_call(out, &now, t->at[i], a->releases ? "unlock" : "lock", a->resource,
+                        client_action_reads(a));
             acts = true;
             held &= ~(a->releases << a->resource);
         }
@@ -193,7 +196,7 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
         return acts;
     }
     for (; held != 0; held &= held - 1) {
-        append_call(out, &now, t->at[to], "unlock", (uint32_t)__builtin_ctz(held));
+        append_call(out, &now, t->at[to], "unlock", (uint32_t)__builtin_ctz(held), false);
     }
     return acts;
 }

@@ -33,7 +33,7 @@ static bool can_bypass(const exploration *x)
         const client_program *p = &x->clients[i];
         uint64_t entries = 0;
         for (uint32_t k = 0; k < p->count; k++) {
-            entries += p->actions[k].acquires;
+            entries += p->actions[k].acquires && !p->actions[k].is_other;
         }
         /* An entry that a crash has ended begins again. */
         can |= entries * p->rounds + (entries > 0 ? x->options.restarts : 0) > 2;

@@ -95,16 +95,17 @@ uint16_t state_waiting(const search_options *o, const node_steps *s, const uint3
     return (uint16_t)nodes;
 }
 
-/* Do two clients hold the same resource? */
+/* Do two clients hold the same resource, and not both as readers? */
 static bool has_overlap(const node_steps *s, const uint32_t *row, uint32_t n)
 {
-    uint32_t held = 0, twice = 0;
+    uint32_t held = 0, twice = 0, written = 0;
     for (uint32_t i = 0; i < n; i++) {
-        uint32_t own = node_steps_view(s, row[i])->held;
-        twice |= held & own;
-        held |= own;
+        const node_view *v = node_steps_view(s, row[i]);
+        twice |= held & v->held;
+        held |= v->held;
+        written |= v->held & ~v->reads;
     }
-    return twice != 0;
+    return (twice & written) != 0;
 }
 
 static bool has_two_leaders(const node_steps *s, const uint32_t *row, uint32_t n)
@@ -155,14 +156,21 @@ static bool has_two_tokens(const node_steps *s, const channels *c, const uint32_
     return false;
 }
 
-/* Has a node received a resource for which another waits whose request happened before? */
+static bool are_readers(const node_steps *s, uint32_t node, uint32_t other, uint32_t resource)
+{
+    return (node_steps_view(s, node)->reads & node_steps_view(s, other)->reads) >> resource & 1;
+}
+
+/* Has a node received a resource for which another waits whose request happened before? A reader
+ * may overtake another reader. */
 static bool has_overtaken(const node_steps *s, const uint32_t *row, uint32_t n)
 {
     for (uint32_t i = 0; i < n * n; i++) {
         const node_marks *a = node_steps_marks(s, row[i / n]), *b = node_steps_marks(s, row[i % n]);
         uint32_t other = i % n;
         if (a->holds && b->waits && a->order.resource == b->order.resource &&
-            b->order.before[other] <= a->order.before[other]) {
+            b->order.before[other] <= a->order.before[other] &&
+            !are_readers(s, row[i / n], row[other], a->order.resource)) {
             return true;
         }
     }

@@ -46,6 +46,7 @@ static void append_action(const exploration *x, const client_action *a, uint32_t
                            a->releases ? "releases" : "requests");
     if (a->acquires || a->releases) {
         append_resource(x, a, text);
+        g_string_append(text, client_action_reads(a) ? " as a reader" : "");
         return;
     }
     const record r = {.kind = RECORD_REQUEST,

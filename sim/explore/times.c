@@ -243,7 +243,9 @@ void times_append(const times *t, const client_program *clients, GString *text)
     }
     for (uint32_t k = 0; first < t->nodes && k < clients[first].count; k++) {
         const client_action *a = &clients[first].actions[k];
-        g_string_append(text, ", ");
-        append_bounds(&a->time, a->name, text);
+        if (!a->is_other) {
+            g_string_append(text, ", ");
+            append_bounds(&a->time, a->name, text);
+        }
     }
 }

@@ -378,7 +378,7 @@ static void expect_refused(const char *text, const char *reason)
 Test (explore, refuses_what_it_cannot_cover) {
     expect_refused(RUN
                    "processes = { process(0, function(p) p:lock(0, { timeout = \"1s\" }) end) } }",
-                   "process p1 locks with options (line 1)");
+                   "process p1 locks with a timeout (line 1)");
     expect_refused(RUN "processes = { process(0, function(p)\n"
                        "if p:now() > 1 * ms then p:lock(0) end end) } }",
                    "process p1 uses the time, random numbers or act()");

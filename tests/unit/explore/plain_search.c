@@ -14,7 +14,7 @@ typedef struct window {
 } window;
 
 typedef struct plain_node {
-    uint32_t action, rounds_left, is_waiting, is_holding, is_up, is_paused;
+    uint32_t action, rounds_left, is_waiting, is_holding, is_reading, is_up, is_paused;
     window acts;    /* the client */
     window resumes; /* the node, if it is paused */
     unsigned char bytes[NODE_MAX];
@@ -156,9 +156,10 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
     if (a && component == a->component && op == a->answer &&
         memcmp(arg, a->argument, a->same) == 0) {
         n->is_holding |= a->acquires;
+        n->is_reading |= a->acquires && a->op == DASIM_ACQUIRE_SHARED;
         go_on(p, n);
     } else if (component == p->component && op == DASIM_LOST && n->is_holding) {
-        n->is_holding = 0;
+        n->is_holding = n->is_reading = 0;
         go_to(p, n, 0);
     }
 }
@@ -273,7 +274,7 @@ static void keep(plain *p)
 static void end_client(plain *p, plain_node *n)
 {
     uint32_t left = p->options->restarts > 0 ? n->rounds_left : 0;
-    n->is_up = n->rounds_left = n->is_holding = n->is_paused = 0;
+    n->is_up = n->rounds_left = n->is_holding = n->is_reading = n->is_paused = 0;
     n->resumes = (window){0, 0};
     go_to(p, n, 0);
     n->rounds_left = left;
@@ -347,6 +348,7 @@ static void step_client(plain *p, const plain_state *from, uint32_t node)
         begin(p, from, node);
         n->action = next;
         n->is_holding &= !a->releases;
+        n->is_reading &= !a->releases;
         if (a->answer) {
             n->is_waiting = 1;
             n->acts = (window){0, NEVER};
@@ -598,12 +600,13 @@ static bool is_urgent(plain *p, const plain_state *s)
 
 static void judge(plain *p, const plain_state *s)
 {
-    uint32_t holding = 0, waiting = 0;
+    uint32_t holding = 0, reading = 0, waiting = 0;
     for (uint32_t i = 0; i < p->n; i++) {
         holding += s->nodes[i].is_holding;
+        reading += s->nodes[i].is_reading;
         waiting += s->nodes[i].is_waiting;
     }
-    p->result.overlaps |= holding > 1;
+    p->result.overlaps |= holding > 1 && holding > reading;
     p->result.waits |= p->is_quiet && waiting > 0;
     for (guint i = 0; p->properties && s->owner == 0 && i < p->properties->len; i++) {
         for (uint32_t node = 0; node < p->n; node++) {
