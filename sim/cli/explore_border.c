@@ -1,5 +1,6 @@
 #include "cli/explore.h"
 
+#include "base/duration.h"
 #include "explore/border.h"
 #include "explore/confirm.h"
 
@@ -57,8 +58,12 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
                : verdict_of(x) == BORDER_VIOLATED ? "a module fails"
                                                   : "inconclusive",
                violated ? " violated" : "");
-    g_string_append_printf(text, "  %-10s %-30s %11" PRIu64 " states\n",
-                           value_text(r, value, buffer), words, x->result.states);
+    g_string_append_printf(text, "  %-10s %-30s %11" PRIu64 " states", value_text(r, value, buffer),
+                           words, x->result.states);
+    if (x->options.times.tick > 0) {
+        g_string_append_printf(text, ", ticks of %s", duration_format(x->times.tick).text);
+    }
+    g_string_append_c(text, '\n');
     print(r, text->str);
     g_string_free(text, TRUE);
 }

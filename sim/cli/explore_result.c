@@ -1,6 +1,7 @@
 /* What dasim explore prints: the verdicts, what was not checked, and how far the search came. */
 #include "cli/explore.h"
 
+#include "base/duration.h"
 #include "explore/judge.h"
 #include "explore/process_steps.h"
 #include "plugin/plugin.h"
@@ -186,6 +187,10 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     g_string_append_printf(text, "%s, %" PRIu32 " node%s\n  ", s->file, x->config.nodes,
                            x->config.nodes == 1 ? "" : "s");
     explore_append_bounds(x, text);
+    if (x->options.times.tick > 0) {
+        g_string_append_printf(text, "\n  time passes in ticks of %s, because of %s",
+                               duration_format(x->times.tick).text, x->times.reason);
+    }
     g_string_append(text, "\n\n");
     append_verdicts(x, text);
     append_unchecked(x, text);
