@@ -20,7 +20,8 @@ typedef struct recording {
 static bool refuse(recording *r, const char *reason)
 {
     const char *name = scenario_process_name(r->scenario, r->process);
-    int line = scenario_process_line(r->scenario, r->process);
+    int line = scenario_process_surprise_line(r->scenario, r->process);
+    line = line > 0 ? line : scenario_process_line(r->scenario, r->process);
     g_snprintf(r->error, sizeof r->error, "process %s %s", name ? name : "", reason);
     if (line > 0) {
         size_t end = strlen(r->error);

@@ -11,37 +11,71 @@
 #include "plugin/plugin.h"
 #include "run/crashes.h"
 #include "run/verdicts.h"
+#include "shrink/draft.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-static bool refuse(const scenario *s, GError **error, const char *reason)
+/* `line`: of the scenario; 0: it is not known. */
+static bool refuse_at(const scenario *s, GError **error, int line, const char *reason)
 {
-    g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD, "%s: not all runs can be explored: %s",
-                s->file, reason);
+    char location[16] = "";
+    if (line > 0) {
+        g_snprintf(location, sizeof location, ":%d", line);
+    }
+    g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD, "%s%s: not all runs can be explored: %s",
+                s->file, location, reason);
     return false;
+}
+
+/* 0: `scenario { ... }` does not contain the key itself. */
+static int line_of(const scenario *s, const char *key)
+{
+    const source_file *file = &g_array_index(s->sources, source_file, 0);
+    char *text = g_strndup(file->bytes, file->size);
+    int line = draft_line(text, key);
+    g_free(text);
+    return line;
+}
+
+/* Names the line of this key of the scenario, or else that of `run`. A reason that is about a call
+ * of a process names the line of this call itself. */
+static bool refuse(const scenario *s, GError **error, const char *key, const char *reason)
+{
+    int line = line_of(s, key);
+    line = line > 0 ? line : line_of(s, "run");
+    return refuse_at(s, error, strstr(reason, "(line ") ? 0 : line, reason);
+}
+
+/* The key that contains the clients. */
+static const char *clients_key(const scenario *s)
+{
+    return s->process_count > 0 ? "processes" : "workload";
 }
 
 /* ------------------------------------------------------------------------------------ scenarios */
 
-static const char *fault_of(const exploration *x, const scenario *s)
+/* Returns false and an error if a search cannot have the nodes of the scenario. */
+static bool check_nodes(const exploration *x, GError **error)
 {
-    static char text[96];
+    const scenario *s = x->scenario;
+    char text[96];
     if (s->world.nodes > SEARCH_NODES_MAX) {
         g_snprintf(text, sizeof text, "it has %" PRIu32 " nodes, but at most %d are possible",
                    s->world.nodes, SEARCH_NODES_MAX);
-        return text;
+        return refuse(s, error, "nodes", text);
     }
     if (x->options.crash_nodes >> s->world.nodes != 0) {
-        return "--faults names a node that does not exist";
+        return refuse(s, error, "nodes", "--faults names a node that does not exist");
     }
     if (scenario_calls_back(s)) {
-        return "it uses on()";
+        return refuse_at(s, error, scenario_callback_line(s), "it uses on()");
     }
     if (s->world.late_count > 0 || s->world.network.forwards) {
-        return "nodes that start late and routing are not possible";
+        return refuse(s, error, s->world.late_count > 0 ? "late" : "topology",
+                      "nodes that start late and routing are not possible");
     }
-    return NULL;
+    return true;
 }
 
 /* What the clients use: that is the same for all of them. */
@@ -140,15 +174,14 @@ static void note_left_out(exploration *x)
 
 bool explore_prepare(exploration *x, scenario *s, GError **error)
 {
-    const char *reason = fault_of(x, s);
     x->scenario = s;
-    if (reason) {
-        return refuse(s, error, reason);
+    if (!check_nodes(x, error)) {
+        return false;
     }
     x->config = s->world;
-    reason = set_links(x);
+    const char *reason = set_links(x);
     if (reason) {
-        return refuse(s, error, reason);
+        return refuse(s, error, "links", reason);
     }
     x->config.clocks = (clock_config){0};
     x->config.service_time = (distribution){0};
@@ -157,22 +190,22 @@ bool explore_prepare(exploration *x, scenario *s, GError **error)
     const char *message;
     x->world = world_new(&x->config, &message);
     if (x->world == NULL) {
-        return refuse(s, error, message);
+        return refuse(s, error, "run", message);
     }
     if ((x->options.keeps || x->options.is_anonymous) && x->options.fifo) {
-        return refuse(s, error,
+        return refuse(s, error, "links",
                       x->options.keeps
                           ? "its links keep the order of messages, so messages cannot stay"
                           : "its links keep the order of messages, so their senders matter");
     }
     reason = read_clients(x);
     if (reason) {
-        return refuse(s, error, reason);
+        return refuse(s, error, clients_key(s), reason);
     }
     note_left_out(x);
     reason = x->options.restarts > 0 ? clients_that_cannot_return(x) : NULL;
     if (reason) {
-        return refuse(s, error, reason);
+        return refuse(s, error, clients_key(s), reason);
     }
     x->component = world_component(x->world, DASIM_MUTEX);
     properties_find(x);
@@ -184,7 +217,7 @@ bool explore_prepare(exploration *x, scenario *s, GError **error)
     x->options.is_case = is_case;
     x->options.context = s;
     if (steps_timers(x->world) > 64) {
-        return refuse(s, error, "its algorithms have more than 64 timers");
+        return refuse(s, error, "run", "its algorithms have more than 64 timers");
     }
     return true;
 }
@@ -201,9 +234,9 @@ static const char *process_error(const exploration *x)
 /* Prepares another search, with times. */
 static bool begin_times(exploration *x, GError **error)
 {
-    const char *reason;
+    const char *reason, *key = "run";
     world *w = world_new(&x->scenario->world, &reason);
-    reason = w ? times_read(&x->times, x->scenario, w, x->clients) : reason;
+    reason = w ? times_read(&x->times, x->scenario, w, x->clients, &key) : reason;
     /* All messages of a link have the same `base`, so they do not overtake each other. */
     x->options.fifo |= times_have_base(&x->times) && x->links.keeps_order && !x->options.keeps &&
                        !x->options.is_anonymous;
@@ -214,7 +247,7 @@ static bool begin_times(exploration *x, GError **error)
     }
     world_free(w);
     x->options.times.memory = x->times.tick;
-    return reason == NULL || refuse(x->scenario, error, reason);
+    return reason == NULL || refuse(x->scenario, error, key, reason);
 }
 
 /* Returns false and an error if the times have too many ticks. */
@@ -225,7 +258,7 @@ static bool apply_times(exploration *x, GError **error)
         g_snprintf(text, sizeof text,
                    "its times differ too much: %s is not a multiple of a longer step than %s",
                    x->times.reason, duration_format(x->times.tick).text);
-        return refuse(x->scenario, error, text);
+        return refuse_at(x->scenario, error, 0, text); /* the text names the value */
     }
     return true;
 }
@@ -237,18 +270,18 @@ static bool adapt_times(exploration *x, GError **error)
     const char *reason = process_error(x);
     char text[240];
     if (reason) {
-        return refuse(x->scenario, error, reason);
+        return refuse(x->scenario, error, "processes", reason);
     }
     switch (r->problem) {
     case STEP_NEEDS_TIME:
         if (x->options.times.is_free) {
             bool is_implied = x->options.keeps || x->options.is_anonymous;
-            return refuse(x->scenario, error,
+            return refuse(x->scenario, error, "run",
                           is_implied ? "what a node does depends on the time; use --timed"
                                      : "what a node does depends on the time; leave out --untimed");
         }
         if (x->options.processes) {
-            return refuse(x->scenario, error,
+            return refuse(x->scenario, error, "processes",
                           "what its processes do depends on the answers that they get; use "
                           "--untimed");
         }
@@ -263,16 +296,16 @@ static bool adapt_times(exploration *x, GError **error)
         x->options.times.memory *= 2;
         break;
     case STEP_NEEDS_START:
-        return refuse(x->scenario, error, depends_on_start);
+        return refuse(x->scenario, error, "run", depends_on_start);
     case STEP_ENDLESS:
-        return refuse(x->scenario, error, "a node sends messages to itself without end");
+        return refuse(x->scenario, error, "run", "a node sends messages to itself without end");
     default:
         g_snprintf(text, sizeof text, "%s contains a time, but is not declared as DASIM_TIME",
                    r->text);
-        return refuse(x->scenario, error, text);
+        return refuse(x->scenario, error, "run", text);
     }
     if (x->times.tick == 0 || x->options.times.memory > STEPS_NOW / 4) {
-        return refuse(x->scenario, error, depends_on_start);
+        return refuse(x->scenario, error, "run", depends_on_start);
     }
     return apply_times(x, error);
 }
@@ -418,7 +451,7 @@ bool explore_run(exploration *x, GError **error)
     }
     const char *reason = process_error(x);
     explain_limit(x);
-    return reason == NULL || refuse(x->scenario, error, reason);
+    return reason == NULL || refuse(x->scenario, error, "processes", reason);
 }
 
 void explore_clear(exploration *x)

@@ -16,7 +16,8 @@ typedef struct identity {
 void process_steps_refuse(process_steps *p, uint32_t process, const char *reason)
 {
     const char *name = scenario_process_name(p->scenario, process);
-    int line = scenario_process_line(p->scenario, process);
+    int line = scenario_process_surprise_line(p->scenario, process);
+    line = line > 0 ? line : scenario_process_line(p->scenario, process);
     if (p->error[0] == '\0' && line > 0) {
         g_snprintf(p->error, sizeof p->error, "process %s %s (line %d)", name, reason, line);
     } else if (p->error[0] == '\0') {

@@ -101,7 +101,8 @@ static void add_latency(times *t, uint32_t link)
     }
 }
 
-const char *times_read(times *t, const scenario *s, const world *w, const client_program *clients)
+const char *times_read(times *t, const scenario *s, const world *w, const client_program *clients,
+                       const char **key)
 {
     const clock_config *clocks = &s->world.clocks;
     uint32_t n = s->world.nodes;
@@ -110,6 +111,7 @@ const char *times_read(times *t, const scenario *s, const world *w, const client
     for (uint32_t i = 0; i < t->links; i++) {
         const char *reason = latency_of(s, w, i / n, i % n, &t->latency[i], &t->base[i]);
         if (reason) {
+            *key = "links";
             return reason;
         }
     }
@@ -126,8 +128,10 @@ const char *times_read(times *t, const scenario *s, const world *w, const client
     }
     add_params(t, s);
     if (!is_zero(&clocks->offset) || !is_zero(&clocks->drift) || clocks->wander_every > 0) {
+        *key = "clocks";
         return "its `clocks` are not exact";
     }
+    *key = "service_time";
     return is_zero(&s->world.service_time) ? NULL : "it has a `service_time`";
 }
 

@@ -29,8 +29,10 @@ typedef struct times {
     int64_t longest; /* ns; the longest finite time */
 } times;
 
-/* The world must be that of the scenario. Returns NULL, or why the times cannot be used. */
-const char *times_read(times *t, const scenario *s, const world *w, const client_program *clients);
+/* The world must be that of the scenario. Returns NULL, or why the times cannot be used; then
+ * `key` is the key of the scenario that contains the reason. */
+const char *times_read(times *t, const scenario *s, const world *w, const client_program *clients,
+                       const char **key);
 /* Another time that must be a whole number of ticks. */
 void times_add(times *t, int64_t value, const char *name);
 

@@ -371,8 +371,7 @@ static void describe(const world *w, const dasim_algorithm *a, const dasim_field
     if (field) {
         snprintf(text, size, "field '%s' of the %s of %s", field->name, block, a->name);
     } else {
-        snprintf(text, size, "byte %zu of the %s of %s, which no field declares", at, block,
-                 a->name);
+        snprintf(text, size, "byte %zu of the %s of %s (in no declared field)", at, block, a->name);
     }
 }
 

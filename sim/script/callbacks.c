@@ -90,7 +90,7 @@ static script *running(lua_State *L, const char *function)
                 "%s() cannot be called in reach, which depends only on run.nodes", function);
     }
     if (s->running) {
-        s->running->surprises++;
+        process_note_surprise(L, s->running);
     }
     return s;
 }
@@ -282,6 +282,11 @@ bool pattern_matches(const pattern_plan *plan, const world *w, const record *r)
 bool scenario_calls_back(const scenario *s)
 {
     return s->script->record_callbacks->len > 0;
+}
+
+int scenario_callback_line(const scenario *s)
+{
+    return g_array_index(s->script->record_callbacks, record_callback, 0).plan.line;
 }
 
 bool scenario_watches(const scenario *s)

@@ -262,6 +262,18 @@ uint64_t scenario_process_surprises(const scenario *of, uint32_t process)
     return of->script->processes[process]->surprises;
 }
 
+void process_note_surprise(lua_State *L, process_handle *h)
+{
+    if (h->surprises++ == 0) {
+        h->surprise_line = line_of_caller(L);
+    }
+}
+
+int scenario_process_surprise_line(const scenario *of, uint32_t process)
+{
+    return of->script->processes[process]->surprise_line;
+}
+
 bool scenario_process_serves(const scenario *of, uint32_t process)
 {
     return of->script->processes[process]->serves;

@@ -195,7 +195,9 @@ int method_stop(lua_State *L, const char *method, operation what, lua_KFunction 
                 method);
     }
     *s->next = what;
-    s->running->surprises += what.kind == OPERATION_RANDOM;
+    if (what.kind == OPERATION_RANDOM) {
+        process_note_surprise(L, s->running);
+    }
     return lua_yieldk(L, 0, (lua_KContext)what.kind, continuation);
 }
 
@@ -441,7 +443,7 @@ static int ask_now(lua_State *L)
 {
     const script *s = method_script(L, "now");
     method_check_count(L, 0, 0, "p:now()");
-    s->running->surprises++;
+    process_note_surprise(L, s->running);
     s->running->has_asked_time = true;
     quantity_push(L, (quantity){DIMENSION_DURATION, world_now(s->world)});
     return 1;
@@ -451,7 +453,7 @@ static int ask_clock(lua_State *L)
 {
     const script *s = method_script(L, "clock");
     method_check_count(L, 0, 0, "p:clock()");
-    s->running->surprises++;
+    process_note_surprise(L, s->running);
     s->running->has_asked_time = true;
     quantity_push(L, (quantity){DIMENSION_DURATION, world_local_time(s->world, s->running->node)});
     return 1;

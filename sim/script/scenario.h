@@ -132,7 +132,8 @@ void scenario_files_close(scenario_files *f, const char *missing);
 
 /* Returns true if the scenario uses on(). */
 bool scenario_calls_back(const scenario *s);
-/* The same, or a property is checked during the run. The run then calls scenario_show() after each
+int scenario_callback_line(const scenario *s); /* of the first on(); there must be one */
+/* The scenario calls back, or a property is checked during the run. The run then calls scenario_show() after each
  * record, and carries out the actions with faults_act(). If a function fails, the run ends; the
  * error is scenario_callback_error(). */
 bool scenario_watches(const scenario *s);
@@ -198,6 +199,8 @@ const char *scenario_process_failure(const scenario *s, uint32_t process, bool o
 const char *scenario_process_global(const scenario *s, uint32_t process);
 /* How often the process has used the time, a random number or an answer of a component. */
 uint64_t scenario_process_surprises(const scenario *s, uint32_t process);
+/* The line of the first such call; 0: there was none, or it was math.random(). */
+int scenario_process_surprise_line(const scenario *s, uint32_t process);
 /* For processes_config.position. */
 uint64_t scenario_process_position(const scenario *s, uint32_t process);
 /* The same, but different for two calls in the same line. Only to be compared with others of this

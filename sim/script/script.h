@@ -146,6 +146,7 @@ typedef struct process_handle {
     uint32_t forks;       /* number of forks so far */
     bool has_asked_time;  /* since its last call that blocks */
     uint64_t surprises;   /* answers so far that do not depend on other processes: times, draws */
+    int surprise_line;    /* of the first call that has asked for one; 0: none, or not known */
     int child;            /* during p:fork(): reference of the handle of the child */
     char name[NAME_SIZE];
     char *failure;   /* its last system call that failed, in words; NULL: none */
@@ -289,6 +290,8 @@ void process_name_take(lua_State *L, int index, const location *p, char out[NAME
 void process_take_name(const reader *r, process_handle *h);
 /* Frees the last system call of the process. */
 void process_forget_call(process_handle *h);
+/* The process makes a call whose answer does not depend on other processes. */
+void process_note_surprise(lua_State *L, process_handle *h);
 /* Frees the argument of its last request, and the indications that it has not awaited. */
 void process_forget_indications(process_handle *h);
 

@@ -81,6 +81,13 @@ char *draft_value(const char *text, const char *path)
     return at.has_key ? g_strndup(text + at.value, at.end - at.value) : NULL;
 }
 
+int draft_line(const char *text, const char *path)
+{
+    source s = source_of(text);
+    spot at = find(&s, path);
+    return at.has_key ? source_line(&s, at.begin) : 0;
+}
+
 bool draft_can_set(const char *text, const char *path)
 {
     source s = source_of(text);

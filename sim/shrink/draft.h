@@ -16,6 +16,8 @@
 
 /* The text of the value; NULL: there is no such key, or no such table. */
 char *draft_value(const char *text, const char *path);
+/* The line of the key, from 1; 0: there is no such key, or no such table. */
+int draft_line(const char *text, const char *path);
 /* Gives the key another value; `value` is NULL: removes the key. */
 char *draft_set(const char *text, const char *path, const char *value);
 /* The same for a number that can come from a parameter: then its default changes, because other

@@ -380,8 +380,8 @@ Test (explore, refuses_what_it_cannot_cover) {
                    "processes = { process(0, function(p) p:lock(0, { timeout = \"1s\" }) end) } }",
                    "process p1 locks with a timeout (line 1)");
     expect_refused(RUN "processes = { process(0, function(p)\n"
-                       "if p:now() > 1 * ms then p:lock(0) end end) } }",
-                   "process p1 uses the time, random numbers or act()");
+                       "if p:now() > 1 * ms then\np:lock(0) end end) } }",
+                   "process p1 uses the time, random numbers or act() (line 2)");
     expect_refused(RUN "processes = { process(0, function(p)\n"
                        "if math.random(9) > 1 then p:lock(0) end end) } }",
                    "process p1 uses the time, random numbers or act()");
