@@ -141,6 +141,7 @@ static const dasim_field state_fields[] = {
     {"wanted", DASIM_BOOL, OF_RESOURCE(wanted), .help = "the client waits for it"},
     {"held", DASIM_BOOL, OF_RESOURCE(held), .help = "the client holds it"},
     {"holder", DASIM_NODE, OF_RESOURCE(holder), .help = "holder for which the client waits"},
+    {"search_at", DASIM_TIME, OF_RESOURCE(search_at), .help = "when the node searches for a cycle"},
     {"seen", DASIM_U64, DASIM_AFTER, DASIM_PER_NODE,
      .help = "latest search of each node that arrived here"},
     {"grants", DASIM_U64, DASIM_AFTER, DASIM_PER_RESOURCE_AND_NODE,
