@@ -25,6 +25,8 @@ static const option options[] = {
      "let each message arrive any number of times; implies --untimed without --timed"},
     {"jobs", "N", "number of processors to use; more than 2 do not help (default: 2 if there are)"},
     {"out", "FILE", "name of the scenario that fails (default: SCENARIO.counterexample.lua)"},
+    {"own-first", NULL,
+     "let a node handle its messages to itself before anything else: fewer states"},
     {"timed", NULL, "use the times of the scenario also with --keep and --anonymous"},
     {"untimed", NULL, "let messages take any time, and timers expire at any moment"},
     {"states", "N", "stop after so many states (default: 100000000)"},
@@ -188,6 +190,7 @@ static bool read_options(const arguments *a, exploration *x)
     x->options.memory = (uint64_t)memory;
     x->options.keeps = arguments_value(a, "keep") != NULL;
     x->options.is_anonymous = arguments_value(a, "anonymous") != NULL;
+    x->options.own_first = arguments_value(a, "own-first") != NULL;
     bool is_timed = arguments_value(a, "timed") != NULL;
     bool is_untimed = arguments_value(a, "untimed") != NULL;
     if (is_timed && is_untimed) {

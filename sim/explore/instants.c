@@ -104,7 +104,7 @@ static bool is_order_seen(successors *s, uint32_t node)
 
 void instant_begin(successors *s, uint32_t node)
 {
-    if (s->options->processes) {
+    if (s->options->processes || s->options->own_first) {
         s->reaches_senders = true;
     } else if ((s->options->sees_nodes || is_order_seen(s, node)) && !is_over(s)) {
         s->is_patient = true;

@@ -33,6 +33,7 @@ typedef struct search_options {
     bool fifo;            /* messages of a channel arrive in their order */
     bool is_anonymous;    /* messages do not say who has sent them; not `fifo`, and without times */
     bool keeps;           /* a message can arrive any number of times; not `fifo` */
+    bool own_first;       /* a node handles its messages to itself before anything else */
     const field_bound *bounds; /* states beyond them are left out */
     uint32_t bound_count;
     uint32_t in_flight; /* states with more messages from a node to another are, too; 0: no limit */

@@ -122,6 +122,26 @@ Test (instants, need_no_more_states_if_the_order_does_not_matter) {
     scenario_free(s);
 }
 
+Test (instants, are_left_out_if_messages_of_a_node_to_itself_come_first) {
+    uint64_t states[2];
+    for (int own_first = 0; own_first < 2; own_first++) {
+        scenario *s = load_text("return scenario { nodes = 3, run = mutex.maekawa {},\n"
+                                "  workload = lock_clients { entries = 1 } }",
+                                1);
+        exploration x = {.options.own_first = own_first};
+        GString *bounds = g_string_new(NULL);
+        cr_assert(explore_prepare(&x, s, NULL) && explore_run(&x, NULL));
+        explore_append_bounds(&x, bounds);
+        bool has = strstr(bounds->str, "a node handles its messages to itself at once") != NULL;
+        cr_expect_eq(has, own_first == 1, "%s", bounds->str);
+        states[own_first] = x.result.states;
+        g_string_free(bounds, TRUE);
+        explore_clear(&x);
+        scenario_free(s);
+    }
+    cr_expect_lt(states[1], states[0]);
+}
+
 /* With processes, they arrive at once, and the result says so. */
 Test (instants, are_left_out_with_processes) {
     for (int other = 0; other < 2; other++) {
