@@ -328,8 +328,12 @@ fair_cycle *fair_cycle_find(const state_graph *graph)
                       .neglected = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
                       .best = {.size = UINT32_MAX}};
     g_assert(graph->states < LEADS_BACK);
-    for (uint32_t node = 0; node < 8 * sizeof *graph->waiting; node++) {
-        begin(&x, node);
+    uint32_t nodes = 0; /* a bit for each one whose client waits in some state */
+    for (uint32_t s = 1; s <= graph->states; s++) {
+        nodes |= graph->waiting[s];
+    }
+    for (; nodes != 0; nodes &= nodes - 1) {
+        begin(&x, (uint32_t)__builtin_ctz(nodes));
         for (uint32_t s = 1; s <= graph->states; s++) {
             if (x.marks[s] == UNSEEN) {
                 search_from(&x, s);

@@ -1,9 +1,11 @@
 #include "explore/found_states.h"
 
+#include "explore/array_room.h"
+
 void found_states_init(found_states *f, uint32_t row_size)
 {
     *f = (found_states){.row_size = row_size,
-                        .origins = g_array_new(FALSE, TRUE, sizeof(origin)),
+                        .origins = g_array_new(FALSE, FALSE, sizeof(origin)),
                         .now = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
                         .next = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
 }
@@ -25,9 +27,9 @@ void found_states_begin(found_states *f, const uint32_t *row)
     f->may_repeat = false;
     visited_clear(&f->visited);
     visited_init(&f->visited);
-    g_array_set_size(f->origins, 1);
+    g_array_set_size(f->origins, 0);
     g_array_set_size(f->next, 0);
-    g_array_append_vals(f->origins, &(origin){0}, 1);
+    g_array_append_vals(f->origins, (origin[2]){{0}}, 2);
     g_array_append_vals(f->next, row, f->row_size);
 }
 
@@ -49,10 +51,9 @@ const uint32_t *found_states_row(const found_states *f, uint32_t i)
 
 static void keep(found_states *f, const step_block *b, const found_step *step, uint32_t changes)
 {
-    guint before = f->next->len;
-    g_array_append_vals(f->origins, &step->origin, 1);
-    g_array_set_size(f->next, before + f->row_size);
-    uint32_t *row = &g_array_index(f->next, uint32_t, before);
+    uint32_t *row = &g_array_index(f->next, uint32_t, f->next->len);
+    ARRAY_NEXT(f->origins, origin) = step->origin;
+    f->next->len += f->row_size;
     memcpy(row, found_states_row(f, step->origin.state - f->first), f->row_size * sizeof *row);
     for (; changes < step->changes; changes++) {
         const row_value *v = &b->changes[changes];
@@ -114,6 +115,15 @@ bool found_states_can_keep_steps(const found_states *f)
     return f->memory + starvation_memory(NULL, f->origins->len, f->steps) <= f->memory_max;
 }
 
+static void make_room(found_states *f, const step_block *b)
+{
+    array_make_room(f->origins, b->step_count);
+    array_make_room(f->next, b->step_count * f->row_size);
+    if (f->starvation) {
+        starvation_make_room(f->starvation, b->count, b->step_count);
+    }
+}
+
 void found_states_take(found_states *f, const step_block *b)
 {
     enum { AHEAD = 16 };
@@ -121,6 +131,9 @@ void found_states_take(found_states *f, const step_block *b)
     uint32_t changes = 0, i = 0;
     if (f->end == SEARCH_COMPLETE && !has_memory(f, b)) {
         f->end = SEARCH_MEMORY;
+    }
+    if (f->end == SEARCH_COMPLETE) {
+        make_room(f, b);
     }
     for (uint32_t k = 0; k < b->count && f->end == SEARCH_COMPLETE; k++) {
         f->steps += b->repeated[k];

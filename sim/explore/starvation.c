@@ -1,6 +1,7 @@
 #include "explore/starvation.h"
 
 #include "base/map.h"
+#include "explore/array_room.h"
 #include "explore/fair_cycle.h"
 
 /* Numbers of actions, see fair_cycle.h. That time passes is one action, however much it is. */
@@ -18,14 +19,14 @@ struct starvation {
 starvation *starvation_new(void)
 {
     starvation *s = g_new0(starvation, 1);
-    *s = (starvation){.first = g_array_new(FALSE, TRUE, sizeof(uint64_t)),
-                      .waiting = g_array_new(FALSE, TRUE, sizeof(uint16_t)),
+    *s = (starvation){.first = g_array_new(FALSE, FALSE, sizeof(uint64_t)),
+                      .waiting = g_array_new(FALSE, FALSE, sizeof(uint16_t)),
                       .edges = g_array_new(FALSE, FALSE, sizeof(graph_edge)),
                       .taken = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
                       .steps = g_array_new(FALSE, FALSE, sizeof(origin))};
     map_init(&s->numbers, sizeof(uint64_t));
-    g_array_set_size(s->first, 1);
-    g_array_set_size(s->waiting, 1);
+    starvation_make_room(s, 1, 0);
+    starvation_begin_state(s, 0); /* there is no state 0 */
     return s;
 }
 
@@ -42,11 +43,18 @@ void starvation_free(starvation *s)
     }
 }
 
+void starvation_make_room(starvation *s, uint32_t states, uint32_t steps)
+{
+    array_make_room(s->first, states);
+    array_make_room(s->waiting, states);
+    array_make_room(s->edges, steps);
+    array_make_room(s->taken, steps);
+}
+
 void starvation_begin_state(starvation *s, uint16_t waiting)
 {
-    uint64_t first = s->edges->len;
-    g_array_append_val(s->first, first);
-    g_array_append_val(s->waiting, waiting);
+    ARRAY_NEXT(s->first, uint64_t) = s->edges->len;
+    ARRAY_NEXT(s->waiting, uint16_t) = waiting;
 }
 
 static uint32_t number_step(starvation *s, const origin *step)
@@ -68,8 +76,8 @@ void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool i
         graph_edge e = {to, is_optional                  ? ACTION_OPTIONAL
                             : input_is_time(step->input) ? ACTION_TIME
                                                          : ACTION_FIRST + number};
-        g_array_append_val(s->edges, e);
-        g_array_append_val(s->taken, number);
+        ARRAY_NEXT(s->edges, graph_edge) = e;
+        ARRAY_NEXT(s->taken, uint32_t) = number;
     }
 }
 

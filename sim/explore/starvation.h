@@ -12,6 +12,9 @@ typedef struct starvation starvation;
 starvation *starvation_new(void);
 void starvation_free(starvation *s);
 
+/* Must be called before so many states and steps are noted. */
+void starvation_make_room(starvation *s, uint32_t states, uint32_t steps);
+
 /* What waits is the client of a node, a process, or a property: it is false for as long as nothing
  * else happens. */
 enum { WAITING_PROPERTY = 15 };

@@ -244,7 +244,8 @@ static void step_message(successors *s, uint32_t place, uint32_t position, uint3
         row_set(&s->row, place, then);
         finish_step(s, message, FATE_ARRIVES, 0);
     }
-    if (s->is_patient || s->tried > 0 || instant_node(s) < s->row.n) {
+    bool can_fail = is_left(s, LOSSES) || is_left(s, DUPLICATES);
+    if (!can_fail || s->is_patient || s->tried > 0 || instant_node(s) < s->row.n) {
         return; /* faults can happen before */
     }
     if (is_left(s, LOSSES)) {
