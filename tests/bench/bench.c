@@ -24,16 +24,18 @@ void figure_add(const char *name, double value, const char *unit, aim_kind kind,
     printf("  %-60s %8.*f %-9s", name, decimals, value, unit);
     if (kind != NO_AIM) {
         bool is_met = kind == AT_MOST ? value <= aim : value >= aim;
-        printf(" %s %g%s", kind == AT_MOST ? "at most" : "at least", aim, is_met ? "" : "  missed");
+        printf(" %s %.10g%s", kind == AT_MOST ? "at most" : "at least", aim,
+               is_met ? "" : "  missed");
     }
     printf("\n");
     fflush(stdout);
     json = json ? json : g_string_new("[");
     g_string_append_printf(json,
-                           "%s\n{\"group\":\"%s\",\"name\":\"%s\",\"value\":%.6g,\"unit\":\"%s\"",
+                           "%s\n{\"group\":\"%s\",\"name\":\"%s\",\"value\":%.10g,\"unit\":\"%s\"",
                            json->len > 1 ? "," : "", group, name, value, unit);
     if (kind != NO_AIM) {
-        g_string_append_printf(json, ",\"%s\":%g", kind == AT_MOST ? "at_most" : "at_least", aim);
+        g_string_append_printf(json, ",\"%s\":%.10g", kind == AT_MOST ? "at_most" : "at_least",
+                               aim);
     }
     g_string_append_c(json, '}');
 }
