@@ -16,7 +16,7 @@
 enum { ACTION_OPTIONAL = 0 };
 
 typedef struct graph_edge {
-    uint32_t to;     /* the state after the step */
+    uint32_t to;     /* the state after the step; 0: it is beyond a bound of the search */
     uint32_t action; /* equal for equal actions, such as "timer 3 of node 0 expires" */
 } graph_edge;
 

@@ -96,6 +96,13 @@ Test (fair_cycle, can_leave_out_an_optional_action) {
     expect_cycle("1-1", "1", "0: 1-1");
 }
 
+/* Such a step is possible, but no part of a cycle, and it hides no other steps. */
+Test (fair_cycle, is_found_beside_a_step_beyond_a_bound) {
+    expect_cycle("1a0 1b2 2c1", "12", "0: 1b2 2c1");
+    expect_cycle("1b2 2a0 2c3 3d1", "123", "0: 1b2 2c3 3d1");
+    expect_cycle("1a0 1b2 2a0 2c1", "12", "");
+}
+
 Test (fair_cycle, can_be_a_single_step) {
     expect_cycle("1a1", "1", "0: 1a1");
     expect_cycle("1a2 2b3 3c3", "123", "0: 3c3");
