@@ -32,6 +32,7 @@ return scenario {
   run      = mutex[algorithm](options[algorithm]),
   links    = { latency = "1ms" },
   workload = lock_clients {
+    clients = param("two_clients", false) and { 0, 2 } or nil,
     entries = 1, think = 0, hold = (fenced or algorithm == "token_ring") and "50ms" or "1ms",
   },
   expect   = expected,
