@@ -1,4 +1,5 @@
 #include "explore/explore.h"
+#include "explore/judge.h"
 #include "plain_search.h"
 
 #include "../scenario_text.h"
@@ -82,6 +83,92 @@ Test (explore, agrees_with_a_plain_search_that_runs_every_handler) {
         explore_clear(&other);
         scenario_free(s);
     }
+}
+
+#define ONE_ENTRY "workload = lock_clients { entries = 1 }"
+#define ONE_ACCESS "workload = memory_clients { accesses = 1, writes = '50%' }"
+#define SMALL_PAGES " { page_size = '8B', object_size = '8B' }, "
+
+/* The algorithms that the test above does not have. The properties of their past are left out:
+ * judge_test.c compares them. */
+Test (explore, agrees_with_a_plain_search_about_other_services) {
+    static const struct {
+        const char *keys, *faults, *bound;
+    } cases[] = {
+        {"mutex.read_write {}, workload = lock_clients { entries = 2, shared = '50%' }"},
+        {"mutex.two_tokens {}, " ONE_ENTRY, "loss 1", "number=3"},
+        {"mutex.chandy_misra_haas { delay = '1ms', mutex = mutex.coordinator {} },\n"
+         "  workload = lock_clients { entries = 1, hold = '5ms' }"},
+        {"election.bully { timeout = '3ms' }, faults = { at(0, elect(0)) }", "crash 1"},
+        {"election.chang_roberts {}, faults = { at(0, elect(0), elect(1)) }", "loss 1"},
+        {"failure_detector.heartbeat { interval = '2ms', timeout = '5ms' }", "crash 1"},
+        {"memory.broadcast_manager" SMALL_PAGES ONE_ACCESS},
+        {"memory.improved_manager" SMALL_PAGES ONE_ACCESS},
+        {"memory.probable_owner" SMALL_PAGES ONE_ACCESS},
+        {"memory.write_invalidate" SMALL_PAGES ONE_ACCESS},
+        {"memory.write_update {}, " ONE_ACCESS},
+        {"log.raft { capacity = 64, waiting = 1, timeout = 0, heartbeat = 0, repeat_every = 0,\n"
+         "  blank = false },\n"
+         "  faults = { at(0, request(0, 'CAMPAIGN'), request(0, 'APPEND', { value = 1 })) }",
+         "loss 1"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf("return scenario { nodes = 2, duration = '1s', run = %s }",
+                                     cases[i].keys);
+        scenario *s = load_text(text, 1);
+        exploration x = {0}, other = {0};
+        GError *error = NULL;
+        cr_assert(cases[i].faults == NULL || explore_faults(&x, cases[i].faults, NULL));
+        cr_assert(explore_prepare(&x, s, &error) && explore_prepare(&other, s, &error), "%s",
+                  error ? error->message : "");
+        cr_assert(cases[i].bound == NULL || explore_bound(&x, cases[i].bound, NULL));
+        g_clear_pointer(&x.options.judge, judge_free);
+        x.options.elects = x.options.follows = 0;
+        x.options.calls_elections = false;
+        cr_assert(explore_run(&x, &error), "%s", error ? error->message : "");
+        plain_result plain = plain_search(other.world, other.component, &x.options, 16, NULL);
+        cr_expect_eq(x.result.end, SEARCH_COMPLETE, "%s: %d", text, x.result.end);
+        cr_expect_not(plain.overlaps || plain.waits, "%s", text);
+        cr_expect_gt(plain.states, 10, "%s", text);
+        cr_expect_eq(x.result.states, plain.states, "%s: %" PRIu64 " and %" PRIu64 " states", text,
+                     x.result.states, plain.states);
+        cr_expect_eq(x.result.transitions, plain.transitions,
+                     "%s: %" PRIu64 " and %" PRIu64 " steps", text, x.result.transitions,
+                     plain.transitions);
+        explore_clear(&x);
+        explore_clear(&other);
+        scenario_free(s);
+        g_free(text);
+    }
+}
+
+/* -------------------------------------------------------------------------------------- readers */
+
+/* This lock grants every request immediately. `second`: the options of the second p:lock(). */
+static search_end end_without_waiting(const char *second)
+{
+    char *text = g_strdup_printf(
+        "local function grant(me) me:indicate('GRANTED') end\n"
+        "local open = algorithm { name = 'open', provides = 'mutex', assumes = { 'shares' },\n"
+        "  state = {},\n"
+        "  on_request = { ACQUIRE = grant, ACQUIRE_SHARED = grant, RELEASE = function() end } }\n"
+        "return scenario { nodes = 2, run = open {}, processes = {\n"
+        "  process(0, function(p) p:lock(0, { shared = true }) p:unlock(0) end),\n"
+        "  process(1, function(p) p:lock(0, %s) p:unlock(0) end) } }",
+        second);
+    scenario *s = load_text(text, 1);
+    exploration x = prepared(s, NULL);
+    cr_assert(explore_run(&x, NULL));
+    search_end end = x.result.end;
+    explore_clear(&x);
+    scenario_free(s);
+    g_free(text);
+    return end;
+}
+
+Test (explore, lets_a_reader_share_a_resource_only_with_readers) {
+    cr_expect_eq(end_without_waiting("{ shared = true }"), SEARCH_COMPLETE);
+    cr_expect_eq(end_without_waiting("{}"), SEARCH_OVERLAP);
 }
 
 /* ----------------------------------------------------------------------------------- violations */

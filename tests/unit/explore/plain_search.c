@@ -6,7 +6,7 @@
 #include <dasim.h>
 #include <string.h>
 
-enum { N_MAX = 3, NODE_MAX = 1024, CHANNEL_MAX = 12, MESSAGE_MAX = 64, NEVER = UINT32_MAX };
+enum { N_MAX = 3, NODES_BYTES = 3456, CHANNEL_MAX = 12, MESSAGE_MAX = 64, NEVER = UINT32_MAX };
 
 /* From `first` to `last`, in ticks since the start. Without times always 0 and NEVER. */
 typedef struct window {
@@ -17,7 +17,6 @@ typedef struct plain_node {
     uint32_t action, rounds_left, is_waiting, is_holding, is_reading, is_up, is_paused;
     window acts;    /* the client */
     window resumes; /* the node, if it is paused */
-    unsigned char bytes[NODE_MAX];
 } plain_node;
 
 typedef struct plain_message {
@@ -35,6 +34,7 @@ typedef struct plain_channel {
 typedef struct plain_state {
     uint32_t losses, duplicates, crashes, pauses, restarts;
     plain_node nodes[N_MAX];
+    unsigned char bytes[NODES_BYTES];     /* of all nodes, see offset_of() */
     plain_channel channels[N_MAX][N_MAX]; /* from, to */
     plain_channel own;                    /* messages of a node to itself that wait, */
     uint32_t owner;                       /* and 1 + this node; 0: there are none */
@@ -64,10 +64,16 @@ typedef struct plain {
     bool lets_wait; /* this step does not end with the messages of the node to itself */
     uint32_t doom;  /* 1 + the moment of this step at which the node crashes; 0: it does not */
     bool is_quiet;  /* nothing can happen in this state any more, except faults */
-    GPtrArray *steps; /* form: where the steps from this state lead to */
+    GPtrArray *steps; /* form: where the steps from this state lead to; NULL: beyond a bound */
     bool is_dull;     /* nothing can happen in this tick, except faults */
     plain_result result;
 } plain;
+
+/* Where the bytes of a node begin. Fewer nodes have more room each. */
+static size_t offset_of(const plain *p, uint32_t node)
+{
+    return NODES_BYTES / p->n * node;
+}
 
 static bool is_timed(const plain *p)
 {
@@ -182,7 +188,7 @@ static void remove_message(plain_channel *c, uint32_t i)
 static void load(plain *p, uint32_t node, const plain_state *from)
 {
     steps_set_clock(p->world, STEPS_NOW);
-    steps_load_node(p->world, node, from->nodes[node].bytes);
+    steps_load_node(p->world, node, from->bytes + offset_of(p, node));
     steps_set_clock(p->world, STEPS_NOW + p->tick * p->options->times.tick);
 }
 
@@ -218,9 +224,9 @@ static GBytes *form_of(const plain *p, const plain_state *from, uint32_t tick)
     const time_shift shift = {tick * p->options->times.tick, oldest, oldest, 0};
     steps_set_clock(p->world, STEPS_NOW);
     for (uint32_t i = 0; is_timed(p) && i < p->n; i++) {
-        steps_load_node(p->world, i, s->nodes[i].bytes);
+        steps_load_node(p->world, i, s->bytes + offset_of(p, i));
         steps_shift_node(p->world, i, shift);
-        steps_save_node(p->world, i, s->nodes[i].bytes);
+        steps_save_node(p->world, i, s->bytes + offset_of(p, i));
         s->nodes[i].acts = since(s->nodes[i].acts, tick);
         s->nodes[i].resumes = since(s->nodes[i].resumes, tick);
         for (uint32_t k = 0; k < p->n; k++) {
@@ -316,6 +322,21 @@ static void receive_own(plain *p)
     }
 }
 
+/* Does a field of the node that makes the step exceed its bound? Only for the first resource. */
+static bool is_beyond(const plain *p)
+{
+    bool is = false;
+    for (uint32_t i = 0; i < p->options->bound_count; i++) {
+        const field_bound *b = &p->options->bounds[i];
+        const dasim_field *fields = world_config_of(p->world)->stack[b->component].algorithm->state;
+        const void *state = world_state(p->world, p->node, b->component);
+        g_assert(!b->is_stable);
+        is |= field_value(state, &fields[b->field], field_offset(fields, b->field, p->n, 1), 0) >
+              b->max;
+    }
+    return is;
+}
+
 static void end(plain *p)
 {
     if (!p->lets_wait) {
@@ -329,12 +350,16 @@ static void end(plain *p)
         p->now->crashes--;
     }
     steps_set_clock(p->world, STEPS_NOW);
-    steps_save_node(p->world, p->node, p->now->nodes[p->node].bytes);
+    steps_save_node(p->world, p->node, p->now->bytes + offset_of(p, p->node));
     p->now->owner = p->now->own.count > 0 ? p->node + 1 : 0;
     if (p->lets_wait && p->now->owner == 0) {
         return; /* the same as without waiting */
     }
-    keep(p);
+    if (is_beyond(p) && !p->tried) {
+        g_ptr_array_add(p->steps, NULL);
+    } else {
+        keep(p);
+    }
     p->is_dull = p->is_quiet = false;
 }
 
@@ -667,7 +692,7 @@ static void pass_time(plain *p)
 
 static void count_form(plain *p, GQueue *left, form *f)
 {
-    if (!f->is_counted) {
+    if (f && !f->is_counted) {
         f->is_counted = true;
         p->result.states++;
         g_queue_push_tail(left, f);
@@ -719,7 +744,7 @@ static form *start(plain *p)
         go_to(p, n, 0);
         steps_boot(p->world, p->node, take, p);
         receive_own(p);
-        steps_save_node(p->world, p->node, n->bytes);
+        steps_save_node(p->world, p->node, p->now->bytes + offset_of(p, p->node));
     }
     p->steps = g_ptr_array_new();
     keep(p);
@@ -749,7 +774,7 @@ plain_result plain_search(world *w, uint32_t component, const search_options *o,
     p.left = g_queue_new();
     p.next = g_queue_new();
     p.now = g_new0(plain_state, 1);
-    g_assert(p.n <= N_MAX && steps_node_size(w) <= NODE_MAX);
+    g_assert(p.n <= N_MAX && steps_node_size(w) <= offset_of(&p, 1));
     world_drive(w, &(driver){.self = &p, .on_indication = on_indication, .on_record = on_record});
     steps_begin(w, is_timed(&p));
     form *first = start(&p);
