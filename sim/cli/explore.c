@@ -77,7 +77,9 @@ static int write_counterexample(const exploration *x, const arguments *a, const 
         status = output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;
     }
     if (status == EXIT_AS_EXPECTED) {
-        g_string_append_printf(text, "\nThe same as a scenario: dasim run %s\n", name);
+        g_string_append_printf(
+            text, "\nThe same as a scenario: dasim run %s\nIn the browser:         dasim view %s\n",
+            name, name);
     }
     g_free(name);
     g_free(usual);

@@ -44,7 +44,8 @@ static bool refuse(const scenario *s, GError **error, const char *key, const cha
 {
     int line = line_of(s, key);
     line = line > 0 ? line : line_of(s, "run");
-    return refuse_at(s, error, strstr(reason, "(line ") ? 0 : line, reason);
+    bool has_line = strstr(reason, "(line ") || g_str_has_prefix(reason, s->file);
+    return refuse_at(s, error, has_line ? 0 : line, reason);
 }
 
 /* The key that contains the clients. */

@@ -42,7 +42,7 @@ void times_add(times *t, int64_t value, const char *name)
         a = b;
         b = rest;
     }
-    if (a != t->tick) {
+    if (a != t->tick || a == value) { /* a value that is the tick explains it best */
         t->tick = a;
         g_snprintf(t->reason, sizeof t->reason, "%s %s", name, duration_format(value).text);
     }
