@@ -329,7 +329,7 @@ fair_cycle *fair_cycle_find(const state_graph *graph)
                       .best = {.size = UINT32_MAX}};
     g_assert(graph->states < LEADS_BACK);
     x.marks[0] = OUTSIDE; /* where the steps beyond a bound lead to */
-    uint32_t nodes = 0; /* a bit for each one whose client waits in some state */
+    uint32_t nodes = 0;   /* a bit for each one whose client waits in some state */
     for (uint32_t s = 1; s <= graph->states; s++) {
         nodes |= graph->waiting[s];
     }

@@ -133,9 +133,9 @@ void scenario_files_close(scenario_files *f, const char *missing);
 /* Returns true if the scenario uses on(). */
 bool scenario_calls_back(const scenario *s);
 int scenario_callback_line(const scenario *s); /* of the first on(); there must be one */
-/* The scenario calls back, or a property is checked during the run. The run then calls scenario_show() after each
- * record, and carries out the actions with faults_act(). If a function fails, the run ends; the
- * error is scenario_callback_error(). */
+/* The scenario calls back, or a property is checked during the run. The run then calls
+ * scenario_show() after each record, and carries out the actions with faults_act(). If a
+ * function fails, the run ends; the error is scenario_callback_error(). */
 bool scenario_watches(const scenario *s);
 /* Calls the functions of on() that match the record. Returns false if one failed. Appends their
  * actions to `actions` (GArray of action). Does not change the world, so a driver may call it from

@@ -14,7 +14,9 @@ return scenario {
   nodes = param("nodes", 3),
   run = mutex[algorithm]((param("timed", false) and timed_options or options)[algorithm]),
   links = { latency = uniform("1ms", "3ms"), fifo = algorithm == "maekawa" },
-  workload = lock_clients { think = uniform(0, "3ms"), hold = "5ms", entries = param("entries", 1) },
+  workload = lock_clients {
+    think = uniform(0, "3ms"), hold = "5ms", entries = param("entries", 1),
+  },
   -- Each of them needs another search. Spin checks no such properties, either.
   expect = { bounded_bypass = "any", granted_in_order = "any" },
 }

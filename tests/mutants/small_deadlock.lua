@@ -1,7 +1,7 @@
 -- Is a bug in a deadlock detector found among all runs of three nodes?
 --
--- Node 1 waits for resource 2. Node 2 releases it, and then waits for node 1. The grant to node 1 can
--- be slow, but there is never a cycle.
+-- Node 1 waits for resource 2. Node 2 releases it, and then waits for node 1. The grant to node 1
+-- can be slow, but there is never a cycle.
 return scenario {
   nodes     = 3, resources = 3,
   run       = mutex[param("algorithm", "chandy_misra_haas")] {

@@ -1,5 +1,5 @@
--- Is a bug found that matters only if a node must remember what happened before a crash, or before a
--- token was replaced? Among all runs of three nodes.
+-- Is a bug found that matters only if a node must remember what happened before a crash, or before
+-- a token was replaced? Among all runs of three nodes.
 local algorithm = param("algorithm", "ricart_agrawala")
 local detector = param("detector", false) -- the others leave out a node while it is down
 local options = {
