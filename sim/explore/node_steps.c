@@ -227,11 +227,6 @@ uint32_t node_steps_start(node_steps *s, uint32_t id)
     return node_steps_save(s);
 }
 
-const node_view *node_steps_view(const node_steps *s, uint32_t node)
-{
-    return &g_array_index(s->views, node_view, node);
-}
-
 const node_marks *node_steps_marks(const node_steps *s, uint32_t node)
 {
     return &g_array_index(s->marks, node_marks, node);

@@ -16,6 +16,7 @@
 #include "explore/marks.h"
 #include "kernel/steps.h"
 
+#include <glib.h>
 #include <stdbool.h>
 
 typedef struct step_times {
@@ -157,7 +158,14 @@ void node_steps_watch_leaders(node_steps *s, uint32_t component);
 
 /* What a node is before its first boot. Only before the first step. */
 uint32_t node_steps_start(node_steps *s, uint32_t id);
-const node_view *node_steps_view(const node_steps *s, uint32_t node);
+
+/* Inline, because a search asks for it forty times in each state. A node_steps begins with the
+ * array of all views. */
+static inline const node_view *node_steps_view(const node_steps *s, uint32_t node)
+{
+    return &g_array_index(*(GArray *const *)(const void *)s, node_view, node);
+}
+
 /* See marks.h; `wanted`: FOLLOW_... Only before the first step. */
 void node_steps_follow(node_steps *s, uint32_t wanted);
 const node_marks *node_steps_marks(const node_steps *s, uint32_t node); /* only if it follows any */
@@ -223,5 +231,10 @@ typedef enum step_problem {
 
 /* Why a step is not possible. `need`: see STEP_NEEDS_TICK; `text`: where the time is stored. */
 step_problem node_steps_problem(const node_steps *s, int64_t *need, const char **text);
+
+/* Returns false if the steps until now cannot form a part of a run that repeats, provided that no
+ * time passes, and that a message arrives as it was sent, and only once unless a fault copies it.
+ * It returns true after it has looked at `effort` steps without an answer. */
+bool node_steps_may_repeat(const node_steps *s, uint64_t effort);
 
 #endif

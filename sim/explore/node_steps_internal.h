@@ -20,6 +20,7 @@ typedef struct message_head {
 } message_head;
 
 struct node_steps {
+    GArray *views; /* node_view, by number of a node. First: see node_steps_view() */
     world *world;
     uint32_t component; /* the lock */
     uint32_t election;  /* the component that names leaders; STACK_MAX: none */
@@ -27,8 +28,7 @@ struct node_steps {
     client client; /* of the node that makes a step */
     size_t size;   /* of a node with its client */
     numbers *nodes, *messages;
-    GArray *views; /* node_view, by number of a node */
-    GArray *marks; /* node_marks, the same; empty if it follows none */
+    GArray *marks; /* node_marks, by number of a node; empty if it follows none */
     mark_fields mark_fields;
     token_hands hands;         /* of the node that makes a step */
     GArray *own;               /* uint32_t: messages of this node to itself */

@@ -194,6 +194,14 @@ static void explore_all(search *x)
     }
 }
 
+/* A step has led to a state that is not deeper. Often that is only a longer way to this state. */
+static bool may_repeat(const search *x)
+{
+    const search_options *o = x->options;
+    bool changes_messages = o->times.tick > 0 || o->keeps || (o->follows & FOLLOW_TOKENS);
+    return changes_messages || node_steps_may_repeat(x->steps.nodes, x->found.steps);
+}
+
 /* If some runs may never end: can a client wait for ever in them? Appends the steps that repeat
  * to `cycle`. All steps must be known, so this searches once more if they are not. */
 static void judge_endless_runs(search *x, search_result *result, GArray *cycle)
@@ -328,6 +336,7 @@ void search_run(world *w, uint32_t component, const search_options *o, search_re
     prepare(x, component);
     explore_all(x);
     count(x, result);
+    result->may_repeat = result->may_repeat && (!may_go_on(x) || may_repeat(x));
     if (may_go_on(x) && result->may_repeat) {
         judge_endless_runs(x, result, cycle);
     }

@@ -364,6 +364,35 @@ Test (explore, finds_a_client_that_waits_for_ever_while_others_go_on) {
     scenario_free(s);
 }
 
+/* No request is granted. A message goes back and forth for ever, or three times. */
+Test (explore, finds_messages_that_repeat_for_ever_whether_or_not_they_change_their_nodes) {
+    static const struct {
+        const char *handler;
+        search_end end;
+    } cases[] = {
+        {"me:send(m.from, 'PING')", SEARCH_STARVES},
+        {"me.count = (me.count + 1) % 3 me:send(m.from, 'PING')", SEARCH_STARVES},
+        {"if me.count < 3 then me.count = me.count + 1 me:send(m.from, 'PING') end", SEARCH_WAITS},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "local lock = algorithm { name = 'busy', provides = 'mutex', messages = { PING = '' "
+            "},\n"
+            "  state = { count = 0 }, on_message = { PING = function(me, m) %s end },\n"
+            "  on_request = { ACQUIRE = function(me) me:send(1 - me.id, 'PING') end,\n"
+            "    RELEASE = function() end } }\n"
+            "return scenario { nodes = 2, run = lock {}, workload = lock_clients { entries = 1 } }",
+            cases[i].handler);
+        scenario *s = load_text(text, 1);
+        exploration x = {0};
+        cr_assert(explore_prepare(&x, s, NULL) && explore_run(&x, NULL));
+        cr_expect_eq(x.result.end, cases[i].end, "%s: %d", cases[i].handler, x.result.end);
+        explore_clear(&x);
+        scenario_free(s);
+        g_free(text);
+    }
+}
+
 /* ------------------------------------------------------------------------------------ processes */
 
 /* Each philosopher takes the fork on one side, then the one on the other side. */

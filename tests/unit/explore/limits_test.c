@@ -74,6 +74,20 @@ Test (limits, are_those_of_states_memory_and_time) {
     explore_clear(&x);
 }
 
+/* With a duplicate, runs of different lengths lead to the same state. */
+Test (limits, of_memory_do_not_matter_if_the_steps_of_nodes_show_that_all_runs_end) {
+    exploration x = {.options = {.duplicates = 1, .memory = 4000000}};
+    scenario *s =
+        load_text("return scenario { nodes = 3, run = mutex.ricart_agrawala { echo = true },\n"
+                  "workload = lock_clients { entries = 1 } }",
+                  1);
+    cr_assert(explore_prepare(&x, s, NULL) && explore_run(&x, NULL));
+    cr_expect_eq(x.result.end, SEARCH_COMPLETE, "%d", x.result.end);
+    cr_expect_not(x.result.may_repeat);
+    explore_clear(&x);
+    scenario_free(s);
+}
+
 /* If there is too little memory for all steps, the search does not know what endless runs do. */
 Test (limits, of_memory_can_leave_endless_runs_undecided) {
     static const char text[] =
