@@ -3,9 +3,10 @@
  * that it cannot. Then a search need not keep the steps of all states to look for fair cycles.
  *
  * In a part of a run that repeats, each node returns to what it was, and each message that arrives
- * is sent again. So a step that changes its node needs another one that leads to the node before it,
- * and one that leaves the node after it. A step that handles a message needs one that sends this
- * message. Steps that lack any of these are removed, again and again. If none remains, all runs end.
+ * is sent again. So a step that changes its node needs another one that leads to the node before
+ * it, and one that leaves the node after it. A step that handles a message needs one that sends
+ * this message. Steps that lack any of these are removed, again and again. If none remains, all
+ * runs end.
  */
 #include "explore/node_steps_internal.h"
 
