@@ -119,9 +119,8 @@ static int me_set(lua_State *L)
     lua_Integer which = lua_tointeger(L, -1);
     bool is_stable = which >= STABLE;
     const shape *s = is_stable ? &c->stable.parts[which - STABLE] : &c->state.parts[which];
-    value_store(L, 3, s->name, s, c->current.of[is_stable ? BLOCK_STABLE : BLOCK_STATE], 0,
-                c->self->nodes);
-    shape_replaced(s);
+    value_replace(L, 3, s->name, s, c->current.of[is_stable ? BLOCK_STABLE : BLOCK_STATE], 0,
+                  c->self->nodes);
     return 0;
 }
 

@@ -175,8 +175,7 @@ static int record_set(lua_State *L)
         record_fail(L, v->shape, 2, NULL);
     }
     const shape *part = &v->shape->parts[lua_tointeger(L, -1)];
-    value_store(L, 3, part->name, part, bytes, v->at, v->current->nodes);
-    shape_replaced(part);
+    value_replace(L, 3, part->name, part, bytes, v->at, v->current->nodes);
     return 0;
 }
 
@@ -238,8 +237,7 @@ static int row_set(lua_State *L)
     const view *v = lua_touserdata(L, 1);
     unsigned char *bytes = view_bytes_to_change(L, v);
     uint32_t at = row_index(L, v);
-    value_store(L, 3, shape_words(v->shape), v->shape->parts, bytes, at, v->current->nodes);
-    shape_replaced(v->shape->parts);
+    value_replace(L, 3, shape_words(v->shape), v->shape->parts, bytes, at, v->current->nodes);
     return 0;
 }
 

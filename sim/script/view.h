@@ -35,6 +35,10 @@ bool view_is_valid(lua_State *L, int index);
 /* Writes the value at `index`. `name`: for messages. Missing fields get their defaults. */
 void value_store(lua_State *L, int index, const char *name, const shape *s, unsigned char *bytes,
                  uint32_t at, uint32_t nodes);
+/* The same for an assignment: the new value can refer to the old one, as in me.log = { me.log[2],
+ * me.log[1] }. Afterwards, views of the old value are no longer valid. */
+void value_replace(lua_State *L, int index, const char *name, const shape *s, unsigned char *bytes,
+                   uint32_t at, uint32_t nodes);
 
 /* Pushes a table with the number of each member by its name. */
 void names_push(lua_State *L, const shape *of);

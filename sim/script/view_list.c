@@ -211,9 +211,8 @@ int list_set(lua_State *L)
         fail_at(L, line_of_caller(L), "%s[%s]: the list has %u entries; add() appends one",
                 shape_words(v->shape), describe(L, 2, found), used);
     }
-    value_store(L, 3, shape_words(v->shape), v->shape->parts, bytes,
-                v->at * v->shape->count + (uint32_t)i - 1, v->current->nodes);
-    shape_replaced(v->shape->parts);
+    value_replace(L, 3, shape_words(v->shape), v->shape->parts, bytes,
+                  v->at * v->shape->count + (uint32_t)i - 1, v->current->nodes);
     return 0;
 }
 

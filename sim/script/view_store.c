@@ -233,6 +233,89 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
     lua_pop(L, 1);
 }
 
+/* ---------------------------------------------------------------------------------- replacing */
+
+/* Is `part` the shape `s`, or inside it? */
+static bool is_within(const shape *part, const shape *s)
+{
+    uint32_t count = shape_is_leaf(s) ? 0 : s->kind == SHAPE_RECORD ? s->count : 1;
+    bool found = part == s;
+    for (uint32_t i = 0; i < count && !found; i++) {
+        found = is_within(part, &s->parts[i]);
+    }
+    return found;
+}
+
+/* The number of tables that can be inside each other in such a value. */
+static uint32_t depth_of(const shape *s)
+{
+    uint32_t count = shape_is_leaf(s) ? 0 : s->kind == SHAPE_RECORD ? s->count : 1, depth = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        depth = MAX(depth, 1 + depth_of(&s->parts[i]));
+    }
+    return depth;
+}
+
+/* Replaces the table at `index` by one with the same entries. */
+static void copy_table(lua_State *L, int index)
+{
+    lua_newtable(L);
+    for (lua_pushnil(L); lua_next(L, index);) {
+        sandbox_charge(L, 1);
+        lua_pushvalue(L, -2);
+        lua_insert(L, -2);
+        lua_rawset(L, -4);
+    }
+    lua_replace(L, index);
+}
+
+/* Replaces the value on top of the stack by one that has copies instead of views of `whole` and its
+ * parts. Returns false if it has no such view. Tables of the scenario do not change. */
+static bool detach(lua_State *L, const shape *whole, uint32_t depth)
+{
+    int index = lua_gettop(L);
+    const view *v = view_at(L, index);
+    if (v && is_within(v->shape, whole)) {
+        value_push_copy(L, v->shape, view_bytes(L, v), v->at);
+        lua_replace(L, index);
+        return true;
+    }
+    if (lua_type(L, index) != LUA_TTABLE || depth <= 1) {
+        return false;
+    }
+    bool is_copy = false;
+    luaL_checkstack(L, 8, "nested tables");
+    lua_pushvalue(L, index);
+    for (lua_pushnil(L); lua_next(L, index + 1); lua_settop(L, index + 2)) {
+        sandbox_charge(L, 1);
+        if (detach(L, whole, depth - 1)) {
+            if (!is_copy) {
+                copy_table(L, index);
+                is_copy = true;
+            }
+            lua_pushvalue(L, -2);
+            lua_insert(L, -2);
+            lua_rawset(L, index);
+        }
+    }
+    lua_settop(L, index);
+    return is_copy;
+}
+
+void value_replace(lua_State *L, int index, const char *name, const shape *s, unsigned char *bytes,
+                   uint32_t at, uint32_t nodes)
+{
+    if (shape_is_leaf(s)) {
+        value_store(L, index, name, s, bytes, at, nodes);
+    } else {
+        lua_pushvalue(L, index);
+        detach(L, s, depth_of(s));
+        value_store(L, lua_gettop(L), name, s, bytes, at, nodes);
+        lua_pop(L, 1);
+    }
+    shape_replaced(s);
+}
+
 /* ------------------------------------------------------------------------------- several nodes */
 
 const uint32_t *nodes_of_value(lua_State *L, int index, const char *name, const blocks *current,

@@ -91,6 +91,19 @@ Test (lua_algorithm, values_with_parts_are_compared_and_shown_by_their_content) 
           "`..` joins texts, not 3ms; write tostring(...) around this value");
 }
 
+Test (lua_algorithm, a_new_value_can_refer_to_the_old_one) {
+    gives(
+        "me.log = { { term = 1, value = 2 } } local e = me.log[1] e.term = 3 me.log[1] = e " VALUE(
+            "tostring(me.log)"),
+        "{{term = 3, value = 2}}");
+    gives("me.log = { { term = 1 }, { term = 2 } } me.log = { me.log[2], { term = 3 }, me.log[1] "
+          "} " VALUE("me.log[1].term .. me.log[2].term .. me.log[3].term"),
+          "231");
+    gives("me.log = { { term = 1 }, { term = 2 } } local t = { me.log[2] } me.log = t " VALUE(
+              "me.log[1].term .. #me.log .. type(t[1])"),
+          "21userdata");
+}
+
 Test (lua_algorithm, a_list_fits_if_its_entries_do) {
     gives("me.log = { { term = 1 } } me.queue = { 2, 1 } local more = me.queue " VALUE(
               "'' .. #more"),
