@@ -68,9 +68,26 @@ static int merge_all(lua_State *lua, lua_Integer n)
     return from;
 }
 
+/* Pushes an array of the elements. An object whose elements refer to it has a function __copies,
+ * because they would change while they are written back. */
+static void push_elements(lua_State *lua, lua_Integer n)
+{
+    if (lua_isuserdata(lua, TABLE) && luaL_callmeta(lua, TABLE, "__copies"))
+        return;
+    lua_createtable(lua, (int)n, 0);
+    for (lua_Integer i = 1; i <= n; i++) {
+        sandbox_charge(lua, 0);
+        lua_geti(lua, TABLE, i);
+        lua_rawseti(lua, -2, i);
+    }
+}
+
 int safe_sort(lua_State *lua)
 {
-    luaL_checktype(lua, TABLE, LUA_TTABLE);
+    if (luaL_getmetafield(lua, TABLE, "__len") == LUA_TNIL)
+        luaL_checktype(lua, TABLE, LUA_TTABLE);
+    else
+        lua_pop(lua, 1);
     lua_Integer n = luaL_len(lua, TABLE);
     if (n < 2)
         return 0;
@@ -79,13 +96,8 @@ int safe_sort(lua_State *lua)
         luaL_checktype(lua, COMPARATOR, LUA_TFUNCTION);
     lua_settop(lua, COMPARATOR);
     sandbox_charge(lua, (uint64_t)n * 8);
+    push_elements(lua, n);
     lua_createtable(lua, (int)n, 0);
-    lua_createtable(lua, (int)n, 0);
-    for (lua_Integer i = 1; i <= n; i++) {
-        sandbox_charge(lua, 0);
-        lua_geti(lua, TABLE, i);
-        lua_rawseti(lua, FROM, i);
-    }
     int sorted = merge_all(lua, n);
     for (lua_Integer i = 2; i <= n; i++)
         if (element_is_less(lua, sorted, i, i - 1))

@@ -398,6 +398,10 @@ void view_prepare(lua_State *L, shape *s, const blocks *current)
         lua_pushcfunction(L, functions[s->kind].length);
         lua_setfield(L, -2, "__len");
     }
+    if (s->kind == SHAPE_LIST) {
+        lua_pushcfunction(L, list_copies);
+        lua_setfield(L, -2, "__copies");
+    }
     if (s->kind == SHAPE_ROW) {
         lua_pushcfunction(L, row_is_at_most);
         lua_setfield(L, -2, "__le");

@@ -50,6 +50,7 @@ int list_length(lua_State *L);
 int list_add(lua_State *L);
 int list_remove(lua_State *L);
 int list_sub(lua_State *L);
+int list_copies(lua_State *L);
 int list_find(lua_State *L);
 
 #endif

@@ -113,6 +113,15 @@ int list_sub(lua_State *L)
     return 1;
 }
 
+/* For table.sort(). */
+int list_copies(lua_State *L)
+{
+    const view *v = lua_touserdata(L, 1);
+    const unsigned char *bytes = view_bytes(L, v);
+    push_entries(L, v, bytes, 0, list_used(v, bytes));
+    return 1;
+}
+
 /* list:find(3), list:find { term = 3 }: the first entry that is equal or has these members, and its
  * place. */
 int list_find(lua_State *L)

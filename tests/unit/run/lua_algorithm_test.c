@@ -104,6 +104,14 @@ Test (lua_algorithm, a_new_value_can_refer_to_the_old_one) {
           "21userdata");
 }
 
+Test (lua_algorithm, lists_can_be_sorted) {
+    gives("me.queue = { 3, 1, 2 } table.sort(me.queue) " VALUE("tostring(me.queue)"), "{1, 2, 3}");
+    gives("me.log = { { term = 2, value = 1 }, { term = 1 } } "
+          "table.sort(me.log, function(a, b) return a.term < b.term end) " VALUE(
+              "tostring(me.log)"),
+          "{{term = 1, value = 7}, {term = 2, value = 1}}");
+}
+
 Test (lua_algorithm, a_list_fits_if_its_entries_do) {
     gives("me.log = { { term = 1 } } me.queue = { 2, 1 } local more = me.queue " VALUE(
               "'' .. #more"),
