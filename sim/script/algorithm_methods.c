@@ -262,9 +262,13 @@ static int me_note(lua_State *L)
 
 static int me_agree(lua_State *L)
 {
-    lua_component *c = component_at(L, 2, "me:agree(value, \"entry 17\")");
-    int64_t value = luaL_checkinteger(L, 2);
-    luaL_checkany(L, 3);
+    static const char example[] = "me:agree(value, \"entry 17\")";
+    lua_component *c = component_at(L, 2, example);
+    if (lua_isnone(L, 3)) {
+        fail_count(L, example);
+    }
+    const location p = argument_of(L, "me:agree", 1);
+    int64_t value = take_integer(L, 2, &p, INT64_MIN, INT64_MAX);
     uint32_t first = text_of(L, c, 3);
     effect *e = add(L, c, EFFECT_AGREE);
     e->first = first;
@@ -282,8 +286,11 @@ static int me_sync(lua_State *L)
 
 static int me_check(lua_State *L)
 {
-    lua_component *c = component_at(L, 2, "me:check(not me.inside, \"two tokens\")");
-    luaL_checkany(L, 2);
+    static const char example[] = "me:check(not me.inside, \"two tokens\")";
+    lua_component *c = component_at(L, 2, example);
+    if (lua_isnone(L, 2)) {
+        fail_count(L, example);
+    }
     if (!lua_toboolean(L, 2)) {
         lua_settop(L, 3);
         if (lua_isnil(L, 3)) {

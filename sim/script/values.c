@@ -24,6 +24,9 @@ int64_t take_integer(lua_State *L, int index, const location *p, int64_t min, in
     if (lua_type(L, index) == LUA_TNUMBER) {
         value = lua_tointegerx(L, index, &exact);
     }
+    if (!exact && min == INT64_MIN && max == INT64_MAX) {
+        fail_value(L, index, p, "", "an integer");
+    }
     if (!exact || value < min || value > max) {
         fail_value(L, index, p, "", "an integer %s", range_words(min, max, words));
     }

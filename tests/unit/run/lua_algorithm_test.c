@@ -118,6 +118,12 @@ Test (lua_algorithm, a_list_fits_if_its_entries_do) {
           "2");
 }
 
+Test (lua_algorithm, a_missing_or_wrong_argument_of_agree_and_check_is_named) {
+    fails("me:agree(1)", "wrong number of arguments; write me:agree(value, \"entry 17\")");
+    fails("me:agree({}, 'x')", "argument 1 of me:agree() is a table, but must be an integer");
+    fails("me:check()", "wrong number of arguments; write me:check(not me.inside, \"two tokens\")");
+}
+
 Test (lua_algorithm, methods_take_no_more_arguments_than_they_use) {
     fails("me:note('a', 'b')", "wrong number of arguments; write me:note(\"I wait\")");
     fails("me:random(1, 6)",
