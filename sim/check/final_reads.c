@@ -36,8 +36,8 @@ typedef struct node_state {
     uint32_t change;                /* index + 1 of the one without an answer; 0: none */
     uint64_t read_since, last_read; /* records: of READ without an answer, of the last READ_OK */
     int64_t read_since_at, last_read_at;
-    bool is_final;  /* the last READ began after the last acknowledgement */
-    GArray *values; /* int64_t: of the last READ_OK */
+    uint64_t last_began; /* record of the READ that the last READ_OK has answered */
+    GArray *values;      /* int64_t: of the last READ_OK */
 } node_state;
 
 typedef struct final_reads {
@@ -103,7 +103,7 @@ static void on_indication(final_reads *self, const world *w, const record *r)
 {
     node_state *n = &self->of_node[r->node];
     if (r->type == self->has_read && n->read_since > 0) {
-        n->is_final = n->read_since > self->last_done;
+        n->last_began = n->read_since;
         n->read_since = 0;
         n->last_read = r->number;
         n->last_read_at = r->at;
@@ -166,8 +166,9 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
                                      reads ? n->read_since_at : c->at, text);
             return;
         }
-        GString *text = n->last_read > 0 && n->is_final ? judge(self, node) : NULL;
-        has_read |= n->last_read > 0 && n->is_final;
+        bool is_final = n->last_read > 0 && n->last_began > self->last_done;
+        GString *text = is_final ? judge(self, node) : NULL;
+        has_read |= is_final;
         if (text) {
             *result = finding_at_end(end, n->last_read, n->last_read_at, text);
             return;
