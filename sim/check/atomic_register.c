@@ -28,10 +28,16 @@ static const char *const names[KINDS][2][2] = {
     {{"READ"}, {"READ_OK"}},   {{"WRITE"}, {"WRITE_OK"}},        {{"CAS"}, {"CAS_OK"}},
     {{"CAS"}, {"CAS_FAILED"}}, {{"WRITE"}, {"WRITE_UNCERTAIN"}}, {{"CAS"}, {"CAS_UNCERTAIN"}},
 };
-static const operation_names of_registers = {names[CAS][0], names[CAS][1], true};
+/* The request that each kind of answer ends. */
+static const register_kind answered[KINDS] = {READ, WRITE, CAS, CAS, WRITE, CAS};
+
+static const char *const changes[] = {"WRITE", "CAS", NULL};
+static const char *const change_answers[] = {"WRITE_OK", "CAS_OK", NULL};
+static const operation_names of_registers = {changes, change_answers, true};
 
 typedef struct pending_operation {
     uint32_t kind, node;
+    uint64_t record;         /* of its request */
     int64_t from, to;        /* WRITE: only `to` */
     bool is_used, has_ended; /* both: it can take effect later, or waits in `completions` */
 } pending_operation;
@@ -215,6 +221,7 @@ static void begin(registers *self, const record *r, register_kind kind, int64_t 
     self->pending[i] = (pending_operation){
         .kind = kind,
         .node = r->node,
+        .record = r->number,
         .from = kind == CAS ? operations_field(reader, r, "from") : 0,
         .to = kind == CAS ? operations_field(reader, r, "to") : value,
         .is_used = true,
@@ -236,21 +243,43 @@ static void forget(registers *self, uint32_t operation)
     self->pending[operation].is_used = false;
 }
 
-/* The operation of the node has ended, or its client does not wait any more. */
-static void end(registers *self, const record *r, bool is_given_up, int64_t result)
+/* The oldest operation of this kind that the node has not ended; PENDING_MAX: there is none. */
+static uint32_t find_oldest(const registers *self, uint32_t node, register_kind kind)
 {
+    uint32_t found = PENDING_MAX;
     for (uint32_t i = 0; i < PENDING_MAX; i++) {
-        pending_operation *o = &self->pending[i];
-        if (o->is_used && !o->has_ended && o->node == r->node) {
-            const completion c = {i, result, r->number, r->at};
-            o->has_ended = true;
-            if (!is_given_up) {
-                g_array_append_val(self->completions, c);
-            } else if (o->kind == READ) {
-                forget(self, i);
-            }
-            return;
+        const pending_operation *o = &self->pending[i];
+        if (o->is_used && !o->has_ended && o->node == node && o->kind == kind &&
+            (found == PENDING_MAX || o->record < self->pending[found].record)) {
+            found = i;
         }
+    }
+    return found;
+}
+
+/* An operation of the node has ended, or its client does not wait any more. Returns false if the
+ * node has none of this kind. */
+static bool end(registers *self, const record *r, register_kind kind, bool is_given_up,
+                int64_t result)
+{
+    uint32_t i = find_oldest(self, r->node, kind);
+    if (i == PENDING_MAX) {
+        return false;
+    }
+    const completion c = {i, result, r->number, r->at};
+    self->pending[i].has_ended = true;
+    if (!is_given_up) {
+        g_array_append_val(self->completions, c);
+    } else if (kind == READ) {
+        forget(self, i);
+    }
+    return true;
+}
+
+static void give_up_all(registers *self, const record *r)
+{
+    for (register_kind kind = READ; kind <= CAS;) {
+        kind += !end(self, r, kind, true, 0);
     }
 }
 
@@ -266,7 +295,7 @@ static void on_record(void *state, const world *w, const record *r)
         return;
     }
     if (r->kind == RECORD_CRASH) {
-        end(self, r, true, 0);
+        give_up_all(self, r);
         return;
     }
     for (int kind = 0; kind < KINDS; kind++) {
@@ -274,7 +303,8 @@ static void on_record(void *state, const world *w, const record *r)
         if (s.direction == DIRECTION_REQUEST && kind <= CAS) {
             begin(self, r, kind, s.value);
         } else if (s.direction == DIRECTION_INDICATION) {
-            end(self, r, kind >= UNCERTAIN_WRITE, kind == READ ? s.value : kind == CAS);
+            end(self, r, answered[kind], kind >= UNCERTAIN_WRITE,
+                kind == READ ? s.value : kind == CAS);
         }
     }
 }
@@ -309,6 +339,7 @@ const property atomic_register = {
     .statement =
         "one order in real time explains all reads, writes and compare-and-sets of a value "
         "that is 0 or -1 (none) at first",
+    .detail = "Reads are READ and READ_OK. A register does not need CAS.",
     .reference = "Maelstrom, doc/workloads.md, lin-kv",
     .operations = &of_registers,
     .make = make,

@@ -30,3 +30,26 @@ Test (services, a_read_before_the_last_change_is_not_a_final_one) {
     expect_verdict(COUNTER WITH_FAULTS(READ_THEN_ADD "at('3ms', request(1, 'READ'))"), "exact_sum",
                    VERDICT_VIOLATED);
 }
+
+/* Each node has a value of its own. A write takes effect after 5 ms. */
+#define REGISTER                                                                                   \
+    "local a = algorithm { name = 'a', promises = { 'atomic_register' },\n"                        \
+    "state = { value = 0, next = 0 }, requests = { READ = {}, WRITE = { value = 0 } },\n"          \
+    "indications = { READ_OK = { value = 0 }, WRITE_OK = {} }, on_request = {\n"                   \
+    "READ = function(me) me:indicate('READ_OK', { value = me.value }) end,\n"                      \
+    "WRITE = function(me, m) me.next = m.value me:arm('write', '5ms') end },\n"                    \
+    "on_timer = { write = function(me) me.value = me.next me:indicate('WRITE_OK') end } }\n"
+#define WRITE "at('1ms', request(0, 'WRITE', { value = 5 })), "
+
+Test (services, a_register_needs_no_compare_and_set) {
+    expect_verdict(REGISTER WITH_FAULTS(WRITE "at('9ms', request(0, 'READ'))"), "atomic_register",
+                   VERDICT_HOLDS);
+    expect_verdict(REGISTER WITH_FAULTS(WRITE "at('9ms', request(1, 'READ'))"), "atomic_register",
+                   VERDICT_VIOLATED);
+}
+
+Test (services, the_answer_to_a_read_does_not_end_a_write_of_the_same_node) {
+    expect_verdict(REGISTER WITH_FAULTS(WRITE "at('2ms', request(0, 'READ')), "
+                                              "at('3ms', request(1, 'READ'))"),
+                   "atomic_register", VERDICT_HOLDS);
+}
