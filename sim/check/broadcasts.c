@@ -3,7 +3,8 @@
  *
  * BROADCAST sends a value to all nodes, and each DELIVER hands it over on one node. A replicated
  * log is such a broadcast, too: APPEND and APPLIED. Values identify messages, so each should be
- * broadcast only once; if not, only the first time counts for the order.
+ * broadcast only once. If not, only the first time counts for the order, and an algorithm may take
+ * the others for repetitions; but all nodes must deliver the value equally often.
  *
  * The state is not flat: there can be any number of messages.
  */
@@ -34,6 +35,7 @@ typedef struct delivery {
     uint32_t place;       /* among the first deliveries of the node, from 1; 0: never */
     uint32_t incarnation; /* of the latest delivery */
     uint64_t times;       /* in that incarnation */
+    uint64_t total;       /* in all incarnations */
 } delivery;
 
 typedef struct broadcasts {
@@ -149,6 +151,7 @@ static bool take(broadcasts *self, const record *r, uint32_t *index)
         d->times = 0;
     }
     d->times++;
+    d->total++;
     if (d->place == 0) {
         g_array_append_val(self->delivered[r->node], *index);
         d->place = self->delivered[r->node]->len;
@@ -417,6 +420,37 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
     return finding_at_end(end, since.record, since.at, text);
 }
 
+/* A value that was broadcast several times: has a live node delivered it less often than another
+ * node? Deliveries that a node repeats after a crash do not count against the others. */
+static bool find_unequal(broadcasts *self, uint32_t index, run_end end, bool uniform,
+                         finding *result)
+{
+    const message *m = message_at(self, index);
+    uint64_t most = 0;
+    uint32_t ahead = 0;
+    for (uint32_t node = 0; m->times > 1 && node < self->nodes; node++) {
+        uint64_t times = MIN(delivery_of(self, index, node)->times, m->times);
+        if ((uniform || self->up[node]) && times > most) {
+            most = times;
+            ahead = node;
+        }
+    }
+    for (uint32_t node = 0; most > 1 && node < self->nodes; node++) {
+        uint64_t total = delivery_of(self, index, node)->total;
+        if (self->up[node] && total < most) {
+            GString *text = g_string_new(NULL);
+            g_string_printf(text,
+                            "node %" PRIu32 " has delivered %" PRIu64 " of the %" PRIu64
+                            " broadcasts of %" PRId64 ", but node %" PRIu32
+                            " has delivered %" PRIu64,
+                            node, total, m->times, m->value, ahead, most);
+            *result = finding_at_end(end, m->record, m->at, text);
+            return true;
+        }
+    }
+    return false;
+}
+
 static void judge_delivery(broadcasts *self, const world *w, run_end end, bool uniform,
                            finding *result)
 {
@@ -427,6 +461,9 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
                 *result = missing_delivery(self, w, node, message_at(self, i), end);
                 return;
             }
+        }
+        if (find_unequal(self, i, end, uniform, result)) {
+            return;
         }
     }
 }

@@ -184,6 +184,17 @@ Test (generic, reliable_delivery_counts_only_live_nodes_and_uniform_delivery_all
           "node 0 has never delivered 1, which node 0 broadcast at 1 ns");
 }
 
+Test (generic, all_nodes_deliver_a_repeated_value_equally_often) {
+    const char *less =
+        "node 3 has delivered 1 of the 2 broadcasts of 1, but node 0 has delivered 2";
+    judge(&reliable_delivery, "0b1 0r1 1r1 2r1 3r1 0b1 0r1 1r1 2r1", less);
+    judge(&reliable_delivery, "0b1 0r1 1r1 2r1 3r1 0b1 0r1 1r1 2r1 3r1", NULL);
+    judge(&reliable_delivery, "0b1 0b1 0r1 1r1 2r1 3r1", NULL);
+    judge(&reliable_delivery, "0b1 0b1 0r1 1r1 2r1 3r1 0X 0B 0r1", NULL);
+    judge(&reliable_delivery, "0b1 0r1 1r1 2r1 3r1 0b1 0r1 0X", NULL);
+    judge(&uniform_delivery, "0b1 0r1 1r1 2r1 3r1 0b1 0r1 1r1 2r1 0X", less);
+}
+
 #define MISSING "node 2 has never delivered 1, which node 0 broadcast at 1 ns"
 
 /* That a message of another broadcast is lost or arrives does not matter. */
