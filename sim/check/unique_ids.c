@@ -20,6 +20,7 @@ typedef struct ids {
     operation_reader reader;
     map known;     /* ID -> generated */
     finding wrong; /* the first ID that was there before */
+    bool is_used;  /* a client has requested an ID, or has received one */
 } ids;
 
 static void *make(const property *p, const world *w)
@@ -35,6 +36,7 @@ static void on_record(void *state, const world *w, const record *r)
     (void)w;
     ids *self = state;
     operation_step s = operations_read(&self->reader, r);
+    self->is_used |= s.direction != DIRECTION_NONE;
     if (s.direction != DIRECTION_INDICATION || self->wrong.record > 0) {
         return;
     }
@@ -58,7 +60,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     *result = self->wrong;
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
-    result->is_empty = map_count(&self->known) == 0;
+    result->is_empty = !self->is_used;
 }
 
 static void destroy(void *state)
@@ -76,7 +78,7 @@ const property unique_ids = {
     .operations = &of_ids,
     .make = make,
     .on_record = on_record,
-    .records = RECORDS(RECORD_INDICATION),
+    .records = RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
     .judge = judge,
     .destroy = destroy,
 };

@@ -345,6 +345,22 @@ Test (summary, a_repeated_fault_happens_if_one_repetition_does) {
                                      "at('1500us', crash(1, { lasts = '5ms' })) }")));
 }
 
+/* Only the nodes below `answering` answer. */
+#define IDS(answering)                                                                             \
+    "local a = algorithm { name = 'a', promises = { 'unique_ids' }, requests = { GENERATE = {} "   \
+    "},\n"                                                                                         \
+    "indications = { GENERATE_OK = { value = 0 } }, answers = { GENERATE = 'GENERATE_OK' },\n"     \
+    "on_request = { GENERATE = function(me)\n"                                                     \
+    "if me.id < " answering " then me:indicate('GENERATE_OK', { value = me.id }) end end } }\n"    \
+    "return scenario { nodes = 3, run = a {}, workload = request_clients { requests = 1 } }"
+
+Test (summary, clients_that_never_get_an_answer_are_named) {
+    summary_has(IDS("2"), "not answered: the client of node 2 still waits\n");
+    summary_has(IDS("0"), "not answered: the client of node 0 and 2 more still wait\n");
+    summary_has(IDS("0"), "unique_ids");
+    summary_has(IDS("3"), " events\n  digest");
+}
+
 Test (summary, a_violation_that_nobody_expects_is_explained) {
     summary_has(
         "local a = algorithm { name = 'a', provides = 'mutex', on_request = {\n"
