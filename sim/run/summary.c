@@ -404,7 +404,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
         append_command(s, r, p->text);
         g_string_append_c(p->text, '\n');
         const module_failure *failure = world_failure(r->world);
-        if (failure && failure->record > 0 && s->stack[failure->component].file &&
+        if (failure && failure->record > 0 && *s->stack[failure->component].file &&
             !external_is_used(s)) {
             put_label(p, "to see it in gdb");
             g_string_append_printf(p->text, "add --stop-at %" PRIu64 " to this command\n",

@@ -361,6 +361,19 @@ Test (summary, clients_that_never_get_an_answer_are_named) {
     summary_has(IDS("3"), " events\n  digest");
 }
 
+Test (summary, gdb_is_not_suggested_for_an_algorithm_in_lua) {
+    outcome o =
+        perform("local a = algorithm { name = 'a', on_boot = function(me) me:check(false) end }\n"
+                "return scenario { nodes = 1, run = a {}, duration = '1s' }",
+                1, NULL);
+    GString *text = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, text);
+    expect_part(text, "the assertion");
+    cr_expect_null(strstr(text->str, "gdb"), "%s", text->str);
+    g_string_free(text, TRUE);
+    outcome_clear(&o);
+}
+
 Test (summary, a_violation_that_nobody_expects_is_explained) {
     summary_has(
         "local a = algorithm { name = 'a', provides = 'mutex', on_request = {\n"
