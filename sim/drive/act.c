@@ -49,6 +49,15 @@ static uint32_t id_of(uint64_t bits)
 static void make_request(const faults *f, world *w, uint32_t node, uint32_t index)
 {
     const client_request *r = &g_array_index(f->requests, client_request, index);
+    mark_of(f, w, node)->requests--;
+    for (uint32_t i = 0; i < f->config.fault_count; i++) {
+        const action *a = &f->config.faults[i].action;
+        fault_progress *p = &fault_state_of(f, w)->progress[i];
+        if (p->effect == EFFECT_IS_PENDING && a->kind == ACTION_REQUEST &&
+            a->request.argument == r->argument) {
+            p->effect = EFFECT_DONE;
+        }
+    }
     world_request(w, node, r->component, r->op, r->argument, r->size);
 }
 
@@ -112,6 +121,7 @@ void fault_crashed(faults *f, world *w, uint32_t node)
         fault_state_of(f, w)->progress[mark->in_broadcast - 1].effect = EFFECT_DONE;
     }
     mark->in_broadcast = 0;
+    mark->requests = 0; /* the kernel drops their alarms */
     mark->down_until = 0;
     if (mark->down_for > 0) {
         mark->down_until = duration_after(world_now(w), mark->down_for);
@@ -299,7 +309,17 @@ static void request(const faults *f, world *w, uint32_t node, const client_reque
     uint32_t number = keep_request(f, r);
     uint64_t data = (uint64_t)CLIENT_REQUEST << 2 * ID_BITS | (uint64_t)node << ID_BITS;
     world_alarm(w, f->driver, world_now(w), node, data | (number - 1));
-    had_effect(p, EFFECT_DONE);
+    mark_of(f, w, node)->requests++;
+    had_effect(p, EFFECT_IS_PENDING);
+}
+
+bool faults_request_waits(const faults *f, world *w)
+{
+    bool waits = false;
+    for (uint32_t node = 0; f->requests->len > 0 && node < world_nodes(w) && !waits; node++) {
+        waits = mark_of(f, w, node)->requests > 0 && world_is_paused(w, node);
+    }
+    return waits;
 }
 
 static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fault_progress *p)

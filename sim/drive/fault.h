@@ -159,6 +159,8 @@ int64_t faults_last(const faults *f);
 int64_t faults_last_work(const faults *f);
 /* The same for requests alone, such as an election. */
 int64_t faults_last_request(const faults *f);
+/* Does such a request wait until its paused node continues? */
+bool faults_request_waits(const faults *f, world *w);
 
 /* Is a fault planned after the time `from` that could let a process continue, or the recovery of a
  * node that is down? A repeated fault counts only before its first time. */
@@ -180,7 +182,7 @@ typedef enum fault_effect {
     EFFECT_NO_TARGET,  /* it found no node or process */
     EFFECT_NO_PEER,    /* it found no node for the other end of the link */
     EFFECT_NO_CHANGE,  /* the node was down already, ... */
-    EFFECT_IS_PENDING, /* a crash waits for a handler that sends enough messages */
+    EFFECT_IS_PENDING, /* a crash waits for a handler that sends enough, a request for its node */
     EFFECT_DONE
 } fault_effect;
 

@@ -48,8 +48,8 @@ typedef struct node_mark {
     int64_t down_for;                 /* duration of a planned crash in a broadcast; 0: no end */
     uint32_t slows;        /* number of the last slowness; the end of an earlier one is ignored */
     uint32_t in_broadcast; /* a crash in its next broadcast is planned: index in `progress` + 1 */
-    uint32_t disks; /* number of the last ACTION_DISK; the end of an earlier one is ignored */
-    uint32_t unused;
+    uint32_t disks;    /* number of the last ACTION_DISK; the end of an earlier one is ignored */
+    uint32_t requests; /* of ACTION_REQUEST, whose alarms are pending */
 } node_mark;
 
 typedef struct fault_state {

@@ -482,6 +482,8 @@ static bool has_been_quiet(const execution *x)
 static void run_settling(execution *x)
 {
     uint32_t rounds = 0;
+    /* A request of a fault has no client that says when it is complete. */
+    x->outlives_clients |= faults_request_waits(x->session->faults, x->session->world);
     /* Processes on paused nodes count as idle, but some of these pauses end now. */
     bool takes_place = !is_idle(x, rounds) || x->unseen.paused->len > 0;
     bool was_quiet = x->is_blocked;

@@ -274,10 +274,11 @@ static void append_missing_target(GString *text, const missed_fault *missed)
 /* Why did an action change nothing that needs a node in another state? */
 static const char *wrong_state(action_kind kind)
 {
-    return kind == ACTION_RECOVER  ? ": the node was up already"
-           : kind == ACTION_RESUME ? ": the node was not paused"
-           : kind == ACTION_PAUSE  ? ": the node was down, or paused already"
-                                   : ": the node was down already";
+    return kind == ACTION_RECOVER   ? ": the node was up already"
+           : kind == ACTION_RESUME  ? ": the node was not paused"
+           : kind == ACTION_REQUEST ? ": the node was down"
+           : kind == ACTION_PAUSE   ? ": the node was down, or paused already"
+                                    : ": the node was down already";
 }
 
 /* The run can go on after its workload has ended, but then there are no new faults. */
@@ -313,6 +314,10 @@ static void append_missed_reason(GString *text, const missed_fault *missed, int6
         g_string_append(text, wrong_state(missed->action->kind));
         break;
     case EFFECT_IS_PENDING:
+        if (missed->action->kind == ACTION_REQUEST) {
+            g_string_append(text, ": the node stayed paused or crashed, or the run ended before");
+            break;
+        }
         sends = missed->action->sends;
         g_string_append_printf(text,
                                ": it waited for a handler that sends more than %" PRIu32

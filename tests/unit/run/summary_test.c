@@ -332,6 +332,17 @@ Test (summary, a_fault_that_changes_nothing_is_named) {
                 DID_NOT "it waited for a handler that sends more than 1 message\n");
 }
 
+#define REQUEST_AFTER(fault)                                                                       \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '1s',\n"                  \
+    "faults = { at('1ms', " fault "), at('2ms', request(1, 'ACQUIRE')) } }"
+
+Test (summary, a_request_on_a_paused_node_is_made_when_the_pause_ends_or_is_named) {
+    summary_has(REQUEST_AFTER("pause(1, { lasts = '2s' })"), "time to recover          2.00 ms");
+    cr_expect(all_faults_happen(REQUEST_AFTER("pause(1, { lasts = '2s' })")));
+    summary_has(REQUEST_AFTER("pause(1)"), DID_NOT "the node stayed paused or crashed");
+    summary_has(REQUEST_AFTER("crash(1)"), DID_NOT "the node was down\n");
+}
+
 Test (summary, five_faults_that_did_not_happen_are_named) {
     summary_has(
         LOCK("faults = { at('5h', crash(1), crash(1), crash(1), crash(1), crash(1), crash(1)) }"),
