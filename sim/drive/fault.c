@@ -104,7 +104,15 @@ static void post(faults *f, world *w, uint32_t i, const record *r)
         posting p = {i, occasion_of(r)};
         world_post(w, f->driver, f->posted->len);
         g_array_append_val(f->posted, p);
+    } else if (f->endless == NULL) {
+        f->endless = &f->config.faults[i];
+        world_stop(w);
     }
+}
+
+const fault *faults_endless(const faults *f)
+{
+    return f->endless;
 }
 
 static void on_record(void *self, world *w, const record *r)

@@ -172,6 +172,10 @@ bool faults_end_process(const faults *f, int64_t from, uint32_t node, const char
  * rises as long as such a fault comes nearer. */
 uint64_t faults_awaited(const faults *f);
 
+/* One of the faults that trigger each other without end at the same time. This has stopped the
+ * world. NULL: there is none. */
+const fault *faults_endless(const faults *f);
+
 /* Number of faults that have changed something. Calls, elections and ends of faults do not
  * count. */
 uint64_t faults_done(const faults *f, const world *w);

@@ -77,6 +77,7 @@ struct faults {
     uint16_t *groups;                 /* buffer for random groups */
     GArray *posted;                   /* by the present event, see fault.c */
     uint64_t posted_in;               /* number of events before that one */
+    const fault *endless;             /* see faults_endless() */
     GArray *log;                      /* see faults_log(); NULL: none */
     GPtrArray *logged_groups;         /* of the partitions in it */
 };

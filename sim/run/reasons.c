@@ -109,6 +109,12 @@ static const char *missing_keys(const session *s)
 char *standstill_words(const session *s)
 {
     const char *keys = missing_keys(s);
+    const fault *cycle = faults_endless(s->faults);
+    if (cycle) {
+        return g_strdup_printf("simulated time does not advance: faults trigger each other without "
+                               "end; one of them is in line %d",
+                               cycle->line);
+    }
     uint32_t endless = s->processes ? processes_endless(s->processes, s->world) : NOBODY;
     if (endless != NOBODY) {
         return g_strdup_printf("simulated time does not advance: %s (line %d) is in a loop whose "

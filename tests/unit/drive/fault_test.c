@@ -170,6 +170,9 @@ Test (fault, a_fault_that_triggers_itself_ends) {
                     when(on(RECORD_RESUME, NULL, 1, UINT64_MAX), to(ACTION_PAUSE, node(0))),
                     once(ms, to(ACTION_PAUSE, node(0)))};
     world *w = begin_with_faults(&c, list, 3);
+    cr_expect_null(faults_endless(active_faults));
+    cr_expect_eq(run_until(w, second), WORLD_STOPPED);
+    cr_expect_not_null(faults_endless(active_faults));
     cr_expect_eq(run_until(w, second), WORLD_IDLE);
     end_faults(w);
 }

@@ -343,6 +343,12 @@ Test (summary, a_request_on_a_paused_node_is_made_when_the_pause_ends_or_is_name
     summary_has(REQUEST_AFTER("crash(1)"), DID_NOT "the node was down\n");
 }
 
+Test (summary, faults_that_trigger_each_other_without_end_end_the_run) {
+    summary_has(LOCK("faults = { at('1ms', pause(1)), when('pause', each(), resume(self())), "
+                     "when('resume', each(), pause(self())) }"),
+                "simulated time does not advance: faults trigger each other without end");
+}
+
 Test (summary, five_faults_that_did_not_happen_are_named) {
     summary_has(
         LOCK("faults = { at('5h', crash(1), crash(1), crash(1), crash(1), crash(1), crash(1)) }"),
