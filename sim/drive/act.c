@@ -418,6 +418,21 @@ static void replace_by_node(target *t, uint32_t node)
     }
 }
 
+/* Does the scenario name two nodes between which the topology has no link? */
+static bool names_no_link(const world *w, const action *a)
+{
+    if (a->who.kind != TARGET_NODE || a->whom.kind != TARGET_NODE) {
+        return false;
+    }
+    uint32_t count;
+    const uint32_t *neighbours = world_neighbours(w, a->who.number, &count);
+    bool is_linked = neighbours == NULL;
+    for (uint32_t i = 0; i < count && !is_linked; i++) {
+        is_linked = neighbours[i] == a->whom.number;
+    }
+    return !is_linked;
+}
+
 /* Replaces the targets in `a` by the nodes that they were. */
 static void act_on_targets(faults *f, world *w, action *a, const occasion *event, fault_progress *p,
                            uint64_t who)
@@ -430,6 +445,10 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
     }
     if (links && !resolve(f, w, a, &a->whom, event, first, p, who, &second)) {
         had_effect(p, EFFECT_NO_PEER);
+        return;
+    }
+    if (links && names_no_link(w, a)) {
+        had_effect(p, EFFECT_NO_LINK);
         return;
     }
     had_effect(p, needs_state(a->kind) ? EFFECT_NO_CHANGE : EFFECT_DONE);

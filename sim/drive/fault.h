@@ -185,6 +185,7 @@ typedef enum fault_effect {
     EFFECT_NONE,       /* its time or its event did not come */
     EFFECT_NO_TARGET,  /* it found no node or process */
     EFFECT_NO_PEER,    /* it found no node for the other end of the link */
+    EFFECT_NO_LINK,    /* the topology has no link between its nodes */
     EFFECT_NO_CHANGE,  /* the node was down already, ... */
     EFFECT_IS_PENDING, /* a crash waits for a handler that sends enough, a request for its node */
     EFFECT_DONE

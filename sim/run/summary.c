@@ -310,6 +310,11 @@ static void append_missed_reason(GString *text, const missed_fault *missed, int6
     case EFFECT_NO_PEER:
         append_missing_target(text, missed);
         break;
+    case EFFECT_NO_LINK:
+        g_string_append_printf(text,
+                               ": the topology has no link from node %" PRIu32 " to node %" PRIu32,
+                               missed->action->who.number, missed->action->whom.number);
+        break;
     case EFFECT_NO_CHANGE:
         g_string_append(text, wrong_state(missed->action->kind));
         break;

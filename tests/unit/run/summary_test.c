@@ -349,6 +349,14 @@ Test (summary, faults_that_trigger_each_other_without_end_end_the_run) {
                 "simulated time does not advance: faults trigger each other without end");
 }
 
+#define LINE "topology = line(), routing = 'shortest', "
+
+Test (summary, a_fault_of_a_link_that_does_not_exist_is_named) {
+    summary_has(LOCK(LINE "faults = { at('1ms', cut(0, 2)) }"),
+                DID_NOT "the topology has no link from node 0 to node 2\n");
+    cr_expect(all_faults_happen(LOCK(LINE "faults = { at('1ms', cut(1, 2)) }")));
+}
+
 Test (summary, five_faults_that_did_not_happen_are_named) {
     summary_has(
         LOCK("faults = { at('5h', crash(1), crash(1), crash(1), crash(1), crash(1), crash(1)) }"),
