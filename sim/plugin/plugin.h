@@ -100,6 +100,10 @@ uint32_t operation_find(const dasim_algorithm *a, bool is_request, const char *n
  * does not have the operation, or if the argument has the wrong size or contains an unknown ID. */
 bool operation_check(const dasim_algorithm *a, bool is_request, uint32_t op, const void *arg,
                      size_t size, const dasim_config *config, char *error, size_t error_size);
+/* Only the last check, for an operation of dasim.h that has an argument. The reason begins with
+ * `verb`. */
+bool operation_has_valid_id(const dasim_message *o, const void *arg, const dasim_config *config,
+                            const char *verb, char *error, size_t error_size);
 
 /* True for the requests of a lock that wait for a grant. */
 static inline bool request_acquires(uint32_t op)

@@ -244,8 +244,8 @@ static void append_operations(const dasim_algorithm *a, bool is_request, char *t
 
 /* The arguments of locks, memories, elections and detectors begin with the ID of a resource or of a
  * node. */
-static bool has_valid_id(const dasim_message *o, const void *arg, const dasim_config *config,
-                         char *error, size_t error_size)
+bool operation_has_valid_id(const dasim_message *o, const void *arg, const dasim_config *config,
+                            const char *verb, char *error, size_t error_size)
 {
     bool is_node = o->fields[0].type == DASIM_NODE;
     uint32_t id, count = is_node ? config->nodes : config->resources;
@@ -253,7 +253,7 @@ static bool has_valid_id(const dasim_message *o, const void *arg, const dasim_co
     if (id < count) {
         return true;
     }
-    snprintf(error, error_size, "it sent %s for %s %" PRIu32 ", but the %ss are 0 to %" PRIu32,
+    snprintf(error, error_size, "%s %s for %s %" PRIu32 ", but the %ss are 0 to %" PRIu32, verb,
              o->name, is_node ? "node" : "resource", id, is_node ? "node" : "resource", count - 1);
     return false;
 }
@@ -272,7 +272,8 @@ static bool is_known_call_valid(const operation *o, const void *arg, size_t size
                  o->message.name, o->type, o->message.size, size);
         return false;
     }
-    return o->type == NULL || has_text || has_valid_id(&o->message, arg, config, error, error_size);
+    return o->type == NULL || has_text ||
+           operation_has_valid_id(&o->message, arg, config, "it sent", error, error_size);
 }
 
 bool operation_check(const dasim_algorithm *a, bool is_request, uint32_t op, const void *arg,

@@ -190,6 +190,20 @@ uint32_t operation_take(lua_State *L, int line, const char *method, bool is_requ
     return component;
 }
 
+/* Modules use the IDs in the requests of dasim.h as indices, without a check. */
+static void check_id(lua_State *L, int line, const client_request *r)
+{
+    const world_config *w = &script_of(L)->out->world;
+    const dasim_algorithm *a = w->stack[r->component].algorithm;
+    const dasim_message *o = operation_of(a, true, r->op);
+    const dasim_config config = {.nodes = w->nodes, .resources = w->resources};
+    char error[160];
+    if (o->size > 0 &&
+        !operation_has_valid_id(o, r->argument, &config, "request() sends", error, sizeof error)) {
+        fail_at(L, line, "%s", error);
+    }
+}
+
 /* The request goes to the highest component that clients can use and that has it. `table`: index of
  * the fields of its argument; 0: it has none. */
 void request_resolve(lua_State *L, const action_plan *plan, int table, client_request *out)
@@ -203,7 +217,13 @@ void request_resolve(lua_State *L, const action_plan *plan, int table, client_re
                 "{ ... }");
     }
     uint32_t component = operation_take(L, plan->line, "request()", true, plan->request, &op);
-    const dasim_message *o = operation_of(of->world.stack[component].algorithm, true, op);
+    const dasim_algorithm *a = of->world.stack[component].algorithm;
+    const dasim_message *o = operation_of(a, true, op);
+    if (op < DASIM_OWN &&
+        (algorithm_provides(a, DASIM_CHANNEL) || algorithm_provides(a, DASIM_TRANSPORT))) {
+        fail_at(L, plan->line, "request(): %s is a system call; only processes can make one",
+                o->name);
+    }
     unsigned char *argument = script_allocate(L, o->size);
     const shape *s = argument_shape(L, component, true, op);
     if (table == 0 || lua_isnil(L, table)) {
@@ -212,6 +232,9 @@ void request_resolve(lua_State *L, const action_plan *plan, int table, client_re
         value_store(L, table, o->name, s, argument, 0, of->world.nodes);
     }
     *out = (client_request){component, op, o->size, argument};
+    if (op < DASIM_OWN) {
+        check_id(L, plan->line, out);
+    }
 }
 
 /* A name that is not in `processes` can be that of a child. */
