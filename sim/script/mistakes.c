@@ -1,8 +1,9 @@
 /*
- * Mistakes that Lua accepts without a word, found in the bytecode of the file after it has run:
+ * Mistakes that Lua accepts without a word, found in the file after it has run:
  *
  *   crash(3)                alone it does nothing: the result of the function is an action
- *   if e.at == "21ms" then  a time is never equal to a text
+ *   if e.at == "21ms" then  a time is never equal to a text, or to a number
+ *   { a = 1, a = 2 }        the first value is lost
  */
 #include "script/bytecode.h"
 #include "script/script.h"
@@ -47,10 +48,29 @@ static void on_fact(void *context, const fact *f)
             "for example 21 * ms",
             f->text);
     }
+    /* A field `at` of the scenario's own can be a number. */
+    if (f->kind == FACT_COMPARES && f->with == COMPARED_NUMBER && strcmp(f->name, "at") == 0 &&
+        !source_assigns(&script_of(L)->text, "at")) {
+        fail_at(L, f->line,
+                "`at` is a time, so it is never equal to a number; write a number and a unit, for "
+                "example 0 * ms");
+    }
+}
+
+static void refuse_repeated_key(lua_State *L)
+{
+    const source *text = &script_of(L)->text;
+    size_t first, second, size = source_repeated_key(text, &first, &second);
+    if (size > 0) {
+        fail_at(L, source_line(text, second),
+                "this table already has the key '%.*s', in line %d; write it only once",
+                (int)MIN(size, 60), text->text + second, source_line(text, first));
+    }
 }
 
 int find_mistakes(lua_State *L)
 {
+    refuse_repeated_key(L);
     bytecode_read(L, on_fact, L);
     return 0;
 }

@@ -4,6 +4,7 @@
 
 #include <glib.h>
 #include <stdbool.h>
+#include <stdint.h>
 #include <string.h>
 
 typedef struct token {
@@ -236,6 +237,50 @@ size_t source_key(const source *s, size_t inside, const char *key)
 size_t source_entry(const source *s, size_t inside, size_t index)
 {
     return find(s, inside, NULL, index);
+}
+
+static bool is_assigned(const source *s, const token *name)
+{
+    token equals;
+    return name->is_name && next(s, name->at + name->size, &equals) && is(s, &equals, "=");
+}
+
+bool source_assigns(const source *s, const char *name)
+{
+    token t;
+    for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
+        if (is(s, &t, name) && is_assigned(s, &t)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* One pass, so that deep tables need no more time than flat ones. */
+size_t source_repeated_key(const source *s, size_t *first, size_t *second)
+{
+    GArray *open = g_array_new(FALSE, FALSE, sizeof(size_t)); /* offsets of brackets and blocks */
+    GHashTable *keys = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    size_t size = 0;
+    token t;
+    for (size_t at = 0; size == 0 && next(s, at, &t); at = t.at + t.size) {
+        size_t table = open->len > 0 ? g_array_index(open, size_t, open->len - 1) : 0;
+        int change = depth_change(s, &t);
+        if (change > 0) {
+            g_array_append_val(open, t.at);
+        } else if (change < 0 && open->len > 0) {
+            g_array_set_size(open, open->len - 1);
+        } else if (open->len > 0 && s->text[table] == '{' && is_assigned(s, &t)) {
+            char *key = g_strdup_printf("%zu %.*s", table, (int)t.size, s->text + t.at);
+            *first = (uintptr_t)g_hash_table_lookup(keys, key); /* no key has the offset 0 */
+            *second = t.at;
+            size = *first > 0 ? t.size : 0;
+            g_hash_table_insert(keys, key, (void *)(uintptr_t)t.at);
+        }
+    }
+    g_hash_table_destroy(keys);
+    g_array_free(open, TRUE);
+    return size;
 }
 
 size_t source_inside(const source *s, size_t offset)

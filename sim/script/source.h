@@ -40,6 +40,12 @@ size_t source_inside_call(const source *s, size_t offset);
  * it. Returns false at the end; then `begin` is the offset of the closing bracket. */
 bool source_next_entry(const source *s, size_t *at, size_t *begin, size_t *end);
 
+/* Finds the first key that a table constructor has twice, as in { a = 1, a = 2 }. Returns the size
+ * of its name and sets both offsets; 0: there is none. */
+size_t source_repeated_key(const source *s, size_t *first, size_t *second);
+/* Returns true if the source contains `name =`: as a key, a field or a variable. */
+bool source_assigns(const source *s, const char *name);
+
 /* Offset of the default in `param("name", default)`; SOURCE_NOWHERE if there is no such call. */
 size_t source_param(const source *s, const char *name);
 

@@ -401,8 +401,9 @@ static const struct ending {
 Test (endings, every_wait_without_end_is_found_and_no_other) {
     for (size_t i = 0; i < G_N_ELEMENTS(endings); i++) {
         const struct ending *e = &endings[i];
-        char *text = g_strdup_printf("return scenario { preempt = false, %s, processes = {\n%s} }",
-                                     e->keys, e->processes);
+        char *text = g_strdup_printf("return scenario { %s%s, processes = {\n%s} }",
+                                     strstr(e->keys, "preempt") ? "" : "preempt = false, ", e->keys,
+                                     e->processes);
         outcome o = perform(text, 1, NULL);
         const run_verdict *v = verdict_of(&o, "every_process_ends");
         const char *reason = v->finding.reason;
