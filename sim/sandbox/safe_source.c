@@ -141,10 +141,26 @@ static const char *step(scan *s)
     return NULL;
 }
 
+/* Code that was copied from slides often has typographic quotes, or spaces that are none. Lua would
+ * name only their first byte. The source is valid UTF-8. */
+static void refuse_character(const char *file, const scan *s, GError **error)
+{
+    gunichar c = g_utf8_get_char_validated(s->at, s->end - s->at);
+    bool is_quote = c >= 0x2018 && c <= 0x201F;
+    g_set_error(error, SANDBOX_ERROR, SANDBOX_ERROR_SOURCE, "%s:%d: the character U+%04X %s", file,
+                s->line, (unsigned)c,
+                is_quote ? "is a typographic quote; write \" instead"
+                         : "is not ASCII, so it can be only in a string or a comment");
+}
+
 static bool check_counts(const char *file, const char *text, size_t size, GError **error)
 {
     scan s = {.at = text, .end = text + size, .line = 1};
     while (s.at < s.end) {
+        if ((unsigned char)*s.at >= 0x80) {
+            refuse_character(file, &s, error);
+            return false;
+        }
         const char *what = step(&s);
         if (what) {
             g_set_error(error, SANDBOX_ERROR, SANDBOX_ERROR_SOURCE,

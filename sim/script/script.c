@@ -348,10 +348,14 @@ static int protect(lua_State *L)
     return 0;
 }
 
-/* process(0, f()) calls the function without a process, before the run. */
-static const char *hint_for_call(const char *message)
+/* What to do after an error of Lua itself. */
+static const char *hint_for(const char *message)
 {
     static const char end[] = " value (local 'p')";
+    if (strstr(message, "attempt to perform arithmetic on a string value")) {
+        return "; to calculate with a unit, write 5 * ms instead of \"5ms\"";
+    }
+    /* process(0, f()) calls the function without a process, before the run. */
     return strstr(message, "attempt to index a ") && g_str_has_suffix(message, end)
                ? "; dasim calls the function of a process: write process(0, f), without ()"
                : "";
@@ -377,8 +381,7 @@ static bool run_file(script *s, GError **error)
     }
     if (!ran) {
         int code = s->unreadable ? SCENARIO_ERROR_UNREADABLE : SCENARIO_ERROR_BAD;
-        g_set_error(error, SCENARIO_ERROR, code, "%s%s", cause->message,
-                    hint_for_call(cause->message));
+        g_set_error(error, SCENARIO_ERROR, code, "%s%s", cause->message, hint_for(cause->message));
         g_error_free(cause);
         return false;
     }
