@@ -31,6 +31,9 @@ void data_keep_program(lua_State *L, int index, const location *p);
 /* Reads the next cell. Skips empty rows and rows that begin with '#'. Returns false at the end. */
 bool data_next(data *d, cell *c);
 
+/* The number in a cell, multiplied by `unit`. `expected`: for the error if there is no number. */
+int64_t data_number(const data *d, const cell *c, int64_t unit, const char *expected);
+
 /* "<name>:<line>: found <cell>, expected <text>"; the second function is for other texts. */
 G_GNUC_NORETURN void data_fail(const data *d, const cell *c, const char *expected);
 G_GNUC_NORETURN void data_fail_words(const data *d, const char *found, const char *expected);

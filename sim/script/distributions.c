@@ -158,11 +158,8 @@ static int64_t value_of_cell(const data *d, const cell *c, const quantity *unit,
 {
     quantity q;
     if (unit) {
-        if (decimal_parse(c->text, c->size, unit->value, &q.value)) {
-            *kind = unit->dimension;
-            return q.value;
-        }
-        data_fail(d, c, "a number");
+        *kind = unit->dimension;
+        return data_number(d, c, unit->value, "a number");
     }
     char text[64];
     g_snprintf(text, sizeof text, "%.*s", (int)MIN(c->size, 63), c->text);

@@ -50,13 +50,12 @@ static cell *read_names(data *d, uint32_t *count)
 
 static int64_t read_delay(const data *d, const cell *c, const matrix_options *options)
 {
-    int64_t delay;
-    quantity q = {DIMENSION_DURATION, 0};
-    if (!decimal_parse(c->text, c->size, options->unit, &delay) || delay < 0) {
-        data_fail(d, c, "a number of at least 0");
+    static const char expected[] = "a number of at least 0";
+    int64_t delay = data_number(d, c, options->unit, expected);
+    if (delay < 0) {
+        data_fail(d, c, expected);
     }
-    q.value = delay;
-    if (!quantity_fits(q)) {
+    if (!quantity_fits((quantity){DIMENSION_DURATION, delay})) {
         data_fail(d, c, "a smaller number");
     }
     return options->half ? delay / 2 : delay;

@@ -140,7 +140,7 @@ units_error quantity_parse(const char *text, quantity *q, const char **unit_at)
     return UNITS_UNKNOWN;
 }
 
-bool decimal_parse(const char *text, size_t size, int64_t multiplier, int64_t *value)
+units_error decimal_parse(const char *text, size_t size, int64_t multiplier, int64_t *value)
 {
     const char *stop = text + size, *end;
     while (text < stop && (*text == ' ' || *text == '\t')) {
@@ -150,8 +150,11 @@ bool decimal_parse(const char *text, size_t size, int64_t multiplier, int64_t *v
         stop--;
     }
     decimal d;
-    return read_decimal(text, stop, &d, &end) == UNITS_FINE && end == stop &&
-           scale(&d, multiplier, 1, value) == UNITS_FINE;
+    units_error error = read_decimal(text, stop, &d, &end);
+    if (end != stop && error != UNITS_NO_NUMBER) {
+        return UNITS_UNKNOWN;
+    }
+    return error != UNITS_FINE ? error : scale(&d, multiplier, 1, value);
 }
 
 /* Prints value / step exactly, without zeros at the end. */

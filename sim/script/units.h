@@ -41,9 +41,9 @@ const char *quantity_format(quantity q, char buffer[32]);
 /* Returns true if the dimension allows a value of this size. */
 bool quantity_fits(quantity q);
 
-/* Reads a number such as "12.5" and multiplies it by `scale`, at least 1. Returns false if the
- * exact result is no integer, or if `text` is no number. Spaces around the number are allowed. */
-bool decimal_parse(const char *text, size_t size, int64_t scale, int64_t *value);
+/* Reads a number such as "12.5" and multiplies it by `scale`, at least 1. The exact result must
+ * be an integer. Spaces around the number are allowed; anything else after it is UNITS_UNKNOWN. */
+units_error decimal_parse(const char *text, size_t size, int64_t scale, int64_t *value);
 
 /* "a duration such as \"250ms\"". */
 const char *dimension_expected(dimension d);

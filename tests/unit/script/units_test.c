@@ -185,8 +185,8 @@ static const struct {
 Test (units, decimals_are_scaled_exactly_or_not_at_all) {
     for (size_t i = 0; i < sizeof decimals / sizeof decimals[0]; i++) {
         int64_t value = 0;
-        bool fine =
-            decimal_parse(decimals[i].text, strlen(decimals[i].text), decimals[i].scale, &value);
+        bool fine = decimal_parse(decimals[i].text, strlen(decimals[i].text), decimals[i].scale,
+                                  &value) == UNITS_FINE;
         cr_expect_eq(fine, decimals[i].fine, "%s", decimals[i].text);
         cr_expect_eq(fine ? value : 0, decimals[i].value, "%s", decimals[i].text);
     }
@@ -194,7 +194,7 @@ Test (units, decimals_are_scaled_exactly_or_not_at_all) {
 
 Test (units, decimals_end_at_the_given_size) {
     int64_t value;
-    cr_assert(decimal_parse("123456", 3, 1, &value));
+    cr_assert_eq(decimal_parse("123456", 3, 1, &value), UNITS_FINE);
     cr_expect_eq(value, 123);
 }
 
