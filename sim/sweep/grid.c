@@ -86,9 +86,11 @@ static bool add_range(grid_axis *axis, const char *text, const char *dots, GErro
         (by.unit_size > 0 && (*sign == '*' || !same_unit(&from, &by)))) {
         return fail("--grid", text, expected, error);
     }
-    if (from.value > to.value || by.value < 1 ||
-        (*sign == '*' && (by.value < 2 || from.value < 1))) {
+    if (from.value > to.value) {
         return fail("--grid", text, "an ascending range", error);
+    }
+    if (by.value < 1 || (*sign == '*' && (by.value < 2 || from.value < 1))) {
+        return fail("--grid", text, "a step that makes the first value greater", error);
     }
     for (int64_t value = from.value; value <= to.value;) {
         char *word = g_strdup_printf("%" PRId64 "%.*s", value, (int)from.unit_size, from.unit);
