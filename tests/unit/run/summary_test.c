@@ -399,6 +399,12 @@ Test (summary, gdb_is_not_suggested_for_an_algorithm_in_lua) {
     outcome_clear(&o);
 }
 
+Test (summary, a_small_value_of_a_metric_of_the_scenario_keeps_its_digits) {
+    summary_has("measure('rare', 'a share', function() return 0.000123 end) " LOCK(""),
+                " 0.000123\n");
+    summary_has("measure('often', 'a share', function() return 0.25 end) " LOCK(""), " 0.250\n");
+}
+
 Test (summary, a_violation_that_nobody_expects_is_explained) {
     summary_has(
         "local a = algorithm { name = 'a', provides = 'mutex', on_request = {\n"
