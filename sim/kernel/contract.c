@@ -60,10 +60,16 @@ __attribute__((cold)) static const char *pattern_reason(uint32_t number)
     }
 }
 
-/* `what`: "it used timer"; `list`: ".timers", which has `count` entries */
+/* `what`: "it used timer"; `list`: ".timers", which has `count` entries at `entries`. A list whose
+ * first entry is empty has none: its enum does not begin with 0. */
 __attribute__((cold)) static bool misuse_number(dasim_node *self, const char *what, uint32_t number,
-                                                const char *list, uint32_t count)
+                                                const char *list, const void *entries,
+                                                uint32_t count)
 {
+    if (entries && count == 0) {
+        return misuse(self, "%s %" PRIu32 ", but entry 0 of %s is empty, which ends the list", what,
+                      number, list);
+    }
     return count > 0 ? misuse(self, "%s %" PRIu32 ", but %s has only %" PRIu32 "%s", what, number,
                               list, count, pattern_reason(number))
                      : misuse(self, "%s %" PRIu32 ", but there are no %s%s", what, number, list,
@@ -191,7 +197,8 @@ __attribute__((always_inline)) static inline bool can_send(dasim_node *self, uin
 {
     const component_info *l = &handler_of(self)->world->stack[handler_of(self)->component];
     if (UNLIKELY(type >= l->message_count)) {
-        return misuse_number(self, "it sent message type", type, ".messages", l->message_count);
+        return misuse_number(self, "it sent message type", type, ".messages",
+                             l->algorithm->messages, l->message_count);
     }
     const dasim_message *message = &l->algorithm->messages[type];
     if (UNLIKELY(size > message->size)) {
@@ -273,8 +280,9 @@ static uint32_t api_ring_node(dasim_node *self, uint64_t position)
 
 static bool is_timer(dasim_node *self, uint32_t timer)
 {
-    uint32_t count = handler_of(self)->world->stack[handler_of(self)->component].timer_count;
-    return LIKELY(timer < count) || misuse_number(self, "it used timer", timer, ".timers", count);
+    const component_info *l = &handler_of(self)->world->stack[handler_of(self)->component];
+    return LIKELY(timer < l->timer_count) || misuse_number(self, "it used timer", timer, ".timers",
+                                                           l->algorithm->timers, l->timer_count);
 }
 
 static int64_t clock_of(const handler *h)
@@ -371,7 +379,8 @@ __attribute__((cold)) static void refuse_request(dasim_node *self, uint32_t serv
                "dasim_has() first",
                a->uses[service].service);
     } else {
-        misuse_number(self, "it sent a request to service", service, ".uses", use_count(a));
+        misuse_number(self, "it sent a request to service", service, ".uses", a->uses,
+                      use_count(a));
     }
 }
 

@@ -440,6 +440,22 @@ static void provoke(world *w)
     request_top(w, 0, 1, 0); /* is not handled, because the run has stopped */
 }
 
+Test (contract, a_list_whose_first_entry_is_empty_is_not_called_missing) {
+    static const dasim_message from_1[] = {[1] = {.name = "NUMBER"}, {0}};
+    world_config c = plain(2);
+    algorithms[0].on_request = misuse_at_1;
+    algorithms[0].messages = from_1;
+    misuse = wrong_type;
+    at(5, provoke);
+    world *w = begin(&c);
+    world_run(w, INT64_MAX, UINT64_MAX);
+    cr_assert_not_null(world_failure(w));
+    cr_expect_str_eq(
+        world_failure(w)->text,
+        "it sent message type 1, but entry 0 of .messages is empty, which ends the list");
+    world_free(w);
+}
+
 Test (contract, a_failed_check_or_a_misuse_ends_the_run_with_node_condition_and_line) {
     world_config c = plain(2);
     algorithms[0].on_request = misuse_at_1;
