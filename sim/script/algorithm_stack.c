@@ -51,7 +51,7 @@ static shape *shape_of_operation(const builder *b, const dasim_message *o, const
         }
     }
     shape *s = script_allocate(b->L, sizeof *s);
-    shape_of_fields(b->L, o->fields, b->nodes, b->resources, s);
+    shape_of_fields(b->L, o, b->nodes, b->resources, s);
     s->name = o->name;
     view_prepare(b->L, s, &b->c->current);
     return s;
@@ -311,7 +311,7 @@ static const shape *shape_in_c(lua_State *L, const dasim_message *m)
 {
     const world_config *w = &script_of(L)->out->world;
     shape *s = script_allocate(L, sizeof *s);
-    shape_of_fields(L, m->fields, w->nodes, w->resources, s);
+    shape_of_fields(L, m, w->nodes, w->resources, s);
     s->name = m->name;
     return s;
 }

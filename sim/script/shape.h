@@ -68,8 +68,9 @@ void shape_copy(lua_State *L, const shape *from, shape *to);
 uint32_t shape_lay_out(lua_State *L, shape *s);
 /* Declares the leaves as fields, with the names of members joined: log_term. */
 const dasim_field *shape_fields(lua_State *L, const shape *s);
-/* The shape of fields that a module in C declares. */
-void shape_of_fields(lua_State *L, const dasim_field *fields, uint32_t nodes, uint32_t resources,
+/* The shape of the fields that a module in C declares for a message or an operation. Values that do
+ * not fit into its size are left out. */
+void shape_of_fields(lua_State *L, const dasim_message *m, uint32_t nodes, uint32_t resources,
                      shape *out);
 
 int64_t leaf_get(const shape *leaf, const unsigned char *block, uint32_t at);

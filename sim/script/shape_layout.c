@@ -132,16 +132,17 @@ const dasim_field *shape_fields(lua_State *L, const shape *s)
     return d.fields;
 }
 
-void shape_of_fields(lua_State *L, const dasim_field *fields, uint32_t nodes, uint32_t resources,
+void shape_of_fields(lua_State *L, const dasim_message *m, uint32_t nodes, uint32_t resources,
                      shape *out)
 {
+    const dasim_field *fields = m->fields;
     static const shape_kind kinds[DASIM_TYPES] =
         {[DASIM_BOOL] = SHAPE_SWITCH, [DASIM_NODE] = SHAPE_NODE, [DASIM_TIME] = SHAPE_TIME};
     uint32_t count = 0;
     while (fields && fields[count].name) {
         count++;
     }
-    *out = (shape){.kind = SHAPE_RECORD, .count = count};
+    *out = (shape){.kind = SHAPE_RECORD};
     out->parts = script_allocate(L, (count + 1) * sizeof *out->parts);
     for (uint32_t i = 0; i < count; i++) {
         const dasim_field *f = &fields[i];
@@ -152,14 +153,19 @@ void shape_of_fields(lua_State *L, const dasim_field *fields, uint32_t nodes, ui
                       .stride = f->stride ? f->stride : size_of(f->type),
                       .initial = f->type == DASIM_NODE ? DASIM_NO_NODE : 0,
                       .values = f->values};
-        uint32_t values = field_count(f, nodes, resources);
-        out->parts[i] = leaf;
+        uint64_t first_end = (uint64_t)leaf.offset + size_of(f->type);
+        if (first_end > m->size) {
+            continue;
+        }
+        uint32_t room = (uint32_t)(m->size - first_end) / leaf.stride + 1;
+        uint32_t values = MIN(field_count(f, nodes, resources), room);
+        shape *part = &out->parts[out->count++];
+        *part = leaf;
         if (f->count > 0) {
             shape *entry = script_allocate(L, sizeof *entry);
             *entry = leaf;
             entry->name = NULL;
-            out->parts[i] =
-                (shape){.name = f->name, .kind = SHAPE_ROW, .count = values, .parts = entry};
+            *part = (shape){.name = f->name, .kind = SHAPE_ROW, .count = values, .parts = entry};
         }
     }
 }

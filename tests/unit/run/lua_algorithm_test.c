@@ -292,3 +292,20 @@ Test (lua_algorithm, a_crash_between_sends_keeps_what_was_written_before) {
                      "the assertion `true2` in line 5 of x failed on node 0 in on_boot at 11.0 ms");
     outcome_clear(&o);
 }
+
+/* The field `line` of STORE is after the end of the argument. */
+Test (lua_algorithm, a_field_outside_of_an_argument_cannot_be_written) {
+    outcome o = perform(
+        "local handlers = {}\n"
+        "for name in ('FORK EXIT CLOSE DUP OPTION SELECT PIPE MKFIFO OPEN INPUT OUTPUT SOCKET BIND "
+        "LISTEN CONNECT ACCEPT SHUTDOWN ATTACH DETACH LOAD STORE WAIT POST'):gmatch('%S+') do "
+        "handlers[name] = function() end end\n"
+        "local a = algorithm { name = 'a', uses = { 'channel' }, on_indication = handlers,\n"
+        "on_boot = function(me) me:request('channel', 'STORE', { line = 7 }) end }\n"
+        "return scenario { nodes = 1, run = a { channel = channel.shared_memory {} }, duration = "
+        "'1s' }",
+        1, NULL);
+    const char *words = o.result->explanation ? o.result->explanation : "";
+    cr_expect_not_null(strstr(words, "STORE has no field \"line\""), "%s", words);
+    outcome_clear(&o);
+}
