@@ -159,6 +159,8 @@ int64_t faults_last(const faults *f);
 int64_t faults_last_work(const faults *f);
 /* The same for requests alone, such as an election. */
 int64_t faults_last_request(const faults *f);
+/* Does such a request wait until its paused node continues? */
+bool faults_request_waits(const faults *f, world *w);
 
 /* Is a fault planned after the time `from` that could let a process continue, or the recovery of a
  * node that is down? A repeated fault counts only before its first time. */
@@ -170,6 +172,10 @@ bool faults_end_process(const faults *f, int64_t from, uint32_t node, const char
  * rises as long as such a fault comes nearer. */
 uint64_t faults_awaited(const faults *f);
 
+/* One of the faults that trigger each other without end at the same time. This has stopped the
+ * world. NULL: there is none. */
+const fault *faults_endless(const faults *f);
+
 /* Number of faults that have changed something. Calls, elections and ends of faults do not
  * count. */
 uint64_t faults_done(const faults *f, const world *w);
@@ -179,8 +185,9 @@ typedef enum fault_effect {
     EFFECT_NONE,       /* its time or its event did not come */
     EFFECT_NO_TARGET,  /* it found no node or process */
     EFFECT_NO_PEER,    /* it found no node for the other end of the link */
+    EFFECT_NO_LINK,    /* the topology has no link between its nodes */
     EFFECT_NO_CHANGE,  /* the node was down already, ... */
-    EFFECT_IS_PENDING, /* a crash waits for a handler that sends enough messages */
+    EFFECT_IS_PENDING, /* a crash waits for a handler that sends enough, a request for its node */
     EFFECT_DONE
 } fault_effect;
 

@@ -48,8 +48,8 @@ typedef struct node_mark {
     int64_t down_for;                 /* duration of a planned crash in a broadcast; 0: no end */
     uint32_t slows;        /* number of the last slowness; the end of an earlier one is ignored */
     uint32_t in_broadcast; /* a crash in its next broadcast is planned: index in `progress` + 1 */
-    uint32_t disks; /* number of the last ACTION_DISK; the end of an earlier one is ignored */
-    uint32_t unused;
+    uint32_t disks;    /* number of the last ACTION_DISK; the end of an earlier one is ignored */
+    uint32_t requests; /* of ACTION_REQUEST, whose alarms are pending */
 } node_mark;
 
 typedef struct fault_state {
@@ -77,6 +77,7 @@ struct faults {
     uint16_t *groups;                 /* buffer for random groups */
     GArray *posted;                   /* by the present event, see fault.c */
     uint64_t posted_in;               /* number of events before that one */
+    const fault *endless;             /* see faults_endless() */
     GArray *log;                      /* see faults_log(); NULL: none */
     GPtrArray *logged_groups;         /* of the partitions in it */
 };

@@ -5,6 +5,7 @@
 #include "run/summary_internal.h"
 
 #include "drive/chaos.h"
+#include "drive/request_clients.h"
 #include "observe/names.h"
 #include "observe/stack_name.h"
 #include "script/external.h"
@@ -273,10 +274,11 @@ static void append_missing_target(GString *text, const missed_fault *missed)
 /* Why did an action change nothing that needs a node in another state? */
 static const char *wrong_state(action_kind kind)
 {
-    return kind == ACTION_RECOVER  ? ": the node was up already"
-           : kind == ACTION_RESUME ? ": the node was not paused"
-           : kind == ACTION_PAUSE  ? ": the node was down, or paused already"
-                                   : ": the node was down already";
+    return kind == ACTION_RECOVER   ? ": the node was up already"
+           : kind == ACTION_RESUME  ? ": the node was not paused"
+           : kind == ACTION_REQUEST ? ": the node was down"
+           : kind == ACTION_PAUSE   ? ": the node was down, or paused already"
+                                    : ": the node was down already";
 }
 
 /* The run can go on after its workload has ended, but then there are no new faults. */
@@ -308,10 +310,19 @@ static void append_missed_reason(GString *text, const missed_fault *missed, int6
     case EFFECT_NO_PEER:
         append_missing_target(text, missed);
         break;
+    case EFFECT_NO_LINK:
+        g_string_append_printf(text,
+                               ": the topology has no link from node %" PRIu32 " to node %" PRIu32,
+                               missed->action->who.number, missed->action->whom.number);
+        break;
     case EFFECT_NO_CHANGE:
         g_string_append(text, wrong_state(missed->action->kind));
         break;
     case EFFECT_IS_PENDING:
+        if (missed->action->kind == ACTION_REQUEST) {
+            g_string_append(text, ": the node stayed paused or crashed, or the run ended before");
+            break;
+        }
         sends = missed->action->sends;
         g_string_append_printf(text,
                                ": it waited for a handler that sends more than %" PRIu32
@@ -343,6 +354,32 @@ static void put_missed_faults(page *p, const run_result *r)
     }
 }
 
+/* Locks and memories have a liveness property that says this; other services often have none. */
+static void put_unanswered(page *p, const scenario *s, const run_result *r)
+{
+    const client_load *load = r->session->load;
+    uint32_t count = 0, first = 0;
+    if (s->workload.make != request_clients_make || r->status != RUN_DONE) {
+        return;
+    }
+    for (uint32_t node = world_nodes(r->world); node-- > 0;) {
+        if (load->waits(load, r->world, node)) {
+            count++;
+            first = node;
+        }
+    }
+    if (count == 0) {
+        return;
+    }
+    put_label(p, "requests");
+    put(p, YELLOW, "not answered");
+    g_string_append_printf(p->text, ": the client of node %" PRIu32, first);
+    if (count > 1) {
+        g_string_append_printf(p->text, " and %" PRIu32 " more", count - 1);
+    }
+    g_string_append(p->text, count > 1 ? " still wait\n" : " still waits\n");
+}
+
 static void put_end(page *p, const scenario *s, const run_result *r)
 {
     char words[33];
@@ -356,6 +393,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
                                r->faults == 1 ? "" : "s");
     }
     g_string_append(p->text, r->no_events_left ? "; no events are left\n" : "\n");
+    put_unanswered(p, s, r);
     put_missed_faults(p, r);
     put_assumptions(p, s, r);
     if (expects_nothing(r->verdicts)) {
@@ -376,7 +414,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
         append_command(s, r, p->text);
         g_string_append_c(p->text, '\n');
         const module_failure *failure = world_failure(r->world);
-        if (failure && failure->record > 0 && s->stack[failure->component].file &&
+        if (failure && failure->record > 0 && *s->stack[failure->component].file &&
             !external_is_used(s)) {
             put_label(p, "to see it in gdb");
             g_string_append_printf(p->text, "add --stop-at %" PRIu64 " to this command\n",

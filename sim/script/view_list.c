@@ -113,6 +113,15 @@ int list_sub(lua_State *L)
     return 1;
 }
 
+/* For table.sort(). */
+int list_copies(lua_State *L)
+{
+    const view *v = lua_touserdata(L, 1);
+    const unsigned char *bytes = view_bytes(L, v);
+    push_entries(L, v, bytes, 0, list_used(v, bytes));
+    return 1;
+}
+
 /* list:find(3), list:find { term = 3 }: the first entry that is equal or has these members, and its
  * place. */
 int list_find(lua_State *L)
@@ -211,9 +220,8 @@ int list_set(lua_State *L)
         fail_at(L, line_of_caller(L), "%s[%s]: the list has %u entries; add() appends one",
                 shape_words(v->shape), describe(L, 2, found), used);
     }
-    value_store(L, 3, shape_words(v->shape), v->shape->parts, bytes,
-                v->at * v->shape->count + (uint32_t)i - 1, v->current->nodes);
-    shape_replaced(v->shape->parts);
+    value_replace(L, 3, shape_words(v->shape), v->shape->parts, bytes,
+                  v->at * v->shape->count + (uint32_t)i - 1, v->current->nodes);
     return 0;
 }
 

@@ -91,10 +91,37 @@ Test (lua_algorithm, values_with_parts_are_compared_and_shown_by_their_content) 
           "`..` joins texts, not 3ms; write tostring(...) around this value");
 }
 
+Test (lua_algorithm, a_new_value_can_refer_to_the_old_one) {
+    gives(
+        "me.log = { { term = 1, value = 2 } } local e = me.log[1] e.term = 3 me.log[1] = e " VALUE(
+            "tostring(me.log)"),
+        "{{term = 3, value = 2}}");
+    gives("me.log = { { term = 1 }, { term = 2 } } me.log = { me.log[2], { term = 3 }, me.log[1] "
+          "} " VALUE("me.log[1].term .. me.log[2].term .. me.log[3].term"),
+          "231");
+    gives("me.log = { { term = 1 }, { term = 2 } } local t = { me.log[2] } me.log = t " VALUE(
+              "me.log[1].term .. #me.log .. type(t[1])"),
+          "21userdata");
+}
+
+Test (lua_algorithm, lists_can_be_sorted) {
+    gives("me.queue = { 3, 1, 2 } table.sort(me.queue) " VALUE("tostring(me.queue)"), "{1, 2, 3}");
+    gives("me.log = { { term = 2, value = 1 }, { term = 1 } } "
+          "table.sort(me.log, function(a, b) return a.term < b.term end) " VALUE(
+              "tostring(me.log)"),
+          "{{term = 1, value = 7}, {term = 2, value = 1}}");
+}
+
 Test (lua_algorithm, a_list_fits_if_its_entries_do) {
     gives("me.log = { { term = 1 } } me.queue = { 2, 1 } local more = me.queue " VALUE(
               "'' .. #more"),
           "2");
+}
+
+Test (lua_algorithm, a_missing_or_wrong_argument_of_agree_and_check_is_named) {
+    fails("me:agree(1)", "wrong number of arguments; write me:agree(value, \"entry 17\")");
+    fails("me:agree({}, 'x')", "argument 1 of me:agree() is a table, but must be an integer");
+    fails("me:check()", "wrong number of arguments; write me:check(not me.inside, \"two tokens\")");
 }
 
 Test (lua_algorithm, methods_take_no_more_arguments_than_they_use) {
@@ -263,5 +290,22 @@ Test (lua_algorithm, a_crash_between_sends_keeps_what_was_written_before) {
     outcome o = perform(text, 1, NULL);
     cr_expect_str_eq(o.result->explanation,
                      "the assertion `true2` in line 5 of x failed on node 0 in on_boot at 11.0 ms");
+    outcome_clear(&o);
+}
+
+/* The field `line` of STORE is after the end of the argument. */
+Test (lua_algorithm, a_field_outside_of_an_argument_cannot_be_written) {
+    outcome o = perform(
+        "local handlers = {}\n"
+        "for name in ('FORK EXIT CLOSE DUP OPTION SELECT PIPE MKFIFO OPEN INPUT OUTPUT SOCKET BIND "
+        "LISTEN CONNECT ACCEPT SHUTDOWN ATTACH DETACH LOAD STORE WAIT POST'):gmatch('%S+') do "
+        "handlers[name] = function() end end\n"
+        "local a = algorithm { name = 'a', uses = { 'channel' }, on_indication = handlers,\n"
+        "on_boot = function(me) me:request('channel', 'STORE', { line = 7 }) end }\n"
+        "return scenario { nodes = 1, run = a { channel = channel.shared_memory {} }, duration = "
+        "'1s' }",
+        1, NULL);
+    const char *words = o.result->explanation ? o.result->explanation : "";
+    cr_expect_not_null(strstr(words, "STORE has no field \"line\""), "%s", words);
     outcome_clear(&o);
 }

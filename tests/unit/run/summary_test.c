@@ -332,6 +332,31 @@ Test (summary, a_fault_that_changes_nothing_is_named) {
                 DID_NOT "it waited for a handler that sends more than 1 message\n");
 }
 
+#define REQUEST_AFTER(fault)                                                                       \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '1s',\n"                  \
+    "faults = { at('1ms', " fault "), at('2ms', request(1, 'ACQUIRE')) } }"
+
+Test (summary, a_request_on_a_paused_node_is_made_when_the_pause_ends_or_is_named) {
+    summary_has(REQUEST_AFTER("pause(1, { lasts = '2s' })"), "time to recover          2.00 ms");
+    cr_expect(all_faults_happen(REQUEST_AFTER("pause(1, { lasts = '2s' })")));
+    summary_has(REQUEST_AFTER("pause(1)"), DID_NOT "the node stayed paused or crashed");
+    summary_has(REQUEST_AFTER("crash(1)"), DID_NOT "the node was down\n");
+}
+
+Test (summary, faults_that_trigger_each_other_without_end_end_the_run) {
+    summary_has(LOCK("faults = { at('1ms', pause(1)), when('pause', each(), resume(self())), "
+                     "when('resume', each(), pause(self())) }"),
+                "simulated time does not advance: faults trigger each other without end");
+}
+
+#define LINE "topology = line(), routing = 'shortest', "
+
+Test (summary, a_fault_of_a_link_that_does_not_exist_is_named) {
+    summary_has(LOCK(LINE "faults = { at('1ms', cut(0, 2)) }"),
+                DID_NOT "the topology has no link from node 0 to node 2\n");
+    cr_expect(all_faults_happen(LOCK(LINE "faults = { at('1ms', cut(1, 2)) }")));
+}
+
 Test (summary, five_faults_that_did_not_happen_are_named) {
     summary_has(
         LOCK("faults = { at('5h', crash(1), crash(1), crash(1), crash(1), crash(1), crash(1)) }"),
@@ -343,6 +368,41 @@ Test (summary, a_repeated_fault_happens_if_one_repetition_does) {
         LOCK("faults = { every('500us', pause(role('holding'), { lasts = '1ms' })) }")));
     cr_assert(all_faults_happen(LOCK("faults = { at('1ms', crash(1, { lasts = '1ms' })),\n"
                                      "at('1500us', crash(1, { lasts = '5ms' })) }")));
+}
+
+/* Only the nodes below `answering` answer. */
+#define IDS(answering)                                                                             \
+    "local a = algorithm { name = 'a', promises = { 'unique_ids' }, requests = { GENERATE = {} "   \
+    "},\n"                                                                                         \
+    "indications = { GENERATE_OK = { value = 0 } }, answers = { GENERATE = 'GENERATE_OK' },\n"     \
+    "on_request = { GENERATE = function(me)\n"                                                     \
+    "if me.id < " answering " then me:indicate('GENERATE_OK', { value = me.id }) end end } }\n"    \
+    "return scenario { nodes = 3, run = a {}, workload = request_clients { requests = 1 } }"
+
+Test (summary, clients_that_never_get_an_answer_are_named) {
+    summary_has(IDS("2"), "not answered: the client of node 2 still waits\n");
+    summary_has(IDS("0"), "not answered: the client of node 0 and 2 more still wait\n");
+    summary_has(IDS("0"), "unique_ids");
+    summary_has(IDS("3"), " events\n  digest");
+}
+
+Test (summary, gdb_is_not_suggested_for_an_algorithm_in_lua) {
+    outcome o =
+        perform("local a = algorithm { name = 'a', on_boot = function(me) me:check(false) end }\n"
+                "return scenario { nodes = 1, run = a {}, duration = '1s' }",
+                1, NULL);
+    GString *text = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, text);
+    expect_part(text, "the assertion");
+    cr_expect_null(strstr(text->str, "gdb"), "%s", text->str);
+    g_string_free(text, TRUE);
+    outcome_clear(&o);
+}
+
+Test (summary, a_small_value_of_a_metric_of_the_scenario_keeps_its_digits) {
+    summary_has("measure('rare', 'a share', function() return 0.000123 end) " LOCK(""),
+                " 0.000123\n");
+    summary_has("measure('often', 'a share', function() return 0.25 end) " LOCK(""), " 0.250\n");
 }
 
 Test (summary, a_violation_that_nobody_expects_is_explained) {

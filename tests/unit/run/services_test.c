@@ -1,0 +1,55 @@
+/* Verdicts about services of a scenario whose requests are planned as faults. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+
+static void expect_verdict(const char *text, const char *name, verdict expected)
+{
+    outcome o = perform(text, 1, NULL);
+    const finding *found = &verdict_of(&o, name)->finding;
+    cr_expect_eq(found->verdict, expected, "%s\n%s", text, found->reason ? found->reason : "");
+    outcome_clear(&o);
+}
+
+#define WITH_FAULTS(faults)                                                                        \
+    "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { " faults " } }"
+
+/* Each node has a sum of its own. */
+#define COUNTER                                                                                    \
+    "local a = algorithm { name = 'a', promises = { 'exact_sum' }, state = { sum = 0 },\n"         \
+    "requests = { READ = {}, ADD = { value = 0 } }, answers = { ADD = 'ADD_OK' },\n"               \
+    "indications = { READ_OK = { value = 0 }, ADD_OK = {} }, on_request = {\n"                     \
+    "READ = function(me) me:indicate('READ_OK', { value = me.sum }) end,\n"                        \
+    "ADD = function(me, m) me.sum = me.sum + m.value me:indicate('ADD_OK') end } }\n"
+#define READ_THEN_ADD "at('1ms', request(1, 'READ')), at('2ms', request(0, 'ADD', { value = 5 })), "
+
+Test (services, a_read_before_the_last_change_is_not_a_final_one) {
+    expect_verdict(COUNTER WITH_FAULTS(READ_THEN_ADD), "exact_sum", VERDICT_INCONCLUSIVE);
+    expect_verdict(COUNTER WITH_FAULTS(READ_THEN_ADD "at('3ms', request(0, 'READ'))"), "exact_sum",
+                   VERDICT_HOLDS);
+    expect_verdict(COUNTER WITH_FAULTS(READ_THEN_ADD "at('3ms', request(1, 'READ'))"), "exact_sum",
+                   VERDICT_VIOLATED);
+}
+
+/* Each node has a value of its own. A write takes effect after 5 ms. */
+#define REGISTER                                                                                   \
+    "local a = algorithm { name = 'a', promises = { 'atomic_register' },\n"                        \
+    "state = { value = 0, next = 0 }, requests = { READ = {}, WRITE = { value = 0 } },\n"          \
+    "indications = { READ_OK = { value = 0 }, WRITE_OK = {} }, on_request = {\n"                   \
+    "READ = function(me) me:indicate('READ_OK', { value = me.value }) end,\n"                      \
+    "WRITE = function(me, m) me.next = m.value me:arm('write', '5ms') end },\n"                    \
+    "on_timer = { write = function(me) me.value = me.next me:indicate('WRITE_OK') end } }\n"
+#define WRITE "at('1ms', request(0, 'WRITE', { value = 5 })), "
+
+Test (services, a_register_needs_no_compare_and_set) {
+    expect_verdict(REGISTER WITH_FAULTS(WRITE "at('9ms', request(0, 'READ'))"), "atomic_register",
+                   VERDICT_HOLDS);
+    expect_verdict(REGISTER WITH_FAULTS(WRITE "at('9ms', request(1, 'READ'))"), "atomic_register",
+                   VERDICT_VIOLATED);
+}
+
+Test (services, the_answer_to_a_read_does_not_end_a_write_of_the_same_node) {
+    expect_verdict(REGISTER WITH_FAULTS(WRITE "at('2ms', request(0, 'READ')), "
+                                              "at('3ms', request(1, 'READ'))"),
+                   "atomic_register", VERDICT_HOLDS);
+}
