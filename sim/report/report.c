@@ -121,7 +121,8 @@ static void append_metrics(const analysis *a, const char *const *names, GString 
     g_string_append(out, "\n## Metrics\n\n"
                          "A mean is the ratio of the sums over all runs. Its 95 % interval is "
                          "Student's t over the runs,\ncorrected for skewness. Percentiles are of "
-                         "all values of all runs; `-`: fewer than 10 values are\nlarger.\n");
+                         "all values of all runs; `-`: fewer than 10 values are\nlarger. "
+                         "`runs` counts those that have a value of the metric.\n");
     for (guint i = 0; i < a->metrics->len; i++) {
         const analysis_metric *m = a->metrics->pdata[i];
         if (is_wanted(m, names)) {

@@ -255,7 +255,7 @@ void report_append_metric(const analysis *a, const analysis_metric *m, text_tabl
         const analysis_values *v = &m->cells[i];
         estimate e = analysis_mean(v);
         text_table_add(t, report_cell_name(c->label));
-        add_count(t, c->seeds->len);
+        add_count(t, e.runs);
         text_table_take(t, analysis_has_values(v)
                                ? number_text(e.value, estimate_half_width(e), unit)
                                : g_strdup("-"));

@@ -10,6 +10,7 @@ static const double level = 1 - STATISTICS_CONFIDENCE;
 /* Sums over the runs of one algorithm. */
 typedef struct side {
     wide x, y;
+    size_t runs;  /* that have a value */
     double scale; /* makes residual() relative to the mean denominator */
 } side;
 
@@ -19,6 +20,7 @@ static side side_of(const observation *all, size_t count)
     for (size_t i = 0; i < count; i++) {
         s.x = wide_add(s.x, wide_of(all[i].numerator));
         s.y = wide_add(s.y, wide_of(all[i].denominator));
+        s.runs += observation_exists(all[i]);
     }
     double y = wide_to_double(s.y);
     s.scale = (double)count / y / y;
@@ -50,7 +52,8 @@ difference paired_difference(const observation *first, size_t first_count,
         return d;
     }
     d.by.value = subtract_ratios(&a, &b);
-    if (count < 2) {
+    size_t runs = a.runs < b.runs ? a.runs : b.runs; /* the side with fewer values sets the limit */
+    if (runs < 2) {
         return d;
     }
     double squares = 0, n = (double)count, size = d.by.value < 0 ? -d.by.value : d.by.value;
@@ -58,11 +61,12 @@ difference paired_difference(const observation *first, size_t first_count,
         double deviation = residual(&a, first[i]) - residual(&b, second[i]);
         squares += deviation * deviation;
     }
-    double error = sqrt(squares / (n - 1) / n);
-    double half = student_quantile(STATISTICS_CONFIDENCE, count - 1) * error;
+    double share = (double)runs / n; /* 1 if all runs have values */
+    double error = sqrt(squares * share / (double)(runs - 1) / n);
+    double half = student_quantile(STATISTICS_CONFIDENCE, runs - 1) * error;
     d.by.low = d.by.value - half;
     d.by.high = d.by.value + half;
-    d.p = size == 0 ? 1 : error == 0 ? 0 : student_tail(size / error, count - 1);
+    d.p = size == 0 ? 1 : error == 0 ? 0 : student_tail(size / error, runs - 1);
     return d;
 }
 

@@ -32,9 +32,17 @@ static double skewed(double t, double a)
     return a > -0.001 && a < 0.001 ? t : (cube_root(1 + 6 * a * (t - a)) - 1) / (2 * a);
 }
 
+bool observation_exists(observation run)
+{
+    return run.numerator != 0 || run.denominator != 0;
+}
+
 void moments_add(moments *m, observation run)
 {
     assert(run.denominator >= 0);
+    if (!observation_exists(run)) {
+        return;
+    }
     wide x = wide_of(run.numerator), y = wide_of(run.denominator);
     wide xx = wide_multiply(x, x), xy = wide_multiply(x, y), yy = wide_multiply(y, y);
     m->count++;
@@ -129,7 +137,7 @@ size_t precision_runs(const observation *all, size_t count, uint32_t relative_pp
         if (i + 1 == look) {
             estimate e = moments_estimate(&m);
             double size = e.value < 0 ? -e.value : e.value;
-            if (estimate_half_width(e) <= share * size) {
+            if (e.runs >= PRECISION_RUNS_MIN && estimate_half_width(e) <= share * size) {
                 return look;
             }
             look = precision_next(look);

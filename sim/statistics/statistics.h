@@ -31,6 +31,10 @@ typedef struct observation {
     int64_t numerator, denominator;
 } observation;
 
+/* Returns false for 0 / 0. Such a run says nothing about the spread of the values, so it does not
+ * count as a run of an estimate or of a difference. */
+bool observation_exists(observation run);
+
 /* A value and its interval. With fewer than two runs, or if all denominators are 0, `low` is
  * -INFINITY and `high` INFINITY. Without any value, `value` is 0. */
 typedef struct estimate {
@@ -146,7 +150,8 @@ void effect_table(const contender *cells, size_t cell_count, size_t contenders, 
  * n >= PRECISION_RUNS_MIN for which half_width / |value| <= g / (1 + g); 0 if `count` runs are not
  * enough (sequential procedure: Law, 9.4.1). The interval is looked at after 10, 11, 12, ... 16,
  * 18, 20, ... runs, see precision_next(). The runs are taken in the order of their seeds; the order
- * in which they finish would favour short runs and depend on the machine.
+ * in which they finish would favour short runs and depend on the machine. At least
+ * PRECISION_RUNS_MIN of the runs must have a value.
  *
  * Stopping early costs some coverage. A. Law, W. D. Kelton, L. Koenig (Comm. in Statistics B 10,
  * 1981) found it close to nominal for g <= 15 % and n >= 10; README.md has our measurements.

@@ -27,6 +27,12 @@ Test (difference, exchanging_both_changes_only_the_sign) {
     cr_expect(e.by.value == -d.by.value && e.by.low == -d.by.high && e.p == d.p);
 }
 
+Test (difference, needs_two_values_on_each_side) {
+    static const observation rare[10] = {{900, 1}, {901, 1}};
+    cr_expect_eq(paired_difference(rare + 1, 9, dextro, 9).p, 1);
+    cr_expect_gt(paired_difference(rare, 10, dextro, 10).p, 0.001); /* one degree of freedom */
+}
+
 Test (difference, only_runs_that_both_have_are_paired) {
     difference d = paired_difference(laevo, 10, dextro, 7);
     difference e = paired_difference(laevo, 7, dextro, 7);

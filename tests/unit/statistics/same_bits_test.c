@@ -26,8 +26,8 @@ Test (same_bits, of_estimates) {
     fill();
     estimate e = observations_estimate(first, COUNT);
     cr_expect_eq(e.value, 0x1.087eaaa982555p+20, "%a", e.value);
-    cr_expect_eq(e.low, 0x1.a65debddf43p+19, "%a", e.low);
-    cr_expect_eq(e.high, 0x1.3fe30bde518f8p+20, "%a", e.high);
+    cr_expect_eq(e.low, 0x1.a65935a21b035p+19, "%a", e.low);
+    cr_expect_eq(e.high, 0x1.3fe5a1bce8336p+20, "%a", e.high);
     e = quantile_estimate(values[7], values, COUNT);
     cr_expect_eq(e.low, 0x1.afbbe0bcef5c2p+32, "%a", e.low);
     cr_expect_eq(e.high, 0x1.12146d0a8851fp+33, "%a", e.high);
@@ -37,8 +37,8 @@ Test (same_bits, of_differences) {
     fill();
     difference d = paired_difference(first, COUNT, second, COUNT);
     cr_expect_eq(d.by.value, 0x1.4986c4114f837p+19, "%a", d.by.value);
-    cr_expect_eq(d.by.low, 0x1.baa310e95c938p+18, "%a", d.by.low);
-    cr_expect_eq(d.p, 0x1.cc0f8c2p-26, "%a", d.p);
+    cr_expect_eq(d.by.low, 0x1.ba993ea38d7b6p+18, "%a", d.by.low);
+    cr_expect_eq(d.p, 0x1.d7cacd8p-26, "%a", d.p);
 }
 
 Test (same_bits, of_student_s_t) {

@@ -210,6 +210,18 @@ Test (moments, a_run_without_values_does_not_change_the_ratio) {
     cr_expect_eq(observations_estimate(with, 3).value, observations_estimate(without, 2).value);
 }
 
+Test (moments, runs_without_values_do_not_narrow_the_interval) {
+    static const observation runs[20] = {{30, 10}, {20, 10}};
+    estimate all = observations_estimate(runs, 20), two = observations_estimate(runs, 2);
+    cr_expect(all.runs == 2 && all.low == two.low && all.high == two.high);
+    cr_expect(isinf(observations_estimate(runs + 1, 19).high));
+}
+
+Test (precision, needs_ten_runs_with_values) {
+    observation runs[20] = {{7, 1}, {7, 1}};
+    cr_expect_eq(precision_runs(runs, 20, 10000), 0);
+}
+
 /* ------------------------------------------------------------------------------------ quantiles */
 
 Test (quantiles, need_ten_larger_values) {
