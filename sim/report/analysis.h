@@ -29,6 +29,7 @@ typedef struct analysis_cell {
      * wait forever. What never ended is in no mean, so the fewer requests were granted, the shorter
      * the waiting times can seem. */
     uint64_t stalled;
+    uint64_t limited; /* runs that a limit has ended, for example `events` */
 } analysis_cell;
 
 enum { ANALYSIS_QUANTILES = 3 };
@@ -93,7 +94,8 @@ bool analysis_quantile(const analysis_values *v, int index, estimate *e);
  * Cells that differ in only one parameter form a group. The values of this parameter are compared.
  * Runs with the same seed are pairs, so only seeds that all cells of the group have are used. */
 
-/* Why the cell takes no part: "stalled" or "unexpected" runs can look too good. NULL: it does. */
+/* Why the cell takes no part: it has "stalled", "unexpected", "failed" or "incomplete" runs, so its
+ * means can look too good. NULL: it does. */
 const char *analysis_excluded(const analysis_cell *c);
 
 typedef struct analysis_comparison {

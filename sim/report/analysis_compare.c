@@ -75,7 +75,11 @@ static guint find_seed(const GArray *seeds, uint64_t seed, guint *from)
 
 const char *analysis_excluded(const analysis_cell *c)
 {
-    return c->stalled > 0 ? "stalled" : c->unexpected > 0 ? "unexpected" : NULL;
+    return c->stalled > 0      ? "stalled"
+           : c->unexpected > 0 ? "unexpected"
+           : c->failed > 0     ? "failed"
+           : c->limited > 0    ? "incomplete"
+                               : NULL;
 }
 
 /* The runs of each cell of a group, for the seeds that all these cells have. `cells`: the indexes

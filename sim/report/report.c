@@ -104,6 +104,7 @@ static void append_comparisons(const analysis *a, const analysis_comparison *c,
                     "`significant`: the best value differs from each other one\nwith "
                     "p < 0.05. Values marked `unexpected` or `stalled` take no part: a lock that\n"
                     "admits two clients at the same time can look fast.\n");
+    report_explain_missing(a, out);
     for (guint i = 0; i < a->metrics->len; i++) {
         const analysis_metric *m = a->metrics->pdata[i];
         if (is_wanted(m, names)) {

@@ -73,16 +73,14 @@ static void append_comparisons(const analysis *a, const sweep_options *o, GStrin
 {
     analysis_comparison *c = o->compare ? analysis_compare(a, o->compare) : NULL;
     GPtrArray *chosen = report_choose_compared(a, o->metrics);
-    bool has_unexpected = false;
-    for (guint i = 0; c && i < a->cells->len; i++) {
-        const char *excluded = analysis_excluded(a->cells->pdata[i]);
-        has_unexpected |= excluded && strcmp(excluded, "unexpected") == 0;
-    }
-    g_string_append(text, has_unexpected
+    g_string_append(text, c && report_has_excluded(a, "unexpected")
                               ? "\nunexpected: cells with unexpected verdicts take no part "
                                 "in comparisons, because a lock that\nadmits two clients "
                                 "at the same time can look fast.\n"
                               : "");
+    if (c) {
+        report_explain_missing(a, text);
+    }
     for (guint i = 0; c && i < chosen->len; i++) {
         const analysis_metric *m = chosen->pdata[i];
         char *title = report_title(a, m);

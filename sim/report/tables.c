@@ -270,6 +270,30 @@ void report_append_metric(const analysis *a, const analysis_metric *m, text_tabl
 
 /* --------------------------------------------------------------------------------- comparison */
 
+bool report_has_excluded(const analysis *a, const char *reason)
+{
+    for (guint i = 0; i < a->cells->len; i++) {
+        if (g_strcmp0(analysis_excluded(a->cells->pdata[i]), reason) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void report_explain_missing(const analysis *a, GString *out)
+{
+    if (report_has_excluded(a, "failed")) {
+        g_string_append(out,
+                        "\nfailed: cells with failed runs take no part in comparisons, because "
+                        "their means contain only\nthe runs that did not fail.\n");
+    }
+    if (report_has_excluded(a, "incomplete")) {
+        g_string_append(
+            out, "\nincomplete: cells take no part in comparisons if a limit has ended "
+                 "some of their runs, because\nonly the beginning of these runs was measured.\n");
+    }
+}
+
 /* `cell`: its index, or G_MAXUINT if there is none. */
 static void add_compared_value(text_table *t, const analysis *a, const analysis_metric *m,
                                guint cell, bool is_best, number_unit unit)
