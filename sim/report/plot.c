@@ -104,24 +104,34 @@ void plot_set_range(plot *p, const char *axis, double min, double max, bool is_l
     }
 }
 
+/* Adds a statement to the line below the title, unless `count` is 0. */
+static void append_share(GString *text, uint64_t count, uint64_t runs, const char *words)
+{
+    if (count > 0) {
+        g_string_append_printf(text, "%s%" PRIu64 " of %" PRIu64 " runs %s",
+                               text->len > 0 ? "; " : "", count, runs, words);
+    }
+}
+
 /* The line below the title; "" if all runs of the chosen cells are as expected. */
 static char *faults_in_words(const plot_frame *f)
 {
-    uint64_t stalled = 0, unexpected = 0, runs = 0;
+    uint64_t stalled = 0, unexpected = 0, failed = 0, limited = 0, runs = 0;
+    GString *text = g_string_new(NULL);
     for (guint i = 0; i < f->cells->len; i++) {
         const analysis_cell *c = f->analysis->cells->pdata[g_array_index(f->cells, guint, i)];
         stalled += c->stalled;
         unexpected += c->unexpected;
-        runs += c->seeds->len;
+        failed += c->failed;
+        limited += c->limited;
+        runs += c->seeds->len + c->failed;
     }
-    if (stalled == 0 && unexpected > 0) {
-        return g_strdup_printf("%" PRIu64 " of %" PRIu64 " runs have unexpected verdicts",
-                               unexpected, runs);
-    }
-    return stalled == 0 ? g_strdup("")
-                        : g_strdup_printf("%" PRIu64 " of %" PRIu64 " runs stalled: what never "
-                                          "happened, such as a grant, is not in the values",
-                                          stalled, runs);
+    append_share(text, stalled, runs,
+                 "stalled: what never happened, such as a grant, is not in the values");
+    append_share(text, stalled == 0 ? unexpected : 0, runs, "have unexpected verdicts");
+    append_share(text, failed, runs, "failed and are not in the values");
+    append_share(text, limited, runs, "ended early, at a limit");
+    return g_string_free(text, FALSE);
 }
 
 plot *plot_new(const plot_frame *f, const char *name, const char *script)

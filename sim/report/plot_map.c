@@ -85,6 +85,24 @@ static void set_axis(plot *p, const char *name, const plot_axis *axis)
     g_free(title);
 }
 
+/* The line below the title counts only the runs of this map. */
+static plot *new_map(const plot_frame *f, const plot_axis *y, const char *others, const char *name)
+{
+    plot_frame part = *f;
+    part.cells = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint i = 0; i < f->cells->len; i++) {
+        guint cell = g_array_index(f->cells, guint, i);
+        char *combination = other_parameters(f, y, cell);
+        if (strcmp(combination, others) == 0) {
+            g_array_append_val(part.cells, cell);
+        }
+        g_free(combination);
+    }
+    plot *p = plot_new(&part, name, "map.gp");
+    g_array_free(part.cells, TRUE);
+    return p;
+}
+
 /* Systems allow 255 bytes, with the extension and while the file is written. */
 enum { NAME_MAX_BYTES = 150 };
 
@@ -98,7 +116,7 @@ static void add_map(const plot_frame *f, const analysis_metric *m, const plot_ax
     g_string_truncate(name, MIN(name->len, NAME_MAX_BYTES)); /* plot.c numbers equal names */
     char *metric = plot_title(m, unit);
     char *title = g_strdup_printf("%s%s%s", others, *others ? ": " : "", metric);
-    plot *p = plot_new(f, name->str, "map.gp");
+    plot *p = new_map(f, y, others, name->str);
     double min = INFINITY, max = -INFINITY;
     for (guint row = 0; row < y->values->len; row++) {
         for (guint column = 0; column < f->x->values->len; column++) {
