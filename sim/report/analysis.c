@@ -62,6 +62,7 @@ static void take_cell(void *into, guint cell, sqlite3_stmt *row)
     c->limited = (uint64_t)sqlite3_column_int64(row, 7);
     c->parameters = g_ptr_array_new_with_free_func(g_free);
     c->seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    c->failed_seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     g_ptr_array_add(a->cells, c);
 }
 
@@ -89,10 +90,10 @@ static void take_parameter(void *into, guint cell, sqlite3_stmt *row)
 
 static void take_seed(void *into, guint cell, sqlite3_stmt *row)
 {
-    analysis *a = into;
-    analysis_cell *c = a->cells->pdata[cell];
+    GArray *seeds = into;
+    (void)cell;
     uint64_t seed = (uint64_t)sqlite3_column_int64(row, 0);
-    g_array_append_val(c->seeds, seed);
+    g_array_append_val(seeds, seed);
 }
 
 /* The rows of a run follow each other. */
@@ -220,6 +221,7 @@ static const char select_set_names[] = "SELECT name FROM parameters WHERE cell =
 static const char select_parameters[] =
     "SELECT name, value FROM parameters WHERE cell = ?1 ORDER BY position";
 static const char select_seeds[] = "SELECT seed FROM runs WHERE cell = ?1";
+static const char select_failed[] = "SELECT seed FROM failures WHERE cell = ?1 ORDER BY seed";
 static const char select_violations[] =
     "SELECT p.name, v.seed FROM verdicts v JOIN properties p ON p.id = v.property "
     "WHERE v.cell = ?1 AND v.verdict = 1 ORDER BY v.seed";
@@ -236,6 +238,7 @@ static void cell_free(void *data)
     analysis_cell *c = data;
     g_ptr_array_free(c->parameters, TRUE);
     g_array_free(c->seeds, TRUE);
+    g_array_free(c->failed_seeds, TRUE);
     g_free(c->algorithm);
     g_free(c->label);
     g_free(c->settings);
@@ -285,7 +288,8 @@ static bool read_cells(store *s, analysis *a, GError **error)
         analysis_cell *c = a->cells->pdata[i];
         stalled_runs stalled = {0};
         fine = each_row(s, &r, i, select_parameters, c->id, take_parameter, error) &&
-               each_row(s, a, i, select_seeds, c->id, take_seed, error) &&
+               each_row(s, c->seeds, i, select_seeds, c->id, take_seed, error) &&
+               each_row(s, c->failed_seeds, i, select_failed, c->id, take_seed, error) &&
                each_row(s, &stalled, i, select_violations, c->id, take_violation, error);
         g_array_sort(c->seeds, ascending);
         c->stalled = stalled.count;

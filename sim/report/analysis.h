@@ -23,7 +23,8 @@ typedef struct analysis_cell {
     GPtrArray *parameters;
     char *algorithm; /* that the clients use: the top of the stack */
     uint32_t nodes;
-    GArray *seeds; /* uint64_t, ascending: the runs that have a result */
+    GArray *seeds;        /* uint64_t, ascending: the runs that have a result */
+    GArray *failed_seeds; /* uint64_t, ascending: the runs that have none */
     uint64_t unexpected, inconclusive, failed; /* runs with an unexpected verdict, ... */
     /* Runs that violate a liveness property, whether or not that is expected: for example, clients
      * wait forever. What never ended is in no mean, so the fewer requests were granted, the shorter

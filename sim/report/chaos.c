@@ -1,6 +1,44 @@
 /* Which faults --chaos caused, and what they hit. */
 #include "report/tables.h"
 
+#include "drive/chaos.h"
+
+#include <inttypes.h>
+
+/* A run that failed has no result, so the database does not contain its faults. But their kinds
+ * follow from the seed, unless the option is "allowed": that depends on the algorithms. */
+static void append_failed(const analysis *a, const char *separator, GString *out)
+{
+    uint64_t failed = 0, with_kind[CHAOS_KINDS] = {0};
+    bool are_known = true;
+    for (guint i = 0; i < a->cells->len; i++) {
+        const analysis_cell *c = a->cells->pdata[i];
+        const char *chaos = analysis_chaos(c);
+        uint32_t kinds = chaos ? chaos_kinds(chaos, NULL) : 0;
+        for (guint k = 0; chaos && k < c->failed_seeds->len; k++) {
+            uint32_t on = chaos_on(kinds, g_array_index(c->failed_seeds, uint64_t, k));
+            for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
+                with_kind[kind] += on >> kind & 1;
+            }
+            are_known &= !g_str_equal(chaos, "allowed");
+            failed++;
+        }
+    }
+    if (failed == 0) {
+        return;
+    }
+    g_string_append_printf(out, "%sThe faults of %" PRIu64 " failed run%s are not counted here.",
+                           separator, failed, failed == 1 ? "" : "s");
+    const char *before = "\nFailed runs in which a kind of fault was allowed: ";
+    for (uint32_t kind = 0; are_known && kind < CHAOS_KINDS; kind++) {
+        if (with_kind[kind] > 0) {
+            g_string_append_printf(out, "%s%s %" PRIu64, before, chaos_name(kind), with_kind[kind]);
+            before = ", ";
+        }
+    }
+    g_string_append_c(out, '\n');
+}
+
 bool report_append_chaos(store *s, const analysis *a, text_table_style style, GString *out,
                          GError **error)
 {
@@ -26,5 +64,6 @@ bool report_append_chaos(store *s, const analysis *a, text_table_style style, GS
         g_string_append_c(out, '\n');
         fine = report_append_query(s, a, &hits, style, out, error);
     }
+    append_failed(a, out->len > begin ? "\n" : "", out);
     return fine;
 }
