@@ -276,6 +276,15 @@ const char *analysis_parameter(const analysis_cell *c, const char *name)
     return NULL;
 }
 
+GArray *analysis_all_seeds(const analysis_cell *c)
+{
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    g_array_append_vals(all, c->seeds->data, c->seeds->len);
+    g_array_append_vals(all, c->failed_seeds->data, c->failed_seeds->len);
+    g_array_sort(all, ascending);
+    return all;
+}
+
 static bool read_cells(store *s, analysis *a, GError **error)
 {
     parameter_reader r = {a, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)};

@@ -72,6 +72,9 @@ void analysis_free(analysis *a); /* NULL is allowed */
 /* The value of a parameter in a cell; NULL if the cell does not have it, or no cell sets it. */
 const char *analysis_parameter(const analysis_cell *c, const char *name);
 
+/* uint64_t, ascending: the seeds of all runs, also of those that failed. To be freed. */
+GArray *analysis_all_seeds(const analysis_cell *c);
+
 /* The random faults of --chaos, for example "crash,loss"; NULL: none. */
 const char *analysis_chaos(const analysis_cell *c);
 

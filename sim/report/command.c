@@ -7,24 +7,41 @@
 
 #include <string.h>
 
-/* " --seeds 1..100". Returns false unless all cells have the same seeds, without a gap. */
-static bool append_seeds(const analysis *a, GString *out)
+enum { SEEDS_BYTES_MAX = 200 }; /* of a list of seeds that is still easy to read */
+
+/* "1..10,42": the seeds of all runs of the cell, also of those that failed. */
+static char *seeds_text(const analysis_cell *c)
 {
-    const GArray *seeds = ((const analysis_cell *)a->cells->pdata[0])->seeds;
-    if (seeds->len == 0) {
-        return false;
-    }
-    uint64_t first = g_array_index(seeds, uint64_t, 0);
-    uint64_t last = g_array_index(seeds, uint64_t, seeds->len - 1);
-    for (guint i = 0; i < a->cells->len; i++) {
-        const GArray *others = ((const analysis_cell *)a->cells->pdata[i])->seeds;
-        if (last - first + 1 != seeds->len || others->len != seeds->len ||
-            memcmp(others->data, seeds->data, seeds->len * sizeof(uint64_t)) != 0) {
-            return false;
+    GString *text = g_string_new(NULL);
+    GArray *seeds = analysis_all_seeds(c);
+    const uint64_t *all = (const uint64_t *)(const void *)seeds->data;
+    for (guint first = 0, last; first < seeds->len; first = last + 1) {
+        last = first;
+        while (last + 1 < seeds->len && all[last + 1] == all[last] + 1) {
+            last++;
+        }
+        g_string_append_printf(text, "%s%" G_GUINT64_FORMAT, first > 0 ? "," : "", all[first]);
+        if (last > first) {
+            g_string_append_printf(text, "..%" G_GUINT64_FORMAT, all[last]);
         }
     }
-    g_string_append_printf(out, " --seeds %" G_GUINT64_FORMAT "..%" G_GUINT64_FORMAT, first, last);
-    return true;
+    g_array_free(seeds, TRUE);
+    return g_string_free(text, FALSE);
+}
+
+/* " --seeds 1..100". Returns false unless all cells have the same seeds, with few gaps. */
+static bool append_seeds(const analysis *a, GString *out)
+{
+    char *seeds = seeds_text(a->cells->pdata[0]);
+    bool fine = *seeds != '\0' && strlen(seeds) <= SEEDS_BYTES_MAX;
+    for (guint i = 1; fine && i < a->cells->len; i++) {
+        char *others = seeds_text(a->cells->pdata[i]);
+        fine = strcmp(others, seeds) == 0;
+        g_free(others);
+    }
+    g_string_append_printf(out, " --seeds %s", seeds);
+    g_free(seeds);
+    return fine;
 }
 
 /* " --grid loss=0%,1%", in the order of the cells. Returns the number of values; 0 if the option

@@ -143,7 +143,8 @@ static void append_commands(const analysis *a, GString *out)
     }
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];
-        uint64_t seed = c->seeds->len > 0 ? g_array_index(c->seeds, uint64_t, 0) : 1;
+        const GArray *seeds = c->seeds->len > 0 ? c->seeds : c->failed_seeds;
+        uint64_t seed = seeds->len > 0 ? g_array_index(seeds, uint64_t, 0) : 1;
         report_append_run(a, c, seed, out);
         g_string_append_c(out, '\n');
     }
