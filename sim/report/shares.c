@@ -5,19 +5,50 @@
 #include <inttypes.h>
 #include <sqlite3.h>
 
+/* Runs with the same seed are not independent: in two cells they can even be equal. So the
+ * interval is that of one run for each seed, with the same share, rounded outwards. */
+static estimate share_of_seeds(uint64_t count, uint64_t runs, uint64_t seeds)
+{
+    estimate e = share_estimate(count, runs);
+    if (seeds < runs) {
+        e.low = share_estimate(count * seeds / runs, seeds).low;
+        e.high = share_estimate((count * seeds + runs - 1) / runs, seeds).high;
+    }
+    return e;
+}
+
+/* The number of different seeds in all cells. */
+static uint64_t count_seeds(const analysis *a)
+{
+    GHashTable *seeds = g_hash_table_new(g_int64_hash, g_int64_equal);
+    for (guint i = 0; i < a->cells->len; i++) {
+        const analysis_cell *c = a->cells->pdata[i];
+        for (guint k = 0; k < c->seeds->len; k++) {
+            g_hash_table_add(seeds, &g_array_index(c->seeds, uint64_t, k));
+        }
+    }
+    uint64_t count = g_hash_table_size(seeds);
+    g_hash_table_destroy(seeds);
+    return count;
+}
+
 /* "323 of 1000" and "32.3 % (29.4 .. 35.3 %)"; "0 of 1000" and "at most 0.37 %". */
-static void add_share(text_table *t, uint64_t count, uint64_t runs)
+static void add_share(text_table *t, uint64_t count, uint64_t runs, uint64_t seeds)
 {
     static const number_unit percent = {0.01, "%"};
-    estimate e = share_estimate(count, runs);
+    estimate e = share_of_seeds(count, runs, seeds);
     double width = estimate_half_width(e);
     text_table_take(t, g_strdup_printf("%" PRIu64 " of %" PRIu64, count, runs));
     char *share = number_text(e.value, width, percent), *low = number_text(e.low, width, percent),
          *high = number_text(e.high, width, percent);
-    text_table_take(t, runs == 0       ? g_strdup("-")
-                       : count == 0    ? g_strdup_printf("at most %s %%", high)
-                       : count == runs ? g_strdup_printf("at least %s %%", low)
-                                       : g_strdup_printf("%s %% (%s .. %s %%)", share, low, high));
+    char *text = runs == 0       ? g_strdup("-")
+                 : count == 0    ? g_strdup_printf("at most %s %%", high)
+                 : count == runs ? g_strdup_printf("at least %s %%", low)
+                                 : g_strdup_printf("%s %% (%s .. %s %%)", share, low, high);
+    text_table_take(t, seeds < runs ? g_strdup_printf("%s, from %" PRIu64 " seed%s", text, seeds,
+                                                      seeds == 1 ? "" : "s")
+                                    : g_strdup(text));
+    g_free(text);
     g_free(share);
     g_free(low);
     g_free(high);
@@ -33,13 +64,15 @@ static void add_property(text_table *t, const analysis *a, sqlite3_stmt *row)
     bool is_one_cell = a->cells->len == 1 || sqlite3_column_type(row, 3) != SQLITE_NULL;
     text_table_add(t, (const char *)sqlite3_column_text(row, 0));
     text_table_add(t, is_one_cell ? report_cell_name(cell_at(a, row, 3)->label) : "all cells");
-    add_share(t, (uint64_t)sqlite3_column_int64(row, 1), (uint64_t)sqlite3_column_int64(row, 2));
+    uint64_t runs = (uint64_t)sqlite3_column_int64(row, 2);
+    add_share(t, (uint64_t)sqlite3_column_int64(row, 1), runs, is_one_cell ? runs : count_seeds(a));
 }
 
 static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
 {
     text_table_add(t, (const char *)sqlite3_column_text(row, 0));
-    add_share(t, (uint64_t)sqlite3_column_int64(row, 1), (uint64_t)sqlite3_column_int64(row, 2));
+    add_share(t, (uint64_t)sqlite3_column_int64(row, 1), (uint64_t)sqlite3_column_int64(row, 2),
+              count_seeds(a));
     if (sqlite3_column_type(row, 3) == SQLITE_NULL) {
         text_table_add(t, "-");
         return;
