@@ -15,7 +15,7 @@ typedef struct store store;
 #define STORE_ERROR (store_error_quark())
 typedef enum store_error {
     STORE_ERROR_FILE,   /* exit status 4: cannot be opened, read or written */
-    STORE_ERROR_FOREIGN /* 2: not a results database, or of another version */
+    STORE_ERROR_FOREIGN /* 2: not a results database, of another version, or with another unit */
 } store_error;
 GQuark store_error_quark(void);
 
@@ -41,7 +41,8 @@ char *store_address(const char *file, bool for_reading);
 /* Commits, and frees in any case. Returns false if the last runs are lost. */
 bool store_close(store *s, GError **error);
 
-/* All other functions return false or -1, with a STORE_ERROR_FILE, if there is an error. */
+/* All other functions return false or -1, with a STORE_ERROR_FILE, if there is an error. A
+ * result whose metric has another unit in the database is a STORE_ERROR_FOREIGN. */
 
 /* Returns the ID of the cell with these facts, and adds it if it is new. */
 int64_t store_cell(store *s, const char *file, const cell_facts *facts, const char *label,

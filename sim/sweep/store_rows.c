@@ -233,22 +233,59 @@ static void bind_verdict(store *s, sqlite3_stmt *add, int index, const result *r
     bind_text(add, index, v->reason);
 }
 
-/* The first value of a metric of the scenario shows its unit: only times have a distribution. */
+/* The unit of a metric of the scenario in this run: only times have a distribution. */
+static const char *own_unit(const result *r, const char *name)
+{
+    for (guint i = 0; i < r->histograms->len; i++) {
+        if (g_str_equal(g_array_index(r->histograms, result_histogram, i).name, name)) {
+            return "ns";
+        }
+    }
+    return "";
+}
+
+/* A mean of durations and numbers would mean nothing. The metrics of the scenario are the last
+ * ones of a result. */
+static bool has_known_units(store *s, const result *r, GError **error)
+{
+    static const char sql[] = "SELECT id FROM metrics WHERE name = ?1 AND unit <> ?2";
+    for (guint i = r->metrics->len; i-- > 0;) {
+        const char *name = g_array_index(r->metrics, result_metric, i).name;
+        const metric_kind *kind = metric_find(name);
+        if (kind && !metric_is_own(kind)) {
+            break;
+        }
+        const char *unit = own_unit(r, name);
+        sqlite3_stmt *find = store_statement(s, sql);
+        bind_text(find, 1, name);
+        bind_text(find, 2, unit);
+        bool differs = sqlite3_step(find) == SQLITE_ROW;
+        sqlite3_reset(find);
+        if (differs) {
+            g_set_error(error, STORE_ERROR, STORE_ERROR_FOREIGN,
+                        "measure '%s' is a %s with seed %" G_GUINT64_FORMAT
+                        ", but a %s in other runs; write 0 * ms for a duration of 0, or choose "
+                        "another --out if you have changed the measure",
+                        name, *unit ? "duration" : "number", r->run.seed,
+                        *unit ? "number" : "duration");
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The first value of a metric of the scenario shows its unit. */
 static void add_own_metrics(store *s, const result *r)
 {
     static const char add_sql[] = "INSERT OR IGNORE INTO metrics (name, title, help, unit, "
                                   "less_is_better) VALUES (?1, ?2, ?3, ?4, ?5)";
     static const char find_sql[] = "SELECT id FROM metrics WHERE name = ?1";
     for (guint i = 0; i < r->metrics->len; i++) {
-        const char *name = g_array_index(r->metrics, result_metric, i).name, *unit = "";
+        const char *name = g_array_index(r->metrics, result_metric, i).name;
         if (id_of(s->metrics, name) > 0) {
             continue;
         }
-        for (guint k = 0; k < r->histograms->len; k++) {
-            bool is_same =
-                g_str_equal(g_array_index(r->histograms, result_histogram, k).name, name);
-            unit = is_same ? "ns" : unit;
-        }
+        const char *unit = own_unit(r, name);
         const metric_kind *kind = metric_find(name);
         kind = metric_learn(name, kind ? kind->help : "", unit, true);
         sqlite3_stmt *add = store_statement(s, add_sql), *find = store_statement(s, find_sql);
@@ -323,7 +360,7 @@ static const char *add_run_sql(void)
 bool store_result(store *s, int64_t cell, const result *r, const void *packed, size_t size,
                   GError **error)
 {
-    if (!store_begin(s, error)) {
+    if (!store_begin(s, error) || !has_known_units(s, r, error)) {
         return false;
     }
     s->has_new_runs = true;
