@@ -242,6 +242,22 @@ static bool is_database(const char *file)
     return read && memcmp(start, "SQLite format 3", sizeof start) == 0;
 }
 
+/* Returns false, and prints a line on standard error, if an option does not fit the file. */
+static bool options_fit(const plot_job *job, bool is_sweep)
+{
+    static const char *const of_sweeps[] = {"x", "where", "scenario", NULL};
+    static const char *const of_traces[] = {"from", "until", "node", "type", NULL};
+    for (const char *const *name = is_sweep ? of_traces : of_sweeps; *name; name++) {
+        if (arguments_value(job->arguments, *name)) {
+            complain("--%s is only for %s, but %s is %s", *name,
+                     is_sweep ? "a trace" : "a results database", job->file,
+                     is_sweep ? "a results database" : "read as a trace");
+            return false;
+        }
+    }
+    return true;
+}
+
 static void plot_file(plot_job *job)
 {
     job->file = job->arguments->words->pdata[0];
@@ -257,7 +273,10 @@ static void plot_file(plot_job *job)
         job->status = EXIT_FILE;
     } else {
         cli_confine_reading(job->arguments, command_plot.access, job->folder);
-        if (is_database(job->file) || g_str_has_suffix(job->file, ".db")) {
+        bool is_sweep = is_database(job->file) || g_str_has_suffix(job->file, ".db");
+        if (!options_fit(job, is_sweep)) {
+            job->status = EXIT_USAGE;
+        } else if (is_sweep) {
             plot_database(job);
         } else {
             plot_trace(job);

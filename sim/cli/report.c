@@ -11,26 +11,30 @@ static const option options[] = {
     {0},
 };
 
-/* Returns false, and prints a line on standard error, if `name` is not a parameter that varies. */
-static bool can_compare(const analysis *a, const char *name)
+/* Returns false, and prints a line on standard error, if `name` is not in `varied`. */
+static bool can_compare(GPtrArray *varied, const char *name)
 {
-    if (name == NULL || g_ptr_array_find_with_equal_func(a->varied, name, g_str_equal, NULL)) {
+    if (name == NULL || g_ptr_array_find_with_equal_func(varied, name, g_str_equal, NULL)) {
         return true;
     }
-    const char *near = nearest_name(name, (const char *const *)a->varied->pdata, a->varied->len);
+    const char *near = nearest_name(name, (const char *const *)varied->pdata, varied->len);
     complain("--compare is '%s', but must be a parameter that has several values%s%s%s", name,
              near ? "; did you mean '" : "", near ? near : "", near ? "'?" : "");
     return false;
 }
 
-/* Returns the exit status; if it is not EXIT_AS_EXPECTED, a line was printed on standard error. */
+/* Adds the names of the parameters that have several values to `varied`. Returns the exit status;
+ * if it is not EXIT_AS_EXPECTED, a line was printed on standard error. */
 static int append_sweep(store *s, int64_t sweep, const char *compare, const char *const *names,
-                        GString *out)
+                        GPtrArray *varied, GString *out)
 {
     GError *error = NULL;
     int status = EXIT_AS_EXPECTED;
     analysis *a = analysis_of_sweep(s, sweep, &error);
-    if (a && (!can_compare(a, compare) || !metric_option_is_known(names))) {
+    for (guint i = 0; a && i < a->varied->len; i++) {
+        g_ptr_array_add(varied, g_strdup(a->varied->pdata[i]));
+    }
+    if (a && !metric_option_is_known(names)) {
         status = EXIT_USAGE;
     } else if (a) {
         g_string_append(out, out->len > 0 ? "\n" : "");
@@ -76,13 +80,17 @@ static int report_all(const arguments *a, const char *const *names)
         status = g_error_matches(error, STORE_ERROR, STORE_ERROR_FOREIGN) ? EXIT_USAGE : EXIT_FILE;
         g_error_free(error);
     } else {
+        const char *compare = arguments_value(a, "compare");
+        GPtrArray *varied = g_ptr_array_new_with_free_func(g_free);
         for (guint i = 0; status == EXIT_AS_EXPECTED && i < sweeps->len; i++) {
-            status = append_sweep(s, g_array_index(sweeps, int64_t, i),
-                                  arguments_value(a, "compare"), names, text);
+            status =
+                append_sweep(s, g_array_index(sweeps, int64_t, i), compare, names, varied, text);
         }
         if (status == EXIT_AS_EXPECTED) {
-            status = write_report(text, arguments_value(a, "out"));
+            status = can_compare(varied, compare) ? write_report(text, arguments_value(a, "out"))
+                                                  : EXIT_USAGE;
         }
+        g_ptr_array_free(varied, TRUE);
         g_array_free(sweeps, TRUE);
     }
     if (s) {
