@@ -271,7 +271,9 @@ metric_value metric_read(const metric_kind *kind, const metrics *m)
             return own->value;
         }
     }
-    return kind->read ? kind->read(m) : no_value;
+    /* If the run has ended before the warm-up, a count of 0 would look like a result. */
+    bool is_too_short = m->warm_up > 0 && m->first_counted == 0 && metrics_span(m) == 0;
+    return kind->read && !is_too_short ? kind->read(m) : no_value;
 }
 
 /* ------------------------------------------------------------------------------------- printing */

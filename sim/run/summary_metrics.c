@@ -319,7 +319,10 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
         put_label(p, "metrics");
         g_string_append(p->text, "none: the run ended before `warm_up`, ");
         append_duration(p->text, s->warm_up);
-        g_string_append(p->text, "\n\n");
+        g_string_append_c(p->text, '\n');
+        put_single_lines(p, m); /* only those of measure() have values */
+        put_table(p, m);
+        g_string_append_c(p->text, '\n');
         return;
     }
     if (m->has_lock) {
