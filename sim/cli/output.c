@@ -254,12 +254,26 @@ static char *unfinished_name(const char *name)
     return all;
 }
 
+/* If the reader of a pipe exits, SIGPIPE ends the process without a message, as `| head` needs it.
+ * But then the files of the same command would be lost. So with both kinds of output, a closed pipe
+ * is an error of this one output, like a full disk. */
+static void protect_files(bool is_file)
+{
+    static bool has_file, has_stream;
+    has_file |= is_file;
+    has_stream |= !is_file;
+    if (has_file && has_stream) {
+        signal(SIGPIPE, SIG_IGN);
+    }
+}
+
 int output_open(output *o, const char *name)
 {
     *o = (output){.name = cli_writes(name)};
     if (o->name == NULL) {
         return EXIT_USAGE;
     }
+    protect_files(!cli_is_stdout(name) && !is_special(o->name));
     if (cli_is_stdout(name)) {
         o->file = stdout;
         return EXIT_AS_EXPECTED;
