@@ -43,7 +43,7 @@ static void append_mean(GString *text, const char *words, estimate e)
     g_string_append_c(text, '\n');
 }
 
-static void append_result(const char *file, const warm_up_result *r, GString *text)
+static void append_result(const char *file, const grid *g, const warm_up_result *r, GString *text)
 {
     append_visible(text, file);
     if (r->requests == 0) {
@@ -52,7 +52,15 @@ static void append_result(const char *file, const warm_up_result *r, GString *te
                         "of locks and memories,\n  and of services with `answers`\n");
         return;
     }
-    g_string_append_printf(text, "\n  %zu runs with at least %zu requests\n", r->runs, r->requests);
+    g_string_append_printf(text, "\n  %zu run%s with at least %zu request%s\n", r->runs,
+                           r->runs == 1 ? "" : "s", r->requests, r->requests == 1 ? "" : "s");
+    if (r->requests < r->most / 2) {
+        g_string_append_printf(
+            text,
+            "  seed %" G_GUINT64_FORMAT
+            " has only these, but another run has %zu: do its clients wait forever?\n",
+            grid_seed(g, r->shortest), r->most);
+    }
     if (r->cut == r->requests) {
         g_string_append(text, "  the runs are too short, or the times never become stable\n");
         return;
@@ -105,7 +113,7 @@ static int find_warm_up(const arguments *a, const grid *g)
         warm_up_result r;
         GString *text = g_string_new(NULL);
         warm_up_find(w, &r);
-        append_result(a->words->pdata[0], &r, text);
+        append_result(a->words->pdata[0], g, &r, text);
         status = !cli_print(text)      ? EXIT_FILE
                  : r.cut == r.requests ? EXIT_INCONCLUSIVE
                                        : EXIT_AS_EXPECTED;

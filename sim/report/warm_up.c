@@ -171,7 +171,11 @@ void warm_up_find(const warm_up *w, warm_up_result *result)
     *result = (warm_up_result){.runs = w->runs->len};
     for (guint i = 0; i < w->runs->len; i++) {
         size_t requests = ((const GArray *)w->runs->pdata[i])->len;
-        result->requests = i == 0 ? requests : MIN(result->requests, requests);
+        result->most = MAX(result->most, requests);
+        if (i == 0 || requests < result->requests) {
+            result->requests = requests;
+            result->shortest = i;
+        }
     }
     int64_t *means = average(w, result->requests);
     result->cut = warm_up_length(means, result->requests);

@@ -25,6 +25,8 @@ bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
 typedef struct warm_up_result {
     size_t runs;
     size_t requests; /* in the run with the fewest */
+    size_t shortest; /* index of that run */
+    size_t most;     /* requests in the run with the most */
     size_t cut;      /* number of requests to exclude; == requests: the runs are too short */
     int64_t until;   /* ns: every run has made these requests by then; rounded up to two digits */
     estimate all, rest; /* mean times, ns: of all requests, and of those from `until` on */
