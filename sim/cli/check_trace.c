@@ -24,6 +24,35 @@ typedef struct checking {
     char *missing;      /* why the properties of the scenario are not checked; NULL: they are */
 } checking;
 
+/* Returns true if the text has the word `property` before a bracket. */
+static bool calls_property(const source_file *file)
+{
+    static const char word[] = "property";
+    const char *at = file->bytes, *end = at + file->size;
+    while ((at = g_strstr_len(at, end - at, word)) != NULL) {
+        at += strlen(word);
+        while (at < end && g_ascii_isspace(*at)) {
+            at++;
+        }
+        if (at < end && *at == '(') {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Usually the verdicts of the live run show it. But an incomplete trace has none, and a property of
+ * the scenario can have the name of one of dasim. */
+static bool defines_properties(const export_end *end, const source_file *file)
+{
+    for (size_t i = 0; i < end->verdict_count; i++) {
+        if (property_find(end->verdicts[i].property) == NULL) {
+            return true;
+        }
+    }
+    return file && file->bytes && calls_property(file);
+}
+
 /* The scenario is needed only for the properties that it defines: the trace has all else. So other
  * traces can be checked without the modules of their run. */
 static void load_scenario(checking *c, const arguments *a)
@@ -31,8 +60,11 @@ static void load_scenario(checking *c, const arguments *a)
     const export_about *about = native_about(c->trace);
     const source_file *file = about->file_count > 0 ? &about->files[0] : NULL;
     GError *error = NULL;
-    if (file == NULL || file->bytes == NULL ||
-        g_strstr_len(file->bytes, (gssize)file->size, "property(") == NULL) {
+    if (!defines_properties(native_end(c->trace), file)) {
+        return;
+    }
+    if (file == NULL || file->bytes == NULL) {
+        c->missing = g_strdup("the trace does not contain its text");
         return;
     }
     catalogue *modules = arguments_catalogue(a);
