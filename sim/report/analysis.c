@@ -59,8 +59,10 @@ static void take_cell(void *into, guint cell, sqlite3_stmt *row)
     c->inconclusive = (uint64_t)sqlite3_column_int64(row, 4);
     c->failed = (uint64_t)sqlite3_column_int64(row, 5);
     c->algorithm = text_of(row, 6);
+    c->limited = (uint64_t)sqlite3_column_int64(row, 7);
     c->parameters = g_ptr_array_new_with_free_func(g_free);
     c->seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    c->failed_seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     g_ptr_array_add(a->cells, c);
 }
 
@@ -88,10 +90,10 @@ static void take_parameter(void *into, guint cell, sqlite3_stmt *row)
 
 static void take_seed(void *into, guint cell, sqlite3_stmt *row)
 {
-    analysis *a = into;
-    analysis_cell *c = a->cells->pdata[cell];
+    GArray *seeds = into;
+    (void)cell;
     uint64_t seed = (uint64_t)sqlite3_column_int64(row, 0);
-    g_array_append_val(c->seeds, seed);
+    g_array_append_val(seeds, seed);
 }
 
 /* The rows of a run follow each other. */
@@ -209,14 +211,17 @@ static void make_metrics(analysis *a)
 
 static const char select_sweep[] =
     "SELECT scenario, question, version, lower(hex(digest)) FROM sweeps WHERE id = ?1";
+_Static_assert(RUN_LIMIT == 1, "select_cells counts the runs with this status");
 static const char select_cells[] =
     "SELECT c.id, c.settings, c.nodes, s.unexpected, s.inconclusive, s.failed, (SELECT algorithm "
-    "FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1) "
+    "FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1), "
+    "(SELECT count(*) FROM runs WHERE cell = c.id AND status = 1) "
     "FROM cells c JOIN summary s ON s.cell = c.id WHERE c.sweep = ?1 ORDER BY c.id";
 static const char select_set_names[] = "SELECT name FROM parameters WHERE cell = ?1 AND is_set";
 static const char select_parameters[] =
     "SELECT name, value FROM parameters WHERE cell = ?1 ORDER BY position";
 static const char select_seeds[] = "SELECT seed FROM runs WHERE cell = ?1";
+static const char select_failed[] = "SELECT seed FROM failures WHERE cell = ?1 ORDER BY seed";
 static const char select_violations[] =
     "SELECT p.name, v.seed FROM verdicts v JOIN properties p ON p.id = v.property "
     "WHERE v.cell = ?1 AND v.verdict = 1 ORDER BY v.seed";
@@ -233,6 +238,7 @@ static void cell_free(void *data)
     analysis_cell *c = data;
     g_ptr_array_free(c->parameters, TRUE);
     g_array_free(c->seeds, TRUE);
+    g_array_free(c->failed_seeds, TRUE);
     g_free(c->algorithm);
     g_free(c->label);
     g_free(c->settings);
@@ -270,6 +276,15 @@ const char *analysis_parameter(const analysis_cell *c, const char *name)
     return NULL;
 }
 
+GArray *analysis_all_seeds(const analysis_cell *c)
+{
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    g_array_append_vals(all, c->seeds->data, c->seeds->len);
+    g_array_append_vals(all, c->failed_seeds->data, c->failed_seeds->len);
+    g_array_sort(all, ascending);
+    return all;
+}
+
 static bool read_cells(store *s, analysis *a, GError **error)
 {
     parameter_reader r = {a, g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)};
@@ -282,7 +297,8 @@ static bool read_cells(store *s, analysis *a, GError **error)
         analysis_cell *c = a->cells->pdata[i];
         stalled_runs stalled = {0};
         fine = each_row(s, &r, i, select_parameters, c->id, take_parameter, error) &&
-               each_row(s, a, i, select_seeds, c->id, take_seed, error) &&
+               each_row(s, c->seeds, i, select_seeds, c->id, take_seed, error) &&
+               each_row(s, c->failed_seeds, i, select_failed, c->id, take_seed, error) &&
                each_row(s, &stalled, i, select_violations, c->id, take_violation, error);
         g_array_sort(c->seeds, ascending);
         c->stalled = stalled.count;

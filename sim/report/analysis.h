@@ -23,12 +23,14 @@ typedef struct analysis_cell {
     GPtrArray *parameters;
     char *algorithm; /* that the clients use: the top of the stack */
     uint32_t nodes;
-    GArray *seeds; /* uint64_t, ascending: the runs that have a result */
+    GArray *seeds;        /* uint64_t, ascending: the runs that have a result */
+    GArray *failed_seeds; /* uint64_t, ascending: the runs that have none */
     uint64_t unexpected, inconclusive, failed; /* runs with an unexpected verdict, ... */
     /* Runs that violate a liveness property, whether or not that is expected: for example, clients
      * wait forever. What never ended is in no mean, so the fewer requests were granted, the shorter
      * the waiting times can seem. */
     uint64_t stalled;
+    uint64_t limited; /* runs that a limit has ended, for example `events` */
 } analysis_cell;
 
 enum { ANALYSIS_QUANTILES = 3 };
@@ -70,6 +72,9 @@ void analysis_free(analysis *a); /* NULL is allowed */
 /* The value of a parameter in a cell; NULL if the cell does not have it, or no cell sets it. */
 const char *analysis_parameter(const analysis_cell *c, const char *name);
 
+/* uint64_t, ascending: the seeds of all runs, also of those that failed. To be freed. */
+GArray *analysis_all_seeds(const analysis_cell *c);
+
 /* The random faults of --chaos, for example "crash,loss"; NULL: none. */
 const char *analysis_chaos(const analysis_cell *c);
 
@@ -93,7 +98,8 @@ bool analysis_quantile(const analysis_values *v, int index, estimate *e);
  * Cells that differ in only one parameter form a group. The values of this parameter are compared.
  * Runs with the same seed are pairs, so only seeds that all cells of the group have are used. */
 
-/* Why the cell takes no part: "stalled" or "unexpected" runs can look too good. NULL: it does. */
+/* Why the cell takes no part: it has "stalled", "unexpected", "failed" or "incomplete" runs, so its
+ * means can look too good. NULL: it does. */
 const char *analysis_excluded(const analysis_cell *c);
 
 typedef struct analysis_comparison {

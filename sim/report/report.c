@@ -104,6 +104,7 @@ static void append_comparisons(const analysis *a, const analysis_comparison *c,
                     "`significant`: the best value differs from each other one\nwith "
                     "p < 0.05. Values marked `unexpected` or `stalled` take no part: a lock that\n"
                     "admits two clients at the same time can look fast.\n");
+    report_explain_missing(a, out);
     for (guint i = 0; i < a->metrics->len; i++) {
         const analysis_metric *m = a->metrics->pdata[i];
         if (is_wanted(m, names)) {
@@ -121,7 +122,8 @@ static void append_metrics(const analysis *a, const char *const *names, GString 
     g_string_append(out, "\n## Metrics\n\n"
                          "A mean is the ratio of the sums over all runs. Its 95 % interval is "
                          "Student's t over the runs,\ncorrected for skewness. Percentiles are of "
-                         "all values of all runs; `-`: fewer than 10 values are\nlarger.\n");
+                         "all values of all runs; `-`: fewer than 10 values are\nlarger. "
+                         "`runs` counts those that have a value of the metric.\n");
     for (guint i = 0; i < a->metrics->len; i++) {
         const analysis_metric *m = a->metrics->pdata[i];
         if (is_wanted(m, names)) {
@@ -141,7 +143,8 @@ static void append_commands(const analysis *a, GString *out)
     }
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];
-        uint64_t seed = c->seeds->len > 0 ? g_array_index(c->seeds, uint64_t, 0) : 1;
+        const GArray *seeds = c->seeds->len > 0 ? c->seeds : c->failed_seeds;
+        uint64_t seed = seeds->len > 0 ? g_array_index(seeds, uint64_t, 0) : 1;
         report_append_run(a, c, seed, out);
         g_string_append_c(out, '\n');
     }
