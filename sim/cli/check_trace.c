@@ -155,7 +155,8 @@ static int report(const checking *c, bool quiet)
     bool same = append_digest(c, text);
     bool written = quiet || cli_print_page(text);
     g_string_free(text, TRUE);
-    if (!written || c->reading != EXIT_AS_EXPECTED) {
+    bool is_incomplete = end->digest[0] == '\0'; /* also the copy of an incomplete trace */
+    if (!written || c->reading != EXIT_AS_EXPECTED || is_incomplete) {
         return EXIT_FILE;
     }
     if (!same) { /* checksums and records are valid */

@@ -113,13 +113,19 @@ static int show_chain(native_trace *t, const char *file, const world *w, const w
                 "for the causes before these %u records: --why %" G_GUINT64_FORMAT "\n", chain->len,
                 earlier);
     }
+    guint hidden = 0;
     for (guint i = 0; i < chain->len; i++) {
         record r;
         if (native_find(t, g_array_index(chain, uint64_t, i), &r)) {
+            hidden += !window_selects(out->window, w, &r);
             writing_record(out, w, &r);
         }
     }
     writing_end(out, w, native_end(t));
+    if (hidden > 0) {
+        fprintf(out->out.file, "the options leave out %u of the %u records of this chain\n", hidden,
+                chain->len);
+    }
     why_append_waits(y, waits);
     const export_end *end = native_end(t);
     char *named = export_name_processes(waits->str, end->names, end->name_count, UINT64_MAX);
