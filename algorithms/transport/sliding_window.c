@@ -42,11 +42,12 @@ typedef struct segment {
 
 enum { HEAD = offsetof(segment, frame) };
 
+/* Session numbers come from the clock, so they are declared as times. */
 static const dasim_field segment_fields[] = {
     {"number", DASIM_U64, offsetof(segment, number),
      .help = "number of the frame; ACK: of the next expected frame"},
-    {"from", DASIM_U64, offsetof(segment, from), .help = "session number of the sender"},
-    {"to", DASIM_U64, offsetof(segment, to),
+    {"from", DASIM_TIME, offsetof(segment, from), .help = "session number of the sender"},
+    {"to", DASIM_TIME, offsetof(segment, to),
      .help = "session number of the receiver; 0: not known yet"},
     {0},
 };
@@ -122,18 +123,21 @@ typedef struct stable {
 static const dasim_field state_fields[] = {
     {"to", DASIM_U32, offsetof(state, to), .help = "frames that are not acknowledged"},
     {"from", DASIM_U32, offsetof(state, from), .help = "frames that arrived too early"},
-    {"session", DASIM_U64, PEER_FIELD(mine), .help = "session number of this node"},
-    {"its", DASIM_U64, PEER_FIELD(its),
+    {"session", DASIM_TIME, PEER_FIELD(mine), .help = "session number of this node"},
+    {"its", DASIM_TIME, PEER_FIELD(its),
      .help = "session number of the other node; 0: not known yet"},
     {"oldest", DASIM_U64, PEER_FIELD(oldest), .help = "first frame that is not acknowledged"},
     {"end", DASIM_U64, PEER_FIELD(end), .help = "number of frames to the node so far"},
     {"expected", DASIM_U64, PEER_FIELD(expected), .help = "number of the next frame from the node"},
     {"tries", DASIM_U32, PEER_FIELD(tries), .help = "repetitions of the oldest frame"},
+    {"due", DASIM_TIME, PEER_FIELD(due), .help = "when the node repeats the oldest frame"},
+    {"sent", DASIM_TIME, PEER_FIELD(sent), .help = "when it sent the frame that it measures"},
+    {"alarm", DASIM_TIME, offsetof(state, alarm), .help = "when the timer expires"},
     {0},
 };
 
 static const dasim_field stable_fields[] = {
-    {"session", DASIM_U64, offsetof(stable, session), .help = "the latest number that was used"},
+    {"session", DASIM_TIME, offsetof(stable, session), .help = "the latest number that was used"},
     {0},
 };
 
