@@ -126,16 +126,34 @@ static void compare_openings(process_steps *p, const process_call *c, uint32_t s
     *first = now;
 }
 
-/* Does the segment or file have this word? An access to another one fails, and concerns nobody. */
-static bool has_word(const process_steps *p, const open_object *o, uint32_t word)
+/* The parameter `words` of a shared memory; NULL: the component is another kind of channel. */
+static const int64_t *words_of(const process_steps *p, uint32_t component)
 {
-    const component_config *memory = &p->scenario->world.stack[o->component];
+    const component_config *memory = &p->scenario->world.stack[component];
     const dasim_param *params = memory->algorithm->params;
     uint32_t i = 0;
     while (params && params[i].name && strcmp(params[i].name, "words") != 0) {
         i++;
     }
-    return !params || !params[i].name || word < memory->params[i];
+    return params && params[i].name ? &memory->params[i] : NULL;
+}
+
+/* Does the segment or file have this word? An access to another one fails, and concerns nobody. */
+static bool has_word(const process_steps *p, const open_object *o, uint32_t word)
+{
+    const int64_t *words = words_of(p, o->component);
+    return words == NULL || word < *words;
+}
+
+/* Returns true if only shared memories receive the call. In other channels, the end of a process
+ * concerns other processes: it closes pipes and sockets, and removes texts from a mailbox. */
+static bool is_for_memories(const process_steps *p, const process_call *c)
+{
+    bool is = true;
+    for (uint32_t left = c->components; left != 0; left &= left - 1) {
+        is &= words_of(p, (uint32_t)__builtin_ctz(left)) != NULL;
+    }
+    return is;
 }
 
 static void append_name(const process_steps *p, const open_object *o, GString *text);
@@ -161,7 +179,8 @@ void process_find_access(process_steps *p, process_view *v)
     uint32_t right = loads ? DASIM_ATTACH_READ : DASIM_ATTACH_WRITE;
     v->awaits = c->op == DASIM_WAIT && c->call.size > 0;
     v->opens = v->next == PROCESS_CALLS && c->op == DASIM_ATTACH;
-    v->is_private = v->opens || (v->next == PROCESS_ENDS && !has_locks(p, v->objects));
+    v->is_private =
+        v->opens || (v->next == PROCESS_ENDS && is_for_memories(p, c) && !has_locks(p, v->objects));
     if (v->opens) {
         compare_openings(p, c, size);
     }
