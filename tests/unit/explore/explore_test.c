@@ -55,12 +55,13 @@ Test (explore, finds_the_known_numbers_of_states) {
 
 /* ------------------------------------------------------------------------------ a simple search */
 
+static const char *const locks[] = {"ricart_agrawala {}", "lamport {}",
+                                    "suzuki_kasami {}",   "raymond {}",
+                                    "naimi_trehel {}",    "maekawa {}",
+                                    "coordinator {}",     "carvalho_roucairol {}",
+                                    "token_ring {}",      "read_write {}"};
+
 Test (explore, agrees_with_a_plain_search_that_runs_every_handler) {
-    static const char *const locks[] = {"ricart_agrawala {}", "lamport {}",
-                                        "suzuki_kasami {}",   "raymond {}",
-                                        "naimi_trehel {}",    "maekawa {}",
-                                        "coordinator {}",     "carvalho_roucairol {}",
-                                        "token_ring {}",      "read_write {}"};
     static const char *const lists[] = {NULL, "loss 1", "duplicate 1", "restart 1"};
     for (size_t i = 0; i < G_N_ELEMENTS(locks) * G_N_ELEMENTS(lists); i++) {
         const char *run = locks[i / G_N_ELEMENTS(lists)], *list = lists[i % G_N_ELEMENTS(lists)];
@@ -88,58 +89,131 @@ Test (explore, agrees_with_a_plain_search_that_runs_every_handler) {
 #define ONE_ENTRY "workload = lock_clients { entries = 1 }"
 #define ONE_ACCESS "workload = memory_clients { accesses = 1, writes = '50%' }"
 #define SMALL_PAGES " { page_size = '8B', object_size = '8B' }, "
+#define PIPE(writer, reader)                                                                       \
+    "channel.pipe { pool = '128KiB' }, processes = {\n"                                            \
+    "process(0, function(p) p:mkfifo('f') local d = p:open('f', 'w') " writer " end),\n"           \
+    "process(0, function(p) p:mkfifo('f') local d = p:open('f', 'r') " reader " end) }"
+#define MAILBOX                                                                                    \
+    "channel.mailbox {}, processes = {\n"                                                          \
+    "process(0, function(p) p:send(1, 'a') p:send(1, 'b') p:receive() end),\n"                     \
+    "process(1, function(p) p:send(0, (p:receive())) end) }"
+#define SOCKETS(processes)                                                                         \
+    "channel.socket { sockets = 4, buffer = '2KiB',\n"                                             \
+    "  transport = transport.sliding_window { pool = 1 } }, processes = {\n" processes " }"
+#define STREAM(client)                                                                             \
+    "process(0, function(p) local s = p:socket('unix', 'stream') " client " end),\n"               \
+    "process(0, function(p) local s = p:socket('unix', 'stream')\n"                                \
+    "  p:bind(s, 'name') p:listen(s) p:receive((p:accept(s))) end)"
 
 /* The algorithms that the test above does not have. The properties of their past are left out:
  * judge_test.c compares them. */
+static const struct {
+    const char *keys, *faults, *bound;
+    bool is_untimed;
+    search_end end;
+} services[] = {
+    {"mutex.read_write {}, workload = lock_clients { entries = 2, shared = '50%' }"},
+    {"mutex.two_tokens {}, " ONE_ENTRY, "loss 1", "number=3"},
+    {"mutex.chandy_misra_haas { delay = '1ms', mutex = mutex.coordinator {} },\n"
+     "  workload = lock_clients { entries = 1, hold = '5ms' }"},
+    {"election.bully { timeout = '3ms' }, faults = { at(0, elect(0)) }", "crash 1"},
+    {"election.chang_roberts {}, faults = { at(0, elect(0), elect(1)) }", "loss 1"},
+    {"failure_detector.heartbeat { interval = '2ms', timeout = '5ms' }", "crash 1"},
+    {"memory.broadcast_manager" SMALL_PAGES ONE_ACCESS},
+    {"memory.improved_manager" SMALL_PAGES ONE_ACCESS},
+    {"memory.probable_owner" SMALL_PAGES ONE_ACCESS},
+    {"memory.write_invalidate" SMALL_PAGES ONE_ACCESS},
+    {"memory.write_update {}, " ONE_ACCESS},
+    {"log.raft { capacity = 64, waiting = 1, timeout = 0, heartbeat = 0, repeat_every = 0,\n"
+     "  blank = false },\n"
+     "  faults = { at(0, request(0, 'CAMPAIGN'), request(0, 'APPEND', { value = 1 })) }",
+     "loss 1"},
+    {"memory.replicated { log = log.raft { capacity = 64, waiting = 1, heartbeat = 0,\n"
+     "  repeat_every = 0 } }, " ONE_ACCESS,
+     NULL, "term=1", .is_untimed = true},
+    {"transport.sliding_window { pool = 2, timeout = '3ms', shortest = '3ms', longest = '3ms' },\n"
+     "  faults = { at(0, request(0, 'OUTPUT', { process = 1 }),\n"
+     "                   request(0, 'OUTPUT', { process = 1 })) }",
+     "loss 1, duplicate 1"},
+    {PIPE("p:write(d, 'a') p:write(d, 'b')", "while p:read(d) ~= '' do end")},
+    {PIPE("", "p:nonblock(d, true) assert(p:read(d) == '')"), .end = SEARCH_RAISES},
+    {MAILBOX, "duplicate 1"},
+    {MAILBOX, "loss 1", .end = SEARCH_STOPS},
+    {SOCKETS("process(0, function(p) local s = p:socket('internet', 'datagram')\n"
+             "  p:connect(s, 1, 7) p:send(s, 'a') p:send(s, 'b') end),\n"
+             "process(1, function(p) local s = p:socket('internet', 'datagram')\n"
+             "  p:bind(s, 7) p:nonblock(s, true) p:receive(s) end)"),
+     "loss 1"},
+    {SOCKETS(STREAM("while not p:connect(s, 'name') do end p:send(s, 'a')"))},
+    {SOCKETS(STREAM("p:connect(s, 'name')")), .end = SEARCH_STOPS},
+    /* The first process determines the value of the semaphore, so no call is private. */
+    {"channel.shared_memory {}, processes = {\n"
+     "process(0, function(p) p:mutex('m') p:post(p:semaphore('s', 0)) end),\n"
+     "process(0, function(p) p:mutex('m') p:wait(p:semaphore('s', 1)) end) }"},
+};
+
 Test (explore, agrees_with_a_plain_search_about_other_services) {
-    static const struct {
-        const char *keys, *faults, *bound;
-    } cases[] = {
-        {"mutex.read_write {}, workload = lock_clients { entries = 2, shared = '50%' }"},
-        {"mutex.two_tokens {}, " ONE_ENTRY, "loss 1", "number=3"},
-        {"mutex.chandy_misra_haas { delay = '1ms', mutex = mutex.coordinator {} },\n"
-         "  workload = lock_clients { entries = 1, hold = '5ms' }"},
-        {"election.bully { timeout = '3ms' }, faults = { at(0, elect(0)) }", "crash 1"},
-        {"election.chang_roberts {}, faults = { at(0, elect(0), elect(1)) }", "loss 1"},
-        {"failure_detector.heartbeat { interval = '2ms', timeout = '5ms' }", "crash 1"},
-        {"memory.broadcast_manager" SMALL_PAGES ONE_ACCESS},
-        {"memory.improved_manager" SMALL_PAGES ONE_ACCESS},
-        {"memory.probable_owner" SMALL_PAGES ONE_ACCESS},
-        {"memory.write_invalidate" SMALL_PAGES ONE_ACCESS},
-        {"memory.write_update {}, " ONE_ACCESS},
-        {"log.raft { capacity = 64, waiting = 1, timeout = 0, heartbeat = 0, repeat_every = 0,\n"
-         "  blank = false },\n"
-         "  faults = { at(0, request(0, 'CAMPAIGN'), request(0, 'APPEND', { value = 1 })) }",
-         "loss 1"},
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+    for (size_t i = 0; i < G_N_ELEMENTS(services); i++) {
         char *text = g_strdup_printf("return scenario { nodes = 2, duration = '1s', run = %s }",
-                                     cases[i].keys);
+                                     services[i].keys);
         scenario *s = load_text(text, 1);
-        exploration x = {0}, other = {0};
+        exploration x = {.options.times.is_free = services[i].is_untimed}, other = {0};
         GError *error = NULL;
-        cr_assert(cases[i].faults == NULL || explore_faults(&x, cases[i].faults, NULL));
+        cr_assert(services[i].faults == NULL || explore_faults(&x, services[i].faults, NULL));
         cr_assert(explore_prepare(&x, s, &error) && explore_prepare(&other, s, &error), "%s",
                   error ? error->message : "");
-        cr_assert(cases[i].bound == NULL || explore_bound(&x, cases[i].bound, NULL));
+        cr_assert(services[i].bound == NULL || explore_bound(&x, services[i].bound, NULL));
         g_clear_pointer(&x.options.judge, judge_free);
         x.options.elects = x.options.follows = 0;
         x.options.calls_elections = false;
         cr_assert(explore_run(&x, &error), "%s", error ? error->message : "");
-        plain_result plain = plain_search(other.world, other.component, &x.options, 16, NULL);
-        cr_expect_eq(x.result.end, SEARCH_COMPLETE, "%s: %d", text, x.result.end);
-        cr_expect_not(plain.overlaps || plain.waits, "%s", text);
-        cr_expect_gt(plain.states, 10, "%s", text);
-        cr_expect_eq(x.result.states, plain.states, "%s: %" PRIu64 " and %" PRIu64 " states", text,
-                     x.result.states, plain.states);
-        cr_expect_eq(x.result.transitions, plain.transitions,
-                     "%s: %" PRIu64 " and %" PRIu64 " steps", text, x.result.transitions,
-                     plain.transitions);
+        search_options options = x.options;
+        options.processes = other.options.processes; /* without the positions that x has found */
+        plain_result plain = plain_search(other.world, other.component, &options, 16, NULL);
+        cr_expect_eq(x.result.end, services[i].end, "%s: %d", text, x.result.end);
+        cr_expect_not(plain.overlaps, "%s", text);
+        cr_expect_eq(plain.waits, services[i].end == SEARCH_STOPS, "%s", text);
+        cr_expect_eq(plain.raises, services[i].end == SEARCH_RAISES, "%s", text);
+        if (services[i].end == SEARCH_COMPLETE) {
+            cr_expect_gt(plain.states, 10, "%s", text);
+            cr_expect_eq(x.result.states, plain.states, "%s: %" PRIu64 " and %" PRIu64 " states",
+                         text, x.result.states, plain.states);
+            cr_expect_eq(x.result.transitions, plain.transitions,
+                         "%s: %" PRIu64 " and %" PRIu64 " steps", text, x.result.transitions,
+                         plain.transitions);
+        }
         explore_clear(&x);
         explore_clear(&other);
         scenario_free(s);
         g_free(text);
     }
+}
+
+/* Only the top component of a case counts: the case can leave most of the others unused. */
+Test (explore, compares_every_algorithm_with_a_plain_search) {
+    GString *compared = g_string_new(NULL);
+    for (size_t i = 0; i < G_N_ELEMENTS(locks); i++) {
+        g_string_append_printf(compared, "|mutex.%s", locks[i]);
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(services); i++) {
+        if (services[i].end == SEARCH_COMPLETE) {
+            g_string_append_printf(compared, "|%s", services[i].keys);
+        }
+    }
+    catalogue *modules = modules_of_build();
+    char **names = catalogue_names(modules);
+    cr_assert_gt(g_strv_length(names), G_N_ELEMENTS(locks));
+    for (char **name = names; *name; name++) {
+        const dasim_algorithm *a = catalogue_load(modules, *name, NULL);
+        cr_assert_not_null(a, "%s", *name);
+        char *start = g_strdup_printf("|%s.%s {", a->provides, *name);
+        cr_expect_not_null(strstr(compared->str, start),
+                           "%s is not compared with a plain search; add it to `services`", *name);
+        g_free(start);
+    }
+    g_strfreev(names);
+    catalogue_free(modules);
+    g_string_free(compared, TRUE);
 }
 
 /* -------------------------------------------------------------------------------------- readers */

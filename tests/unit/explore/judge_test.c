@@ -30,14 +30,17 @@
 
 /* `first`: what violates the scenario; NULL: it holds. The plain search remembers all operations:
  * its states are the same if a property reads all of them, too. */
-static void expect_the_same(const char *text, const char *list, const char *first, bool counts)
+static void expect_the_same_within(const char *bound, const char *text, const char *list,
+                                   const char *first, bool counts)
 {
     scenario *s = load_text(text, 1);
     exploration x = {.options.times.is_free = true}, other = x;
     GPtrArray *properties = g_ptr_array_new();
     cr_assert(list == NULL ||
               (explore_faults(&x, list, NULL) && explore_faults(&other, list, NULL)));
-    cr_assert(explore_prepare(&x, s, NULL) && explore_run(&x, NULL), "%s", text);
+    cr_assert(explore_prepare(&x, s, NULL), "%s", text);
+    cr_assert((bound == NULL || explore_bound(&x, bound, NULL)) && explore_run(&x, NULL), "%s",
+              text);
     cr_expect_str_eq(explore_violated(&x) ? explore_violated(&x) : "", first ? first : "", "%s",
                      text);
     for (uint32_t i = 0; i < judge_count(x.options.judge); i++) {
@@ -50,6 +53,7 @@ static void expect_the_same(const char *text, const char *list, const char *firs
     x.result = (search_result){0};
     explore_clear(&x);
     cr_assert(explore_prepare(&other, s, NULL));
+    cr_assert(bound == NULL || explore_bound(&other, bound, NULL));
     search_options options = other.options;
     options.clients = other.clients;
     plain_result plain = plain_search(other.world, other.component, &options, 0, properties);
@@ -65,6 +69,11 @@ static void expect_the_same(const char *text, const char *list, const char *firs
     explore_clear(&other);
     g_ptr_array_free(properties, TRUE);
     scenario_free(s);
+}
+
+static void expect_the_same(const char *text, const char *list, const char *first, bool counts)
+{
+    expect_the_same_within(NULL, text, list, first, counts);
 }
 
 Test (judge, agrees_with_a_plain_search_about_properties_of_the_scenario) {
@@ -103,6 +112,12 @@ Test (judge, agrees_with_a_plain_search_about_memories) {
     expect_the_same(MEMORY("improved_manager { page_size = \"8B\", object_size = \"8B\" }", "100%",
                            ""),
                     "loss 1", "every_access_completed", false);
+    expect_the_same_within("term=1",
+                           "return scenario { nodes = 2, run = memory.replicated {\n"
+                           "  log = log.raft { capacity = 64, waiting = 1, heartbeat = 0,\n"
+                           "    repeat_every = 0 } },\n"
+                           "  workload = memory_clients { accesses = 1, writes = '50%' } }",
+                           NULL, NULL, false);
 }
 
 /* A broadcast with vector clocks: three nodes, three messages. `accepts`: which ones they take. */

@@ -1,12 +1,14 @@
 #include "plain_search.h"
 
 #include "base/digest.h"
+#include "explore/numbers.h"
+#include "explore/process_steps.h"
 #include "plain_past.h"
 
 #include <dasim.h>
 #include <string.h>
 
-enum { N_MAX = 3, NODES_BYTES = 3456, CHANNEL_MAX = 12, MESSAGE_MAX = 64, NEVER = UINT32_MAX };
+enum { N_MAX = 3, PROCESSES_MAX = 3, CHANNEL_MAX = 12, NEVER = UINT32_MAX };
 
 /* From `first` to `last`, in ticks since the start. Without times always 0 and NEVER. */
 typedef struct window {
@@ -22,7 +24,7 @@ typedef struct plain_node {
 typedef struct plain_message {
     uint32_t component, type, size;
     window arrives;
-    unsigned char body[MESSAGE_MAX];
+    uint32_t body; /* its number in `bodies` */
 } plain_message;
 
 typedef struct plain_channel {
@@ -34,11 +36,12 @@ typedef struct plain_channel {
 typedef struct plain_state {
     uint32_t losses, duplicates, crashes, pauses, restarts;
     plain_node nodes[N_MAX];
-    unsigned char bytes[NODES_BYTES];     /* of all nodes, see offset_of() */
+    uint32_t processes[PROCESSES_MAX];    /* as numbers, see process_steps.h */
     plain_channel channels[N_MAX][N_MAX]; /* from, to */
     plain_channel own;                    /* messages of a node to itself that wait, */
     uint32_t owner;                       /* and 1 + this node; 0: there are none */
     plain_past past;                      /* only if there are properties */
+    unsigned char bytes[];                /* of all nodes, see offset_of() */
 } plain_state;
 
 /* What can happen in a state, whenever that is: a part of a graph. */
@@ -52,8 +55,11 @@ typedef struct form {
 typedef struct plain {
     world *world;
     uint32_t component, n, tick;
+    uint32_t process_count;
+    size_t size; /* of a plain_state, with its nodes */
     const search_options *options;
     const GPtrArray *properties; /* NULL: none */
+    numbers *bodies;             /* of messages */
     GHashTable *forms;           /* GBytes -> form: states with times since now */
     GHashTable *seen;            /* GBytes, set: states of this tick */
     GQueue *left, *next;         /* GBytes: those to explore, and those of the next tick */
@@ -69,10 +75,10 @@ typedef struct plain {
     plain_result result;
 } plain;
 
-/* Where the bytes of a node begin. Fewer nodes have more room each. */
+/* Where the bytes of a node begin. */
 static size_t offset_of(const plain *p, uint32_t node)
 {
-    return NODES_BYTES / p->n * node;
+    return steps_node_size(p->world) * node;
 }
 
 static bool is_timed(const plain *p)
@@ -85,6 +91,12 @@ static window window_of(const plain *p, interval i)
     return is_timed(p) ? (window){p->tick + i.min,
                                   i.max == INTERVAL_ENDLESS ? (uint32_t)NEVER : p->tick + i.max}
                        : (window){0, NEVER};
+}
+
+static const void *body_of(const plain *p, const plain_message *m)
+{
+    uint32_t size;
+    return m->size > 0 ? numbers_bytes(p->bodies, m->body, &size) : "";
 }
 
 static int compare(const void *a, const void *b)
@@ -111,13 +123,12 @@ static void add_message(plain *p, plain_channel *c, const plain_message *new, ui
 static void take(void *self, const sent_message *m)
 {
     plain *p = self;
-    plain_message new = {m->component, m->type, m->size, {0, NEVER}, {0}};
+    plain_message new = {m->component, m->type, m->size, {0, NEVER}, 0};
     plain_channel *c = &p->now->channels[p->options->is_anonymous ? 0 : p->node][m->to];
     if (is_timed(p)) {
         new.arrives = window_of(p, p->options->latency[p->node * p->n + m->to]);
     }
-    g_assert(m->size <= MESSAGE_MAX);
-    memcpy(new.body, m->body, m->size);
+    new.body = m->size > 0 ? numbers_of(p->bodies, m->body, m->size) : 0;
     if (m->to == p->node) {
         g_assert(p->now->own.count < CHANNEL_MAX);
         new.arrives = (window){0, 0};
@@ -152,11 +163,25 @@ static void go_on(const plain *p, plain_node *n)
     go_to(p, n, next == program->count ? program->again : next);
 }
 
+static void answer_process(plain *p, uint32_t node, uint32_t op, const dasim_call *answer,
+                           size_t size)
+{
+    process_steps *all = p->options->processes;
+    uint32_t process = process_steps_find(all, node, answer->process);
+    g_assert(size >= sizeof *answer && process < p->process_count);
+    uint32_t *number = &p->now->processes[process];
+    *number = process_steps_hear(all, *number, process_steps_answer(all, op, answer, size));
+}
+
 static void on_indication(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
                           const void *arg, size_t size)
 {
-    (void)w, (void)size;
+    (void)w;
     plain *p = self;
+    if (p->process_count > 0) {
+        answer_process(p, node, op, arg, size);
+        return;
+    }
     plain_node *n = &p->now->nodes[node];
     const client_action *a = n->is_waiting ? &program_of(p, n)->actions[n->action] : NULL;
     if (a && component == a->component && op == a->answer &&
@@ -195,7 +220,7 @@ static void load(plain *p, uint32_t node, const plain_state *from)
 /* Begins a step: a copy of `from`, whose node the world now contains. */
 static void begin(plain *p, const plain_state *from, uint32_t node)
 {
-    memcpy(p->now, from, sizeof *from);
+    memcpy(p->now, from, p->size);
     p->node = node;
     load(p, node, from);
     if (p->doom > 0) {
@@ -216,10 +241,20 @@ static window since(window w, uint32_t tick)
     return (window){time_since(w.first, tick), time_since(w.last, tick)};
 }
 
+static void shift_message(const plain *p, plain_message *m, time_shift shift)
+{
+    if (m->size > 0) {
+        void *body = g_memdup2(body_of(p, m), m->size);
+        steps_shift_message(p->world, m->component, m->type, body, m->size, shift);
+        m->body = numbers_of(p->bodies, body, m->size);
+        g_free(body);
+    }
+}
+
 /* The same state with times since `tick`. Times that are too long ago are the same. */
 static GBytes *form_of(const plain *p, const plain_state *from, uint32_t tick)
 {
-    plain_state *s = g_memdup2(from, sizeof *from);
+    plain_state *s = g_memdup2(from, p->size);
     const int64_t oldest = STEPS_NOW - p->options->times.memory;
     const time_shift shift = {tick * p->options->times.tick, oldest, oldest, 0};
     steps_set_clock(p->world, STEPS_NOW);
@@ -234,7 +269,7 @@ static GBytes *form_of(const plain *p, const plain_state *from, uint32_t tick)
             for (uint32_t m = 0; m < c->count; m++) {
                 plain_message *at = &c->messages[m];
                 at->arrives = since(at->arrives, tick);
-                steps_shift_message(p->world, at->component, at->type, at->body, at->size, shift);
+                shift_message(p, at, shift);
             }
             if (!p->options->fifo) {
                 qsort(c->messages, c->count, sizeof *c->messages, compare);
@@ -243,9 +278,9 @@ static GBytes *form_of(const plain *p, const plain_state *from, uint32_t tick)
     }
     for (uint32_t i = 0; is_timed(p) && i < s->own.count; i++) {
         plain_message *at = &s->own.messages[i];
-        steps_shift_message(p->world, at->component, at->type, at->body, at->size, shift);
+        shift_message(p, at, shift);
     }
-    return g_bytes_new_take(s, sizeof *s);
+    return g_bytes_new_take(s, p->size);
 }
 
 static form *find_form(plain *p, const plain_state *from, uint32_t tick)
@@ -265,10 +300,10 @@ static form *find_form(plain *p, const plain_state *from, uint32_t tick)
 static void keep(plain *p)
 {
     if (p->tried) {
-        g_ptr_array_add(p->tried, g_memdup2(p->now, sizeof *p->now));
+        g_ptr_array_add(p->tried, g_memdup2(p->now, p->size));
         return;
     }
-    GBytes *state = g_bytes_new(p->now, sizeof *p->now);
+    GBytes *state = g_bytes_new(p->now, p->size);
     g_ptr_array_add(p->steps, find_form(p, p->now, p->tick));
     if (g_hash_table_add(p->seen, g_bytes_ref(state))) {
         g_queue_push_tail(p->left, g_bytes_ref(state));
@@ -287,9 +322,9 @@ static void end_client(plain *p, plain_node *n)
 }
 
 /* What the node receives. */
-static sent_message received(uint32_t node, const plain_message *m)
+static sent_message received(const plain *p, uint32_t node, const plain_message *m)
 {
-    return (sent_message){node, m->component, m->type, m->size, m->body};
+    return (sent_message){node, m->component, m->type, m->size, body_of(p, m)};
 }
 
 static uint32_t sender_of(const plain *p, uint32_t sender)
@@ -301,7 +336,7 @@ static uint32_t sender_of(const plain *p, uint32_t sender)
 static bool is_accepted(plain *p, const plain_state *from, uint32_t sender, uint32_t node,
                         const plain_message *m)
 {
-    const sent_message sent = received(node, m);
+    const sent_message sent = received(p, node, m);
     load(p, node, from);
     return !from->nodes[node].is_up || steps_accept(p->world, node, sender_of(p, sender), &sent);
 }
@@ -316,7 +351,7 @@ static void receive_own(plain *p)
 {
     while (p->now->own.count > 0) {
         const plain_message m = p->now->own.messages[0];
-        const sent_message sent = received(p->node, &m);
+        const sent_message sent = received(p, p->node, &m);
         remove_message(&p->now->own, 0);
         steps_receive(p->world, p->node, p->node, &sent, take, p);
     }
@@ -328,9 +363,10 @@ static bool is_beyond(const plain *p)
     bool is = false;
     for (uint32_t i = 0; i < p->options->bound_count; i++) {
         const field_bound *b = &p->options->bounds[i];
-        const dasim_field *fields = world_config_of(p->world)->stack[b->component].algorithm->state;
-        const void *state = world_state(p->world, p->node, b->component);
-        g_assert(!b->is_stable);
+        const dasim_algorithm *a = world_config_of(p->world)->stack[b->component].algorithm;
+        const dasim_field *fields = b->is_stable ? a->stable : a->state;
+        const void *state = b->is_stable ? world_stable(p->world, p->node, b->component)
+                                         : world_state(p->world, p->node, b->component);
         is |= field_value(state, &fields[b->field], field_offset(fields, b->field, p->n, 1), 0) >
               b->max;
     }
@@ -385,6 +421,32 @@ static void step_client(plain *p, const plain_state *from, uint32_t node)
     } while (++next < program->count && program->actions[next].is_other);
 }
 
+/* The process makes its next system call, or ends. A timer that the call arms is a part of it. */
+static void step_process(plain *p, const plain_state *from, uint32_t process)
+{
+    process_steps *all = p->options->processes;
+    uint32_t size, node = process_steps_node(all, process);
+    const process_view view = *process_steps_view(all, from->processes[process]);
+    const process_call *known = process_steps_call(all, view.call, &size);
+    process_call *c = g_memdup2(known, offsetof(process_call, call) + size); /* answers move it */
+    g_assert(c->kind == PROCESS_MAKES_CALL);
+    begin(p, from, node);
+    p->now->processes[process] = view.next == PROCESS_CALLS ? from->processes[process] + 1 : 0;
+    for (uint32_t i = 0; i < STACK_MAX; i++) {
+        if (c->components >> i & 1) {
+            steps_request(p->world, node, i, c->op, &c->call, size, take, p);
+            receive_own(p);
+        }
+    }
+    for (uint32_t i = 0; i < steps_timers(p->world); i++) {
+        while (steps_timer_left(p->world, node, i) >= 0) {
+            steps_expire(p->world, node, i, take, p);
+        }
+    }
+    end(p);
+    g_free(c);
+}
+
 static void step_timers(plain *p, const plain_state *from, uint32_t node)
 {
     for (uint32_t i = 0; i < steps_timers(p->world); i++) {
@@ -403,7 +465,7 @@ static void step_message(plain *p, const plain_state *from, uint32_t sender, uin
 {
     const plain_message *m = &from->channels[sender][node].messages[i];
     plain_channel *c = &p->now->channels[sender][node];
-    const sent_message sent = received(node, m);
+    const sent_message sent = received(p, node, m);
     begin(p, from, node);
     remove_message(c, i);
     if (p->options->keeps) {
@@ -417,13 +479,13 @@ static void step_message(plain *p, const plain_state *from, uint32_t sender, uin
     end(p);
     bool can_fail = p->doom == 0 && !p->lets_wait && !p->tried && from->owner == 0;
     if (from->losses > 0 && can_fail) {
-        memcpy(p->now, from, sizeof *from);
+        memcpy(p->now, from, p->size);
         remove_message(c, i);
         p->now->losses--;
         keep(p);
     }
     if (from->duplicates > 0 && can_fail) {
-        memcpy(p->now, from, sizeof *from);
+        memcpy(p->now, from, p->size);
         add_message(p, c, m, 0);
         p->now->duplicates--;
         keep(p);
@@ -503,6 +565,12 @@ static void step_running_node(plain *p, const plain_state *from, uint32_t node)
     if (acts(n) && n->acts.first <= p->tick) {
         step_client(p, from, node);
     }
+    for (uint32_t i = 0; i < p->process_count; i++) {
+        if (process_steps_node(p->options->processes, i) == node && from->processes[i] != 0 &&
+            !process_waits(from->processes[i])) {
+            step_process(p, from, i);
+        }
+    }
     if (n->is_up) {
         step_timers(p, from, node);
     }
@@ -578,7 +646,7 @@ static void step_node(plain *p, const plain_state *from, uint32_t node)
     if (!n->is_up && from->restarts > 0) {
         step_restart(p, from, node);
     }
-    if (!n->is_paused && is_order_seen(p, from, node)) {
+    if (!n->is_paused && p->process_count == 0 && is_order_seen(p, from, node)) {
         step_again(p, from, node, true);
     }
     uint64_t can_crash = p->options->crash_nodes ? p->options->crash_nodes : UINT64_MAX;
@@ -631,6 +699,13 @@ static void judge(plain *p, const plain_state *s)
         reading += s->nodes[i].is_reading;
         waiting += s->nodes[i].is_waiting;
     }
+    for (uint32_t i = 0; i < p->process_count; i++) {
+        if (s->processes[i] != 0) {
+            const process_view *v = process_steps_view(p->options->processes, s->processes[i]);
+            waiting += !v->serves;
+            p->result.raises |= v->next == PROCESS_FAILS;
+        }
+    }
     p->result.overlaps |= holding > 1 && holding > reading;
     p->result.waits |= p->is_quiet && waiting > 0;
     for (guint i = 0; p->properties && s->owner == 0 && i < p->properties->len; i++) {
@@ -645,7 +720,7 @@ static void judge(plain *p, const plain_state *s)
 /* After `ticks`, only in states that were not seen before, at another time. */
 static void explore_state(plain *p, GBytes *state, uint32_t ticks)
 {
-    plain_state *from = g_memdup2(g_bytes_get_data(state, NULL), sizeof *from);
+    plain_state *from = g_memdup2(g_bytes_get_data(state, NULL), p->size);
     form *f = find_form(p, from, p->tick);
     if (f->next == NULL || p->tick <= ticks) {
         p->is_quiet = p->is_dull = true;
@@ -746,6 +821,9 @@ static form *start(plain *p)
         receive_own(p);
         steps_save_node(p->world, p->node, p->now->bytes + offset_of(p, p->node));
     }
+    for (uint32_t i = 0; i < p->process_count; i++) {
+        p->now->processes[i] = process_steps_start(o->processes, i);
+    }
     p->steps = g_ptr_array_new();
     keep(p);
     form *first = p->steps->pdata[0];
@@ -761,24 +839,33 @@ static guint hash(gconstpointer state)
     return (guint)digest_of(bytes, size).low;
 }
 
+static bool has_violation(const plain_result *r)
+{
+    return r->overlaps || r->waits || r->is_false || r->raises;
+}
+
 plain_result plain_search(world *w, uint32_t component, const search_options *o, uint32_t ticks,
                           const GPtrArray *properties)
 {
     plain p = {.world = w,
                .component = component,
                .n = world_nodes(w),
+               .process_count = o->processes ? process_steps_count(o->processes) : 0,
+               .size = sizeof(plain_state) + world_nodes(w) * steps_node_size(w),
                .options = o,
                .properties = properties};
     p.forms = g_hash_table_new_full(hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, free_form);
     p.seen = g_hash_table_new_full(hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL);
+    p.bodies = numbers_new();
     p.left = g_queue_new();
     p.next = g_queue_new();
-    p.now = g_new0(plain_state, 1);
-    g_assert(p.n <= N_MAX && steps_node_size(w) <= offset_of(&p, 1));
+    p.now = g_malloc0(p.size);
+    g_assert(p.n <= N_MAX && p.process_count <= PROCESSES_MAX);
+    g_assert(p.process_count == 0 || o->crashes == 0);
     world_drive(w, &(driver){.self = &p, .on_indication = on_indication, .on_record = on_record});
     steps_begin(w, is_timed(&p));
     form *first = start(&p);
-    while (!p.result.overlaps && !p.result.waits && !p.result.is_false && p.left->length > 0) {
+    while (!has_violation(&p.result) && p.left->length > 0) {
         GBytes *next = g_queue_pop_head(p.left);
         explore_state(&p, next, ticks);
         g_bytes_unref(next);
@@ -787,7 +874,7 @@ plain_result plain_search(world *w, uint32_t component, const search_options *o,
         }
     }
     p.result.at = p.tick;
-    if (!p.result.overlaps && !p.result.waits && !p.result.is_false) {
+    if (!has_violation(&p.result)) {
         count_forms(&p, first);
     } else {
         p.result.states = g_hash_table_size(p.forms);
@@ -796,6 +883,7 @@ plain_result plain_search(world *w, uint32_t component, const search_options *o,
     g_hash_table_destroy(p.seen);
     forget(p.left);
     forget(p.next);
+    numbers_free(p.bodies);
     g_free(p.now);
     return p.result;
 }

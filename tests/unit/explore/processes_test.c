@@ -155,6 +155,7 @@ Test (processes, have_the_states_and_deadlocks_of_a_plain_search) {
         if (!plain.waits) {
             cr_expect_eq((int)x.result.states, plain.count + OPENED * PROCESSES,
                          "%d: %" PRIu64 " %d", i, x.result.states, plain.count);
+            cr_expect_eq((int)x.result.transitions, plain.steps + OPENED * PROCESSES, "%d", i);
         }
         waiting += plain.waits;
         explore_clear(&x);
