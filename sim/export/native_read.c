@@ -128,6 +128,7 @@ void native_close(native_trace *t)
     frames_close(&t->frames);
     decoder_clear(&t->decoder);
     blob_clear(&t->contents);
+    blob_clear(&t->new_values);
     native_find_clear(t);
     g_free(t->arrivals);
     g_free(t->body);
@@ -306,21 +307,34 @@ static int64_t value_of(const native_trace *t, uint32_t node, const native_field
     return field_value(block, &fields[f->number], offset, (uint32_t)(slot - f->first));
 }
 
+typedef struct new_value {
+    const native_field *field;
+    uint64_t slot;
+    uint64_t value;
+} new_value;
+
+/* Fields can overlap, as in a union. So all old values are read before one of them is replaced. */
 static bool apply_group(native_trace *t)
 {
     decoded_group group;
     uint64_t slot = 0;
     int64_t by;
     bool good = t->head->has_states && decoder_group(&t->decoder, &group, t->head->config.nodes);
+    t->new_values.size = 0;
     for (uint64_t i = 0; good && i < group.count; i++) {
         good = decoder_change(&t->decoder, &slot, &by);
         const native_field *f = good ? native_slots_find(&t->slots, slot) : NULL;
         if (f) {
-            int64_t old = value_of(t, group.node, f, slot);
-            world_replay_set(t->world, group.node, f->component, f->stable, f->number,
-                             (uint32_t)(slot - f->first), (int64_t)((uint64_t)old + (uint64_t)by));
+            new_value next = {f, slot, (uint64_t)value_of(t, group.node, f, slot) + (uint64_t)by};
+            put_bytes(&t->new_values, &next, sizeof next);
         }
         good = good && f;
+    }
+    const new_value *all = (const new_value *)(const void *)t->new_values.bytes;
+    for (size_t i = 0; i < t->new_values.size / sizeof *all; i++) {
+        const native_field *f = all[i].field;
+        world_replay_set(t->world, group.node, f->component, f->stable, f->number,
+                         (uint32_t)(all[i].slot - f->first), (int64_t)all[i].value);
     }
     return good && decoder_group_end(&t->decoder);
 }

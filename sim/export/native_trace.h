@@ -25,6 +25,7 @@ struct native_trace {
     blob contents;
     uint8_t *arrivals; /* by number of a SEND: how often it arrives; OFTEN: at least 255 times */
     native_slots slots;
+    blob new_values;              /* of the group of changes that is being applied */
     uint32_t messages[STACK_MAX]; /* by component: number of message types */
     world *world;
     map in_flight;       /* number of a SEND -> sent * */
