@@ -2,6 +2,8 @@
  * point only to strings of modules and to memory of the scenario. */
 #include "script/algorithm.h"
 
+#include <dasim_channel.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -204,6 +206,18 @@ static void check_id(lua_State *L, int line, const client_request *r)
     }
 }
 
+/* For a transport, `process` is the other node. */
+static void check_receiver(lua_State *L, int line, const client_request *r)
+{
+    uint32_t node = ((const dasim_call *)r->argument)->process,
+             nodes = script_of(L)->out->world.nodes;
+    if (node >= nodes) {
+        fail_at(L, line,
+                "request() sends OUTPUT to node %" PRIu32 ", but the nodes are 0 to %" PRIu32, node,
+                nodes - 1);
+    }
+}
+
 /* The request goes to the highest component that clients can use and that has it. `table`: index of
  * the fields of its argument; 0: it has none. */
 void request_resolve(lua_State *L, const action_plan *plan, int table, client_request *out)
@@ -219,7 +233,8 @@ void request_resolve(lua_State *L, const action_plan *plan, int table, client_re
     uint32_t component = operation_take(L, plan->line, "request()", true, plan->request, &op);
     const dasim_algorithm *a = of->world.stack[component].algorithm;
     const dasim_message *o = operation_of(a, true, op);
-    if (op < DASIM_OWN &&
+    bool is_frame = op == DASIM_OUTPUT && algorithm_provides(a, DASIM_TRANSPORT);
+    if (op < DASIM_OWN && !is_frame &&
         (algorithm_provides(a, DASIM_CHANNEL) || algorithm_provides(a, DASIM_TRANSPORT))) {
         fail_at(L, plan->line, "request(): %s is a system call; only processes can make one",
                 o->name);
@@ -232,7 +247,9 @@ void request_resolve(lua_State *L, const action_plan *plan, int table, client_re
         value_store(L, table, o->name, s, argument, 0, of->world.nodes);
     }
     *out = (client_request){component, op, o->size, argument};
-    if (op < DASIM_OWN) {
+    if (is_frame) {
+        check_receiver(L, plan->line, out);
+    } else if (op < DASIM_OWN) {
         check_id(L, plan->line, out);
     }
 }
