@@ -15,11 +15,20 @@ enum { WAITS_FOLLOWED = 16, BLOCKERS_NAMED = 16 };
 
 #define LOCAL_BIT (UINT32_C(1) << 31)
 
+/* The part of an interval that matters here. A long trace has millions of them. */
+typedef struct lock_span {
+    uint64_t first, last;
+    interval_kind kind;
+    uint32_t node, resource;
+    int32_t client;
+} lock_span;
+
 struct why {
     uint64_t number;
     why_find *find;
     void *context;
-    GArray *locks;     /* interval: waiting and holding, in the order of their ends */
+    lock_span *locks; /* waiting and holding, in the order of their ends */
+    guint count, capacity;
     GHashTable *names; /* of local locks, by `resource` with LOCAL_BIT */
 };
 
@@ -27,7 +36,6 @@ why *why_new(uint64_t number, why_find *find, void *context)
 {
     why *y = g_new0(why, 1);
     *y = (why){.number = number, .find = find, .context = context};
-    y->locks = g_array_new(FALSE, FALSE, sizeof(interval));
     y->names = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     return y;
 }
@@ -35,33 +43,42 @@ why *why_new(uint64_t number, why_find *find, void *context)
 void why_free(why *y)
 {
     if (y) {
-        g_array_free(y->locks, TRUE);
+        g_free(y->locks);
         g_hash_table_destroy(y->names);
         g_free(y);
     }
 }
 
+static void add_lock(why *y, const interval *lock, uint32_t resource)
+{
+    if (y->count == y->capacity) {
+        y->capacity = MAX(2 * y->capacity, 64);
+        y->locks = g_renew(lock_span, y->locks, y->capacity);
+    }
+    y->locks[y->count++] =
+        (lock_span){lock->first, lock->last, lock->kind, lock->node, resource, lock->client};
+}
+
 void why_interval(why *y, const interval *ended)
 {
     if (ended->kind == INTERVAL_WAITING || ended->kind == INTERVAL_HOLDING) {
-        g_array_append_vals(y->locks, ended, 1);
+        add_lock(y, ended, ended->resource);
     }
 }
 
 void why_local_lock(why *y, const interval *ended, const char *name)
 {
-    interval lock = *ended;
-    lock.resource |= LOCAL_BIT;
-    g_array_append_val(y->locks, lock);
-    g_hash_table_insert(y->names, GUINT_TO_POINTER(lock.resource), g_strdup(name));
+    uint32_t resource = ended->resource | LOCAL_BIT;
+    add_lock(y, ended, resource);
+    g_hash_table_insert(y->names, GUINT_TO_POINTER(resource), g_strdup(name));
 }
 
-static const interval *lock_at(const why *y, guint index)
+static const lock_span *lock_at(const why *y, guint index)
 {
-    return &g_array_index(y->locks, interval, index);
+    return &y->locks[index];
 }
 
-static bool ends_after(const interval *lock, uint64_t number)
+static bool ends_after(const lock_span *lock, uint64_t number)
 {
     return lock->last == 0 || lock->last > number;
 }
@@ -69,7 +86,7 @@ static bool ends_after(const interval *lock, uint64_t number)
 /* Index of the first interval that ends after the record, or the number of intervals. */
 static guint first_after(const why *y, uint64_t number)
 {
-    guint low = 0, high = y->locks->len;
+    guint low = 0, high = y->count;
     while (low < high) {
         guint middle = low + (high - low) / 2;
         if (ends_after(lock_at(y, middle), number)) {
@@ -82,13 +99,13 @@ static guint first_after(const why *y, uint64_t number)
 }
 
 /* The interval that begins when a client requests a lock with this record; NULL: there is none. */
-static const interval *wait_from(const why *y, const record *r)
+static const lock_span *wait_from(const why *y, const record *r)
 {
     bool is_request = r->kind == RECORD_CLIENT
                           ? r->type == CLIENT_WAITS
                           : r->kind == RECORD_REQUEST && request_acquires(r->type);
-    for (guint i = first_after(y, r->number); is_request && i < y->locks->len; i++) {
-        const interval *lock = lock_at(y, i);
+    for (guint i = first_after(y, r->number); is_request && i < y->count; i++) {
+        const lock_span *lock = lock_at(y, i);
         if (lock->kind == INTERVAL_WAITING && lock->first == r->number) {
             return lock;
         }
@@ -98,9 +115,9 @@ static const interval *wait_from(const why *y, const record *r)
 
 static uint64_t cause_of(const why *y, const record *r)
 {
-    const interval *wait = wait_from(y, r);
+    const lock_span *wait = wait_from(y, r);
     for (guint i = wait ? first_after(y, r->number - 1) : 0; i > 0; i--) {
-        const interval *lock = lock_at(y, i - 1);
+        const lock_span *lock = lock_at(y, i - 1);
         if (lock->last <= r->cause) {
             break;
         }
@@ -133,7 +150,7 @@ GArray *why_chain(const why *y, uint64_t *earlier)
 
 /* -------------------------------------------------------------------------------------- waits */
 
-static void append_client(GString *text, const interval *lock)
+static void append_client(GString *text, const lock_span *lock)
 {
     if (lock->client >= 0) {
         g_string_append_printf(text, "process %" PRId32 " of node %" PRIu32, lock->client,
@@ -151,7 +168,7 @@ static void append_moment(const why *y, GString *text, uint64_t number)
     g_string_append_printf(text, " s (#%" PRIu64 ")", number);
 }
 
-static void append_span(const why *y, GString *text, const interval *lock)
+static void append_span(const why *y, GString *text, const lock_span *lock)
 {
     g_string_append(text, " from ");
     append_moment(y, text, lock->first);
@@ -166,12 +183,12 @@ static void append_span(const why *y, GString *text, const interval *lock)
 
 /* The interval in which a client of the node waits when record `number` happens. If several clients
  * wait, the one that began first. */
-static const interval *waiting_at(const why *y, uint32_t node, int32_t client, bool any_client,
-                                  uint64_t number)
+static const lock_span *waiting_at(const why *y, uint32_t node, int32_t client, bool any_client,
+                                   uint64_t number)
 {
-    const interval *found = NULL;
-    for (guint i = first_after(y, number - 1); i < y->locks->len; i++) {
-        const interval *lock = lock_at(y, i);
+    const lock_span *found = NULL;
+    for (guint i = first_after(y, number - 1); i < y->count; i++) {
+        const lock_span *lock = lock_at(y, i);
         if (lock->kind == INTERVAL_WAITING && lock->node == node &&
             (any_client || lock->client == client) && lock->first <= number &&
             (found == NULL || lock->first < found->first)) {
@@ -184,7 +201,7 @@ static const interval *waiting_at(const why *y, uint32_t node, int32_t client, b
 /* The client only reads what the lock protects, and shares it with others that do. The request says
  * it. If several processes share a node, it follows within a few records, or it is the last one
  * before the grant. */
-static bool wait_reads(const why *y, const interval *wait)
+static bool wait_reads(const why *y, const lock_span *wait)
 {
     enum { AFTER = 8, BEFORE = 4096 };
     if (wait->resource & LOCAL_BIT) {
@@ -202,10 +219,10 @@ static bool wait_reads(const why *y, const interval *wait)
     return false;
 }
 
-static bool holder_reads(const why *y, const interval *holding)
+static bool holder_reads(const why *y, const lock_span *holding)
 {
-    for (guint i = first_after(y, holding->first - 1); i < y->locks->len; i++) {
-        const interval *lock = lock_at(y, i);
+    for (guint i = first_after(y, holding->first - 1); i < y->count; i++) {
+        const lock_span *lock = lock_at(y, i);
         if (lock->last != holding->first) {
             break;
         }
@@ -218,7 +235,7 @@ static bool holder_reads(const why *y, const interval *holding)
 }
 
 /* Readers do not wait for each other, but for a client that waits to write, if it was first. */
-static bool is_in_front(const why *y, const interval *lock, const interval *wait, bool reads)
+static bool is_in_front(const why *y, const lock_span *lock, const lock_span *wait, bool reads)
 {
     if (lock->kind == INTERVAL_HOLDING) {
         return !reads || !holder_reads(y, lock);
@@ -229,18 +246,18 @@ static bool is_in_front(const why *y, const interval *lock, const interval *wait
 
 static int by_beginning(gconstpointer a, gconstpointer b)
 {
-    const interval *const *x = a, *const *y = b;
+    const lock_span *const *x = a, *const *y = b;
     return ((*x)->first > (*y)->first) - ((*x)->first < (*y)->first);
 }
 
 /* All intervals during `wait` in which another client keeps this one from the resource, in the
  * order of their beginnings. */
-static GPtrArray *blockers_during(const why *y, const interval *wait)
+static GPtrArray *blockers_during(const why *y, const lock_span *wait)
 {
     GPtrArray *found = g_ptr_array_new();
     bool reads = wait_reads(y, wait);
-    for (guint i = first_after(y, wait->first); i < y->locks->len; i++) {
-        const interval *lock = lock_at(y, i);
+    for (guint i = first_after(y, wait->first); i < y->count; i++) {
+        const lock_span *lock = lock_at(y, i);
         if (lock->resource == wait->resource && (wait->last == 0 || lock->first < wait->last) &&
             is_in_front(y, lock, wait, reads)) {
             g_ptr_array_add(found, (void *)lock);
@@ -251,7 +268,7 @@ static GPtrArray *blockers_during(const why *y, const interval *wait)
 }
 
 /* Returns the last blocker before the end of `wait`. */
-static const interval *append_wait(const why *y, const interval *wait, GString *text)
+static const lock_span *append_wait(const why *y, const lock_span *wait, GString *text)
 {
     GPtrArray *blockers = blockers_during(y, wait);
     append_client(text, wait);
@@ -263,7 +280,7 @@ static const interval *append_wait(const why *y, const interval *wait, GString *
     }
     append_span(y, text, wait);
     for (guint i = 0; i < blockers->len && i < BLOCKERS_NAMED; i++) {
-        const interval *lock = blockers->pdata[i];
+        const lock_span *lock = blockers->pdata[i];
         bool holds = lock->kind == INTERVAL_HOLDING;
         g_string_append(text, holds ? "  held by " : "  ");
         append_client(text, lock);
@@ -279,28 +296,29 @@ static const interval *append_wait(const why *y, const interval *wait, GString *
         g_string_append_printf(text, "  no client %sholds it during this time\n",
                                wait_reads(y, wait) ? "that writes " : "");
     }
-    const interval *last = blockers->len > 0 ? blockers->pdata[blockers->len - 1] : NULL;
+    const lock_span *last = blockers->len > 0 ? blockers->pdata[blockers->len - 1] : NULL;
     g_ptr_array_free(blockers, TRUE);
     return last;
 }
 
 /* What the blocker waits for at the time of the record or, if it waits for nothing then, at the end
  * of `wait`. */
-static const interval *wait_of_blocker(const why *y, const interval *wait, const interval *blocker)
+static const lock_span *wait_of_blocker(const why *y, const lock_span *wait,
+                                        const lock_span *blocker)
 {
     if (blocker->kind == INTERVAL_WAITING) {
         return blocker;
     }
     uint64_t end = wait->last > 0 ? wait->last - 1 : UINT64_MAX;
-    const interval *now = waiting_at(y, blocker->node, blocker->client, false, y->number);
+    const lock_span *now = waiting_at(y, blocker->node, blocker->client, false, y->number);
     return now ? now : waiting_at(y, blocker->node, blocker->client, false, end);
 }
 
 void why_append_waits(const why *y, GString *text)
 {
-    const interval *seen[WAITS_FOLLOWED];
+    const lock_span *seen[WAITS_FOLLOWED];
     record r;
-    const interval *wait =
+    const lock_span *wait =
         y->find(y->context, y->number, &r) ? waiting_at(y, r.node, 0, true, y->number) : NULL;
     for (int count = 0; wait && count < WAITS_FOLLOWED; count++) {
         for (int i = 0; i < count; i++) {
@@ -310,7 +328,7 @@ void why_append_waits(const why *y, GString *text)
             }
         }
         seen[count] = wait;
-        const interval *blocker = append_wait(y, wait, text);
+        const lock_span *blocker = append_wait(y, wait, text);
         wait = blocker && ends_after(blocker, y->number) ? wait_of_blocker(y, wait, blocker) : NULL;
     }
 }
