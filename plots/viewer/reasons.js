@@ -189,7 +189,7 @@ function oddMessages(run, scene) {
         }
         if (m > run.firstMessage[sent]) { /* a copy of a message that has already arrived */
             if (isOver) {
-                add('twice', 1);
+                add('twice', end === run.cause[index] ? 10 : 1); /* more if the violation is the reaction to it */
             }
             continue;
         }

@@ -57,6 +57,7 @@ const EXPLANATIONS = {
 const CAUSES = {
     clock_and_crash: /never get it\. Before that, node 0, the coordinator, crashed at 20\.0 ms\.$/,
     crash_elsewhere: /^Node 2 reads 0\. Before that, node 0 crashed at 30\.0 ms and recovered at 35\.0 ms without its state\.$/,
+    copy_and_delay: /at the same time\. Before that, REPLY .* from node 2 reached node 1 twice, the second time at 10\.0 ms\.$/,
     cut_off: /^All nodes wait for the resource and never get it\. Before that, all links from node 1 were cut at 6\.00 ms\.$/,
     forgetful_sender: /^Node 0 has 0\. Before that, node 0 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
     forgotten_value: /^Node 1 reads 0\. Before that, node 1 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
