@@ -83,12 +83,10 @@ static void read_locks(void *self, const world *w, const record *r)
     local_locks_record(reader->local, w, r);
 }
 
-/* The trace has a list of the locks between nodes, but not of those of processes on a node. */
-static int read_all_locks(native_trace *t, const char *file, why *y)
+/* The trace has a list of the locks between nodes, but not of those of processes on a node.
+ * `w`: from reading_open(), before its replay. */
+static int read_all_locks(native_trace *t, const char *file, world *w, why *y)
 {
-    GError *error = NULL;
-    world *w = native_world(t, &error);
-    g_assert(w != NULL); /* reading_open() made one before */
     lock_list list = {y, native_end(t)};
     lock_reader reader = {intervals_new(w, on_interval, &list), local_locks_new(on_local_lock, y)};
     world_observe(w, &(observer){&reader, read_locks});
@@ -140,8 +138,7 @@ static int show_chain(native_trace *t, const char *file, const world *w, const w
     return EXIT_AS_EXPECTED;
 }
 
-static int show_why(native_trace *t, const char *file, const world *w, uint64_t number,
-                    writing *out)
+static int show_why(native_trace *t, const char *file, world *w, uint64_t number, writing *out)
 {
     GError *error = NULL;
     if (number > native_records(t)) {
@@ -153,7 +150,7 @@ static int show_why(native_trace *t, const char *file, const world *w, uint64_t 
     why *y = why_new(number, find, t);
     int status;
     if (world_component(w, DASIM_CHANNEL) < STACK_MAX) {
-        status = read_all_locks(t, file, y);
+        status = read_all_locks(t, file, w, y);
     } else {
         lock_list list = {y, native_end(t)};
         native_locks(t, on_interval, &list, &error);
