@@ -5,10 +5,7 @@
  */
 #include "export/native_columns.h"
 
-#include "base/map.h"
 #include "base/short_copy.h"
-
-#include <stdlib.h>
 
 enum { SHAPE_SLOTS = 16384 };
 
@@ -17,28 +14,18 @@ typedef struct shape {
     uint64_t bytes; /* type << 32 | size; 0: not stored */
 } shape;
 
-/* The value of a slot of a node at the end of a frame. */
-typedef struct value_now {
-    uint64_t key; /* node, slot: ascending in the snapshot */
-    int64_t value;
-} value_now;
-
 struct columns {
     blob column[COLUMNS];
     shape shapes[FRAME_RECORDS];
     uint16_t recent[RECORD_KINDS]; /* index of the last shape of each kind */
     uint16_t slots[SHAPE_SLOTS];   /* hash table: index of a shape + 1; 0: free */
     uint32_t shape_count, count;
-    uint64_t first;     /* number of the frame's first record */
-    uint64_t base;      /* time before the frame */
-    uint32_t clocked;   /* records of the frame before the first one with a local time */
-    bool keeps_clocks;  /* from now on */
-    int64_t at, ahead;  /* of the last record: simulated time; local minus simulated time */
-    int64_t node;       /* last node in the column, + 1 */
-    uint64_t change_at; /* the record before which the last changes of the frame were found */
-    int64_t change_node;
-    map last;         /* the last value of everything that changed in the frame: value_key() */
-    GArray *snapshot; /* value_now: the same, sorted */
+    uint64_t first;    /* number of the frame's first record */
+    uint64_t base;     /* time before the frame */
+    uint32_t clocked;  /* records of the frame before the first one with a local time */
+    bool keeps_clocks; /* from now on */
+    int64_t at, ahead; /* of the last record: simulated time; local minus simulated time */
+    int64_t node;      /* last node in the column, + 1 */
 };
 
 static void begin_frame(columns *c)
@@ -52,10 +39,7 @@ static void begin_frame(columns *c)
     c->base = (uint64_t)c->at;
     c->ahead = 0;
     c->node = 0;
-    c->change_at = c->first - 1;
-    c->change_node = 0;
     c->clocked = c->keeps_clocks ? 0 : UINT32_MAX;
-    map_clear(&c->last);
 }
 
 columns *columns_new(bool keeps_clocks)
@@ -63,8 +47,6 @@ columns *columns_new(bool keeps_clocks)
     columns *c = g_new0(columns, 1);
     c->first = 1;
     c->keeps_clocks = keeps_clocks;
-    map_init(&c->last, sizeof(int64_t));
-    c->snapshot = g_array_new(FALSE, FALSE, sizeof(value_now));
     for (int i = COLUMN_SHAPE; i < COLUMN_BODY; i++) {
         blob_reserve(&c->column[i], (size_t)FRAME_RECORDS * VARINT_MAX);
     }
@@ -78,67 +60,24 @@ void columns_free(columns *c)
     for (int i = 0; i < COLUMNS; i++) {
         blob_clear(&c->column[i]);
     }
-    map_clear(&c->last);
-    g_array_free(c->snapshot, TRUE);
     g_free(c);
 }
 
 /* ------------------------------------------------------------------------------------ changes */
 
-/* The values of a node have fewer than 2^32 slots, because its state has fewer bytes. */
-static uint64_t value_key(uint64_t node, uint64_t slot)
-{
-    return node << 32 | slot;
-}
-
-void columns_add_changes(columns *c, const change *all, size_t count)
+void columns_add_changes(columns *c, const changed_words *words)
 {
     blob *to = &c->column[COLUMN_CHANGES];
-    uint64_t found = c->first + c->count, slot = 0;
-    blob_reserve(to, (4 + 2 * count) * VARINT_MAX);
-    unsigned char *at = varint_put(to->bytes + to->size, found - c->change_at);
-    at = varint_put(at, found - all->record);
-    at = varint_put(at, folded((int64_t)all->node - c->change_node));
-    at = varint_put(at, count);
-    for (const change *next = all; next < all + count; next++) {
-        at = varint_put(at, next->slot - slot);
-        at = varint_put(at, folded((int64_t)((uint64_t)next->new - (uint64_t)next->old)));
-        map_put(&c->last, value_key(next->node, next->slot), next->new);
-        slot = next->slot;
+    blob_reserve(to, 2 * (size_t)words->count * VARINT_MAX + 1);
+    unsigned char *at = to->bytes + to->size;
+    uint32_t index = UINT32_MAX;
+    for (const changed_word *next = words->all, *end = next + words->count; next < end; next++) {
+        at = varint_put(at, next->index - index);
+        index = next->index;
+        at = varint_put(at, folded((int32_t)(next->new - next->old)));
     }
+    *at++ = 0;
     to->size = (size_t)(at - to->bytes);
-    c->change_at = found;
-    c->change_node = all->node;
-}
-
-static int by_key(const void *a, const void *b)
-{
-    const value_now *x = a, *y = b;
-    return (x->key > y->key) - (x->key < y->key);
-}
-
-static void add_to_snapshot(void *context, uint64_t key, int64_t value)
-{
-    g_array_append_vals(context, &(value_now){key, value}, 1);
-}
-
-/* Writes the last value of everything that changed in the frame, sorted by node and slot. */
-static void put_snapshot(columns *c)
-{
-    blob *to = &c->column[COLUMN_SNAPSHOT];
-    uint32_t node = 0, slot = 0;
-    g_array_set_size(c->snapshot, 0);
-    map_each(&c->last, add_to_snapshot, c->snapshot);
-    g_array_sort(c->snapshot, by_key);
-    for (guint i = 0; i < c->snapshot->len; i++) {
-        const value_now *next = &g_array_index(c->snapshot, value_now, i);
-        uint32_t next_node = (uint32_t)(next->key >> 32), next_slot = (uint32_t)next->key;
-        put_number(to, next_node - node);
-        put_number(to, next_node == node ? next_slot - slot : next_slot);
-        put_signed(to, next->value);
-        node = next_node;
-        slot = next_slot;
-    }
 }
 
 /* ------------------------------------------------------------------------------------ records */
@@ -239,7 +178,6 @@ bool columns_are_full(const columns *c)
 uint64_t columns_frame(columns *c, blob *out, uint32_t *count)
 {
     uint64_t first = c->first;
-    put_snapshot(c);
     out->size = 0;
     put_number(out, c->shape_count);
     for (uint32_t i = 0; i < c->shape_count; i++) {

@@ -4,16 +4,15 @@
 
 #include "export/native_format.h"
 
-#include "observe/changes.h"
+#include "observe/changed_words.h"
 
 typedef struct columns columns;
 
 columns *columns_new(bool keeps_clocks); /* true: all records have local times */
 void columns_free(columns *c);
 
-/* Adds the changes that the handling of one record made, before the record that revealed them.
- * `count` is not 0. */
-void columns_add_changes(columns *c, const change *all, size_t count);
+/* Adds the changes that the handling of one record made, before the record that revealed them. */
+void columns_add_changes(columns *c, const changed_words *words);
 
 /* Does the next record belong to a new frame? */
 bool columns_are_full(const columns *c);

@@ -25,28 +25,13 @@ static void read_shape(cursor *in, record *shape)
     in->bad |= shape->kind >= RECORD_KINDS || shape->reason >= REASON_KINDS;
 }
 
-/* Reads `found` of the next group of changes. decoder_group() reads the rest. */
-static bool read_next_found(decoder *d)
-{
-    cursor *in = &d->column[COLUMN_CHANGES];
-    d->change_found = 0;
-    if (in->at < in->end) {
-        uint64_t step = get_number(in);
-        d->change_found = d->change_at + step;
-        return !in->bad && step > 0 && step <= (uint64_t)d->count + 1 &&
-               d->change_found <= d->first + d->count;
-    }
-    return true;
-}
-
 bool decoder_begin(decoder *d, const blob *contents, const frame_header *header)
 {
     cursor in = {contents->bytes, contents->bytes + contents->size, false};
     d->count = header->count;
     d->first = header->first;
     d->done = 0;
-    d->ahead = d->node = d->change_node = 0;
-    d->change_at = header->first - 1;
+    d->ahead = d->node = 0;
     d->shape_count = (uint32_t)get_up_to(&in, header->count);
     for (uint32_t i = 0; i < d->shape_count; i++) {
         read_shape(&in, &d->shapes[i]);
@@ -57,7 +42,7 @@ bool decoder_begin(decoder *d, const blob *contents, const frame_header *header)
         d->column[i] = get_piece(&in);
         in.bad |= d->column[i].bad;
     }
-    return !in.bad && in.at == in.end && read_next_found(d);
+    return !in.bad && in.at == in.end;
 }
 
 static bool begin_record(decoder *d, record *r)
@@ -132,40 +117,4 @@ bool decoder_next(decoder *d, record *r)
     r->body = r->size > 0 ? get_bytes(&d->column[COLUMN_BODY], r->size) : NULL;
     return read_nodes(d, r) && !d->column[COLUMN_NODE].bad && !d->column[COLUMN_PEER].bad &&
            !d->column[COLUMN_BODY].bad;
-}
-
-/* ------------------------------------------------------------------------------------ changes */
-
-bool decoder_has_changes(const decoder *d, uint64_t number)
-{
-    return d->change_found != 0 && d->change_found <= number;
-}
-
-bool decoder_group(decoder *d, decoded_group *group, uint32_t nodes)
-{
-    cursor *in = &d->column[COLUMN_CHANGES];
-    uint64_t back = get_number(in);
-    int64_t node = sum(d->change_node, get_signed(in));
-    group->count = get_number(in);
-    if (in->bad || back == 0 || back >= d->change_found || node < 0 || node >= nodes) {
-        return false;
-    }
-    d->change_node = node;
-    group->record = d->change_found - back;
-    group->node = (uint32_t)node;
-    return true;
-}
-
-bool decoder_change(decoder *d, uint64_t *slot, int64_t *by)
-{
-    cursor *in = &d->column[COLUMN_CHANGES];
-    *slot += get_number(in);
-    *by = get_signed(in);
-    return !in->bad;
-}
-
-bool decoder_group_end(decoder *d)
-{
-    d->change_at = d->change_found;
-    return read_next_found(d);
 }

@@ -12,9 +12,6 @@ typedef struct decoder {
     uint32_t clocked;     /* records before the first one with a local time */
     uint64_t first;
     int64_t at, ahead, node;
-    uint64_t change_at,
-        change_found; /* `found` of the last and of the next group; 0: there is none */
-    int64_t change_node;
 } decoder;
 
 void decoder_init(decoder *d);
@@ -26,17 +23,5 @@ bool decoder_begin(decoder *d, const blob *contents, const frame_header *header)
 bool decoder_next(decoder *d, record *r);
 /* The same, but reads only number, kind, reason and cause. */
 bool decoder_skim(decoder *d, record *r);
-
-/* Returns true if there is another group of changes that was found up to record `number`. A group
- * contains the changes that the handling of one record made. */
-bool decoder_has_changes(const decoder *d, uint64_t number);
-typedef struct decoded_group {
-    uint64_t record, count;
-    uint32_t node;
-} decoded_group;
-/* Reads a group. Then call decoder_change() `count` times, and decoder_group_end(). */
-bool decoder_group(decoder *d, decoded_group *group, uint32_t nodes);
-bool decoder_change(decoder *d, uint64_t *slot, int64_t *by); /* *slot: the previous slot, or 0 */
-bool decoder_group_end(decoder *d);
 
 #endif

@@ -6,7 +6,7 @@
 #include "export/native_bytes.h"
 #include "kernel/world.h"
 
-#define NATIVE_MAGIC "dasim trace 6\n\0\0" /* 16 bytes, its NUL included */
+#define NATIVE_MAGIC "dasim trace 7\n\0\0" /* 16 bytes, its NUL included */
 #define FRAME_MAGIC 0x46525444u            /* "DTRF" */
 
 enum {
@@ -42,7 +42,6 @@ typedef enum column {
     COLUMN_PEER,
     COLUMN_BODY,
     COLUMN_CHANGES,
-    COLUMN_SNAPSHOT,
     COLUMNS
 } column;
 

@@ -123,12 +123,10 @@ void native_close(native_trace *t)
     map_each(&t->in_flight, free_sent, NULL);
     map_clear(&t->in_flight);
     world_free(t->world);
-    native_slots_clear(&t->slots);
     native_head_free(t->head);
     frames_close(&t->frames);
     decoder_clear(&t->decoder);
     blob_clear(&t->contents);
-    blob_clear(&t->new_values);
     native_find_clear(t);
     g_free(t->arrivals);
     g_free(t->body);
@@ -211,8 +209,8 @@ world *native_world(native_trace *t, GError **error)
         for (t->messages[i] = 0; m[t->messages[i]].name; t->messages[i]++) {
         }
     }
-    native_slots_clear(&t->slots);
-    native_slots_init(&t->slots, &t->head->config);
+    t->blocks = word_blocks_of(&t->head->config);
+    t->handling = NOBODY;
     g_free(t->body);
     t->body = g_malloc0(BODY_ROOM);
     t->dirty = 0;
@@ -296,73 +294,26 @@ static bool set_arrival(native_trace *t, record *r)
 
 /* ------------------------------------------------------------------------------------ changes */
 
-static int64_t value_of(const native_trace *t, uint32_t node, const native_field *f, uint64_t slot)
+/* Applies the next group of changes. */
+static bool apply_changes(native_trace *t)
 {
-    const world_config *config = &t->head->config;
-    const dasim_algorithm *a = config->stack[f->component].algorithm;
-    const dasim_field *fields = f->stable ? a->stable : a->state;
-    const void *block = f->stable ? world_stable(t->world, node, f->component)
-                                  : world_state(t->world, node, f->component);
-    uint32_t offset = field_offset(fields, f->number, config->nodes, config->resources);
-    return field_value(block, &fields[f->number], offset, (uint32_t)(slot - f->first));
-}
-
-typedef struct new_value {
-    const native_field *field;
-    uint64_t slot;
-    uint64_t value;
-} new_value;
-
-/* Fields can overlap, as in a union. So all old values are read before one of them is replaced. */
-static bool apply_group(native_trace *t)
-{
-    decoded_group group;
-    uint64_t slot = 0;
-    int64_t by;
-    bool good = t->head->has_states && decoder_group(&t->decoder, &group, t->head->config.nodes);
-    t->new_values.size = 0;
-    for (uint64_t i = 0; good && i < group.count; i++) {
-        good = decoder_change(&t->decoder, &slot, &by);
-        const native_field *f = good ? native_slots_find(&t->slots, slot) : NULL;
-        if (f) {
-            new_value next = {f, slot, (uint64_t)value_of(t, group.node, f, slot) + (uint64_t)by};
-            put_bytes(&t->new_values, &next, sizeof next);
+    cursor *in = &t->decoder.column[COLUMN_CHANGES];
+    const word_block *b = t->blocks.all, *end = b + t->blocks.count;
+    uint64_t index = UINT64_MAX;
+    for (uint64_t step; (step = get_up_to(in, UINT32_MAX)) > 0;) {
+        index += step;
+        while (b < end && index - b->first >= b->count) {
+            b++;
         }
-        good = good && f;
-    }
-    const new_value *all = (const new_value *)(const void *)t->new_values.bytes;
-    for (size_t i = 0; i < t->new_values.size / sizeof *all; i++) {
-        const native_field *f = all[i].field;
-        world_replay_set(t->world, group.node, f->component, f->stable, f->number,
-                         (uint32_t)(all[i].slot - f->first), (int64_t)all[i].value);
-    }
-    return good && decoder_group_end(&t->decoder);
-}
-
-static bool apply_changes(native_trace *t, uint64_t number)
-{
-    bool good = true;
-    while (good && decoder_has_changes(&t->decoder, number)) {
-        good = apply_group(t);
-    }
-    return good;
-}
-
-/* Compares the state of the world with the snapshot at the end of the frame. */
-static bool agrees_with_snapshot(native_trace *t)
-{
-    cursor *in = &t->decoder.column[COLUMN_SNAPSHOT];
-    uint64_t node = 0, slot = 0;
-    while (in->at < in->end && !in->bad) {
-        uint64_t step = get_number(in), place = get_number(in);
-        int64_t value = get_signed(in);
-        node += step;
-        slot = step == 0 ? slot + place : place;
-        const native_field *f = native_slots_find(&t->slots, slot);
-        if (in->bad || f == NULL || node >= t->head->config.nodes || !t->head->has_states ||
-            value_of(t, (uint32_t)node, f, slot) != value) {
+        if (b == end || t->handling == NOBODY) {
             return false;
         }
+        char *block = world_replay_block(t->world, t->handling, b->component, b->stable);
+        char *at = block + (index - b->first) * WORD_BYTES;
+        uint32_t word;
+        memcpy(&word, at, WORD_BYTES);
+        word += (uint32_t)get_signed(in);
+        memcpy(at, &word, WORD_BYTES);
     }
     return !in->bad;
 }
@@ -372,7 +323,7 @@ static bool agrees_with_snapshot(native_trace *t)
 static bool show_next(native_trace *t)
 {
     record r;
-    if (!decoder_next(&t->decoder, &r) || !apply_changes(t, r.number)) {
+    if (!decoder_next(&t->decoder, &r)) {
         return false;
     }
     if (!is_told(r.kind, r.reason)) {
@@ -387,6 +338,12 @@ static bool show_next(native_trace *t)
     }
     if (r.kind == RECORD_SEND) {
         keep_sent(t, &r);
+    }
+    if (t->head->has_states && follows_handler(r.kind)) {
+        if (!apply_changes(t)) {
+            return false;
+        }
+        t->handling = node_that_handles(&r);
     }
     world_replay(t->world, &r);
     return true;
@@ -404,7 +361,11 @@ static bool show_frame(native_trace *t, guint which)
     for (uint32_t i = 0; good && i < native_header(t, which)->count; i++) {
         good = show_next(t);
     }
-    return good && apply_changes(t, UINT64_MAX) && agrees_with_snapshot(t);
+    const cursor *left = &t->decoder.column[COLUMN_CHANGES];
+    if (good && t->head->has_states && left->at < left->end) { /* at the end of the run */
+        good = apply_changes(t);
+    }
+    return good && left->at == left->end;
 }
 
 void native_set_stop(native_trace *t, const char *(*reason_to_stop)(const void *context),

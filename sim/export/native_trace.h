@@ -8,6 +8,7 @@
 #include "export/native_frames.h"
 
 #include "base/map.h"
+#include "observe/changed_words.h"
 
 /* All records of a frame, so that native_find() can read them in any order. */
 typedef struct found_frame {
@@ -24,8 +25,8 @@ struct native_trace {
     decoder decoder;
     blob contents;
     uint8_t *arrivals; /* by number of a SEND: how often it arrives; OFTEN: at least 255 times */
-    native_slots slots;
-    blob new_values;              /* of the group of changes that is being applied */
+    word_blocks blocks;
+    uint32_t handling;            /* the node to which the next changes belong; NOBODY: none */
     uint32_t messages[STACK_MAX]; /* by component: number of message types */
     world *world;
     map in_flight;       /* number of a SEND -> sent * */

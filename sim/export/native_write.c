@@ -11,7 +11,6 @@
 #include "base/digest.h"
 #include "base/hints.h"
 #include "base/thread.h"
-#include "observe/changes.h"
 
 #include <zstd.h>
 
@@ -28,7 +27,7 @@ typedef struct raw_frame {
 } raw_frame;
 
 typedef struct native_writer {
-    changes *changes; /* NULL: the trace has no states */
+    word_watch *states; /* NULL: the trace has no states */
     intervals *intervals;
     columns *columns;
     GArray *locks; /* interval: those that no frame contains yet */
@@ -123,7 +122,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
 {
     native_writer *x = g_new0(native_writer, 1);
     if (!about->without_state) {
-        x->changes = changes_new(w);
+        x->states = word_watch_new(w);
     }
     x->intervals = intervals_new(w, on_interval, x);
     x->columns = columns_new(world_keeps_clocks(w));
@@ -152,16 +151,14 @@ static void on_record(void *self, const world *w, const record *r, bool selected
 {
     (void)selected;
     native_writer *x = self;
-    size_t count;
-    const change *all = x->changes ? changes_record(x->changes, w, r, &count) : NULL;
-    if (all) {
-        columns_add_changes(x->columns, all, count);
-    }
     if (!(RECORDS(r->kind) & MESSAGE_RECORDS)) {
         intervals_record(x->intervals, r);
     }
     if (columns_are_full(x->columns)) {
         write_records(x);
+    }
+    if (x->states && follows_handler(r->kind)) {
+        columns_add_changes(x->columns, word_watch_next(x->states, w, r));
     }
     columns_add_record(x->columns, r);
 }
@@ -169,10 +166,8 @@ static void on_record(void *self, const world *w, const record *r, bool selected
 static void end(void *self, const world *w, const export_end *how)
 {
     native_writer *x = self;
-    size_t count;
-    const change *all = x->changes ? changes_end(x->changes, w, &count) : NULL;
-    if (all) {
-        columns_add_changes(x->columns, all, count);
+    if (x->states) {
+        columns_add_changes(x->columns, word_watch_next(x->states, w, NULL));
     }
     intervals_end(x->intervals, how->ended_at);
     write_records(x);
@@ -183,7 +178,7 @@ static void end(void *self, const world *w, const export_end *how)
     hand_over(x, FRAME_END, how->records + 1, 0);
     g_thread_join(x->thread);
 
-    changes_free(x->changes);
+    word_watch_free(x->states);
     intervals_free(x->intervals);
     columns_free(x->columns);
     for (int i = 0; i < FRAMES; i++) {

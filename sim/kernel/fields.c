@@ -11,7 +11,7 @@ uint32_t field_type_size(dasim_type type)
     return type_sizes[type];
 }
 
-static uint32_t stride_of(const dasim_field *field)
+uint32_t field_stride(const dasim_field *field)
 {
     return field->stride ? field->stride : type_sizes[field->type];
 }
@@ -21,7 +21,7 @@ static uint64_t end_of(const dasim_field *field, uint64_t offset, uint32_t nodes
 {
     uint32_t count = field_count(field, nodes, resources);
     return offset +
-           (count ? (uint64_t)(count - 1) * stride_of(field) + type_sizes[field->type] : 0);
+           (count ? (uint64_t)(count - 1) * field_stride(field) + type_sizes[field->type] : 0);
 }
 
 /* The offset of a field; `end` is the end of the field before it, for DASIM_AFTER. */
@@ -34,7 +34,7 @@ static uint64_t start_of(const dasim_field *field, uint64_t end)
 int64_t field_value(const void *block, const dasim_field *field, uint32_t offset, uint32_t index)
 {
     const unsigned char *at =
-        (const unsigned char *)block + offset + (size_t)index * stride_of(field);
+        (const unsigned char *)block + offset + (size_t)index * field_stride(field);
     uint16_t u16;
     uint32_t u32;
     int64_t i64;
@@ -61,7 +61,7 @@ int64_t field_value(const void *block, const dasim_field *field, uint32_t offset
 void field_set(void *block, const dasim_field *field, uint32_t offset, uint32_t index,
                int64_t value)
 {
-    memcpy((unsigned char *)block + offset + (size_t)index * stride_of(field), &value,
+    memcpy((unsigned char *)block + offset + (size_t)index * field_stride(field), &value,
            type_sizes[field->type]);
 }
 
@@ -111,7 +111,7 @@ const dasim_field *field_cut(const dasim_field *fields, uint64_t size, uint32_t 
     for (; fields && fields->name; fields++) {
         uint64_t start = start_of(fields, end);
         end = end_of(fields, start, nodes, resources);
-        uint64_t part = size > start && size < end ? (size - start) % stride_of(fields) : 0;
+        uint64_t part = size > start && size < end ? (size - start) % field_stride(fields) : 0;
         if (part > 0 && part < type_sizes[fields->type]) {
             *from = (uint32_t)(size - part);
             return fields;
@@ -149,7 +149,7 @@ static uint32_t count_within(const dasim_field *field, size_t offset, size_t siz
     if (size < value_size || offset > size - value_size) {
         return 0;
     }
-    size_t fit = (size - value_size - offset) / stride_of(field) + 1;
+    size_t fit = (size - value_size - offset) / field_stride(field) + 1;
     uint32_t count = field_count(field, nodes, resources);
     return count < fit ? count : (uint32_t)fit;
 }

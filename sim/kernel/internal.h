@@ -417,12 +417,9 @@ static inline uint64_t choose(world *w, uint32_t purpose, uint64_t subject, uint
 
 void *kernel_allocate(size_t size); /* set to zero; aborts if there is no memory */
 world *world_build(const world_config *config, world_mode mode, const char **error);
-uint32_t field_type_size(dasim_type type);
 /* The first field that ends after `size` bytes, and its end; NULL: there is none. */
 const dasim_field *fields_outside(const dasim_field *fields, uint64_t size, uint32_t nodes,
                                   uint32_t resources, uint64_t *end);
-void field_set(void *block, const dasim_field *field, uint32_t offset, uint32_t index,
-               int64_t value);
 
 /* ---------------------------------------------------------------------------- the loop */
 
@@ -496,7 +493,7 @@ void heap_check(world *w, const unsigned char *heap);
 /* ----------------------------------------------------------------------------- guards */
 
 /* Bytes after each state and stable storage, which have the pattern; bytes before the first. */
-enum { GUARD_AFTER = 64, GUARD_BEFORE = 16, GUARD_PATTERN = 0xA5 };
+enum { GUARD_AFTER = READABLE_AFTER_STATE, GUARD_BEFORE = 16, GUARD_PATTERN = 0xA5 };
 enum { NEAR_BYTES = 8192 }; /* before and after a block: a full check finds writes there */
 
 /* 16 bytes at any address: the compiler uses one instruction for them. */

@@ -3,8 +3,8 @@
  * find the world in the same condition as during the run.
  *
  * Faults of nodes take effect before observers see their record, except a crash, which takes effect
- * afterwards, as in faults.c. States change only through world_replay_set(): records do not contain
- * them, but a trace can.
+ * afterwards, as in faults.c. States change only through world_replay_block(): records do not
+ * contain them, but a trace can.
  */
 #include "kernel/internal.h"
 
@@ -128,17 +128,11 @@ void world_replay_clocks(world *w)
     clocks_need(w);
 }
 
-/* Copies the lowest bytes of the value, which is little-endian. */
-void world_replay_set(world *w, uint32_t node, uint32_t component, bool stable, uint32_t field,
-                      uint32_t index, int64_t value)
+void *world_replay_block(world *w, uint32_t node, uint32_t component, bool stable)
 {
     ALWAYS(w->replays && node < w->node_count && component < w->config.stack_size);
-    const dasim_algorithm *a = w->stack[component].algorithm;
-    const dasim_field *fields = stable ? a->stable : a->state;
     const void *block = stable ? world_stable(w, node, component) : world_state(w, node, component);
-    uint32_t offset = field_offset(fields, field, w->node_count, w->config.resources);
-    ALWAYS(index < field_count(&fields[field], w->node_count, w->config.resources));
-    field_set((unsigned char *)(uintptr_t)block, &fields[field], offset, index, value);
+    return (void *)(uintptr_t)block;
 }
 
 bool world_has_states(const world *w)

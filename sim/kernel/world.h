@@ -278,6 +278,8 @@ bool world_refuses(const world *w, record *message);
 /* True if a timer expired while the node was paused or busy, and is not handled yet. */
 bool world_has_overdue_timer(const world *w, uint32_t node, uint32_t component);
 int64_t world_local_time(const world *w, uint32_t node);
+/* So many bytes after a state or a stable storage can be read, too; they mean nothing. */
+enum { READABLE_AFTER_STATE = 64 };
 const void *world_state(const world *w, uint32_t node, uint32_t component);
 const void *world_stable(const world *w, uint32_t node, uint32_t component);
 /* True if there is a link that is neither cut nor between two groups of a partition. If nodes
@@ -311,6 +313,10 @@ bool world_has_states(const world *w);
 /* Declared fields of a message body, a state or a stable storage. field_value() returns value
  * number `index` of the field that begins at `offset`. */
 int64_t field_value(const void *block, const dasim_field *field, uint32_t offset, uint32_t index);
+void field_set(void *block, const dasim_field *field, uint32_t offset, uint32_t index,
+               int64_t value);
+uint32_t field_type_size(dasim_type type);       /* bytes of a value */
+uint32_t field_stride(const dasim_field *field); /* bytes from one value to the next */
 uint32_t field_count(const dasim_field *field, uint32_t nodes, uint32_t resources);
 /* The number of values of fields[index] that a block of `size` bytes contains and that are in use:
  * see `used` in dasim.h. A message can be shorter than its fields. */
@@ -433,9 +439,8 @@ world *world_replay_new(const world_config *config, bool with_states, const char
 void world_replay_clocks(world *w); /* the run had clocks from the start */
 /* Follows the next record. Its number must be one higher than that of the last record. */
 void world_replay(world *w, const record *r);
-/* Sets a declared field to the value that a handler has given it. */
-void world_replay_set(world *w, uint32_t node, uint32_t component, bool stable, uint32_t field,
-                      uint32_t index, int64_t value);
+/* A state or a stable storage, for the changes that a handler has made. */
+void *world_replay_block(world *w, uint32_t node, uint32_t component, bool stable);
 void world_replay_until(world *w, int64_t at); /* time advances without records */
 
 /* ------------------------------------------------------------------------- save, restore, hash */

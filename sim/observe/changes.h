@@ -1,10 +1,6 @@
 /*
  * Changes in the declared fields of nodes (state and stable storage), for each record.
- *
- * A change belongs to the record that the node handled when it made the change. Changes are found
- * by comparing the node with a copy after the handler has returned: at the next record that is not
- * a SEND, LOST or CHECK (a running handler creates these), or at the end of the run. The values
- * that a crash deletes are changes of the CRASH record. All values are 0 before the first BOOT.
+ * changed_words.h says to which record a change belongs, and when it is found.
  */
 #ifndef DASIM_OBSERVE_CHANGES_H
 #define DASIM_OBSERVE_CHANGES_H

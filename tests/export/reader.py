@@ -7,9 +7,11 @@ import subprocess
 import sys
 
 KINDS = ("BOOT CRASH PAUSE RESUME SEND RECEIVE LOST TIMER REQUEST INDICATION SLOW CLOCK LINKS CHECK "
-         "NOTE CLIENT").split()
-SEND, RECEIVE, LOST, CLOCK = (KINDS.index(kind) for kind in "SEND RECEIVE LOST CLOCK".split())
+         "NOTE CLIENT PROCESS").split()
+SEND, RECEIVE, LOST, CHECK = (KINDS.index(kind) for kind in "SEND RECEIVE LOST CHECK".split())
 PER_NODE, PER_RESOURCE, PER_BOTH = 0xFFFFFF01, 0xFFFFFF02, 0xFFFFFF03
+AFTER = 0xFFFFFFFF
+FORMATS = "BBHIQiqIq"  # of module struct, for each dasim_type
 
 
 class Bytes:
@@ -48,7 +50,7 @@ def unfold(value):
 
 
 def frames(data):
-    assert data[:16] == b"dasim trace 6\n\0\0"
+    assert data[:16] == b"dasim trace 7\n\0\0"
     at = 16
     while at < len(data):
         magic, kind, raw, packed, first, count, _ = struct.unpack_from("<4sIIIQII", data, at)
@@ -81,7 +83,7 @@ def component(b):
     c["given"], c["offered"], c["assumes"] = b.number(), b.number(), b.number()
     c["promises"] = b.items(b.text)
     c["messages"], requests, indications = messages(b), messages(b), messages(b)
-    c["fields"] = [(False, f) for f in fields(b)] + [(True, f) for f in fields(b)]
+    c["blocks"] = {"": fields(b), "stable ": fields(b)}
     c["params"] = b.items(lambda: (b.text(), b.number(), b.signed(), b.signed(), b.signed(), b.text()))
     c["timers"] = b.items(b.text)
     c["REQUEST"], c["INDICATION"] = operations(b), operations(b)
@@ -107,13 +109,28 @@ class Trace:
         self.latencies = b.items(b.number)
         assert len(self.latencies) == (self.nodes ** 2 if self.nodes <= 32 else 0)
         assert not b.left()
-        self.sent, self.values, self.node_of = {}, {}, {}
-        self.places = []
+        self.sent, self.node_of = {}, {}
+        self.values, self.size = [], 0  # name, format and offset of each value; bytes of a node
         for c in self.components:
-            for stable, f in c["fields"]:
-                many = {PER_NODE: self.nodes, PER_RESOURCE: self.resources,
-                        PER_BOTH: self.nodes * self.resources}.get(f["count"], f["count"] or 1)
-                self.places += [(c["name"], stable, f["name"], i) for i in range(many)]
+            for kind, block in c["blocks"].items():
+                self.add_block("%s %s" % (c["name"], kind), block)
+        self.memory = [bytearray(self.size) for _ in range(self.nodes)]
+        self.handling = None
+
+    def add_block(self, prefix, block):
+        end = extent = 0
+        for f in block:
+            form = "<" + FORMATS[f["type"]]
+            size = struct.calcsize(form)
+            many = {PER_NODE: self.nodes, PER_RESOURCE: self.resources,
+                    PER_BOTH: self.nodes * self.resources}.get(f["count"], f["count"] or 1)
+            first = -(-end // size) * size if f["offset"] == AFTER else f["offset"]
+            offsets = [first + i * (f["stride"] or size) for i in range(many)]
+            self.values += [("%s%s[%d]" % (prefix, f["name"], i), form, self.size + offset)
+                            for i, offset in enumerate(offsets)]
+            end = offsets[-1] + size
+            extent = max(extent, end)
+        self.size += -(-extent // 4) * 4
 
     def type_name(self, kind, component, number):
         c, kind = self.components[component], KINDS[kind]
@@ -123,24 +140,12 @@ class Trace:
             return c["timers"][number]
         return c[kind][number] if kind in ("REQUEST", "INDICATION") else None
 
-    def changes(self, b, first):
-        found, node = first - 1, 0
-        while b.left():
-            found += b.number()
-            b.number()
-            node += b.signed()
-            value = 0
-            for _ in range(b.number()):
-                value += b.number()
-                self.values[node, value] = self.values.get((node, value), 0) + b.signed()
-
-    def snapshot(self, b):
-        node = value = 0
-        while b.left():
-            step, place = b.number(), b.number()
-            value = value + place if step == 0 else place
-            node += step
-            assert self.values[node, value] == b.signed()
+    def changes(self, b):
+        index = -1
+        while step := b.number():
+            index += step
+            old, = struct.unpack_from("<I", self.memory[self.handling], 4 * index)
+            struct.pack_into("<I", self.memory[self.handling], 4 * index, (old + b.signed()) % 2**32)
 
     def locks(self, b):
         first = 0
@@ -153,8 +158,8 @@ class Trace:
     def records(self, first, count, b):
         shapes = b.items(lambda: (b.number(), b.number(), b.number()))
         at, clocked = b.number(), b.number()
-        shape, time, cause, local, nodes, peers, bodies, changed, snapshot = (
-            Bytes(b.take(b.number())) for _ in range(9))
+        shape, time, cause, local, nodes, peers, bodies, changed = (
+            Bytes(b.take(b.number())) for _ in range(8))
         assert not b.left()
         ahead = told = 0
         for number in range(first, first + count):
@@ -172,6 +177,9 @@ class Trace:
                 node, peer = told - 1, -1 if step == 0 else told + unfold(step - 1) - 1
                 body = bodies.take(size)
             self.node_of[number] = node
+            if self.states and kind not in (SEND, LOST, CHECK):
+                self.changes(changed)
+                self.handling = node
             if kind == SEND:
                 self.sent[number] = (node, peer, kind_type, body)
             yield {"number": number, "at": at, "local": at + (ahead if number - first >= clocked else 0),
@@ -179,9 +187,9 @@ class Trace:
                    "peer": None if peer < 0 else peer,
                    "type": self.type_name(kind, component, kind_type),
                    "cause": number - back if back else None}
-        assert not any(c.left() for c in (shape, time, cause, local, nodes, peers, bodies))
-        self.changes(changed, first)
-        self.snapshot(snapshot)
+        if changed.left():
+            self.changes(changed)
+        assert not any(c.left() for c in (shape, time, cause, local, nodes, peers, bodies, changed))
 
 
 trace = None
@@ -196,8 +204,8 @@ for kind, first, count, contents in frames(open(sys.argv[1], "rb").read()):
             print(json.dumps(record))
     elif kind == 4:
         trace.locks(contents)
-for (node, value), found in sorted(trace.values.items()):
-    if found != 0:
-        print("n%d %s %s%s[%d] = %d" % ((node, trace.places[value][0],
-                                         "stable " if trace.places[value][1] else "") +
-                                        trace.places[value][2:] + (found,)))
+for node, memory in enumerate(trace.memory):
+    for name, form, offset in trace.values:
+        found, = struct.unpack_from(form, memory, offset)
+        if found != 0:
+            print("n%d %s = %d" % (node, name, found))

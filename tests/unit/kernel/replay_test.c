@@ -172,8 +172,8 @@ Test (replay, fields_of_states_can_be_set) {
           *bare = world_replay_new(&config, false, &error);
     cr_assert(w && bare);
     cr_expect(world_has_states(w) && !world_has_states(bare));
-    world_replay_set(w, 2, 0, false, 1, 3, -5);
-    world_replay_set(w, 2, 0, true, 0, 0, 200);
+    field_set(world_replay_block(w, 2, 0, false), &fields[1], 4, 3, -5);
+    field_set(world_replay_block(w, 2, 0, true), &fields[0], 0, 0, 200);
     cr_expect_eq(field_value(world_state(w, 2, 0), &fields[1], 4, 3), -5);
     cr_expect_eq(field_value(world_state(w, 2, 0), &fields[1], 4, 2), 0);
     cr_expect_eq(field_value(world_state(w, 1, 0), &fields[1], 4, 3), 0);
