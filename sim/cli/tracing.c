@@ -2,6 +2,7 @@
  * them as a trace would. */
 #include "cli/tracing.h"
 
+#include "base/hints.h"
 #include "run/about.h"
 
 #include <string.h>
@@ -144,12 +145,21 @@ void writing_begin(writing *x, const world *w, export_about about)
     x->self = x->as->begin(x->out.file, w, &about);
 }
 
+static NOINLINE void write_if_selected(const writing *x, const world *w, const record *r)
+{
+    x->as->on_record(x->self, w, r, window_selects(x->window, w, r));
+}
+
 void writing_record(void *self, const world *w, const record *r)
 {
     enum { RECORD_SIZE = 512, BYTE_SIZE = 6 }; /* at most, in any format */
     writing *x = self;
-    x->as->on_record(x->self, w, r, x->as->is_whole || window_selects(x->window, w, r));
     x->unchecked += RECORD_SIZE + r->size * BYTE_SIZE;
+    if (x->as->is_whole) {
+        x->as->on_record(x->self, w, r, true);
+    } else {
+        write_if_selected(x, w, r);
+    }
 }
 
 void writing_end(writing *x, const world *w, const export_end *how)

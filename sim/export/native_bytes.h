@@ -9,6 +9,7 @@
 #ifndef DASIM_EXPORT_NATIVE_BYTES_H
 #define DASIM_EXPORT_NATIVE_BYTES_H
 
+#include "base/hints.h"
 #include "base/varint.h"
 
 #include <glib.h>
@@ -89,8 +90,11 @@ typedef struct cursor {
     bool bad;
 } cursor;
 
-static inline uint64_t get_number(cursor *c)
+static ALWAYS_INLINE uint64_t get_number(cursor *c)
 {
+    if (LIKELY(c->at < c->end && *c->at < 0x80)) { /* most numbers have one byte */
+        return *c->at++;
+    }
     uint64_t value = 0;
     for (unsigned shift = 0; c->at < c->end && shift < 64; shift += 7) {
         unsigned char byte = *c->at++;

@@ -100,9 +100,9 @@ static NOINLINE uint32_t find_shape(columns *c, uint64_t what, uint64_t bytes)
 }
 
 /* Most records have the same shape as the last record of their kind. */
-static uint32_t shape_of(columns *c, uint64_t what, uint64_t bytes)
+static uint32_t shape_of(columns *c, uint32_t kind, uint64_t what, uint64_t bytes)
 {
-    uint16_t *recent = &c->recent[what & 0xFF];
+    uint16_t *recent = &c->recent[kind];
     const shape *last = &c->shapes[*recent];
     if (*recent >= c->shape_count || last->what != what || last->bytes != bytes) {
         *recent = (uint16_t)find_shape(c, what, bytes);
@@ -144,33 +144,30 @@ static void put_body(columns *c, const record *r)
     }
 }
 
-void columns_add_record(columns *c, const record *r)
+bool columns_add_record(columns *c, const record *r)
 {
-    if (r->kind != RECORD_SEND) {
+    const uint32_t kind = r->kind;
+    if (kind != RECORD_SEND) {
         put_number_fast(&c->column[COLUMN_TIME], (uint64_t)(r->at - c->at));
         c->at = r->at;
     }
-    if (r->kind == RECORD_CLOCK && !c->keeps_clocks) {
+    if (kind == RECORD_CLOCK && !c->keeps_clocks) {
         c->keeps_clocks = true;
         c->clocked = c->count;
     }
     if (c->keeps_clocks) {
         put_local(c, r->local);
     }
-    put_number_fast(&c->column[COLUMN_CAUSE], r->cause == 0 ? 0 : c->first + c->count - r->cause);
-    bool is_whole = is_told(r->kind, r->reason);
-    uint64_t what = (uint64_t)r->reason << 16 | (uint64_t)r->component << 8 | r->kind;
+    put_number_fast(&c->column[COLUMN_CAUSE], r->cause == 0 ? 0 : r->number - r->cause);
+    bool is_whole = is_told(kind, r->reason);
+    uint64_t what = (uint64_t)r->reason << 16 | (uint64_t)r->component << 8 | kind;
     put_number_fast(&c->column[COLUMN_SHAPE],
-                    shape_of(c, what, is_whole ? (uint64_t)r->type << 32 | r->size : 0));
+                    shape_of(c, kind, what, is_whole ? (uint64_t)r->type << 32 | r->size : 0));
     c->count++;
     if (is_whole) {
         put_nodes(c, r);
         put_body(c, r);
     }
-}
-
-bool columns_are_full(const columns *c)
-{
     return c->count == FRAME_RECORDS || c->column[COLUMN_BODY].size >= FRAME_BODIES ||
            c->column[COLUMN_CHANGES].size >= FRAME_BODIES;
 }

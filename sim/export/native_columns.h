@@ -14,9 +14,8 @@ void columns_free(columns *c);
 /* Adds the changes that the handling of one record made, before the record that revealed them. */
 void columns_add_changes(columns *c, const changed_words *words);
 
-/* Does the next record belong to a new frame? */
-bool columns_are_full(const columns *c);
-void columns_add_record(columns *c, const record *r); /* they must not be full */
+/* Returns true if the frame is full now. */
+bool columns_add_record(columns *c, const record *r);
 
 /* Writes the contents of the frame to `out` and begins the next frame. Returns the number of the
  * first record in the frame, and sets *count to the number of records. */

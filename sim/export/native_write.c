@@ -151,16 +151,17 @@ static void on_record(void *self, const world *w, const record *r, bool selected
 {
     (void)selected;
     native_writer *x = self;
-    if (!(RECORDS(r->kind) & MESSAGE_RECORDS)) {
-        intervals_record(x->intervals, r);
+    if (r->kind != RECORD_SEND) {
+        if (x->states && follows_handler(r->kind)) {
+            columns_add_changes(x->columns, word_watch_next(x->states, w, r));
+        }
+        if (!(RECORDS(r->kind) & MESSAGE_RECORDS)) {
+            intervals_record(x->intervals, r);
+        }
     }
-    if (columns_are_full(x->columns)) {
+    if (columns_add_record(x->columns, r)) {
         write_records(x);
     }
-    if (x->states && follows_handler(r->kind)) {
-        columns_add_changes(x->columns, word_watch_next(x->states, w, r));
-    }
-    columns_add_record(x->columns, r);
 }
 
 static void end(void *self, const world *w, const export_end *how)

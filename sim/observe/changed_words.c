@@ -19,15 +19,24 @@ enum { LINE_WORDS = 16, GROUP_WORDS = 64 /* one for each bit of a uint64_t */ };
 
 _Static_assert(LINE_WORDS *WORD_BYTES <= READABLE_AFTER_STATE, "the last line can be read");
 
+/* A part of a block: at most GROUP_WORDS words. */
+typedef struct group {
+    const word_block *block;
+    uint32_t offset;             /* words of the block before it */
+    uint32_t first;              /* index of its first word in the node */
+    uint32_t count;              /* of words, in whole lines */
+    uint32_t masks[GROUP_WORDS]; /* of each word: the bits of declared fields */
+} group;
+
 struct word_watch {
     word_blocks blocks;
-    size_t stride;    /* words of a copy: each block has whole lines */
-    uint32_t *copies; /* one for each node */
-    uint32_t *masks;  /* as a copy: the bits of declared fields */
+    group *groups, *groups_end;
+    size_t stride;    /* words of all groups */
+    uint32_t *copies; /* `stride` words for each node */
     uint32_t node;    /* whose handler may be running; NOBODY: none */
     uint64_t record;  /* that it handles */
     changed_words found;
-    uint32_t capacity; /* of found.all */
+    changed_word *found_limit; /* from here on, found.all has no room for a whole group */
 };
 
 word_blocks word_blocks_of(const world_config *config)
@@ -49,20 +58,46 @@ word_blocks word_blocks_of(const world_config *config)
     return blocks;
 }
 
-static size_t in_whole_lines(size_t words)
+/* Returns the words of the block, and zeros up to a whole group; to be freed. */
+static uint32_t *masks_of(const word_block *b, const world_config *config)
 {
-    return (words + LINE_WORDS - 1) / LINE_WORDS * LINE_WORDS;
-}
-
-static void mark_fields(uint32_t *masks, const dasim_field *fields, const world_config *config)
-{
-    for (uint32_t i = 0; fields[i].name; i++) {
-        uint32_t offset = field_offset(fields, i, config->nodes, config->resources);
-        uint32_t count = field_count(&fields[i], config->nodes, config->resources);
+    uint32_t *masks = g_new0(uint32_t, (size_t)b->count + GROUP_WORDS);
+    for (uint32_t i = 0; b->fields[i].name; i++) {
+        uint32_t offset = field_offset(b->fields, i, config->nodes, config->resources);
+        uint32_t count = field_count(&b->fields[i], config->nodes, config->resources);
         for (uint32_t index = 0; index < count; index++) {
-            field_set(masks, &fields[i], offset, index, -1);
+            field_set(masks, &b->fields[i], offset, index, -1);
         }
     }
+    return masks;
+}
+
+static void make_groups(word_watch *watch, const world_config *config)
+{
+    GArray *all = g_array_sized_new(FALSE, FALSE, sizeof(group), 1);
+    for (const word_block *b = watch->blocks.all; b < watch->blocks.all + watch->blocks.count;
+         b++) {
+        uint32_t *masks = masks_of(b, config);
+        for (uint32_t offset = 0; offset < b->count; offset += GROUP_WORDS) {
+            uint32_t lines = (MIN(b->count - offset, GROUP_WORDS) + LINE_WORDS - 1) / LINE_WORDS;
+            group next = {b, offset, b->first + offset, lines * LINE_WORDS};
+            memcpy(next.masks, masks + offset, sizeof next.masks);
+            g_array_append_val(all, next);
+            watch->stride += next.count;
+        }
+        g_free(masks);
+    }
+    guint count = all->len;
+    watch->groups = (group *)(void *)g_array_free(all, FALSE);
+    watch->groups_end = watch->groups + count;
+}
+
+/* Returns the new address of the entry after the first `used` ones. */
+static NOINLINE changed_word *make_room(word_watch *watch, size_t used)
+{
+    watch->found.all = g_renew(changed_word, watch->found.all, 2 * (used + GROUP_WORDS));
+    watch->found_limit = watch->found.all + 2 * used + GROUP_WORDS;
+    return watch->found.all + used;
 }
 
 word_watch *word_watch_new(const world *w)
@@ -70,20 +105,11 @@ word_watch *word_watch_new(const world *w)
     const world_config *config = world_config_of(w);
     word_watch *watch = g_new0(word_watch, 1);
     watch->blocks = word_blocks_of(config);
-    const word_block *first = watch->blocks.all, *end = first + watch->blocks.count;
-    for (const word_block *b = first; b < end; b++) {
-        watch->stride += in_whole_lines(b->count);
-    }
-    uint32_t *masks = watch->masks = g_new0(uint32_t, watch->stride);
-    for (const word_block *b = first; b < end; b++) {
-        mark_fields(masks, b->fields, config);
-        masks += in_whole_lines(b->count);
-    }
+    make_groups(watch, config);
     /* With calloc(), pages that are never written need no memory; g_malloc0() may write them. */
     watch->copies = calloc(config->nodes, MAX(watch->stride, 1) * WORD_BYTES);
     g_assert(watch->copies != NULL);
-    watch->capacity = GROUP_WORDS;
-    watch->found.all = g_new(changed_word, watch->capacity);
+    make_room(watch, 0);
     watch->node = NOBODY;
     return watch;
 }
@@ -92,7 +118,7 @@ void word_watch_free(word_watch *watch)
 {
     if (watch) {
         free(watch->copies);
-        g_free(watch->masks);
+        g_free(watch->groups);
         g_free(watch->found.all);
         g_free(watch);
     }
@@ -127,49 +153,46 @@ static ALWAYS_INLINE uint64_t compare_line(const uint32_t *copy, const unsigned 
 #endif
 }
 
-static NOINLINE void make_room(word_watch *watch)
+/* Appends the changed words at `next`, and returns their end. */
+static ALWAYS_INLINE changed_word *compare_group(const group *g, uint32_t *copy,
+                                                 const unsigned char *now, changed_word *next)
 {
-    watch->capacity *= 2;
-    watch->found.all = g_renew(changed_word, watch->found.all, watch->capacity);
+    uint64_t different = 0;
+    for (size_t at = 0; at < g->count; at += LINE_WORDS) {
+        different |= compare_line(copy + at, now + at * WORD_BYTES) << at;
+    }
+    for (; different != 0; different &= different - 1) {
+        uint32_t at = (uint32_t)__builtin_ctzll(different), word = word_at(now, at);
+        *next = (changed_word){g->first + at, copy[at] & g->masks[at], word & g->masks[at]};
+        next += next->old != next->new;
+        copy[at] = word;
+    }
+    return next;
 }
 
-static ALWAYS_INLINE void compare_block(word_watch *watch, const word_block *b, uint32_t *copy,
-                                        const uint32_t *masks, const unsigned char *now)
+static ALWAYS_INLINE void compare_node(word_watch *watch, const world *w, uint32_t node)
 {
-    for (size_t group = 0; group < b->count; group += GROUP_WORDS) {
-        uint64_t different = 0;
-        for (size_t at = group; at < MIN(b->count, group + GROUP_WORDS); at += LINE_WORDS) {
-            different |= compare_line(copy + at, now + at * WORD_BYTES) << at % GROUP_WORDS;
+    uint32_t *copy = watch->copies + node * watch->stride;
+    changed_word *next = watch->found.all;
+    for (const group *g = watch->groups; g < watch->groups_end; copy += g++->count) {
+        if (UNLIKELY(next > watch->found_limit)) {
+            next = make_room(watch, (size_t)(next - watch->found.all));
         }
-        if (UNLIKELY(watch->capacity - watch->found.count < GROUP_WORDS)) {
-            make_room(watch);
-        }
-        changed_word *next = watch->found.all + watch->found.count;
-        for (; different != 0; different &= different - 1) {
-            size_t at = group + (size_t)__builtin_ctzll(different);
-            uint32_t word = word_at(now, at), old = copy[at] & masks[at], new = word &masks[at];
-            copy[at] = word;
-            *next = (changed_word){b->first + (uint32_t)at, old, new};
-            next += old != new;
-        }
-        watch->found.count = (uint32_t)(next - watch->found.all);
+        const unsigned char *block = word_block_bytes(g->block, w, node);
+        next = compare_group(g, copy, block + (size_t)g->offset * WORD_BYTES, next);
     }
+    watch->found.count = (uint32_t)(next - watch->found.all);
 }
 
 const changed_words *word_watch_next(word_watch *watch, const world *w, const record *r)
 {
-    uint32_t node = watch->node;
     watch->found.record = watch->record;
-    watch->found.node = node;
+    watch->found.node = watch->node;
     watch->found.count = 0;
     watch->node = r ? node_that_handles(r) : NOBODY;
     watch->record = r ? r->number : 0;
-    size_t offset = 0;
-    for (uint32_t i = 0; node != NOBODY && i < watch->blocks.count; i++) {
-        const word_block *b = &watch->blocks.all[i];
-        compare_block(watch, b, watch->copies + node * watch->stride + offset,
-                      watch->masks + offset, word_block_bytes(b, w, node));
-        offset += in_whole_lines(b->count);
+    if (LIKELY(watch->found.node != NOBODY)) {
+        compare_node(watch, w, watch->found.node);
     }
     return &watch->found;
 }

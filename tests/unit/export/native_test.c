@@ -277,12 +277,12 @@ Test (native, columns_need_bounded_memory) {
     uint32_t count;
     size_t before = 0;
     for (uint64_t i = 1; i <= RECORDS; i++) {
-        if (columns_are_full(c)) { /* the record is the first one of the next frame */
+        columns_add_changes(c, &(changed_words){.count = 1, .all = &(changed_word){0, 1, 2}});
+        if (columns_add_record(c,
+                               &(record){.kind = RECORD_RECEIVE, .at = (int64_t)i, .number = i})) {
             columns_frame(c, &frame, &count);
             cr_assert_eq(count, FRAME_RECORDS);
         }
-        columns_add_changes(c, &(changed_words){.count = 1, .all = &(changed_word){0, 1, 2}});
-        columns_add_record(c, &(record){.kind = RECORD_RECEIVE, .at = (int64_t)i, .number = i});
         before = i == RECORDS / 10 ? allocated() : before;
     }
     cr_expect_leq(allocated(), before);
