@@ -56,3 +56,26 @@ void recent_displace(recent *r, uint64_t key, int64_t value)
         double_slots(r);
     }
 }
+
+typedef struct changing {
+    map *older;
+    void (*change)(void *context, int64_t *value);
+    void *context;
+} changing;
+
+static void change_older(void *context, uint64_t key, int64_t value)
+{
+    (void)value;
+    const changing *c = context;
+    c->change(c->context, map_find(c->older, key));
+}
+
+void recent_change_all(recent *r, void (*change)(void *context, int64_t *value), void *context)
+{
+    for (uint64_t i = 0; i <= r->mask; i++) {
+        if (r->slots[i].key != 0) {
+            change(context, &r->slots[i].value);
+        }
+    }
+    map_each(&r->older, change_older, &(changing){&r->older, change, context});
+}

@@ -25,13 +25,22 @@ void recent_init(recent *r);
 void recent_clear(recent *r); /* frees its memory */
 size_t recent_bytes(const recent *r);
 
+/* Calls `change` for the value of each entry, in no particular order. */
+void recent_change_all(recent *r, void (*change)(void *context, int64_t *value), void *context);
+
+/* The slot of a key. It can contain another key, or an old value. */
+static inline recent_entry *recent_slot(const recent *r, uint64_t key)
+{
+    return &r->slots[key & r->mask];
+}
+
 /* Private to recent_put(): the slot of the key has another entry. */
 void recent_displace(recent *r, uint64_t key, int64_t value);
 
 /* The key is new, and not UINT64_MAX. */
 static inline void recent_put(recent *r, uint64_t key, int64_t value)
 {
-    recent_entry *slot = &r->slots[key & r->mask];
+    recent_entry *slot = recent_slot(r, key);
     if (LIKELY(slot->key == 0)) {
         *slot = (recent_entry){key + 1, value};
     } else {
@@ -39,10 +48,16 @@ static inline void recent_put(recent *r, uint64_t key, int64_t value)
     }
 }
 
+/* Loads the slot of the key into the cache. */
+static inline void recent_prefetch(const recent *r, uint64_t key)
+{
+    __builtin_prefetch(recent_slot(r, key), 1);
+}
+
 /* As recent_take(), but calls no function: it also returns false if the entry is an older one. */
 static inline bool recent_take_from_slot(recent *r, uint64_t key, int64_t *value)
 {
-    recent_entry *slot = &r->slots[key & r->mask];
+    recent_entry *slot = recent_slot(r, key);
     if (UNLIKELY(slot->key != key + 1)) {
         return false;
     }

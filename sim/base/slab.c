@@ -1,7 +1,6 @@
 /*
- * Invariant: a slot below `used` is either taken (odd generation) or in the list of freed slots
- * (even generation). Higher slots have generation 0. All memory is initialised, so that an image
- * never contains old data of the process.
+ * Invariant: a slot below `used` is either taken or in the list of freed slots. The bits of higher
+ * slots are 0. All memory is initialised, so that an image never contains old data of the process.
  */
 #include "base/slab.h"
 
@@ -26,22 +25,27 @@ static void *allocate(size_t size)
     return block;
 }
 
+/* Bytes for the bits of so many slots. */
+static size_t bits_size(uint32_t slots)
+{
+    return ((size_t)slots + 63) / 64 * sizeof(uint64_t);
+}
+
 /* Replaces the block; slots below `used` keep their content. */
 static void resize(slab *s, uint32_t capacity)
 {
     size_t kept = (size_t)s->used * s->stride;
     unsigned char *bytes = allocate((size_t)capacity * s->stride);
-    uint32_t *generations = allocate((size_t)capacity * sizeof *generations);
+    uint64_t *taken = memset(allocate(bits_size(capacity)), 0, bits_size(capacity));
     if (s->used) {
         memcpy(bytes, s->bytes, kept);
-        memcpy(generations, s->generations, s->used * sizeof *generations);
+        memcpy(taken, s->taken, bits_size(s->used));
     }
     memset(bytes + kept, 0, (size_t)capacity * s->stride - kept);
-    memset(generations + s->used, 0, (capacity - s->used) * sizeof *generations);
     free(s->bytes);
-    free(s->generations);
+    free(s->taken);
     s->bytes = bytes;
-    s->generations = generations;
+    s->taken = taken;
     s->capacity = capacity;
 }
 
@@ -74,7 +78,7 @@ void slab_init(slab *s, size_t size)
 void slab_clear(slab *s)
 {
     free(s->bytes);
-    free(s->generations);
+    free(s->taken);
     slab_init(s, s->stride);
 }
 
@@ -105,15 +109,18 @@ uint32_t *slab_compact(slab *s)
     uint32_t next = 0;
     for (uint32_t slot = 0; slot < s->used; slot++) {
         moved[slot] = SLAB_NONE;
-        if (!(s->generations[slot] & 1)) {
+        if (!slab_is_live(s, slot)) {
             continue;
         }
         moved[slot] = next;
         if (next != slot) {
             memcpy(slab_at(s, next), slab_at(s, slot), s->stride);
-            s->generations[next] = s->generations[slot];
         }
         next++;
+    }
+    memset(s->taken, 0, bits_size(s->used));
+    for (uint32_t slot = 0; slot < next; slot++) {
+        s->taken[slot / 64] |= UINT64_C(1) << slot % 64;
     }
     s->used = next;
     s->free_head = SLAB_NONE;
@@ -123,7 +130,7 @@ uint32_t *slab_compact(slab *s)
 
 size_t slab_image_size(const slab *s)
 {
-    return sizeof(image_head) + (size_t)s->used * (s->stride + sizeof *s->generations);
+    return sizeof(image_head) + (size_t)s->used * s->stride + bits_size(s->used);
 }
 
 void slab_save(const slab *s, void *image)
@@ -133,7 +140,7 @@ void slab_save(const slab *s, void *image)
     memcpy(to, &head, sizeof head);
     to += sizeof head;
     for (uint32_t slot = 0; slot < s->used; slot++, to += s->stride) {
-        if (s->generations[slot] & 1) {
+        if (slab_is_live(s, slot)) {
             memcpy(to, slab_at(s, slot), s->stride);
         } else { /* a freed slot contains only the link of the list */
             memset(to, 0, s->stride);
@@ -141,7 +148,7 @@ void slab_save(const slab *s, void *image)
         }
     }
     if (s->used) {
-        memcpy(to, s->generations, s->used * sizeof *s->generations);
+        memcpy(to, s->taken, bits_size(s->used));
     }
 }
 
@@ -154,7 +161,7 @@ void slab_load(slab *s, const void *image, size_t size)
     }
     memcpy(&head, from, sizeof head);
     if (head.stride != s->stride ||
-        size != sizeof head + (size_t)head.used * (head.stride + sizeof *s->generations)) {
+        size != sizeof head + (size_t)head.used * head.stride + bits_size(head.used)) {
         abort();
     }
     from += sizeof head;
@@ -164,8 +171,7 @@ void slab_load(slab *s, const void *image, size_t size)
     }
     resize(s, capacity_for(s, head.used));
     memcpy(s->bytes, from, (size_t)head.used * head.stride);
-    memcpy(s->generations, from + (size_t)head.used * head.stride,
-           head.used * sizeof *s->generations);
+    memcpy(s->taken, from + (size_t)head.used * head.stride, bits_size(head.used));
     s->used = head.used;
     s->live = head.live;
     s->free_head = head.free_head;

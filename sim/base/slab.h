@@ -1,8 +1,6 @@
 /*
  * A growing block of slots of equal size, without pointers. Slots are numbered from 0. The next
- * slot to be taken is the one that was freed last, because it is still in the cache. The generation
- * of a slot changes when it is taken or freed, which shows whether a stored slot number is out of
- * date.
+ * slot to be taken is the one that was freed last, because it is still in the cache.
  *
  * slab_take() can move the block: store slot numbers, not addresses.
  */
@@ -18,13 +16,13 @@
 #define SLAB_NONE UINT32_MAX
 
 typedef struct slab {
-    unsigned char *bytes;  /* capacity * stride, aligned to 64 */
-    uint32_t *generations; /* of each slot; even: free, odd: taken */
-    uint32_t stride;       /* bytes per slot, a multiple of 16 */
-    uint32_t capacity;     /* slots allocated */
-    uint32_t used;         /* slots from this number on were never taken */
-    uint32_t live;         /* number of taken slots */
-    uint32_t free_head;    /* list of freed slots, in their first four bytes */
+    unsigned char *bytes; /* capacity * stride, aligned to 64 */
+    uint64_t *taken;      /* one bit for each slot */
+    uint32_t stride;      /* bytes per slot, a multiple of 16 */
+    uint32_t capacity;    /* slots allocated */
+    uint32_t used;        /* slots from this number on were never taken */
+    uint32_t live;        /* number of taken slots */
+    uint32_t free_head;   /* list of freed slots, in their first four bytes */
 } slab;
 
 /* `size`: bytes per slot, rounded up to a multiple of 16. */
@@ -42,13 +40,12 @@ static inline void *slab_at(const slab *s, uint32_t slot)
 
 static inline bool slab_is_live(const slab *s, uint32_t slot)
 {
-    return slot < s->used && (s->generations[slot] & 1);
+    return slot < s->used && (s->taken[slot / 64] >> slot % 64 & 1);
 }
 
 /* Frees memory if less than a quarter is used. Taken slots move to the lowest numbers, in the same
- * order and with their generations. Returns the new number of each old one (SLAB_NONE if it was
- * free), which the caller must free(), or NULL if nothing has changed. Check generations before:
- * afterwards a slot number that was out of date can belong to another slot. */
+ * order. Returns the new number of each old one (SLAB_NONE if it was free), which the caller must
+ * free(), or NULL if nothing has changed. */
 uint32_t *slab_compact(slab *s);
 
 /* slab_save() writes slab_image_size() bytes. slab_load() needs a slab with the same stride. */
@@ -73,7 +70,7 @@ static inline uint32_t slab_take(slab *s)
         slot = s->used++;
     }
     s->live++;
-    s->generations[slot]++;
+    s->taken[slot / 64] |= UINT64_C(1) << slot % 64;
     return slot;
 }
 
@@ -82,7 +79,7 @@ static inline void slab_give(slab *s, uint32_t slot)
     if (UNLIKELY(!slab_is_live(s, slot))) {
         slab_refuse();
     }
-    s->generations[slot]++;
+    s->taken[slot / 64] ^= UINT64_C(1) << slot % 64;
     s->live--;
     __builtin_memcpy(slab_at(s, slot), &s->free_head, sizeof s->free_head);
     s->free_head = slot;

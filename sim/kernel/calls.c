@@ -110,7 +110,7 @@ static void call_handle(world *w, const component_call *call, const void *arg)
                     call->node, NOBODY, call->op, call->cause, arg, call->size, REASON_NONE);
     if (call->is_request) {
         handler_begin(w, c, call->node, call->component, ON_REQUEST, arg, call->size);
-        w->stack[call->component].algorithm->on_request(&w->view->self, call->op, arg, call->size);
+        w->handler.info->algorithm->on_request(&w->view->self, call->op, arg, call->size);
         handler_end(w);
     } else {
         indicate(w, c, call, arg);

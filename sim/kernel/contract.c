@@ -1,5 +1,5 @@
 /* Implements include/dasim.h: the functions that a handler can call. */
-#include "kernel/internal.h"
+#include "kernel/send.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -216,7 +216,7 @@ static bool has_whole_values(dasim_node *self, body_form *form, size_t size)
 
 static bool can_send(dasim_node *self, uint32_t type, const void *body, size_t size)
 {
-    const component_info *l = &handler_of(self)->world->stack[handler_of(self)->component];
+    const component_info *l = handler_of(self)->info;
     if (UNLIKELY(type >= l->message_count)) {
         return misuse_number(self, "it sent message type", type, ".messages",
                              l->algorithm->messages, l->message_count);
@@ -234,7 +234,7 @@ static bool can_send(dasim_node *self, uint32_t type, const void *body, size_t s
 static ALWAYS_INLINE bool is_usual_message(const world *w, uint32_t type, const void *body,
                                            size_t size)
 {
-    const component_info *l = &w->stack[w->handler.component];
+    const component_info *l = w->handler.info;
     if (UNLIKELY(type >= l->message_count)) {
         return false;
     }
@@ -329,7 +329,7 @@ static uint32_t api_ring_node(dasim_node *self, uint64_t position)
 
 static bool is_timer(dasim_node *self, uint32_t timer)
 {
-    const component_info *l = &handler_of(self)->world->stack[handler_of(self)->component];
+    const component_info *l = handler_of(self)->info;
     return LIKELY(timer < l->timer_count) || misuse_number(self, "it used timer", timer, ".timers",
                                                            l->algorithm->timers, l->timer_count);
 }
@@ -372,7 +372,7 @@ static uint64_t api_random(dasim_node *self, uint64_t bound)
 {
     handler *h = enter(self);
     uint64_t subject = (uint64_t)h->component << 32 | h->node;
-    return choose(h->world, PURPOSE_NODE, subject, draws_of(h->world, h->core)[h->component]++,
+    return choose(running, PURPOSE_NODE, subject, draws_of(running, h->core)[h->component]++,
                   bound);
 }
 
@@ -437,7 +437,7 @@ static void api_request(dasim_node *self, uint32_t service, uint32_t op, const v
                         size_t size)
 {
     handler *h = enter(self);
-    const component_info *l = &h->world->stack[h->component];
+    const component_info *l = h->info;
     if (UNLIKELY(h->crashes)) { /* the node does not reach this line */
         return;
     }

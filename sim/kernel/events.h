@@ -28,10 +28,14 @@ static inline void *event_body(const world *w, uint32_t slot)
 /* Private to event_new(): gives the event its body and its place in the queue. */
 void event_complete(world *w, uint32_t slot, int64_t at, const void *body, uint64_t n);
 
-/* Adds a pending event with a body of head->size bytes, and returns its slot. `n` distinguishes
- * events of the same source for the tie draw (shuffle_ties). */
-static ALWAYS_INLINE uint32_t event_new(world *w, int64_t at, const event *head, const void *body,
-                                        uint64_t n)
+/* True if a new event with a body of this size needs nothing but a copy and a place in the queue. */
+static ALWAYS_INLINE bool event_is_usual(const world *w, uint32_t size)
+{
+    return size <= SHORT_COPY_MAX && w->events.live < w->events_max && !w->config.shuffle_ties;
+}
+
+/* Copies the head of an event to a new slot, and returns the slot. */
+static ALWAYS_INLINE uint32_t event_store(world *w, const event *head)
 {
     uint32_t slot = slab_take(&w->events);
     event *e = event_at(w, slot);
@@ -45,11 +49,19 @@ static ALWAYS_INLINE uint32_t event_new(world *w, int64_t at, const event *head,
     e->type = head->type;
     e->kind = head->kind;
     e->component = head->component;
-    if (UNLIKELY(head->size > SHORT_COPY_MAX || w->events.live > w->events_max ||
-                 w->config.shuffle_ties)) {
+    return slot;
+}
+
+/* Adds a pending event with a body of head->size bytes, and returns its slot. `n` distinguishes
+ * events of the same source for the tie draw (shuffle_ties). */
+static ALWAYS_INLINE uint32_t event_new(world *w, int64_t at, const event *head, const void *body,
+                                        uint64_t n)
+{
+    uint32_t slot = event_store(w, head);
+    if (UNLIKELY(!event_is_usual(w, head->size))) {
         event_complete(w, slot, at, body, n);
     } else {
-        short_copy(e + 1, body, head->size);
+        short_copy(event_at(w, slot) + 1, body, head->size);
         queue_push(w->pending, (queue_entry){at, 0, slot});
     }
     return slot;

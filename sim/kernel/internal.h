@@ -191,6 +191,7 @@ typedef struct handler {
     world *world;
     core *core;
     uint32_t node, component;
+    const component_info *info;            /* of the component */
     size_t input_size;                     /* of the body or argument; 0: the module has NULL */
     unsigned char *state_end, *stable_end; /* GUARD_AFTER begins here; stable_end NULL: none */
     /* Before the node crashes; with CRASH_IMMEDIATELY if it does so directly after the last one.
@@ -279,7 +280,6 @@ struct world {
     uint32_t inline_size;
     uint32_t node_count;
     bool keeps_unsynced;  /* see world_keep_unsynced() */
-    bool blocked;         /* there is a cut or partition */
     bool is_large;        /* its nodes do not fit into the fastest caches of a processor */
     bool is_selective;    /* an algorithm does not accept every message at any time */
     bool clock_was_read;  /* by a handler; see steps.h */
@@ -314,6 +314,15 @@ struct world {
     const volatile sig_atomic_t *interrupt;
     record duplicates[STACK_MAX]; /* see world_first_duplicate() */
 
+    union {
+        struct {
+            bool blocked;           /* there is a cut or partition */
+            bool intercepted;       /* a driver sees messages before they are sent */
+            bool has_link_features; /* see rules_summarise() */
+            bool has_topology;      /* `neighbours` is not NULL */
+        };
+        uint32_t links_are_special; /* any of these: more than the latency can matter */
+    };
     quality_rule *qualities; /* see link_rules.c */
     uint32_t quality_count, quality_capacity;
     map quality_index; /* pattern -> index of its rule */
@@ -337,7 +346,6 @@ struct world {
     bool watched;       /* an observer or driver receives records */
     bool shows_to_more; /* than observers, see publish.c */
     bool has_foreign;   /* a module is foreign: see foreign.c */
-    bool intercepted;   /* a driver sees messages before they are sent */
 
     waiting_call *calls; /* ring buffer; empty between events */
     uint32_t call_first, call_count, call_capacity;
@@ -592,7 +600,7 @@ static ALWAYS_INLINE void handler_begin(world *w, core *c, uint32_t node, uint32
                                         module_function function, const void *input, size_t size)
 {
     handler *h = &w->handler;
-    const component_info *l = &w->stack[component];
+    const component_info *l = h->info = &w->stack[component];
     unsigned char *state = (unsigned char *)c + l->state_offset;
     unsigned char *state_end = state + l->state_size, *stable_end = NULL;
     dasim_node *self = memcpy(&w->view->self, &l->self, sizeof *self);
@@ -701,13 +709,13 @@ uint32_t link_features(const link_quality *quality);
 /* The rule for a link, if there is more than the one for all links. */
 const quality_rule *rule_of(const world *w, uint32_t from, uint32_t to);
 void rules_init(world *w);
+/* After each change of the rules: notes whether links differ, or have more than a latency. */
+void rules_summarise(world *w);
 void rules_free(world *w);
 /* Sets all keys that are faults to zero, for all links. A loss of 100% stays: it is a cut. */
 void rules_without_faults(world *w);
 void rules_reserve(world *w, uint32_t count); /* room for so many rules */
 void links_changed(world *w, uint32_t from, uint32_t to, record_reason reason); /* emits LINKS */
-/* The handler that runs sends a message: emits SEND, and LOST or a pending event. */
-void link_send(world *w, uint32_t to, uint32_t type, const void *body, uint32_t size);
 /* The component whose handler runs has sent a message to a node that it cannot reach: this ends the
  * run if it assumes that every message arrives. */
 void handler_needs_link(world *w, uint32_t to);

@@ -43,8 +43,14 @@ void rules_reserve(world *w, uint32_t count)
     w->quality_capacity = count * 2;
 }
 
+void rules_summarise(world *w)
+{
+    w->has_link_features = w->quality_count > 1 || w->qualities->features != 0;
+}
+
 static void update_index(world *w)
 {
+    rules_summarise(w);
     map_clear(&w->quality_index);
     for (uint32_t i = 1; i < w->quality_count; i++) {
         const quality_rule *rule = &w->qualities[i];

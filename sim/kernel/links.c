@@ -10,7 +10,7 @@
  * before, so links need no memory for them. A pair_state exists only for pairs whose links must
  * remember something (FIFO, bursts), from the first message of the pair on.
  */
-#include "kernel/events.h"
+#include "kernel/send.h"
 
 #include <stddef.h>
 
@@ -260,17 +260,6 @@ static int64_t reordering_delay(const transmission *t)
     return delay > 0 ? delay : 0;
 }
 
-/* The latency of message number `n` of its sender. */
-static ALWAYS_INLINE int64_t draw_latency(world *w, const distribution *time, uint32_t from,
-                                          uint32_t to, uint64_t n)
-{
-    int64_t delay = time->a;
-    if (LIKELY(time->kind != DISTRIBUTION_FIXED)) {
-        delay = distribution_sample(time, choose(w, PURPOSE_DELAY, pair_key(from, to), n, 0));
-    }
-    return delay > 0 ? delay : 0;
-}
-
 static int64_t arrival_time(const transmission *t, int64_t leaves)
 {
     int64_t latency = draw_latency(t->w, &t->rule->quality.delay, t->from, t->to, t->n);
@@ -448,43 +437,21 @@ void link_continue(world *w, const event *head, const void *body)
     event_new(w, at, &next, body, head->number);
 }
 
-static ALWAYS_INLINE bool only_latency_matters(const world *w)
-{
-    return w->quality_count == 1 && w->qualities->features == 0 && !w->blocked && !w->intercepted &&
-           !w->neighbours;
-}
-
-static ALWAYS_INLINE event message_head(const handler *h, uint64_t send, uint32_t to, uint32_t type,
-                                        uint32_t size)
-{
-    return (event){.cause = send,
-                   .node = to,
-                   .peer = h->node,
-                   .size = size,
-                   .type = (uint16_t)type,
-                   .kind = EVENT_MESSAGE,
-                   .component = (uint8_t)h->component};
-}
-
-void link_send(world *w, uint32_t to, uint32_t type, const void *body, uint32_t size)
+void link_send_any(world *w, uint64_t send, uint32_t to, uint32_t type, const void *body,
+                   uint32_t size)
 {
     const handler *h = &w->handler;
-    if (UNLIKELY(w->halted)) {
-        return;
-    }
-    uint64_t send =
-        emit(w, RECORD_SEND, h->component, h->node, to, type, w->cause, body, size, REASON_NONE);
+    const event head = message_head(h, send, to, type, size);
     uint64_t n = h->core->sent;
     int64_t latency = 0;
-    if (LIKELY(to != h->node)) { /* a message to the node itself uses no link and takes no time */
+    if (to != h->node) { /* a message to the node itself uses no link and takes no time */
         h->core->sent++;
-        if (UNLIKELY(!only_latency_matters(w))) {
-            send_with_features(w, message_head(h, send, to, type, size), body, n);
+        if (w->links_are_special) {
+            send_with_features(w, head, body, n);
             return;
         }
         latency = draw_latency(w, &w->qualities->quality.delay, h->node, to, n);
     }
-    const event head = message_head(h, send, to, type, size);
     event_new(w, duration_after(w->g.now, latency), &head, body, n);
 }
 

@@ -28,7 +28,7 @@ static ALWAYS_INLINE void handle_message(world *w, core *c, uint32_t slot)
                          .corrupted = corrupted,
                          .body = e.size > 0 ? body : NULL}; /* not what was there before */
     handler_begin(w, c, e.node, component, ON_MESSAGE, body, e.size);
-    w->stack[component].algorithm->on_message(&w->view->self, &w->view->message);
+    w->handler.info->algorithm->on_message(&w->view->self, &w->view->message);
     handler_end(w);
 }
 
@@ -49,7 +49,7 @@ static void handle_timer(world *w, core *c, uint32_t slot)
     w->cause = emit(w, RECORD_TIMER, e.component, e.node, NOBODY, e.type, timer->cause, NULL, 0,
                     REASON_NONE);
     handler_begin(w, c, e.node, e.component, ON_TIMER, NULL, 0);
-    w->stack[e.component].algorithm->on_timer(&w->view->self, e.type);
+    w->handler.info->algorithm->on_timer(&w->view->self, e.type);
     handler_end(w);
 }
 
@@ -230,31 +230,27 @@ static ALWAYS_INLINE void prefetch_node(const world *w, const event *e)
     }
 }
 
-static ALWAYS_INLINE void prefetch_event(const world *w, uint32_t slot)
-{
-    __builtin_prefetch(event_at(w, slot), 1);
-    __builtin_prefetch(&w->events.generations[slot], 1);
-}
-
 /* The next events are known, so the processor can load their memory in advance. `known`: how many
  * the last call has seen; if none, the queue has just sorted new ones. Returns that number. */
-static ALWAYS_INLINE uint32_t prefetch(const world *w, uint32_t known)
+static ALWAYS_INLINE uint32_t prefetch(world *w, uint32_t known)
 {
     uint32_t count;
     const queue_entry *next = queue_ahead(w->pending, &count);
     if (UNLIKELY(known == 0)) {
         for (uint32_t i = 0; i < count && i < AHEAD_EVENT; i++) {
-            prefetch_event(w, next[i].item);
+            __builtin_prefetch(event_at(w, next[i].item), 1);
         }
         for (uint32_t i = 0; i < count && i < AHEAD_NODE; i++) {
             prefetch_node(w, event_at(w, next[i].item));
         }
     }
     if (count > AHEAD_EVENT) {
-        prefetch_event(w, next[AHEAD_EVENT].item);
+        __builtin_prefetch(event_at(w, next[AHEAD_EVENT].item), 1);
     }
     if (count > AHEAD_NODE) {
-        prefetch_node(w, event_at(w, next[AHEAD_NODE].item));
+        const event *coming = event_at(w, next[AHEAD_NODE].item);
+        prefetch_node(w, coming);
+        w->head.coming_send = coming->cause;
     }
     return count;
 }

@@ -161,6 +161,7 @@ static void build_lists(world *w, const edge_list *list)
     free(all);
     w->neighbour_first = first;
     w->neighbours = constant_new(sorted, neighbours_bytes(w));
+    w->has_topology = true;
     free(sorted);
 }
 

@@ -22,10 +22,19 @@
 
 typedef struct world world;
 
-/* A world begins with this, so that world_worked_until() needs no call for each record. */
+/* A world begins with this, so that observers need no call for each record to read it. */
 typedef struct world_head {
     int64_t worked_until;
+    uint64_t coming_send;
 } world_head;
+
+/* In a world that does not fit into the caches of the processor: the SEND of a message that will
+ * probably arrive a few events later, so that observers can load their data about it in advance.
+ * Otherwise 0. It is only a hint: no result may depend on it. */
+static inline uint64_t world_coming_send(const world *w)
+{
+    return ((const world_head *)(const void *)w)->coming_send;
+}
 
 typedef struct observer {
     void *self;

@@ -144,9 +144,10 @@ static NOINLINE void on_late_receive(metrics *m, const record *r)
     }
 }
 
-static NOINLINE void on_receive(metrics *m, const record *r)
+static NOINLINE void on_receive(metrics *m, const world *w, const record *r)
 {
     int64_t sent_at;
+    recent_prefetch(&m->in_flight, world_coming_send(w));
     if (!is_counted(m, r)) {
         return;
     }
@@ -513,12 +514,12 @@ static NOINLINE void on_other(metrics *m, const record *r)
     }
 }
 
-static ALWAYS_INLINE void count_record(metrics *m, const record *r)
+static ALWAYS_INLINE void count_record(metrics *m, const world *w, const record *r)
 {
     if (r->kind == RECORD_SEND) {
         on_send(m, r);
     } else if (r->kind == RECORD_RECEIVE) {
-        on_receive(m, r);
+        on_receive(m, w, r);
     } else {
         on_other(m, r);
     }
@@ -539,7 +540,7 @@ static NOINLINE void count_with_checks(metrics *m, const world *w, const record 
     if (m->service_records & RECORDS(r->kind)) {
         on_service(m, r);
     }
-    count_record(m, r);
+    count_record(m, w, r);
 }
 
 static void on_record(void *self, const world *w, const record *r)
@@ -550,7 +551,7 @@ static void on_record(void *self, const world *w, const record *r)
                  m->first_counted == 0 || (m->service_records & RECORDS(r->kind)))) {
         count_with_checks(m, w, r);
     } else {
-        count_record(m, r);
+        count_record(m, w, r);
     }
 }
 

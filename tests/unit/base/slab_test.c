@@ -62,21 +62,6 @@ Test (slab, indices_begin_with_0_and_a_returned_slot_is_taken_next) {
     slab_clear(&s);
 }
 
-Test (slab, each_use_of_a_slot_has_another_generation) {
-    slab s;
-    slab_init(&s, 16);
-    uint32_t slot = slab_take(&s), last = s.generations[slot];
-    for (uint32_t i = 0; i < 1000; i++) {
-        cr_assert_eq(last & 1, 1);
-        slab_give(&s, slot);
-        cr_assert_eq(s.generations[slot], last + 1);
-        cr_assert_eq(slab_take(&s), slot);
-        cr_assert_eq(s.generations[slot], last + 2);
-        last += 2;
-    }
-    slab_clear(&s);
-}
-
 Test (slab, slots_are_aligned_to_16_bytes_or_to_cache_lines) {
     for (size_t size = 0; size <= 200; size++) {
         slab s;
@@ -103,7 +88,7 @@ Test (slab, a_cleared_slab_begins_with_slot_0_again) {
 
 /* --------------------------------------------------------------------------------- compaction */
 
-Test (slab, compaction_keeps_content_generations_and_order) {
+Test (slab, compaction_keeps_content_and_order) {
     enum { SLOTS = 10000 };
     slab s;
     slab_init(&s, 16);
@@ -113,7 +98,7 @@ Test (slab, compaction_keeps_content_generations_and_order) {
     for (uint32_t i = 0; i < SLOTS; i++) {
         if (i % 10 != 3) {
             slab_give(&s, i);
-        } else if (i % 20 == 3) { /* a later generation */
+        } else if (i % 20 == 3) { /* used again */
             slab_give(&s, i);
             write_at(&s, slab_take(&s), i);
         }
@@ -130,10 +115,10 @@ Test (slab, compaction_keeps_content_generations_and_order) {
         cr_assert_eq(moved[i], next);
         cr_assert(slab_is_live(&s, next));
         cr_assert_eq(read_at(&s, next), i);
-        cr_assert_eq(s.generations[next], i % 20 == 3 ? 3 : 1);
         next++;
     }
     cr_expect_eq(s.live, next);
+    cr_expect_eq(s.taken[next / 64] >> next % 64, 0);
     cr_expect_eq(slab_take(&s), next);
     free(moved);
     slab_clear(&s);
@@ -191,7 +176,7 @@ Test (slab, a_restored_slab_behaves_like_the_original) {
     void *image = image_of(&s);
     slab_load(&other, image, slab_image_size(&s));
     for (uint32_t i = 0; i < 500; i++) {
-        cr_assert_eq(other.generations[i], s.generations[i]);
+        cr_assert_eq(slab_is_live(&other, i), slab_is_live(&s, i));
         cr_assert(!slab_is_live(&s, i) ||
                   memcmp(slab_at(&s, i), slab_at(&other, i), s.stride) == 0);
     }
