@@ -3,6 +3,8 @@
  * nodes, from messages in flight and from callers. A row with several references never changes. Row
  * 0 is that of a node that knows no event.
  *
+ * As long as a row has only one word, a message carries the word itself instead of a reference.
+ *
  * The bits of closed events stay in the rows and are ignored. If no bit is free, they are removed
  * from all rows, and if few bits were free then, the rows become longer.
  *
@@ -34,9 +36,10 @@ struct causality {
     uint32_t *references; /* by row; of a free row: the next free row */
     uint32_t used, capacity, free_head;
     uint32_t *own;   /* by node: its row */
-    recent messages; /* record of a SEND -> row */
+    recent messages; /* record of a SEND -> row, or its only word */
     uint64_t *lost;  /* ring of records of kind SEND */
     uint64_t lost_count;
+    uint64_t expected; /* see causality_prefetch() */
 };
 
 static uint64_t *row(const causality *c, uint32_t index)
@@ -132,14 +135,10 @@ typedef struct row_difference {
     uint64_t only_ours, only_theirs;
 } row_difference;
 
-/* It has no branch that the processor would have to guess. Rows that are longer than a word have an
- * even number of words. */
+/* It has no branch that the processor would have to guess. The rows have an even number of words. */
 static ALWAYS_INLINE row_difference compare_rows(const causality *c, const uint64_t *ours,
                                                  const uint64_t *theirs)
 {
-    if (c->words == 1) {
-        return (row_difference){*ours & ~*theirs & *c->open, *theirs & ~*ours & *c->open};
-    }
     word_pair only_ours = {0}, only_theirs = {0};
     for (uint32_t i = 0; i < c->words; i += 2) {
         word_pair own = pair_at(ours + i),
@@ -166,7 +165,7 @@ static NOINLINE void join_rows(causality *c, uint32_t node, uint32_t received)
 
 /* The node also knows what the sender of the message knew. The message no longer refers to its
  * row. */
-static ALWAYS_INLINE void learn(causality *c, uint32_t node, uint32_t received)
+static NOINLINE void learn_row(causality *c, uint32_t node, uint32_t received)
 {
     uint32_t own = c->own[node];
     row_difference news = {0, 0};
@@ -183,29 +182,54 @@ static ALWAYS_INLINE void learn(causality *c, uint32_t node, uint32_t received)
     }
 }
 
+static NOINLINE void learn_word_in_copy(causality *c, uint32_t node, uint64_t received)
+{
+    uint32_t index = received & *c->open & ~c->rows[c->own[node]] ? row_to_change(c, node) : NONE;
+    if (index != NONE) {
+        c->rows[index] |= received;
+    }
+}
+
+/* `carried`: from `messages`. */
+static ALWAYS_INLINE void learn(causality *c, uint32_t node, int64_t carried)
+{
+    if (c->words > 1) {
+        learn_row(c, node, (uint32_t)carried);
+    } else if (c->references[c->own[node]] > 1) {
+        learn_word_in_copy(c, node, (uint64_t)carried);
+    } else {
+        c->rows[c->own[node]] |= (uint64_t)carried;
+    }
+}
+
 static void on_send(causality *c, const record *r)
 {
     uint32_t index = c->own[r->node];
-    if (index != 0) {
+    if (index == 0) {
+        return;
+    }
+    if (c->words == 1) {
+        recent_put(&c->messages, r->number, (int64_t)c->rows[index]);
+    } else {
         c->references[index]++;
         recent_put(&c->messages, r->number, index);
     }
 }
 
-/* The message has been in flight for long, or it has no row. */
+/* The message has been in flight for long, or it carries nothing. */
 static NOINLINE void on_late_receive(causality *c, const record *r)
 {
-    int64_t index;
-    if (recent_take(&c->messages, r->cause, &index)) {
-        learn(c, r->node, (uint32_t)index);
+    int64_t carried;
+    if (recent_take(&c->messages, r->cause, &carried)) {
+        learn(c, r->node, carried);
     }
 }
 
-static NOINLINE void on_receive(causality *c, const record *r)
+static void on_receive(causality *c, const record *r)
 {
-    int64_t index;
-    if (recent_take_from_slot(&c->messages, r->cause, &index)) {
-        learn(c, r->node, (uint32_t)index);
+    int64_t carried;
+    if (recent_take_from_slot(&c->messages, r->cause, &carried)) {
+        learn(c, r->node, carried);
     } else {
         on_late_receive(c, r);
     }
@@ -213,9 +237,9 @@ static NOINLINE void on_receive(causality *c, const record *r)
 
 static void forget(causality *c, uint64_t message)
 {
-    int64_t index;
-    if (recent_take(&c->messages, message, &index)) {
-        row_drop(c, (uint32_t)index);
+    int64_t carried;
+    if (recent_take(&c->messages, message, &carried) && c->words > 1) {
+        row_drop(c, (uint32_t)carried);
     }
 }
 
@@ -260,6 +284,23 @@ void causality_free(causality *c)
     }
 }
 
+/* The row of a message can be loaded only when its slot has arrived: at the next call. */
+void causality_prefetch(causality *c, uint64_t send)
+{
+    if (c->is_full) {
+        return;
+    }
+    const recent_entry *slot = recent_slot(&c->messages, c->expected);
+    if (c->words > 1 && slot->key != 0) {
+        uint32_t index = (uint32_t)slot->value;
+        __builtin_prefetch(&c->references[index], 1);
+        __builtin_prefetch(row(c, index));
+        __builtin_prefetch(row(c, index) + c->words - 1);
+    }
+    recent_prefetch(&c->messages, send);
+    c->expected = send;
+}
+
 void causality_record(causality *c, const record *r)
 {
     if (c->is_full || r->node == r->peer) {
@@ -287,10 +328,18 @@ static void set_bit(uint64_t *bits, uint32_t event, bool value)
     bits[event / WORD] = value ? bits[event / WORD] | bit : bits[event / WORD] & ~bit;
 }
 
+static void keep_open(void *context, int64_t *word)
+{
+    *word &= (int64_t) * ((const causality *)context)->open;
+}
+
 /* Removes closed events from all rows. Returns the number of words that then have a free bit. */
 static uint32_t free_closed(causality *c)
 {
     uint32_t found = 0;
+    if (c->words == 1) {
+        recent_change_all(&c->messages, keep_open, c);
+    }
     for (uint32_t i = 0; i < c->used; i++) {
         for (uint32_t k = 0; k < c->words; k++) {
             row(c, i)[k] &= c->open[k];
@@ -312,9 +361,39 @@ static uint64_t *lengthen(const uint64_t *from, uint32_t rows, uint32_t words, s
     return to;
 }
 
+static void count_message(void *count, int64_t *word)
+{
+    (void)word;
+    ++*(uint64_t *)count;
+}
+
+static void replace_by_row(void *context, int64_t *word)
+{
+    causality *c = context;
+    uint32_t index = row_new(c);
+    c->rows[index] = (uint64_t)*word;
+    *word = index;
+}
+
+/* Each message in flight gets a row instead of its word. */
+static void give_rows_to_messages(causality *c)
+{
+    uint64_t needed = c->used;
+    recent_change_all(&c->messages, count_message, &needed);
+    while (!c->is_full && c->capacity < needed) {
+        grow(c);
+    }
+    if (!c->is_full) {
+        recent_change_all(&c->messages, replace_by_row, c);
+    }
+}
+
 static void widen(causality *c)
 {
-    if (!fits(c, c->capacity, (uint64_t)c->words * 2)) {
+    if (c->words == 1) {
+        give_rows_to_messages(c);
+    }
+    if (c->is_full || !fits(c, c->capacity, (uint64_t)c->words * 2)) {
         return;
     }
     uint64_t *old[] = {c->rows, c->taken, c->open};

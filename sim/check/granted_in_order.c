@@ -13,6 +13,8 @@
 #include "check/lock_history.h"
 #include "check/safety.h"
 
+#include "base/hints.h"
+
 #include <string.h>
 
 static const size_t memory_max = (size_t)256 << 20;
@@ -184,11 +186,23 @@ static bool on_client(ordering *self, const record *r, finding *v)
     return false;
 }
 
+static NOINLINE void on_message_of_large_world(const ordering *self, const world *w,
+                                               const record *r)
+{
+    if (r->kind == RECORD_RECEIVE) {
+        causality_prefetch(self->past, world_coming_send(w));
+    }
+    if (r->component == self->component) {
+        causality_record(self->past, r);
+    }
+}
+
 static void on_message(void *state, const world *w, const record *r)
 {
-    (void)w;
     const ordering *self = state;
-    if (r->component == self->component) {
+    if (UNLIKELY(world_coming_send(w) > 0)) {
+        on_message_of_large_world(self, w, r);
+    } else if (r->component == self->component) {
         causality_record(self->past, r);
     }
 }
