@@ -136,11 +136,12 @@ typedef struct dasim_config {
 } dasim_config;
 
 /* The type of a field. BOOL: one byte, 0 or 1. NODE: a uint32_t, an ID or DASIM_NO_NODE. TIME: an
- * int64_t, ns on the clock of the node. */
+ * int64_t, ns on the clock of the node. STAMP: a TIME that serves as an ID, such as the number of a
+ * session; it is shown as a number. */
 typedef enum dasim_type {
     /* clang-format off */
     DASIM_BOOL, DASIM_U8, DASIM_U16, DASIM_U32, DASIM_U64, DASIM_I32, DASIM_I64, DASIM_NODE,
-    DASIM_TIME, DASIM_TYPES
+    DASIM_TIME, DASIM_STAMP, DASIM_TYPES
     /* clang-format on */
 } dasim_type;
 

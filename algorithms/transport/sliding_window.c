@@ -42,12 +42,11 @@ typedef struct segment {
 
 enum { HEAD = offsetof(segment, frame) };
 
-/* Session numbers come from the clock, so they are declared as times. */
 static const dasim_field segment_fields[] = {
     {"number", DASIM_U64, offsetof(segment, number),
      .help = "number of the frame; ACK: of the next expected frame"},
-    {"from", DASIM_TIME, offsetof(segment, from), .help = "session number of the sender"},
-    {"to", DASIM_TIME, offsetof(segment, to),
+    {"from", DASIM_STAMP, offsetof(segment, from), .help = "session number of the sender"},
+    {"to", DASIM_STAMP, offsetof(segment, to),
      .help = "session number of the receiver; 0: not known yet"},
     {0},
 };
@@ -123,8 +122,8 @@ typedef struct stable {
 static const dasim_field state_fields[] = {
     {"to", DASIM_U32, offsetof(state, to), .help = "frames that are not acknowledged"},
     {"from", DASIM_U32, offsetof(state, from), .help = "frames that arrived too early"},
-    {"session", DASIM_TIME, PEER_FIELD(mine), .help = "session number of this node"},
-    {"its", DASIM_TIME, PEER_FIELD(its),
+    {"session", DASIM_STAMP, PEER_FIELD(mine), .help = "session number of this node"},
+    {"its", DASIM_STAMP, PEER_FIELD(its),
      .help = "session number of the other node; 0: not known yet"},
     {"oldest", DASIM_U64, PEER_FIELD(oldest), .help = "first frame that is not acknowledged"},
     {"end", DASIM_U64, PEER_FIELD(end), .help = "number of frames to the node so far"},
@@ -137,7 +136,7 @@ static const dasim_field state_fields[] = {
 };
 
 static const dasim_field stable_fields[] = {
-    {"session", DASIM_TIME, offsetof(stable, session), .help = "the latest number that was used"},
+    {"session", DASIM_STAMP, offsetof(stable, session), .help = "the latest number that was used"},
     {0},
 };
 

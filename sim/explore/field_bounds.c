@@ -17,7 +17,7 @@ static bool add_fields(GArray *bounds, const world_config *config, field_bound b
     const dasim_field *fields = fields_of(config, &b);
     bool found = false;
     for (; fields && fields[b.field].name; b.field++) {
-        if (fields[b.field].type == DASIM_TIME) {
+        if (field_is_from_clock(&fields[b.field])) {
             continue; /* the search moves times */
         }
         g_ptr_array_add(names, (gpointer)(uintptr_t)fields[b.field].name);

@@ -42,7 +42,7 @@ static uint64_t different_fields(const exploration *x, const search_message *m, 
         const record o = record_of(x, other);
         bool is_same_type = other->component == m->component && other->type == m->type;
         for (uint32_t k = 0; is_same_type && k < FIELDS_MAX && fields[k].name; k++) {
-            bool is_time = fields[k].type == DASIM_TIME; /* they are shifted in a search */
+            bool is_time = field_is_from_clock(&fields[k]); /* they are shifted in a search */
             different |= (uint64_t)(!is_time && !are_equal(x, r, &o, k)) << k;
         }
     }

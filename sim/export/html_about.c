@@ -32,9 +32,9 @@ static const char *const column_names[COLUMNS] = {
 };
 
 static const char *const type_names[DASIM_TYPES] = {
-    [DASIM_BOOL] = "bool", [DASIM_U8] = "int",    [DASIM_U16] = "int",
-    [DASIM_U32] = "int",   [DASIM_U64] = "u64",   [DASIM_I32] = "int",
-    [DASIM_I64] = "int",   [DASIM_NODE] = "node", [DASIM_TIME] = "time",
+    [DASIM_BOOL] = "bool", [DASIM_U8] = "int",    [DASIM_U16] = "int", [DASIM_U32] = "int",
+    [DASIM_U64] = "u64",   [DASIM_I32] = "int",   [DASIM_I64] = "int", [DASIM_NODE] = "node",
+    [DASIM_TIME] = "time", [DASIM_STAMP] = "int",
 };
 
 /* The words of the page for units of parameters. */

@@ -3,12 +3,17 @@
 
 static const uint32_t type_sizes[DASIM_TYPES] = {
     [DASIM_BOOL] = 1, [DASIM_U8] = 1,  [DASIM_U16] = 2,  [DASIM_U32] = 4,  [DASIM_U64] = 8,
-    [DASIM_I32] = 4,  [DASIM_I64] = 8, [DASIM_NODE] = 4, [DASIM_TIME] = 8,
+    [DASIM_I32] = 4,  [DASIM_I64] = 8, [DASIM_NODE] = 4, [DASIM_TIME] = 8, [DASIM_STAMP] = 8,
 };
 
 uint32_t field_type_size(dasim_type type)
 {
     return type_sizes[type];
+}
+
+bool field_is_from_clock(const dasim_field *field)
+{
+    return field->type == DASIM_TIME || field->type == DASIM_STAMP;
 }
 
 static uint32_t stride_of(const dasim_field *field)

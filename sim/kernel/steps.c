@@ -296,7 +296,7 @@ static void shift_fields(const world *w, const dasim_field *fields, void *block,
 {
     uint32_t nodes = w->node_count, resources = w->config.resources;
     for (uint32_t i = 0; fields && fields[i].name; i++) {
-        if (fields[i].type != DASIM_TIME) {
+        if (!field_is_from_clock(&fields[i])) {
             continue;
         }
         uint32_t offset = field_offset(fields, i, nodes, resources);
@@ -336,7 +336,7 @@ void steps_forget_times(const world *w, const dasim_field *fields, void *body, u
     uint32_t nodes = w->node_count, resources = w->config.resources;
     for (uint32_t i = 0; fields && fields[i].name; i++) {
         uint32_t offset = field_offset(fields, i, nodes, resources);
-        uint32_t count = fields[i].type == DASIM_TIME
+        uint32_t count = field_is_from_clock(&fields[i])
                              ? field_present(body, size, fields, i, nodes, resources)
                              : 0;
         for (uint32_t k = 0; k < count; k++) {

@@ -311,6 +311,7 @@ bool world_has_states(const world *w);
 /* Declared fields of a message body, a state or a stable storage. field_value() returns value
  * number `index` of the field that begins at `offset`. */
 int64_t field_value(const void *block, const dasim_field *field, uint32_t offset, uint32_t index);
+bool field_is_from_clock(const dasim_field *field); /* DASIM_TIME or DASIM_STAMP */
 uint32_t field_count(const dasim_field *field, uint32_t nodes, uint32_t resources);
 /* The number of values of fields[index] that a block of `size` bytes contains and that are in use:
  * see `used` in dasim.h. A message can be shorter than its fields. */

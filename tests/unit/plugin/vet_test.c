@@ -290,7 +290,7 @@ Test (vet, fields_end_within_their_message) {
     REFUSED("field clock of REQUEST ends at byte 17, but REQUEST has 16 bytes",
             p.body[0].offset = 9);
     REFUSED("field pair of REQUEST ends at byte 18, but REQUEST has 16 bytes", p.body[1].count = 3);
-    REFUSED("field clock of REQUEST has the unknown type 9", p.body[0].type = DASIM_TYPES);
+    REFUSED("field clock of REQUEST has the unknown type 10", p.body[0].type = DASIM_TYPES);
     REFUSED("field clock of REQUEST has the stride 7, but each value needs 8 bytes",
             p.body[0].stride = 7);
     REFUSED("field clock of REQUEST has 16777217 values, but the maximum is 16777216",
