@@ -4,6 +4,8 @@
 #include <unistd.h>
 
 enum { MEMORY_MAX = 1 << 30 }; /* bytes of a module */
+/* Linkers write a few dozen. Each look at a symbol searches both lists. */
+enum { SEGMENTS_MAX = 64, DYNAMICS_MAX = 256 };
 
 static bool fits(uint64_t offset, uint64_t size, uint64_t whole)
 {
@@ -103,7 +105,7 @@ static bool find_segments(elf_file *e)
     const ElfW(Ehdr) *h = (const void *)e->bytes;
     uint64_t end = 0;
     if (!fits(0, sizeof *h, e->size) || h->e_phentsize != sizeof *e->segments ||
-        h->e_phoff % _Alignof(ElfW(Phdr)) != 0 ||
+        h->e_phnum > SEGMENTS_MAX || h->e_phoff % _Alignof(ElfW(Phdr)) != 0 ||
         !fits(h->e_phoff, (uint64_t)h->e_phnum * h->e_phentsize, e->size)) {
         return false;
     }
@@ -133,7 +135,7 @@ static bool find_dynamics(elf_file *e)
             find(e, s->p_vaddr, &rest);
         }
     }
-    for (uint64_t i = 0; e->dynamics && i < rest / sizeof *e->dynamics; i++) {
+    for (uint64_t i = 0; e->dynamics && i < rest / sizeof *e->dynamics && i < DYNAMICS_MAX; i++) {
         if (e->dynamics[i].d_tag == DT_NULL) {
             return true;
         }
@@ -200,7 +202,10 @@ static bool count_symbols(elf_file *e)
         return false;
     }
     e->symbol_count = gnu ? count_by_gnu_table(e, gnu) : count;
-    return e->symbol_count > 0;
+    /* A damaged table can count billions of symbols, which the file does not contain. */
+    return e->symbol_count > 0 &&
+           elf_at(e, elf_value(e, DT_SYMTAB), (uint64_t)e->symbol_count * sizeof(ElfW(Sym)),
+                  _Alignof(ElfW(Sym)));
 }
 
 const ElfW(Sym) * elf_symbol(const elf_file *e, uint64_t i)

@@ -45,7 +45,8 @@ enum { DT_RELRSZ = 35, DT_RELR = 36 };
 typedef struct report {
     const char *file;
     GError **error;
-    bool is_foreign; /* the description says so, see is_foreign() */
+    bool is_foreign;     /* the description says so, see is_foreign() */
+    uint64_t foreign_at; /* the address of that flag */
 } report;
 
 static bool refuse(const report *r, const char *format, ...) G_GNUC_PRINTF(2, 3);
@@ -306,10 +307,12 @@ static bool inspect_foreign_calls(const report *r, const elf_file *e)
     return good;
 }
 
-/* The dynamic linker writes an address of the module to `place`. */
-static bool is_pointer(const elf_file *e, uint64_t place, uint64_t address)
+/* The dynamic linker writes an address of the module to `place`. It must not change the flag that
+ * has decided which rules apply to this module. */
+static bool is_pointer(const report *r, const elf_file *e, uint64_t place, uint64_t address)
 {
-    return elf_is_loaded(e, place, sizeof(uintptr_t), PF_W) && elf_is_loaded(e, address, 0, 0);
+    return r->foreign_at - place >= sizeof(uintptr_t) &&
+           elf_is_loaded(e, place, sizeof(uintptr_t), PF_W) && elf_is_loaded(e, address, 0, 0);
 }
 
 static bool inspect_relocation(const report *r, const elf_file *e, const ElfW(Rela) * relocation)
@@ -333,7 +336,7 @@ static bool inspect_relocation(const report *r, const elf_file *e, const ElfW(Re
         const ElfW(Sym) *symbol = elf_symbol(e, index);
         address = symbol->st_shndx == SHN_UNDEF ? place : symbol->st_value + address;
     }
-    return is_pointer(e, place, address) || refuse_damage(r);
+    return is_pointer(r, e, place, address) || refuse_damage(r);
 }
 
 static bool inspect_relocations(const report *r, const elf_file *e, int64_t table, int64_t bytes)
@@ -351,10 +354,10 @@ static bool inspect_relocations(const report *r, const elf_file *e, int64_t tabl
     return true;
 }
 
-static bool is_packed_pointer(const elf_file *e, uint64_t place)
+static bool is_packed_pointer(const report *r, const elf_file *e, uint64_t place)
 {
     const uint64_t *address = elf_at(e, place, sizeof *address, sizeof *address);
-    return address && is_pointer(e, place, *address);
+    return address && is_pointer(r, e, place, *address);
 }
 
 /* Some linkers pack relative relocations: an even word is the place of a pointer; the bits of an
@@ -367,9 +370,9 @@ static bool inspect_packed(const report *r, const elf_file *e)
         return refuse_damage(r);
     }
     for (uint64_t i = 0; i < size / sizeof *words; i++) {
-        bool is_place = (words[i] & 1) == 0, good = !is_place || is_packed_pointer(e, words[i]);
+        bool is_place = (words[i] & 1) == 0, good = !is_place || is_packed_pointer(r, e, words[i]);
         for (uint64_t bit = 1; bit < 64 && !is_place; bit++) {
-            good &= !(words[i] >> bit & 1) || is_packed_pointer(e, next + (bit - 1) * 8);
+            good &= !(words[i] >> bit & 1) || is_packed_pointer(r, e, next + (bit - 1) * 8);
         }
         if (!good) {
             return refuse_damage(r);
@@ -379,13 +382,14 @@ static bool inspect_packed(const report *r, const elf_file *e)
     return true;
 }
 
-/* Does the description of the algorithm say that its module is foreign? */
+/* Does the description of the algorithm say that its module is foreign? In a damaged file, the flag
+ * can be any byte. */
 static bool is_foreign(const elf_file *e)
 {
     const dasim_algorithm *a =
         elf_at(e, elf_find(e, "dasim_module"), sizeof *a, _Alignof(dasim_algorithm));
     return a && a->magic == DASIM_MAGIC && a->abi == DASIM_ABI && a->size == sizeof *a &&
-           a->foreign;
+           *(const unsigned char *)&a->foreign != 0;
 }
 
 /* If a module was linked without our flags, it has variables and code of the compiler. So the
@@ -398,6 +402,7 @@ bool inspect_module(const char *file, const void *bytes, size_t size, GError **e
         return refuse_damage(&r);
     }
     r.is_foreign = is_foreign(&e);
+    r.foreign_at = elf_find(&e, "dasim_module") + offsetof(dasim_algorithm, foreign);
     return inspect_end(&r, &e) && inspect_foreign_calls(&r, &e) && inspect_symbols(&r, &e, false) &&
            inspect_entries(&r, &e) && inspect_memory(&r, &e) && inspect_symbols(&r, &e, true) &&
            inspect_relocations(&r, &e, DT_RELA, DT_RELASZ) &&

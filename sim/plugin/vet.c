@@ -47,11 +47,21 @@ static bool refuse(const report *r, const char *format, ...)
     return false;
 }
 
+static bool refuse_damage(const report *r)
+{
+    return refuse(r, "the description of the algorithm is damaged; build the module again");
+}
+
 /* Compilers align everything that a description contains. */
 static bool vet_place(const report *r, const void *place, size_t alignment)
 {
-    return (uintptr_t)place % alignment == 0 ||
-           refuse(r, "the description of the algorithm is damaged; build the module again");
+    return (uintptr_t)place % alignment == 0 || refuse_damage(r);
+}
+
+/* A bool with another byte than 0 or 1 can be true in one place and false in another. */
+static bool vet_flag(const report *r, const bool *flag)
+{
+    return *(const unsigned char *)flag <= 1 || refuse_damage(r);
 }
 
 /* ------------------------------------------------------------------------- names and texts */
@@ -344,7 +354,7 @@ static bool vet_messages(const report *r, const char *kind, const dasim_message 
         return false;
     }
     for (; m && m->name; m++) {
-        if (!add_name(r, &list, m->name)) {
+        if (!add_name(r, &list, m->name) || !vet_flag(r, &m->token)) {
             return false;
         }
         if (m->size > BODY_MAX) {
@@ -365,7 +375,7 @@ static bool vet_uses(const report *r, const dasim_algorithm *a)
 {
     name_list services = {.kind = "used service"};
     for (const dasim_use *use = a->uses; use && use->service; use++) {
-        if (!add_name(r, &services, use->service)) {
+        if (!add_name(r, &services, use->service) || !vet_flag(r, &use->optional)) {
             return false;
         }
         if (service_is(use->service, DASIM_APPLICATION)) {
@@ -465,7 +475,7 @@ static bool vet_params(const report *r, const dasim_algorithm *a)
     const dasim_param *all = a->params, *p = all;
     name_list list = {.kind = "parameter"};
     for (; p && p->name; p++) {
-        if (!add_name(r, &list, p->name) || !vet_param(r, p)) {
+        if (!add_name(r, &list, p->name) || !vet_flag(r, &p->timely) || !vet_param(r, p)) {
             return false;
         }
         for (const dasim_use *use = a->uses; use && use->service; use++) {
@@ -578,9 +588,10 @@ bool vet_algorithm(const char *file, const dasim_algorithm *a, const char *name,
 {
     const report r = {file, error};
     return vet_place(&r, a, _Alignof(dasim_algorithm)) && vet_version(&r, a) && vet_places(&r, a) &&
-           vet_identity(&r, a, name) && vet_uses(&r, a) && vet_operations(&r, a, true) &&
-           vet_operations(&r, a, false) && vet_names(&r, "promise", a->promises) &&
-           vet_costs(&r, a->costs) && vet_messages(&r, "message", a->messages) &&
+           vet_flag(&r, &a->foreign) && vet_identity(&r, a, name) && vet_uses(&r, a) &&
+           vet_operations(&r, a, true) && vet_operations(&r, a, false) &&
+           vet_names(&r, "promise", a->promises) && vet_costs(&r, a->costs) &&
+           vet_messages(&r, "message", a->messages) &&
            vet_fields(&r, "state", a->state, UINT32_MAX) &&
            vet_fields(&r, "stable", a->stable, UINT32_MAX) && vet_params(&r, a) &&
            vet_names(&r, "timer", a->timers) && vet_handlers(&r, a) && vet_heap(&r, a);

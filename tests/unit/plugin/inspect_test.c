@@ -1,6 +1,7 @@
 /* Modules that could harm the process that loads them. Each has one change compared with a correct
  * module. tests/rogues contains such modules in C. */
 #include "crafted.h"
+#include "plugin/elf_file.h"
 #include "plugin/plugin.h"
 
 #include <criterion/criterion.h>
@@ -265,6 +266,33 @@ Test (inspect, a_module_that_would_harm_the_dynamic_linker_is_refused_before) {
           {"name", name_elsewhere, damaged, false}, {"hash", symbol_far_away, damaged, false},
           {"points", points_elsewhere, damaged, false},
           {"packed", packed_elsewhere, damaged, false});
+}
+
+/* A hash table of GNU without buckets; its second word is then the number of symbols. */
+static void billions_of_symbols(crafted *m)
+{
+    const uint32_t table[] = {0, UINT32_MAX, 1, 0, 0, 0, 0};
+    size_t at = sizeof m->front - 64;
+    memcpy(m->front + at, table, sizeof table);
+    add_dynamic(m, DT_GNU_HASH, at);
+}
+
+Test (inspect, a_file_must_contain_the_symbols_that_it_counts) {
+    elf_file e;
+    crafted *m = crafted_new("crafted");
+    cr_expect(elf_open(&e, m, CRAFTED_SIZE));
+    billions_of_symbols(m);
+    cr_expect_not(elf_open(&e, m, CRAFTED_SIZE));
+    g_free(m);
+}
+
+static void relocates_foreign(crafted *m)
+{
+    m->relocations[1].r_offset = offsetof(crafted, module.foreign);
+}
+
+Test (inspect, the_dynamic_linker_cannot_make_a_module_foreign) {
+    CHECK({"foreign", relocates_foreign, damaged, false});
 }
 
 Test (inspect, a_damaged_module_is_refused) {

@@ -423,3 +423,12 @@ Test (vet, lists_have_at_most_1024_entries) {
     REFUSED("the list of costs has more than 1024 entries; it must end with {0}",
             p.a.costs = costs);
 }
+
+#define DAMAGED "the description of the algorithm is damaged; build the module again"
+
+Test (vet, a_flag_is_0_or_1) {
+    REFUSED(DAMAGED, memset(&p.a.foreign, 38, 1));
+    REFUSED(DAMAGED, memset(&p.messages[0].token, 2, 1));
+    REFUSED(DAMAGED, memset(&p.uses[0].optional, 2, 1));
+    REFUSED(DAMAGED, memset(&p.params[0].timely, 2, 1));
+}
