@@ -196,7 +196,7 @@ function stepStory(by) {
 }
 
 /* Properties that are violated because something does not happen until the end of the run. */
-const LASTING = ['every_request_granted', 'every_process_ends', 'agreement_on_leader', 'every_access_completed', 'deadlock_detected', 'reliable_delivery', 'uniform_delivery', 'termination'];
+const LASTING = ['every_request_granted', 'every_request_answered', 'every_process_ends', 'agreement_on_leader', 'every_access_completed', 'deadlock_detected', 'reliable_delivery', 'uniform_delivery', 'termination'];
 
 function isSafety(violation) {
     return !LASTING.includes(violation.property) && !(violation.reason ?? '').includes('at the end of the run');

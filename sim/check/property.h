@@ -106,6 +106,7 @@ struct property {
     X(echo_repeats)                                                                                \
     X(every_access_completed)                                                                      \
     X(every_process_ends)                                                                          \
+    X(every_request_answered)                                                                      \
     X(every_request_granted)                                                                       \
     X(every_value_read)                                                                            \
     X(exact_sum)                                                                                   \

@@ -336,6 +336,9 @@ static void code_head(coder *c, native_head *h)
         code_list(c, about->latencies, &about->latency_count, sizeof(int64_t), code_latency);
     c->in.bad |= about->latency_count != 0 &&
                  about->latency_count != (uint64_t)config->nodes * config->nodes;
+    if (c->out ? config->answering > 0 : c->in.at < c->in.end) { /* otherwise it is left out */
+        config->answering = (uint32_t)code_number(c, config->answering, config->stack_size);
+    }
 }
 
 void native_write_head(blob *out, const world *w, const export_about *about)

@@ -189,7 +189,13 @@ typedef struct world_config {
     /* Only observers use these numbers. */
     uint32_t processes; /* clients that are processes */
     uint32_t together;  /* resources that a client acquires for one entry; 0: one */
+    uint32_t answering; /* 1 + the component that request_clients use; 0: there are none */
 } world_config;
+
+/* Calls `see` at least once for each pair of neighbours. The topology is neither full nor random.
+ */
+void topology_each_link(const topology *t, uint32_t nodes,
+                        void (*see)(void *context, uint32_t a, uint32_t b), void *context);
 
 /* Converts a probability from ppb. 10^9 ppb gives 2^64 - 1, which means always. */
 uint64_t probability_of_ppb(int64_t ppb);

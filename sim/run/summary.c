@@ -5,7 +5,6 @@
 #include "run/summary_internal.h"
 
 #include "drive/chaos.h"
-#include "drive/request_clients.h"
 #include "observe/names.h"
 #include "observe/stack_name.h"
 #include "script/external.h"
@@ -354,32 +353,6 @@ static void put_missed_faults(page *p, const run_result *r)
     }
 }
 
-/* Locks and memories have a liveness property that says this; other services often have none. */
-static void put_unanswered(page *p, const scenario *s, const run_result *r)
-{
-    const client_load *load = r->session->load;
-    uint32_t count = 0, first = 0;
-    if (s->workload.make != request_clients_make || r->status != RUN_DONE) {
-        return;
-    }
-    for (uint32_t node = world_nodes(r->world); node-- > 0;) {
-        if (load->waits(load, r->world, node)) {
-            count++;
-            first = node;
-        }
-    }
-    if (count == 0) {
-        return;
-    }
-    put_label(p, "requests");
-    put(p, YELLOW, "not answered");
-    g_string_append_printf(p->text, ": the client of node %" PRIu32, first);
-    if (count > 1) {
-        g_string_append_printf(p->text, " and %" PRIu32 " more", count - 1);
-    }
-    g_string_append(p->text, count > 1 ? " still wait\n" : " still waits\n");
-}
-
 static void put_end(page *p, const scenario *s, const run_result *r)
 {
     char words[33];
@@ -393,7 +366,6 @@ static void put_end(page *p, const scenario *s, const run_result *r)
                                r->faults == 1 ? "" : "s");
     }
     g_string_append(p->text, r->no_events_left ? "; no events are left\n" : "\n");
-    put_unanswered(p, s, r);
     put_missed_faults(p, r);
     put_assumptions(p, s, r);
     if (expects_nothing(r->verdicts)) {

@@ -3,6 +3,7 @@
 #include "script/script.h"
 
 #include "drive/lock_clients.h"
+#include "drive/request_clients.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -130,6 +131,10 @@ void workload_read(const reader *r, scenario *out)
     h->check(r->L, h, out);
     out->workload = h->plan;
     out->world.together = h->plan.together;
+    request_service used;
+    if (h->plan.make == request_clients_make && request_service_find(&out->world, &used)) {
+        out->world.answering = used.component + 1;
+    }
     lua_pop(r->L, 1);
 }
 

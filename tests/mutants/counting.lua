@@ -9,7 +9,7 @@ local echo = algorithm {
   answers = { ECHO = "ECHO_OK" },
   state = { last = 0 },
   on_request = { ECHO = function(me, m)
-    if bug ~= "deaf" or m.value < 20 then
+    if (bug ~= "deaf" or m.value < 20) and (bug ~= "mute" or me.id ~= 2) then
       local value = m.value
       if bug == "late" then value = me.last end
       me:indicate("ECHO_OK", { value = value })
@@ -268,7 +268,11 @@ local algorithms = {
   echo_repeats = echo, unique_ids = ids, every_value_read = set, exact_sum = counter,
   atomic_register = register, read_committed = transactions, serializable = transactions,
   strictly_serializable = transactions, polls_in_order = streams,
+  every_request_answered = echo,
 }
+
+local expect = { every_request_answered = bug == "deaf" and "violated" or "holds" }
+expect[property_name] = param("verdict", "holds")
 
 return scenario {
   nodes = 4, run = algorithms[property_name] {},
@@ -276,5 +280,5 @@ return scenario {
   workload = request_clients {
     think = exponential("20ms"), requests = 15, reads = "20%", negative = true,
   },
-  expect = { [property_name] = param("verdict", "holds") },
+  expect = expect,
 }

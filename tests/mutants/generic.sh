@@ -51,6 +51,7 @@ snapshot "money from after the snapshot, taken for money in flight" violated \
 # Services of Maelstrom: echoes, sets, transactions, ...
 judged=counting.lua
 generic echo_repeats deaf late
+generic every_request_answered deaf mute
 generic unique_ids forgets collides
 generic atomic_register stale blind
 generic polls_in_order forgets repeats

@@ -380,10 +380,10 @@ Test (summary, a_repeated_fault_happens_if_one_repetition_does) {
     "return scenario { nodes = 3, run = a {}, workload = request_clients { requests = 1 } }"
 
 Test (summary, clients_that_never_get_an_answer_are_named) {
-    summary_has(IDS("2"), "not answered: the client of node 2 still waits\n");
-    summary_has(IDS("0"), "not answered: the client of node 0 and 2 more still wait\n");
+    summary_has(IDS("2"), "node 2 has been waiting for an answer to GENERATE since 0");
+    summary_has(IDS("0"), "; 2 more requests have no");
     summary_has(IDS("0"), "unique_ids");
-    summary_has(IDS("3"), " events\n  digest");
+    summary_has(IDS("3"), "every_request_answered  holds         as expected");
 }
 
 Test (summary, gdb_is_not_suggested_for_an_algorithm_in_lua) {

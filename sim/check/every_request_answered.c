@@ -1,0 +1,118 @@
+/*
+ * Every live client of request_clients gets its answer. No algorithm has to promise this.
+ *
+ * A client has one request at a time, and takes the first indication that answers a request of that
+ * kind. So only the oldest request of each kind matters on a node. A crash ends the requests of its
+ * node. Records do not show who makes a request, so those of request() to the same component count,
+ * too, if they have an answer. The violation begins as in every_request_granted.c.
+ */
+#include "check/setbacks.h"
+
+#include "base/service.h"
+
+typedef struct pending_request {
+    uint64_t record; /* 0: there is none */
+    int64_t since;
+} pending_request;
+
+typedef struct answers {
+    const dasim_algorithm *algorithm;
+    uint32_t component, nodes;
+    uint32_t kinds;           /* requests that the algorithm declares */
+    pending_request *pending; /* [node][kind] */
+    setbacks *setbacks;
+} answers;
+
+static bool applies(const world_config *config)
+{
+    return config->answering > 0;
+}
+
+static void *make(const property *p, const world *w)
+{
+    (void)p;
+    answers *self = g_new0(answers, 1);
+    self->component = world_config_of(w)->answering - 1;
+    self->algorithm = world_config_of(w)->stack[self->component].algorithm;
+    self->nodes = world_nodes(w);
+    while (self->algorithm->requests && self->algorithm->requests[self->kinds].name) {
+        self->kinds++;
+    }
+    self->pending = g_new0(pending_request, (gsize)self->nodes * self->kinds);
+    self->setbacks = setbacks_new(w, NULL);
+    return self;
+}
+
+static void on_record(void *state, const world *w, const record *r)
+{
+    (void)w;
+    answers *self = state;
+    bool is_call = r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION;
+    setbacks_record(self->setbacks, r);
+    if (r->kind != RECORD_CRASH && !(is_call && r->component == self->component)) {
+        return;
+    }
+    for (uint32_t kind = 0; kind < self->kinds; kind++) {
+        pending_request *request = &self->pending[(gsize)r->node * self->kinds + kind];
+        uint32_t op = DASIM_OWN + kind;
+        if (r->kind == RECORD_CRASH) {
+            request->record = 0;
+        } else if (r->kind == RECORD_REQUEST && r->type == op && request->record == 0) {
+            *request = (pending_request){r->number, r->at};
+        } else if (r->kind == RECORD_INDICATION && request->record > 0 &&
+                   operation_completes(self->algorithm, r->type, op)) {
+            setbacks_served(self->setbacks, request->record);
+            request->record = 0;
+        }
+    }
+}
+
+static void judge(void *state, const world *w, run_end end, finding *result)
+{
+    const answers *self = state;
+    gsize first = 0;
+    uint32_t count = 0;
+    for (gsize i = 0; i < (gsize)self->nodes * self->kinds; i++) {
+        uint64_t issued = self->pending[i].record;
+        if (issued > 0 && operation_answers(self->algorithm, DASIM_OWN + i % self->kinds) > 0) {
+            first = count++ == 0 || issued < self->pending[first].record ? i : first;
+        }
+    }
+    *result = (finding){.verdict = VERDICT_HOLDS};
+    if (count == 0) {
+        return;
+    }
+    pending_request oldest = self->pending[first];
+    uint32_t node = (uint32_t)(first / self->kinds);
+    GString *reason = g_string_new(NULL);
+    g_string_printf(reason, "node %" PRIu32 " has been waiting for an answer to %s since %s", node,
+                    self->algorithm->requests[first % self->kinds].name,
+                    duration_format(oldest.since).text);
+    if (count > 1) {
+        g_string_append_printf(reason, "; %" PRIu32 " more %s no answer", count - 1,
+                               count > 2 ? "requests have" : "request has");
+    }
+    setbacks_find(self->setbacks, w, node, &oldest.record, &oldest.since, reason);
+    *result = finding_at_end(end, oldest.record, oldest.since, reason);
+}
+
+static void destroy(void *state)
+{
+    answers *self = state;
+    g_free(self->pending);
+    setbacks_free(self->setbacks);
+    g_free(self);
+}
+
+const property every_request_answered = {
+    .name = "every_request_answered",
+    .statement = "after faults stop, every live client of request_clients gets its answer",
+    .reference = CACHIN "section 4.2, termination",
+    .liveness = true,
+    .applies = applies,
+    .make = make,
+    .on_record = on_record,
+    .records = SETBACK_RECORDS | RECORDS(RECORD_INDICATION),
+    .judge = judge,
+    .destroy = destroy,
+};
