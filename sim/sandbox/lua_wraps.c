@@ -7,6 +7,8 @@
  * others charge for work that the interpreter does within one instruction. They cannot raise an
  * error, because Lua is not always in a consistent state there; the next instruction raises it.
  *
+ * New keys of tables are checked here, too. That may raise an error, as Lua does for the key nil.
+ *
  * The structures repeat lobject.h of Lua 5.4.
  */
 #include "sandbox/lua_wraps.h"
@@ -33,7 +35,9 @@ typedef struct lua_value {
 } lua_value;
 
 #define TYPE_FLOAT (LUA_TNUMBER | 1 << 4)
-#define EVENT_MODE 3 /* TM_MODE in ltm.h */
+#define TYPE_USERDATA (LUA_TUSERDATA | 1 << 6)
+#define EVENT_MODE 3  /* TM_MODE in ltm.h */
+#define EVENT_EQUAL 5 /* TM_EQ */
 
 static void spend(uint64_t units)
 {
@@ -174,11 +178,31 @@ static void count_colliding_keys(struct lua_table *table, const table_node *befo
     sandbox_running->colliding_keys += crowded;
 }
 
+typedef struct lua_userdata {
+    void *next;
+    unsigned char type, marked;
+    unsigned short value_count;
+    size_t size;
+    struct lua_table *metatable;
+} lua_userdata;
+
+/* A table finds a userdata only by its address, so it would not find one that is equal by __eq. */
+static void check_key(lua_State *lua, const struct lua_value *key)
+{
+    if (key->type != TYPE_USERDATA || !sandbox_running)
+        return;
+    struct lua_table *events = ((const lua_userdata *)key->as.pointer)->metatable;
+    if (events && luaT_gettm(events, EVENT_EQUAL, sandbox_running->equal_name))
+        luaG_runerror(lua, "a value with a unit, or a list or record of an algorithm, cannot be "
+                           "the key of a table; write t[tostring(value)]");
+}
+
 /* t[key] = value for a new key, and rawset(t, key, value). */
 void __wrap_luaH_finishset(lua_State *lua, struct lua_table *table, const struct lua_value *key,
                            const struct lua_value *slot, struct lua_value *value)
 {
     const table_node *before = table->nodes;
+    check_key(lua, key);
     luaH_finishset(lua, table, key, slot, value);
     count_colliding_keys(table, before, key);
 }
@@ -187,6 +211,7 @@ void __wrap_luaH_set(lua_State *lua, struct lua_table *table, const struct lua_v
                      struct lua_value *value)
 {
     const table_node *before = table->nodes;
+    check_key(lua, key);
     luaH_set(lua, table, key, value);
     count_colliding_keys(table, before, key);
 }

@@ -39,5 +39,6 @@ void __wrap_luaH_set(lua_State *lua, struct lua_table *table, const struct lua_v
 void luaH_set(lua_State *lua, struct lua_table *table, const struct lua_value *key,
               struct lua_value *value);
 const struct lua_value *luaH_get(struct lua_table *table, const struct lua_value *key);
+void luaG_runerror(lua_State *lua, const char *format, ...);
 
 #endif

@@ -316,6 +316,9 @@ sandbox *sandbox_new_bare(void)
     g_assert(s->lua);
     s->running = s->lua;
     lua_atpanic(s->lua, on_panic);
+    lua_pushliteral(s->lua, "__eq");
+    s->equal_name = (struct lua_string *)(uintptr_t)lua_topointer(s->lua, -1);
+    lua_pop(s->lua, 1);
     *(sandbox **)lua_getextraspace(s->lua) = s;
     return s;
 }

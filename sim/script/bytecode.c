@@ -16,11 +16,12 @@ enum opcode {
     OP_SELF = 20,
     OP_MMBIN = 46, /* follows an operation, for values that are no numbers */
     OP_MMBINK = 48,
-    OP_JMP = 56,
+    OP_JMP = 56, /* the tests follow, up to OP_TEST */
     OP_EQK = 60,
     OP_EQI = 61,
     OP_TEST = 66,
     OP_CALL = 68,
+    OP_CLOSURE = 79,
     OP_EXTRAARG = 82 /* belongs to the instruction before it */
 };
 
@@ -44,7 +45,7 @@ typedef struct input {
 typedef struct text {
     const char *bytes; /* not terminated */
     size_t size;
-    bool is_nil; /* a constant that is nil */
+    bool is_nil, is_number; /* of a constant */
 } text;
 
 /* A local variable, while the instructions from `first` to `end` - 1 run. */
@@ -108,6 +109,7 @@ static text *take_constants(input *in, size_t *count)
             constants[i] = take_string(in);
         } else if (type == TYPE_INTEGER || type == TYPE_FLOAT) {
             take(in, 8);
+            constants[i].is_number = true;
         }
     }
     return constants;
@@ -180,14 +182,20 @@ static void report_name(const input *in, fact f, text name, text other, text obj
 }
 
 /* The variables that are in use have the first registers, in their order. */
-static text local_in(const body *b, uint32_t wanted, size_t at)
+static const local *find_local(const body *b, uint32_t wanted, size_t at)
 {
     for (size_t i = 0; i < b->local_count && b->locals[i].first <= at; i++) {
         if (at < b->locals[i].end && wanted-- == 0) {
-            return b->locals[i].name;
+            return &b->locals[i];
         }
     }
-    return (text){.size = 0};
+    return NULL;
+}
+
+static text local_in(const body *b, uint32_t wanted, size_t at)
+{
+    const local *found = find_local(b, wanted, at);
+    return found ? found->name : (text){.size = 0};
 }
 
 static uint32_t instruction(const body *b, size_t n)
@@ -229,8 +237,39 @@ static bool chooses_value(const body *b, size_t test, uint32_t value)
     return found;
 }
 
+/* Is it certain that the variable in this register never gets another value? */
+static bool keeps_value(const body *b, const local *held, uint32_t value)
+{
+    for (size_t n = held->first; n < held->end; n++) {
+        uint32_t i = instruction(b, n), operation = i & 0x7F;
+        bool only_reads = (operation >= OP_JMP && operation <= OP_TEST) ||
+                          (operation >= OP_MMBIN && operation <= OP_MMBINK);
+        if (operation == OP_CLOSURE || ((i >> 7 & 0xFF) == value && !only_reads)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The global function or method whose result is in this register at instruction n, if it was called
+ * without arguments. */
+static text origin_of(const body *b, size_t n, uint32_t value)
+{
+    const local *held = find_local(b, value, n);
+    size_t after = held ? held->first : n;
+    uint32_t load = after > 1 ? instruction(b, after - 2) : 0;
+    bool is_result = ((load & 0x7F) == OP_SELF || (load & 0x7F) == OP_GETTABUP) &&
+                     (load >> 7 & 0xFF) == value && load >> 24 < b->constant_count &&
+                     (instruction(b, after - 1) & 0x7FFF) == (value << 7 | OP_CALL);
+    /* In `x and 0 or now()`, a jump leaves the call out. */
+    is_result &= after < 3 || (instruction(b, after - 3) & 0x7F) != OP_JMP ||
+                 jump_target(b, after - 3) != after;
+    return is_result && (held == NULL || keeps_value(b, held, value)) ? b->constants[load >> 24]
+                                                                      : (text){.size = 0};
+}
+
 /* Instruction number n uses the value in `value` as a condition or compares it. It counts if the
- * instruction before it has put a field there. */
+ * instruction before it has put a field there, or if the value is the result of a call. */
 static void read_comparison(const input *in, const body *b, size_t n, uint32_t value, compared with,
                             text other)
 {
@@ -240,6 +279,9 @@ static void read_comparison(const input *in, const body *b, size_t n, uint32_t v
         const fact f = {.kind = FACT_COMPARES, .line = b->lines[n], .with = with};
         report_name(in, f, b->constants[before >> 24], other,
                     local_in(b, before >> 16 & 0xFF, n - 1));
+    } else if (with == COMPARED_NUMBER || with == COMPARED_TEXT) {
+        const fact f = {.kind = FACT_COMPARES_RESULT, .line = b->lines[n], .with = with};
+        report_name(in, f, origin_of(b, n, value), other, (text){.size = 0});
     }
 }
 
@@ -287,6 +329,8 @@ static void read_code(const input *in, const body *code, const variable *variabl
                 read_comparison(in, code, n, a,
                                 code->constants[b].bytes ? COMPARED_TEXT : COMPARED_NIL,
                                 code->constants[b]);
+            } else if (b < code->constant_count && code->constants[b].is_number) {
+                read_comparison(in, code, n, a, COMPARED_NUMBER, none);
             }
             break;
         case OP_SELF:

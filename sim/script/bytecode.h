@@ -13,8 +13,10 @@ typedef enum fact_kind {
     FACT_SETS_GLOBAL,  /* assigns the global variable `name` */
     FACT_READS_GLOBAL, /* reads it */
     FACT_COMPARES, /* compares a field called `name` with a constant, or uses it as a condition */
-    FACT_CALLS_METHOD, /* calls the method `name` of `object` */
-    FACT_DISCARDS      /* calls the global function `name`, and does not use its result */
+    FACT_COMPARES_RESULT, /* the same for the result of `name`, a global function or a method that
+                           * is called without arguments */
+    FACT_CALLS_METHOD,    /* calls the method `name` of `object` */
+    FACT_DISCARDS         /* calls the global function `name`, and does not use its result */
 } fact_kind;
 
 typedef enum compared {

@@ -187,7 +187,7 @@ static void on_fact(void *context, const fact *f)
         }
         return;
     }
-    if (f->kind == FACT_DISCARDS) {
+    if (f->kind == FACT_DISCARDS || f->kind == FACT_COMPARES_RESULT) {
         return;
     }
     if (f->kind == FACT_CALLS_METHOD) {

@@ -3,6 +3,7 @@
  *
  *   crash(3)                alone it does nothing: the result of the function is an action
  *   if e.at == "21ms" then  a time is never equal to a text, or to a number
+ *   if p:now() == 0 then    the same
  *   { a = 1, a = 2 }        the first value is lost
  */
 #include "script/bytecode.h"
@@ -25,6 +26,36 @@ static bool is_duration(const char *text)
     return quantity_parse(text, &q, &unit) == UNITS_FINE && q.dimension == DIMENSION_DURATION;
 }
 
+/* Is the compared value one of the times of dasim? A field or function of the scenario's own can
+ * have the same name, and be a number. */
+static bool is_time(const source *text, const fact *f)
+{
+    static const char *const fields[] = {"at", "local_time", NULL};
+    static const char *const functions[] = {"now", "clock", NULL};
+    if (f->kind == FACT_COMPARES_RESULT) {
+        return g_strv_contains(functions, f->name) && !source_defines(text, f->name);
+    }
+    return f->kind == FACT_COMPARES && g_strv_contains(fields, f->name) &&
+           (f->with == COMPARED_TEXT || !source_assigns(text, f->name));
+}
+
+static void check_time_comparison(lua_State *L, const fact *f)
+{
+    const char *call = f->kind == FACT_COMPARES_RESULT ? "()" : "";
+    if (f->with == COMPARED_TEXT && is_duration(f->text)) {
+        fail_at(L, f->line,
+                "`%s%s` is a time, so it is never equal to the text \"%s\"; write a number and a "
+                "unit, for example 21 * ms",
+                f->name, call, f->text);
+    }
+    if (f->with == COMPARED_NUMBER) {
+        fail_at(L, f->line,
+                "`%s%s` is a time, so it is never equal to a number; write a number and a unit, "
+                "for example 0 * ms",
+                f->name, call);
+    }
+}
+
 static void on_fact(void *context, const fact *f)
 {
     lua_State *L = context;
@@ -40,20 +71,8 @@ static void on_fact(void *context, const fact *f)
             "%s() alone does nothing, because its result is a fault; put it into faults = { ... }",
             f->name);
     }
-    if (f->kind == FACT_COMPARES && f->with == COMPARED_TEXT && strcmp(f->name, "at") == 0 &&
-        is_duration(f->text)) {
-        fail_at(
-            L, f->line,
-            "`at` is a time, so it is never equal to the text \"%s\"; write a number and a unit, "
-            "for example 21 * ms",
-            f->text);
-    }
-    /* A field `at` of the scenario's own can be a number. */
-    if (f->kind == FACT_COMPARES && f->with == COMPARED_NUMBER && strcmp(f->name, "at") == 0 &&
-        !source_assigns(&script_of(L)->text, "at")) {
-        fail_at(L, f->line,
-                "`at` is a time, so it is never equal to a number; write a number and a unit, for "
-                "example 0 * ms");
+    if (is_time(&script_of(L)->text, f)) {
+        check_time_comparison(L, f);
     }
 }
 

@@ -256,6 +256,22 @@ bool source_assigns(const source *s, const char *name)
     return false;
 }
 
+bool source_defines(const source *s, const char *name)
+{
+    token t, last = {0}, second_last = {0};
+    bool in_head = false; /* between `function` and its parameters */
+    for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
+        if (is(s, &t, "function") ? is(s, &second_last, name) && is(s, &last, "=")
+                                  : in_head && is(s, &t, name)) {
+            return true;
+        }
+        in_head = is(s, &t, "function") || (in_head && !is(s, &t, "("));
+        second_last = last;
+        last = t;
+    }
+    return false;
+}
+
 /* One pass, so that deep tables need no more time than flat ones. */
 size_t source_repeated_key(const source *s, size_t *first, size_t *second)
 {
