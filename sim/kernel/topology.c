@@ -60,11 +60,14 @@ static void add_random(world *w, edge_list *list, uint64_t probability)
     }
 }
 
+static uint32_t node_at(const topology *t, uint32_t position)
+{
+    return t->ring ? t->ring[position] : position;
+}
+
 uint32_t ring_node(const world *w, uint64_t position)
 {
-    const uint32_t *ring = w->config.network.shape.ring;
-    uint32_t index = (uint32_t)(position % w->node_count);
-    return ring ? ring[index] : index;
+    return node_at(&w->config.network.shape, (uint32_t)(position % w->node_count));
 }
 
 uint32_t ring_position(const world *w, uint32_t node)
@@ -83,13 +86,13 @@ static void index_ring(world *w)
     }
 }
 
-static void fill(world *w, edge_list *list)
+/* Adds nothing for a random graph, whose links depend on the seed. */
+static void fill(const topology *t, edge_list *list)
 {
-    const topology *t = &w->config.network.shape;
     uint32_t n = list->nodes;
     for (uint32_t i = 1; i < n; i++) {
         if (t->kind == TOPOLOGY_RING) {
-            add(list, ring_node(w, i - 1), ring_node(w, i));
+            add(list, node_at(t, i - 1), node_at(t, i));
         } else if (t->kind == TOPOLOGY_LINE) {
             add(list, i - 1, i);
         } else if (t->kind == TOPOLOGY_STAR) {
@@ -99,15 +102,24 @@ static void fill(world *w, edge_list *list)
         }
     }
     if (t->kind == TOPOLOGY_RING && n > 2) {
-        add(list, ring_node(w, n - 1), ring_node(w, 0));
+        add(list, node_at(t, n - 1), node_at(t, 0));
     } else if (t->kind == TOPOLOGY_GRID || t->kind == TOPOLOGY_TORUS) {
         add_grid(list, t->a, t->kind == TOPOLOGY_TORUS);
-    } else if (t->kind == TOPOLOGY_RANDOM) {
-        add_random(w, list, t->probability);
     }
     for (uint32_t i = 0; t->kind == TOPOLOGY_EDGES && i < t->edge_count; i++) {
         add(list, t->edges[i][0], t->edges[i][1]);
     }
+}
+
+void topology_each_link(const topology *t, uint32_t nodes,
+                        void (*see)(void *context, uint32_t a, uint32_t b), void *context)
+{
+    edge_list list = {.nodes = nodes};
+    fill(t, &list);
+    for (uint64_t i = 0; i < list.count; i++) {
+        see(context, list.edges[i][0], list.edges[i][1]);
+    }
+    free(list.edges);
 }
 
 /* Returns first[]: the list of node i begins at first[i + 1] and ends at first[i + 2]. */
@@ -179,7 +191,10 @@ const char *topology_build(world *w)
     }
     index_ring(w);
     edge_list list = {.nodes = w->node_count};
-    fill(w, &list);
+    fill(t, &list);
+    if (t->kind == TOPOLOGY_RANDOM) {
+        add_random(w, &list, t->probability);
+    }
     if (list.count > UINT32_MAX / 2) {
         free(list.edges);
         return "topology: more than 2^31 links";

@@ -2,6 +2,8 @@
  * differ. The kernel has the table of keys (link_keys). */
 #include "script/script.h"
 
+#include "base/map.h"
+
 #include <lauxlib.h>
 #include <string.h>
 
@@ -165,6 +167,48 @@ static uint32_t end_of_link(lua_State *L, const link_handle *h, const target_pla
     return end->target.number;
 }
 
+static uint64_t pair_of(uint32_t a, uint32_t b)
+{
+    return (uint64_t)MIN(a, b) << 32 | MAX(a, b);
+}
+
+static void mark_link(void *links, uint32_t a, uint32_t b)
+{
+    *(bool *)map_at(links, pair_of(a, b)) = true;
+}
+
+/* A loop can describe all pairs of nodes, whatever the topology is. So only a line that describes
+ * no link at all is a mistake. `lines`: of the rules. */
+static void check_rules(lua_State *L, const world_config *config, const int *lines)
+{
+    const network_config *network = &config->network;
+    topology_kind kind = network->shape.kind;
+    if (network->rule_count == 0 || kind == TOPOLOGY_FULL || kind == TOPOLOGY_RANDOM) {
+        return;
+    }
+    map links, used_lines;
+    map_init(&links, sizeof(uint64_t));
+    map_init(&used_lines, sizeof(uint64_t));
+    topology_each_link(&network->shape, config->nodes, mark_link, &links);
+    for (uint32_t i = 0; i < network->rule_count; i++) {
+        uint32_t from = network->rules[i].from, to = network->rules[i].to;
+        *(bool *)map_at(&used_lines, (uint32_t)lines[i]) |=
+            from == NOBODY || to == NOBODY || *(bool *)map_at(&links, pair_of(from, to));
+    }
+    uint32_t first = 0;
+    while (first < network->rule_count && *(bool *)map_at(&used_lines, (uint32_t)lines[first])) {
+        first++;
+    }
+    map_clear(&links);
+    map_clear(&used_lines);
+    if (first < network->rule_count) {
+        fail_at(L, lines[first],
+                "link(): the topology has no link from node %u to node %u; name two neighbours, or "
+                "choose another topology",
+                network->rules[first].from, network->rules[first].to);
+    }
+}
+
 static void rules_read(const reader *r, scenario *out)
 {
     network_config *network = &out->world.network;
@@ -173,6 +217,7 @@ static void rules_read(const reader *r, scenario *out)
         fail_at(r->L, r->line, "links has %zu entries, but the maximum is 100000", count);
     }
     link_rule *rules = script_allocate(r->L, (count * 2 + 1) * sizeof *rules);
+    int *lines = script_allocate(r->L, (count * 2 + 1) * sizeof *lines);
     network->rules = rules;
     location p;
     for (size_t i = 0; i < count && reader_entry(r, i + 1, &p); i++) {
@@ -184,12 +229,14 @@ static void rules_read(const reader *r, scenario *out)
         uint32_t to = end_of_link(r->L, h, &h->to);
         link_quality q = network->usual;
         link_quality_merge(&q, h->mask, &h->quality);
+        lines[network->rule_count] = lines[network->rule_count + 1] = h->head.line;
         rules[network->rule_count++] = (link_rule){from, to, q};
         if (h->both) {
             rules[network->rule_count++] = (link_rule){to, from, q};
         }
         lua_pop(r->L, 1);
     }
+    check_rules(r->L, &out->world, lines);
 }
 
 void links_read(const reader *r, scenario *out)
