@@ -2,9 +2,11 @@
  * Broadcasts: which messages do the nodes deliver, and in which order?
  *
  * BROADCAST sends a value to all nodes, and each DELIVER hands it over on one node. A replicated
- * log is such a broadcast, too: APPEND and APPLIED. Values identify messages, so each should be
- * broadcast only once. If not, only the first time counts for the order, and an algorithm may take
- * the others for repetitions; but all nodes must deliver the value equally often.
+ * log is such a broadcast, too: APPEND and APPLIED. Values identify messages. If a value is
+ * broadcast again, an algorithm may leave this repetition out, but all nodes must deliver the value
+ * equally often, and a repetition that is delivered must be in order. If several nodes broadcast a
+ * value, a delivery does not show its sender: for fifo_order and causal_order, only the first
+ * delivery counts, and it is in order if it can be that of any of these broadcasts.
  *
  * The state is not flat: there can be any number of messages.
  */
@@ -25,14 +27,18 @@ static const operation_names of_broadcasts = {requests, indications, .is_per_nod
 typedef struct message {
     int64_t value, at;
     uint64_t record; /* of its first operation */
-    uint64_t times;  /* that it was broadcast; 0: it was only delivered */
-    uint32_t sender; /* of the first time */
+    uint32_t first;  /* index of the first message with this value; a repetition has another one */
+    uint32_t sender;
     uint32_t number; /* among the messages of its sender, from 1 */
+
+    /* Only of the first message with a value. */
+    bool is_shared; /* several nodes have broadcast it */
+    uint64_t times; /* that it was broadcast; 0: it was only delivered */
 } message;
 
-/* How often a node has delivered a message. */
+/* How often a node has delivered a value. A repetition has only a place. */
 typedef struct delivery {
-    uint32_t place;       /* among the first deliveries of the node, from 1; 0: never */
+    uint32_t place;       /* in `delivered`, from 1; 0: never */
     uint32_t incarnation; /* of the latest delivery */
     uint64_t times;       /* in that incarnation */
     uint64_t total;       /* in all incarnations */
@@ -41,15 +47,18 @@ typedef struct delivery {
 typedef struct broadcasts {
     operation_reader reader;
     uint32_t nodes;
-    map known;          /* value -> index in `messages` + 1 */
-    GArray *messages;   /* message */
-    map deliveries;     /* message and node -> delivery */
-    GArray **delivered; /* [node]: indices of its messages, in the order of the first deliveries */
+    map known;        /* value -> index in `messages` + 1 */
+    GArray *messages; /* message */
+    map repetitions;  /* first message and n -> index of the n-th broadcast of its value, n > 1 */
+    map by_number;    /* sender and number -> index */
+    map deliveries;   /* message and node -> delivery */
+    GArray *
+        *delivered; /* [node]: indices of its messages, in the order of delivery; each only once */
     uint32_t *sent, *incarnation; /* [node] */
     bool *up;                     /* [node] */
 
     /* For the orders. A message needs the first counts[sender] messages of each sender. */
-    uint32_t *counts; /* [node][sender]: messages that the node has delivered */
+    uint32_t *counts; /* [node][sender]: messages that the node has delivered or left out */
     GArray *needs;    /* uint32_t, `nodes` for each message */
     uint32_t *latest; /* [a][b]: of the messages that both have delivered, the latest place at b */
 
@@ -63,6 +72,8 @@ static void start(void *state, const world *w)
     operations_find(world_config_of(w), &of_broadcasts, &self->reader);
     self->nodes = nodes;
     map_init(&self->known, sizeof(uint64_t));
+    map_init(&self->repetitions, sizeof(uint64_t));
+    map_init(&self->by_number, sizeof(uint64_t));
     map_init(&self->deliveries, sizeof(delivery));
     self->messages = g_array_new(FALSE, FALSE, sizeof(message));
     self->needs = g_array_new(FALSE, FALSE, sizeof(uint32_t));
@@ -81,6 +92,8 @@ static void clear(void *state)
 {
     broadcasts *self = state;
     map_clear(&self->known);
+    map_clear(&self->repetitions);
+    map_clear(&self->by_number);
     map_clear(&self->deliveries);
     g_array_free(self->messages, TRUE);
     g_array_free(self->needs, TRUE);
@@ -105,28 +118,61 @@ static delivery *delivery_of(broadcasts *self, uint32_t index, uint32_t node)
     return map_at(&self->deliveries, (uint64_t)index * self->nodes + node);
 }
 
-/* The index of the message with this value; adds it if it is new. */
+static uint64_t *index_at(map *indices, uint32_t owner, uint64_t number)
+{
+    return map_at(indices, (uint64_t)owner << 32 | number);
+}
+
+/* The index of the n-th broadcast of the value of this message, from 1. */
+static uint32_t nth_broadcast(broadcasts *self, uint32_t first, uint64_t n)
+{
+    return n == 1 ? first : (uint32_t)*index_at(&self->repetitions, first, n);
+}
+
+/* Returns its index. */
+static uint32_t add_message(broadcasts *self, const record *r, int64_t value, uint32_t first)
+{
+    message m = {.value = value,
+                 .at = r->at,
+                 .record = r->number,
+                 .first = first,
+                 .sender = NOBODY};
+    g_array_append_val(self->messages, m);
+    g_array_append_vals(self->needs, &self->counts[(gsize)r->node * self->nodes], self->nodes);
+    return self->messages->len - 1;
+}
+
+/* The index of the first message with this value; adds it if it is new. */
 static uint32_t find_message(broadcasts *self, const record *r, int64_t value)
 {
     uint64_t *index = map_at(&self->known, operation_key(value));
     if (*index == 0) {
-        message m = {.value = value, .at = r->at, .record = r->number, .sender = NOBODY};
-        g_array_append_val(self->messages, m);
-        g_array_append_vals(self->needs, &self->counts[(gsize)r->node * self->nodes], self->nodes);
-        *index = self->messages->len;
+        *index = add_message(self, r, value, self->messages->len) + 1;
     }
     return (uint32_t)(*index - 1);
 }
 
 static void on_broadcast(broadcasts *self, const record *r, int64_t value)
 {
-    uint32_t index = find_message(self, r, value);
-    message *m = &g_array_index(self->messages, message, index);
-    if (m->times++ == 0 && m->sender == NOBODY) {
-        m->sender = r->node;
-        m->number = ++self->sent[r->node];
-        g_array_index(self->needs, uint32_t, (gsize)index * self->nodes + r->node) = m->number - 1;
+    uint32_t first = find_message(self, r, value), index = first;
+    message *m = &g_array_index(self->messages, message, first);
+    uint64_t times = ++m->times;
+    if (times > 1) {
+        m->is_shared |= m->sender != r->node;
+        index = add_message(self, r, value, first);
+        *index_at(&self->repetitions, first, times) = index;
+        m = &g_array_index(self->messages, message, index);
     }
+    m->sender = r->node;
+    m->number = ++self->sent[r->node];
+    *index_at(&self->by_number, m->sender, m->number) = index;
+    g_array_index(self->needs, uint32_t, (gsize)index * self->nodes + r->node) = m->number - 1;
+}
+
+static void add_place(broadcasts *self, uint32_t index, uint32_t node)
+{
+    g_array_append_val(self->delivered[node], index);
+    delivery_of(self, index, node)->place = self->delivered[node]->len;
 }
 
 /* Takes the record into the state. Returns true for a delivery, with the index of its message. */
@@ -153,17 +199,18 @@ static bool take(broadcasts *self, const record *r, uint32_t *index)
     d->times++;
     d->total++;
     if (d->place == 0) {
-        g_array_append_val(self->delivered[r->node], *index);
-        d->place = self->delivered[r->node]->len;
+        add_place(self, *index, r->node);
     }
     return true;
 }
 
-/* True if the node delivers the message for the first time. */
-static bool is_first(broadcasts *self, const record *r, uint32_t index)
+/* The node has just delivered this value for the n-th time. Returns n; 0 if this delivery has no
+ * order, because it is a duplicate or may repeat one from before a crash. */
+static uint64_t count_for_order(broadcasts *self, uint32_t index, uint32_t node)
 {
-    const delivery *d = delivery_of(self, index, r->node);
-    return d->place == self->delivered[r->node]->len && d->times == 1;
+    const delivery *d = delivery_of(self, index, node);
+    bool counts = d->total == d->times && d->times <= MAX(message_at(self, index)->times, 1);
+    return counts ? d->times : 0;
 }
 
 static char *sentence(const broadcasts *self, const record *r, uint32_t index, const char *format,
@@ -221,20 +268,62 @@ static bool step_duplication(void *state, const world *w, const record *r, findi
 
 /* ------------------------------------------------------------------------------------- orders */
 
-/* The first message that the node needs before this one, and has not delivered. */
-static const message *find_missing(const broadcasts *self, uint32_t node, uint32_t index,
-                                   bool causal)
+/* The first of the first `count` messages of this sender whose value the node has not delivered. */
+static const message *find_missing_of(broadcasts *self, uint32_t node, uint32_t sender,
+                                      uint32_t count)
 {
-    const uint32_t *needs = &g_array_index(self->needs, uint32_t, (gsize)index * self->nodes);
-    for (guint i = 0; i < self->messages->len; i++) {
-        const message *m = message_at(self, i);
-        if (m->sender != NOBODY && (causal || m->sender == message_at(self, index)->sender) &&
-            m->number <= needs[m->sender] &&
-            m->number > self->counts[(gsize)node * self->nodes + m->sender]) {
+    uint32_t *known = &self->counts[(gsize)node * self->nodes + sender];
+    for (uint32_t number = *known + 1; number <= count; number++) {
+        const message *m = message_at(self, (uint32_t)*index_at(&self->by_number, sender, number));
+        if (delivery_of(self, m->first, node)->place == 0) {
             return m;
         }
+        *known += message_at(self, m->first)->is_shared && number == *known + 1;
     }
     return NULL;
+}
+
+/* A message that the node needs before this one, and has not delivered; NULL: there is none. */
+static const message *find_missing(broadcasts *self, uint32_t node, uint32_t index, bool causal)
+{
+    const uint32_t *needs = &g_array_index(self->needs, uint32_t, (gsize)index * self->nodes);
+    const message *oldest = NULL;
+    for (uint32_t sender = 0; sender < self->nodes; sender++) {
+        if (causal || sender == message_at(self, index)->sender) {
+            const message *m = find_missing_of(self, node, sender, needs[sender]);
+            oldest = m && (oldest == NULL || m < oldest) ? m : oldest;
+        }
+    }
+    return oldest;
+}
+
+/* Several nodes have broadcast this value. Can the node deliver one of these messages now? */
+static bool fits_any(broadcasts *self, uint32_t node, uint32_t first, bool causal)
+{
+    for (uint64_t n = 1; n <= message_at(self, first)->times; n++) {
+        uint32_t index = nth_broadcast(self, first, n);
+        if (find_missing(self, node, index, causal) == NULL) {
+            const message *m = message_at(self, index);
+            find_missing_of(self, node, m->sender, m->number); /* counts it */
+            return true;
+        }
+    }
+    return false;
+}
+
+/* One node has broadcast this value, and a node delivers it for the n-th time. Replaces *index by
+ * that of the first broadcast which no later message has overtaken; false if there is none. */
+static bool find_not_overtaken(broadcasts *self, const uint32_t *counts, uint64_t n,
+                               uint32_t *index)
+{
+    for (const uint32_t first = *index; n <= message_at(self, first)->times; n++) {
+        *index = nth_broadcast(self, first, n);
+        const message *m = message_at(self, *index);
+        if (m->number > counts[m->sender]) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Until the first violation, each node delivers the messages of a sender in their order, so counts
@@ -242,25 +331,33 @@ static const message *find_missing(const broadcasts *self, uint32_t node, uint32
 static bool step_order(broadcasts *self, const record *r, bool causal, finding *v)
 {
     uint32_t index;
-    if (!take(self, r, &index) || !is_first(self, r, index) ||
-        message_at(self, index)->sender == NOBODY) {
+    if (!take(self, r, &index) || message_at(self, index)->sender == NOBODY) {
         return false;
     }
-    const message *m = message_at(self, index);
     uint32_t *counts = &self->counts[(gsize)r->node * self->nodes];
-    const uint32_t *needs = &g_array_index(self->needs, uint32_t, (gsize)index * self->nodes);
-    bool is_early = false;
-    for (uint32_t sender = 0; sender < self->nodes; sender++) {
-        is_early |= (causal || sender == m->sender) && needs[sender] > counts[sender];
-    }
-    if (!is_early) {
-        counts[m->sender] = MAX(counts[m->sender], m->number);
+    uint64_t n = count_for_order(self, index, r->node);
+    bool is_shared = message_at(self, index)->is_shared;
+    if (n == 0 || (is_shared && (n > 1 || fits_any(self, r->node, index, causal)))) {
         return false;
     }
-    v->reason = sentence(self, r, index, "before %" PRId64 ", which node %" PRIu32 " %s before it",
-                         find_missing(self, r->node, index, causal)->value, m->sender,
-                         causal ? "has sent or delivered" : "has sent");
-    return true;
+    if (n > 1 && !find_not_overtaken(self, counts, n, &index)) {
+        v->reason = sentence(self, r, index, "after a message that was sent after this repetition");
+        return true;
+    }
+    const message *m = message_at(self, index),
+                  *missing = find_missing(self, r->node, index, causal);
+    if (missing) {
+        v->reason =
+            sentence(self, r, index, "before %" PRId64 ", which node %" PRIu32 " %s before it",
+                     missing->value, m->sender, causal ? "has sent or delivered" : "has sent");
+        return true;
+    }
+    const uint32_t *needs = &g_array_index(self->needs, uint32_t, (gsize)index * self->nodes);
+    for (uint32_t sender = 0; causal && sender < self->nodes; sender++) {
+        counts[sender] = MAX(counts[sender], needs[sender]);
+    }
+    counts[m->sender] = MAX(counts[m->sender], m->number);
+    return false;
 }
 
 static bool step_fifo(void *state, const world *w, const record *r, finding *v)
@@ -282,8 +379,13 @@ static bool step_total(void *state, const world *w, const record *r, finding *v)
     (void)w;
     broadcasts *self = state;
     uint32_t index, a = r->node;
-    if (!take(self, r, &index) || !is_first(self, r, index)) {
+    uint64_t n = take(self, r, &index) ? count_for_order(self, index, a) : 0;
+    if (n == 0) {
         return false;
+    }
+    if (n > 1) {
+        index = nth_broadcast(self, index, n);
+        add_place(self, index, a);
     }
     for (uint32_t b = 0; b < self->nodes; b++) {
         uint32_t place = b == a ? 0 : delivery_of(self, index, b)->place;
@@ -395,6 +497,9 @@ static void destroy_delivery(void *state)
 static bool is_due(broadcasts *self, uint32_t index, bool uniform)
 {
     const message *m = message_at(self, index);
+    if (m->first != index) {
+        return false; /* find_unequal() judges repetitions */
+    }
     bool due = m->sender != NOBODY && self->up[m->sender];
     for (uint32_t node = 0; node < self->nodes && !due; node++) {
         due = (uniform || self->up[node]) && delivery_of(self, index, node)->place > 0;

@@ -170,6 +170,31 @@ Test (generic, total_order_is_the_same_at_every_node) {
           "node 1 has DELIVER 1 at 6 ns, after 2, but node 0 in the other order");
 }
 
+#define LATE "after a message that was sent after this repetition"
+
+Test (generic, a_repeated_value_has_an_order_too) {
+    judge(&fifo_order, "0b1 0b2 0b1 0b3 1r1 1r2 1r1 1r3 2r1 2r2 2r3", NULL);
+    judge(&fifo_order, "0b1 0b1 0b2 0b1 1r1 1r2 1r1", NULL);
+    judge(&fifo_order, "0b1 0b2 0b1 1r1 1X 1B 1r1 1r2 1r1", NULL);
+    judge(&fifo_order, "0b1 0b2 0b1 1r1 1r1",
+          "node 1 has DELIVER 1 at 5 ns, before 2, which node 0 has sent before it");
+    judge(&fifo_order, "0b1 0b1 0b2 1r1 1r2 1r1", "node 1 has DELIVER 1 at 6 ns, " LATE);
+    judge(&causal_order, "0b1 0b1 1r1 1r1 1b2 2r1 2r2 2r1", "node 2 has DELIVER 1 at 8 ns, " LATE);
+    judge(&total_order, "0b1 1b2 0b1 0r1 0r2 0r1 1r1 1r2 1r1", NULL);
+    judge(&total_order, "0b1 1b2 0b1 0r1 0r2 0r1 1r1 1r1 1r2",
+          "node 1 has DELIVER 2 at 9 ns, after 1, but node 0 in the other order");
+}
+
+Test (generic, a_value_of_several_senders_can_be_that_of_each) {
+    judge(&fifo_order, "0b5 0b1 0b6 1b1 2r1 2r5 2r1 2r6", NULL);
+    judge(&fifo_order, "0b1 1b1 1b3 2r3",
+          "node 2 has DELIVER 3 at 4 ns, before 1, which node 1 has sent before it");
+    judge(&fifo_order, "0b5 0b1 1b6 1b1 2r1",
+          "node 2 has DELIVER 1 at 5 ns, before 5, which node 0 has sent before it");
+    judge(&causal_order, "0b1 1b1 2r1 2b2 3r2",
+          "node 3 has DELIVER 2 at 5 ns, before 1, which node 2 has sent or delivered before it");
+}
+
 Test (generic, reliable_delivery_counts_only_live_nodes_and_uniform_delivery_all) {
     judge(&reliable_delivery, "0b1 0r1 1r1 2r1 3r1", NULL);
     judge(&reliable_delivery, "0b1 0r1 0X", NULL);
