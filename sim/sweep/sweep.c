@@ -207,6 +207,27 @@ void sweep_server_config(const sweep_options *options, fork_server_config *confi
     };
 }
 
+/* nodes=2,02: the scenario reads both as one value, so the same runs would be counted twice. */
+static bool cells_differ(execution *x)
+{
+    GHashTable *seen =
+        g_hash_table_new_full(g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, g_free);
+    char *error = NULL;
+    for (guint i = 0; i < x->facts->len && error == NULL; i++) {
+        const digest_value *value = &g_array_index(x->facts, cell_facts, i).key;
+        GBytes *key = g_bytes_new_static(value, sizeof *value);
+        const char *first = g_hash_table_lookup(seen, key);
+        char *label = grid_label(x->options->grid, i);
+        if (first) {
+            error = g_strdup_printf("--grid: %s and %s are the same cell; give each value once",
+                                    first, label);
+        }
+        g_hash_table_insert(seen, key, label);
+    }
+    g_hash_table_destroy(seen);
+    return error == NULL || fail(x->sweep, 2, error);
+}
+
 static bool plan(execution *x)
 {
     int status;
@@ -298,7 +319,8 @@ void sweep_run(const sweep_options *options, sweep *s)
     x.facts = g_array_new(FALSE, FALSE, sizeof(cell_facts));
     g_array_set_clear_func(x.facts, facts_clear);
     x.work = work_new(options->grid, options->shard, options->shards);
-    if (plan(&x) && open_store(&x) && (work_is_over(x.work) || run_all(&x)) && commit(&x)) {
+    if (plan(&x) && cells_differ(&x) && open_store(&x) && (work_is_over(x.work) || run_all(&x)) &&
+        commit(&x)) {
         check_precision(&x);
     }
     report_progress(&x);
