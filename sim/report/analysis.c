@@ -60,6 +60,7 @@ static void take_cell(void *into, guint cell, sqlite3_stmt *row)
     c->failed = (uint64_t)sqlite3_column_int64(row, 5);
     c->algorithm = text_of(row, 6);
     c->limited = (uint64_t)sqlite3_column_int64(row, 7);
+    c->together = (uint32_t)sqlite3_column_int64(row, 8);
     c->parameters = g_ptr_array_new_with_free_func(g_free);
     c->seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     c->failed_seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
@@ -107,7 +108,8 @@ static void take_violation(void *into, guint cell, sqlite3_stmt *row)
     (void)cell;
     const property *violated = property_find((const char *)sqlite3_column_text(row, 0));
     uint64_t seed = (uint64_t)sqlite3_column_int64(row, 1);
-    if (violated && violated->liveness && (stalled->count == 0 || seed != stalled->last_seed)) {
+    bool is_liveness = sqlite3_column_int(row, 2) > 0 || (violated && violated->liveness);
+    if (is_liveness && (stalled->count == 0 || seed != stalled->last_seed)) {
         stalled->count++;
         stalled->last_seed = seed;
     }
@@ -215,7 +217,7 @@ _Static_assert(RUN_LIMIT == 1, "select_cells counts the runs with this status");
 static const char select_cells[] =
     "SELECT c.id, c.settings, c.nodes, s.unexpected, s.inconclusive, s.failed, (SELECT algorithm "
     "FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1), "
-    "(SELECT count(*) FROM runs WHERE cell = c.id AND status = 1) "
+    "(SELECT count(*) FROM runs WHERE cell = c.id AND status = 1), c.together "
     "FROM cells c JOIN summary s ON s.cell = c.id WHERE c.sweep = ?1 ORDER BY c.id";
 static const char select_set_names[] = "SELECT name FROM parameters WHERE cell = ?1 AND is_set";
 static const char select_parameters[] =
@@ -223,7 +225,8 @@ static const char select_parameters[] =
 static const char select_seeds[] = "SELECT seed FROM runs WHERE cell = ?1";
 static const char select_failed[] = "SELECT seed FROM failures WHERE cell = ?1 ORDER BY seed";
 static const char select_violations[] =
-    "SELECT p.name, v.seed FROM verdicts v JOIN properties p ON p.id = v.property "
+    "SELECT p.name, v.seed, instr(' ' || c.liveness, ' ' || p.name || ' ') "
+    "FROM verdicts v JOIN properties p ON p.id = v.property JOIN cells c ON c.id = v.cell "
     "WHERE v.cell = ?1 AND v.verdict = 1 ORDER BY v.seed";
 static const char select_metrics[] =
     "SELECT k.name, seed, numerator, denominator FROM measurements m "

@@ -23,6 +23,7 @@ typedef struct analysis_cell {
     GPtrArray *parameters;
     char *algorithm; /* that the clients use: the top of the stack */
     uint32_t nodes;
+    uint32_t together;    /* resources that a client acquires for one entry */
     GArray *seeds;        /* uint64_t, ascending: the runs that have a result */
     GArray *failed_seeds; /* uint64_t, ascending: the runs that have none */
     uint64_t unexpected, inconclusive, failed; /* runs with an unexpected verdict, ... */

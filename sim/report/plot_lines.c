@@ -100,11 +100,14 @@ static void append_formula(const plot_frame *f, const plot_series *series, const
     double value;
     for (guint i = 0; parsed && i < count; i++) {
         const plot_point *point = &g_array_index(series->points, plot_point, i);
-        guint nodes = ((const analysis_cell *)f->analysis->cells->pdata[point->cell])->nodes;
+        const analysis_cell *c = f->analysis->cells->pdata[point->cell];
         /* Over the think time, a system is saturated at the left end, isolated at the right end. */
         bool applies = f->is_over_nodes || !(is_saturated || is_isolated) ||
                        (is_saturated ? i < third : i >= count - third);
-        if (applies && nodes > 0 && formula_value(parsed, nodes, 1, 0, &value, NULL)) {
+        /* A client that waits for one of its resources does not compete for the others. */
+        applies &= !is_saturated || c->together == 1;
+        if (applies && c->nodes > 0 && formula_value(parsed, c->nodes, 1, 0, &value, NULL)) {
+            value *= c->together; /* formulas are for one resource */
             plot_append(rows, point->x);
             g_string_append_c(rows, ' ');
             plot_append(rows, value);

@@ -36,6 +36,7 @@ static void facts_init(cell_facts *facts)
 void cell_facts_clear(cell_facts *facts)
 {
     g_free(facts->question);
+    g_free(facts->liveness);
     g_array_free(facts->parameters, TRUE);
     g_array_free(facts->modules, TRUE);
     g_ptr_array_free(facts->properties, TRUE);
@@ -76,7 +77,9 @@ void cell_facts_put(GByteArray *out, const cell_facts *facts)
     put_digest(out, facts->scenario);
     put_digest(out, facts->key);
     frame_put_text(out, facts->question);
+    frame_put_text(out, facts->liveness);
     frame_put_number(out, facts->nodes);
+    frame_put_number(out, facts->together);
     frame_put_number(out, facts->serves_all_seeds);
     frame_put_number(out, facts->parameters->len);
     for (guint i = 0; i < facts->parameters->len; i++) {
@@ -102,7 +105,9 @@ bool cell_facts_take(frame *f, cell_facts *facts)
     facts->scenario = take_digest(f);
     facts->key = take_digest(f);
     facts->question = g_strdup(frame_take_text(f));
+    facts->liveness = g_strdup(frame_take_text(f));
     facts->nodes = (uint32_t)frame_take_number(f);
+    facts->together = (uint32_t)frame_take_number(f);
     facts->serves_all_seeds = frame_take_number(f) > 0;
     for (uint64_t count = frame_take_number(f); count > 0 && !f->bad; count--) {
         cell_parameter p = {0};
@@ -195,12 +200,26 @@ static digest_value key_of(const cell_facts *facts, const char *chaos)
     return key;
 }
 
+static char *own_liveness(const scenario *s)
+{
+    GString *names = g_string_new(NULL);
+    for (guint i = 0; s->properties->pdata[i]; i++) {
+        const property *p = s->properties->pdata[i];
+        if (p->liveness && property_find(p->name) != p) {
+            g_string_append_printf(names, "%s ", p->name);
+        }
+    }
+    return g_string_free(names, FALSE);
+}
+
 static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GError **error)
 {
     bool fine = true;
     facts->scenario = s->digest;
     facts->question = g_strdup(s->question);
+    facts->liveness = own_liveness(s);
     facts->nodes = s->world.nodes;
+    facts->together = MAX(s->world.together, 1);
     facts->serves_all_seeds = s->serves_all_seeds;
     for (guint i = 0; i < s->params->len; i++) {
         const scenario_param *from = &g_array_index(s->params, scenario_param, i);

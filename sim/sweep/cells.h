@@ -25,7 +25,10 @@ typedef struct cell_module {
 typedef struct cell_facts {
     digest_value scenario, key;
     char *question;
+    char
+        *liveness; /* the liveness properties that the scenario defines, each followed by a space */
     uint32_t nodes;
+    uint32_t together;     /* resources that a client acquires for one entry; 1 or more */
     bool serves_all_seeds; /* as in script/scenario.h */
     GArray *parameters;    /* cell_parameter, in the order of the scenario */
     GArray *modules;       /* cell_module, bottom first */

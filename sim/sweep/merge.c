@@ -25,8 +25,10 @@ static const char prepare[] =
 static const char names[] =
     "INSERT OR IGNORE INTO main.sweeps (digest, version, scenario, question, hash) "
     "SELECT digest, version, scenario, question, hash FROM other.sweeps ORDER BY id;"
-    "INSERT OR IGNORE INTO main.cells (sweep, key, label, settings, nodes, hash) "
-    "SELECT i.id, c.key, c.label, c.settings, c.nodes, c.hash FROM other.cells c "
+    "INSERT OR IGNORE INTO main.cells (sweep, key, label, settings, nodes, together, liveness, "
+    "hash) "
+    "SELECT i.id, c.key, c.label, c.settings, c.nodes, c.together, c.liveness, c.hash "
+    "FROM other.cells c "
     "JOIN other.sweeps f ON f.id = c.sweep "
     "JOIN main.sweeps i ON i.digest = f.digest AND i.version = f.version ORDER BY c.id;"
     "INSERT OR IGNORE INTO main.properties (name) SELECT name FROM other.properties ORDER BY id;"

@@ -11,7 +11,7 @@ static const char tables[] =
     "  id       INTEGER PRIMARY KEY,\n"
     "  digest   BLOB NOT NULL, -- of the scenario's text and its data files, 16 bytes\n"
     "  version  TEXT NOT NULL, -- of dasim\n"
-    "  scenario TEXT NOT NULL, -- its file, as the first sweep named it\n"
+    "  scenario TEXT NOT NULL, -- its file, as the latest sweep named it\n"
     "  question TEXT NOT NULL, -- the file's first comment\n"
     "  hash     BLOB NOT NULL, -- of this row\n"
     "  UNIQUE (digest, version)\n"
@@ -23,6 +23,8 @@ static const char tables[] =
     "  label    TEXT NOT NULL, -- 'nodes=4 loss=1%'; '' if nothing was set\n"
     "  settings TEXT NOT NULL, -- ' --set nodes=4 --set loss=1%', for a shell\n"
     "  nodes    INTEGER NOT NULL,\n"
+    "  together INTEGER NOT NULL, -- resources that a client acquires for one entry\n"
+    "  liveness TEXT NOT NULL, -- the scenario's own liveness properties: 'ends agrees '\n"
     "  hash     BLOB NOT NULL -- of this row, its sweep, parameters and modules\n"
     ") STRICT;\n"
     "CREATE TABLE parameters ( -- all of the scenario, set or not\n"
@@ -176,7 +178,8 @@ const schema_hash schema_hashes[HASHED_TABLES] = {
     [HASHED_CELLS] =
         {"cells",
          "row_hash((SELECT row_hash(digest, version) FROM sweeps WHERE id = cells.sweep), key, "
-         "label, settings, nodes, (SELECT rows_hash(name, value, is_set, position) "
+         "label, settings, nodes, together, liveness, "
+         "(SELECT rows_hash(name, value, is_set, position) "
          "FROM parameters WHERE cell = cells.id), (SELECT rows_hash(layer, service, algorithm, "
          "digest) FROM modules WHERE cell = cells.id))",
          "'the cell' || CASE label WHEN '' THEN '' ELSE ' ' || label END", "id = ?1"},

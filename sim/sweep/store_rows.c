@@ -47,7 +47,8 @@ static int64_t find_id(store *s, sqlite3_stmt *statement, GError **error)
 static int64_t add_sweep(store *s, const char *file, const cell_facts *facts, GError **error)
 {
     static const char add_sql[] = "INSERT INTO sweeps (digest, version, scenario, question, hash) "
-                                  "VALUES (?1, ?2, ?3, ?4, x'') ON CONFLICT DO NOTHING";
+                                  "VALUES (?1, ?2, ?3, ?4, x'') "
+                                  "ON CONFLICT DO UPDATE SET scenario = ?3";
     static const char find_sql[] = "SELECT id FROM sweeps WHERE digest = ?1 AND version = ?2";
     sqlite3_stmt *add = store_statement(s, add_sql), *find = store_statement(s, find_sql);
     bind_digest(add, 1, facts->scenario);
@@ -114,8 +115,9 @@ static bool add_details(store *s, int64_t cell, const cell_facts *facts, GError 
 int64_t store_cell(store *s, const char *file, const cell_facts *facts, const char *label,
                    const char *settings, GError **error)
 {
-    static const char add_sql[] = "INSERT INTO cells (sweep, key, label, settings, nodes, hash) "
-                                  "VALUES (?1, ?2, ?3, ?4, ?5, x'') ON CONFLICT DO NOTHING";
+    static const char add_sql[] =
+        "INSERT INTO cells (sweep, key, label, settings, nodes, together, liveness, hash) "
+        "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, x'') ON CONFLICT DO NOTHING";
     static const char find_sql[] = "SELECT id FROM cells WHERE key = ?1";
     int64_t sweep = store_begin(s, error) ? add_sweep(s, file, facts, error) : -1;
     if (sweep < 0) {
@@ -127,6 +129,8 @@ int64_t store_cell(store *s, const char *file, const cell_facts *facts, const ch
     bind_text(add, 3, label);
     bind_text(add, 4, settings);
     sqlite3_bind_int64(add, 5, facts->nodes);
+    sqlite3_bind_int64(add, 6, facts->together);
+    bind_text(add, 7, facts->liveness);
     if (!store_execute(s, add, error)) {
         return -1;
     }

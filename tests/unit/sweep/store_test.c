@@ -62,7 +62,7 @@ Test (store, a_file_that_a_killed_sweep_was_creating_needs_the_sweep_again) {
 
 static cell_facts facts_new(void)
 {
-    cell_facts facts = {.question = "", .nodes = 1};
+    cell_facts facts = {.question = "", .liveness = "", .nodes = 1, .together = 1};
     facts.parameters = g_array_new(FALSE, FALSE, sizeof(cell_parameter));
     facts.modules = g_array_new(FALSE, FALSE, sizeof(cell_module));
     facts.properties = g_ptr_array_new_with_free_func(g_free);
