@@ -48,16 +48,10 @@ static uint32_t id_of(uint64_t bits)
 
 static void make_request(const faults *f, world *w, uint32_t node, uint32_t index)
 {
-    const client_request *r = &g_array_index(f->requests, client_request, index);
+    const kept_request *kept = &g_array_index(f->requests, kept_request, index);
+    const client_request *r = &kept->request;
     mark_of(f, w, node)->requests--;
-    for (uint32_t i = 0; i < f->config.fault_count; i++) {
-        const action *a = &f->config.faults[i].action;
-        fault_progress *p = &fault_state_of(f, w)->progress[i];
-        if (p->effect == EFFECT_IS_PENDING && a->kind == ACTION_REQUEST &&
-            a->request.argument == r->argument) {
-            p->effect = EFFECT_DONE;
-        }
-    }
+    fault_state_of(f, w)->progress[kept->fault].effect = EFFECT_DONE;
     world_request(w, node, r->component, r->op, r->argument, r->size);
 }
 
@@ -280,15 +274,18 @@ static void disk(faults *f, world *w, const action *a, uint32_t node)
     }
 }
 
-/* Returns its index + 1. */
-static uint32_t keep_request(const faults *f, const client_request *r)
+/* Returns its index + 1. A fault has only one request; those of functions differ in their argument.
+ */
+static uint32_t keep_request(const faults *f, const kept_request *kept)
 {
-    uint32_t number = GPOINTER_TO_UINT(g_hash_table_lookup(f->request_index, r->argument));
+    const void *key = kept->fault < f->config.fault_count
+                          ? (const void *)&f->config.faults[kept->fault]
+                          : kept->request.argument;
+    uint32_t number = GPOINTER_TO_UINT(g_hash_table_lookup(f->request_index, key));
     if (number == 0) {
-        g_array_append_val(f->requests, *r);
+        g_array_append_val(f->requests, *kept);
         number = f->requests->len;
-        g_hash_table_insert(f->request_index, (void *)(uintptr_t)r->argument,
-                            GUINT_TO_POINTER(number));
+        g_hash_table_insert(f->request_index, (void *)(uintptr_t)key, GUINT_TO_POINTER(number));
     }
     return number;
 }
@@ -296,7 +293,7 @@ static uint32_t keep_request(const faults *f, const client_request *r)
 void faults_continue(faults *f, const faults *before)
 {
     for (guint i = 0; i < before->requests->len; i++) {
-        keep_request(f, &g_array_index(before->requests, client_request, i));
+        keep_request(f, &g_array_index(before->requests, kept_request, i));
     }
 }
 
@@ -306,7 +303,8 @@ static void request(const faults *f, world *w, uint32_t node, const client_reque
     if (!world_is_up(w, node)) {
         return;
     }
-    uint32_t number = keep_request(f, r);
+    const kept_request kept = {*r, (uint32_t)(p - fault_state_of(f, w)->progress)};
+    uint32_t number = keep_request(f, &kept);
     uint64_t data = (uint64_t)CLIENT_REQUEST << 2 * ID_BITS | (uint64_t)node << ID_BITS;
     world_alarm(w, f->driver, world_now(w), node, data | (number - 1));
     mark_of(f, w, node)->requests++;

@@ -230,7 +230,7 @@ faults *faults_new(world *w, const faults_config *config)
     uint32_t nodes = world_nodes(w);
     f->config = *config;
     f->world = w;
-    f->requests = g_array_new(FALSE, FALSE, sizeof(client_request));
+    f->requests = g_array_new(FALSE, FALSE, sizeof(kept_request));
     f->request_index = g_hash_table_new(NULL, NULL);
     f->groups = g_new(uint16_t, nodes);
     f->posted = g_array_new(FALSE, FALSE, sizeof(posting));

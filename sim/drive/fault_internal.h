@@ -62,12 +62,18 @@ typedef struct fault_state {
     fault_progress progress[];  /* faults, rules, faults_act(); then the node_mark of each node */
 } fault_state;
 
+/* A request of a client that an alarm refers to. */
+typedef struct kept_request {
+    client_request request;
+    uint32_t fault; /* that makes it: index in `progress` */
+} kept_request;
+
 struct faults {
     faults_config config;
     world *world;
     uint32_t driver;           /* ID in the world */
-    GArray *requests;          /* client_request: those that alarms refer to by their index */
-    GHashTable *request_index; /* index + 1 by the address of the argument */
+    GArray *requests;          /* kept_request: those that alarms refer to by their index */
+    GHashTable *request_index; /* index + 1 by the address of the fault or the argument */
     /* The number of each fault for its random draws and alarms, and the fault of each number. Calls
      * have the last numbers, so that a function that only watches changes no draw of a fault. */
     uint32_t *numbers, *with_number;

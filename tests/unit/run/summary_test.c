@@ -343,6 +343,14 @@ Test (summary, a_request_on_a_paused_node_is_made_when_the_pause_ends_or_is_name
     summary_has(REQUEST_AFTER("crash(1)"), DID_NOT "the node was down\n");
 }
 
+Test (summary, a_lost_request_is_named_although_another_fault_has_the_same_action) {
+    summary_has("local r = request(1, 'ACQUIRE') "
+                "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '1s',\n"
+                "faults = { at('1ms', pause(1)), at('2ms', r), at('3ms', crash(1)),\n"
+                "at('4ms', recover(1)), at('5ms', r) } }",
+                DID_NOT "the node stayed paused or crashed");
+}
+
 Test (summary, faults_that_trigger_each_other_without_end_end_the_run) {
     summary_has(LOCK("faults = { at('1ms', pause(1)), when('pause', each(), resume(self())), "
                      "when('resume', each(), pause(self())) }"),
