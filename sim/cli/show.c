@@ -31,11 +31,8 @@ static void show_record(void *self, const world *w, const record *r)
     writing_record(self, w, r);
 }
 
-static int show_all(native_trace *t, const char *file, writing *out)
+static int show_all(native_trace *t, const char *file, world *w, writing *out)
 {
-    GError *error = NULL;
-    world *w = native_world(t, &error);
-    g_assert(w != NULL); /* reading_open() made one before */
     world_observe(w, &(observer){out, show_record});
     writing_begin(out, w, *native_about(t));
     int status = reading_replay(t, file, out, 1);
@@ -175,7 +172,7 @@ static int show_trace(const arguments *a, const window *seen, uint64_t number)
     status = cli_window_fits_trace(seen, t, w) ? EXIT_AS_EXPECTED : EXIT_USAGE;
     if (status == EXIT_AS_EXPECTED &&
         (status = writing_open(&out, "-", export_find("text"), seen)) == EXIT_AS_EXPECTED) {
-        status = number > 0 ? show_why(t, file, w, number, &out) : show_all(t, file, &out);
+        status = number > 0 ? show_why(t, file, w, number, &out) : show_all(t, file, w, &out);
         status = writing_close(&out) ? status : EXIT_FILE;
     }
     native_close(t);

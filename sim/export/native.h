@@ -34,8 +34,8 @@ const char *native_fault(const native_trace *t);
 uint64_t native_records(const native_trace *t); /* number of valid records */
 bool native_has_states(const native_trace *t);
 
-/* Makes a world before its first record, so that observers can be added. It belongs to the trace; a
- * second call replaces it. Returns NULL and an error if no world can be made. */
+/* Makes a world before its first record, so that observers can be added. It belongs to the trace,
+ * which has only one: a second call is a bug. Returns NULL and an error if no world can be made. */
 world *native_world(native_trace *t, GError **error);
 /* native_replay() calls `reason_to_stop` before each frame of records, and ends if it returns a
  * text. A replay then shows an interrupted run: native_end() has this text, which must stay

@@ -190,9 +190,7 @@ static const char *size_error(const native_trace *t)
 world *native_world(native_trace *t, GError **error)
 {
     const char *error_text = size_error(t);
-    map_each(&t->in_flight, free_sent, NULL);
-    map_clear(&t->in_flight);
-    world_free(t->world);
+    g_assert(t->world == NULL); /* the caller may still use it */
     t->world =
         error_text ? NULL : world_replay_new(&t->head->config, t->head->has_states, &error_text);
     if (t->world == NULL) {
