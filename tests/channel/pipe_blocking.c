@@ -375,7 +375,7 @@ static bool is_known_kernel(void)
 int main(int argc, char **argv)
 {
     uint64_t runs = (argc > 1 ? strtoull(argv[1], NULL, 10) : 200000) / 4000 + 1;
-    char folder[] = "/tmp/dasim-pipe-XXXXXX", path[100];
+    char folder[] = "pipes-XXXXXX", path[100];
     rng = argc > 2 ? strtoull(argv[2], NULL, 10) : 1;
     shared *all =
         mmap(NULL, sizeof *all, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);

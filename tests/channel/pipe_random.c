@@ -277,7 +277,7 @@ int main(int argc, char **argv)
     static const char *const params[] = {"pool", "processes", NULL};
     static const int64_t values[] = {1 << 20, 1};
     uint64_t operations = argc > 1 ? strtoull(argv[1], NULL, 10) : 200000;
-    char folder[] = "/tmp/dasim-pipe-XXXXXX";
+    char folder[] = "pipes-XXXXXX";
     rng = argc > 2 ? strtoull(argv[2], NULL, 10) : 1;
     if (!is_known_kernel() || mkdtemp(folder) == NULL) {
         return 77;
