@@ -324,8 +324,9 @@ bool world_has_states(const world *w);
 int64_t field_value(const void *block, const dasim_field *field, uint32_t offset, uint32_t index);
 void field_set(void *block, const dasim_field *field, uint32_t offset, uint32_t index,
                int64_t value);
-uint32_t field_type_size(dasim_type type);       /* bytes of a value */
-uint32_t field_stride(const dasim_field *field); /* bytes from one value to the next */
+uint32_t field_type_size(dasim_type type);          /* bytes of a value */
+uint32_t field_stride(const dasim_field *field);    /* bytes from one value to the next */
+bool field_is_from_clock(const dasim_field *field); /* DASIM_TIME or DASIM_STAMP */
 uint32_t field_count(const dasim_field *field, uint32_t nodes, uint32_t resources);
 /* The number of values of fields[index] that a block of `size` bytes contains and that are in use:
  * see `used` in dasim.h. A message can be shorter than its fields. */

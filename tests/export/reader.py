@@ -11,7 +11,7 @@ KINDS = ("BOOT CRASH PAUSE RESUME SEND RECEIVE LOST TIMER REQUEST INDICATION SLO
 SEND, RECEIVE, LOST, CHECK = (KINDS.index(kind) for kind in "SEND RECEIVE LOST CHECK".split())
 PER_NODE, PER_RESOURCE, PER_BOTH = 0xFFFFFF01, 0xFFFFFF02, 0xFFFFFF03
 AFTER = 0xFFFFFFFF
-FORMATS = "BBHIQiqIq"  # of module struct, for each dasim_type
+FORMATS = "BBHIQiqIqq"  # of module struct, for each dasim_type
 
 
 class Bytes:
@@ -108,6 +108,7 @@ class Trace:
         self.files = b.items(lambda: file(b))
         self.latencies = b.items(b.number)
         assert len(self.latencies) == (self.nodes ** 2 if self.nodes <= 32 else 0)
+        assert b.number() <= len(self.components)
         assert not b.left()
         self.sent, self.node_of = {}, {}
         self.values, self.size = [], 0  # name, format and offset of each value; bytes of a node

@@ -343,6 +343,14 @@ Test (summary, a_request_on_a_paused_node_is_made_when_the_pause_ends_or_is_name
     summary_has(REQUEST_AFTER("crash(1)"), DID_NOT "the node was down\n");
 }
 
+Test (summary, a_lost_request_is_named_although_another_fault_has_the_same_action) {
+    summary_has("local r = request(1, 'ACQUIRE') "
+                "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '1s',\n"
+                "faults = { at('1ms', pause(1)), at('2ms', r), at('3ms', crash(1)),\n"
+                "at('4ms', recover(1)), at('5ms', r) } }",
+                DID_NOT "the node stayed paused or crashed");
+}
+
 Test (summary, faults_that_trigger_each_other_without_end_end_the_run) {
     summary_has(LOCK("faults = { at('1ms', pause(1)), when('pause', each(), resume(self())), "
                      "when('resume', each(), pause(self())) }"),
@@ -380,10 +388,10 @@ Test (summary, a_repeated_fault_happens_if_one_repetition_does) {
     "return scenario { nodes = 3, run = a {}, workload = request_clients { requests = 1 } }"
 
 Test (summary, clients_that_never_get_an_answer_are_named) {
-    summary_has(IDS("2"), "not answered: the client of node 2 still waits\n");
-    summary_has(IDS("0"), "not answered: the client of node 0 and 2 more still wait\n");
+    summary_has(IDS("2"), "node 2 has been waiting for an answer to GENERATE since 0");
+    summary_has(IDS("0"), "; 2 more requests have no");
     summary_has(IDS("0"), "unique_ids");
-    summary_has(IDS("3"), " events\n  digest");
+    summary_has(IDS("3"), "every_request_answered  holds         as expected");
 }
 
 Test (summary, gdb_is_not_suggested_for_an_algorithm_in_lua) {
