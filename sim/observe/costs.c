@@ -136,10 +136,10 @@ bool costs_are_unknown(const costs *c)
 int64_t costs_time(const costs *c, int64_t total)
 {
     const costs_cut *begin = begin_of(c), *end = end_of(c);
-    if (end) {
-        return end->at - begin->at;
-    }
-    return begin && begin->requests > 0 ? total - (begin->at - c->warm_up) : total;
+    int64_t time = end                            ? end->at - begin->at
+                   : begin && begin->requests > 0 ? total - (begin->at - c->warm_up)
+                                                  : total;
+    return MAX(time, 0); /* `total` can end before the first request, if none was completed */
 }
 
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent)
