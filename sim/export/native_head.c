@@ -57,11 +57,22 @@ static bool code_bool(coder *c, bool value)
     return code_number(c, value, 1) != 0;
 }
 
+/* Names of files and strings of Lua can be any bytes, but the reader accepts only UTF-8. */
+static void put_readable_text(blob *out, const char *text)
+{
+    char *valid = g_utf8_make_valid(text ? text : "", -1);
+    const char *end;
+    g_utf8_validate(valid, (gssize)MIN(strlen(valid), (size_t)TEXT_MAX), &end);
+    valid[end - valid] = '\0';
+    put_text(out, valid);
+    g_free(valid);
+}
+
 /* Does not return NULL after reading. */
 static const char *code_text(coder *c, const char *text)
 {
     if (c->out) {
-        put_text(c->out, text);
+        put_readable_text(c->out, text);
         return text;
     }
     size_t size = (size_t)get_up_to(&c->in, TEXT_MAX);
