@@ -88,9 +88,11 @@ static void leave_out(const exploration *x, scenario *s)
     add_election(x, s);
 }
 
-static bool is_searched(const exploration *x, const property *p)
+/* With few --entries, no client can overtake often enough to violate bounded_bypass. The random
+ * runs have all entries of the scenario, so there it counts only if it is expected to hold. */
+static bool is_searched(const exploration *x, const run_verdict *v)
 {
-    return explore_extent(x, p) != NULL;
+    return explore_extent(x, v->property) && !(v->property == &bounded_bypass && v->as_expected);
 }
 
 static const char an_assertion[] = "an assertion";
@@ -104,8 +106,7 @@ static const char *violated_in(const exploration *x, const run_result *r, const 
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
         bool is_violated = v->finding.verdict == VERDICT_VIOLATED;
-        if (is_violated &&
-            (wanted ? g_str_equal(wanted, v->property->name) : is_searched(x, v->property))) {
+        if (is_violated && (wanted ? g_str_equal(wanted, v->property->name) : is_searched(x, v))) {
             return v->property->name;
         }
         name = is_violated && !v->as_expected && !wanted ? v->property->name : name;
