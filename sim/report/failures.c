@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <sqlite3.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define MODULE_FAILED "a module failed"
 
@@ -97,18 +98,77 @@ static char *text_of(sqlite3_stmt *row, int column)
     return visible_text(text ? text : "");
 }
 
-/* The text of the file if `dasim shrink` has written it for this failure, or NULL. Its first
- * comment begins with the failure. */
-static char *read_small_file(const char *file, const char *violated)
+/* Returns true if each --set and --chaos among the words is also among the others. */
+static bool has_options_in(char **words, char **others)
+{
+    bool has = true;
+    for (; words[0] && words[1]; words++) {
+        if (strcmp(words[0], "--set") == 0 || strcmp(words[0], "--chaos") == 0) {
+            has &= g_strv_contains((const char *const *)others, words[1]) != FALSE;
+        }
+    }
+    return has;
+}
+
+/* The first comment of a small scenario ends with the options of its run, and a full stop. */
+static bool is_of_cell(const char *text, const analysis_cell *c)
+{
+    char **own = NULL, **wanted = NULL, *command = g_strconcat("dasim", c->settings, NULL);
+    GString *joined = g_string_new(text);
+    g_string_replace(joined, "\n-- ", " ", 0);
+    const char *origin = strstr(joined->str, " dasim shrink has made this of ");
+    const char *seed = origin ? strstr(origin, ", --seed ") : NULL;
+    char *options = seed ? g_strndup(seed, strcspn(seed, "\r\n") - 1) : NULL;
+    bool is = options && g_shell_parse_argv(options, NULL, &own, NULL) &&
+              g_shell_parse_argv(command, NULL, &wanted, NULL) && has_options_in(own, wanted) &&
+              has_options_in(wanted, own);
+    g_strfreev(own);
+    g_strfreev(wanted);
+    g_free(options);
+    g_free(command);
+    g_string_free(joined, TRUE);
+    return is;
+}
+
+/* In ns; 0 if there is no such file. */
+static double changed_at(const char *file)
+{
+    struct stat status;
+    return stat(file, &status) == 0
+               ? (double)status.st_mtim.tv_sec * 1e9 + (double)status.st_mtim.tv_nsec
+               : 0;
+}
+
+/* The text of the file if `dasim shrink` has written it for this failure, and the scenario has not
+ * changed since then; else NULL. Its first comment begins with the failure. */
+static char *read_small_file(const char *file, const analysis *a, const analysis_cell *c,
+                             const char *violated)
 {
     char *text = NULL;
     char *begin = violated ? g_strdup_printf("-- %s is violated: ", violated)
                            : g_strdup("-- The run ends early: ");
-    if (g_file_get_contents(file, &text, NULL, NULL) && !g_str_has_prefix(text, begin)) {
+    if (changed_at(file) >= changed_at(a->scenario) &&
+        g_file_get_contents(file, &text, NULL, NULL) &&
+        !(g_str_has_prefix(text, begin) && is_of_cell(text, c))) {
         g_clear_pointer(&text, g_free);
     }
     g_free(begin);
     return text;
+}
+
+/* Tries `first` ("a.lua"), then "a.2.lua", "a.3.lua", ..., as `dasim shrink` names its files. */
+static void find_small_file(failure_group *g, const analysis *a, const analysis_cell *c,
+                            const char *violated, const char *first, GString *command)
+{
+    char *file = g_strdup(first);
+    for (int i = 2; g->small_text == NULL && g_file_test(file, G_FILE_TEST_IS_REGULAR); i++) {
+        g->small_text = read_small_file(file, a, c, violated);
+        g_string_assign(command, "dasim run ");
+        append_shell_file(command, file);
+        g_free(file);
+        file = g_strdup_printf("%.*s.%d.lua", (int)(strlen(first) - strlen(".lua")), first, i);
+    }
+    g_free(file);
 }
 
 /* Only the violation of the group, which need not be the first one of the run. `violated`: the
@@ -120,11 +180,7 @@ static void find_small_scenario(failure_group *g, const analysis *a, const analy
     char *files[] = {report_small_file(a->scenario, seed, violated),
                      report_small_file(a->scenario, seed, NULL)};
     for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {
-        if (g->small_text == NULL) {
-            g->small_text = read_small_file(files[i], violated);
-            g_string_assign(command, "dasim run ");
-            append_shell_file(command, files[i]);
-        }
+        find_small_file(g, a, c, violated, files[i], command);
         g_free(files[i]);
     }
     if (g->small_text == NULL) {

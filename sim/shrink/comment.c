@@ -25,15 +25,29 @@ static void append_comment(GString *out, const char *words)
     g_free(visible);
 }
 
+/* report/failures.c reads these options, to know of which run the scenario was made. */
+static char *origin_of(const shrink_options *o)
+{
+    GString *words = g_string_new(NULL);
+    char *file = g_path_get_basename(o->file);
+    g_string_printf(words, "dasim shrink has made this of %s, --seed %" PRIu64, file, o->seed);
+    for (size_t i = 0; i < o->setting_count; i++) {
+        char *pair = g_strconcat(o->settings[i].name, "=", o->settings[i].value, NULL);
+        g_string_append(words, " --set ");
+        append_shell_word(words, pair);
+        g_free(pair);
+    }
+    g_string_append_printf(words, "%s%s.", o->chaos ? " --chaos " : "", o->chaos ? o->chaos : "");
+    g_free(file);
+    return g_string_free(words, FALSE);
+}
+
 char *comment_on(const shrink_options *o, const trial *t, const char *text)
 {
     GString *comment = g_string_new(NULL);
-    char *file = g_path_get_basename(o->file);
     char *happened = t->property ? g_strdup_printf("%s is violated: %s", t->property, t->reason)
                                  : g_strdup_printf("The run ends early: %s", t->reason);
-    char *origin =
-        g_strdup_printf("dasim shrink has made this of %s, --seed %" PRIu64 "%s%s.", file, o->seed,
-                        o->chaos ? " --chaos " : "", o->chaos ? o->chaos : "");
+    char *origin = origin_of(o);
     append_comment(comment, happened);
     g_string_append(comment, "--\n");
     append_comment(comment, origin);
@@ -41,6 +55,5 @@ char *comment_on(const shrink_options *o, const trial *t, const char *text)
     g_string_free(comment, TRUE);
     g_free(origin);
     g_free(happened);
-    g_free(file);
     return all;
 }
