@@ -1,6 +1,5 @@
 # The number of messages in flight over simulated time.
 set style fill solid 0.18 noborder
-set ylabel 'messages in flight'
 stats flight every ::1 using 3 nooutput
 if (STATS_max <= 10) set ytics 1
 set yrange [0:STATS_max > 0 ? STATS_max * 1.05 : 1]

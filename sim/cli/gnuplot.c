@@ -14,6 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 typedef struct request {
     char name[256]; /* of the figure; "" removes the folder if it is empty */
@@ -99,8 +100,20 @@ static void confine_gnuplot(void *program)
     confine_program(program);
 }
 
-/* Runs gnuplot, which writes the figure and its messages to these files. */
-static bool run_gnuplot(const figure *f, const char *format, FILE *image, FILE *messages,
+/* Reads until the end of the pipe, and closes it. */
+static bool read_all(int pipe, GString *bytes)
+{
+    char buffer[1 << 14];
+    ssize_t size;
+    while ((size = read(pipe, buffer, sizeof buffer)) > 0 || (size < 0 && errno == EINTR)) {
+        g_string_append_len(bytes, buffer, MAX(size, 0));
+    }
+    close(pipe);
+    return size == 0;
+}
+
+/* Runs gnuplot. The image comes through a pipe, because gnuplot does not notice a full disk. */
+static bool run_gnuplot(const figure *f, const char *format, GString *image, FILE *messages,
                         GError **error)
 {
     char *program = g_find_program_in_path("gnuplot");
@@ -109,12 +122,16 @@ static bool run_gnuplot(const figure *f, const char *format, FILE *image, FILE *
     const char *const words[] = {"gnuplot", "-e", setting, script, NULL};
     char **environment = g_environ_setenv(g_get_environ(), "LC_ALL", "C", TRUE);
     GPid child;
-    int status = 0;
-    bool fine = g_spawn_async_with_fds(f->folder, (char **)(uintptr_t)words, environment,
-                                       G_SPAWN_SEARCH_PATH | G_SPAWN_DO_NOT_REAP_CHILD,
-                                       program ? confine_gnuplot : NULL, program, &child, -1,
-                                       fileno(image), fileno(messages), error);
-    fine = fine && waitpid(child, &status, 0) == child && status == 0;
+    int status = 0, pipe;
+    bool fine = g_spawn_async_with_pipes_and_fds(f->folder, words, (const char *const *)environment,
+                                                 G_SPAWN_SEARCH_PATH | G_SPAWN_DO_NOT_REAP_CHILD,
+                                                 program ? confine_gnuplot : NULL, program, -1, -1,
+                                                 fileno(messages), NULL, NULL, 0, &child, NULL,
+                                                 &pipe, NULL, error);
+    if (fine) {
+        fine = read_all(pipe, image);
+        fine &= waitpid(child, &status, 0) == child && status == 0;
+    }
     g_strfreev(environment);
     g_free(program);
     g_free(script);
@@ -169,20 +186,21 @@ static int draw_as(const figure *f, const char *format)
 {
     int status = EXIT_FILE;
     GError *error = NULL;
-    FILE *image = tmpfile(), *messages = tmpfile();
-    if (image == NULL || messages == NULL) {
+    GString *image = g_string_new(NULL);
+    FILE *messages = tmpfile();
+    if (messages == NULL) {
         complain("no temporary file can be made: %s", g_strerror(errno));
     } else if (run_gnuplot(f, format, image, messages, &error)) {
-        gsize size;
-        char *bytes = content_of(image, &size);
-        remove_date(bytes, size, format);
-        status = write_file(f, format, bytes, size);
-        g_free(bytes);
+        remove_date(image->str, image->len, format);
+        if (strcmp(format, "svg") == 0 && strstr(image->str, "<![CDATA[") == NULL) {
+            g_string_replace(image, "]]>", "]]&gt;", 0); /* XML forbids this in a text */
+        }
+        status = write_file(f, format, image->str, image->len);
     } else {
         complain_about(f, messages, error);
     }
     g_clear_error(&error);
-    g_clear_pointer(&image, fclose);
+    g_string_free(image, TRUE);
     g_clear_pointer(&messages, fclose);
     return status;
 }

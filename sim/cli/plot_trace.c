@@ -68,11 +68,13 @@ static void draw_in_flight(const trace_figures *t)
     GString *s = g_string_new(NULL);
     bool is_short = t->seen.until < INT64_C(10000000000);
     const char *question = *t->about->question ? t->about->question : t->about->scenario;
+    bool is_part = t->seen.nodes->len > 0 || t->seen.types->len > 0;
     char *details =
         g_strdup_printf("%s, seed %" G_GUINT64_FORMAT "%s%s", t->about->scenario, t->about->seed,
                         *t->about->settings ? ", " : "", t->about->settings);
     plot_append_title(s, job->paper, job->title ? job->title : question,
                       job->title || job->paper->is_slide ? "" : details);
+    g_string_append_printf(s, "set ylabel '%smessages in flight'\n", is_part ? "selected " : "");
     g_string_append_printf(s,
                            "set datafile separator ','\nflight = 'trace.in-flight.csv'\n"
                            "set xlabel 'simulated time (%s)'\nscale = %d\nset xrange [scale * ",

@@ -94,6 +94,11 @@ void plot_set(plot *p, const char *name, const char *value)
 
 void plot_set_range(plot *p, const char *axis, double min, double max, bool is_logarithmic)
 {
+    double margin = fabs(max) * 1e-5;
+    if (fabs(max - min) < margin) { /* both would have the same digits, which gnuplot refuses */
+        min -= margin;
+        max += margin;
+    }
     g_string_append_printf(p->settings, "set %srange [", axis);
     plot_append(p->settings, min);
     g_string_append_c(p->settings, ':');
