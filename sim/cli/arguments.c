@@ -1,4 +1,5 @@
-/* The command line: options may stand anywhere; after `--` there are none. */
+/* The command line: options may stand anywhere; after `--` there are none. If an option is
+ * repeated, the last value counts, but lists are joined. */
 #include "cli/help.h"
 
 #include "drive/chaos.h"
@@ -56,6 +57,23 @@ static bool take_setting(arguments *a, const char *value)
     return true;
 }
 
+static bool is_list(const option *o)
+{
+    return g_strcmp0(o->argument, "LIST") == 0 || g_strcmp0(o->argument, "KINDS") == 0;
+}
+
+/* `--faults "loss 1" --faults "crash 1"` means both. False: this is the first such option. */
+static bool extend_list(arguments *a, const option *o, const char *value)
+{
+    guint index;
+    if (!g_ptr_array_find(a->names, o->name, &index)) {
+        return false;
+    }
+    a->values->pdata[index] = g_strconcat(a->values->pdata[index], ",", value, NULL);
+    g_ptr_array_add(a->owned, a->values->pdata[index]);
+    return true;
+}
+
 static bool take_option(arguments *a, const option *o, const char *value)
 {
     if (strcmp(o->name, "set") == 0) {
@@ -63,6 +81,9 @@ static bool take_option(arguments *a, const option *o, const char *value)
     }
     if (strcmp(o->name, "plugin-path") == 0) {
         g_ptr_array_add(a->path, (char *)(uintptr_t)value);
+        return true;
+    }
+    if (is_list(o) && extend_list(a, o, value)) {
         return true;
     }
     a->help |= strcmp(o->name, "help") == 0;

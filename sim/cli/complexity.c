@@ -12,7 +12,7 @@ enum { NODES_MAX = 1024 };
 
 static const option options[] = {
     {"nodes", "LIST", "numbers of nodes, for example 4,9,16 or 2..64*2 (default: 15 from 2 to 64)"},
-    {"out", "FILE", "or -o FILE.svg: draw a figure with gnuplot"},
+    {"out", "FILE", "or -o FILE.svg: draw a figure with gnuplot; also writes FILE.gp and FILE.tsv"},
     {0},
 };
 

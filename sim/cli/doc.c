@@ -312,7 +312,8 @@ static void complain_unknown(catalogue *modules, const char *name)
     if (near) {
         complain("no algorithm, property or metric is called '%s'; did you mean '%s'?", name, near);
     } else {
-        complain("no algorithm, property or metric is called '%s'; \"dasim list\" lists them",
+        complain("no algorithm, property or metric is called '%s'; \"dasim list\" lists the "
+                 "algorithms and properties",
                  name);
     }
     g_ptr_array_free(all, TRUE);

@@ -139,14 +139,25 @@ static bool take_grid(const arguments *a, grid *g)
 static bool take_compare(const arguments *a, const grid *g, sweep_options *o)
 {
     o->compare = arguments_value(a, "compare");
-    bool fine = o->compare == NULL;
-    for (guint i = 0; i < g->axes->len && !fine; i++) {
-        fine = strcmp(g_array_index(g->axes, grid_axis, i).name, o->compare) == 0;
+    if (o->compare == NULL) {
+        return true;
     }
-    if (!fine) {
+    guint values = 0;
+    for (guint i = 0; i < g->axes->len; i++) {
+        const grid_axis *axis = &g_array_index(g->axes, grid_axis, i);
+        values = strcmp(axis->name, o->compare) == 0 ? axis->values->len : values;
+    }
+    if (values == 0) {
         complain("found --compare '%s', expected a parameter of --grid", o->compare);
+    } else if (values == 1) {
+        complain("--compare %s needs several values, but --grid has only one", o->compare);
+    } else if (arguments_value(a, "json")) {
+        complain("--json prints no comparison; use --out FILE, then dasim report FILE --compare %s",
+                 o->compare);
+    } else {
+        return true;
     }
-    return fine;
+    return false;
 }
 
 static bool take_options(const arguments *a, grid *g, sweep_options *o)

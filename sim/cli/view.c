@@ -125,7 +125,15 @@ static int write_and_open(const arguments *a, const window *seen)
 /* What can be shown together. */
 static bool fits(const arguments *a)
 {
-    bool lessons = arguments_value(a, "lessons") != NULL;
+    bool lessons = arguments_value(a, "lessons") != NULL, has_scenario = false;
+    for (guint i = 0; i < a->words->len; i++) {
+        has_scenario |= cli_is_scenario(a->words->pdata[i]);
+    }
+    if (!has_scenario && (arguments_value(a, "seed") || a->settings->len > 0)) {
+        complain("--%s is only for a scenario, but %s is read as a trace",
+                 a->settings->len > 0 ? "set" : "seed", (const char *)a->words->pdata[0]);
+        return false;
+    }
     for (guint i = 0; lessons && i < a->words->len; i++) {
         if (!cli_is_scenario(a->words->pdata[i])) {
             complain("--lessons takes scenarios, but %s is not a .lua file",

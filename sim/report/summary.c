@@ -48,7 +48,22 @@ static void append_imprecise(const analysis *a, const sweep_options *o, GString 
     }
 }
 
-static void append_heading(const sweep *s, const sweep_options *o, GString *text)
+/* The tables have all runs of the cells, also those whose seeds this sweep does not have. */
+static void append_other_runs(const analysis *a, uint64_t own, GString *text)
+{
+    uint64_t all = 0;
+    for (guint i = 0; i < a->cells->len; i++) {
+        const analysis_cell *c = a->cells->pdata[i];
+        all += c->seeds->len + c->failed;
+    }
+    if (all > own) {
+        g_string_append(text, "; the results include ");
+        append_grouped(text, all - own);
+        g_string_append(text, " more that the database has");
+    }
+}
+
+static void append_heading(const sweep *s, const analysis *a, const sweep_options *o, GString *text)
 {
     const sweep_progress *p = &s->progress;
     append_visible(text, o->file);
@@ -66,6 +81,7 @@ static void append_heading(const sweep *s, const sweep_options *o, GString *text
         append_grouped(text, p->skipped);
         g_string_append(text, " of them from an earlier sweep");
     }
+    append_other_runs(a, p->skipped + p->finished, text);
     g_string_append(text, s->interrupted ? "; interrupted\n\n" : "\n\n");
 }
 
@@ -99,7 +115,7 @@ bool summary_text(const sweep *s, const sweep_options *options, GString *text, G
     if (a == NULL) {
         return false;
     }
-    append_heading(s, options, text);
+    append_heading(s, a, options, text);
     report_append_cells(a, options->metrics, TEXT_TABLE_PLAIN, text);
     bool fine =
         report_append_part(s->store, a, "\n", report_append_violations, TEXT_TABLE_PLAIN, text,
