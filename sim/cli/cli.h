@@ -138,6 +138,7 @@ bool cli_reads(const char *file);
  * reads this file, or already writes to it, and an error was printed; exit with EXIT_USAGE. */
 char *cli_writes(const char *file);
 bool cli_is_stdout(const char *file); /* "-" */
+bool cli_is_database(const char *file);
 
 /* An output file. It appears under its name only when it is complete. "-" is standard output. */
 typedef struct output {
@@ -147,6 +148,8 @@ typedef struct output {
 } output;
 /* Returns EXIT_AS_EXPECTED, or the exit status after an error was printed. */
 int output_open(output *o, const char *name);
+/* The same for a scenario. Only this output can replace a scenario, and none a database. */
+int output_open_scenario(output *o, const char *name);
 /* A name for a scenario with this text, so that no file is lost: `name` ("a.lua"), or if there is a
  * file of this name with another text, "a.2.lua", "a.3.lua", ... To be freed. */
 char *output_unused_name(const char *name, const char *text);

@@ -71,7 +71,7 @@ static int write_counterexample(const exploration *x, const arguments *a, const 
     const char *out = arguments_value(a, "out");
     char *name = out ? g_strdup(out) : output_unused_name(usual, scenario_text);
     output o;
-    int status = output_open(&o, name);
+    int status = output_open_scenario(&o, name);
     if (status == EXIT_AS_EXPECTED) {
         fputs(scenario_text, o.file);
         status = output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;

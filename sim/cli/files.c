@@ -151,6 +151,17 @@ bool cli_is_stdout(const char *file)
     return strcmp(file, "-") == 0 || strcmp(file, "/dev/stdout") == 0;
 }
 
+bool cli_is_database(const char *file)
+{
+    char start[16] = {0};
+    FILE *f = g_file_test(file, G_FILE_TEST_IS_REGULAR) ? fopen(file, "rb") : NULL;
+    bool read = f && fread(start, 1, sizeof start, f) == sizeof start;
+    if (f) {
+        fclose(f);
+    }
+    return read && memcmp(start, "SQLite format 3", sizeof start) == 0;
+}
+
 /* The next file that is opened would take the number of a closed standard stream, and would receive
  * its text. So each of them is opened in the direction in which it cannot be used. */
 static void open_closed_streams(void)

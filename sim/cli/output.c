@@ -267,10 +267,27 @@ static void protect_files(bool is_file)
     }
 }
 
-int output_open(output *o, const char *name)
+/* The work of a user that this output would destroy, or NULL. `--out *.lua` does that if the name
+ * of the output was forgotten. */
+static const char *work_in(const char *file, bool writes_scenario)
+{
+    bool is_scenario = cli_is_scenario(file) && g_file_test(file, G_FILE_TEST_IS_REGULAR);
+    return cli_is_database(file)             ? "a database"
+           : is_scenario && !writes_scenario ? "a scenario"
+                                             : NULL;
+}
+
+static int open_output(output *o, const char *name, bool writes_scenario)
 {
     *o = (output){.name = cli_writes(name)};
     if (o->name == NULL) {
+        return EXIT_USAGE;
+    }
+    const char *work = cli_is_stdout(name) ? NULL : work_in(o->name, writes_scenario);
+    if (work) {
+        complain("%s: this file is %s, which would be lost; choose another file for this output",
+                 name, work);
+        output_clear(o);
         return EXIT_USAGE;
     }
     protect_files(!cli_is_stdout(name) && !is_special(o->name));
@@ -295,6 +312,16 @@ int output_open(output *o, const char *name)
         unfinished_files[entry].unfinished = o->unfinished;
     }
     return EXIT_AS_EXPECTED;
+}
+
+int output_open(output *o, const char *name)
+{
+    return open_output(o, name, false);
+}
+
+int output_open_scenario(output *o, const char *name)
+{
+    return open_output(o, name, true);
 }
 
 bool output_close(output *o)

@@ -16,7 +16,8 @@ static const option options[] = {
     {"figure", "NAME", "draw only this figure (default: all)"},
     {"x", "NAME", "parameter on the x axis (default: the numeric one with most values)"},
     {"where", "NAME=VALUE", "use only runs with this parameter value; may be repeated"},
-    {"scenario", "NAME", "of a database with several scenarios (default: the last one)"},
+    {"scenario", "NAME",
+     "of a database with several scenarios, or the digest of a version (default: the last one)"},
     {"title", "TEXT", "title of the figures; '' for none (default: the question of the scenario)"},
     {"width", "SIZE",
      "column (8.5 cm), page (17.5 cm) or slide (16:9, large text) (default: page)"},
@@ -33,13 +34,14 @@ static bool take_formats(plot_job *job)
     static const char *const known[] = {"pdf", "png", "svg", "tex", NULL};
     const char *list = arguments_value(job->arguments, "format");
     job->formats = g_strsplit(list ? list : "svg,pdf,png", ",", -1);
+    bool fine = job->formats[0] != NULL;
     for (char **format = job->formats; *format; format++) {
-        if (!g_strv_contains(known, *format)) {
-            complain("--format is '%s', but must be some of svg,pdf,png,tex", list);
-            return false;
-        }
+        fine &= g_strv_contains(known, *format) != FALSE;
     }
-    return true;
+    if (!fine) {
+        complain("--format is '%s', but must be some of svg,pdf,png,tex", list);
+    }
+    return fine;
 }
 
 static bool take_paper(plot_job *job)
@@ -170,23 +172,29 @@ static void draw_all(plot_job *job, const analysis *a)
 
 /* The last sweep of the scenario that --scenario names, or of the database. Other sweeps are
  * mentioned on standard error. Returns the number of sweeps if there is no such scenario. */
-static guint choose_sweep(const plot_job *job, const GPtrArray *scenarios)
+static guint choose_sweep(const plot_job *job, const GArray *scenarios)
 {
+    enum { DIGITS = 8 }; /* of a digest, to distinguish the versions of a scenario */
     const char *wanted = arguments_value(job->arguments, "scenario");
     guint chosen = scenarios->len;
     GString *names = g_string_new(NULL);
     for (guint i = 0; i < scenarios->len; i++) {
-        const char *name = scenarios->pdata[i];
+        const analysis_scenario *s = &g_array_index(scenarios, analysis_scenario, i);
         g_string_append(names, i > 0 ? ", " : "");
-        append_visible(names, name);
-        chosen = wanted == NULL || strcmp(wanted, name) == 0 ? i : chosen;
+        append_visible(names, s->name);
+        if (s->versions > 1) {
+            g_string_append_printf(names, " (%.*s)", DIGITS, s->digest);
+        }
+        bool fits = wanted == NULL || strcmp(wanted, s->name) == 0 ||
+                    (strlen(wanted) >= DIGITS && g_str_has_prefix(s->digest, wanted));
+        chosen = fits ? i : chosen;
     }
     if (chosen == scenarios->len && wanted) {
         complain("%s has no scenario '%s', but %s", job->file, wanted, names->str);
     } else if (scenarios->len > 1 && wanted == NULL) {
         complain(
             "%s has sweeps of several scenarios, or versions of one: %s; the figures show only "
-            "the last one; --scenario chooses another one",
+            "the last one; --scenario chooses another one by its name or digest",
             job->file, names->str);
     }
     g_string_free(names, TRUE);
@@ -198,7 +206,7 @@ static void plot_database(plot_job *job)
     GError *error = NULL;
     store *s = store_open(job->file, STORE_READ, &error);
     GArray *sweeps = s ? analysis_sweeps(s, &error) : NULL;
-    GPtrArray *scenarios = sweeps ? analysis_scenarios(s, &error) : NULL;
+    GArray *scenarios = sweeps ? analysis_scenarios(s, &error) : NULL;
     analysis *a = NULL;
     guint chosen = scenarios && scenarios->len > 0 ? choose_sweep(job, scenarios) : 0;
     if (scenarios && chosen < scenarios->len) {
@@ -223,23 +231,11 @@ static void plot_database(plot_job *job)
         g_array_free(sweeps, TRUE);
     }
     if (scenarios) {
-        g_ptr_array_free(scenarios, TRUE);
+        g_array_free(scenarios, TRUE);
     }
     if (s) {
         store_close(s, NULL);
     }
-}
-
-/* Any other file is read as a trace, which reports what is wrong with it. */
-static bool is_database(const char *file)
-{
-    char start[16] = {0};
-    FILE *f = g_file_test(file, G_FILE_TEST_IS_REGULAR) ? fopen(file, "rb") : NULL;
-    bool read = f && fread(start, 1, sizeof start, f) == sizeof start;
-    if (f) {
-        fclose(f);
-    }
-    return read && memcmp(start, "SQLite format 3", sizeof start) == 0;
 }
 
 /* Returns false, and prints a line on standard error, if an option does not fit the file. */
@@ -273,7 +269,8 @@ static void plot_file(plot_job *job)
         job->status = EXIT_FILE;
     } else {
         cli_confine_reading(job->arguments, command_plot.access, job->folder);
-        bool is_sweep = is_database(job->file) || g_str_has_suffix(job->file, ".db");
+        /* Any other file is read as a trace, which reports what is wrong with it. */
+        bool is_sweep = cli_is_database(job->file) || g_str_has_suffix(job->file, ".db");
         if (!options_fit(job, is_sweep)) {
             job->status = EXIT_USAGE;
         } else if (is_sweep) {

@@ -88,7 +88,7 @@ static char *size_words(const shrink_size *size)
 static int write_scenario(const shrink_result *r, const char *name)
 {
     output o;
-    int status = output_open(&o, name);
+    int status = output_open_scenario(&o, name);
     if (status != EXIT_AS_EXPECTED) {
         return status;
     }
@@ -145,7 +145,8 @@ static int shrink_loaded(const shrink_options *o, const char *out, const char *u
     shrink_result r = {0};
     if (!shrink_scenario(o, &r, &error)) {
         int status = status_of(error);
-        complain("%s", error->message);
+        /* A run that was interrupted does not fail, which says nothing about the scenario. */
+        complain("%s", cli_signal ? "interrupted before a scenario was found" : error->message);
         g_error_free(error);
         return status;
     }
@@ -153,7 +154,8 @@ static int shrink_loaded(const shrink_options *o, const char *out, const char *u
     int status = write_scenario(&r, name);
     g_free(name);
     if (!r.is_minimal && status == EXIT_AS_EXPECTED) {
-        complain("stopped after %" PRIu64 " runs; with more --runs, it can become smaller", r.runs);
+        complain("stopped after %" PRIu64 " runs; %s, it can become smaller", r.runs,
+                 cli_signal ? "without the interruption" : "with more --runs");
     }
     g_free(r.text);
     return status;

@@ -45,6 +45,7 @@ static void take_sweep(void *into, guint cell, sqlite3_stmt *row)
     a->question = text_of(row, 1);
     a->version = text_of(row, 2);
     a->digest = text_of(row, 3);
+    a->versions = (guint)sqlite3_column_int(row, 4);
 }
 
 static void take_cell(void *into, guint cell, sqlite3_stmt *row)
@@ -209,8 +210,10 @@ static void make_metrics(analysis *a)
 
 /* ------------------------------------------------------------------------------------ reading */
 
+#define VERSIONS "(SELECT count(*) FROM sweeps WHERE scenario = s.scenario)"
 static const char select_sweep[] =
-    "SELECT scenario, question, version, lower(hex(digest)) FROM sweeps WHERE id = ?1";
+    "SELECT scenario, question, version, lower(hex(digest)), " VERSIONS
+    " FROM sweeps s WHERE id = ?1";
 _Static_assert(RUN_LIMIT == 1, "select_cells counts the runs with this status");
 static const char select_cells[] =
     "SELECT c.id, c.settings, c.nodes, s.unexpected, s.inconclusive, s.failed, (SELECT algorithm "
@@ -380,19 +383,29 @@ GArray *analysis_sweeps(store *s, GError **error)
 
 static void take_scenario(void *into, guint cell, sqlite3_stmt *row)
 {
+    analysis_scenario found = {text_of(row, 0), text_of(row, 1), (guint)sqlite3_column_int(row, 2)};
     (void)cell;
-    g_ptr_array_add(into, text_of(row, 0));
+    g_array_append_val(into, found);
 }
 
-GPtrArray *analysis_scenarios(store *s, GError **error)
+static void scenario_clear(void *data)
 {
-    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
-    if (!each_row(s, names, 0, "SELECT scenario FROM sweeps ORDER BY id", 0, take_scenario,
-                  error)) {
-        g_ptr_array_free(names, TRUE);
+    analysis_scenario *found = data;
+    g_free(found->name);
+    g_free(found->digest);
+}
+
+GArray *analysis_scenarios(store *s, GError **error)
+{
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(analysis_scenario));
+    g_array_set_clear_func(all, scenario_clear);
+    if (!each_row(s, all, 0,
+                  "SELECT scenario, lower(hex(digest)), " VERSIONS " FROM sweeps s ORDER BY id", 0,
+                  take_scenario, error)) {
+        g_array_free(all, TRUE);
         return NULL;
     }
-    return names;
+    return all;
 }
 
 analysis *analysis_of_sweep(store *s, int64_t sweep, GError **error)

@@ -52,6 +52,7 @@ typedef struct analysis_metric {
 
 typedef struct analysis {
     char *scenario, *question, *version, *digest;
+    guint versions;     /* as in analysis_scenario */
     GPtrArray *cells;   /* analysis_cell * */
     GPtrArray *metrics; /* analysis_metric *, in the order of metric_all() */
     GPtrArray *varied;  /* char *, borrowed: names of parameters that differ between the cells; the
@@ -60,9 +61,12 @@ typedef struct analysis {
 
 /* IDs of all sweeps of the database, int64_t, ascending. NULL and an error if it cannot be read. */
 GArray *analysis_sweeps(store *s, GError **error);
-/* The scenario of each sweep of the database, char *, in the same order; the same name again if the
- * scenario has changed. */
-GPtrArray *analysis_scenarios(store *s, GError **error);
+typedef struct analysis_scenario {
+    char *name, *digest;
+    guint versions; /* number of sweeps with this name: it is more than 1 if the file has changed */
+} analysis_scenario;
+/* The analysis_scenario of each sweep of the database, in the same order. */
+GArray *analysis_scenarios(store *s, GError **error);
 /* Reads all cells of a sweep. NULL and an error if the database cannot be read. */
 analysis *analysis_of_sweep(store *s, int64_t sweep, GError **error);
 /* Reads only the given cells (int64_t, one or more of the same sweep), in this order. */

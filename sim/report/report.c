@@ -54,6 +54,13 @@ static void append_heading(const analysis *a, GString *out)
     g_string_append(out, ". dasim ");
     append_markdown(out, a->version);
     g_string_append_printf(out, ", scenario %s.\n\n", a->digest);
+    if (a->versions > 1) {
+        g_string_append_printf(out,
+                               "This is one of %u versions of the scenario in the database. The "
+                               "commands below repeat its runs\nonly if the file, its data files "
+                               "and dasim are as they were then.\n\n",
+                               a->versions);
+    }
 }
 
 bool report_append_part(store *s, const analysis *a, const char *heading, report_part append,
