@@ -7,7 +7,8 @@
  *
  * The algorithm is FastTrack: each word keeps its last write, and the reads since then that are
  * concurrent with each other. It is exact up to the first race, which is the one that is reported.
- * Accesses through an `atomic` descriptor synchronise, so they are not races.
+ * Accesses through an `atomic` descriptor synchronise, so two of them are no race. But as in C11,
+ * an atomic access can race with a plain one.
  *
  * The state is not flat: processes, objects and words appear during the run.
  */
@@ -28,9 +29,11 @@ typedef struct past_access {
 } past_access;
 
 typedef struct word {
-    past_access write; /* the last write */
+    past_access write; /* the last plain write */
     bool is_written;
-    GArray *reads; /* past_access: concurrent reads since the last write; NULL: none yet */
+    /* past_access: the reads and atomic writes since then, except those that a later access of the
+     * same kind is ordered after. NULL: none yet. */
+    GArray *others;
 } word;
 
 typedef struct node_memory {
@@ -82,9 +85,9 @@ static void clear(void *state)
     for (guint i = 0; i < self->memories->len; i++) {
         node_memory *m = &g_array_index(self->memories, node_memory, i);
         for (guint k = 0; k < m->words->len; k++) {
-            GArray *reads = g_array_index(m->words, word, k).reads;
-            if (reads) {
-                g_array_free(reads, TRUE);
+            GArray *others = g_array_index(m->words, word, k).others;
+            if (others) {
+                g_array_free(others, TRUE);
             }
         }
         race_node_free(m->order);
@@ -151,57 +154,61 @@ static char *sentence(const node_memory *m, const record *r, const past_access *
 
 /* ----------------------------------------------------------------------------- the accesses */
 
-/* The earliest read that did not happen before `now`; NULL: there is none. */
-static const past_access *concurrent_read(const node_memory *m, const word *w,
-                                          const race_access *now)
+static bool conflict(const race_access *a, const race_access *b)
 {
-    for (guint i = 0; w->reads && i < w->reads->len; i++) {
-        const past_access *read = &g_array_index(w->reads, past_access, i);
-        if (!race_node_is_before(m->order, &read->access, now)) {
-            return read;
+    return (a->is_write || b->is_write) && !(a->is_atomic && b->is_atomic);
+}
+
+/* The earliest of the other accesses that races with `now`; NULL: there is none. */
+static const past_access *racing_access(const node_memory *m, const word *w, const race_access *now)
+{
+    for (guint i = 0; w->others && i < w->others->len; i++) {
+        const past_access *other = &g_array_index(w->others, past_access, i);
+        if (conflict(&other->access, now) && !race_node_is_before(m->order, &other->access, now)) {
+            return other;
         }
     }
     return NULL;
 }
 
-/* Removes the reads that happened before `now`: an access that is ordered after `now` is ordered
- * after them, too. */
-static void keep_read(const node_memory *m, word *w, const past_access *now)
+/* Removes the accesses of the same kind that happened before `now`: an access that is ordered after
+ * `now` is ordered after them, too. */
+static void keep_access(const node_memory *m, word *w, const past_access *now)
 {
     guint kept = 0;
-    w->reads = w->reads ? w->reads : g_array_new(FALSE, FALSE, sizeof(past_access));
-    for (guint i = 0; i < w->reads->len; i++) {
-        past_access read = g_array_index(w->reads, past_access, i);
-        if (!race_node_is_before(m->order, &read.access, &now->access)) {
-            g_array_index(w->reads, past_access, kept++) = read;
+    w->others = w->others ? w->others : g_array_new(FALSE, FALSE, sizeof(past_access));
+    for (guint i = 0; i < w->others->len; i++) {
+        past_access other = g_array_index(w->others, past_access, i);
+        bool is_alike = other.access.is_write == now->access.is_write &&
+                        other.access.is_atomic == now->access.is_atomic;
+        if (!is_alike || !race_node_is_before(m->order, &other.access, &now->access)) {
+            g_array_index(w->others, past_access, kept++) = other;
         }
     }
-    g_array_set_size(w->reads, kept);
-    g_array_append_val(w->reads, *now);
+    g_array_set_size(w->others, kept);
+    g_array_append_val(w->others, *now);
 }
 
 static bool on_access(node_memory *m, const record *r, const race_access *access, finding *v)
 {
     word *accessed = word_of(m, access);
-    const past_access *earlier = NULL;
+    const past_access *earlier = &accessed->write;
     past_access now = {*access, r->at};
-    if (accessed->is_written && !race_node_is_before(m->order, &accessed->write.access, access)) {
-        earlier = &accessed->write;
-    } else if (access->is_write) {
-        earlier = concurrent_read(m, accessed, access);
+    if (!accessed->is_written || race_node_is_before(m->order, &earlier->access, access)) {
+        earlier = racing_access(m, accessed, access);
     }
     if (earlier) {
         v->reason = sentence(m, r, earlier, access);
         return true;
     }
-    if (!access->is_write) {
-        keep_read(m, accessed, &now);
+    if (!access->is_write || access->is_atomic) {
+        keep_access(m, accessed, &now);
         return false;
     }
     accessed->write = now;
     accessed->is_written = true;
-    if (accessed->reads) {
-        g_array_set_size(accessed->reads, 0);
+    if (accessed->others) {
+        g_array_set_size(accessed->others, 0);
     }
     return false;
 }

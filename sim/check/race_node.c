@@ -293,8 +293,8 @@ static uint32_t clock_of_word(race_node *n, object *o, uint32_t word)
     return (uint32_t)clock;
 }
 
-/* Returns false if the access is atomic, so that it synchronises. */
-static bool on_access(race_node *n, const process *p, const descriptor *d, const record *r,
+/* An atomic access synchronises. */
+static void on_access(race_node *n, const process *p, const descriptor *d, const record *r,
                       race_access *out)
 {
     const dasim_call *call = r->body;
@@ -303,7 +303,8 @@ static bool on_access(race_node *n, const process *p, const descriptor *d, const
                          .process = call->process,
                          .object = d->object - 1,
                          .word = call->flags,
-                         .is_write = r->type == DASIM_STORE};
+                         .is_write = r->type == DASIM_STORE,
+                         .is_atomic = d->is_atomic};
     if (call->size >= sizeof out->line) {
         memcpy(&out->line, call + 1, sizeof out->line);
     }
@@ -313,7 +314,6 @@ static bool on_access(race_node *n, const process *p, const descriptor *d, const
     } else if (d->is_atomic) {
         acquire(n, p, clock_of_word(n, o, out->word));
     }
-    return !d->is_atomic;
 }
 
 static bool on_answer(race_node *n, process *p, const record *r, race_access *out)
@@ -337,7 +337,8 @@ static bool on_answer(race_node *n, process *p, const record *r, race_access *ou
     } else if (d && r->type == DASIM_POST) {
         on_post(n, p, d);
     } else if (d && (r->type == DASIM_LOAD || r->type == DASIM_STORE)) {
-        return on_access(n, p, d, r, out);
+        on_access(n, p, d, r, out);
+        return true;
     }
     return false;
 }

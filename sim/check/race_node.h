@@ -30,14 +30,13 @@ typedef struct race_access {
     uint32_t process; /* as the calls name it: its index on the node */
     uint32_t object, word;
     uint32_t line; /* of the scenario; 0: not known */
-    bool is_write;
+    bool is_write, is_atomic;
 } race_access;
 
 race_node *race_node_new(size_t memory);
 void race_node_free(race_node *n);
 
-/* A call to the shared memory, or its answer. Returns true if an access took effect that is no
- * synchronisation. */
+/* A call to the shared memory, or its answer. Returns true if an access took effect. */
 bool race_node_memory(race_node *n, const record *r, race_access *out);
 /* A call to another channel, or its answer. */
 void race_node_channel(race_node *n, const record *r);

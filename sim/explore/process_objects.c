@@ -189,10 +189,11 @@ void process_find_access(process_steps *p, process_view *v)
     }
     if (!has_word(p, o, c->call.flags)) {
         note_missing(p, v, o, c->call.flags);
-    } else if ((o->flags & right) && !(o->flags & DASIM_ATTACH_ATOMIC)) {
+    } else if (o->flags & right) {
         const uint32_t word[] = {o->name, c->call.flags};
         v->word = numbers_of(p->words, word, sizeof word);
         v->writes = stores;
+        v->is_atomic = (o->flags & DASIM_ATTACH_ATOMIC) != 0;
     }
 }
 

@@ -38,8 +38,9 @@ typedef enum process_call_kind {
 typedef struct process_view {
     process_next next;
     uint32_t call;    /* its number, for process_steps_call() */
-    uint32_t word;    /* of a memory that it accesses next without synchronisation; 0: none */
+    uint32_t word;    /* of a memory that it accesses next; 0: none */
     bool writes;      /* to this word */
+    bool is_atomic;   /* this access */
     bool is_private;  /* no other process notices the call, */
     bool opens;       /* if it does not matter which process opens an object first */
     bool awaits;      /* a condition of a monitor: it always waits */

@@ -30,23 +30,23 @@ static uint32_t process_in(const uint32_t *row, uint32_t n, uint32_t process)
     return row[n * (n + 1) + process];
 }
 
-/* The word that the process accesses in its next step; 0: none. */
-static uint32_t next_word(const process_steps *p, uint32_t number, bool *writes)
+/* The next step of the process, if it accesses a word; otherwise NULL. */
+static const process_view *next_access(const process_steps *p, uint32_t number)
 {
     const process_view *v = process_steps_view(p, number);
-    *writes = v->writes;
-    return number != 0 && !process_waits(number) ? v->word : 0;
+    return number != 0 && !process_waits(number) && v->word != 0 ? v : NULL;
 }
 
 /* If two accesses are possible at the same time, nothing orders them. And if nothing orders two
  * accesses of a run, then there is a run in which both are possible at the same time. */
 bool state_race(const process_steps *p, const uint32_t *numbers, uint32_t race[2])
 {
-    bool writes, other_writes;
     for (uint32_t i = 0; i < process_steps_count(p); i++) {
-        uint32_t word = next_word(p, numbers[i], &writes);
-        for (uint32_t k = 0; word != 0 && k < i; k++) {
-            if (next_word(p, numbers[k], &other_writes) == word && (writes || other_writes)) {
+        const process_view *a = next_access(p, numbers[i]);
+        for (uint32_t k = 0; a && k < i; k++) {
+            const process_view *b = next_access(p, numbers[k]);
+            if (b && b->word == a->word && (a->writes || b->writes) &&
+                !(a->is_atomic && b->is_atomic)) {
                 race[0] = k;
                 race[1] = i;
                 return true;

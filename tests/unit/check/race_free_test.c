@@ -57,6 +57,11 @@ static const racing_case cases[] = {
     {"an atomic word orders only processes that read it", "0wx 0Wy 1Wy 1rx", 4, 1},
     {"another atomic word", "0wx 0Wy 1Rz 1rx", 4, 1},
     {"an access after the atomic store", "0Wy 0wx 1Ry 1rx", 4, 2},
+    {"a plain write after an atomic one", "0Wy 1wy", 2, 1},
+    {"an atomic read after a plain write", "0wy 1Ry", 2, 1},
+    {"a plain read after two atomic writes", "0Wy 1Wy 1ry", 3, 1},
+    {"a plain read before an atomic one", "0ry 0Ry 1Wy", 3, 1},
+    {"a plain first value of an atomic word", "0wy 0k1 0Wy 1Ry", 0, 0},
 
     {"a child knows what its parent did", "0wx 0k1 1wx", 0, 0},
     {"a parent does not know what its child does", "0k1 1wx 0rx", 3, 2},

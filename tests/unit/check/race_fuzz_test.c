@@ -236,10 +236,11 @@ static uint64_t naive_race(const play *p, unsigned *later)
         for (uint32_t i = 0; i < k; i++) {
             before[k] |= is_edge(p, &l, i, k) ? before[i] | UINT64_C(1) << i : 0;
         }
-        for (uint32_t i = 0; i < k && (b->verb == 'r' || b->verb == 'w'); i++) {
+        for (uint32_t i = 0; i < k && strchr("rwRW", b->verb); i++) {
             const event *a = &p->events[i];
-            bool conflict = a->object == b->object && ((a->verb == 'w' && b->verb == 'r') ||
-                                                       (b->verb == 'w' && strchr("rw", a->verb)));
+            bool writes = strchr("wW", a->verb) || strchr("wW", b->verb);
+            bool is_plain = strchr("rw", a->verb) || strchr("rw", b->verb);
+            bool conflict = a->object == b->object && strchr("rwRW", a->verb) && writes && is_plain;
             races |= conflict && !(before[k] >> i & 1) ? UINT64_C(1) << i : 0;
         }
         if (races) {
