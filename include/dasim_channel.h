@@ -94,7 +94,10 @@ enum {
 #define DASIM_CALL_CANCEL (UINT32_C(1) << 31)
 
 /* `flags` of an answer. Also ADDRESS: the address is a name; TRUNCATED: the datagram was longer. */
-enum { DASIM_CALL_SIGPIPE = 1 }; /* OUTPUT: the process receives the signal SIGPIPE */
+enum {
+    DASIM_CALL_SIGPIPE = 1, /* OUTPUT: the process receives the signal SIGPIPE */
+    DASIM_CALL_MORE = 16    /* OUTPUT: the module could not store the rest; dasim sends it again */
+};
 
 /* `flags` of DASIM_OPTION. */
 enum {

@@ -549,8 +549,10 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     const dasim_call *call = arg;
     process_state unknown = {.op = op, .call = *call}, *t = &unknown;
     bool exists = call->process < self->params[PROCESSES], fits = call->size < sizeof(text);
-    bool is_known = op == DASIM_FORK || op == DASIM_EXIT || op == DASIM_CLOSE ||
-                    op == DASIM_OPTION || (op >= DASIM_ATTACH && op <= DASIM_POST);
+    bool closes =
+        op == DASIM_CLOSE && call->size == 0; /* with a text, it removes a socket's name */
+    bool is_known = op == DASIM_FORK || op == DASIM_EXIT || closes || op == DASIM_OPTION ||
+                    (op >= DASIM_ATTACH && op <= DASIM_POST);
     if (exists) {
         t = &processes_of(self)[call->process];
         my->seen = call->process < my->seen ? my->seen : call->process + 1u;

@@ -385,6 +385,7 @@ static void store_call(dasim_node *self, wait w, const uint8_t *text)
     if (kept > 0) {
         __builtin_memcpy(text_of(self, process), text + w.base, kept);
     }
+    w.rest = w.call.size - w.base - kept;
     w.call.size = w.base + kept;
     my->waits[process] = w;
     my->order[my->waiting++] = process;

@@ -16,6 +16,8 @@ struct call_state {
     uint32_t component;           /* that receives the call */
     descriptor_handle descriptor; /* asked.descriptor, if there is one */
     int64_t refusal;              /* error of a component that was tried before; 0: none */
+    int64_t since;                /* time of the call, if it has a timeout */
+    size_t written, unwritten;    /* of a write in several parts: bytes before and after `asked` */
     dasim_call answer;
     char *text; /* of the answer */
     size_t room;
@@ -170,8 +172,11 @@ static bool is_usual(int64_t value)
 
 /* Errors of a call that is wrong, whatever the other processes do: a descriptor that is closed or
  * only for reading, or a lock that the process does not hold. */
-static bool is_wrong_call(int64_t error)
+static bool is_wrong_call(uint32_t call, int64_t error)
 {
+    if (error == -DASIM_EACCES) {
+        return call == DASIM_LOAD || call == DASIM_STORE;
+    }
     return error == -DASIM_EPERM || error == -DASIM_EBADF || error == -DASIM_EFAULT;
 }
 
@@ -187,7 +192,7 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
 static void remember_failure(lua_State *L, process_handle *h)
 {
     const script *s = script_of(L);
-    bool is_mistake = is_wrong_call(h->call->answer.value);
+    bool is_mistake = is_wrong_call(h->call->asked.form->call, h->call->answer.value);
     if ((h->call->answer.value == -DASIM_EPIPE && h->failure) || (h->is_mistake && !is_mistake)) {
         return;
     }
@@ -209,6 +214,7 @@ static const char *module_of(uint32_t call)
     case DASIM_MKFIFO:
         return "pipe";
     case DASIM_SOCKET:
+    case DASIM_CLOSE: /* p:unlink() */
         return "socket";
     case DASIM_ATTACH:
         return "shared_memory";
@@ -220,12 +226,42 @@ static const char *module_of(uint32_t call)
     }
 }
 
+/* A write that waits ends when all bytes are written, even if the module takes them in parts.
+ * Returns true if c->asked is now the next part. Otherwise c->answer is that of the whole write. */
+static bool continues_write(const script *s, call_state *c)
+{
+    call_asked *a = &c->asked;
+    size_t done = (size_t)MAX(c->answer.value, 0), left = a->size + c->unwritten - done;
+    bool has_more = (c->answer.flags & DASIM_CALL_MORE) && done > 0 && done < a->size;
+    if (!has_more && c->written == 0) {
+        return false;
+    }
+    c->written += done;
+    if (left == 0 || (!has_more && done != a->size)) {
+        c->answer.value = (int64_t)c->written;
+        c->written = 0;
+        c->answer.flags = 0; /* as in Linux, only the next write gets the error and SIGPIPE */
+        return false;
+    }
+    a->text += done;
+    a->size = MIN(left, done);
+    c->unwritten = left - a->size;
+    if (a->timeout >= 0 && s->world) {
+        a->timeout = MAX(0, a->timeout - (world_now(s->world) - c->since));
+        c->since = world_now(s->world);
+    }
+    return true;
+}
+
 static int go_on(lua_State *L, int status, lua_KContext unused)
 {
     (void)status;
     (void)unused;
     const script *s = script_of(L);
     call_state *c = s->running->call;
+    if (c->asked.form->call == DASIM_OUTPUT && continues_write(s, c)) {
+        return ask(L, c);
+    }
     if (is_unknown(c)) {
         uint32_t next = next_channel(s->out, c->component + 1);
         if (c->refusal == 0 || c->answer.value != -DASIM_ENOSYS) {
@@ -267,6 +303,8 @@ static int call_stop(lua_State *L, const call_asked *asked)
     h->call->asked = *asked;
     h->call->component = first;
     h->call->refusal = 0;
+    h->call->written = h->call->unwritten = 0;
+    h->call->since = asked->timeout >= 0 && s->world ? world_now(s->world) : 0;
     if (asked->descriptor) {
         h->call->descriptor = *asked->descriptor;
         h->call->asked.descriptor = &h->call->descriptor;
@@ -377,6 +415,11 @@ void scenario_answered(scenario *of, uint32_t process, const dasim_call *reply)
     if (reply->size > 0) {
         memcpy(c->text, reply + 1, reply->size);
     }
+}
+
+size_t call_bytes_written(const process_handle *h)
+{
+    return h->call ? h->call->written : 0;
 }
 
 void process_forget_call(process_handle *h)

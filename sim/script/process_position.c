@@ -1,6 +1,6 @@
 /* Where is a process in its function? A checksum of everything on which its next steps depend: the
  * line and the variables of each function that it is in, and all that they refer to. */
-#include "script/script.h"
+#include "script/process_calls.h"
 
 #include "base/rng.h"
 
@@ -188,6 +188,7 @@ static uint64_t position_of(const scenario *of, uint32_t process, bool is_exact)
     }
     t.seen = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     uint64_t sum = mix(mix(h->surprises, sandbox_draws(s->box)), sum_calls(&t, h->thread.lua));
+    sum = mix(sum, call_bytes_written(h));
     g_hash_table_destroy(t.seen);
     return t.left < 0 ? 0 : sum | 1;
 }

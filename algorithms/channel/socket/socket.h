@@ -73,10 +73,10 @@ typedef struct resting_port {
 /* A call that is attempted. */
 typedef struct wait {
     dasim_call call;
-    uint32_t op;     /* 0: the process does not wait */
-    uint32_t done;   /* OUTPUT: bytes that are sent */
-    uint32_t base;   /* OUTPUT: the stored text begins at this byte */
-    uint32_t unused; /* no padding */
+    uint32_t op;   /* 0: the process does not wait */
+    uint32_t done; /* OUTPUT: bytes that are sent */
+    uint32_t base; /* OUTPUT: the stored text begins at this byte */
+    uint32_t rest; /* OUTPUT: bytes at the end of the text for which there was no room */
 } wait;
 
 typedef struct state {

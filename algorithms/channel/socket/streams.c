@@ -362,6 +362,7 @@ int64_t stream_send(dasim_node *self, wait *w, socket *s, const uint8_t *text)
         w->done += part;
         send_all(self, s, text + (w->done - part - w->base), part);
         bool over = w->done == size || (w->done > 0 && !socket_waits(s, &w->call));
+        socket_state(self)->reply.flags = w->done == size && w->rest > 0 ? DASIM_CALL_MORE : 0;
         return over ? w->done : BLOCKED;
     }
     if (w->done) {

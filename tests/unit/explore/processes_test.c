@@ -235,6 +235,29 @@ Test (processes, make_two_equal_calls_in_a_line) {
                SEARCH_RAISES, 0);
 }
 
+Test (processes, race_if_only_one_access_is_atomic) {
+    expect_end("local function f(atomic) return function(p)\n"
+               "  p:write(p:attach('m', 'rw', { atomic = atomic }), 0, 1)\n"
+               "end end\n"
+               "return scenario { nodes = 1, run = channel.shared_memory {},\n"
+               "processes = { process(0, f(true)), process(0, f(false)) } }",
+               SEARCH_RACES, 0);
+}
+
+/* The process is at the same place in its function for each part. */
+Test (processes, make_a_long_write_in_parts) {
+    expect_end("return scenario { nodes = 1, run = channel.socket { buffer = '2KiB' },\n"
+               "processes = { process(0, function(p)\n"
+               "  local s = p:socket('unix', 'stream') p:bind(s, 'a') p:listen(s, 1)\n"
+               "  local c, n = p:accept(s), 0\n"
+               "  repeat local d = p:read(c) n = n + #d assert(n <= 20000) until d == ''\n"
+               "end), process(0, function(p)\n"
+               "  local s = p:socket('unix', 'stream') while not p:connect(s, 'a') do end\n"
+               "  assert(p:write(s, ('x'):rep(20000)) == 20000)\n"
+               "end) } }",
+               SEARCH_COMPLETE, 0);
+}
+
 static uint64_t states_with(const char *run)
 {
     char *text = g_strdup_printf("local function f(p)\n"

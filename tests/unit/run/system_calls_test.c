@@ -307,3 +307,29 @@ Test (system_calls, errors_are_reported_with_their_line) {
         g_free(list);
     }
 }
+
+#define SOCKETS "run = channel.socket { transport = transport.sliding_window {} }"
+#define LONG_WRITE(options, reader)                                                                \
+    PROCESS("local t = {} for i = 1, 10000 do t[i] = 100000 + i end local all = table.concat(t) "  \
+            "local a, b = p:socketpair('stream') "                                                 \
+            "p:fork({ name = 'b' }, function(c) c:close(a) " reader " end) p:close(b) "            \
+            "local n = p:write(a, all" options ") p:note(n, p:now())")
+
+Test (system_calls, a_write_to_a_socket_waits_until_all_is_written) {
+    expect_notes(SOCKETS,
+                 LONG_WRITE("", "local got = '' repeat c:sleep('1s') local d = c:read(b, 9000) "
+                                "got = got .. d until d == '' c:note(got == all)"),
+                 "a: 60000 7s;b: true;");
+    expect_notes(SOCKETS,
+                 LONG_WRITE(", { timeout = '2.5s' }",
+                            "for i = 1, 4 do c:sleep('1s') c:read(b, 9000) end"),
+                 "a: 24576 2.5s;");
+    expect_notes(SOCKETS, LONG_WRITE("", "c:sleep('1s') c:read(b, 9000) c:sleep('1s')"),
+                 "a: 16384 2s;");
+}
+
+Test (system_calls, unlink_reaches_the_sockets_after_another_module) {
+    expect_notes("run = { channel.shared_memory {}, channel.socket {} }",
+                 PROCESS("p:bind(p:socket('unix', 'stream'), 'name') p:note(p:unlink('name'))"),
+                 "a: true;");
+}
