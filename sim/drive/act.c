@@ -211,11 +211,11 @@ static void had_effect(fault_progress *p, fault_effect effect)
     p->effect = MAX(p->effect, effect);
 }
 
-/* Returns true if the action does nothing to a node in the wrong state. */
+/* Returns true if the action does nothing to a node or link in the wrong state. */
 static bool needs_state(action_kind kind)
 {
     return kind == ACTION_CRASH || kind == ACTION_RECOVER || kind == ACTION_PAUSE ||
-           kind == ACTION_RESUME || kind == ACTION_REQUEST;
+           kind == ACTION_RESUME || kind == ACTION_REQUEST || kind == ACTION_MEND;
 }
 
 /* A crash or pause begins, or prolongs one that has a planned end. */
@@ -236,9 +236,13 @@ static void crash(faults *f, world *w, const action *a, uint32_t node, fault_pro
 {
     bool up = world_is_up(w, node);
     node_mark *mark = mark_of(f, w, node);
+    fault_progress *all = fault_state_of(f, w)->progress;
+    if (up && mark->in_broadcast > 0 && &all[mark->in_broadcast - 1] != p) {
+        had_effect(&all[mark->in_broadcast - 1], EFFECT_REPLACED);
+    }
     if (up && a->in_broadcast) {
         mark->down_for = a->lasts;
-        mark->in_broadcast = (uint32_t)(p - fault_state_of(f, w)->progress) + 1;
+        mark->in_broadcast = (uint32_t)(p - all) + 1;
         had_effect(p, EFFECT_IS_PENDING);
         world_crash_in_broadcast(w, node, a->sends, a->immediately);
         return;
@@ -366,6 +370,70 @@ static void cut(faults *f, world *w, const action *a, uint32_t from, uint32_t to
     }
 }
 
+/* The links from -> to; NOBODY is any node. */
+typedef struct link_set {
+    uint32_t from, to;
+} link_set;
+
+static bool overlap(link_set a, link_set b)
+{
+    return (a.from == NOBODY || b.from == NOBODY || a.from == b.from) &&
+           (a.to == NOBODY || b.to == NOBODY || a.to == b.to);
+}
+
+/* Cuts those of `links` that are not among `mended`. */
+static void cut_others(faults *f, world *w, link_set links, link_set mended, int64_t until)
+{
+    bool splits_from = links.from == NOBODY && mended.from != NOBODY;
+    bool splits_to = links.to == NOBODY && mended.to != NOBODY;
+    if (!overlap(links, mended)) {
+        world_cut(w, links.from, links.to, until);
+        if (until < INT64_MAX) {
+            end_after(f, w, until - world_now(w), END_CUT, links.from, links.to);
+        }
+        return;
+    }
+    for (uint32_t node = 0; (splits_from || splits_to) && node < world_nodes(w); node++) {
+        link_set part = {splits_from ? node : links.from, splits_from ? links.to : node};
+        if (part.from != part.to) {
+            cut_others(f, w, part, mended, until);
+        }
+    }
+}
+
+static void collect_cut(void *cuts, uint32_t from, uint32_t to)
+{
+    g_array_append_vals(cuts, &(link_set){from, to}, 1);
+}
+
+static int compare_links(const void *first, const void *second)
+{
+    const link_set *a = first, *b = second;
+    return a->from != b->from ? (a->from > b->from) - (a->from < b->from)
+                              : (a->to > b->to) - (a->to < b->to);
+}
+
+/* The kernel ends only whole cuts. So a cut that has other links, too, is replaced by cuts of
+ * these links. */
+static void mend(faults *f, world *w, link_set mended)
+{
+    GArray *cuts = g_array_new(FALSE, FALSE, sizeof(link_set));
+    world_each_cut(w, collect_cut, cuts);
+    g_array_sort(cuts, compare_links);
+    for (guint i = 0; i < cuts->len; i++) {
+        link_set links = g_array_index(cuts, link_set, i);
+        int64_t until = world_cut_until(w, links.from, links.to);
+        if (!overlap(links, mended)) {
+            continue;
+        }
+        world_mend(w, links.from, links.to);
+        if (!is_over(f, w, until)) {
+            cut_others(f, w, links, mended, until);
+        }
+    }
+    g_array_free(cuts, TRUE);
+}
+
 static void act_on_links(faults *f, world *w, const action *a, uint32_t from, uint32_t to)
 {
     bool back = a->both && from != to;
@@ -377,9 +445,9 @@ static void act_on_links(faults *f, world *w, const action *a, uint32_t from, ui
             cut(f, w, a, to, from);
         }
     } else {
-        world_mend(w, from, to);
+        mend(f, w, (link_set){from, to});
         if (back) {
-            world_mend(w, to, from);
+            mend(f, w, (link_set){to, from});
         }
     }
 }

@@ -204,6 +204,27 @@ void world_mend(world *w, uint32_t from, uint32_t to)
     }
 }
 
+typedef struct cut_visitor {
+    void (*visit)(void *context, uint32_t from, uint32_t to);
+    void *context;
+} cut_visitor;
+
+static void visit_cut(void *context, uint64_t key, int64_t until)
+{
+    const cut_visitor *visitor = context;
+    uint32_t from = (uint32_t)(key >> 32), to = (uint32_t)key;
+    if (until != 0) {
+        visitor->visit(visitor->context, from == INT32_MAX ? NOBODY : from,
+                       to == INT32_MAX ? NOBODY : to);
+    }
+}
+
+void world_each_cut(const world *w, void (*visit)(void *context, uint32_t from, uint32_t to),
+                    void *context)
+{
+    map_each(&w->cuts, visit_cut, &(cut_visitor){visit, context});
+}
+
 void world_partition(world *w, const uint16_t *group)
 {
     for (uint32_t i = 0; i < w->node_count; i++) {

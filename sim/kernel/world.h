@@ -404,6 +404,9 @@ void world_clock_rate(world *w, uint32_t node, int64_t ppb); /* new drift */
 void world_cut(world *w, uint32_t from, uint32_t to, int64_t until);
 int64_t world_cut_until(const world *w, uint32_t from, uint32_t to); /* 0: there is no such cut */
 void world_mend(world *w, uint32_t from, uint32_t to);               /* ends exactly this cut */
+/* Calls `visit` for each cut, in no particular order. It must not change the cuts. */
+void world_each_cut(const world *w, void (*visit)(void *context, uint32_t from, uint32_t to),
+                    void *context);
 /* group[i] is the group of node i. Messages pass only within a group. Replaces an older
  * partition. */
 void world_partition(world *w, const uint16_t *group);

@@ -277,6 +277,7 @@ static const char *wrong_state(action_kind kind)
     return kind == ACTION_RECOVER   ? ": the node was up already"
            : kind == ACTION_RESUME  ? ": the node was not paused"
            : kind == ACTION_REQUEST ? ": the node was down"
+           : kind == ACTION_MEND    ? ": the link was not cut"
            : kind == ACTION_PAUSE   ? ": the node was down, or paused already"
                                     : ": the node was down already";
 }
@@ -299,6 +300,9 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, int
             g_string_append(text, ", but the workload ended at ");
             append_duration(text, worked_until);
         }
+    } else if (worked_until >= 0) { /* its first period had not ended */
+        g_string_append(text, ": the workload ended before it, at ");
+        append_duration(text, worked_until);
     }
 }
 
@@ -317,6 +321,9 @@ static void append_missed_reason(GString *text, const missed_fault *missed, int6
         break;
     case EFFECT_NO_CHANGE:
         g_string_append(text, wrong_state(missed->action->kind));
+        break;
+    case EFFECT_REPLACED:
+        g_string_append(text, ": another crash() of the node replaced it while it waited");
         break;
     case EFFECT_IS_PENDING:
         if (missed->action->kind == ACTION_REQUEST) {

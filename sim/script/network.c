@@ -130,11 +130,9 @@ static void quality_read(const reader *r, link_quality *q, uint32_t *mask)
         }
     }
     for (uint32_t i = 0; i < LINK_KEYS; i++) {
-        const link_key *key = &link_keys[i];
         if (*mask & LINK_BIT(i)) {
-            check_needs(r, key, *mask);
+            check_needs(r, &link_keys[i], *mask);
         }
-        *mask |= key->needs & *mask ? LINK_BIT(i) : 0; /* if missing, it gets its default */
     }
 }
 

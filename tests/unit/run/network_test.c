@@ -105,3 +105,54 @@ Test (network, random_numbers_of_a_watching_function_change_no_others) {
     digest_value watched = draw_with("on('any', function() math.random() end)");
     cr_expect(memcmp(&alone, &watched, sizeof alone) == 0);
 }
+
+/* At 1 s, three nodes send a text to each other. The notes name the links that work. */
+static void expect_working_links(const char *faults, const char *expected)
+{
+    char *text = g_strdup_printf(
+        "local function f(p) p:sleep('1s') for i = 0, 2 do if i ~= p.node then "
+        "p:send(i, p.node .. '>' .. i) end end p:sleep((p.node + 1) * s) "
+        "for text in function() return p:receive({ timeout = 0 }) end do p:note(text) end end "
+        "local n = { name = 'p' } return scenario { nodes = 3, run = channel.mailbox {}, "
+        "preempt = false, processes = { process(0, n, f), process(1, n, f), process(2, n, f) }, "
+        "faults = { %s } }",
+        faults);
+    char *found = notes_of(text, 0, false);
+    cr_expect_str_eq(found, expected, "%s: %s", faults, found);
+    g_free(found);
+    g_free(text);
+}
+
+Test (network, mend_repairs_its_links_however_they_were_cut) {
+    expect_working_links("at(0, cut(any(), any())), at('1ms', mend(0, 1))", "p: 0>1;");
+    expect_working_links("at(0, cut(any(), any())), at('1ms', mend(0, 1, { both = true }))",
+                         "p: 1>0;p: 0>1;");
+    expect_working_links("at(0, cut(any(), 0), cut(any(), 1), cut(0, 2), cut(1, 2)), "
+                         "at('1ms', mend(0, any()))",
+                         "p: 0>1;p: 0>2;");
+    static const char all[] = "p: 1>0;p: 2>0;p: 0>1;p: 2>1;p: 0>2;p: 1>2;";
+    expect_working_links("at(0, cut(0, 1), cut(2, any())), at('1ms', mend(any(), any()))", all);
+    expect_working_links("at(0, cut(0, any(), { lasts = '5ms' })), at('1ms', mend(0, 1))", all);
+}
+
+/* A text of one byte has 9 bytes. With its header it needs one second, and no other can wait. */
+static void expect_header_and_queue(const char *link, const char *faults)
+{
+    char *text = g_strdup_printf(
+        "return scenario { nodes = 2, run = channel.mailbox {}, preempt = false, "
+        "links = { latency = 0, bandwidth = '1kB/s', header = '11B', queue = '0B', %s }, "
+        "faults = { %s }, processes = { "
+        "process(0, function(p) p:sleep('1s') p:send(1, 'a') p:send(1, 'b') end), "
+        "process(1, function(p) while p:receive({ timeout = '9s' }) do p:note(p:now()) end end) } "
+        "}",
+        link, faults);
+    char *found = notes_of(text, 0, false);
+    cr_expect_str_eq(found, "p2: 2s;", "%s%s: %s", link, faults, found);
+    g_free(found);
+    g_free(text);
+}
+
+Test (network, another_rate_keeps_the_header_and_the_queue) {
+    expect_header_and_queue("link(0, 1, { bandwidth = '20B/s' })", "");
+    expect_header_and_queue("", "at(0, set_links({ bandwidth = '20B/s' }))");
+}
