@@ -75,7 +75,7 @@ extern int (*cli_sweep_elsewhere)(struct sweep_options *options);
         "chaos", "KINDS",                                                                          \
             "draw faults from the seed: allowed, all, or some of "                                 \
             "crash,pause,slow,cut,partition,loss,"                                                 \
-            "duplicate,reorder,delay,drift"                                                        \
+            "duplicate,reorder,delay,drift; each kind is used with half of the seeds"              \
     }
 /* False: `list` is not a value for --chaos, and an error was printed. */
 bool cli_chaos_fits(const char *list);

@@ -110,9 +110,10 @@ static void begin_round(progress_watch *p, const session *s)
                                    : round_until(s, &next, last);
     p->repeat = s->processes && processes_repeat(s->processes, s->world)
                     ? "endless loops of processes"
-                : next.has_timers         ? "timers"
-                : next.last_message > now ? "messages"
-                                          : "faults";
+                : next.has_timers                      ? "timers"
+                : next.last_message > now              ? "messages"
+                : faults_done(s->faults, s->world) > 0 ? "faults"
+                                                       : "events"; /* they wait for a busy node */
 }
 
 progress_watch progress_watch_begin(const session *s, bool goes_on)
@@ -248,7 +249,7 @@ char *progress_watch_words(const progress_watch *p, const session *s)
     } else if (setbacks(s) > p->setbacks) {
         g_string_append_printf(text,
                                "; since then clients have acquired a resource and lost it "
-                               "%" PRIu64 " times",
+                               "at least %" PRIu64 " times",
                                setbacks(s) - p->setbacks);
     } else {
         g_string_append_printf(text, "; only %s repeat", p->repeat);

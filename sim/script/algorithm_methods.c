@@ -291,6 +291,12 @@ static int me_check(lua_State *L)
     if (lua_isnone(L, 2)) {
         fail_count(L, example);
     }
+    if (lua_type(L, 2) == LUA_TSTRING && lua_type(L, 3) != LUA_TSTRING) {
+        fail_at(L, line_of_caller(L),
+                "argument 1 of me:check() is a string, which is always true; write the condition "
+                "first: %s",
+                example);
+    }
     if (!lua_toboolean(L, 2)) {
         lua_settop(L, 3);
         if (lua_isnil(L, 3)) {

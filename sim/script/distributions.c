@@ -117,6 +117,10 @@ static int make_form(lua_State *L)
     if (given > parts) {
         read_limits(L, parts + 1, f->name, limit_keys, h);
     }
+    const distribution *d = &h->distribution;
+    if (d->kind == DISTRIBUTION_FIXED) { /* it needs no draw, so nothing else applies the limits */
+        h->distribution.a = CLAMP(d->a, d->min, d->max);
+    }
     check_form(L, f->name, f->example, h);
     return 1;
 }

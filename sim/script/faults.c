@@ -201,6 +201,11 @@ static int make_change(lua_State *L)
     if (lua_type(L, 3) != LUA_TTABLE) {
         fail_value(L, 3, &p, "", "a table of fields, for example { attack = false }");
     }
+    lua_pushnil(L);
+    if (!lua_next(L, 3)) {
+        fail_at(L, p.line, "change() needs a field to change, for example { attack = false }");
+    }
+    lua_pop(L, 2);
     rule_plan *rule = make_rule(L, "change", 3);
     if (rule->pattern.type[0] == '\0') {
         fail_at(L, p.line, "change() needs the name of a message");

@@ -49,6 +49,11 @@ static void take_end(lua_State *L, const location *p, target *end)
     if (plan.target.kind != TARGET_NODE && plan.target.kind != TARGET_ANY) {
         fail_value(L, -1, p, "", "a node or any()");
     }
+    if (end->kind == TARGET_NODE &&
+        (plan.target.kind != TARGET_NODE || plan.target.number != end->number)) {
+        fail_value(L, -1, p, "", "left out, because the pattern already names node %u there",
+                   end->number);
+    }
     *end = plan.target;
 }
 

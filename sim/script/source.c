@@ -351,7 +351,8 @@ int source_line(const source *s, size_t offset)
 char *source_question(const source *s)
 {
     GString *words = g_string_new(NULL);
-    size_t at = 0;
+    size_t at =
+        s->size >= 3 && memcmp(s->text, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0; /* byte order mark */
     while (at < s->size && g_ascii_isspace(s->text[at])) {
         at++;
     }

@@ -149,8 +149,9 @@ Test (blocked, clients_that_always_lose_their_resource_are_no_success) {
                         "entries = 3 } }",
                         1, NULL);
     cr_assert_not_null(o.result->explanation);
-    cr_expect_not_null(strstr(o.result->explanation, "have acquired a resource and lost it"), "%s",
-                       o.result->explanation);
+    cr_expect_not_null(strstr(o.result->explanation,
+                              "have acquired a resource and lost it at least"),
+                       "%s", o.result->explanation);
     cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, VERDICT_INCONCLUSIVE);
     cr_expect_eq(o.result->exit_status, 3);
     outcome_clear(&o);

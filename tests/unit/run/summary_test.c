@@ -357,6 +357,36 @@ Test (summary, a_fault_of_a_link_that_does_not_exist_is_named) {
     cr_expect(all_faults_happen(LOCK(LINE "faults = { at('1ms', cut(1, 2)) }")));
 }
 
+Test (summary, faults_without_an_effect_have_their_true_reason) {
+    summary_has(LOCK("faults = { at('1ms', mend(0, 2)) }"), DID_NOT "the link was not cut\n");
+    summary_has(LOCK("faults = { every('1h', pause(1)) }"),
+                DID_NOT "the workload ended before it, at 8.00 ms\n");
+    summary_has(LOCK("faults = { at(0, crash(1, { after_sends = 5 })), at('1ms', crash(1)) }"),
+                DID_NOT "another crash() of the node replaced it while it waited\n");
+}
+
+Test (summary, a_write_to_a_segment_that_is_only_for_reading_is_named) {
+    summary_has("return scenario { nodes = 1, run = channel.shared_memory {}, processes = {\n"
+                "process(0, function(p) p:write(p:attach('g', 'r'), 0, 1) end) } }",
+                "p:write(segment g) failed with EACCES\n");
+}
+
+Test (summary, a_run_without_faults_does_not_say_that_faults_repeat) {
+    summary_has("return scenario { nodes = 2, service_time = '40ms', processes = {\n"
+                "process(0, function(p) p:receive() end) },\n"
+                "run = { mutex.token_ring {}, channel.mailbox {} } }",
+                "only events repeat");
+}
+
+Test (summary, the_question_can_follow_a_byte_order_mark) {
+    summary_has("\xEF\xBB\xBF-- Who is first?\n" LOCK(""), "  Who is first?\n");
+}
+
+Test (summary, limits_apply_to_a_fixed_value) {
+    summary_has(LOCK("faults = { at(0, set_links({ latency = fixed('1ms', { min = '7ms' }) })) }"),
+                "   7.00 ms\n");
+}
+
 Test (summary, five_faults_that_did_not_happen_are_named) {
     summary_has(
         LOCK("faults = { at('5h', crash(1), crash(1), crash(1), crash(1), crash(1), crash(1)) }"),
