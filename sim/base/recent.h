@@ -41,6 +41,7 @@ void recent_displace(recent *r, uint64_t key, int64_t value);
 static inline void recent_put(recent *r, uint64_t key, int64_t value)
 {
     recent_entry *slot = recent_slot(r, key);
+    __builtin_prefetch(slot + 32, 1);
     if (LIKELY(slot->key == 0)) {
         *slot = (recent_entry){key + 1, value};
     } else {

@@ -284,18 +284,29 @@ void causality_free(causality *c)
     }
 }
 
+static ALWAYS_INLINE void prefetch_row(const causality *c, uint32_t index)
+{
+    enum { LINE_WORDS = 8, WORDS_MAX = 64 }; /* the processor notices longer rows by itself */
+    const uint64_t *words = row(c, index), *last = words + MIN(c->words, WORDS_MAX) - 1;
+    __builtin_prefetch(&c->references[index], 1);
+    for (; words < last; words += LINE_WORDS) {
+        __builtin_prefetch(words);
+    }
+    __builtin_prefetch(last);
+}
+
 /* The row of a message can be loaded only when its slot has arrived: at the next call. */
-void causality_prefetch(causality *c, uint64_t send)
+void causality_prefetch(causality *c, uint64_t send, uint32_t receiver)
 {
     if (c->is_full) {
         return;
     }
     const recent_entry *slot = recent_slot(&c->messages, c->expected);
     if (c->words > 1 && slot->key != 0) {
-        uint32_t index = (uint32_t)slot->value;
-        __builtin_prefetch(&c->references[index], 1);
-        __builtin_prefetch(row(c, index));
-        __builtin_prefetch(row(c, index) + c->words - 1);
+        prefetch_row(c, (uint32_t)slot->value);
+    }
+    if (receiver != NOBODY) {
+        prefetch_row(c, c->own[receiver]);
     }
     recent_prefetch(&c->messages, send);
     c->expected = send;

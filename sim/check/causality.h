@@ -25,8 +25,8 @@ void causality_free(causality *c); /* NULL is allowed */
 
 /* Needs every record of the kinds in MESSAGE_RECORDS; ignores others. */
 void causality_record(causality *c, const record *r);
-/* The message of this SEND will arrive soon; see world_coming_send(). */
-void causality_prefetch(causality *c, uint64_t send);
+/* The message of this SEND will arrive soon; see coming_message in kernel/world.h. */
+void causality_prefetch(causality *c, uint64_t send, uint32_t receiver);
 
 /* An event happens at `node`. Returns its ID, which is valid until causality_close(). */
 uint32_t causality_open(causality *c, uint32_t node);

@@ -190,7 +190,7 @@ static NOINLINE void on_message_of_large_world(const ordering *self, const world
                                                const record *r)
 {
     if (r->kind == RECORD_RECEIVE) {
-        causality_prefetch(self->past, world_coming_send(w));
+        causality_prefetch(self->past, world_coming(w).send, world_coming(w).receiver);
     }
     if (r->component == self->component) {
         causality_record(self->past, r);
@@ -200,7 +200,7 @@ static NOINLINE void on_message_of_large_world(const ordering *self, const world
 static void on_message(void *state, const world *w, const record *r)
 {
     const ordering *self = state;
-    if (UNLIKELY(world_coming_send(w) > 0)) {
+    if (UNLIKELY(world_coming(w).send > 0)) {
         on_message_of_large_world(self, w, r);
     } else if (r->component == self->component) {
         causality_record(self->past, r);

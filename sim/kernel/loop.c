@@ -250,7 +250,7 @@ static ALWAYS_INLINE uint32_t prefetch(world *w, uint32_t known)
     if (count > AHEAD_NODE) {
         const event *coming = event_at(w, next[AHEAD_NODE].item);
         prefetch_node(w, coming);
-        w->head.coming_send = coming->cause;
+        w->head.coming = (coming_message){coming->cause, coming->node};
     }
     return count;
 }

@@ -22,18 +22,22 @@
 
 typedef struct world world;
 
+/* A message that will probably arrive a few events later. It is only a hint, with which observers
+ * can load their data in advance: no result may depend on it. */
+typedef struct coming_message {
+    uint64_t send;     /* its record; 0: none is known, as in all worlds that fit into the caches */
+    uint32_t receiver; /* can be NOBODY */
+} coming_message;
+
 /* A world begins with this, so that observers need no call for each record to read it. */
 typedef struct world_head {
     int64_t worked_until;
-    uint64_t coming_send;
+    coming_message coming;
 } world_head;
 
-/* In a world that does not fit into the caches of the processor: the SEND of a message that will
- * probably arrive a few events later, so that observers can load their data about it in advance.
- * Otherwise 0. It is only a hint: no result may depend on it. */
-static inline uint64_t world_coming_send(const world *w)
+static inline coming_message world_coming(const world *w)
 {
-    return ((const world_head *)(const void *)w)->coming_send;
+    return ((const world_head *)(const void *)w)->coming;
 }
 
 typedef struct observer {

@@ -147,7 +147,7 @@ static NOINLINE void on_late_receive(metrics *m, const record *r)
 static NOINLINE void on_receive(metrics *m, const world *w, const record *r)
 {
     int64_t sent_at;
-    recent_prefetch(&m->in_flight, world_coming_send(w));
+    recent_prefetch(&m->in_flight, world_coming(w).send);
     if (!is_counted(m, r)) {
         return;
     }

@@ -3,7 +3,7 @@
 
 #include <glib/gstdio.h>
 
-enum { ROUNDS = 5 };
+enum { ROUNDS = 9 };
 
 /* The median ratio of the times of two runs, measured in turn. */
 static double compare(const bench_run *a, const bench_run *b)
