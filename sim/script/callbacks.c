@@ -229,9 +229,9 @@ static int call_function(lua_State *L)
         record_push(L, script_of(L)->world, r);
     }
     lua_call(L, r ? 1 : 0, 1);
-    const handle *action = handle_at(L, -1, HANDLE_ACTION);
-    if (action) {
-        fail_at(L, action->line,
+    const handle *result = handle_at(L, -1, HANDLE_ACTION);
+    if (result) {
+        fail_at(L, result->line,
                 "the function returns an action, which does nothing; write act(...)");
     }
     return 0;

@@ -107,7 +107,7 @@ Test (network, random_numbers_of_a_watching_function_change_no_others) {
 }
 
 /* At 1 s, three nodes send a text to each other. The notes name the links that work. */
-static void expect_working_links(const char *faults, const char *expected)
+static void expect_working_links(const char *planned, const char *expected)
 {
     char *text = g_strdup_printf(
         "local function f(p) p:sleep('1s') for i = 0, 2 do if i ~= p.node then "
@@ -116,9 +116,9 @@ static void expect_working_links(const char *faults, const char *expected)
         "local n = { name = 'p' } return scenario { nodes = 3, run = channel.mailbox {}, "
         "preempt = false, processes = { process(0, n, f), process(1, n, f), process(2, n, f) }, "
         "faults = { %s } }",
-        faults);
+        planned);
     char *found = notes_of(text, 0, false);
-    cr_expect_str_eq(found, expected, "%s: %s", faults, found);
+    cr_expect_str_eq(found, expected, "%s: %s", planned, found);
     g_free(found);
     g_free(text);
 }
@@ -136,7 +136,7 @@ Test (network, mend_repairs_its_links_however_they_were_cut) {
 }
 
 /* A text of one byte has 9 bytes. With its header it needs one second, and no other can wait. */
-static void expect_header_and_queue(const char *link, const char *faults)
+static void expect_header_and_queue(const char *link, const char *planned)
 {
     char *text = g_strdup_printf(
         "return scenario { nodes = 2, run = channel.mailbox {}, preempt = false, "
@@ -145,9 +145,9 @@ static void expect_header_and_queue(const char *link, const char *faults)
         "process(0, function(p) p:sleep('1s') p:send(1, 'a') p:send(1, 'b') end), "
         "process(1, function(p) while p:receive({ timeout = '9s' }) do p:note(p:now()) end end) } "
         "}",
-        link, faults);
+        link, planned);
     char *found = notes_of(text, 0, false);
-    cr_expect_str_eq(found, "p2: 2s;", "%s%s: %s", link, faults, found);
+    cr_expect_str_eq(found, "p2: 2s;", "%s%s: %s", link, planned, found);
     g_free(found);
     g_free(text);
 }
