@@ -94,8 +94,9 @@ PROGRAM_LIBS := $(if $(filter-out /%,$(archives)),$(HOST_LIBS),$(LUA) -Wl,--star
                     $(archives) -Wl,--end-group -static-libgcc -pthread -lm)
 
 # A module links against no library, so a call of one by mistake fails here. dasim.pc has the same
-# flags.
-MODULE_CFLAGS := -fPIC -fvisibility=hidden -fno-stack-protector -U_FORTIFY_SOURCE
+# flags. Code that uses a NULL pointer must crash; the compiler must not remove it.
+MODULE_CFLAGS := -fPIC -fvisibility=hidden -fno-stack-protector -U_FORTIFY_SOURCE \
+    -fno-delete-null-pointer-checks
 MODULE_LDFLAGS := -shared -nostdlib -Wl,-z,defs -Wl,-z,relro -Wl,-z,now
 MODULE_LIBS := -ldasim-module -lgcc
 # A foreign module contains a C library under test, and calls some functions of the machine's.
