@@ -17,7 +17,8 @@ static const option options[] = {
     {"x", "NAME", "parameter on the x axis (default: the numeric one with most values)"},
     {"where", "NAME=VALUE", "use only runs with this parameter value; may be repeated"},
     {"scenario", "NAME",
-     "of a database with several scenarios, or the digest of a version (default: the last one)"},
+     "of a database with several scenarios, or the digest of a version (default: the latest "
+     "sweep)"},
     {"title", "TEXT", "title of the figures; '' for none (default: the question of the scenario)"},
     {"width", "SIZE",
      "column (8.5 cm), page (17.5 cm) or slide (16:9, large text) (default: page)"},

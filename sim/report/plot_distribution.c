@@ -66,18 +66,36 @@ static void append_middle(const plot_frame *f, GString *title)
     }
 }
 
+static guint middle_cell(const plot_series *series)
+{
+    return g_array_index(series->points, plot_point, middle(series->points->len)).cell;
+}
+
+/* The line below the title counts only the runs of the cells that the figure shows. */
+static plot *new_plot(const plot_frame *f, const char *name)
+{
+    plot_frame shown = *f;
+    shown.cells = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint i = 0; i < f->series->len; i++) {
+        guint cell = middle_cell(f->series->pdata[i]);
+        g_array_append_val(shown.cells, cell);
+    }
+    plot *p = plot_new(&shown, name, "distribution.gp");
+    g_array_free(shown.cells, TRUE);
+    return p;
+}
+
 void plot_distribution(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
 {
     number_unit unit = plot_unit(f, m);
     char *name = g_strdup_printf("%s_distribution", m->kind->name), *metric = plot_title(m, unit);
     GString *title = g_string_new(metric);
     GPtrArray *labels = g_ptr_array_new(), *drawn = g_ptr_array_new();
-    plot *p = plot_new(f, name, "distribution.gp");
+    plot *p = new_plot(f, name);
     double min = INFINITY, max = 0;
     for (guint i = 0; i < f->series->len; i++) {
         const plot_series *series = f->series->pdata[i];
-        guint cell = g_array_index(series->points, plot_point, middle(series->points->len)).cell;
-        const histogram *h = m->cells[cell].merged;
+        const histogram *h = m->cells[middle_cell(series)].merged;
         if (h && histogram_min(h) < histogram_max(h)) {
             g_string_append(p->data, labels->len > 0 ? "\n\n# " : "# ");
             append_visible(p->data, series->name);
