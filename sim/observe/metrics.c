@@ -23,6 +23,7 @@ typedef struct lock_use {
     int64_t requested_at;
     int64_t granted_at;   /* -1: it waits */
     int64_t waiting_from; /* of the process that holds it, if that is known; otherwise -1 */
+    bool is_shared;
 } lock_use;
 
 /* The highest fencing token that a resource has seen. */
@@ -192,7 +193,7 @@ static void on_acquire(metrics *m, const record *r, uint32_t resource)
         if (m->requests_of[r->node].open++ == 0) {
             m->requests_of[r->node].since = r->at;
         }
-        *use = (lock_use){r->at, -1, -1};
+        *use = (lock_use){r->at, -1, -1, r->type == DASIM_ACQUIRE_SHARED};
         m->waiters[resource]++;
     }
 }
@@ -244,7 +245,7 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
     take_wait(m, use, only_client_of(r->node));
     m->waiters[resource]--;
     count_handover(m);
-    if (m->freed[resource] >= m->warm_up) {
+    if (m->freed[resource] >= m->warm_up && !(use->is_shared && m->freed_by_reader[resource])) {
         m->handed_over_from = m->freed[resource];
         m->handed_over_at = r->at;
     }
@@ -301,6 +302,7 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     const lock_use use = *open;
     map_take(&m->uses, client, NULL);
     m->freed[resource] = m->waiters[resource] > 0 ? r->at : -1;
+    m->freed_by_reader[resource] = use.is_shared;
     node_requests *of_node = &m->requests_of[r->node];
     int64_t since = use.waiting_from >= 0 ? use.waiting_from : use.requested_at;
     int64_t granted_at = use.granted_at;
@@ -588,6 +590,7 @@ static void begin_lock(metrics *m, const world *w, uint32_t component)
     m->waiters = g_new0(uint32_t, m->resources);
     m->handed_over_from = -1;
     m->freed = g_new(int64_t, m->resources);
+    m->freed_by_reader = g_new0(bool, m->resources);
     m->fences = g_new0(fence, m->resources);
     for (uint32_t i = 0; i < m->resources; i++) {
         m->freed[i] = -1;
@@ -646,6 +649,7 @@ void metrics_free(metrics *m)
     g_free(m->entries_of);
     g_free(m->waiters);
     g_free(m->freed);
+    g_free(m->freed_by_reader);
     g_free(m->fences);
     recent_clear(&m->in_flight);
     g_free(m->lost_first);

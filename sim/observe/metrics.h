@@ -5,8 +5,8 @@
  * message to a crashed node counts as sent. Only completed entries count: granted and released. The
  * waiting time is the time from ACQUIRE to GRANTED; a process also waits for the other processes of
  * its node, whose request comes first. The synchronisation delay is the time from a RELEASE to the
- * next GRANTED of the resource, if a client was waiting at the RELEASE. Messages
- * count until the end of the work, see measured_work.h.
+ * next GRANTED of the resource, if a client was waiting at the RELEASE; a reader does not wait for
+ * a reader. Messages count until the end of the work, see measured_work.h.
  *
  * If clients acquire several resources together, these are one entry, which counts if the client
  * held all of them: it waits until it has the last one, and holds them until it releases the first.
@@ -88,9 +88,10 @@ typedef struct metrics {
     struct node_requests *requests_of; /* by node */
     uint64_t *entries_of;              /* by node: 0 if it never requested, else entries + 1 */
     map uses;                          /* node and resource -> lock_use */
-    map *waits;        /* process, if a RECORD_CLIENT says since when it waits -> this time */
-    uint32_t *waiters; /* by resource: requests that are not granted */
-    int64_t *freed;    /* by resource: time of a release for which a client waits; -1: none */
+    map *waits;            /* process, if a RECORD_CLIENT says since when it waits -> this time */
+    uint32_t *waiters;     /* by resource: requests that are not granted */
+    int64_t *freed;        /* by resource: time of a release for which a client waits; -1: none */
+    bool *freed_by_reader; /* by resource: that release was of a shared lock */
     int64_t handed_over_from, handed_over_at; /* from `freed` to the last grant, until it counts in
                                                * `synchronisation`; from -1: it does, or is none */
     struct fence *fences;                     /* by resource */
