@@ -343,6 +343,9 @@ static bool could_serve(const process_graph *g)
     return could;
 }
 
+/* The records do not say whether the scenario has a duration, so the words fit both cases. */
+#define SET_DURATION "set a `duration` longer than this run"
+
 /* How can processes that have not ended do so? */
 static const char *advice(const process_graph *g)
 {
@@ -356,21 +359,17 @@ static const char *advice(const process_graph *g)
         waits |= !p->body.serves && !p->body.cycles && !is_paused(g, p);
         future |= p->body.future;
     }
-    return continues
-               ? "; set a longer `duration`, or call p:serve() in processes that are meant to "
-                 "go on"
+    return continues ? "; " SET_DURATION ", or call p:serve() in processes that are meant to go on"
            : future & (FUTURE_FAULT | FUTURE_END)
-               ? "; the run ended before a planned fault: set a longer `duration`"
+               ? "; the run ended before a planned fault: " SET_DURATION
            : future & FUTURE_EVENT
-               ? "; the run ended before a message or a timer that was pending: set a longer "
-                 "`duration`"
+               ? "; the run ended before a message or a timer that was pending: " SET_DURATION
            : cycles
                ? "; some processes only repeat the same steps: call p:serve() in those that are "
                  "meant to go on"
-           : future & FUTURE_RESUME ? "; the run ended before the end of a pause: set a longer "
-                                      "`duration`"
+           : future & FUTURE_RESUME ? "; the run ended before the end of a pause: " SET_DURATION
            : waits ? "; the processes that could end this wait only repeat the same steps, so a "
-                     "longer `duration` probably changes nothing"
+                     "longer run probably changes nothing"
                    : "";
 }
 

@@ -81,7 +81,7 @@ static const struct ending {
      A("local m = p:monitor(\"m\") p:enter(m) p:wait(m, \"full\")")
          B("local m = p:monitor(\"m\") " COUNT("p:sleep(\"1ms\")")),
      VERDICT_INCONCLUSIVE,
-     "not ended: a (line 2) in p:wait(monitor m), b (line 3) in p:sleep(...); set a longer "},
+     "not ended: a (line 2) in p:wait(monitor m), b (line 3) in p:sleep(...); set a `duration`"},
     {"a condition that no other process has opened", MEMORY ", duration = \"9ms\"",
      A("local m = p:monitor(\"m\") p:enter(m) p:wait(m, \"full\")") CLOCK, VERDICT_INCONCLUSIVE,
      "a (line 2) waits for condition full of monitor m; no process that continues has opened this"},
@@ -170,7 +170,8 @@ static const struct ending {
 
     {"a process that needs more time", MEMORY ", duration = '9ms'", A("p:sleep('1s')"),
      VERDICT_INCONCLUSIVE,
-     "not ended: a (line 2) in p:sleep(...); set a longer `duration`, or call p:serve() in "},
+     "not ended: a (line 2) in p:sleep(...); set a `duration` longer than this run, or call "
+     "p:serve() in "},
     {"a process of a paused node", MEMORY ", faults = { at('5ms', pause(0)) }", A("p:sleep('9ms')"),
      VERDICT_VIOLATED,
      "a (line 2) is in p:sleep(...) on node 0, which stays paused; from 5.00 ms on, it cannot"},
@@ -312,7 +313,7 @@ static const struct ending {
      VERDICT_HOLDS, NULL},
     {"the same, if the run ends before", MEMORY ", duration = '2s'",
      A(CHILD_SETS "while x == 0 " PAUSES), VERDICT_INCONCLUSIVE,
-     "not ended: a (line 2) in p:sleep(...), a.1 (line 2) in p:sleep(...); set a longer"},
+     "not ended: a (line 2) in p:sleep(...), a.1 (line 2) in p:sleep(...); set a `duration`"},
     {"the same, if the child never sets it", MEMORY, A(CHILD_SETS "while x < 2 " PAUSES),
      VERDICT_VIOLATED,
      "a (line 2) is in an endless loop with p:sleep(...); from 3.00 s on, it cannot make progress"},
@@ -355,7 +356,8 @@ static const struct ending {
      MAIL ", duration = '5ms', late = { 1 }, faults = { at('9ms', "
           "join(1)) }",
      A("p:receive()") B_ON_1("p:send(0, 'x')"), VERDICT_INCONCLUSIVE,
-     "not ended: a (line 2) in p:receive(), b (line 3) in p:send(); set a longer `duration`"},
+     "not ended: a (line 2) in p:receive(), b (line 3) in p:send(); set a `duration` longer than "
+     "this run"},
     {"the end of the owner of a mutex",
      MEMORY ", duration = '2s', faults = { at('5s', kill('b')) }",
      A("p:sleep('1ms') p:lock(p:mutex('m', { robust = true }))")
@@ -395,7 +397,7 @@ static const struct ending {
      MAIL ", duration = '2ms', faults = { at('1ms', pause(1, { lasts = '1s' })) }",
      B_ON_1("p:sleep('5ms')"), VERDICT_INCONCLUSIVE,
      "not ended: b (line 2) in p:sleep(...) on a paused node; the run ended before the end of a "
-     "pause: set a longer `duration`"},
+     "pause: set a `duration` longer than this run"},
 };
 
 Test (endings, every_wait_without_end_is_found_and_no_other) {
