@@ -8,6 +8,7 @@
 #include "check/property.h"
 #include "check/setbacks.h"
 
+#include "base/plural.h"
 #include "observe/leadership.h"
 
 enum { NODES_NAMED_MAX = 5 };
@@ -100,8 +101,8 @@ static GString *sentence(const leadership *l, const world *w, uint32_t highest)
     if (wrong > 1 && next_wrong(l, nodes, NOBODY, 0) == nodes) {
         g_string_assign(text, "no node names a leader");
     } else if (wrong > NODES_NAMED_MAX) {
-        g_string_append_printf(text, ", and %" PRIu32 " more nodes are wrong",
-                               wrong - NODES_NAMED_MAX);
+        g_string_append_printf(text, ", and %" PRIu32 " more %s wrong", wrong - NODES_NAMED_MAX,
+                               plural_of(wrong - NODES_NAMED_MAX, "node is", "nodes are"));
     }
     g_string_append_printf(text, ", but the highest live node is %" PRIu32 "%s", highest,
                            world_is_paused(w, highest) ? ", which is paused" : "");

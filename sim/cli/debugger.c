@@ -7,6 +7,7 @@
 #include "cli/debugger.h"
 
 #include "cli/cli.h"
+#include "base/plural.h"
 #include "observe/text_trace.h"
 #include "run/crashes.h"
 
@@ -138,8 +139,8 @@ static void end(void *self, const scenario *of, const run_result *r)
     const stop *s = self;
     (void)of;
     if (!s->is_reached) {
-        complain("--stop-at %" PRIu64 ": the run has only %" PRIu64 " records", s->record,
-                 r->records);
+        complain("--stop-at %" PRIu64 ": the run has only %" PRIu64 " record%s", s->record,
+                 r->records, plural_s(r->records));
     }
 }
 

@@ -1,7 +1,9 @@
 #include "cli/explore.h"
 
+#include "base/plural.h"
 #include "base/duration.h"
 #include "explore/border.h"
+#include "explore/clients.h"
 #include "explore/confirm.h"
 
 #include <inttypes.h>
@@ -17,6 +19,8 @@ typedef struct border_run {
     bool has_begun, is_written;
     bool has_unknown; /* a search was inconclusive */
     uint64_t states;  /* of the longest search */
+    uint64_t searches;
+    bool has_other_size; /* the searches differ in their number of states */
 } border_run;
 
 static const char *value_text(const border_run *r, int64_t value, char buffer[32])
@@ -46,8 +50,8 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
     const char *violated = verdict_of(x) == BORDER_VIOLATED ? explore_violated(x) : NULL;
     GString *text = g_string_new(NULL);
     if (!r->has_begun) {
-        g_string_append_printf(text, "%s, %" PRIu32 " nodes\n  ", x->scenario->file,
-                               x->config.nodes);
+        g_string_append_printf(text, "%s, %" PRIu32 " node%s\n  ", x->scenario->file,
+                               x->config.nodes, plural_s(x->config.nodes));
         explore_append_bounds(x, text);
         g_string_append_printf(text, "\n\n  %s\n", r->name);
         r->has_begun = true;
@@ -58,8 +62,9 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
                : verdict_of(x) == BORDER_VIOLATED ? "a module fails"
                                                   : "inconclusive",
                violated ? " violated" : "");
-    g_string_append_printf(text, "  %-10s %-30s %11" PRIu64 " states", value_text(r, value, buffer),
-                           words, x->result.states);
+    g_string_append_printf(text, "  %-10s %-30s %11" PRIu64 " state%s",
+                           value_text(r, value, buffer), words, x->result.states,
+                           plural_s(x->result.states));
     if (x->options.times.tick > 0) {
         g_string_append_printf(text, ", ticks of %s", duration_format(x->times.tick).text);
     }
@@ -82,6 +87,7 @@ static bool explore_value(border_run *r, scenario *s, int64_t value, border_verd
         g_free(explore_confirm(&x, r->modules));
         *judgement = verdict_of(&x);
         r->tick = x.options.times.tick;
+        r->has_other_size |= r->searches++ > 0 && r->states != x.result.states;
         r->states = MAX(r->states, x.result.states);
         print_verdict(r, &x, value);
     }
@@ -89,22 +95,39 @@ static bool explore_value(border_run *r, scenario *s, int64_t value, border_verd
     return fine;
 }
 
+/* NULL and an error if the scenario does not allow this value. */
+static scenario *load_with(const border_run *r, int64_t value, GError **error)
+{
+    GArray *settings = r->arguments->settings;
+    char buffer[32];
+    const scenario_setting set = {r->name, value_text(r, value, buffer)};
+    g_array_append_val(settings, set); /* replaces an earlier one */
+    scenario *s = scenario_load(r->arguments->words->pdata[0],
+                                (const scenario_setting *)(const void *)settings->data,
+                                settings->len, 1, r->modules, error);
+    g_array_set_size(settings, settings->len - 1);
+    return s;
+}
+
+/* Does the parameter determine the number that --entries replaces? `s` has the value `start`. */
+static bool is_overridden(const border_run *r, const scenario *s, int64_t start)
+{
+    scenario *other =
+        r->options->entries > 0 ? load_with(r, duration_after(start, start), NULL) : NULL;
+    bool is = other && client_programs_entries(other) != client_programs_entries(s);
+    scenario_free(other);
+    return is;
+}
+
 static border_verdict judge(void *context, int64_t value)
 {
     border_run *r = context;
     border_verdict judgement = BORDER_UNKNOWN;
-    GArray *settings = r->arguments->settings;
-    char buffer[32];
-    const scenario_setting set = {r->name, value_text(r, value, buffer)};
     if (cli_signal != 0 || !r->is_written) {
         return BORDER_UNKNOWN;
     }
     g_clear_error(&r->error);
-    g_array_append_val(settings, set); /* replaces an earlier one */
-    scenario *s = scenario_load(r->arguments->words->pdata[0],
-                                (const scenario_setting *)(const void *)settings->data,
-                                settings->len, 1, r->modules, &r->error);
-    g_array_set_size(settings, settings->len - 1);
+    scenario *s = load_with(r, value, &r->error);
     if (s) {
         explore_value(r, s, value, &judgement);
     }
@@ -171,6 +194,12 @@ static void print_border(border_run *r, const border *found, bool is_found, bord
                                r->name, violated, safe,
                                found->is_done ? "" : "; between them, a search was inconclusive",
                                (const char *)r->arguments->words->pdata[0], r->name, violated);
+    } else if (r->searches > 1 && !r->has_other_size && !r->has_unknown) {
+        g_string_append_printf(text,
+                               "%s: no border was found. All searches had the same number of "
+                               "states, so this parameter\nprobably does not change what is "
+                               "searched, and they say nothing about its values.\n",
+                               r->name);
     } else {
         g_string_append_printf(text, "%s: no border was found%s.\n", r->name,
                                first == BORDER_UNKNOWN ? ""
@@ -192,6 +221,12 @@ int explore_border(const exploration *options, const arguments *a, catalogue *mo
                     .is_written = true};
     scenario *s = cli_load(a->words->pdata[0], a, modules, 1, &status);
     int64_t start = s ? start_of(&r, s) : 0;
+    if (start > 0 && is_overridden(&r, s, start)) {
+        complain("--for %s: this parameter sets the number of entries, which --entries replaces; "
+                 "omit --entries",
+                 r.name);
+        start = 0;
+    }
     scenario_free(s);
     if (start == 0) {
         return status;

@@ -1,6 +1,7 @@
 /* What dasim explore prints: the verdicts, what was not checked, and how far the search came. */
 #include "cli/explore.h"
 
+#include "base/plural.h"
 #include "base/duration.h"
 #include "explore/judge.h"
 #include "explore/process_steps.h"
@@ -31,9 +32,9 @@ static void append_inconclusive(const search_extent *e, GString *text)
     g_string_append(text, "inconclusive");
     if (search_limit(e->end)) {
         g_string_append_printf(text,
-                               ": %" PRIu64 " states, every run of at most %" PRIu64
-                               " steps was seen",
-                               e->states, e->seen);
+                               ": %" PRIu64 " state%s, every run of at most %" PRIu64
+                               " step%s was seen",
+                               e->states, plural_s(e->states), e->seen, plural_s(e->seen));
     }
 }
 
@@ -144,7 +145,8 @@ static void append_cases(const exploration *x, GString *text)
         uint32_t steps = g_array_index(cases, uint32_t, i);
         g_string_append_printf(text, "  %-23s ", c->name);
         if (steps > 0) {
-            g_string_append_printf(text, "reached after %" PRIu32 " steps\n", steps - 1);
+            g_string_append_printf(text, "reached after %" PRIu32 " step%s\n", steps - 1,
+                                   plural_s(steps - 1));
         } else {
             g_string_append(text,
                             x->result.end == SEARCH_COMPLETE ? "unreachable\n" : "not reached\n");
@@ -156,7 +158,8 @@ static void append_cases(const exploration *x, GString *text)
 static void append_lock_search(const exploration *x, const lock_search *l, GString *text)
 {
     const char *separator = "in the search for ";
-    g_string_append_printf(text, "  %" PRIu64 " states ", l->extent.states);
+    g_string_append_printf(text, "  %" PRIu64 " state%s ", l->extent.states,
+                           plural_s(l->extent.states));
     for (guint i = 0; i < x->expected->len; i++) {
         const property *p = x->expected->pdata[i];
         if (explore_extent(x, p) == &l->extent) {
@@ -185,7 +188,7 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
 {
     const search_result *r = &x->result;
     g_string_append_printf(text, "%s, %" PRIu32 " node%s\n  ", s->file, x->config.nodes,
-                           x->config.nodes == 1 ? "" : "s");
+                           plural_s(x->config.nodes));
     explore_append_bounds(x, text);
     if (x->options.times.tick > 0) {
         g_string_append_printf(text, "\n  time passes in ticks of %s, because of %s",
@@ -196,14 +199,14 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     append_unchecked(x, text);
     append_cases(x, text);
     append_mistakes(s, text);
-    g_string_append_printf(text, "\n  %" PRIu64 " states, ", r->states);
+    g_string_append_printf(text, "\n  %" PRIu64 " state%s, ", r->states, plural_s(r->states));
     append_end(x, text);
     g_string_append(text, "; ");
     if (r->starts > 1) {
         g_string_append_printf(text, "%" PRIu64 " of them at the start; ", r->starts);
     }
-    g_string_append_printf(text, "%" PRIu64 " steps, depth %" PRIu64 ", %.1f s\n", r->transitions,
-                           r->depth, x->about->seconds);
+    g_string_append_printf(text, "%" PRIu64 " step%s, depth %" PRIu64 ", %.1f s\n", r->transitions,
+                           plural_s(r->transitions), r->depth, x->about->seconds);
     for (int i = 0; i < LOCK_SEARCHES && x->about == &x->first; i++) {
         if (x->of_lock[i].extent.has_run) {
             append_lock_search(x, &x->of_lock[i], text);

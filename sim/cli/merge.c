@@ -1,6 +1,7 @@
 /* dasim merge: joins results databases. */
 #include "cli/cli.h"
 
+#include "base/plural.h"
 #include "sweep/merge.h"
 #include "text/escape.h"
 
@@ -21,9 +22,10 @@ static int print_counts(const char *name, const merge_counts *c)
     GString *text = g_string_new(NULL);
     append_visible(text, name);
     g_string_append_printf(text,
-                           "\n  %" G_GUINT64_FORMAT " runs added, %" G_GUINT64_FORMAT
-                           " already known, %" G_GUINT64_FORMAT " failures added\n",
-                           c->runs, c->known, c->failures);
+                           "\n  %" G_GUINT64_FORMAT " run%s added, %" G_GUINT64_FORMAT
+                           " already known, %" G_GUINT64_FORMAT " failure%s added\n",
+                           c->runs, plural_s(c->runs), c->known, c->failures,
+                           plural_s(c->failures));
     int status = cli_print(text) ? EXIT_AS_EXPECTED : EXIT_FILE;
     g_string_free(text, TRUE);
     return status;

@@ -3,6 +3,8 @@
 #include "export/html.h"
 #include "run/about.h"
 
+#include <string.h>
+
 extern const char live_sources[]; /* checksum of what `make live` compiles; from the Makefile */
 
 /* `make live` compresses a file with this name. It follows the ten bytes of the header of gzip. */
@@ -41,7 +43,8 @@ typedef struct collection {
 
 bool cli_is_scenario(const char *file)
 {
-    return g_str_has_suffix(file, ".lua");
+    const char *extension = strrchr(file, '.');
+    return extension && g_ascii_strcasecmp(extension, ".lua") == 0;
 }
 
 static void collect(void *self, const world *w, const record *r)

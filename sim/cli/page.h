@@ -9,7 +9,7 @@
  * simulator was built from other sources. The page says so in any case. */
 void cli_read_simulator(bool is_view);
 
-/* Whether this is a scenario and not a trace: its name ends with .lua. */
+/* Whether this is a scenario and not a trace: its name ends with .lua or .LUA. */
 bool cli_is_scenario(const char *file);
 
 /* Writes the page of a->words to the file `out`: of one native trace or scenario, of two to compare

@@ -1,6 +1,7 @@
 /* dasim results: checks a results database. */
 #include "cli/cli.h"
 
+#include "base/plural.h"
 #include "sweep/store.h"
 #include "text/escape.h"
 
@@ -13,9 +14,9 @@ static int print_contents(const char *file, const store_contents *c)
     digest_text(c->hash, words);
     append_visible(text, file);
     g_string_append_printf(text,
-                           "\n  %" G_GUINT64_FORMAT " runs, %" G_GUINT64_FORMAT " failures\n"
+                           "\n  %" G_GUINT64_FORMAT " run%s, %" G_GUINT64_FORMAT " failure%s\n"
                            "  checksum of the content  %s\n",
-                           c->runs, c->failures, words);
+                           c->runs, plural_s(c->runs), c->failures, plural_s(c->failures), words);
     int status = cli_print(text) ? EXIT_AS_EXPECTED : EXIT_FILE;
     g_string_free(text, TRUE);
     return status;

@@ -1,6 +1,7 @@
 /* dasim show: prints a native trace, or the causes of one of its records. */
 #include "cli/tracing.h"
 
+#include "base/plural.h"
 #include "observe/local_locks.h"
 #include "observe/why.h"
 #include "plugin/plugin.h"
@@ -105,8 +106,8 @@ static int show_chain(native_trace *t, const char *file, const world *w, const w
     writing_begin(out, w, *native_about(t));
     if (earlier > 0 && is_valid) {
         fprintf(out->out.file,
-                "for the causes before these %u records: --why %" G_GUINT64_FORMAT "\n", chain->len,
-                earlier);
+                "for the causes before %s %u record%s: --why %" G_GUINT64_FORMAT "\n",
+                plural_of(chain->len, "this", "these"), chain->len, plural_s(chain->len), earlier);
     }
     guint hidden = 0;
     for (guint i = 0; i < chain->len; i++) {
@@ -118,8 +119,8 @@ static int show_chain(native_trace *t, const char *file, const world *w, const w
     }
     writing_end(out, w, native_end(t));
     if (hidden > 0) {
-        fprintf(out->out.file, "the options leave out %u of the %u records of this chain\n", hidden,
-                chain->len);
+        fprintf(out->out.file, "the options leave out %u of the %u record%s of this chain\n",
+                hidden, chain->len, plural_s(chain->len));
     }
     why_append_waits(y, waits);
     const export_end *end = native_end(t);

@@ -2,6 +2,7 @@
 #include "cli/cli.h"
 #include "cli/launcher.h"
 
+#include "base/plural.h"
 #include "report/report.h"
 #include "sandbox/self_test.h"
 #include "shrink/shrink.h"
@@ -58,7 +59,7 @@ static bool fits_data(const scenario *s, const char *out)
 static void append_count(GString *text, uint64_t count, const char *singular, const char *plural)
 {
     g_string_append_printf(text, "%s%" PRIu64 " %s", text->len > 0 ? ", " : "", count,
-                           count == 1 ? singular : plural);
+                           plural_of(count, singular, plural));
 }
 
 static char *size_words(const shrink_size *size)
@@ -154,8 +155,8 @@ static int shrink_loaded(const shrink_options *o, const char *out, const char *u
     int status = write_scenario(&r, name);
     g_free(name);
     if (!r.is_minimal && status == EXIT_AS_EXPECTED) {
-        complain("stopped after %" PRIu64 " runs; %s, it can become smaller", r.runs,
-                 cli_signal ? "without the interruption" : "with more --runs");
+        complain("stopped after %" PRIu64 " run%s; %s, it can become smaller", r.runs,
+                 plural_s(r.runs), cli_signal ? "without the interruption" : "with more --runs");
     }
     g_free(r.text);
     return status;

@@ -1,6 +1,7 @@
 /* dasim verify: does a scenario give the same digest each time? */
 #include "cli/cli.h"
 
+#include "base/plural.h"
 #include "run/verify.h"
 #include "sandbox/self_test.h"
 #include "text/escape.h"
@@ -21,8 +22,8 @@ static void append_ways(const verify_result *v, GString *text)
     for (int i = 0; i < VERIFY_WAYS && v->ways[i].name; i++) {
         char digits[33];
         digest_text(v->ways[i].digest, digits);
-        g_string_append_printf(text, "  %-28s %s  %" PRIu64 " records\n", v->ways[i].name, digits,
-                               v->ways[i].records);
+        g_string_append_printf(text, "  %-28s %s  %" PRIu64 " record%s\n", v->ways[i].name, digits,
+                               v->ways[i].records, plural_s(v->ways[i].records));
     }
     if (v->interrupted) {
         g_string_append(text, "interrupted before all runs were finished\n");

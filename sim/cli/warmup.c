@@ -1,6 +1,7 @@
 /* dasim warmup: how much of the start of a run the metrics should exclude. */
 #include "cli/cli.h"
 
+#include "base/plural.h"
 #include "sweep/grid.h"
 #include "report/warm_up.h"
 
@@ -53,7 +54,7 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
         return;
     }
     g_string_append_printf(text, "\n  %zu run%s with at least %zu request%s\n", r->runs,
-                           r->runs == 1 ? "" : "s", r->requests, r->requests == 1 ? "" : "s");
+                           plural_s(r->runs), r->requests, plural_s(r->requests));
     if (r->requests < r->most / 2) {
         g_string_append_printf(
             text,
@@ -72,8 +73,8 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
     }
     char *setting = duration_setting(r->until);
     append_mean(text, "after the warm-up", r->rest);
-    g_string_append_printf(text, "  exclude the first %zu requests (MSER-5): warm_up = \"%s\"\n",
-                           r->cut, setting);
+    g_string_append_printf(text, "  exclude the first %zu request%s (MSER-5): warm_up = \"%s\"\n",
+                           r->cut, plural_s(r->cut), setting);
     g_free(setting);
 }
 
@@ -98,8 +99,8 @@ static bool run_all(const arguments *a, const grid *g, warm_up *w, int *status)
     }
     catalogue_free(modules);
     if (cli_signal != 0) {
-        complain("interrupted after %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " runs", finished,
-                 g->seed_count);
+        complain("interrupted after %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " run%s", finished,
+                 g->seed_count, plural_s(g->seed_count));
         return finished > 0;
     }
     return fine;

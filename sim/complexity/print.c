@@ -1,6 +1,8 @@
 /* Costs as tables, as one line, and as data for gnuplot. */
 #include "complexity/complexity.h"
 
+#include "base/plural.h"
+
 #include <string.h>
 
 static const char *const findings[] = {
@@ -108,11 +110,12 @@ void complexity_append_line(const complexity *c, GString *text)
             counts[g_array_index(row->points, cost_point, k).finding]++;
         }
     }
-    g_string_append_printf(text, "%-22s %-6s %2u formula%s%3u points: ", c->algorithm->name,
+    g_string_append_printf(text, "%-22s %-6s %2u formula%s%3u point%s: ", c->algorithm->name,
                            !c->holds    ? "WRONG"
                            : points > 0 ? "agrees"
                                         : "-",
-                           c->rows->len, c->rows->len == 1 ? ",  " : "s, ", points);
+                           c->rows->len, plural_of(c->rows->len, ",  ", "s, "), points,
+                           plural_s(points));
     g_string_append_printf(text, "%u exact", counts[COST_EXACT] + counts[COST_REACHED]);
     append_count(text, counts[COST_IN_INTERVAL], "in the interval");
     append_count(text, counts[COST_NOT_REACHED], "not reached");

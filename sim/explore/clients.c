@@ -289,6 +289,14 @@ static const struct {
                  {memory_clients_make, read_memory_clients},
                  {programs_make, read_programs}};
 
+uint64_t client_programs_entries(const scenario *s)
+{
+    const void *config = s->workload.config;
+    return s->workload.make == lock_clients_make ? ((const lock_clients_config *)config)->entries
+           : s->workload.make == memory_clients_make ? ((const memory_config *)config)->accesses
+                                                     : 0;
+}
+
 const char *client_programs_read(scenario *s, const world *w, uint32_t entries,
                                  client_program *programs)
 {

@@ -9,6 +9,9 @@
 #include "explore/client_program.h"
 #include "script/scenario.h"
 
+/* The number of entries or accesses that `entries` replaces in client_programs_read(); 0: none. */
+uint64_t client_programs_entries(const scenario *s);
+
 /* Reads the clients of the scenario into `programs`, one for each node. `entries`: of each client;
  * 0: as in the scenario. Returns NULL, or the reason why its clients cannot be explored, which is
  * valid until the next call. */

@@ -1,6 +1,7 @@
 /* The steps of a run, as sentences. */
 #include "explore/explore.h"
 
+#include "base/plural.h"
 #include "base/duration.h"
 #include "explore/process_steps.h"
 #include "observe/names.h"
@@ -107,7 +108,7 @@ static void append_step(const exploration *x, const search_step *step, bool has_
         } else {
             g_string_append_printf(text, "%s it has sent %" PRIu32 " message%s",
                                    step->is_immediate ? "immediately after" : "after", step->sends,
-                                   step->sends == 1 ? "" : "s");
+                                   plural_s(step->sends));
         }
     }
     if (step->is_first) {

@@ -1,5 +1,5 @@
 /*
- * The table of metrics. They always describe the whole run, even if only a part is selected. Names
+ * The table of metrics. They always describe the whole run, so no part can be selected. Names
  * are those of `dasim run --json`. The column `of` names a part of the metric: the type of a
  * message, or a column of a distribution such as "p90".
  */
@@ -98,6 +98,7 @@ const exporter export_csv_metrics = {
     .name = "csv-metrics",
     .extension = ".metrics.csv",
     .title = "table: the metrics of the whole run",
+    .is_whole = true,
     .begin = begin,
     .on_record = on_record,
     .end = end,

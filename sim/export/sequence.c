@@ -6,6 +6,7 @@
  */
 #include "export/export.h"
 #include "export/lines.h"
+#include "base/plural.h"
 #include "observe/names.h"
 #include "text/escape.h"
 
@@ -130,9 +131,10 @@ static void end(void *self, const world *w, const export_end *how)
     if (s->others > 0) {
         g_string_append_printf(s->out.text,
                                "%s over n0%s: %" G_GUINT64_FORMAT
-                               " more lines are left out (%d at most, of %d nodes)\n",
+                               " more %s left out (%d at most, of %d nodes)\n",
                                s->is_mermaid ? "  Note" : "note", s->is_mermaid ? "" : " ",
-                               s->others, LINES_MAX, NODES_MAX);
+                               s->others, plural_of(s->others, "line is", "lines are"), LINES_MAX,
+                               NODES_MAX);
     }
     if (export_cut(how)) {
         g_string_append_printf(s->out.text,

@@ -79,6 +79,7 @@ bool disk_sync(world *w, uint32_t node, uint32_t component)
 {
     disks_need(w);
     node_disk *d = disk_of(w, node);
+    w->has_synced = true;
     if (d->config.slow > 0) {
         take_time(w, node, d);
     }
@@ -92,6 +93,11 @@ bool disk_sync(world *w, uint32_t node, uint32_t component)
         d->has_copy |= UINT64_C(1) << component;
     }
     return true;
+}
+
+bool world_has_synced(const world *w)
+{
+    return w->has_synced;
 }
 
 int64_t disk_busy_until(const world *w, uint32_t node)

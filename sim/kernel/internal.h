@@ -313,6 +313,8 @@ struct world {
     void *choose_context;
     const volatile sig_atomic_t *interrupt;
     record duplicates[STACK_MAX]; /* see world_first_duplicate() */
+    record damaged;               /* see world_last_damaged() */
+    bool has_synced;              /* see world_has_synced() */
 
     union {
         struct {

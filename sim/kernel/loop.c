@@ -11,6 +11,26 @@ enum { COMPACT_EVERY = 1 << 20, AHEAD_EVENT = 8, AHEAD_NODE = 3 };
 
 /* ------------------------------------------------------------------------------- handlers */
 
+/* Before the RECEIVE of a message with EVENT_FLAGS. Returns the reason for this record. */
+COLD static record_reason note_damage(world *w, event e)
+{
+    record_reason reason = e.kind & EVENT_CORRUPTED ? REASON_CORRUPT : REASON_CHANGED;
+    w->damaged = (record){.number = w->g.records + 1,
+                          .at = w->g.now,
+                          .node = e.node,
+                          .peer = e.peer,
+                          .component = e.component,
+                          .type = e.type,
+                          .kind = RECORD_RECEIVE,
+                          .reason = reason};
+    return reason;
+}
+
+const record *world_last_damaged(const world *w)
+{
+    return &w->damaged;
+}
+
 static ALWAYS_INLINE void handle_message(world *w, core *c, uint32_t slot)
 {
     event e;
@@ -18,9 +38,7 @@ static ALWAYS_INLINE void handle_message(world *w, core *c, uint32_t slot)
     uint32_t component = e.component;
     bool corrupted = (e.kind & EVENT_CORRUPTED) != 0;
     w->cause = emit(w, RECORD_RECEIVE, component, e.node, e.peer, e.type, e.cause, body, e.size,
-                    corrupted                ? REASON_CORRUPT
-                    : e.kind & EVENT_CHANGED ? REASON_CHANGED
-                                             : REASON_NONE);
+                    UNLIKELY(e.kind & EVENT_FLAGS) ? note_damage(w, e) : REASON_NONE);
     w->view->message =
         (dasim_envelope){.from = e.peer,
                          .type = e.type,

@@ -274,6 +274,10 @@ message_luck world_luck(const world *w);
 /* The SEND, without its body, of the first message of the component that a link or a fault has
  * duplicated; its number is 0 if there is none. */
 const record *world_first_duplicate(const world *w, uint32_t component);
+/* The RECEIVE, without its body, of the last message that was corrupted or that a fault has
+ * changed; its number is 0 if there is none. */
+const record *world_last_damaged(const world *w);
+bool world_has_synced(const world *w);  /* has an algorithm called dasim_sync()? */
 uint64_t world_events(const world *w);  /* number of events that have been handled */
 uint64_t world_records(const world *w); /* number of the last record */
 const world_config *world_config_of(const world *w);

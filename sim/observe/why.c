@@ -7,6 +7,7 @@
 #include "observe/why.h"
 
 #include "observe/names.h"
+#include "base/plural.h"
 #include "plugin/plugin.h"
 
 #include <inttypes.h>
@@ -288,7 +289,8 @@ static const lock_span *append_wait(const why *y, const lock_span *wait, GString
         append_span(y, text, lock);
     }
     if (blockers->len > BLOCKERS_NAMED) {
-        g_string_append_printf(text, "  and %u more clients\n", blockers->len - BLOCKERS_NAMED);
+        g_string_append_printf(text, "  and %u more client%s\n", blockers->len - BLOCKERS_NAMED,
+                               plural_s(blockers->len - BLOCKERS_NAMED));
     }
     bool has_holders =
         name == NULL || g_str_has_prefix(name, "mutex ") || g_str_has_prefix(name, "monitor ");

@@ -2,6 +2,8 @@
  * arguments that they carry. */
 #include "plugin/plugin.h"
 
+#include "base/plural.h"
+
 #include <dasim_channel.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -263,13 +265,13 @@ static bool is_known_call_valid(const operation *o, const void *arg, size_t size
 {
     bool has_text = o->message.fields == call_fields || o->message.fields == word_fields;
     if (o->type == NULL && size > 0) {
-        snprintf(error, error_size, "%s carries no argument, but it passed %zu bytes",
-                 o->message.name, size);
+        snprintf(error, error_size, "%s carries no argument, but it passed %zu byte%s",
+                 o->message.name, size, plural_s(size));
         return false;
     }
     if (size < o->message.size || (size > o->message.size && !has_text)) {
-        snprintf(error, error_size, "%s carries a %s (%" PRIu32 " bytes), but it passed %zu bytes",
-                 o->message.name, o->type, o->message.size, size);
+        snprintf(error, error_size, "%s carries a %s (%" PRIu32 " bytes), but it passed %zu byte%s",
+                 o->message.name, o->type, o->message.size, size, plural_s(size));
         return false;
     }
     return o->type == NULL || has_text ||

@@ -1,6 +1,7 @@
 /* Which faults --chaos caused, and what they hit. */
 #include "report/tables.h"
 
+#include "base/plural.h"
 #include "drive/chaos.h"
 
 #include <inttypes.h>
@@ -28,7 +29,7 @@ static void append_failed(const analysis *a, const char *separator, GString *out
         return;
     }
     g_string_append_printf(out, "%sThe faults of %" PRIu64 " failed run%s are not counted here.",
-                           separator, failed, failed == 1 ? "" : "s");
+                           separator, failed, plural_s(failed));
     const char *before = "\nFailed runs in which a kind of fault was allowed: ";
     for (uint32_t kind = 0; are_known && kind < CHAOS_KINDS; kind++) {
         if (with_kind[kind] > 0) {

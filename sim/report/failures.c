@@ -1,6 +1,7 @@
 /* The verdicts that are not as expected and the runs that failed, similar ones together. */
 #include "report/report.h"
 #include "report/tables.h"
+#include "base/plural.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -337,7 +338,7 @@ static void append_list(const GPtrArray *groups, GString *out)
     for (guint i = 0; i < groups->len && i < GROUPS_MAX; i++) {
         const failure_group *g = groups->pdata[i];
         char *reason = short_reason(g);
-        g_string_append_printf(out, "  %" PRIu64 " run%s: %s", g->count, g->count == 1 ? "" : "s",
+        g_string_append_printf(out, "  %" PRIu64 " run%s: %s", g->count, plural_s(g->count),
                                g->what);
         if (g->record > 0) {
             g_string_append_printf(out, " (record %" PRId64 ")", g->record);
@@ -349,8 +350,8 @@ static void append_list(const GPtrArray *groups, GString *out)
         g_free(reason);
     }
     if (groups->len > GROUPS_MAX) {
-        g_string_append_printf(out, "  and %u more kinds: dasim report\n",
-                               groups->len - GROUPS_MAX);
+        g_string_append_printf(out, "  and %u more kind%s: dasim report\n",
+                               groups->len - GROUPS_MAX, plural_s(groups->len - GROUPS_MAX));
     }
 }
 

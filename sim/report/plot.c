@@ -1,5 +1,6 @@
 /* The list of figures, and what they share. */
 #include "report/plot_internal.h"
+#include "base/plural.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -113,8 +114,8 @@ void plot_set_range(plot *p, const char *axis, double min, double max, bool is_l
 static void append_share(GString *text, uint64_t count, uint64_t runs, const char *words)
 {
     if (count > 0) {
-        g_string_append_printf(text, "%s%" PRIu64 " of %" PRIu64 " runs %s",
-                               text->len > 0 ? "; " : "", count, runs, words);
+        g_string_append_printf(text, "%s%" PRIu64 " of %" PRIu64 " run%s %s",
+                               text->len > 0 ? "; " : "", count, runs, plural_s(runs), words);
     }
 }
 
@@ -133,8 +134,11 @@ static char *faults_in_words(const plot_frame *f)
     }
     append_share(text, stalled, runs,
                  "stalled: what never happened, such as a grant, is not in the values");
-    append_share(text, stalled == 0 ? unexpected : 0, runs, "have unexpected verdicts");
-    append_share(text, failed, runs, "failed and are not in the values");
+    append_share(text, stalled == 0 ? unexpected : 0, runs,
+                 plural_of(unexpected, "has unexpected verdicts", "have unexpected verdicts"));
+    append_share(text, failed, runs,
+                 plural_of(failed, "failed and is not in the values",
+                           "failed and are not in the values"));
     append_share(text, limited, runs, "ended early, at a limit");
     return g_string_free(text, FALSE);
 }

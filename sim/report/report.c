@@ -2,6 +2,7 @@
 #include "report/report.h"
 
 #include "report/tables.h"
+#include "base/plural.h"
 #include "text/escape.h"
 
 #include <string.h>
@@ -46,8 +47,8 @@ static void append_heading(const analysis *a, GString *out)
     g_string_append(out, "\n\n");
     append_markdown_line(out, a->question);
     g_string_append(out, *a->question ? "\n\n" : "");
-    g_string_append_printf(out, "%" G_GUINT64_FORMAT " run%s in %u cell%s", runs,
-                           runs == 1 ? "" : "s", a->cells->len, a->cells->len == 1 ? "" : "s");
+    g_string_append_printf(out, "%" G_GUINT64_FORMAT " run%s in %u cell%s", runs, plural_s(runs),
+                           a->cells->len, plural_s(a->cells->len));
     if (failed > 0) {
         g_string_append_printf(out, "; %" G_GUINT64_FORMAT " more failed", failed);
     }

@@ -2,6 +2,8 @@
 #include "report/report.h"
 #include "report/tables.h"
 
+#include "base/plural.h"
+
 #include <inttypes.h>
 #include <sqlite3.h>
 
@@ -46,7 +48,7 @@ static void add_share(text_table *t, uint64_t count, uint64_t runs, uint64_t see
                  : count == runs ? g_strdup_printf("at least %s %%", low)
                                  : g_strdup_printf("%s %% (%s .. %s %%)", share, low, high);
     text_table_take(t, seeds < runs ? g_strdup_printf("%s, from %" PRIu64 " seed%s", text, seeds,
-                                                      seeds == 1 ? "" : "s")
+                                                      plural_s(seeds))
                                     : g_strdup(text));
     g_free(text);
     g_free(share);

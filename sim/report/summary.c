@@ -2,6 +2,7 @@
 
 #include "report/tables.h"
 
+#include "base/plural.h"
 #include "observe/names.h"
 #include "text/escape.h"
 
@@ -43,8 +44,9 @@ static void append_imprecise(const analysis *a, const sweep_options *o, GString 
         g_string_append_printf(text, "\nprecision of %g %% not reached: %s ", wanted * 100,
                                worst->kind->title);
         g_string_append_printf(text, isfinite(width) ? "%.2g %%" : "unknown", width * 100);
-        g_string_append_printf(text, " after %u runs%s%s; more --seeds are needed\n", c->seeds->len,
-                               *c->label ? " of " : "", c->label);
+        g_string_append_printf(text, " after %u run%s%s%s; more --seeds are needed\n",
+                               c->seeds->len, plural_s(c->seeds->len), *c->label ? " of " : "",
+                               c->label);
     }
 }
 
@@ -74,8 +76,8 @@ static void append_heading(const sweep *s, const analysis *a, const sweep_option
         append_grouped(text, p->total);
     }
     g_string_append_printf(text, " run%s in %u cell%s",
-                           p->skipped + p->finished == 1 && !s->interrupted ? "" : "s",
-                           s->cells->len, s->cells->len == 1 ? "" : "s");
+                           plural_s(s->interrupted ? p->total : p->skipped + p->finished),
+                           s->cells->len, plural_s(s->cells->len));
     if (p->skipped > 0) {
         g_string_append(text, ", ");
         append_grouped(text, p->skipped);

@@ -1,5 +1,6 @@
 #include "run/blocked.h"
 
+#include "base/plural.h"
 #include "base/duration.h"
 
 #include <inttypes.h>
@@ -249,8 +250,8 @@ char *progress_watch_words(const progress_watch *p, const session *s)
     } else if (setbacks(s) > p->setbacks) {
         g_string_append_printf(text,
                                "; since then clients have acquired a resource and lost it "
-                               "at least %" PRIu64 " times",
-                               setbacks(s) - p->setbacks);
+                               "at least %" PRIu64 " time%s",
+                               setbacks(s) - p->setbacks, plural_s(setbacks(s) - p->setbacks));
     } else {
         g_string_append_printf(text, "; only %s repeat", p->repeat);
     }

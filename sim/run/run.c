@@ -6,6 +6,7 @@
 #include "run/process_report.h"
 #include "run/reasons.h"
 
+#include "base/plural.h"
 #include "base/duration.h"
 #include "confine/limits.h"
 #include "drive/chaos.h"
@@ -250,7 +251,7 @@ static bool has_events_left(execution *x, uint64_t done, uint64_t *left)
     *left = (is_own ? own : max) - done;
     return *left > 0 ||
            end_early(x, RUN_LIMIT,
-                     g_strdup_printf("stopped after %" PRIu64 " events%s", done,
+                     g_strdup_printf("stopped after %" PRIu64 " event%s%s", done, plural_s(done),
                                      is_own ? ": set `duration`, or a higher limit `events`"
                                             : ", the maximum of this run: set a shorter "
                                               "`duration`"));

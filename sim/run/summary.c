@@ -4,6 +4,7 @@
 #include "run/session.h"
 #include "run/summary_internal.h"
 
+#include "base/plural.h"
 #include "drive/chaos.h"
 #include "observe/names.h"
 #include "observe/stack_name.h"
@@ -29,7 +30,7 @@ static void put_scenario(page *p, const scenario *s, const run_result *r)
     g_string_append(p->text, "\n  ");
     stack_append_name(r->world, true, p->text);
     g_string_append_printf(p->text, ", %" PRIu32 " node%s, seed %" PRIu64, s->world.nodes,
-                           s->world.nodes == 1 ? "" : "s", r->seed);
+                           plural_s(s->world.nodes), r->seed);
     for (guint i = 0; i < s->params->len; i++) {
         const scenario_param *param = &g_array_index(s->params, scenario_param, i);
         g_string_append_printf(p->text, "%s%s = ", i == 0 ? "\n  with " : ", ", param->name);
@@ -113,6 +114,17 @@ void summary_append_verdicts(const GArray *verdicts, run_status status, const ch
     }
 }
 
+static void put_verdicts(page *p, const scenario *s, const run_result *r)
+{
+    char *cause = r->explanation ? likely_cause(s, r) : NULL;
+    char *words = cause ? g_strdup_printf("%s%s Likely cause: %s.", r->explanation,
+                                          g_str_has_suffix(r->explanation, "?") ? "" : ".", cause)
+                        : g_strdup(r->explanation);
+    summary_append_verdicts(r->verdicts, r->status, words, p->colour, p->text);
+    g_free(words);
+    g_free(cause);
+}
+
 /* Cases of `reach`: none of them is a mistake. */
 static void put_cases(page *p, const reach *r)
 {
@@ -190,7 +202,8 @@ static void put_mistakes(page *p, const scenario *s, const run_result *r)
         }
     }
     if (count > FAILED_MAX) {
-        g_string_append_printf(p->text, "  and %d more mistakes\n", count - FAILED_MAX);
+        g_string_append_printf(p->text, "  and %d more mistake%s\n", count - FAILED_MAX,
+                               plural_s((uint64_t)(count - FAILED_MAX)));
     }
     g_string_append(p->text, count > 0 ? "\n" : "");
 }
@@ -333,11 +346,18 @@ static void append_missed_reason(GString *text, const missed_fault *missed, int6
         g_string_append_printf(text,
                                ": it waited for a handler that sends more than %" PRIu32
                                " message%s",
-                               sends, sends == 1 ? "" : "s");
+                               sends, plural_s(sends));
         break;
     default:
         append_missed_trigger(text, missed, worked_until);
     }
+}
+
+static void put_fault_label(page *p, int line)
+{
+    char label[40];
+    g_snprintf(label, sizeof label, "fault in line %d", line);
+    put_label(p, label);
 }
 
 /* A verdict says nothing about a fault that did not happen. */
@@ -346,17 +366,29 @@ static void put_missed_faults(page *p, const run_result *r)
     missed_fault missed;
     uint32_t next = 0;
     for (int i = 0; faults_missed(r->session->faults, r->world, &next, &missed); i++) {
-        char label[40];
         if (i == MISSED_MAX) {
             put(p, YELLOW, "  more faults did not happen");
             g_string_append_c(p->text, '\n');
             return;
         }
-        g_snprintf(label, sizeof label, "fault in line %d", missed.line);
-        put_label(p, label);
+        put_fault_label(p, missed.line);
         put(p, YELLOW, "did not happen");
         append_missed_reason(p->text, &missed, r->status == RUN_DONE ? r->worked_until : -1);
         g_string_append_c(p->text, '\n');
+    }
+}
+
+/* An algorithm that never calls dasim_sync() has no disk. */
+static void put_unused_disk(page *p, const scenario *s, const run_result *r)
+{
+    for (guint i = 0; i < s->faults->len && !world_has_synced(r->world); i++) {
+        const fault *f = &g_array_index(s->faults, fault, i);
+        if (f->action.kind == ACTION_DISK) {
+            put_fault_label(p, f->line);
+            put(p, YELLOW, "had no effect");
+            g_string_append(p->text, ": no algorithm has called me:sync() or dasim_sync()\n");
+            return;
+        }
     }
 }
 
@@ -367,13 +399,13 @@ static void put_end(page *p, const scenario *s, const run_result *r)
     append_duration(p->text, r->ended_at);
     g_string_append(p->text, " after ");
     append_grouped(p->text, r->events);
-    g_string_append_printf(p->text, " event%s", r->events == 1 ? "" : "s");
+    g_string_append_printf(p->text, " event%s", plural_s(r->events));
     if (r->faults > 0) {
-        g_string_append_printf(p->text, ", %" PRIu64 " fault%s", r->faults,
-                               r->faults == 1 ? "" : "s");
+        g_string_append_printf(p->text, ", %" PRIu64 " fault%s", r->faults, plural_s(r->faults));
     }
     g_string_append(p->text, r->no_events_left ? "; no events are left\n" : "\n");
     put_missed_faults(p, r);
+    put_unused_disk(p, s, r);
     put_assumptions(p, s, r);
     if (expects_nothing(r->verdicts)) {
         put_label(p, "exit status 0");
@@ -406,7 +438,7 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
 {
     page p = {text, colour};
     put_scenario(&p, s, r);
-    summary_append_verdicts(r->verdicts, r->status, r->explanation, colour, text);
+    put_verdicts(&p, s, r);
     if (r->reach) {
         put_cases(&p, r->reach);
     }

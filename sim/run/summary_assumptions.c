@@ -1,5 +1,5 @@
 /* An algorithm keeps its promises only if its assumptions are true. If it breaks one, the summary
- * names the assumptions that the run has broken. */
+ * names the assumptions that the run has broken. It does the same if a module fails. */
 #include "run/summary_internal.h"
 
 #include "base/duration.h"
@@ -107,6 +107,52 @@ static char *breach_words(const scenario *s, const run_result *r, uint32_t compo
                                     : order_words(r->world, &first);
 }
 
+/* A missing link is a mistake of the scenario, which its own message explains. */
+static bool has_failed(const run_result *r)
+{
+    const module_failure *failure = world_failure(r->world);
+    return failure && failure->error != MODULE_NO_LINK && r->breaches;
+}
+
+/* How the run has broken an assumption that can explain a violation or a failure. NULL: it has not.
+ * To be freed. */
+static char *relevant_breach(const scenario *s, const run_result *r, uint32_t component,
+                             const assumption *kind)
+{
+    const component_config *c = &s->world.stack[component];
+    uint32_t flag = component_assumes(c) & kind->flag;
+    bool is_vague = (flag & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY)) && component_timeout(c) == 0;
+    bool matters =
+        breaks_promise(&s->world, component, r->verdicts) || (has_failed(r) && !is_vague);
+    return flag && matters ? breach_words(s, r, component, flag) : NULL;
+}
+
+char *likely_cause(const scenario *s, const run_result *r)
+{
+    const record *m = world_last_damaged(r->world);
+    if (!has_failed(r)) {
+        return NULL;
+    }
+    if (m->number > 0) {
+        return g_strdup_printf("%s from node %" PRIu32 " to node %" PRIu32
+                               " was %s (record %" PRIu64 ")",
+                               record_type_name(r->world, m), m->peer, m->node,
+                               m->reason == REASON_CORRUPT ? "corrupted" : "changed by a fault",
+                               m->number);
+    }
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        for (size_t k = 0; k < ASSUMPTIONS; k++) {
+            char *breach = relevant_breach(s, r, i, &assumptions[k]);
+            if (breach) {
+                g_free(breach);
+                return g_strdup_printf("the run has broken an assumption of %s, see below",
+                                       s->world.stack[i].algorithm->name);
+            }
+        }
+    }
+    return NULL;
+}
+
 static void put_assumption(page *p, const dasim_algorithm *a, const assumption *kind,
                            const char *breach)
 {
@@ -129,7 +175,7 @@ static void put_refused(page *p, const run_result *r)
     for (guint i = 0; i < r->verdicts->len; i++) {
         is_broken |= !g_array_index(r->verdicts, run_verdict, i).as_expected;
     }
-    if (is_broken && world_refuses(r->world, &m)) {
+    if ((is_broken || r->no_events_left) && world_refuses(r->world, &m)) {
         const char *name = world_config_of(r->world)->stack[m.component].algorithm->name;
         char *words =
             g_strdup_printf("the %s from node %" PRIu32 " (record %" PRIu64 ") has arrived at node "
@@ -147,9 +193,8 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_refused(p, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;
-        for (size_t k = 0; k < ASSUMPTIONS && breaks_promise(&s->world, i, r->verdicts); k++) {
-            uint32_t flag = component_assumes(&s->world.stack[i]) & assumptions[k].flag;
-            char *breach = flag ? breach_words(s, r, i, flag) : NULL;
+        for (size_t k = 0; k < ASSUMPTIONS; k++) {
+            char *breach = relevant_breach(s, r, i, &assumptions[k]);
             if (breach) {
                 put_assumption(p, a, &assumptions[k], breach);
             }

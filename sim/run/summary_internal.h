@@ -24,8 +24,12 @@ void put_label(page *p, const char *label);
 void put_wrapped(page *p, const char *words, int indent);
 void put_wrapped_as(page *p, style how, const char *words, int indent);
 
-/* What algorithms assume, and faults or links can have broken, if a promise is violated. */
+/* What algorithms assume, and faults or links can have broken, if a promise is violated or a
+ * module has failed. */
 void put_assumptions(page *p, const scenario *s, const run_result *r);
+/* If a module has failed: what the run has done that the module need not survive. NULL: nothing. To
+ * be freed. */
+char *likely_cause(const scenario *s, const run_result *r);
 
 /* All metrics of the run. */
 void put_metrics(page *p, const scenario *s, const run_result *r);

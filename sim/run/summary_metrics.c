@@ -2,6 +2,7 @@
  * then a table of durations. */
 #include "run/summary_internal.h"
 
+#include "base/plural.h"
 #include "observe/metric_table.h"
 #include "observe/names.h"
 
@@ -14,7 +15,7 @@ enum { COLUMN_WIDTH = 10 };
 static void append_count(GString *text, uint64_t count, const char *singular, const char *plural)
 {
     append_grouped(text, count);
-    g_string_append_printf(text, " %s", count == 1 ? singular : plural);
+    g_string_append_printf(text, " %s", plural_of(count, singular, plural));
 }
 
 static void append_metric(GString *text, const char *name, const metrics *m)

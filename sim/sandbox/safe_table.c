@@ -55,6 +55,19 @@ static int insert(lua_State *lua)
     return 0;
 }
 
+/* An object whose elements refer to it has a function __copy, because the element that is removed
+ * would change when the others move. */
+static void push_removed(lua_State *lua, lua_Integer position)
+{
+    if (lua_isuserdata(lua, 1) && luaL_getmetafield(lua, 1, "__copy") != LUA_TNIL) {
+        lua_pushvalue(lua, 1);
+        lua_pushinteger(lua, position);
+        lua_call(lua, 2, 1);
+    } else {
+        lua_geti(lua, 1, position);
+    }
+}
+
 static int remove_at(lua_State *lua)
 {
     lua_Integer size = length_of(lua);
@@ -65,7 +78,7 @@ static int remove_at(lua_State *lua)
                       (lua_Unsigned)size + 1 - (lua_Unsigned)position <= (lua_Unsigned)size ||
                           position == size || size + 1 == position,
                       2, "position out of bounds");
-    lua_geti(lua, 1, position);
+    push_removed(lua, position);
     pay_range(lua, position, size, 4);
     for (; position < size; position++) {
         sandbox_charge(lua, 0);

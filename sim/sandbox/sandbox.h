@@ -142,7 +142,8 @@ void sandbox_thread_drop(sandbox *s, sandbox_thread *thread);
 /* Another protected call: runs the thread until it yields, ends or fails. Limits and errors are
  * those of sandbox_call(). With `instructions` 0, the thread continues with the rest of the last
  * budget; use this if it yielded only to have something done immediately. The values that it yields
- * or returns are dropped. A thread that has ended or failed can only be dropped. */
+ * are dropped; those that it returns stay on its stack. A thread that has ended or failed cannot
+ * continue. */
 sandbox_outcome sandbox_resume(sandbox *s, sandbox_thread *thread, uint64_t instructions,
                                GError **error);
 

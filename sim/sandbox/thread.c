@@ -79,7 +79,7 @@ sandbox_outcome sandbox_resume(sandbox *s, sandbox_thread *thread, uint64_t inst
         if (s->end == END_NONE && sandbox_is_no_memory(s->lua, status))
             s->end = END_MEMORY;
     } else {
-        lua_pop(lua, results);
+        lua_pop(lua, status == LUA_YIELD ? results : 0);
         sandbox_check_budget(s);
     }
     s->thread_budget = s->budget;

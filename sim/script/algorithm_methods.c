@@ -297,6 +297,13 @@ static int me_check(lua_State *L)
                 "first: %s",
                 example);
     }
+    if (lua_type(L, 2) == LUA_TNUMBER || handle_at(L, 2, HANDLE_QUANTITY)) {
+        char found[128];
+        fail_at(L, line_of_caller(L),
+                "argument 1 of me:check() is %s, but in Lua every number is true, even 0; compare "
+                "it, for example me.count > 0 or entry ~= nil",
+                describe(L, 2, found));
+    }
     if (!lua_toboolean(L, 2)) {
         lua_settop(L, 3);
         if (lua_isnil(L, 3)) {

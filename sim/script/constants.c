@@ -326,7 +326,7 @@ static void search_algorithm(search *s, const lua_component *c)
     visit_handlers(s, d->accepts);
 }
 
-/* Functions that run beside the handlers: for on(), call(), property() and processes. */
+/* Functions that run beside the handlers: for on(), call(), property(), `reach` and processes. */
 static void search_observers(search *s, const script *of)
 {
     s->reader = NULL;
@@ -341,6 +341,9 @@ static void search_observers(search *s, const script *of)
     }
     for (guint i = 0; i < of->out->measures->len; i++) {
         visit_reference(s, property_function(of->out->measures->pdata[i]));
+    }
+    for (guint i = 0; i < of->out->cases->len; i++) {
+        visit_reference(s, case_function(of->out->cases->pdata[i]));
     }
     for (uint32_t i = 0; i < of->out->process_count; i++) {
         visit_reference(s, of->processes[i]->function);

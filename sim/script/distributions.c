@@ -4,6 +4,8 @@
 #include "script/script.h"
 #include "script/writer.h"
 
+#include "base/plural.h"
+
 #include <lauxlib.h>
 #include <stdlib.h>
 #include <string.h>
@@ -146,7 +148,7 @@ static distribution_table *table_of_list(lua_State *L, distribution_handle *h)
     size_t count = lua_rawlen(L, 1);
     if (count < 2 || count > TABLE_MAX) {
         fail_at(L, r.line, "empirical() has %zu value%s, but needs 2 to 1000000", count,
-                count == 1 ? "" : "s");
+                plural_s(count));
     }
     distribution_table *table = new_table(L, count);
     location p;
@@ -195,8 +197,8 @@ static distribution_table *table_of_file(lua_State *L, distribution_handle *h, c
         count++;
     }
     if (count < 2 || count > TABLE_MAX) {
-        fail_at(L, p.line, "the file for empirical() has %zu values, but needs 2 to 1000000",
-                count);
+        fail_at(L, p.line, "the file for empirical() has %zu value%s, but needs 2 to 1000000",
+                count, plural_s(count));
     }
     distribution_table *table = new_table(L, count);
     for (size_t i = 0; data_next(&again, &c); i++) {

@@ -101,23 +101,33 @@ static void link_value_take(lua_State *L, const location *p, const link_key *key
     }
 }
 
-/* Fails if `key` needs one of several other keys and `mask` has none of them. */
-static void check_needs(const reader *r, const link_key *key, uint32_t mask)
+/* Fails if `key` needs one of several other keys and `mask` has none of them. `name`: of the
+ * table. */
+static void check_need(lua_State *L, int line, const char *name, const link_key *key, uint32_t mask)
 {
     if (key->needs == 0 || (key->needs & mask)) {
         return;
     }
-    lua_State *L = r->L;
     lua_pushliteral(L, "");
     for (uint32_t i = 0, left = key->needs; left; i++) {
         if (left & LINK_BIT(i)) {
             left &= ~LINK_BIT(i);
             const char *separator = left == 0 ? "" : (left & (left - 1)) ? ", " : " or ";
-            lua_pushfstring(L, "%s.%s%s", r->name, link_keys[i].name, separator);
+            lua_pushfstring(L, "%s.%s%s", name, link_keys[i].name, separator);
             lua_concat(L, 2);
         }
     }
-    fail_at(L, r->line, "%s.%s also needs %s", r->name, key->name, lua_tostring(L, -1));
+    fail_at(L, line, "%s.%s also needs %s", name, key->name, lua_tostring(L, -1));
+}
+
+/* The same for all keys in `mask`. The links have the keys in `inherited` already. */
+static void check_needs(lua_State *L, int line, const char *name, uint32_t mask, uint32_t inherited)
+{
+    for (uint32_t i = 0; i < LINK_KEYS; i++) {
+        if (mask & LINK_BIT(i)) {
+            check_need(L, line, name, &link_keys[i], mask | inherited);
+        }
+    }
 }
 
 /* Reads the keys that are in `r` and sets their bits in *mask. */
@@ -131,11 +141,7 @@ static void quality_read(const reader *r, link_quality *q, uint32_t *mask)
             *mask |= LINK_BIT(i);
         }
     }
-    for (uint32_t i = 0; i < LINK_KEYS; i++) {
-        if (*mask & LINK_BIT(i)) {
-            check_needs(r, &link_keys[i], *mask);
-        }
-    }
+    script_of(r->L)->link_keys_given |= *mask;
 }
 
 /* link(from, to, { ... }) */
@@ -207,7 +213,8 @@ static void check_rules(lua_State *L, const world_config *config, const int *lin
     }
 }
 
-static void rules_read(const reader *r, scenario *out)
+/* `usual`: the keys that all links have. */
+static void rules_read(const reader *r, uint32_t usual, scenario *out)
 {
     network_config *network = &out->world.network;
     size_t count = lua_rawlen(r->L, r->table);
@@ -225,6 +232,7 @@ static void rules_read(const reader *r, scenario *out)
         }
         uint32_t from = end_of_link(r->L, h, &h->from);
         uint32_t to = end_of_link(r->L, h, &h->to);
+        check_needs(r->L, h->head.line, "link", h->mask, usual);
         link_quality q = network->usual;
         link_quality_merge(&q, h->mask, &h->quality);
         lines[network->rule_count] = lines[network->rule_count + 1] = h->head.line;
@@ -252,6 +260,7 @@ void links_read(const reader *r, scenario *out)
     reader links = reader_of_value(r->L, -1, &p, keys.names, true);
     uint32_t mask = 0;
     quality_read(&links, usual, &mask);
+    check_needs(r->L, links.line, links.name, mask, 0);
     if (reader_get(&links, "matrix", &p)) {
         matrix_take(r->L, -1, &p, out);
         usual->use_matrix = true;
@@ -260,7 +269,7 @@ void links_read(const reader *r, scenario *out)
     if (!(mask & (LINK_BIT(LINK_LATENCY) | LINK_BIT(LINK_BASE))) && !usual->use_matrix) {
         usual->delay = one_ms;
     }
-    rules_read(&links, out);
+    rules_read(&links, mask, out);
     lua_pop(r->L, 1);
 }
 
@@ -292,6 +301,12 @@ static int make_quality(lua_State *L)
         check_ends(L, plan->line, "set_links", &plan->who, &plan->whom);
     }
     return 1;
+}
+
+void quality_resolve(lua_State *L, const action_plan *plan)
+{
+    check_needs(L, plan->line, plan->name, plan->action.quality_mask,
+                script_of(L)->link_keys_given);
 }
 
 const language_function network_functions[] = {

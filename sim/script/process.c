@@ -173,13 +173,28 @@ static bool begin(script *s, process_handle *h, GError **error)
     return sandbox_thread_new(s->box, 1, &h->thread, error);
 }
 
+/* The stack of a thread that has ended contains the results of its function. */
+static bool returns_action(const script *s, const process_handle *h, GError **error)
+{
+    lua_State *L = h->thread.lua;
+    const handle *result =
+        lua_gettop(L) > 0 && lua_checkstack(L, 4) ? handle_at(L, 1, HANDLE_ACTION) : NULL;
+    if (result) {
+        g_set_error(error, SANDBOX_ERROR, SANDBOX_ERROR_RAISED,
+                    "%s:%d: the function returns an action, which does nothing; write act(...)",
+                    s->out->file, result->line);
+    }
+    return result != NULL;
+}
+
 static sandbox_outcome go_on(script *s, process_handle *h, const answer *last, GError **error)
 {
     if (last->kind == ANSWER_START && !begin(s, h, error)) {
         return THREAD_FAILED;
     }
     uint64_t budget = last->at_once ? 0 : SANDBOX_CALLBACK_INSTRUCTIONS;
-    return sandbox_resume(s->box, &h->thread, budget, error);
+    sandbox_outcome outcome = sandbox_resume(s->box, &h->thread, budget, error);
+    return outcome == THREAD_ENDED && returns_action(s, h, error) ? THREAD_FAILED : outcome;
 }
 
 void scenario_resume(scenario *of, const world *w, uint32_t process, const answer *last,

@@ -5,6 +5,7 @@
 
 #include "sandbox/sandbox.h"
 
+#include <lauxlib.h>
 #include <string.h>
 
 /* nil and strings are what a call returns that has failed: `r, w = p:pipe()`. */
@@ -60,14 +61,36 @@ static void take_start_value(lua_State *L, call_asked *a)
     a->value = take_integer(L, 3, &p, 0, INT32_MAX);
 }
 
+/* The first call that names a mutex on a node determines its options. A table in the registry has
+ * the flags of these calls, and their lines. */
+static void check_same_options(lua_State *L, const call_asked *a, bool has_options)
+{
+    int top = lua_gettop(L), line = line_of_caller(L);
+    luaL_getsubtable(L, LUA_REGISTRYINDEX, "mutexes");
+    lua_pushfstring(L, "%d %s", (int)script_of(L)->running->node, lua_tostring(L, 2));
+    lua_pushvalue(L, -1);
+    if (lua_rawget(L, top + 1) == LUA_TNIL) {
+        lua_pop(L, 1);
+        lua_pushinteger(L, (lua_Integer)line << 32 | a->flags);
+        lua_rawset(L, top + 1);
+    } else if (has_options && (uint32_t)lua_tointeger(L, -1) != a->flags) {
+        char name[128];
+        fail_at(L, line,
+                "the mutex %s was created with other options, in line %d; give the same options "
+                "in both calls of p:mutex()",
+                describe(L, 2, name), (int)(lua_tointeger(L, -1) >> 32));
+    }
+    lua_settop(L, top);
+}
+
 static void take_mutex(lua_State *L, call_asked *a)
 {
     static const char *const options[] = {"robust", "type", NULL};
     static const char *const types[] = {"normal", "errorcheck", "recursive", NULL};
     static const uint32_t flags[] = {0, DASIM_ATTACH_ERRORCHECK, DASIM_ATTACH_RECURSIVE};
-    bool robust = false;
+    bool robust = false, has_options = !lua_isnone(L, 3);
     location p;
-    if (!lua_isnone(L, 3)) {
+    if (has_options) {
         reader r = reader_of_argument(L, 3, "p:mutex", options, false);
         read_switch(&r, "robust", &robust);
         if (reader_get(&r, "type", &p)) {
@@ -76,6 +99,7 @@ static void take_mutex(lua_State *L, call_asked *a)
         }
     }
     a->flags |= flag(robust, DASIM_ATTACH_ROBUST);
+    check_same_options(L, a, has_options);
 }
 
 /* The position of a word. The call also contains the line in the scenario. */

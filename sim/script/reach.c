@@ -57,6 +57,11 @@ void cases_clear(const scenario *out)
     }
 }
 
+int case_function(const scenario_case *c)
+{
+    return ((const script_case *)(const void *)c)->function;
+}
+
 /* The sorted names of the cases in the table on top of the stack, NULL-ended. */
 static const char *const *names_of(lua_State *L, const location *p)
 {

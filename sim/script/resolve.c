@@ -290,6 +290,9 @@ void action_resolve(lua_State *L, const action_plan *plan, event_scope scope, ac
         script_of(L)->line = 0;
         lua_pop(L, 1);
     }
+    if (out->kind == ACTION_QUALITY) {
+        quality_resolve(L, plan);
+    }
     if (out->kind == ACTION_KILL) {
         need_process(L, plan);
     } else if (out->kind == ACTION_PARTITION) {

@@ -134,6 +134,12 @@ static int record_get(lua_State *L, const script *s, const operation_entry *entr
     const dasim_field *fields = entry->message->fields;
     for (uint32_t i = 0; fields && fields[i].name; i++) {
         if (strcmp(fields[i].name, name) == 0) {
+            if (g_strv_contains(own, name)) {
+                fail_at(L, line_of_caller(L),
+                        "`%s` is ambiguous: every operation has it, and %s also declares a field "
+                        "with this name; choose another name for the field",
+                        name, entry->message->name);
+            }
             if (fields[i].type == DASIM_TIME) {
                 searched_reads_time(L, "a time");
             }

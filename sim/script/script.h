@@ -205,7 +205,8 @@ struct script {
                                  * CHILD_NAMES_MAX: there were too many */
     GString *note;              /* text of the last p:note() */
     /* For the functions of property(), see properties.c: */
-    struct history *history;                /* NULL: no property is being checked in this run */
+    struct history *history;  /* NULL: no property is being checked in this run */
+    uint32_t link_keys_given; /* LINK_BIT() of the keys in `links`, link() and set_links() */
     uint32_t history_users, own_properties; /* own_properties: number of calls of property() */
     bool checks_during_run;                 /* a property has the option `at` */
     bool is_judging;                        /* such a function runs, or one of `reach` */
@@ -306,6 +307,8 @@ uint64_t seed_in_text(const source *text);
 /* Each function reads its keys from the table of the scenario. Missing keys get their defaults. */
 void stack_read(const reader *r, scenario *out);
 void links_read(const reader *r, scenario *out);
+/* Fails if a key of set_links() needs another key that the scenario has nowhere. */
+void quality_resolve(lua_State *L, const action_plan *plan);
 void clocks_read(const reader *r, scenario *out);
 void topology_read(const reader *r, scenario *out);
 void workload_read(const reader *r, scenario *out);
@@ -404,6 +407,10 @@ void case_reads_node(const script *s, uint32_t node);
 void case_reads_field(const script *s, uint32_t node, uint32_t component, bool is_stable,
                       const dasim_field *fields, uint32_t which);
 void cases_clear(const scenario *out);
+int case_function(const scenario_case *c); /* reference in Lua's registry */
+
+/* A Lua function: fails if a function that only watches the run can change it (read_only.c). */
+int check_read_only(lua_State *L);
 
 /* The names of all properties that the scenario can expect; ends with NULL. */
 const char *const *property_names(lua_State *L);

@@ -1,6 +1,8 @@
 /* topology = ring(), grid(8), edges { {0, 1}, {1, 2} }, ...; routing = "shortest" */
 #include "script/script.h"
 
+#include "base/plural.h"
+
 #include <string.h>
 
 enum { EDGES_MAX = 4000000 };
@@ -68,7 +70,8 @@ static void check_ring(lua_State *L, int line, const topology *t)
         check_node(L, line, "ring", t->ring[i]);
     }
     if (t->a != nodes) {
-        fail_at(L, line, "ring has %u nodes, but must have each of the %u nodes once", t->a, nodes);
+        fail_at(L, line, "ring has %u node%s, but must have each of the %u nodes once", t->a,
+                plural_s(t->a), nodes);
     }
 }
 

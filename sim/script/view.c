@@ -401,6 +401,8 @@ void view_prepare(lua_State *L, shape *s, const blocks *current)
     if (s->kind == SHAPE_LIST) {
         lua_pushcfunction(L, list_copies);
         lua_setfield(L, -2, "__copies");
+        lua_pushcfunction(L, list_copy);
+        lua_setfield(L, -2, "__copy");
     }
     if (s->kind == SHAPE_ROW) {
         lua_pushcfunction(L, row_is_at_most);

@@ -51,6 +51,7 @@ int list_add(lua_State *L);
 int list_remove(lua_State *L);
 int list_sub(lua_State *L);
 int list_copies(lua_State *L);
+int list_copy(lua_State *L);
 int list_find(lua_State *L);
 
 #endif

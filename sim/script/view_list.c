@@ -1,6 +1,7 @@
 /* Lists: entries from 1, with the methods add, remove, sub and find. */
 #include "script/view_internal.h"
 
+#include "base/plural.h"
 #include "sandbox/sandbox.h"
 
 #include <string.h>
@@ -14,7 +15,7 @@ static const view *list_at(lua_State *L, const char *method, int max)
     }
     if (lua_gettop(L) > 1 + max) {
         fail_at(L, line_of_caller(L), "%s() has at most %d argument%s", method, max,
-                max == 1 ? "" : "s");
+                plural_s((uint64_t)max));
     }
     return v;
 }
@@ -122,6 +123,19 @@ int list_copies(lua_State *L)
     return 1;
 }
 
+/* For table.remove(): argument 2 is the position. */
+int list_copy(lua_State *L)
+{
+    const view *v = lua_touserdata(L, 1);
+    const unsigned char *bytes = view_bytes(L, v);
+    lua_Integer i = lua_tointeger(L, 2);
+    if (i < 1 || i > list_used(v, bytes)) {
+        return 0;
+    }
+    view_push_copy(L, v, bytes, v->at * v->shape->count + (uint32_t)i - 1);
+    return 1;
+}
+
 /* list:find(3), list:find { term = 3 }: the first entry that is equal or has these members, and its
  * place. */
 int list_find(lua_State *L)
@@ -217,8 +231,9 @@ int list_set(lua_State *L)
     }
     if (!exact || i < 1 || i > used) {
         char found[128];
-        fail_at(L, line_of_caller(L), "%s[%s]: the list has %u entries; add() appends one",
-                shape_words(v->shape), describe(L, 2, found), used);
+        fail_at(L, line_of_caller(L), "%s[%s]: the list has %u %s; add() appends one",
+                shape_words(v->shape), describe(L, 2, found), used,
+                plural_of(used, "entry", "entries"));
     }
     value_replace(L, 3, shape_words(v->shape), v->shape->parts, bytes,
                   v->at * v->shape->count + (uint32_t)i - 1, v->current->nodes);

@@ -2,6 +2,7 @@
  * names, types, ranges. */
 #include "script/view_internal.h"
 
+#include "base/plural.h"
 #include "sandbox/sandbox.h"
 #include "script/algorithm.h"
 
@@ -165,7 +166,8 @@ static void store_row(lua_State *L, int index, const char *name, const shape *s,
 
 void list_fail_full(lua_State *L, const char *name, const shape *s)
 {
-    fail_at(L, line_of_caller(L), "%s is full: it has room for %u entries", name, s->count);
+    fail_at(L, line_of_caller(L), "%s is full: it has room for %u %s", name, s->count,
+            plural_of(s->count, "entry", "entries"));
 }
 
 static void store_list(lua_State *L, int index, const char *name, const shape *s,

@@ -4,6 +4,7 @@
 
 #include "sweep/store_internal.h"
 
+#include "base/plural.h"
 #include "base/histogram.h"
 #include "run/run_fields.h"
 
@@ -273,9 +274,10 @@ static bool check_runs(store *s, GError **error)
         store_set_error(s, error);
     } else if (damaged.runs > 0) {
         g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
-                    "%s: the file is damaged: %" G_GUINT64_FORMAT
-                    " runs do not match their checksum (first: %s)",
-                    s->file, damaged.runs, damaged.first);
+                    "%s: the file is damaged: %" G_GUINT64_FORMAT " %s checksum (first: %s)",
+                    s->file, damaged.runs,
+                    plural_of(damaged.runs, "run does not match its", "runs do not match their"),
+                    damaged.first);
     }
     s->contents.hash = digest_now(all);
     sqlite3_finalize(row);

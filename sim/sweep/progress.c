@@ -2,6 +2,7 @@
  * would be misleading, because some cells take longer than others. */
 #include "sweep/progress.h"
 
+#include "base/plural.h"
 #include "observe/names.h"
 
 #include <inttypes.h>
@@ -56,7 +57,8 @@ void progress_text(const progress_meter *m, const sweep_progress *p, GString *te
     append_grouped(text, done);
     g_string_append(text, " of ");
     append_grouped(text, p->total);
-    g_string_append_printf(text, " runs (%" PRIu64 " %%)", p->total ? 100 * done / p->total : 100);
+    g_string_append_printf(text, " run%s (%" PRIu64 " %%)", plural_s(p->total),
+                           p->total ? 100 * done / p->total : 100);
     if (m->runs > 0) {
         g_string_append(text, ", ");
         append_grouped(text, (uint64_t)(m->runs + 0.5));

@@ -118,7 +118,7 @@ static const struct {
     {"5,6\n", ", { unit = \"ms\" }", 0, 0,
      "values.csv:1: found \"5,6\", expected one value in each row"},
     {"5\n", ", { unit = \"ms\" }", 0, 0,
-     "the file for empirical() has 1 values, but needs 2 to 1000000"},
+     "the file for empirical() has 1 value, but needs 2 to 1000000"},
 };
 
 Test (distributions, empirical_values_come_from_a_file) {
