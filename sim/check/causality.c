@@ -135,7 +135,7 @@ typedef struct row_difference {
     uint64_t only_ours, only_theirs;
 } row_difference;
 
-/* It has no branch that the processor would have to guess. The rows have an even number of words. */
+/* For rows with an even number of words. It has no branch that the processor must guess. */
 static ALWAYS_INLINE row_difference compare_rows(const causality *c, const uint64_t *ours,
                                                  const uint64_t *theirs)
 {

@@ -6,7 +6,7 @@
  * foreign.c.
  */
 #define _GNU_SOURCE /* MAP_ANONYMOUS, mremap() */
-#include "kernel/internal.h"
+#include "kernel/handler.h"
 
 #include <sys/mman.h>
 

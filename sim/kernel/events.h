@@ -5,7 +5,7 @@
 #ifndef DASIM_KERNEL_EVENTS_H
 #define DASIM_KERNEL_EVENTS_H
 
-#include "kernel/internal.h"
+#include "kernel/handler.h"
 
 #include "base/short_copy.h"
 
@@ -28,7 +28,7 @@ static inline void *event_body(const world *w, uint32_t slot)
 /* Private to event_new(): gives the event its body and its place in the queue. */
 void event_complete(world *w, uint32_t slot, int64_t at, const void *body, uint64_t n);
 
-/* True if a new event with a body of this size needs nothing but a copy and a place in the queue. */
+/* True if a new event with such a body needs nothing but a copy and a place in the queue. */
 static ALWAYS_INLINE bool event_is_usual(const world *w, uint32_t size)
 {
     return size <= SHORT_COPY_MAX && w->events.live < w->events_max && !w->config.shuffle_ties;

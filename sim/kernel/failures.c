@@ -11,7 +11,7 @@
  * near any memory that a module receives: its `self` and its input are in a module_view, and unused
  * bytes of the stack are above its local variables.
  */
-#include "kernel/internal.h"
+#include "kernel/handler.h"
 
 #include <inttypes.h>
 #include <stdio.h>

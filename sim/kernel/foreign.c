@@ -15,7 +15,7 @@
  *   those pages are copied that a handler has written to: all are read-only until then.
  */
 #define _GNU_SOURCE /* dl_iterate_phdr() */
-#include "kernel/internal.h"
+#include "kernel/handler.h"
 
 #include "foreign/heap.h"
 #include "foreign/window.h"

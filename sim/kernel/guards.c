@@ -11,7 +11,7 @@
  *   one of SKIPPED_MAX: a handler that makes a mistake often makes it soon. With
  *   world_check_all_writes(), all have it.
  */
-#include "kernel/internal.h"
+#include "kernel/handler.h"
 
 #include <inttypes.h>
 #include <stdio.h>

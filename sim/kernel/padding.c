@@ -6,7 +6,7 @@
  * Padding is a gap after a declared field that the alignment of the next field explains, or that of
  * the whole body at its end. A body may also have data that no field describes.
  */
-#include "kernel/internal.h"
+#include "kernel/handler.h"
 
 /* The size of the part that can have padding. Data that no field describes is often long, such as
  * a page at the end of a body. */

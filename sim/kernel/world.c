@@ -3,7 +3,7 @@
  *
  * The memory of a node: | core | draw counters | timers | state of component 0 | 1 | ... |
  */
-#include "kernel/internal.h"
+#include "kernel/handler.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

@@ -1,36 +1,14 @@
 /*
  * Each record is counted in constant time. Besides the counts, only open cases are stored: messages
- * in flight, waiting requests and held resources. With a lock, each node also has a counter of
- * entries.
+ * in flight, waiting requests and held resources.
  */
-#include "observe/metrics.h"
+#include "observe/metrics_locks.h"
 
 #include "observe/measured_work.h"
 #include "observe/metric_table.h"
 #include "plugin/plugin.h"
 
 #include <glib.h>
-
-/* The resources of a node that its clients use. */
-typedef struct node_requests {
-    uint32_t open, held; /* requested, and those of them that are granted */
-    int64_t since;       /* the first of them was requested */
-    int64_t granted_at;  /* the last of them was granted */
-} node_requests;
-
-/* What a node does with a resource, from its request to its release. */
-typedef struct lock_use {
-    int64_t requested_at;
-    int64_t granted_at;   /* -1: it waits */
-    int64_t waiting_from; /* of the process that holds it, if that is known; otherwise -1 */
-    bool is_shared;
-} lock_use;
-
-/* The highest fencing token that a resource has seen. */
-typedef struct fence {
-    uint64_t token;
-    uint32_t node; /* that has it; NOBODY: none, or several */
-} fence;
 
 /* ------------------------------------------------------------------------------- messages */
 
@@ -69,8 +47,7 @@ static NOINLINE void on_send(metrics *m, const record *r)
     recent_put(&m->in_flight, r->number, m->is_of_timer ? ~r->at : r->at);
 }
 
-/* An entry or an access is completed: everything until now belongs to the measured part. */
-static void measure_until(metrics *m, int64_t at)
+void metrics_complete_at(metrics *m, int64_t at)
 {
     for (uint32_t i = 0; at > m->end && i < m->message_total; i++) {
         m->messages[i].measured = m->messages[i].sent;
@@ -162,245 +139,6 @@ static NOINLINE void on_receive(metrics *m, const world *w, const record *r)
     }
 }
 
-/* ---------------------------------------------------------------------------------- locks */
-
-static uint64_t client_of(const metrics *m, uint32_t node, uint32_t resource)
-{
-    return (uint64_t)node * m->resources + resource;
-}
-
-/* Identifies an entry in progress. */
-static uint64_t entry_of(const metrics *m, uint32_t node, uint32_t resource)
-{
-    return m->together > 1 ? node : client_of(m, node, resource);
-}
-
-static void on_acquire(metrics *m, const record *r, uint32_t resource)
-{
-    uint64_t client = client_of(m, r->node, resource);
-    if (r->at >= m->warm_up) {
-        m->requests++;
-        m->entries_of[r->node] += m->entries_of[r->node] == 0;
-    }
-    uint64_t others = map_count(&m->uses);
-    lock_use *use = map_at(&m->uses, client);
-    if (map_count(&m->uses) > others) { /* it has no request yet */
-        bool begins = m->together == 1 || m->requests_of[r->node].open == 0;
-        if (r->at >= m->warm_up && begins) {
-            costs_request(&m->lock_costs, entry_of(m, r->node, resource), r->at, others > 0,
-                          m->messages);
-        }
-        if (m->requests_of[r->node].open++ == 0) {
-            m->requests_of[r->node].since = r->at;
-        }
-        *use = (lock_use){r->at, -1, -1, r->type == DASIM_ACQUIRE_SHARED};
-        m->waiters[resource]++;
-    }
-}
-
-/* Identifies the client in a RECORD_CLIENT. */
-static uint64_t only_client_of(uint32_t node)
-{
-    return UINT64_C(1) << 32 | node;
-}
-
-/* A client that has waited since a RECORD_CLIENT now holds the resource of its node. */
-static void take_wait(metrics *m, lock_use *held, uint64_t client)
-{
-    int64_t since;
-    if (map_count(m->waits) > 0 && map_take(m->waits, client, &since) && held) {
-        held->waiting_from = since;
-    }
-}
-
-static void raise_fence(fence *f, uint32_t node, uint64_t token)
-{
-    if (token > f->token) {
-        *f = (fence){token, node};
-    } else if (token == f->token) {
-        f->node = NOBODY;
-    }
-}
-
-/* The node refuses a grant immediately or not at all, so the next grant and the end are late enough
- * to count the delay. */
-static void count_handover(metrics *m)
-{
-    if (m->handed_over_from >= 0) {
-        histogram_add(m->synchronisation, m->handed_over_at - m->handed_over_from);
-    }
-    m->handed_over_from = -1;
-}
-
-static void on_granted(metrics *m, const record *r, uint32_t resource)
-{
-    lock_use *use = map_find(&m->uses, client_of(m, r->node, resource));
-    if (use == NULL || use->granted_at >= 0) {
-        return; /* a grant without a request is no entry */
-    }
-    use->granted_at = r->at;
-    m->requests_of[r->node].held++;
-    m->requests_of[r->node].granted_at = r->at;
-    raise_fence(&m->fences[resource], r->node, ((const dasim_lock *)r->body)->fencing);
-    take_wait(m, use, only_client_of(r->node));
-    m->waiters[resource]--;
-    count_handover(m);
-    if (m->freed[resource] >= m->warm_up && !(use->is_shared && m->freed_by_reader[resource])) {
-        m->handed_over_from = m->freed[resource];
-        m->handed_over_at = r->at;
-    }
-    m->freed[resource] = -1;
-}
-
-static void complete_entry(metrics *m, const record *r)
-{
-    m->entries++;
-    m->entries_of[r->node]++;
-    measure_until(m, r->at);
-}
-
-/* Ends the request or the entry of a node without completing it. */
-static void cancel(metrics *m, uint32_t node, uint32_t resource)
-{
-    lock_use use;
-    bool requested = map_take(&m->uses, client_of(m, node, resource), &use);
-    bool held = requested && use.granted_at >= 0;
-    m->requests_of[node].held -= held;
-    m->requests_of[node].open -= requested;
-    if (requested && !held && --m->waiters[resource] == 0) {
-        m->freed[resource] = -1;
-    }
-}
-
-static void on_entry_lost(metrics *m, uint32_t node, uint32_t resource)
-{
-    const lock_use *use = map_find(&m->uses, client_of(m, node, resource));
-    bool held = use && use->granted_at >= 0;
-    bool has_all = m->together == 1 || m->requests_of[node].held == m->together;
-    m->entries_lost += held && has_all && use->requested_at >= m->warm_up;
-    cancel(m, node, resource);
-}
-
-/* Another client has a higher fencing token. So the lease of this one has expired without its
- * knowledge, for example during a pause, and the resource rejects its access. */
-static bool is_rejected(const metrics *m, uint32_t node, uint32_t resource)
-{
-    return m->fences[resource].node != NOBODY && m->fences[resource].node != node;
-}
-
-static void on_release(metrics *m, const record *r, uint32_t resource)
-{
-    uint64_t client = client_of(m, r->node, resource);
-    const lock_use *open = map_find(&m->uses, client);
-    if (open == NULL || open->granted_at < 0) {
-        return;
-    }
-    if (is_rejected(m, r->node, resource)) {
-        on_entry_lost(m, r->node, resource);
-        return;
-    }
-    const lock_use use = *open;
-    map_take(&m->uses, client, NULL);
-    m->freed[resource] = m->waiters[resource] > 0 ? r->at : -1;
-    m->freed_by_reader[resource] = use.is_shared;
-    node_requests *of_node = &m->requests_of[r->node];
-    int64_t since = use.waiting_from >= 0 ? use.waiting_from : use.requested_at;
-    int64_t granted_at = use.granted_at;
-    if (m->together > 1) {
-        since = of_node->since;
-        granted_at = of_node->granted_at;
-    }
-    if (r->at >= m->warm_up && (m->together == 1 || of_node->held == m->together)) {
-        bool is_early = use.requested_at < m->warm_up;
-        costs_complete(&m->lock_costs, entry_of(m, r->node, resource), is_early);
-        if (!is_early) {
-            complete_entry(m, r);
-            histogram_add(m->waiting, granted_at - since);
-            histogram_add(m->holding, r->at - granted_at);
-        }
-    }
-    of_node->open--;
-    of_node->held--;
-}
-
-static bool has_waited_since(const metrics *m, uint32_t resource, int64_t time)
-{
-    bool has = false;
-    for (uint32_t node = 0; node < m->nodes && !has; node++) {
-        const lock_use *use = map_find(&m->uses, client_of(m, node, resource));
-        has = use && use->requested_at <= time;
-    }
-    return has;
-}
-
-/* No client of the node wants the resource any more: that is no entry, and others still wait. */
-static void on_refused(metrics *m, uint32_t node, uint32_t resource)
-{
-    cancel(m, node, resource);
-    if (m->handed_over_from >= 0 && has_waited_since(m, resource, m->handed_over_from)) {
-        m->freed[resource] = m->handed_over_from;
-    }
-    m->handed_over_from = -1;
-}
-
-static void on_crash(metrics *m, uint32_t node)
-{
-    for (uint32_t r = 0; map_count(&m->uses) > 0 && r < m->resources; r++) {
-        cancel(m, node, r);
-    }
-    map_take(m->waits, only_client_of(node), NULL);
-}
-
-static void on_client(metrics *m, const record *r)
-{
-    const client_body *body = r->body;
-    if (r->size < sizeof *body || body->resource >= m->resources) {
-        return;
-    }
-    uint64_t client = body->client < 0 ? only_client_of(r->node) : (uint64_t)body->client;
-    switch (r->type) {
-    case CLIENT_WAITS:
-        map_put(m->waits, client, r->at);
-        break;
-    case CLIENT_HOLDS:
-        take_wait(m, map_find(&m->uses, client_of(m, r->node, body->resource)), client);
-        break;
-    case CLIENT_QUITS:
-        map_take(m->waits, client, NULL);
-        m->waits_given_up += r->at >= m->warm_up;
-        break;
-    case CLIENT_REFUSES:
-        on_refused(m, r->node, body->resource);
-        break;
-    default:
-        break;
-    }
-}
-
-static void on_lock(metrics *m, const record *r)
-{
-    if (r->component != m->lock || r->body == NULL || r->size < sizeof(dasim_lock)) {
-        return;
-    }
-    uint32_t resource = ((const dasim_lock *)r->body)->resource;
-    if (resource >= m->resources) {
-        return;
-    }
-    if (r->kind == RECORD_INDICATION) {
-        if (r->type == DASIM_GRANTED) {
-            on_granted(m, r, resource);
-        } else if (r->type == DASIM_LOST) {
-            on_entry_lost(m, r->node, resource);
-        }
-    } else if (request_acquires(r->type)) {
-        m->is_of_timer = false;
-        on_acquire(m, r, resource);
-    } else if (r->type == DASIM_RELEASE) {
-        m->is_of_timer = false;
-        on_release(m, r, resource);
-    }
-}
-
 /* ------------------------------------------------------------------------------- elections */
 
 static void on_election(metrics *m, const record *r)
@@ -437,7 +175,7 @@ static void on_access(metrics *m, const record *r)
         break;
     case ACCESS_COMPLETED:
         costs_complete(&m->memory_costs, access, false);
-        measure_until(m, r->at);
+        metrics_complete_at(m, r->at);
         break;
     case ACCESS_EARLY_COMPLETED:
         costs_complete(&m->memory_costs, access, true);
@@ -495,24 +233,10 @@ static NOINLINE void on_other(metrics *m, const record *r)
     case RECORD_TIMER:
         m->is_of_timer = true;
         break;
-    case RECORD_REQUEST:
-    case RECORD_INDICATION:
-        if (m->has_lock) {
-            on_lock(m, r);
-        }
-        break;
-    case RECORD_CLIENT:
-        if (m->has_lock) {
-            on_client(m, r);
-        }
-        break;
-    case RECORD_CRASH:
-        if (m->has_lock) {
-            on_crash(m, r->node);
-        }
-        break;
     default:
-        break;
+        if (m->has_lock) {
+            metrics_lock_record(m, r);
+        }
     }
 }
 
@@ -575,31 +299,6 @@ static void list_messages(metrics *m, const world_config *config)
     m->messages = (message_count *)(void *)g_array_free(all, FALSE);
 }
 
-static void begin_lock(metrics *m, const world *w, uint32_t component)
-{
-    const world_config *config = world_config_of(w);
-    m->has_lock = true;
-    m->lock = component;
-    costs_init(&m->lock_costs, world_below(w, component), m->message_total, m->warm_up,
-               m->duration);
-    m->nodes = config->nodes;
-    m->resources = config->resources;
-    m->together = config->processes > 0 ? 1 : MAX(config->together, 1);
-    m->requests_of = g_new0(node_requests, m->nodes);
-    m->entries_of = g_new0(uint64_t, m->nodes);
-    m->waiters = g_new0(uint32_t, m->resources);
-    m->handed_over_from = -1;
-    m->freed = g_new(int64_t, m->resources);
-    m->freed_by_reader = g_new0(bool, m->resources);
-    m->fences = g_new0(fence, m->resources);
-    for (uint32_t i = 0; i < m->resources; i++) {
-        m->freed[i] = -1;
-        m->fences[i].node = NOBODY;
-    }
-    map_init(&m->uses, sizeof(lock_use));
-    m->waits = map_new();
-}
-
 metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
 {
     const world_config *config = world_config_of(w);
@@ -626,7 +325,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     }
     uint32_t lock = world_component(w, DASIM_MUTEX);
     if (lock < STACK_MAX && world_is_heard(w, lock)) {
-        begin_lock(m, w, lock);
+        metrics_lock_begin(m, w, lock);
     }
     m->part_ends_at = MIN(costs_next(&m->lock_costs), costs_next(&m->memory_costs));
     return m;
@@ -642,19 +341,11 @@ void metrics_free(metrics *m)
     responses_free(m->responses);
     measured_work_free(m);
     accesses_free(m->accesses);
-    costs_clear(&m->lock_costs);
+    metrics_lock_free(m);
     costs_clear(&m->memory_costs);
     g_free(m->messages);
-    g_free(m->requests_of);
-    g_free(m->entries_of);
-    g_free(m->waiters);
-    g_free(m->freed);
-    g_free(m->freed_by_reader);
-    g_free(m->fences);
     recent_clear(&m->in_flight);
     g_free(m->lost_first);
-    map_clear(&m->uses);
-    map_free(m->waits);
     histogram_free(m->waiting);
     histogram_free(m->synchronisation);
     histogram_free(m->holding);
@@ -675,18 +366,13 @@ const message_count *metrics_messages(const metrics *m, uint32_t *count)
     return m->messages;
 }
 
-uint64_t metrics_entries_of(const metrics *m, uint32_t node)
-{
-    return m->has_lock && node < m->nodes && m->entries_of[node] > 0 ? m->entries_of[node] - 1 : 0;
-}
-
 void metrics_end(metrics *m, int64_t worked_until)
 {
     bool have_ended = worked_until >= 0 && (m->duration < 0 || worked_until < m->duration);
     m->worked_until = worked_until;
     m->has_ended = true;
     if (m->has_lock) {
-        count_handover(m);
+        metrics_lock_end(m);
     }
     for (uint32_t i = 0; have_ended && m->last > worked_until && i < m->message_total; i++) {
         message_count *count = &m->messages[i];
@@ -706,20 +392,4 @@ int64_t metrics_span(const metrics *m)
                   : m->end < 0 ? m->last
                                : MIN(m->end, m->last);
     return end > m->warm_up ? end - m->warm_up : 0;
-}
-
-int64_t metrics_fairness(const metrics *m)
-{
-    unsigned __int128 squares = 0, askers = 0;
-    if (m->entries == 0) {
-        return -1;
-    }
-    for (uint32_t node = 0; node < m->nodes; node++) {
-        unsigned __int128 entries = metrics_entries_of(m, node);
-        squares += entries * entries;
-        askers += m->entries_of[node] > 0;
-    }
-    unsigned __int128 top = (unsigned __int128)m->entries * m->entries * 1000000;
-    unsigned __int128 bottom = askers * squares;
-    return (int64_t)((top + bottom / 2) / bottom);
 }

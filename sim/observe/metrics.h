@@ -28,7 +28,7 @@
 
 #include <stdbool.h>
 
-/* Results, which only metrics.c changes. */
+/* Results, which only metrics.c and metrics_locks.c change. */
 typedef struct metrics {
     /* Messages to other nodes, of all components. */
     uint64_t sent, received, lost;
@@ -62,7 +62,7 @@ typedef struct metrics {
     responses *responses;     /* NULL: no service with answers */
     histogram *response;      /* their times */
 
-    /* Private to metrics.c. */
+    /* Private to these files. */
     int64_t warm_up, last;
     int64_t end;          /* of the measured part, see costs.h; -1: nothing is completed */
     int64_t part_ends_at; /* costs_next() */

@@ -1,0 +1,16 @@
+/* What metrics.c and metrics_locks.c share. Private to these files. */
+#ifndef DASIM_OBSERVE_METRICS_LOCKS_H
+#define DASIM_OBSERVE_METRICS_LOCKS_H
+
+#include "observe/metrics.h"
+
+void metrics_lock_begin(metrics *m, const world *w, uint32_t component);
+/* Needs all records but those of messages and timers. */
+void metrics_lock_record(metrics *m, const record *r);
+void metrics_lock_end(metrics *m);
+void metrics_lock_free(metrics *m); /* also without metrics_lock_begin() */
+
+/* An entry or an access is completed: everything until now belongs to the measured part. */
+void metrics_complete_at(metrics *m, int64_t at);
+
+#endif
