@@ -529,14 +529,16 @@ static void on_timer(dasim_node *self, uint32_t process)
     }
 }
 
-/* A process that waits for a condition must receive the mutex first. */
+/* A process that waits for a condition must receive the mutex first, also if it has already been
+ * signalled. */
 static void cancel(dasim_node *self, process_state *t)
 {
+    bool is_signalled = t->phase == QUEUEING && t->call.size > 0;
     if (t->phase == CONDITION) {
         t->result = -DASIM_ETIMEDOUT;
         queue_up(self, t, QUEUEING, t->object);
         serve(self, t->object);
-    } else if (t->phase != AT_REST && t->result == 0) {
+    } else if (t->phase != AT_REST && t->result == 0 && !is_signalled) {
         dasim_disarm(self, t->call.process);
         refuse(self, t, DASIM_ETIMEDOUT);
     }

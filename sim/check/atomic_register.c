@@ -85,6 +85,13 @@ static GHashTable *states_new(void)
     return g_hash_table_new_full(state_hash, state_equal, g_free, NULL);
 }
 
+static bool applies(const world_config *config)
+{
+    const operation_names reads = {names[READ][0], names[READ][1], .without_value = true};
+    operation_reader reader;
+    return !operations_find(config, &reads, &reader) || operations_has_one_value(reader.indication);
+}
+
 static void *make(const property *p, const world *w)
 {
     registers *self = g_new0(registers, 1);
@@ -342,6 +349,7 @@ const property atomic_register = {
     .detail = "Reads are READ and READ_OK. A register does not need CAS.",
     .reference = "Maelstrom, doc/workloads.md, lin-kv",
     .operations = &of_registers,
+    .applies = applies,
     .make = make,
     .on_record = on_record,
     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),

@@ -8,6 +8,10 @@
  * value, a delivery does not show its sender: for fifo_order and causal_order, only the first
  * delivery counts, and it is in order if it can be that of any of these broadcasts.
  *
+ * A crash ends the requests of its node: a broadcast that no node has delivered until then is
+ * abandoned. It need not be delivered, and the broadcasts of later incarnations need not wait for
+ * it. After a crash, a node may deliver messages again, but not in another order.
+ *
  * The state is not flat: there can be any number of messages.
  */
 #include "check/operations.h"
@@ -15,6 +19,8 @@
 #include "check/setbacks.h"
 
 #include "base/map.h"
+
+#include <string.h>
 
 static const char *const requests[] = {"BROADCAST", "APPEND", NULL};
 static const char *const indications[] = {"DELIVER", "APPLIED", NULL};
@@ -29,11 +35,14 @@ typedef struct message {
     uint64_t record; /* of its first operation */
     uint32_t first;  /* index of the first message with this value; a repetition has another one */
     uint32_t sender;
-    uint32_t number; /* among the messages of its sender, from 1 */
+    uint32_t number;      /* among the messages of its sender, from 1 */
+    uint32_t incarnation; /* of its sender */
+    bool is_abandoned;
 
     /* Only of the first message with a value. */
-    bool is_shared; /* several nodes have broadcast it */
-    uint64_t times; /* that it was broadcast; 0: it was only delivered */
+    bool is_delivered; /* by any node */
+    bool is_shared;    /* several nodes have broadcast it */
+    uint64_t times;    /* that it was broadcast; 0: it was only delivered */
 } message;
 
 /* How often a node has delivered a value. A repetition has only a place. */
@@ -61,6 +70,7 @@ typedef struct broadcasts {
     uint32_t *counts; /* [node][sender]: messages that the node has delivered or left out */
     GArray *needs;    /* uint32_t, `nodes` for each message */
     uint32_t *latest; /* [a][b]: of the messages that both have delivered, the latest place at b */
+    uint32_t *previous; /* [node][sender]: index + 1 of the last delivery in this incarnation */
 
     setbacks *setbacks; /* of a liveness property */
 } broadcasts;
@@ -86,6 +96,7 @@ static void start(void *state, const world *w)
     self->up = g_new0(bool, nodes);
     self->counts = g_new0(uint32_t, (gsize)nodes * nodes);
     self->latest = g_new0(uint32_t, (gsize)nodes * nodes);
+    self->previous = g_new0(uint32_t, (gsize)nodes * nodes);
 }
 
 static void clear(void *state)
@@ -106,6 +117,7 @@ static void clear(void *state)
     g_free(self->up);
     g_free(self->counts);
     g_free(self->latest);
+    g_free(self->previous);
 }
 
 static const message *message_at(const broadcasts *self, uint32_t index)
@@ -164,6 +176,7 @@ static void on_broadcast(broadcasts *self, const record *r, int64_t value)
         m = &g_array_index(self->messages, message, index);
     }
     m->sender = r->node;
+    m->incarnation = self->incarnation[r->node];
     m->number = ++self->sent[r->node];
     *index_at(&self->by_number, m->sender, m->number) = index;
     g_array_index(self->needs, uint32_t, (gsize)index * self->nodes + r->node) = m->number - 1;
@@ -175,9 +188,29 @@ static void add_place(broadcasts *self, uint32_t index, uint32_t node)
     delivery_of(self, index, node)->place = self->delivered[node]->len;
 }
 
+static message *sent_by(broadcasts *self, uint32_t sender, uint32_t number)
+{
+    return &g_array_index(self->messages, message, *index_at(&self->by_number, sender, number));
+}
+
+static void on_crash(broadcasts *self, uint32_t node)
+{
+    for (uint32_t number = self->sent[node]; number > 0; number--) {
+        message *m = sent_by(self, node, number);
+        if (m->incarnation != self->incarnation[node]) {
+            break;
+        }
+        m->is_abandoned = !message_at(self, m->first)->is_delivered;
+    }
+    memset(&self->previous[(gsize)node * self->nodes], 0, self->nodes * sizeof(uint32_t));
+}
+
 /* Takes the record into the state. Returns true for a delivery, with the index of its message. */
 static bool take(broadcasts *self, const record *r, uint32_t *index)
 {
+    if (r->kind == RECORD_CRASH) {
+        on_crash(self, r->node);
+    }
     if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
         self->up[r->node] = r->kind == RECORD_BOOT;
         self->incarnation[r->node] += r->kind == RECORD_BOOT;
@@ -191,6 +224,7 @@ static bool take(broadcasts *self, const record *r, uint32_t *index)
         return false;
     }
     *index = find_message(self, r, s.value);
+    g_array_index(self->messages, message, *index).is_delivered = true;
     delivery *d = delivery_of(self, *index, r->node);
     if (d->incarnation != self->incarnation[r->node]) {
         d->incarnation = self->incarnation[r->node];
@@ -268,13 +302,17 @@ static bool step_duplication(void *state, const world *w, const record *r, findi
 
 /* ------------------------------------------------------------------------------------- orders */
 
-/* The first of the first `count` messages of this sender whose value the node has not delivered. */
+/* The first of the first `count` messages of this sender whose value the node has not delivered.
+ * Messages that the sender has abandoned before this incarnation are not missing. */
 static const message *find_missing_of(broadcasts *self, uint32_t node, uint32_t sender,
-                                      uint32_t count)
+                                      uint32_t count, uint32_t incarnation)
 {
     uint32_t *known = &self->counts[(gsize)node * self->nodes + sender];
     for (uint32_t number = *known + 1; number <= count; number++) {
-        const message *m = message_at(self, (uint32_t)*index_at(&self->by_number, sender, number));
+        const message *m = sent_by(self, sender, number);
+        if (m->is_abandoned && m->incarnation < incarnation) {
+            continue;
+        }
         if (delivery_of(self, m->first, node)->place == 0) {
             return m;
         }
@@ -287,10 +325,13 @@ static const message *find_missing_of(broadcasts *self, uint32_t node, uint32_t 
 static const message *find_missing(broadcasts *self, uint32_t node, uint32_t index, bool causal)
 {
     const uint32_t *needs = &g_array_index(self->needs, uint32_t, (gsize)index * self->nodes);
-    const message *oldest = NULL;
+    const message *delivered = message_at(self, index), *oldest = NULL;
     for (uint32_t sender = 0; sender < self->nodes; sender++) {
-        if (causal || sender == message_at(self, index)->sender) {
-            const message *m = find_missing_of(self, node, sender, needs[sender]);
+        if (needs[sender] > 0 && (causal || sender == delivered->sender)) {
+            const message *latest =
+                sender == delivered->sender ? delivered : sent_by(self, sender, needs[sender]);
+            const message *m =
+                find_missing_of(self, node, sender, needs[sender], latest->incarnation);
             oldest = m && (oldest == NULL || m < oldest) ? m : oldest;
         }
     }
@@ -304,7 +345,7 @@ static bool fits_any(broadcasts *self, uint32_t node, uint32_t first, bool causa
         uint32_t index = nth_broadcast(self, first, n);
         if (find_missing(self, node, index, causal) == NULL) {
             const message *m = message_at(self, index);
-            find_missing_of(self, node, m->sender, m->number); /* counts it */
+            find_missing_of(self, node, m->sender, m->number, m->incarnation); /* counts it */
             return true;
         }
     }
@@ -326,6 +367,25 @@ static bool find_not_overtaken(broadcasts *self, const uint32_t *counts, uint64_
     return false;
 }
 
+/* The node has just delivered this message. Had it delivered the previous one of this `sender`
+ * after it, before a crash? Only for values that were broadcast once. */
+static bool reverses_order(broadcasts *self, const record *r, uint32_t index, uint32_t sender,
+                           finding *v)
+{
+    if (message_at(self, index)->times > 1 || delivery_of(self, index, r->node)->times > 1) {
+        return false;
+    }
+    uint32_t *slot = &self->previous[(gsize)r->node * self->nodes + sender], previous = *slot;
+    uint32_t place = delivery_of(self, index, r->node)->place;
+    *slot = index + 1;
+    if (previous == 0 || delivery_of(self, previous - 1, r->node)->place < place) {
+        return false;
+    }
+    v->reason = sentence(self, r, index, "after %" PRId64 ", but before its crash it had it first",
+                         message_at(self, previous - 1)->value);
+    return true;
+}
+
 /* Until the first violation, each node delivers the messages of a sender in their order, so counts
  * are enough: they are vector clocks. */
 static bool step_order(broadcasts *self, const record *r, bool causal, finding *v)
@@ -333,6 +393,9 @@ static bool step_order(broadcasts *self, const record *r, bool causal, finding *
     uint32_t index;
     if (!take(self, r, &index) || message_at(self, index)->sender == NOBODY) {
         return false;
+    }
+    if (reverses_order(self, r, index, message_at(self, index)->sender, v)) {
+        return true;
     }
     uint32_t *counts = &self->counts[(gsize)r->node * self->nodes];
     uint64_t n = count_for_order(self, index, r->node);
@@ -379,7 +442,13 @@ static bool step_total(void *state, const world *w, const record *r, finding *v)
     (void)w;
     broadcasts *self = state;
     uint32_t index, a = r->node;
-    uint64_t n = take(self, r, &index) ? count_for_order(self, index, a) : 0;
+    if (!take(self, r, &index)) {
+        return false;
+    }
+    if (reverses_order(self, r, index, 0, v)) { /* all senders count as one */
+        return true;
+    }
+    uint64_t n = count_for_order(self, index, a);
     if (n == 0) {
         return false;
     }
@@ -500,7 +569,11 @@ static bool is_due(broadcasts *self, uint32_t index, bool uniform)
     if (m->first != index) {
         return false; /* find_unequal() judges repetitions */
     }
-    bool due = m->sender != NOBODY && self->up[m->sender];
+    bool due = false;
+    for (uint64_t n = 1; n <= m->times && !due; n++) {
+        const message *each = message_at(self, nth_broadcast(self, index, n));
+        due = self->up[each->sender] && !each->is_abandoned;
+    }
     for (uint32_t node = 0; node < self->nodes && !due; node++) {
         due = (uniform || self->up[node]) && delivery_of(self, index, node)->place > 0;
     }
@@ -561,7 +634,8 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
 {
     *result = (finding){.verdict = VERDICT_HOLDS};
     for (guint i = 0; i < self->messages->len; i++) {
-        for (uint32_t node = 0; node < self->nodes && is_due(self, i, uniform); node++) {
+        bool due = is_due(self, i, uniform);
+        for (uint32_t node = 0; node < self->nodes && due; node++) {
             if (self->up[node] && delivery_of(self, i, node)->place == 0) {
                 *result = missing_delivery(self, w, node, message_at(self, i), end);
                 return;

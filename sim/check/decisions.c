@@ -20,7 +20,8 @@ static const char *const ends[] = {"DECIDE", "DECIDED", NULL};
 
 static const operation_names of_agreement = {proposals, decisions_made, .is_per_node = true};
 static const operation_names of_validity = {values, decisions_made, .is_per_node = true};
-static const operation_names of_termination = {starts, ends, .is_per_node = true};
+static const operation_names of_termination = {starts, ends, .without_value = true,
+                                               .is_per_node = true};
 
 typedef struct decision {
     int64_t value, at;

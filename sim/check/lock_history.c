@@ -53,6 +53,12 @@ bool deadlock_detector(const world_config *config)
 {
     for (uint32_t i = 0; i < config->stack_size; i++) {
         const dasim_algorithm *a = config->stack[i].algorithm;
+        /* A lock can also detect deadlocks without another one. */
+        if (algorithm_provides(a, DASIM_MUTEX) && a->promises &&
+            (g_strv_contains(a->promises, "deadlock_detected") ||
+             g_strv_contains(a->promises, "no_phantom_deadlock"))) {
+            return true;
+        }
         for (const dasim_use *use = a->uses; use && use->service; use++) {
             if (algorithm_provides(a, DASIM_MUTEX) && service_is(use->service, DASIM_MUTEX)) {
                 return true;

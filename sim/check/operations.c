@@ -44,6 +44,13 @@ static uint32_t value_field(const dasim_field *fields)
     return others > 1 ? UINT32_MAX : other;
 }
 
+bool operations_has_one_value(const dasim_message *o)
+{
+    uint32_t index = value_field(o->fields);
+    return index != UINT32_MAX &&
+           (o->fields == NULL || (o->fields[index].count <= 1 && o->fields[index].used == NULL));
+}
+
 bool operations_find(const world_config *config, const operation_names *names, operation_reader *r)
 {
     *r = (operation_reader){.nodes = config->nodes, .resources = config->resources};
@@ -53,8 +60,8 @@ bool operations_find(const world_config *config, const operation_names *names, o
         r->request = find_one(a, true, names->requests, &r->request_op);
         r->indication = find_one(a, false, names->indications, &r->indication_op);
         if (r->request && r->indication) {
-            return names->without_value || (value_field(r->request->fields) != UINT32_MAX &&
-                                            value_field(r->indication->fields) != UINT32_MAX);
+            return names->without_value || (operations_has_one_value(r->request) &&
+                                            operations_has_one_value(r->indication));
         }
     }
     return false;

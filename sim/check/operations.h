@@ -5,6 +5,7 @@
  * An operation says what it is about in its field `value`, or in its only field. If it has a field
  * `index`, as the entries of a log have, each index stands for a decision of its own. With several
  * other fields and no `value` it is not clear what must be equal: the properties do not apply.
+ * Nor do they if the value is a list, because they compare single numbers.
  */
 #ifndef DASIM_CHECK_OPERATIONS_H
 #define DASIM_CHECK_OPERATIONS_H
@@ -37,6 +38,8 @@ typedef struct operation_step {
     uint64_t index; /* 0: there is none */
 } operation_step;
 
+/* Is it clear what the value of this operation is, and is it no list? */
+bool operations_has_one_value(const dasim_message *o);
 /* Finds the operations in the highest component that has them. Returns false if there is none. */
 bool operations_find(const world_config *config, const operation_names *names, operation_reader *r);
 /* The value as the key of a map, which cannot be UINT64_MAX. -1 shares a key with a value that

@@ -237,7 +237,7 @@ static void end_process(race_node *n, uint32_t index)
 
 void race_node_join(race_node *n, uint32_t parent, uint32_t child)
 {
-    if (child < n->processes->len) {
+    if (parent < PROCESSES_MAX && child < n->processes->len) {
         uint32_t id = g_array_index(n->processes, process, child).id;
         const process *p = live_process_at(n, parent);
         if (id != ORDER_NONE) {
@@ -266,6 +266,9 @@ void race_node_crash(race_node *n)
 
 static void on_request(race_node *n, process *p, const record *r, const dasim_call *call)
 {
+    if (call->flags & DASIM_CALL_CANCEL && r->type == DASIM_WAIT) {
+        return; /* the answer belongs to the first call, and can still bring the mutex */
+    }
     p->op = r->type;
     p->call = *call;
     g_free(p->text);

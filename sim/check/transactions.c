@@ -351,6 +351,10 @@ static void judge(transactions *self, unsigned kinds, finding *result)
         if (PART(self, i)->has_result) {
             const list *l = g_hash_table_lookup(lists, &PART(self, i)->key);
             check_list(self, i, writers, l->longest);
+        } else if (PART(self, i)->value == 0 &&
+                   TRANSACTION(self, PART(self, i)->transaction)->end) {
+            report_list(self, PART(self, i), "", "but its answer has no result for list",
+                        PART(self, i)->key);
         }
     }
     dependencies_init(&self->dependencies, self->history.all->len);

@@ -86,10 +86,21 @@ static bool open_outputs(const arguments *a, const scenario *s, outputs *o, int 
     return *status == EXIT_AS_EXPECTED;
 }
 
+/* Does the standard output have data that the summary would spoil? */
+static bool prints_data(const outputs *o)
+{
+    bool prints = o->has_json && o->json.file == stdout;
+    for (size_t i = 0; i < o->traces.count; i++) {
+        const writing *trace = &o->traces.all[i];
+        prints |= trace->out.file == stdout && strcmp(trace->as->name, "text") != 0;
+    }
+    return prints;
+}
+
 static bool write_result(const scenario *s, run_result *r, outputs *o)
 {
     GString *text = g_string_new(NULL);
-    bool good, json_only = o->has_json && o->json.file == stdout;
+    bool good, has_summary = !o->quiet && !prints_data(o);
     good = writings_close(&o->traces);
     r->exit_status = good ? r->exit_status : EXIT_FILE;
     if (o->has_json) {
@@ -98,7 +109,7 @@ static bool write_result(const scenario *s, run_result *r, outputs *o)
         good = output_close(&o->json) && good;
         o->has_json = false;
     }
-    if (!o->quiet && !json_only && !ferror(stdout)) {
+    if (has_summary && !ferror(stdout)) {
         g_string_truncate(text, 0);
         summary_append(s, r, cli_colour(), text);
         good = cli_print_page(text) && good;

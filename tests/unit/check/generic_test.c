@@ -120,6 +120,26 @@ Test (generic, a_lost_message_or_a_crash_explains_why_a_node_does_not_decide) {
     judge(&termination, "3X 0p1 0d1 1d1", OPEN);
 }
 
+Test (generic, a_crash_ends_the_broadcasts_that_no_node_has_delivered) {
+    const property *all[] = {&reliable_delivery, &uniform_delivery, &fifo_order, &causal_order};
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
+        judge(all[i], "0b1 0X 0B 0b2 0r2 1r2 2r2 3r2", NULL);
+    }
+    judge(&fifo_order, "0b1 0b2 0X 0B 1r2",
+          "node 1 has DELIVER 2 at 5 ns, before 1, which node 0 has sent before it");
+    judge(&fifo_order, "0b1 0r1 0X 0B 0b2 1r2",
+          "node 1 has DELIVER 2 at 6 ns, before 1, which node 0 has sent before it");
+}
+
+Test (generic, after_a_crash_a_node_delivers_in_the_same_order) {
+    const property *all[] = {&fifo_order, &causal_order, &total_order};
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
+        judge(all[i], "0b1 0b2 1r1 1r2 1X 1B 1r1 1r2", NULL);
+        judge(all[i], "0b1 0b2 1r1 1r2 1X 1B 1r2 1r1",
+              "node 1 has DELIVER 1 at 8 ns, after 2, but before its crash it had it first");
+    }
+}
+
 /* Here, p is ECHO and d is ECHO_OK. */
 Test (generic, each_echo_is_answered_with_its_own_value) {
     judge(&echo_repeats, "0p1 0d1 0p2 0p3 0d3 0d2 1p5 1X", NULL);

@@ -91,6 +91,12 @@ Test (transactions, one_after_the_other_they_are_strictly_serializable) {
     judge_all("0:r1a15r1 0=.5.", 3, NULL);
 }
 
+Test (transactions, an_answer_has_a_result_for_each_read) {
+    judge_all("0:r1r2 0=.", 0,
+              "the transaction of node 0 at 1 ns reads list 2 but its answer has no result for "
+              "list 2");
+}
+
 Test (transactions, one_without_an_answer_has_happened_or_not) {
     judge_all("0:a15a26 0X 1:r1 1=.", 3, NULL);
     judge_all("0:a15a26 0? 1:r1 1=. 1:r1 1=5.", 3, NULL);
