@@ -34,25 +34,26 @@ static inline recent_entry *recent_slot(const recent *r, uint64_t key)
     return &r->slots[key & r->mask];
 }
 
+/* Loads the slot of the key into the cache. */
+static inline void recent_prefetch(const recent *r, uint64_t key)
+{
+    __builtin_prefetch(recent_slot(r, key), 1);
+}
+
 /* Private to recent_put(): the slot of the key has another entry. */
 void recent_displace(recent *r, uint64_t key, int64_t value);
 
 /* The key is new, and not UINT64_MAX. */
 static inline void recent_put(recent *r, uint64_t key, int64_t value)
 {
+    enum { KEYS_AHEAD = 32 }; /* keys rise, so this slot is needed soon */
     recent_entry *slot = recent_slot(r, key);
-    __builtin_prefetch(slot + 32, 1);
+    recent_prefetch(r, key + KEYS_AHEAD);
     if (LIKELY(slot->key == 0)) {
         *slot = (recent_entry){key + 1, value};
     } else {
         recent_displace(r, key, value);
     }
-}
-
-/* Loads the slot of the key into the cache. */
-static inline void recent_prefetch(const recent *r, uint64_t key)
-{
-    __builtin_prefetch(recent_slot(r, key), 1);
 }
 
 /* As recent_take(), but calls no function: it also returns false if the entry is an older one. */

@@ -8,6 +8,7 @@
  */
 #include "check/setbacks.h"
 
+#include "base/plural.h"
 #include "base/service.h"
 
 typedef struct pending_request {
@@ -90,7 +91,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
                     duration_format(oldest.since).text);
     if (count > 1) {
         g_string_append_printf(reason, "; %" PRIu32 " more %s no answer", count - 1,
-                               count > 2 ? "requests have" : "request has");
+                               plural_of(count - 1, "request has", "requests have"));
     }
     setbacks_find(self->setbacks, w, node, &oldest.record, &oldest.since, reason);
     *result = finding_at_end(end, oldest.record, oldest.since, reason);

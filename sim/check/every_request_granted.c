@@ -144,13 +144,12 @@ static void on_step(granting *self, const record *r)
 static void on_message(void *state, const world *w, const record *r)
 {
     (void)w;
-    setbacks_message(((granting *)state)->setbacks, r);
+    setbacks_record(((granting *)state)->setbacks, r);
 }
 
 static void on_record(void *state, const world *w, const record *r)
 {
-    (void)w;
-    setbacks_record(((granting *)state)->setbacks, r);
+    on_message(state, w, r);
     if (!(RECORDS(r->kind) & MESSAGE_RECORDS)) {
         on_step(state, r);
     }

@@ -11,8 +11,6 @@
 
 #include "kernel/world.h"
 
-#include <string.h>
-
 typedef struct followups followups;
 
 /* A request to a component, with those that it sends to components below it. */
@@ -30,7 +28,7 @@ typedef struct request_id {
 /* `components`: bits of those whose messages and timers count. */
 followups *followups_new(uint32_t nodes, uint32_t components);
 void followups_free(followups *f);
-static inline void followups_record(followups *f, const record *r);
+void followups_record(followups *f, const record *r);
 
 /* Evaluates all records until now, so that they are not forgotten. */
 void followups_evaluate(followups *f);
@@ -42,44 +40,5 @@ uint64_t followups_last_message(followups *f, uint32_t node);
 /* The last message or timer because of the request, if its node then sent nothing. It has no body.
  * Number 0: none. */
 record followups_last_arrival(followups *f, uint32_t node, uint64_t request);
-
-/* --------------------------------------------------------- the inline function, and its parts */
-
-enum { BACKLOG = 16384 }; /* records; a power of two */
-
-/* What is needed of a record: with all of it, the backlog would drive other data out of the
- * cache. */
-typedef struct brief_record {
-    int64_t at;
-    uint64_t number, cause;
-    uint32_t node, peer; /* `peer` of a request: its object */
-    uint32_t type;
-    uint8_t kind, component;
-} brief_record;
-
-typedef struct followups_backlog {
-    brief_record *ring;
-    uint64_t added;
-} followups_backlog;
-
-static inline void followups_record(followups *f, const record *r)
-{
-    followups_backlog *backlog = (followups_backlog *)(void *)f;
-    uint32_t peer = r->peer;
-    if (r->kind == RECORD_REQUEST) {
-        peer = 0;
-        if (r->size >= sizeof peer) {
-            memcpy(&peer, r->body, sizeof peer);
-        }
-    }
-    backlog->ring[backlog->added++ % BACKLOG] = (brief_record){.at = r->at,
-                                                               .number = r->number,
-                                                               .cause = r->cause,
-                                                               .node = r->node,
-                                                               .peer = peer,
-                                                               .type = r->type,
-                                                               .kind = (uint8_t)r->kind,
-                                                               .component = r->component};
-}
 
 #endif

@@ -103,22 +103,13 @@ COLD static void on_fault(setbacks *s, const record *r)
     }
 }
 
-NOINLINE void setbacks_record(setbacks *s, const record *r)
+void setbacks_record(setbacks *s, const record *r)
 {
     bool replaces_lost = map_count(&s->lost) > 0 && r->kind == RECORD_RECEIVE;
     if ((RECORDS(r->kind) & FOLLOWUP_RECORDS) && !replaces_lost) {
         followups_record(s->followups, r);
     } else {
         on_fault(s, r);
-    }
-}
-
-void setbacks_message(setbacks *s, const record *r)
-{
-    if (LIKELY(map_count(&s->lost) == 0 && (r->kind == RECORD_SEND || r->kind == RECORD_RECEIVE))) {
-        followups_record(s->followups, r);
-    } else {
-        setbacks_record(s, r);
     }
 }
 

@@ -31,7 +31,6 @@ typedef struct setbacks setbacks;
 setbacks *setbacks_new(const world *w, const char *service);
 void setbacks_free(setbacks *s);
 void setbacks_record(setbacks *s, const record *r);
-void setbacks_message(setbacks *s, const record *r); /* the same, faster, for MESSAGE_RECORDS */
 
 /* A request has been served; `issued` is the record with which it began. */
 void setbacks_served(setbacks *s, uint64_t issued);

@@ -364,14 +364,20 @@ int source_line(const source *s, size_t offset)
     return line;
 }
 
+size_t source_start(const source *s)
+{
+    size_t at = s->size >= 3 && memcmp(s->text, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0;
+    if (at < s->size && s->text[at] == '#') {
+        const char *end = memchr(s->text + at, '\n', s->size - at);
+        at = end ? (size_t)(end + 1 - s->text) : s->size;
+    }
+    return at;
+}
+
 char *source_question(const source *s)
 {
     GString *words = g_string_new(NULL);
-    size_t at = s->size >= 3 && memcmp(s->text, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0; /* of Windows */
-    if (at < s->size && s->text[at] == '#') { /* a line for the shell */
-        const char *end = memchr(s->text + at, '\n', s->size - at);
-        at = end ? (size_t)(end - s->text) : s->size;
-    }
+    size_t at = source_start(s);
     while (at < s->size && g_ascii_isspace(s->text[at])) {
         at++;
     }

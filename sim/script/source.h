@@ -16,6 +16,9 @@ typedef struct source {
 
 #define SOURCE_NOWHERE ((size_t)-1)
 
+/* Offset after a byte order mark and a first line for the shell (#!), if there are any. */
+size_t source_start(const source *s);
+
 /* Offset after the '{' of the first `name {` or `name({` on `line` (from 1) or a later line;
  * SOURCE_NOWHERE if there is none. */
 size_t source_table(const source *s, int line, const char *name);

@@ -296,12 +296,7 @@ GArray *draft_entries(const char *text, const char *path)
 
 char *draft_set_comment(const char *text, const char *comment)
 {
-    /* A mark of the encoding, and a line for the shell, come before everything else. */
-    const char *begin = text + (g_str_has_prefix(text, "\xEF\xBB\xBF") ? 3 : 0);
-    if (*begin == '#') {
-        begin += strcspn(begin, "\n");
-        begin += *begin == '\n';
-    }
+    const char *begin = text + source_start(&(source){text, strlen(text)});
     const char *rest = begin;
     while (strncmp(rest, "--", 2) == 0 && strncmp(rest, "--[", 3) != 0) {
         rest += strcspn(rest, "\n");

@@ -25,8 +25,7 @@ typedef struct cell_module {
 typedef struct cell_facts {
     digest_value scenario, key;
     char *question;
-    char
-        *liveness; /* the liveness properties that the scenario defines, each followed by a space */
+    char *liveness; /* names of the scenario's own liveness properties, each before a space */
     uint32_t nodes;
     uint32_t together;     /* resources that a client acquires for one entry; 1 or more */
     bool serves_all_seeds; /* as in script/scenario.h */

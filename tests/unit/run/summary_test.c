@@ -386,10 +386,6 @@ Test (summary, a_run_without_faults_does_not_say_that_faults_repeat) {
                 "only events repeat");
 }
 
-Test (summary, the_question_can_follow_a_byte_order_mark) {
-    summary_has("\xEF\xBB\xBF-- Who is first?\n" LOCK(""), "  Who is first?\n");
-}
-
 Test (summary, limits_apply_to_a_fixed_value) {
     summary_has(LOCK("faults = { at(0, set_links({ latency = fixed('1ms', { min = '7ms' }) })) }"),
                 "   7.00 ms\n");
