@@ -61,7 +61,7 @@ static NOINLINE void resize(map *m, uint32_t capacity)
     free(old.bytes);
 }
 
-static NOINLINE void close_gap(map *m, uint32_t gap)
+static ALWAYS_INLINE void close_gap(map *m, uint32_t gap)
 {
     uint32_t mask = m->capacity - 1;
     for (uint32_t slot = (gap + 1) & mask; *entry_at(m, slot) != 0; slot = (slot + 1) & mask) {

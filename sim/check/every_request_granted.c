@@ -107,8 +107,10 @@ static void on_step(granting *self, const record *r)
 {
     uint32_t resource;
     request served;
-    on_stop(self, r);
-    on_client(self, r);
+    if (r->kind != RECORD_REQUEST && r->kind != RECORD_INDICATION) {
+        on_stop(self, r);
+        on_client(self, r);
+    }
     wait_graph_record(self->graph, r);
     switch (lock_step_of(self->component, self->resources, r, &resource)) {
     case LOCK_ACQUIRE:

@@ -5,10 +5,7 @@
 #include <glib.h>
 #include <string.h>
 
-enum {
-    RECENT = 2048,  /* evaluated records whose request is known */
-    BACKLOG = 16384 /* a power of two */
-};
+enum { RECENT = 2048 }; /* evaluated records whose request is known */
 
 /* A request, message or timer, and the request that led to it. */
 typedef struct recent_record {
@@ -26,25 +23,15 @@ typedef struct silence {
     record there, here; /* at another node, at its own. number 0: none */
 } silence;
 
-/* What is needed of a record: with all of it, the backlog would drive other data out of the
- * cache. */
-typedef struct brief_record {
-    int64_t at;
-    uint64_t number, cause;
-    uint32_t node, peer; /* `peer` of a request: its object */
-    uint32_t type;
-    uint8_t kind, component;
-} brief_record;
-
 struct followups {
+    followup_backlog backlog; /* first */
+    uint64_t done; /* records of the backlog that have been evaluated */
     uint32_t components;
     silence *latest;       /* by node: of its latest request that led to an arrival */
     map earlier;           /* node and object -> silence, of requests for other objects */
     record last;           /* such a message or timer, while its node has sent nothing */
     uint64_t *messages;    /* by node: record of the last message that it sent or was sent */
     recent_record *recent; /* by number; NULL: nothing has been evaluated */
-    brief_record *backlog; /* a ring */
-    uint64_t added, done;  /* records that have been added to the backlog, and evaluated */
 };
 
 followups *followups_new(uint32_t nodes, uint32_t components)
@@ -54,7 +41,7 @@ followups *followups_new(uint32_t nodes, uint32_t components)
     f->latest = g_new0(silence, nodes);
     map_init(&f->earlier, sizeof(silence));
     f->messages = g_new0(uint64_t, nodes);
-    f->backlog = g_new(brief_record, BACKLOG);
+    f->backlog.ring = g_malloc_n(BACKLOG_RECORDS, BRIEF_BYTES);
     return f;
 }
 
@@ -64,33 +51,8 @@ void followups_free(followups *f)
     map_clear(&f->earlier);
     g_free(f->messages);
     g_free(f->recent);
-    g_free(f->backlog);
+    g_free(f->backlog.ring);
     g_free(f);
-}
-
-static uint32_t object_of(const record *request)
-{
-    uint32_t object = 0;
-    if (request->size >= sizeof object) {
-        memcpy(&object, request->body, sizeof object);
-    }
-    return object;
-}
-
-void followups_record(followups *f, const record *r)
-{
-    brief_record *added = &f->backlog[f->added++ % BACKLOG];
-    *added = (brief_record){.at = r->at,
-                            .number = r->number,
-                            .cause = r->cause,
-                            .node = r->node,
-                            .peer = r->peer,
-                            .type = r->type,
-                            .kind = (uint8_t)r->kind,
-                            .component = r->component};
-    if (r->kind == RECORD_REQUEST) {
-        added->peer = object_of(r);
-    }
 }
 
 /* ------------------------------------------------------------------------------- evaluation */
@@ -170,17 +132,11 @@ static void evaluate(followups *f, const record *r)
 void followups_evaluate(followups *f)
 {
     f->recent = f->recent ? f->recent : g_new0(recent_record, RECENT);
-    f->done = f->added > BACKLOG ? MAX(f->done, f->added - BACKLOG) : f->done;
-    for (; f->done < f->added; f->done++) {
-        const brief_record *next = &f->backlog[f->done % BACKLOG];
-        const record whole = {.at = next->at,
-                              .number = next->number,
-                              .cause = next->cause,
-                              .node = next->node,
-                              .peer = next->peer,
-                              .type = next->type,
-                              .kind = next->kind,
-                              .component = next->component};
+    const uint64_t added = f->backlog.added;
+    f->done = added > BACKLOG_RECORDS ? MAX(f->done, added - BACKLOG_RECORDS) : f->done;
+    for (; f->done < added; f->done++) {
+        record whole = {0};
+        memcpy(&whole, f->backlog.ring[f->done % BACKLOG_RECORDS], BRIEF_BYTES);
         evaluate(f, &whole);
     }
 }

@@ -11,6 +11,8 @@
 
 #include "kernel/world.h"
 
+#include <string.h>
+
 typedef struct followups followups;
 
 /* A request to a component, with those that it sends to components below it. */
@@ -28,7 +30,26 @@ typedef struct request_id {
 /* `components`: bits of those whose messages and timers count. */
 followups *followups_new(uint32_t nodes, uint32_t components);
 void followups_free(followups *f);
-void followups_record(followups *f, const record *r);
+
+/* Private to followups_record(), which is inline because every message passes it. With whole
+ * records, the backlog would drive other data out of the cache. */
+enum { BACKLOG_RECORDS = 16384 /* a power of two */, BRIEF_BYTES = offsetof(record, size) };
+typedef struct followup_backlog {
+    unsigned char (*ring)[BRIEF_BYTES]; /* `peer` of a request: its object */
+    uint64_t added;
+} followup_backlog;
+
+static inline void followups_record(followups *f, const record *r)
+{
+    followup_backlog *backlog = (followup_backlog *)(void *)f;
+    unsigned char *added = backlog->ring[backlog->added++ % BACKLOG_RECORDS];
+    memcpy(added, r, BRIEF_BYTES);
+    if (r->kind == RECORD_REQUEST) {
+        static const uint32_t none = 0;
+        memcpy(added + offsetof(record, peer), r->size >= sizeof none ? r->body : &none,
+               sizeof none);
+    }
+}
 
 /* Evaluates all records until now, so that they are not forgotten. */
 void followups_evaluate(followups *f);

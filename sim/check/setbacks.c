@@ -108,7 +108,7 @@ void setbacks_record(setbacks *s, const record *r)
     bool replaces_lost = map_count(&s->lost) > 0 && r->kind == RECORD_RECEIVE;
     if ((RECORDS(r->kind) & FOLLOWUP_RECORDS) && !replaces_lost) {
         followups_record(s->followups, r);
-    } else {
+    } else if (RECORDS(r->kind) & SETBACK_RECORDS) {
         on_fault(s, r);
     }
 }

@@ -118,23 +118,26 @@ static bool write_result(const scenario *s, run_result *r, outputs *o)
     return good;
 }
 
-/* Called after each record, so it looks only now and then. */
-static bool has_no_memory(void *count)
+/* Ends a run while there is still memory for its results. */
+static void watch_memory(void *is_scarce, const world *w, const record *r)
 {
     enum { LOOK_EVERY = 1 << 12 };
-    return ++*(uint32_t *)count % LOOK_EVERY == 0 && confine_memory_is_scarce();
+    if (r->number % LOOK_EVERY == 0 && confine_memory_is_scarce()) {
+        *(bool *)is_scarce = true;
+        world_halt(w);
+    }
 }
 
-static char *no_memory_words(void *count)
+static char *why_memory_is_full(void *is_scarce)
 {
-    (void)count;
-    return g_strdup("stopped because the memory that this process may have is nearly used up");
+    const char *why = "stopped because the memory that this process may have is nearly used up";
+    return *(const bool *)is_scarce ? g_strdup(why) : NULL;
 }
 
 static int run_with(scenario *s, uint64_t seed, outputs *o)
 {
     GError *error = NULL;
-    uint32_t records = 0;
+    bool is_scarce = false;
     run_observer observers[RUN_OBSERVERS_MAX + 2];
     run_options choices = {.observers = observers,
                            .observer_count = o->traces.count,
@@ -146,9 +149,7 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
         observers[i] = writing_observer(&o->traces.all[i]);
     }
     if (confine_memory_is_limited()) {
-        observers[choices.observer_count++] = (run_observer){.self = &records,
-                                                             .is_full = has_no_memory,
-                                                             .full_words = no_memory_words};
+        observers[choices.observer_count++] = (run_observer){.self = &is_scarce, .on_record = watch_memory, .why_full = why_memory_is_full};
     }
     if (o->stop.record > 0) {
         observers[choices.observer_count++] = debugger_observer(&o->stop);

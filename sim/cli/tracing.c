@@ -152,9 +152,7 @@ static NOINLINE void write_if_selected(const writing *x, const world *w, const r
 
 void writing_record(void *self, const world *w, const record *r)
 {
-    enum { RECORD_SIZE = 512, BYTE_SIZE = 6 }; /* at most, in any format */
-    writing *x = self;
-    x->unchecked += RECORD_SIZE + r->size * BYTE_SIZE;
+    const writing *x = self;
     if (x->as->is_whole) {
         x->as->on_record(x->self, w, r, true);
     } else {
@@ -213,31 +211,6 @@ bool writings_open(writings *x, const arguments *a, const char *name, const wind
         x->all[x->count++].without_state = arguments_value(a, "no-state") != NULL;
     }
     return true;
-}
-
-/* Called after each record, so it looks only when much can have been written. A pipe has no size;
- * its reader decides how much it takes. */
-static bool is_full(void *self)
-{
-    enum { LOOK_EVERY = 1 << 16 };
-    writing *x = self;
-    if (x->unchecked < LOOK_EVERY) {
-        return false;
-    }
-    x->unchecked = 0;
-    off_t size = x->as->size ? (off_t)x->as->size(x->self) : ftello(x->out.file);
-    return ferror(x->out.file) || (size >= 0 && (uint64_t)size >= x->limit);
-}
-
-static char *full_words(void *self)
-{
-    const writing *x = self;
-    if (ferror(x->out.file)) {
-        return g_strdup_printf("the trace %s can no longer be written", x->out.name);
-    }
-    return g_strdup_printf("the trace %s has reached %" G_GUINT64_FORMAT
-                           " bytes: write a part of the run with --until, or set --trace-limit",
-                           x->out.name, x->limit);
 }
 
 bool writings_close(writings *x)
@@ -331,6 +304,46 @@ static void begin_live(void *self, const scenario *s, const world *w, uint64_t s
     run_about_clear(&about);
 }
 
+/* A pipe has no size; its reader decides how much it takes. */
+static NOINLINE void write_and_check_size(writing *x, const world *w, const record *r)
+{
+    writing_record(x, w, r);
+    x->unchecked = 0;
+    off_t size = x->as->size ? (off_t)x->as->size(x->self) : ftello(x->out.file);
+    x->is_full = ferror(x->out.file) || (size >= 0 && (uint64_t)size >= x->limit);
+    if (x->is_full) {
+        world_halt(w);
+    }
+}
+
+/* Checks the size of the file only when much can have been written. */
+static void write_live(void *self, const world *w, const record *r)
+{
+    enum { RECORD_SIZE = 512, BYTE_SIZE = 6 }; /* at most, in any format */
+    enum { CHECK_EVERY = 1 << 16 };
+    writing *x = self;
+    x->unchecked += RECORD_SIZE + r->size * BYTE_SIZE;
+    if (x->unchecked < CHECK_EVERY) {
+        writing_record(x, w, r);
+    } else {
+        write_and_check_size(x, w, r);
+    }
+}
+
+static char *why_full(void *self)
+{
+    const writing *x = self;
+    if (!x->is_full) {
+        return NULL;
+    }
+    if (ferror(x->out.file)) {
+        return g_strdup_printf("the trace %s can no longer be written", x->out.name);
+    }
+    return g_strdup_printf("the trace %s has reached %" G_GUINT64_FORMAT
+                           " bytes: write a part of the run with --until, or set --trace-limit",
+                           x->out.name, x->limit);
+}
+
 static void end_live(void *self, const scenario *s, const run_result *r)
 {
     export_end end = run_end_of(s, r);
@@ -340,5 +353,5 @@ static void end_live(void *self, const scenario *s, const run_result *r)
 
 run_observer writing_observer(writing *x)
 {
-    return (run_observer){x, begin_live, writing_record, end_live, is_full, full_words};
+    return (run_observer){x, begin_live, write_live, end_live, why_full};
 }

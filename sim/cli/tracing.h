@@ -37,7 +37,7 @@ typedef struct writing {
     output out;
     const exporter *as;
     const window *window;
-    bool is_open, without_state;
+    bool is_open, without_state, is_full;
     void *self;         /* the state of the exporter, between begin and end */
     uint64_t limit;     /* bytes; the run ends when the file has this size */
     uint64_t unchecked; /* bytes that can have been written since the size was checked */

@@ -36,22 +36,10 @@ static inline void blob_clear(blob *b)
     *b = (blob){0};
 }
 
-/* The caller has reserved VARINT_MAX bytes. */
-static inline void put_number_fast(blob *b, uint64_t value)
-{
-    unsigned char *end = b->bytes + b->size;
-    if (value < 0x80) {
-        b->size++;
-        *end = (unsigned char)value;
-    } else {
-        b->size += (size_t)(varint_put(end, value) - end);
-    }
-}
-
 static inline void put_number(blob *b, uint64_t value)
 {
     blob_reserve(b, VARINT_MAX);
-    put_number_fast(b, value);
+    b->size = (size_t)(varint_put(b->bytes + b->size, value) - b->bytes);
 }
 
 static inline uint64_t folded(int64_t value)

@@ -16,6 +16,7 @@ typedef struct shape {
 
 struct columns {
     blob column[COLUMNS];
+    unsigned char *end[COLUMN_BODY]; /* of the columns of numbers, which have room for a frame */
     shape shapes[FRAME_RECORDS];
     uint16_t recent[RECORD_KINDS]; /* index of the last shape of each kind */
     uint16_t slots[SHAPE_SLOTS];   /* hash table: index of a shape + 1; 0: free */
@@ -35,6 +36,9 @@ static void begin_frame(columns *c)
     memset(c->slots, 0, sizeof c->slots);
     for (int i = 0; i < COLUMNS; i++) {
         c->column[i].size = 0;
+    }
+    for (int i = 0; i < COLUMN_BODY; i++) {
+        c->end[i] = c->column[i].bytes;
     }
     c->base = (uint64_t)c->at;
     c->ahead = 0;
@@ -82,6 +86,11 @@ void columns_add_changes(columns *c, const changed_words *words)
 
 /* ------------------------------------------------------------------------------------ records */
 
+static ALWAYS_INLINE void put(columns *c, column to, uint64_t value)
+{
+    c->end[to] = varint_put(c->end[to], value);
+}
+
 static NOINLINE uint32_t find_shape(columns *c, uint64_t what, uint64_t bytes)
 {
     uint64_t hash = (what ^ bytes * UINT64_C(0x9E3779B97F4A7C15)) * UINT64_C(0xD6E8FEB86659FD93);
@@ -100,7 +109,7 @@ static NOINLINE uint32_t find_shape(columns *c, uint64_t what, uint64_t bytes)
 }
 
 /* Most records have the same shape as the last record of their kind. */
-static uint32_t shape_of(columns *c, uint32_t kind, uint64_t what, uint64_t bytes)
+static ALWAYS_INLINE uint32_t shape_of(columns *c, uint32_t kind, uint64_t what, uint64_t bytes)
 {
     uint16_t *recent = &c->recent[kind];
     const shape *last = &c->shapes[*recent];
@@ -111,18 +120,18 @@ static uint32_t shape_of(columns *c, uint32_t kind, uint64_t what, uint64_t byte
 }
 
 /* The columns contain node + 1; 0 is no node. */
-static void put_nodes(columns *c, const record *r)
+static ALWAYS_INLINE void put_nodes(columns *c, const record *r)
 {
     int64_t node = (uint32_t)(r->node + 1), peer = (uint32_t)(r->peer + 1);
-    put_number_fast(&c->column[COLUMN_NODE], folded(node - c->node));
-    put_number_fast(&c->column[COLUMN_PEER], peer == 0 ? 0 : folded(peer - node) + 1);
+    put(c, COLUMN_NODE, folded(node - c->node));
+    put(c, COLUMN_PEER, peer == 0 ? 0 : folded(peer - node) + 1);
     c->node = node;
 }
 
 static void put_local(columns *c, int64_t local)
 {
     int64_t ahead = local - c->at;
-    put_number_fast(&c->column[COLUMN_LOCAL], folded(ahead - c->ahead));
+    put(c, COLUMN_LOCAL, folded(ahead - c->ahead));
     c->ahead = ahead;
 }
 
@@ -132,7 +141,7 @@ static NOINLINE void put_long_body(blob *to, const record *r)
 }
 
 /* A frame that is not full has room for a short body. */
-static void put_body(columns *c, const record *r)
+static ALWAYS_INLINE void put_body(columns *c, const record *r)
 {
     blob *to = &c->column[COLUMN_BODY];
     if (r->size > SHORT_COPY_MAX) {
@@ -144,11 +153,10 @@ static void put_body(columns *c, const record *r)
     }
 }
 
-bool columns_add_record(columns *c, const record *r)
+static ALWAYS_INLINE void put_record(columns *c, const record *r, uint32_t kind, uint32_t reason)
 {
-    const uint32_t kind = r->kind;
     if (kind != RECORD_SEND) {
-        put_number_fast(&c->column[COLUMN_TIME], (uint64_t)(r->at - c->at));
+        put(c, COLUMN_TIME, (uint64_t)(r->at - c->at));
         c->at = r->at;
     }
     if (kind == RECORD_CLOCK && !c->keeps_clocks) {
@@ -158,23 +166,35 @@ bool columns_add_record(columns *c, const record *r)
     if (c->keeps_clocks) {
         put_local(c, r->local);
     }
-    put_number_fast(&c->column[COLUMN_CAUSE], r->cause == 0 ? 0 : r->number - r->cause);
-    bool is_whole = is_told(kind, r->reason);
-    uint64_t what = (uint64_t)r->reason << 16 | (uint64_t)r->component << 8 | kind;
-    put_number_fast(&c->column[COLUMN_SHAPE],
+    put(c, COLUMN_CAUSE, r->cause == 0 ? 0 : r->number - r->cause);
+    bool is_whole = is_told(kind, reason);
+    uint64_t what = (uint64_t)reason << 16 | (uint64_t)r->component << 8 | kind;
+    put(c, COLUMN_SHAPE,
                     shape_of(c, kind, what, is_whole ? (uint64_t)r->type << 32 | r->size : 0));
     c->count++;
     if (is_whole) {
         put_nodes(c, r);
         put_body(c, r);
     }
+}
+
+/* Most records are about messages, and the compiler can leave out much for each of their kinds. */
+bool columns_add_record(columns *c, const record *r)
+{
+    if (r->kind == RECORD_SEND && r->reason == REASON_NONE) {
+        put_record(c, r, RECORD_SEND, REASON_NONE);
+    } else if (r->kind == RECORD_RECEIVE && r->reason == REASON_NONE) {
+        put_record(c, r, RECORD_RECEIVE, REASON_NONE);
+    } else {
+        put_record(c, r, r->kind, r->reason);
+    }
     return c->count == FRAME_RECORDS || c->column[COLUMN_BODY].size >= FRAME_BODIES ||
            c->column[COLUMN_CHANGES].size >= FRAME_BODIES;
 }
 
-uint64_t columns_frame(columns *c, blob *out, uint32_t *count)
+frame_contents columns_frame(columns *c, blob *out)
 {
-    uint64_t first = c->first;
+    frame_contents made = {.first = c->first, .count = c->count};
     out->size = 0;
     put_number(out, c->shape_count);
     for (uint32_t i = 0; i < c->shape_count; i++) {
@@ -185,10 +205,12 @@ uint64_t columns_frame(columns *c, blob *out, uint32_t *count)
     put_number(out, c->base);
     put_number(out, MIN(c->clocked, c->count));
     for (int i = 0; i < COLUMNS; i++) {
-        put_number(out, c->column[i].size);
-        put_bytes(out, c->column[i].bytes, c->column[i].size);
+        const blob *from = &c->column[i];
+        size_t size = i < COLUMN_BODY ? (size_t)(c->end[i] - from->bytes) : from->size;
+        made.numbers = i <= COLUMN_BODY ? out->size : made.numbers;
+        put_number(out, size);
+        put_bytes(out, from->bytes, size);
     }
-    *count = c->count;
     begin_frame(c);
-    return first;
+    return made;
 }

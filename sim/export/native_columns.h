@@ -17,8 +17,13 @@ void columns_add_changes(columns *c, const changed_words *words);
 /* Returns true if the frame is full now. */
 bool columns_add_record(columns *c, const record *r);
 
-/* Writes the contents of the frame to `out` and begins the next frame. Returns the number of the
- * first record in the frame, and sets *count to the number of records. */
-uint64_t columns_frame(columns *c, blob *out, uint32_t *count);
+typedef struct frame_contents {
+    uint64_t first; /* number of the first record */
+    uint32_t count; /* of records */
+    size_t numbers; /* bytes before the bodies */
+} frame_contents;
+
+/* Writes the contents of the frame to `out` and begins the next frame. */
+frame_contents columns_frame(columns *c, blob *out);
 
 #endif

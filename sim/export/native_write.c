@@ -17,11 +17,13 @@
 enum { FRAMES = 3 };
 
 /* With level 1 and shorter matches, a trace is a sixth smaller, but takes half as long again to
- * compress. */
-enum { COMPRESSION_LEVEL = -1, SHORTEST_MATCH = 7 /* bytes */ };
+ * compress. The columns of numbers either repeat a long pattern, which a quick search finds, or are
+ * random: a thorough search in them would take a quarter of the time and gain little. */
+enum { USUAL_LEVEL = -1, NUMBERS_LEVEL = -30, SHORTEST_MATCH = 7 /* bytes */ };
 
 typedef struct raw_frame {
-    frame_header header; /* kind, first and count */
+    frame_kind kind;
+    frame_contents contents;
     blob bytes;
     uint64_t written; /* bytes of the file after the thread has written this frame */
 } raw_frame;
@@ -46,22 +48,37 @@ typedef struct native_writer {
 
 /* ------------------------------------------------------------------------------------- thread */
 
+/* Appends a zstd frame to x->packed. */
+static void compress(native_writer *x, const unsigned char *bytes, size_t size, int level)
+{
+    size_t max = ZSTD_compressBound(size);
+    blob_reserve(&x->packed, max);
+    ZSTD_CCtx_setParameter(x->compressor, ZSTD_c_compressionLevel, level);
+    size_t used = ZSTD_compress2(x->compressor, x->packed.bytes + x->packed.size, max, bytes, size);
+    g_assert(!ZSTD_isError(used));
+    x->packed.size += used;
+}
+
 static void write_frame(native_writer *x, const raw_frame *frame)
 {
-    size_t max = ZSTD_compressBound(frame->bytes.size);
-    blob_reserve(&x->packed, FRAME_HEADER + max + FRAME_CHECKSUM);
-    size_t size = ZSTD_compress2(x->compressor, x->packed.bytes + FRAME_HEADER, max,
-                                 frame->bytes.bytes, frame->bytes.size);
-    g_assert(!ZSTD_isError(size));
-    frame_header header = frame->header;
-    header.magic = FRAME_MAGIC;
+    const size_t numbers = frame->contents.numbers;
+    frame_header header = {.magic = FRAME_MAGIC,
+                           .kind = frame->kind,
+                           .first = frame->contents.first,
+                           .count = frame->contents.count};
+    x->packed.size = 0;
+    put_bytes(&x->packed, &header, sizeof header);
+    if (numbers > 0) {
+        compress(x, frame->bytes.bytes, numbers, NUMBERS_LEVEL);
+    }
+    compress(x, frame->bytes.bytes + numbers, frame->bytes.size - numbers, USUAL_LEVEL);
     header.raw = (uint32_t)frame->bytes.size;
-    header.packed = (uint32_t)size;
+    header.packed = (uint32_t)(x->packed.size - FRAME_HEADER);
     memcpy(x->packed.bytes, &header, sizeof header);
-    uint64_t checksum = digest_of(x->packed.bytes, FRAME_HEADER + size).low;
-    memcpy(x->packed.bytes + FRAME_HEADER + size, &checksum, sizeof checksum);
-    fwrite(x->packed.bytes, 1, FRAME_HEADER + size + FRAME_CHECKSUM, x->file);
-    x->written += FRAME_HEADER + size + FRAME_CHECKSUM;
+    uint64_t checksum = digest_of(x->packed.bytes, x->packed.size).low;
+    put_bytes(&x->packed, &checksum, FRAME_CHECKSUM);
+    fwrite(x->packed.bytes, 1, x->packed.size, x->file);
+    x->written += x->packed.size;
 }
 
 static void *work(void *self)
@@ -70,7 +87,7 @@ static void *work(void *self)
     thread_begin();
     for (bool is_last = false; !is_last;) {
         raw_frame *frame = g_async_queue_pop(x->full);
-        is_last = frame->header.kind == FRAME_END;
+        is_last = frame->kind == FRAME_END;
         write_frame(x, frame);
         frame->bytes.size = 0;
         frame->written = x->written;
@@ -82,9 +99,10 @@ static void *work(void *self)
 /* ------------------------------------------------------------------------------------- frames */
 
 /* Gives the thread the frame that was filled, and takes an empty one. */
-static void hand_over(native_writer *x, frame_kind kind, uint64_t first, uint32_t count)
+static void hand_over(native_writer *x, frame_kind kind, frame_contents contents)
 {
-    x->filling->header = (frame_header){.kind = kind, .first = first, .count = count};
+    x->filling->kind = kind;
+    x->filling->contents = contents;
     g_async_queue_push(x->full, x->filling);
     x->filling = g_async_queue_pop(x->empty);
 }
@@ -93,16 +111,15 @@ static void hand_over(native_writer *x, frame_kind kind, uint64_t first, uint32_
 static void write_locks(native_writer *x, guint count)
 {
     native_write_locks(&x->filling->bytes, (const interval *)(const void *)x->locks->data, count);
-    hand_over(x, FRAME_LOCKS, x->next, 0);
+    hand_over(x, FRAME_LOCKS, (frame_contents){.first = x->next});
     g_array_remove_range(x->locks, 0, count);
 }
 
 static NOINLINE void write_records(native_writer *x)
 {
-    uint32_t count;
-    uint64_t first = columns_frame(x->columns, &x->filling->bytes, &count);
-    hand_over(x, FRAME_OF_RECORDS, first, count);
-    x->next = first + count;
+    frame_contents contents = columns_frame(x->columns, &x->filling->bytes);
+    hand_over(x, FRAME_OF_RECORDS, contents);
+    x->next = contents.first + contents.count;
     while (x->locks->len >= FRAME_INTERVALS) {
         write_locks(x, FRAME_INTERVALS);
     }
@@ -131,7 +148,6 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     x->file = file;
     x->compressor = ZSTD_createCCtx();
     g_assert(x->compressor != NULL);
-    ZSTD_CCtx_setParameter(x->compressor, ZSTD_c_compressionLevel, COMPRESSION_LEVEL);
     ZSTD_CCtx_setParameter(x->compressor, ZSTD_c_minMatch, SHORTEST_MATCH);
     x->full = g_async_queue_new();
     x->empty = g_async_queue_new();
@@ -142,7 +158,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     fwrite(NATIVE_MAGIC, 1, MAGIC_SIZE, file);
     x->thread = g_thread_new("trace", work, x);
     native_write_head(&x->filling->bytes, w, about);
-    hand_over(x, FRAME_HEAD, 0, 0);
+    hand_over(x, FRAME_HEAD, (frame_contents){0});
     return x;
 }
 
@@ -176,7 +192,7 @@ static void end(void *self, const world *w, const export_end *how)
         write_locks(x, x->locks->len);
     }
     native_write_end(&x->filling->bytes, how);
-    hand_over(x, FRAME_END, how->records + 1, 0);
+    hand_over(x, FRAME_END, (frame_contents){.first = how->records + 1});
     g_thread_join(x->thread);
 
     word_watch_free(x->states);

@@ -7,8 +7,9 @@
  */
 #include "kernel/internal.h"
 
-void world_halt(world *w)
+void world_halt(const world *observed)
 {
+    world *w = (world *)(uintptr_t)observed;
     if (!w->halted) {
         w->halted = true;
         w->records_at_halt = w->g.records;

@@ -140,17 +140,17 @@ typedef struct process_body {
 
 typedef struct record {
     int64_t at;        /* simulated time, ns */
-    int64_t local;     /* local time of the node, ns; equal to `at` if there is no node */
     uint64_t number;   /* 1, 2, ... */
     uint64_t cause;    /* number of another record, or 0 */
     uint32_t node;     /* NOBODY: none */
     uint32_t peer;     /* NOBODY: none */
     uint32_t type;     /* see record_kind */
-    uint32_t size;     /* bytes of the body */
     uint16_t kind;     /* record_kind */
     uint8_t reason;    /* record_reason */
     uint8_t component; /* index in the stack, 0: bottom. For REQUEST and INDICATION, the component
                         * that provides the service */
+    uint32_t size;     /* bytes of the body */
+    int64_t local;     /* local time of the node, ns; equal to `at` if there is no node */
     const void *body;  /* valid during the call; aligned to 8 */
 } record;
 

@@ -245,8 +245,9 @@ world_status world_run(world *w, int64_t limit, uint64_t events);
  * without handling an event. */
 void world_stop(world *w);
 /* Ends the run during an event: no record follows, and world_run() returns WORLD_STOPPED, also when
- * it is called again. A driver can call this from on_record, when an output has no more room. */
-void world_halt(world *w);
+ * it is called again. An observer that has no more room can call this, although its world is
+ * constant: the records up to here stay the same. */
+void world_halt(const world *w);
 /* After WORLD_FLOODED: the type that most of the pending messages have. */
 typedef struct message_flood {
     uint64_t pending, messages; /* events; messages of this type */

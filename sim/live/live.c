@@ -53,18 +53,17 @@ static void on_record(void *self, const world *w, const record *r)
     if (with_records) {
         html_run_record(run, w, r, true);
     }
+    if (live_is_cut()) {
+        world_halt(w);
+    }
 }
 
-/* The run ends after this record, also within an event. */
-static bool is_full(void *self)
+static char *why_full(void *self)
 {
     (void)self;
-    return records_max > 0 && records >= records_max;
-}
-
-static char *full_words(void *self)
-{
-    (void)self;
+    if (!live_is_cut()) {
+        return NULL;
+    }
     return g_strdup_printf("stopped after %" G_GUINT64_FORMAT
                            " records, the maximum in a page: set a shorter `duration`",
                            records_max);
@@ -103,7 +102,7 @@ bool live_run(uint64_t seed, uint64_t max_records, bool only_verdicts)
     }
     with_records = !only_verdicts;
     records_max = max_records;
-    const run_observer observer = {NULL, begin, on_record, end, is_full, full_words};
+    const run_observer observer = {NULL, begin, on_record, end, why_full};
     const run_options options = {.observers = &observer, .observer_count = 1};
     run_result *result = run_scenario(s, seed, &options, &error);
     if (result == NULL) {
@@ -121,7 +120,7 @@ const char *live_text(void)
 
 bool live_is_cut(void)
 {
-    return is_full(NULL);
+    return records_max > 0 && records >= records_max;
 }
 
 const char *live_about(void)

@@ -1,7 +1,6 @@
 /*
- * Open intervals are kept in a hash table; their key is all that identifies them: kind, node, peer,
- * resource, client. Intervals that end with the same record are sorted before they are reported, so
- * the order of the hash table does not reach any result.
+ * Open intervals are kept in one hash table for each kind. Intervals that end with the same record
+ * are sorted before they are reported, so the order of a hash table does not reach any result.
  */
 #include "observe/intervals.h"
 
@@ -20,26 +19,28 @@ struct intervals {
     bool is_channel[STACK_MAX];      /* several can answer the calls of processes */
     uint32_t nodes, resources;
     const world *world;
-    GHashTable *open; /* interval * -> itself */
-    map shared;       /* the keys are the nodes whose processes are clients of their own */
-    map reads;        /* the keys are those of request_key(), if the last request only reads */
+    map open[INTERVAL_KINDS]; /* key_of() -> interval */
+    map shared;               /* the keys are the nodes whose processes are clients of their own */
+    map reads; /* the keys are those of request_key(), if the last request only reads */
 };
 
-static guint hash(gconstpointer key)
+/* Identifies an open interval among those of its kind. No two nodes have the same client of a
+ * lock. */
+static inline uint64_t key_of(const interval *i)
 {
-    const interval *i = key;
-    guint h = (guint)i->kind;
-    h = h * 31 + i->node;
-    h = h * 31 + i->peer;
-    h = h * 31 + i->resource;
-    return h * 31 + (guint)i->client;
-}
-
-static gboolean same(gconstpointer a, gconstpointer b)
-{
-    const interval *x = a, *y = b;
-    return x->kind == y->kind && x->node == y->node && x->peer == y->peer &&
-           x->resource == y->resource && x->client == y->client;
+    const uint64_t node = (uint64_t)(i->node & INT32_MAX) << 32;
+    switch (i->kind) {
+    case INTERVAL_WAITING:
+    case INTERVAL_HOLDING:
+        return i->client < 0 ? UINT64_C(1) << 63 | node | i->resource
+                             : (uint64_t)i->client << 32 | i->resource;
+    case INTERVAL_ASKING:
+        return node | (i->resource * STACK_MAX + i->peer);
+    case INTERVAL_CUT:
+        return node | i->peer;
+    default:
+        return node | (uint32_t)i->client;
+    }
 }
 
 int interval_compare(const void *a, const void *b)
@@ -62,80 +63,81 @@ int interval_compare(const void *a, const void *b)
 /* ---------------------------------------------------------------------------- open and close */
 
 /* Does nothing if the interval is open already. */
-static void open(intervals *x, interval begun, const record *r)
+static inline void open(intervals *x, interval begun, const record *r)
 {
-    if (!g_hash_table_contains(x->open, &begun)) {
-        begun.from = r->at;
-        begun.first = r->number;
-        interval *kept = g_memdup2(&begun, sizeof begun);
-        g_hash_table_add(x->open, kept);
+    interval *kept = map_at(&x->open[begun.kind], key_of(&begun));
+    if (kept->first == 0) {
+        *kept = begun;
+        kept->from = r->at;
+        kept->first = r->number;
     }
 }
 
-static void report(const intervals *x, interval ended, int64_t at, uint64_t last)
+static void report(const intervals *x, interval *ended, int64_t at, uint64_t last)
 {
-    ended.to = at;
-    ended.last = last;
-    if (ended.kind != INTERVAL_ACCESSING || ended.from < at || last == 0) {
-        x->on_interval(x->self, &ended);
+    ended->to = at;
+    ended->last = last;
+    if (ended->kind != INTERVAL_ACCESSING || ended->from < at || last == 0) {
+        x->on_interval(x->self, ended);
     }
 }
 
 /* Closes the interval with the key of `like`; returns false if it is not open. */
-static bool close_one(intervals *x, interval like, const record *r)
+static inline bool close_one(intervals *x, interval like, const record *r)
 {
-    const interval *found = g_hash_table_lookup(x->open, &like);
-    if (found) {
-        report(x, *found, r->at, r->number);
-        g_hash_table_remove(x->open, &like);
+    interval found;
+    bool was_open = map_take(&x->open[like.kind], key_of(&like), &found);
+    if (was_open) {
+        report(x, &found, r->at, r->number);
     }
-    return found != NULL;
+    return was_open;
 }
 
-/* Closes all intervals for which `ends` returns true. */
-static void close_all(intervals *x, bool (*ends)(const interval *open, uint32_t node),
-                      uint32_t node, int64_t at, uint64_t last)
+#define KIND(kind) (1u << (kind))
+enum {
+    NETWORK_KINDS = KIND(INTERVAL_PARTITIONED) | KIND(INTERVAL_CUT),
+    ALL_KINDS = KIND(INTERVAL_KINDS) - 1
+};
+
+typedef struct selection {
+    const map *from;
+    uint32_t node;
+    GArray *found; /* interval */
+} selection;
+
+static void select_interval(void *context, uint64_t key, int64_t unused)
 {
-    GArray *closed = g_array_new(FALSE, FALSE, sizeof(interval));
-    GHashTableIter all;
-    gpointer key;
-    g_hash_table_iter_init(&all, x->open);
-    while (g_hash_table_iter_next(&all, &key, NULL)) {
-        if (ends(key, node)) {
-            g_array_append_vals(closed, key, 1);
-            g_hash_table_iter_remove(&all);
+    (void)unused;
+    const selection *s = context;
+    const interval *open = map_find(s->from, key);
+    if (s->node == NOBODY || open->node == s->node) {
+        g_array_append_vals(s->found, open, 1);
+    }
+}
+
+/* The open intervals of these kinds (bits) and this node (NOBODY: any), sorted; to be freed. */
+static GArray *select_open(const intervals *x, uint32_t kinds, uint32_t node)
+{
+    GArray *found = g_array_new(FALSE, FALSE, sizeof(interval));
+    for (uint32_t kind = 0; kind < INTERVAL_KINDS; kind++) {
+        if (kinds & KIND(kind)) {
+            map_each(&x->open[kind], select_interval, &(selection){&x->open[kind], node, found});
         }
     }
-    g_array_sort(closed, interval_compare);
+    g_array_sort(found, interval_compare);
+    return found;
+}
+
+/* Closes the intervals that select_open() finds. */
+static void close_all(intervals *x, uint32_t kinds, uint32_t node, int64_t at, uint64_t last)
+{
+    GArray *closed = select_open(x, kinds, node);
     for (guint i = 0; i < closed->len; i++) {
-        report(x, g_array_index(closed, interval, i), at, last);
+        interval *each = &g_array_index(closed, interval, i);
+        map_take(&x->open[each->kind], key_of(each), NULL);
+        report(x, each, at, last);
     }
     g_array_free(closed, TRUE);
-}
-
-static bool ends_by_crash(const interval *open, uint32_t node)
-{
-    return open->node == node && open->kind != INTERVAL_CRASHED &&
-           open->kind != INTERVAL_PARTITIONED && open->kind != INTERVAL_CUT;
-}
-
-static bool is_partition(const interval *open, uint32_t node)
-{
-    (void)node;
-    return open->kind == INTERVAL_PARTITIONED;
-}
-
-static bool is_network(const interval *open, uint32_t node)
-{
-    (void)node;
-    return open->kind == INTERVAL_PARTITIONED || open->kind == INTERVAL_CUT;
-}
-
-static bool is_any(const interval *open, uint32_t node)
-{
-    (void)open;
-    (void)node;
-    return true;
 }
 
 /* ------------------------------------------------------------------------------------- locks */
@@ -167,20 +169,17 @@ static void hold(intervals *x, const record *r, int32_t client, uint32_t resourc
     open(x, holding, r);
 }
 
-/* The client of the node that has held the resource for the longest time; NULL: none holds it. */
-static const interval *holder_of(const intervals *x, uint32_t node, uint32_t resource)
+/* Ends the interval of the client of the node that has held the resource for the longest time. */
+static void release_oldest(intervals *x, const record *r, uint32_t resource)
 {
-    const interval *found = NULL;
-    GHashTableIter all;
-    gpointer key;
-    g_hash_table_iter_init(&all, x->open);
-    while (g_hash_table_iter_next(&all, &key, NULL)) {
-        const interval *open = key;
-        bool holds =
-            open->kind == INTERVAL_HOLDING && open->node == node && open->resource == resource;
-        found = holds && (found == NULL || interval_compare(open, found) < 0) ? open : found;
+    GArray *held = select_open(x, KIND(INTERVAL_HOLDING), r->node);
+    for (guint i = 0; i < held->len; i++) {
+        if (g_array_index(held, interval, i).resource == resource) {
+            close_one(x, g_array_index(held, interval, i), r);
+            break;
+        }
     }
-    return found;
+    g_array_free(held, TRUE);
 }
 
 static bool is_shared(const intervals *x, uint32_t node)
@@ -192,10 +191,7 @@ static void release(intervals *x, const record *r, uint32_t resource)
 {
     if (!close_one(x, of_lock(INTERVAL_HOLDING, r->node, -1, resource), r) &&
         is_shared(x, r->node)) {
-        const interval *holder = holder_of(x, r->node, resource);
-        if (holder) {
-            close_one(x, *holder, r);
-        }
+        release_oldest(x, r, resource);
     }
 }
 
@@ -246,7 +242,7 @@ static void on_client(intervals *x, const record *r)
         break;
     case CLIENT_REFUSES: { /* the grant is no entry */
         interval holding = of_lock(INTERVAL_HOLDING, r->node, body->client, body->resource);
-        g_hash_table_remove(x->open, &holding);
+        map_take(&x->open[INTERVAL_HOLDING], key_of(&holding), NULL);
         break;
     }
     default:
@@ -345,7 +341,7 @@ static interval of_node(interval_kind kind, uint32_t node)
 /* The record contains the groups of the first nodes only, if there are many. */
 static void on_partition(intervals *x, const record *r)
 {
-    close_all(x, is_partition, NOBODY, r->at, r->number);
+    close_all(x, KIND(INTERVAL_PARTITIONED), NOBODY, r->at, r->number);
     const unsigned char *groups = r->body;
     for (uint32_t i = 0; groups && i < x->nodes && i < r->size / 2; i++) {
         uint16_t group;
@@ -362,9 +358,9 @@ static void on_links(intervals *x, const record *r)
     } else if (r->reason == REASON_CUT) {
         open(x, cut, r);
     } else if (r->reason == REASON_JOIN) {
-        close_all(x, is_partition, NOBODY, r->at, r->number);
+        close_all(x, KIND(INTERVAL_PARTITIONED), NOBODY, r->at, r->number);
     } else if (r->reason == REASON_HEAL && r->node == NOBODY && r->peer == NOBODY) {
-        close_all(x, is_network, NOBODY, r->at, r->number);
+        close_all(x, NETWORK_KINDS, NOBODY, r->at, r->number);
     } else if (r->reason == REASON_HEAL) {
         close_one(x, cut, r);
     }
@@ -381,7 +377,7 @@ void intervals_record(intervals *x, const record *r)
         on_client(x, r);
         break;
     case RECORD_CRASH:
-        close_all(x, ends_by_crash, r->node, r->at, r->number);
+        close_all(x, ALL_KINDS & ~(NETWORK_KINDS | KIND(INTERVAL_CRASHED)), r->node, r->at, r->number);
         open(x, of_node(INTERVAL_CRASHED, r->node), r);
         break;
     case RECORD_BOOT:
@@ -403,7 +399,7 @@ void intervals_record(intervals *x, const record *r)
 
 void intervals_end(intervals *x, int64_t at)
 {
-    close_all(x, is_any, NOBODY, at, 0);
+    close_all(x, ALL_KINDS, NOBODY, at, 0);
 }
 
 /* ----------------------------------------------------------------------------------- new, free */
@@ -425,7 +421,9 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
     x->world = w;
     x->nodes = world_nodes(w);
     x->resources = world_config_of(w)->resources;
-    x->open = g_hash_table_new_full(hash, same, g_free, NULL);
+    for (int kind = 0; kind < INTERVAL_KINDS; kind++) {
+        map_init(&x->open[kind], sizeof(interval));
+    }
     map_init(&x->shared, sizeof(int64_t));
     map_init(&x->reads, sizeof(int64_t));
     return x;
@@ -434,7 +432,9 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
 void intervals_free(intervals *x)
 {
     if (x) {
-        g_hash_table_destroy(x->open);
+        for (int kind = 0; kind < INTERVAL_KINDS; kind++) {
+            map_clear(&x->open[kind]);
+        }
         map_clear(&x->shared);
         map_clear(&x->reads);
         g_free(x);

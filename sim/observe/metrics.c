@@ -196,15 +196,24 @@ static void on_response(metrics *m, const record *r)
     }
 }
 
-/* What clients do, of any service. Not inline: most records are about messages, and come here only
- * with a memory and after a fault. */
-static NOINLINE void on_service(metrics *m, const record *r)
+static uint32_t service_records(const metrics *m)
 {
-    if (m->follows_recovery || (RECORDS(r->kind) & RECOVERY_RECORDS)) {
-        m->follows_recovery = recovery_on_record(m->recovery, r);
-        m->service_records =
-            m->follows_recovery || m->accesses || m->responses ? EVERY_RECORD : RECOVERY_RECORDS;
-    }
+    bool needs_all = m->follows_recovery || m->accesses || m->responses;
+    return needs_all ? EVERY_RECORD
+                     : m->recovery_records | (m->election ? LEADER_RECORDS : 0);
+}
+
+/* After the record has been counted. */
+static void follow_recovery(metrics *m, const record *r)
+{
+    uint64_t waiting = m->has_lock ? m->all_waiters : m->accesses ? accesses_open(m->accesses) : 0;
+    m->follows_recovery = recovery_on_record(m->recovery, r, waiting);
+    m->service_records = service_records(m);
+}
+
+/* What clients do, of any service except a lock. */
+static void on_service(metrics *m, const record *r)
+{
     if (m->responses) {
         on_response(m, r);
     }
@@ -267,6 +276,9 @@ static NOINLINE void count_with_checks(metrics *m, const world *w, const record 
         on_service(m, r);
     }
     count_record(m, w, r);
+    if (m->follows_recovery || (RECORDS(r->kind) & m->recovery_records)) {
+        follow_recovery(m, r);
+    }
 }
 
 static void on_record(void *self, const world *w, const record *r)
@@ -314,8 +326,9 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     m->recovery = recovery_new(w, m->warm_up);
     m->responses = responses_new(w);
     m->accesses = accesses_new(w, m->warm_up);
-    m->service_records = m->accesses || m->responses ? EVERY_RECORD : RECOVERY_RECORDS;
     m->election = leadership_new(w);
+    m->recovery_records = recovery_records(m->recovery);
+    m->service_records = service_records(m);
     m->has_election = m->election != NULL;
     m->disagreed_at = -1;
     list_messages(m, config);

@@ -57,8 +57,9 @@ typedef struct metrics {
     GArray *own; /* values of the metrics of the scenario, see metric_table.c; NULL: none */
 
     recovery *recovery;
+    uint32_t recovery_records; /* the kinds that it always needs */
     bool follows_recovery;    /* it needs the next record, whatever its kind */
-    uint32_t service_records; /* the kinds that on_service() needs now */
+    uint32_t service_records; /* the kinds that need more than to be counted, now */
     responses *responses;     /* NULL: no service with answers */
     histogram *response;      /* their times */
 
@@ -89,6 +90,7 @@ typedef struct metrics {
     uint64_t *entries_of;              /* by node: 0 if it never requested, else entries + 1 */
     map uses;                          /* node and resource -> lock_use */
     map *waits;            /* process, if a RECORD_CLIENT says since when it waits -> this time */
+    uint64_t all_waiters;  /* the sum of `waiters` */
     uint32_t *waiters;     /* by resource: requests that are not granted */
     int64_t *freed;        /* by resource: time of a release for which a client waits; -1: none */
     bool *freed_by_reader; /* by resource: that release was of a shared lock */

@@ -58,6 +58,7 @@ static void on_acquire(metrics *m, const record *r, uint32_t resource)
         }
         *use = (lock_use){r->at, -1, -1, r->type == DASIM_ACQUIRE_SHARED};
         m->waiters[resource]++;
+        m->all_waiters++;
     }
 }
 
@@ -107,6 +108,7 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
     raise_fence(&m->fences[resource], r->node, ((const dasim_lock *)r->body)->fencing);
     take_wait(m, use, only_client_of(r->node));
     m->waiters[resource]--;
+    m->all_waiters--;
     count_handover(m);
     if (m->freed[resource] >= m->warm_up && !(use->is_shared && m->freed_by_reader[resource])) {
         m->handed_over_from = m->freed[resource];
@@ -130,6 +132,7 @@ static void cancel(metrics *m, uint32_t node, uint32_t resource)
     bool held = requested && use.granted_at >= 0;
     m->requests_of[node].held -= held;
     m->requests_of[node].open -= requested;
+    m->all_waiters -= requested && !held;
     if (requested && !held && --m->waiters[resource] == 0) {
         m->freed[resource] = -1;
     }

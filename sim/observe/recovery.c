@@ -10,7 +10,6 @@
 
 #include "observe/leadership.h"
 
-#include "base/map.h"
 #include "plugin/plugin.h"
 
 #include <dasim.h>
@@ -40,7 +39,7 @@ struct recovery {
     int64_t warm_up;
     service_kind service;
     uint32_t component;
-    map *wanted; /* of locks: node and resource; of memories: node and tag */
+    uint64_t waiting; /* after the last record */
     leadership *election;
     bool has_latent;
     fault latent;
@@ -53,44 +52,17 @@ struct recovery {
 
 /* ------------------------------------------------------------------------------- what is needed */
 
-/* Finds the key of a request or its answer. Returns false for other records. */
-static bool key_of(const recovery *y, const record *r, uint64_t *key)
-{
-    bool is_lock = y->service == SERVICE_LOCK;
-    if (r->component != y->component || r->body == NULL ||
-        r->size < (is_lock ? sizeof(dasim_lock) : sizeof(dasim_access))) {
-        return false;
-    }
-    uint32_t which =
-        is_lock ? ((const dasim_lock *)r->body)->resource : ((const dasim_access *)r->body)->tag;
-    *key = (uint64_t)r->node << 32 | which;
-    return true;
-}
-
-static bool is_request(const recovery *y, const record *r)
-{
-    return r->kind == RECORD_REQUEST &&
-           (y->service == SERVICE_LOCK ? request_acquires(r->type)
-                                       : r->type == DASIM_READ || r->type == DASIM_WRITE);
-}
-
 static bool is_answer(const recovery *y, const record *r)
 {
-    return r->kind == RECORD_INDICATION &&
+    return r->kind == RECORD_INDICATION && r->component == y->component &&
            (y->service == SERVICE_LOCK ? r->type == DASIM_GRANTED
                                        : r->type <= DASIM_WRITE_UNCERTAIN);
-}
-
-static bool is_of_node(const void *node, uint64_t key, int64_t unused)
-{
-    (void)unused;
-    return key >> 32 == *(const uint32_t *)node;
 }
 
 static bool is_needed(const recovery *y)
 {
     return y->service == SERVICE_ELECTION ? leadership_agreed(y->election) == NOBODY
-                                          : map_count(y->wanted) > 0;
+                                          : y->waiting > 0;
 }
 
 /* ---------------------------------------------------------------------------------- origins */
@@ -153,18 +125,6 @@ static void close_faults(recovery *y, int64_t at, uint64_t origin)
     g_array_set_size(y->open, kept);
 }
 
-static void on_client(recovery *y, const record *r, uint64_t origin)
-{
-    uint64_t key;
-    if (is_request(y, r) && key_of(y, r, &key)) {
-        map_put(y->wanted, key, 0);
-    } else if (is_answer(y, r) && key_of(y, r, &key) && map_take(y->wanted, key, NULL)) {
-        close_faults(y, r->at, origin);
-    } else if (r->kind == RECORD_CRASH) {
-        map_remove_if(y->wanted, is_of_node, &r->node);
-    }
-}
-
 static void on_election(recovery *y, const record *r)
 {
     dasim_leader named;
@@ -177,7 +137,13 @@ static void on_election(recovery *y, const record *r)
     }
 }
 
-bool recovery_on_record(recovery *y, const record *r)
+uint32_t recovery_records(const recovery *y)
+{
+    const uint32_t faults = RECORDS(RECORD_CRASH) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_LINKS);
+    return y->election ? faults | LEADER_RECORDS : faults;
+}
+
+bool recovery_on_record(recovery *y, const record *r, uint64_t waiting)
 {
     if (y->service == SERVICE_NONE) {
         return false;
@@ -186,9 +152,10 @@ bool recovery_on_record(recovery *y, const record *r)
     uint64_t origin = is_watching ? origin_of(y, r) : r->number;
     if (y->service == SERVICE_ELECTION) {
         on_election(y, r);
-    } else {
-        on_client(y, r, origin);
+    } else if (waiting < y->waiting && is_answer(y, r)) {
+        close_faults(y, r->at, origin);
     }
+    y->waiting = waiting;
     if (is_fault(r)) {
         on_fault(y, r);
     }
@@ -212,7 +179,6 @@ recovery *recovery_new(const world *w, int64_t warm_up)
     recovery *y = g_new0(recovery, 1);
     y->warm_up = warm_up;
     y->last_fault = -1;
-    y->wanted = map_new();
     y->open = g_array_new(FALSE, FALSE, sizeof(fault));
     y->time = histogram_new();
     for (service_kind i = SERVICE_LOCK; y->service == SERVICE_NONE && i <= SERVICE_ELECTION; i++) {
@@ -228,7 +194,6 @@ recovery *recovery_new(const world *w, int64_t warm_up)
 
 void recovery_free(recovery *y)
 {
-    map_free(y->wanted);
     g_array_free(y->open, TRUE);
     histogram_free(y->time);
     leadership_free(y->election);

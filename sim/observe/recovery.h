@@ -32,11 +32,11 @@ typedef struct recovery recovery;
 recovery *recovery_new(const world *w, int64_t warm_up);
 void recovery_free(recovery *y);
 
-/* Needs every record of these kinds, and after a call that returned true, also the next record of
- * any kind. */
-#define RECOVERY_RECORDS                                                                           \
-    (LEADER_RECORDS | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_LINKS))
-bool recovery_on_record(recovery *y, const record *r);
+/* The kinds of records that recovery_on_record() always needs. */
+uint32_t recovery_records(const recovery *y);
+/* After a call that returned true, it also needs the next record of any kind. `waiting`: the
+ * requests for the lock, or the accesses, that are not answered after this record. */
+bool recovery_on_record(recovery *y, const record *r, uint64_t waiting);
 
 const histogram *recovery_time(const recovery *y); /* ns */
 uint64_t recovery_missing(const recovery *y);      /* up to now */

@@ -18,12 +18,6 @@
 
 enum { SLICE = 1 << 12 }; /* events between two checks of what else can end the run */
 
-/* An observer with is_full(). */
-typedef struct limited_observer {
-    struct execution *execution;
-    const run_observer *observer;
-} limited_observer;
-
 typedef struct execution {
     scenario *scenario;
     const run_options *options;
@@ -40,9 +34,7 @@ typedef struct execution {
     int64_t completed_at;     /* when the workload became complete, the last time */
     bool is_blocked;          /* the first phase ended because the clients seemed to be blocked */
     unseen unseen;            /* when the first phase ended */
-    const run_observer *full; /* the observer that cannot take more records; NULL: none */
     bool is_at_rest;          /* clients have sent no new requests for a while */
-    limited_observer limited[RUN_OBSERVERS_MAX];
 } execution;
 
 /* ------------------------------------------------------------------------------- observers */
@@ -116,17 +108,15 @@ static void make_observers(execution *x)
     }
 }
 
-/* on_record of an observer that can be full: then the run ends immediately. */
-static void on_limited_record(void *self, const world *w, const record *r)
+/* Why an observer cannot take more records, to be freed; NULL: all can. */
+static char *why_full(const execution *x)
 {
-    const limited_observer *limited = self;
-    const run_observer *each = limited->observer;
-    execution *x = limited->execution;
-    each->on_record(each->self, w, r);
-    if (x->full == NULL && each->is_full(each->self)) {
-        x->full = each;
-        world_halt(x->session->world);
+    char *reason = NULL;
+    for (size_t i = 0; i < x->options->observer_count && reason == NULL; i++) {
+        const run_observer *each = &x->options->observers[i];
+        reason = each->why_full ? each->why_full(each->self) : NULL;
     }
+    return reason;
 }
 
 /* Far more messages than an algorithm needs: 4 million, or four for each pair of nodes, and 512 MiB
@@ -177,9 +167,7 @@ static void attach_observers(execution *x)
     }
     for (size_t i = 0; i < x->options->observer_count; i++) {
         const run_observer *next = &x->options->observers[i];
-        x->limited[i] = (limited_observer){x, next};
-        each = next->is_full ? (observer){&x->limited[i], on_limited_record}
-                             : (observer){next->self, next->on_record};
+        each = (observer){next->self, next->on_record};
         if (next->on_record) {
             world_observe(w, &each);
         }
@@ -269,9 +257,6 @@ static bool run_until(execution *x, int64_t limit, world_status *status)
         if (interrupted && *interrupted) {
             return end_early(x, RUN_INTERRUPTED, interrupted_words(x->session));
         }
-        if (x->full) {
-            return end_early(x, RUN_LIMIT, x->full->full_words(x->full->self));
-        }
         if (!has_events_left(x, done, &left)) {
             return false;
         }
@@ -290,7 +275,14 @@ static bool run_until(execution *x, int64_t limit, world_status *status)
         if (*status == WORLD_FLOODED) {
             return end_early(x, RUN_LIMIT, flood_words(x->session));
         }
-        if (*status != WORLD_EVENTS && !x->full && !(interrupted && *interrupted)) {
+        if (interrupted && *interrupted) {
+            continue;
+        }
+        char *full = why_full(x);
+        if (full) {
+            return end_early(x, RUN_LIMIT, full);
+        }
+        if (*status != WORLD_EVENTS) {
             return true;
         }
     }

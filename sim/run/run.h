@@ -33,10 +33,9 @@ typedef struct run_observer {
     void (*begin)(void *self, const scenario *s, const world *w, uint64_t seed);
     void (*on_record)(void *self, const world *w, const record *r);
     void (*end)(void *self, const scenario *s, const struct run_result *result);
-    /* True if the observer cannot take more records: then the run ends, and full_words() returns
-     * the reason, to be freed. */
-    bool (*is_full)(void *self);
-    char *(*full_words)(void *self);
+    /* If the observer cannot take more records, on_record() calls world_halt(), and this function
+     * then returns the reason, to be freed. Otherwise it returns NULL. */
+    char *(*why_full)(void *self);
 } run_observer;
 
 typedef struct run_options {

@@ -274,14 +274,12 @@ Test (native, columns_need_bounded_memory) {
     enum { RECORDS = 1000000 };
     columns *c = columns_new(false);
     blob frame = {0};
-    uint32_t count;
     size_t before = 0;
     for (uint64_t i = 1; i <= RECORDS; i++) {
         columns_add_changes(c, &(changed_words){.count = 1, .all = &(changed_word){0, 1, 2}});
         if (columns_add_record(c,
                                &(record){.kind = RECORD_RECEIVE, .at = (int64_t)i, .number = i})) {
-            columns_frame(c, &frame, &count);
-            cr_assert_eq(count, FRAME_RECORDS);
+            cr_assert_eq(columns_frame(c, &frame).count, FRAME_RECORDS);
         }
         before = i == RECORDS / 10 ? allocated() : before;
     }

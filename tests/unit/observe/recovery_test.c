@@ -1,6 +1,6 @@
 #include "../record_script.h"
 
-#include "observe/recovery.h"
+#include "observe/metrics.h"
 
 static const dasim_algorithm stub_memory = STUB(.name = "stub_memory", .provides = DASIM_MEMORY);
 
@@ -99,12 +99,6 @@ static void act(player *p, const record_step *s)
     }
 }
 
-static void watch(void *self, const world *w, const record *r)
-{
-    (void)w;
-    recovery_on_record(self, r);
-}
-
 typedef struct expected {
     const char *claim, *text;
     uint64_t count, missing;
@@ -115,9 +109,10 @@ static void expect_on(const dasim_algorithm *below, const dasim_algorithm *top, 
                       const expected *e)
 {
     player p = {.h = records_of_stack(5, 3, below, top)};
-    recovery *y = recovery_new(p.h.world, warm_up);
-    p.h.self = y;
-    p.h.watch = watch;
+    metrics *m = metrics_new(p.h.world, warm_up, -1);
+    const recovery *y = m->recovery;
+    p.h.self = m;
+    p.h.watch = metrics_observer(m).on_record;
     for (const char *text = e->text; *text;) {
         record_step step;
         text = records_read(text, &step);
@@ -132,7 +127,7 @@ static void expect_on(const dasim_algorithm *below, const dasim_algorithm *top, 
                  (unsigned)histogram_min(times));
     cr_expect_eq(histogram_max(times), e->max, "%s: most %u", e->claim,
                  (unsigned)histogram_max(times));
-    recovery_free(y);
+    metrics_free(m);
     records_end(&p.h);
 }
 

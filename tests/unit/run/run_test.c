@@ -280,20 +280,17 @@ typedef struct full_disk {
 
 static void count_record(void *self, const world *w, const record *r)
 {
-    (void)w;
-    ((full_disk *)self)->records = r->number;
+    full_disk *disk = self;
+    disk->records = r->number;
+    if (disk->records >= disk->full_at) {
+        world_halt(w);
+    }
 }
 
-static bool has_no_room(void *self)
+static char *why_disk_is_full(void *self)
 {
     const full_disk *disk = self;
-    return disk->records >= disk->full_at;
-}
-
-static char *full_disk_words(void *self)
-{
-    (void)self;
-    return g_strdup("full");
+    return disk->records >= disk->full_at ? g_strdup("full") : NULL;
 }
 
 /* The events can be slow, so it is their number that matters. */
@@ -301,8 +298,7 @@ Test (run, a_run_ends_soon_after_its_trace_cannot_take_more) {
     full_disk disk = {.full_at = 1000};
     run_observer trace = {.self = &disk,
                           .on_record = count_record,
-                          .is_full = has_no_room,
-                          .full_words = full_disk_words};
+.why_full = why_disk_is_full};
     run_options options = {.observers = &trace, .observer_count = 1};
     outcome o = perform("return scenario { nodes = 2, run = mutex.coordinator {}, duration = '9h', "
                         "workload = lock_clients {} }",
