@@ -19,14 +19,16 @@
 #include "base/recent.h"
 
 #include <glib.h>
+#include <stdlib.h>
 #include <string.h>
 
-enum { LOST_KEPT = 4096, ROWS_MIN = 64, WORD = 64 /* bits */ };
+enum { LOST_KEPT = 4096, ROWS_MIN = 64, WORD = 64 /* bits */, LINE_WORDS = 8 /* in the cache */ };
 
 #define NONE UINT32_MAX
 
 struct causality {
     bool is_full;
+    uint32_t component; /* whose messages count; NONE if it is full */
     size_t memory;
     uint32_t words;       /* of a row */
     uint64_t *rows;       /* capacity * words */
@@ -39,7 +41,7 @@ struct causality {
     recent messages; /* record of a SEND -> row, or its only word */
     uint64_t *lost;  /* ring of records of kind SEND */
     uint64_t lost_count;
-    uint64_t expected; /* see causality_prefetch() */
+    uint64_t expected; /* see prefetch() */
 };
 
 static uint64_t *row(const causality *c, uint32_t index)
@@ -49,9 +51,9 @@ static uint64_t *row(const causality *c, uint32_t index)
 
 static void forget_all(causality *c)
 {
-    g_clear_pointer(&c->rows, g_free);
-    g_clear_pointer(&c->taken, g_free);
-    g_clear_pointer(&c->open, g_free);
+    g_clear_pointer(&c->rows, free);
+    g_clear_pointer(&c->taken, free);
+    g_clear_pointer(&c->open, free);
     g_clear_pointer(&c->references, g_free);
     recent_clear(&c->messages);
     g_clear_pointer(&c->lost, g_free);
@@ -63,19 +65,40 @@ static bool fits(causality *c, uint64_t capacity, uint64_t words)
     uint64_t size = (capacity + 2) * words * sizeof *c->rows + capacity * sizeof *c->references;
     if (capacity > NONE / 2 || size + recent_bytes(&c->messages) > c->memory) {
         c->is_full = true;
+        c->component = NONE;
         forget_all(c);
     }
     return !c->is_full;
+}
+
+/* Moves `used` rows to a block for `capacity` rows of `words` words; new words of these rows are 0.
+ * The block begins with a line of the cache, so that a row needs as few lines as possible. */
+static uint64_t *move_rows(const causality *c, uint64_t *from, uint32_t used, size_t capacity,
+                           uint32_t words)
+{
+    const size_t line = LINE_WORDS * sizeof *from;
+    const size_t size = (capacity * words * sizeof *from + line - 1) / line * line;
+    uint64_t *to = aligned_alloc(line, size);
+    if (to == NULL) {
+        abort();
+    }
+    prefer_huge_pages(to, size);
+    for (size_t i = 0; i < used; i++) {
+        for (uint32_t k = 0; k < words; k++) {
+            to[i * words + k] = from && k < c->words ? from[i * c->words + k] : 0;
+        }
+    }
+    free(from);
+    return to;
 }
 
 static void grow(causality *c)
 {
     uint64_t capacity = c->capacity ? (uint64_t)c->capacity * 2 : ROWS_MIN;
     if (fits(c, capacity, c->words)) {
-        c->rows = g_realloc_n(c->rows, capacity, c->words * sizeof *c->rows);
+        c->rows = move_rows(c, c->rows, c->used, capacity, c->words);
         c->references = g_realloc_n(c->references, capacity, sizeof *c->references);
         c->capacity = (uint32_t)capacity;
-        prefer_huge_pages(c->rows, capacity * c->words * sizeof *c->rows);
     }
 }
 
@@ -149,17 +172,23 @@ static ALWAYS_INLINE row_difference compare_rows(const causality *c, const uint6
     return (row_difference){only_ours[0] | only_ours[1], only_theirs[0] | only_theirs[1]};
 }
 
+/* The result takes the place of one of the two rows if nothing else refers to it. */
 static NOINLINE void join_rows(causality *c, uint32_t node, uint32_t received)
 {
-    uint32_t index = row_to_change(c, node);
-    if (index == NONE) {
+    const uint32_t own = c->own[node];
+    uint32_t index = c->references[own] == 1 ? own : received;
+    if (c->references[index] == 1) {
+        c->references[index]++;
+    } else if ((index = row_new(c)) == NONE) {
         return;
     }
     uint64_t *joined = row(c, index);
-    const uint64_t *theirs = row(c, received);
-    for (uint32_t i = 0, words = c->words; i < words; i++) {
-        joined[i] |= theirs[i];
+    const uint64_t *ours = row(c, own), *theirs = row(c, received);
+    for (uint32_t i = 0, words = c->words; i < words; i += 2) {
+        *(word_pair *)(void *)(joined + i) = pair_at(ours + i) | pair_at(theirs + i);
     }
+    c->own[node] = index;
+    row_drop(c, own);
     row_drop(c, received);
 }
 
@@ -202,7 +231,7 @@ static ALWAYS_INLINE void learn(causality *c, uint32_t node, int64_t carried)
     }
 }
 
-static void on_send(causality *c, const record *r)
+static ALWAYS_INLINE void on_send(causality *c, const record *r)
 {
     uint32_t index = c->own[r->node];
     if (index == 0) {
@@ -225,7 +254,7 @@ static NOINLINE void on_late_receive(causality *c, const record *r)
     }
 }
 
-static void on_receive(causality *c, const record *r)
+static ALWAYS_INLINE void on_receive(causality *c, const record *r)
 {
     int64_t carried;
     if (recent_take_from_slot(&c->messages, r->cause, &carried)) {
@@ -258,12 +287,13 @@ static NOINLINE void on_lost(causality *c, const record *r)
     *oldest = r->cause;
 }
 
-causality *causality_new(uint32_t nodes, size_t memory)
+causality *causality_new(uint32_t nodes, uint32_t component, size_t memory)
 {
     causality *c = g_new0(causality, 1);
+    c->component = component;
     c->words = 1;
-    c->taken = g_new0(uint64_t, 1);
-    c->open = g_new0(uint64_t, 1);
+    c->taken = move_rows(c, NULL, 1, 1, 1);
+    c->open = move_rows(c, NULL, 1, 1, 1);
     c->memory = memory;
     c->free_head = NONE;
     c->own = g_new0(uint32_t, nodes);
@@ -286,21 +316,16 @@ void causality_free(causality *c)
 
 static ALWAYS_INLINE void prefetch_row(const causality *c, uint32_t index)
 {
-    enum { LINE_WORDS = 8, WORDS_MAX = 64 }; /* the processor notices longer rows by itself */
-    const uint64_t *words = row(c, index), *last = words + MIN(c->words, WORDS_MAX) - 1;
+    enum { WORDS_MAX = 64 }; /* the processor notices longer rows by itself */
     __builtin_prefetch(&c->references[index], 1);
-    for (; words < last; words += LINE_WORDS) {
-        __builtin_prefetch(words);
+    for (uint32_t i = 0; i < MIN(c->words, WORDS_MAX); i += LINE_WORDS) {
+        __builtin_prefetch(row(c, index) + i);
     }
-    __builtin_prefetch(last);
 }
 
 /* The row of a message can be loaded only when its slot has arrived: at the next call. */
-void causality_prefetch(causality *c, uint64_t send, uint32_t receiver)
+static void prefetch(causality *c, uint64_t send, uint32_t receiver)
 {
-    if (c->is_full) {
-        return;
-    }
     const recent_entry *slot = recent_slot(&c->messages, c->expected);
     if (c->words > 1 && slot->key != 0) {
         prefetch_row(c, (uint32_t)slot->value);
@@ -312,9 +337,14 @@ void causality_prefetch(causality *c, uint64_t send, uint32_t receiver)
     c->expected = send;
 }
 
+static bool counts(const causality *c, const record *r)
+{
+    return r->component == c->component && r->node != r->peer;
+}
+
 void causality_record(causality *c, const record *r)
 {
-    if (c->is_full || r->node == r->peer) {
+    if (!counts(c, r)) {
         return;
     }
     if (r->kind == RECORD_SEND) {
@@ -324,6 +354,45 @@ void causality_record(causality *c, const record *r)
     } else if (r->kind == RECORD_LOST) {
         on_lost(c, r);
     }
+}
+
+static void observe_send(void *self, const world *w, const record *r)
+{
+    (void)w;
+    if (counts(self, r)) {
+        on_send(self, r);
+    }
+}
+
+static NOINLINE void receive_in_large_world(causality *c, const world *w, const record *r)
+{
+    prefetch(c, world_coming(w).send, world_coming(w).receiver);
+    on_receive(c, r);
+}
+
+static void observe_receive(void *self, const world *w, const record *r)
+{
+    if (!counts(self, r)) {
+        return;
+    }
+    if (UNLIKELY(world_coming(w).send > 0)) {
+        receive_in_large_world(self, w, r);
+    } else {
+        on_receive(self, r);
+    }
+}
+
+static void observe_lost(void *self, const world *w, const record *r)
+{
+    (void)w;
+    causality_record(self, r);
+}
+
+void causality_observe(causality *c, world *w)
+{
+    world_observe(w, &(observer){c, observe_send, RECORDS(RECORD_SEND)});
+    world_observe(w, &(observer){c, observe_receive, RECORDS(RECORD_RECEIVE)});
+    world_observe(w, &(observer){c, observe_lost, RECORDS(RECORD_LOST)});
 }
 
 /* ------------------------------------------------------------------------------------ events */
@@ -363,15 +432,6 @@ static uint32_t free_closed(causality *c)
     return found;
 }
 
-static uint64_t *lengthen(const uint64_t *from, uint32_t rows, uint32_t words, size_t capacity)
-{
-    uint64_t *to = g_new0(uint64_t, capacity * words * 2);
-    for (uint32_t i = 0; i < rows; i++) {
-        memcpy(to + (size_t)i * words * 2, from + (size_t)i * words, words * sizeof *to);
-    }
-    return to;
-}
-
 static void count_message(void *count, int64_t *word)
 {
     (void)word;
@@ -407,14 +467,10 @@ static void widen(causality *c)
     if (c->is_full || !fits(c, c->capacity, (uint64_t)c->words * 2)) {
         return;
     }
-    uint64_t *old[] = {c->rows, c->taken, c->open};
-    c->rows = lengthen(c->rows, c->used, c->words, c->capacity);
-    c->taken = lengthen(c->taken, 1, c->words, 1);
-    c->open = lengthen(c->open, 1, c->words, 1);
+    c->rows = move_rows(c, c->rows, c->used, c->capacity, 2 * c->words);
+    c->taken = move_rows(c, c->taken, 1, 1, 2 * c->words);
+    c->open = move_rows(c, c->open, 1, 1, 2 * c->words);
     c->words *= 2;
-    for (size_t i = 0; i < G_N_ELEMENTS(old); i++) {
-        g_free(old[i]);
-    }
 }
 
 /* Returns an event whose bit is free in all rows; NONE at the memory limit. */

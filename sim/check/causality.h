@@ -11,7 +11,7 @@
 #ifndef DASIM_CHECK_CAUSALITY_H
 #define DASIM_CHECK_CAUSALITY_H
 
-#include "kernel/record.h"
+#include "kernel/world.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -19,14 +19,14 @@
 
 typedef struct causality causality;
 
-/* memory: approximate limit in bytes. */
-causality *causality_new(uint32_t nodes, size_t memory);
+/* Only messages of `component` count. memory: approximate limit in bytes. */
+causality *causality_new(uint32_t nodes, uint32_t component, size_t memory);
 void causality_free(causality *c); /* NULL is allowed */
 
 /* Needs every record of the kinds in MESSAGE_RECORDS; ignores others. */
 void causality_record(causality *c, const record *r);
-/* The message of this SEND will arrive soon; see coming_message in kernel/world.h. */
-void causality_prefetch(causality *c, uint64_t send, uint32_t receiver);
+/* Lets the world show it these records. This is faster than causality_record(). */
+void causality_observe(causality *c, world *w);
 
 /* An event happens at `node`. Returns its ID, which is valid until causality_close(). */
 uint32_t causality_open(causality *c, uint32_t node);

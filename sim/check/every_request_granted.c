@@ -143,15 +143,15 @@ static void on_step(granting *self, const record *r)
     }
 }
 
-static void on_message(void *state, const world *w, const record *r)
+static void observe_messages(void *state, world *w)
 {
-    (void)w;
-    setbacks_record(((granting *)state)->setbacks, r);
+    setbacks_observe_messages(((granting *)state)->setbacks, w);
 }
 
 static void on_record(void *state, const world *w, const record *r)
 {
-    on_message(state, w, r);
+    (void)w;
+    setbacks_record(((granting *)state)->setbacks, r);
     if (!(RECORDS(r->kind) & MESSAGE_RECORDS)) {
         on_step(state, r);
     }
@@ -305,7 +305,7 @@ const property every_request_granted = {
     .service = DASIM_MUTEX,
     .make = make,
     .on_record = on_record,
-    .on_message = on_message,
+    .observe_messages = observe_messages,
     .records = SETBACK_RECORDS | WAIT_RECORDS | RECORDS(RECORD_PROCESS),
     .judge = judge,
     .destroy = destroy,

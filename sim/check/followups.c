@@ -55,6 +55,15 @@ void followups_free(followups *f)
     g_free(f);
 }
 
+void followups_add_request(followups *f, const record *r)
+{
+    uint32_t object = 0;
+    if (r->size >= sizeof object) {
+        memcpy(&object, r->body, sizeof object);
+    }
+    memcpy(followups_add(f, r) + offsetof(record, peer), &object, sizeof object);
+}
+
 /* ------------------------------------------------------------------------------- evaluation */
 
 /* The request that led to this record. */

@@ -22,7 +22,7 @@ typedef struct request_id {
     uint32_t object; /* such as a resource: the first number of its body */
 } request_id;
 
-/* The kinds that followups_record() needs, and no others. */
+/* The kinds that must be added, and no others. */
 #define FOLLOWUP_RECORDS                                                                           \
     (RECORDS(RECORD_REQUEST) | RECORDS(RECORD_SEND) | RECORDS(RECORD_RECEIVE) |                    \
      RECORDS(RECORD_TIMER))
@@ -31,7 +31,7 @@ typedef struct request_id {
 followups *followups_new(uint32_t nodes, uint32_t components);
 void followups_free(followups *f);
 
-/* Private to followups_record(), which is inline because every message passes it. With whole
+/* Private to followups_add(), which is inline because every message passes it. With whole
  * records, the backlog would drive other data out of the cache. */
 enum { BACKLOG_RECORDS = 16384 /* a power of two */, BRIEF_BYTES = offsetof(record, size) };
 typedef struct followup_backlog {
@@ -39,17 +39,14 @@ typedef struct followup_backlog {
     uint64_t added;
 } followup_backlog;
 
-static inline void followups_record(followups *f, const record *r)
+/* For all of FOLLOWUP_RECORDS except RECORD_REQUEST. Returns the copy of the record. */
+static inline unsigned char *followups_add(followups *f, const record *r)
 {
     followup_backlog *backlog = (followup_backlog *)(void *)f;
-    unsigned char *added = backlog->ring[backlog->added++ % BACKLOG_RECORDS];
-    memcpy(added, r, BRIEF_BYTES);
-    if (r->kind == RECORD_REQUEST) {
-        static const uint32_t none = 0;
-        memcpy(added + offsetof(record, peer), r->size >= sizeof none ? r->body : &none,
-               sizeof none);
-    }
+    return memcpy(backlog->ring[backlog->added++ % BACKLOG_RECORDS], r, BRIEF_BYTES);
 }
+
+void followups_add_request(followups *f, const record *r);
 
 /* Evaluates all records until now, so that they are not forgotten. */
 void followups_evaluate(followups *f);

@@ -13,8 +13,6 @@
 #include "check/lock_history.h"
 #include "check/safety.h"
 
-#include "base/hints.h"
-
 #include <string.h>
 
 static const size_t memory_max = (size_t)256 << 20;
@@ -49,7 +47,7 @@ static void start(void *state, const world *w)
     self->component = world_component(w, DASIM_MUTEX);
     self->resources = world_config_of(w)->resources;
     self->requests = g_new0(request_list, self->resources);
-    self->past = causality_new(world_nodes(w), memory_max);
+    self->past = causality_new(world_nodes(w), self->component, memory_max);
     waiting_clients_init(&self->clients);
 }
 
@@ -186,32 +184,17 @@ static bool on_client(ordering *self, const record *r, finding *v)
     return false;
 }
 
-static NOINLINE void on_message_of_large_world(const ordering *self, const world *w,
-                                               const record *r)
+static void observe_messages(void *state, world *w)
 {
-    if (r->kind == RECORD_RECEIVE) {
-        causality_prefetch(self->past, world_coming(w).send, world_coming(w).receiver);
-    }
-    if (r->component == self->component) {
-        causality_record(self->past, r);
-    }
-}
-
-static void on_message(void *state, const world *w, const record *r)
-{
-    const ordering *self = state;
-    if (UNLIKELY(world_coming(w).send > 0)) {
-        on_message_of_large_world(self, w, r);
-    } else if (r->component == self->component) {
-        causality_record(self->past, r);
-    }
+    causality_observe(((const ordering *)state)->past, w);
 }
 
 static bool step(void *state, const world *w, const record *r, finding *v)
 {
+    (void)w;
     const ordering *self = state;
     if (RECORDS(r->kind) & MESSAGE_RECORDS) {
-        on_message(state, w, r);
+        causality_record(self->past, r);
         return false;
     }
     return !causality_is_full(self->past) && on_client(state, r, v);
@@ -245,6 +228,6 @@ const property granted_in_order = {
                  "System\", CACM 21(7), 1978, condition II",
     .service = DASIM_MUTEX,
     .rule = &rule,
-    .on_message = on_message,
+    .observe_messages = observe_messages,
     SAFETY_FUNCTIONS,
 };

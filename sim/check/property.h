@@ -86,9 +86,9 @@ struct property {
                        * rule, those of the rule count */
     uint32_t deciding; /* those that decide; the others only explain a violation. 0: all decide */
     uint32_t tie_records; /* more kinds, which only matter if accesses touch at one instant */
-    /* Does the same as on_record() with MESSAGE_RECORDS, but is faster; `self` is the state of the
-     * rule if there is one. NULL: on_record() is called. */
-    void (*on_message)(void *self, const world *w, const record *r);
+    /* Adds observers that do the same as on_record() with MESSAGE_RECORDS, but faster; `self` is
+     * the state of the rule if there is one. NULL: on_record() is called. */
+    void (*observe_messages)(void *self, world *w);
     void (*judge)(void *self, const world *w, run_end end, finding *result);
     void (*destroy)(void *self);
 };

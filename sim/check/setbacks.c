@@ -90,27 +90,64 @@ static void on_stop(setbacks *s, const record *r)
     }
 }
 
-/* What is rare is not inlined, so that setbacks_record() needs no stack. */
+/* What is rare is not inlined, so that the functions below need no stack. */
 COLD static void on_fault(setbacks *s, const record *r)
 {
-    if (r->kind == RECORD_RECEIVE) { /* it replaces a lost message */
-        map_take(&s->lost, way_of(s, r, r->peer, r->node), NULL);
-        followups_record(s->followups, r);
-    } else if (r->kind == RECORD_LOST && (s->components >> r->component & 1)) {
-        on_lost(s, r);
-    } else if (r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE || r->kind == RECORD_RESUME) {
+    if (r->kind != RECORD_LOST) {
         on_stop(s, r);
+    } else if (s->components >> r->component & 1) {
+        on_lost(s, r);
+    }
+}
+
+/* The message can replace a lost one. */
+static NOINLINE void on_receive_after_loss(setbacks *s, const record *r)
+{
+    map_take(&s->lost, way_of(s, r, r->peer, r->node), NULL);
+    followups_add(s->followups, r);
+}
+
+static void on_send(void *self, const world *w, const record *r)
+{
+    (void)w;
+    followups_add(((setbacks *)self)->followups, r);
+}
+
+static void on_receive(void *self, const world *w, const record *r)
+{
+    (void)w;
+    setbacks *s = self;
+    if (LIKELY(map_count(&s->lost) == 0)) {
+        followups_add(s->followups, r);
+    } else {
+        on_receive_after_loss(s, r);
     }
 }
 
 void setbacks_record(setbacks *s, const record *r)
 {
-    bool replaces_lost = map_count(&s->lost) > 0 && r->kind == RECORD_RECEIVE;
-    if ((RECORDS(r->kind) & FOLLOWUP_RECORDS) && !replaces_lost) {
-        followups_record(s->followups, r);
+    if (r->kind == RECORD_REQUEST) {
+        followups_add_request(s->followups, r);
+    } else if (r->kind == RECORD_RECEIVE) {
+        on_receive(s, NULL, r);
+    } else if (RECORDS(r->kind) & FOLLOWUP_RECORDS) {
+        followups_add(s->followups, r);
     } else if (RECORDS(r->kind) & SETBACK_RECORDS) {
         on_fault(s, r);
     }
+}
+
+static void on_loss(void *self, const world *w, const record *r)
+{
+    (void)w;
+    on_fault(self, r);
+}
+
+void setbacks_observe_messages(setbacks *s, world *w)
+{
+    world_observe(w, &(observer){s, on_send, RECORDS(RECORD_SEND)});
+    world_observe(w, &(observer){s, on_receive, RECORDS(RECORD_RECEIVE)});
+    world_observe(w, &(observer){s, on_loss, RECORDS(RECORD_LOST)});
 }
 
 void setbacks_served(setbacks *s, uint64_t issued)

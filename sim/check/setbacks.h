@@ -31,6 +31,8 @@ typedef struct setbacks setbacks;
 setbacks *setbacks_new(const world *w, const char *service);
 void setbacks_free(setbacks *s);
 void setbacks_record(setbacks *s, const record *r);
+/* Lets the world show it all MESSAGE_RECORDS. This is faster than setbacks_record(). */
+void setbacks_observe_messages(setbacks *s, world *w);
 
 /* A request has been served; `issued` is the record with which it began. */
 void setbacks_served(setbacks *s, uint64_t issued);

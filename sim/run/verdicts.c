@@ -73,11 +73,11 @@ static receiver receiver_of(const check *c)
                    : (receiver){NULL, p->on_record, c->self, c->self};
 }
 
-/* The kinds of records that on_record() shows to a check. There are so many messages that the world
- * shows them to on_message() without a detour. */
+/* The kinds of records that on_record() shows to a check. There are so many messages that a check can
+ * observe them itself. */
 static uint32_t shown_to(const check *c)
 {
-    return c->records & ~(c->property->on_message ? MESSAGE_RECORDS : 0);
+    return c->records & ~(c->property->observe_messages ? MESSAGE_RECORDS : 0);
 }
 
 /* The kinds that matter to a check only after another record at the same instant. */
@@ -278,8 +278,8 @@ void checker_observe(checker *c, world *w)
     observe(w, c, on_tie, c->ties & ~c->shown);
     for (guint i = 0; i < c->checks->len; i++) {
         const check *each = &g_array_index(c->checks, check, i);
-        if (each->property->on_message) {
-            observe(w, receiver_of(each).self, each->property->on_message, MESSAGE_RECORDS);
+        if (each->property->observe_messages) {
+            each->property->observe_messages(receiver_of(each).self, w);
         }
     }
 }
