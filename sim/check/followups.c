@@ -25,7 +25,7 @@ typedef struct silence {
 
 struct followups {
     followup_backlog backlog; /* first */
-    uint64_t done; /* records of the backlog that have been evaluated */
+    uint64_t done;            /* records of the backlog that have been evaluated */
     uint32_t components;
     silence *latest;       /* by node: of its latest request that led to an arrival */
     map earlier;           /* node and object -> silence, of requests for other objects */

@@ -149,7 +149,9 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
         observers[i] = writing_observer(&o->traces.all[i]);
     }
     if (confine_memory_is_limited()) {
-        observers[choices.observer_count++] = (run_observer){.self = &is_scarce, .on_record = watch_memory, .why_full = why_memory_is_full};
+        observers[choices.observer_count++] = (run_observer){.self = &is_scarce,
+                                                             .on_record = watch_memory,
+                                                             .why_full = why_memory_is_full};
     }
     if (o->stop.record > 0) {
         observers[choices.observer_count++] = debugger_observer(&o->stop);

@@ -169,8 +169,7 @@ static ALWAYS_INLINE void put_record(columns *c, const record *r, uint32_t kind,
     put(c, COLUMN_CAUSE, r->cause == 0 ? 0 : r->number - r->cause);
     bool is_whole = is_told(kind, reason);
     uint64_t what = (uint64_t)reason << 16 | (uint64_t)r->component << 8 | kind;
-    put(c, COLUMN_SHAPE,
-                    shape_of(c, kind, what, is_whole ? (uint64_t)r->type << 32 | r->size : 0));
+    put(c, COLUMN_SHAPE, shape_of(c, kind, what, is_whole ? (uint64_t)r->type << 32 | r->size : 0));
     c->count++;
     if (is_whole) {
         put_nodes(c, r);

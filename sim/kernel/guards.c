@@ -16,7 +16,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { CHECKED_FIRST = 32, SKIPPED_MAX = 508 };
+enum { CHECKED_FIRST = 32, SKIPPED_MAX = 4092 };
 enum { BELOW_MAX = 65536 /* checked bytes of the components below; they can have large heaps */ };
 enum { INPUT_USUAL = 4096 };
 

@@ -377,7 +377,8 @@ void intervals_record(intervals *x, const record *r)
         on_client(x, r);
         break;
     case RECORD_CRASH:
-        close_all(x, ALL_KINDS & ~(NETWORK_KINDS | KIND(INTERVAL_CRASHED)), r->node, r->at, r->number);
+        close_all(x, ALL_KINDS & ~(NETWORK_KINDS | KIND(INTERVAL_CRASHED)), r->node, r->at,
+                  r->number);
         open(x, of_node(INTERVAL_CRASHED, r->node), r);
         break;
     case RECORD_BOOT:

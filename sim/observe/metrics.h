@@ -58,10 +58,10 @@ typedef struct metrics {
 
     recovery *recovery;
     uint32_t recovery_records; /* the kinds that it always needs */
-    bool follows_recovery;    /* it needs the next record, whatever its kind */
-    uint32_t service_records; /* the kinds that need more than to be counted, now */
-    responses *responses;     /* NULL: no service with answers */
-    histogram *response;      /* their times */
+    bool follows_recovery;     /* it needs the next record, whatever its kind */
+    uint32_t service_records;  /* the kinds that need more than to be counted, now */
+    responses *responses;      /* NULL: no service with answers */
+    histogram *response;       /* their times */
 
     /* Private to these files. */
     int64_t warm_up, last;

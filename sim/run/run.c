@@ -30,11 +30,11 @@ typedef struct execution {
     fault_hits *hits;       /* NULL without chaos */
     uint64_t restore_after; /* 0: never, or it is done */
     progress_watch progress;
-    bool outlives_clients;    /* a property is about more than the clients, see check/property.h */
-    int64_t completed_at;     /* when the workload became complete, the last time */
-    bool is_blocked;          /* the first phase ended because the clients seemed to be blocked */
-    unseen unseen;            /* when the first phase ended */
-    bool is_at_rest;          /* clients have sent no new requests for a while */
+    bool outlives_clients; /* a property is about more than the clients, see check/property.h */
+    int64_t completed_at;  /* when the workload became complete, the last time */
+    bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
+    unseen unseen;         /* when the first phase ended */
+    bool is_at_rest;       /* clients have sent no new requests for a while */
 } execution;
 
 /* ------------------------------------------------------------------------------- observers */

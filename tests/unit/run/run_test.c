@@ -296,9 +296,7 @@ static char *why_disk_is_full(void *self)
 /* The events can be slow, so it is their number that matters. */
 Test (run, a_run_ends_soon_after_its_trace_cannot_take_more) {
     full_disk disk = {.full_at = 1000};
-    run_observer trace = {.self = &disk,
-                          .on_record = count_record,
-.why_full = why_disk_is_full};
+    run_observer trace = {.self = &disk, .on_record = count_record, .why_full = why_disk_is_full};
     run_options options = {.observers = &trace, .observer_count = 1};
     outcome o = perform("return scenario { nodes = 2, run = mutex.coordinator {}, duration = '9h', "
                         "workload = lock_clients {} }",
