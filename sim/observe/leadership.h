@@ -34,6 +34,8 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
 /* Is the record the first request for an election while no live node names a leader? Then nobody
  * has waited for a leader before, unless the algorithm starts elections by itself. */
 bool leadership_begins(leadership *l, const record *r);
+/* The kinds that both of these functions need. */
+#define ELECTION_RECORDS (LEADER_RECORDS | RECORDS(RECORD_REQUEST))
 
 uint32_t leadership_of(const leadership *l, uint32_t node); /* its leader; NOBODY: none */
 bool leadership_lives(const leadership *l, uint32_t node);

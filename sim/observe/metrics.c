@@ -199,7 +199,7 @@ static void on_response(metrics *m, const record *r)
 static uint32_t service_records(const metrics *m)
 {
     bool needs_all = m->follows_recovery || m->accesses || m->responses;
-    return needs_all ? EVERY_RECORD : m->recovery_records | (m->election ? LEADER_RECORDS : 0);
+    return needs_all ? EVERY_RECORD : m->recovery_records | (m->election ? ELECTION_RECORDS : 0);
 }
 
 /* After the record has been counted. */

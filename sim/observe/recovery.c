@@ -140,7 +140,7 @@ static void on_election(recovery *y, const record *r)
 uint32_t recovery_records(const recovery *y)
 {
     const uint32_t faults = RECORDS(RECORD_CRASH) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_LINKS);
-    return y->election ? faults | LEADER_RECORDS : faults;
+    return y->election ? faults | ELECTION_RECORDS : faults;
 }
 
 bool recovery_on_record(recovery *y, const record *r, uint64_t waiting)
