@@ -20,6 +20,7 @@ struct catalogue {
     GPtrArray *folders;  /* char *; empty until find_folders() */
     GPtrArray *known;    /* entry * */
     GPtrArray *outlines; /* dasim_algorithm * */
+    GHashTable *listed;  /* name -> index of the first folder in which catalogue_names() saw it */
     char *own;           /* the folder of dasim's own modules; NULL: none, or not yet known */
 };
 
@@ -98,7 +99,8 @@ static void find_folders(catalogue *c)
 static char *find(catalogue *c, const char *name)
 {
     find_folders(c);
-    for (guint i = 0; i < c->folders->len; i++) {
+    const guint first = GPOINTER_TO_UINT(g_hash_table_lookup(c->listed, name));
+    for (guint i = first; i < c->folders->len; i++) {
         char *file = g_strdup_printf("%s/%s.so", (const char *)c->folders->pdata[i], name);
         if (access(file, F_OK) == 0) {
             return file;
@@ -176,6 +178,7 @@ catalogue *catalogue_new(const char *const *path)
     c->folders = g_ptr_array_new_with_free_func(g_free);
     c->known = g_ptr_array_new_with_free_func(entry_free);
     c->outlines = g_ptr_array_new_with_free_func(g_free);
+    c->listed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     c->path = path ? g_strdupv((char **)(uintptr_t)path) : g_new0(char *, 1);
     return c;
 }
@@ -187,6 +190,7 @@ void catalogue_free(catalogue *c)
         g_ptr_array_free(c->folders, TRUE);
         g_ptr_array_free(c->known, TRUE);
         g_ptr_array_free(c->outlines, TRUE);
+        g_hash_table_destroy(c->listed);
         g_free(c->own);
         g_free(c);
     }
@@ -267,18 +271,20 @@ void catalogue_try_all(catalogue *c)
 char **catalogue_names(catalogue *c)
 {
     find_folders(c);
-    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < c->folders->len; i++) {
-        add_names(c->folders->pdata[i], names);
-    }
-    g_ptr_array_sort(names, by_bytes);
+    g_hash_table_remove_all(c->listed);
     GPtrArray *unique = g_ptr_array_new();
-    for (guint i = 0; i < names->len; i++) {
-        if (i == 0 || strcmp(names->pdata[i], names->pdata[i - 1]) != 0) {
-            g_ptr_array_add(unique, g_strdup(names->pdata[i]));
+    for (guint i = 0; i < c->folders->len; i++) {
+        GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
+        add_names(c->folders->pdata[i], names);
+        for (guint k = 0; k < names->len; k++) {
+            if (!g_hash_table_contains(c->listed, names->pdata[k])) {
+                g_hash_table_insert(c->listed, g_strdup(names->pdata[k]), GUINT_TO_POINTER(i));
+                g_ptr_array_add(unique, g_strdup(names->pdata[k]));
+            }
         }
+        g_ptr_array_free(names, TRUE);
     }
-    g_ptr_array_free(names, TRUE);
+    g_ptr_array_sort(unique, by_bytes);
     g_ptr_array_add(unique, NULL);
     return (char **)g_ptr_array_free(unique, FALSE);
 }
