@@ -50,6 +50,10 @@ static mailbox *add_mailbox(process_handle *h, uint32_t component, uint32_t op)
 void scenario_indicated(scenario *of, uint32_t process, const process_indication *i)
 {
     process_handle *h = of->script->processes[process];
+    if (i->op == DASIM_LOST && i->size >= sizeof(dasim_lock) &&
+        algorithm_provides(of->world.stack[i->component].algorithm, DASIM_MUTEX)) {
+        process_lease_expired(h, ((const dasim_lock *)i->argument)->resource);
+    }
     mailbox *m = find_mailbox(h, i->component, i->op);
     m = m ? m : add_mailbox(h, i->component, i->op);
     if (i->answers) {

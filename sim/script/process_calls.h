@@ -23,6 +23,18 @@ int64_t method_timeout(lua_State *L, int index, const char *method);
 /* Stops the process. When it continues, `finish` pushes the results of the method. */
 int method_stop(lua_State *L, const char *method, operation what, lua_KFunction finish);
 
+/* A resource that a process has locked. */
+typedef struct held_resource {
+    uint32_t resource;
+    uint32_t times;   /* how often it has locked the resource, without unlocking it */
+    uint32_t expired; /* so many of these, the first ones, had a lease that has expired */
+    bool reads;       /* it has locked it only for reading */
+    uint64_t token;
+} held_resource;
+
+/* The lease of the resource has expired on the node of the process. */
+void process_lease_expired(process_handle *h, uint32_t resource);
+
 /* -------------------------------------------------------------------------------- system calls */
 
 /* What argument 1 of the method must be. */

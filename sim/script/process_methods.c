@@ -94,13 +94,6 @@ int64_t method_timeout(lua_State *L, int index, const char *method)
 
 /* --------------------------------------------------------------------- resources that it holds */
 
-typedef struct held_resource {
-    uint32_t resource;
-    uint32_t times; /* how often it has locked the resource, without unlocking it */
-    bool reads;     /* it has locked it only for reading */
-    uint64_t token;
-} held_resource;
-
 static held_resource *held_at(const process_handle *h, uint32_t resource)
 {
     for (uint32_t i = 0; i < h->held_count; i++) {
@@ -113,17 +106,32 @@ static held_resource *held_at(const process_handle *h, uint32_t resource)
 
 static void hold(process_handle *h, uint32_t resource, bool reads, uint64_t token)
 {
+    held_resource *before = held_at(h, resource); /* its lease has expired */
+    if (before) {
+        *before = (held_resource){resource, before->times + 1, before->expired, reads, token};
+        return;
+    }
     if (h->held_count == h->held_room) {
         h->held_room = h->held_room ? h->held_room * 2 : 4;
         h->held = g_renew(held_resource, h->held, h->held_room);
     }
-    h->held[h->held_count++] = (held_resource){resource, 1, reads, token};
+    h->held[h->held_count++] = (held_resource){resource, 1, 0, reads, token};
 }
 
 static void let_go(process_handle *h, uint32_t resource)
 {
     held_resource *last = held_at(h, resource);
-    *last = h->held[--h->held_count];
+    if (last->times == 0) {
+        *last = h->held[--h->held_count];
+    }
+}
+
+void process_lease_expired(process_handle *h, uint32_t resource)
+{
+    held_resource *held = held_at(h, resource);
+    if (held) {
+        held->expired = held->times;
+    }
 }
 
 /* The result of p:lock: `true` if the algorithm has no fencing tokens. */
@@ -271,12 +279,12 @@ static int lock(lua_State *L, const char *method, lock_options options)
                    .value = options.shared};
     held_resource *held = held_at(s->running, o.object);
     bool to_write = !options.shared;
-    if (held && options.reentrant && !(held->reads && to_write)) {
+    if (held && (!options.reentrant || (held->reads && to_write))) {
+        fail_held(L, method, held, to_write);
+    }
+    if (held && held->times > held->expired) {
         held->times++;
         return push_token(L, held->token);
-    }
-    if (held) {
-        fail_held(L, method, held, to_write);
     }
     if (options.shared) {
         check_shared(L, line_of_caller(L), "p:lock", s->out);
@@ -332,8 +340,11 @@ static int ask_unlock(lua_State *L)
                 "the process does not hold resource %u; call p:lock(%u) before p:unlock(%u)",
                 o.object, o.object, o.object);
     }
-    if (--held->times > 0) {
-        lua_pushboolean(L, true);
+    bool is_valid = held->times-- > held->expired;
+    bool releases = held->times == 0 || held->times == held->expired;
+    held->expired = MIN(held->expired, held->times);
+    if (!releases) {
+        lua_pushboolean(L, is_valid);
         return 1;
     }
     lua_pushinteger(L, o.object);

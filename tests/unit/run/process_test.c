@@ -60,6 +60,23 @@ Test (process_run, a_reentrant_lock_needs_as_many_unlocks) {
                  "n1 p1: 1;n1 p1: 1;n1 p1: true;n2 p2: 2;");
 }
 
+/* The second p:lock of node 1 comes while node 2 holds the resource, and returns a new token. */
+Test (process_run, a_reentrant_lock_ends_with_its_lease) {
+    const char *run =
+        "run = mutex.coordinator { lease = \"20ms\", request_timeout = \"50ms\", fencing = true }";
+    expect_notes(run,
+                 "process(1, function(p) p:lock(0) p:sleep(\"30ms\") "
+                 "p:note(p:lock(0, { reentrant = true })) p:note(p:unlock(0)) "
+                 "p:note(p:unlock(0)) end),\n"
+                 "process(2, function(p) p:sleep(\"25ms\") p:note(p:lock(0)) p:sleep(\"8ms\") "
+                 "p:unlock(0) end)",
+                 "n2 p2: 2;n1 p1: 3;n1 p1: true;n1 p1: false;");
+    expect_notes(run,
+                 "process(1, function(p) p:lock(0) p:lock(0, { reentrant = true }) "
+                 "p:sleep(\"30ms\") p:note(p:unlock(0)) p:note(p:unlock(0)) end)",
+                 "n1 p1: false;n1 p1: false;");
+}
+
 /* The reader on node 1 gives up, and a writer on the same node is next. */
 Test (process_run, a_writer_does_not_take_the_grant_of_a_reader) {
     expect_notes("run = mutex.read_write { coordinator = 0 }",
