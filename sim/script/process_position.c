@@ -11,10 +11,18 @@
  * because lua_getstack() needs a step for each level above the one that it finds. */
 enum { VALUES_MAX = 20000, DEPTH_MAX = 50, CALLS_MAX = 1000 };
 
+/* A table or function that a tour has seen. */
+typedef struct seen_object {
+    uint64_t sum;
+    uint64_t references; /* a sum over the variables and keys that have it as their value */
+} seen_object;
+
 typedef struct tour {
     lua_State *L;
-    GHashTable *seen; /* address of a table or function -> uint64_t *: its checksum */
+    GHashTable *seen; /* address of a table or function -> seen_object * */
     int64_t left;     /* values; negative: there were too many */
+    uint64_t slots;   /* variables of calls so far */
+    uint64_t slot;    /* the variable or key of the value that is taken next */
     bool is_exact;    /* with the next instruction of each call, not only its line */
 } tour;
 
@@ -37,6 +45,14 @@ static uint64_t mix_bytes(tour *t, const void *bytes, size_t size)
 
 static uint64_t take_value(tour *t, int depth);
 
+/* The address of the code of the function in Lua on top of the stack. No function of Lua returns
+ * it, but in all versions of Lua 5.4 it follows after three words (lobject.h, LClosure). */
+static uint64_t code_of(lua_State *L)
+{
+    enum { AFTER_WORDS = 3 };
+    return (uintptr_t)((const void *const *)lua_topointer(L, -1))[AFTER_WORDS];
+}
+
 /* The upvalues of the function on top of the stack, and its line or address. */
 static uint64_t sum_function(tour *t, int depth)
 {
@@ -45,34 +61,58 @@ static uint64_t sum_function(tour *t, int depth)
     lua_pushvalue(t->L, -1);
     lua_getinfo(t->L, ">S", &info);
     sum = mix(sum, (uint64_t)info.linedefined);
+    if (t->is_exact && !lua_iscfunction(t->L, -1)) { /* a line can have several functions */
+        sum = mix(sum, code_of(t->L));
+    }
     for (int i = 1; lua_getupvalue(t->L, -1, i); i++) {
+        t->slot = sum;
         sum = mix(sum, take_value(t, depth));
     }
     return sum;
 }
 
-/* The order of the entries does not matter. */
+/* The order of the entries does not matter. mix() only adds a part for each of its arguments, so a
+ * second mix() ties the value to its key: otherwise { 0, 1 } and { 1, 0 } had the same sum. */
 static uint64_t sum_table(tour *t, int depth)
 {
     uint64_t sum = 0;
     for (lua_pushnil(t->L); lua_next(t->L, -2);) {
-        uint64_t value = take_value(t, depth);
-        lua_pushvalue(t->L, -1);
-        sum += mix(take_value(t, depth), value);
+        lua_pushvalue(t->L, -2);
+        t->slot = 0;
+        uint64_t key = take_value(t, depth);
+        t->slot = key;
+        sum += mix(mix(key, take_value(t, depth)), 0);
     }
+    t->slot = sum;
     return lua_getmetatable(t->L, -1) ? mix(sum, take_value(t, depth)) : sum;
 }
 
 static uint64_t sum_object(tour *t, int depth)
 {
     const void *address = lua_topointer(t->L, -1);
-    uint64_t *sum = g_hash_table_lookup(t->seen, address);
-    if (sum == NULL) {
-        sum = g_new0(uint64_t, 1);
-        g_hash_table_insert(t->seen, (void *)(uintptr_t)address, sum);
-        *sum = lua_istable(t->L, -1) ? sum_table(t, depth) : sum_function(t, depth);
+    uint64_t reference = mix(t->slot, 0);
+    seen_object *object = g_hash_table_lookup(t->seen, address);
+    if (object == NULL) {
+        object = g_new0(seen_object, 1);
+        g_hash_table_insert(t->seen, (void *)(uintptr_t)address, object);
+        object->sum = lua_istable(t->L, -1) ? sum_table(t, depth) : sum_function(t, depth);
     }
-    return *sum;
+    object->references += reference;
+    return object->sum;
+}
+
+/* Two variables with the same table are not the same as two variables with equal tables. The order
+ * in which the tour has seen the objects does not matter: it depends on addresses. */
+static uint64_t sum_references(const tour *t)
+{
+    GHashTableIter each;
+    void *object;
+    uint64_t sum = 0;
+    g_hash_table_iter_init(&each, t->seen);
+    while (g_hash_table_iter_next(&each, NULL, &object)) {
+        sum += mix(((const seen_object *)object)->references, 0);
+    }
+    return sum;
 }
 
 /* What the functions and methods of a process can see of a handle. */
@@ -144,6 +184,7 @@ static uint64_t take_value(tour *t, int depth)
 static uint64_t take_from(tour *t, lua_State *thread)
 {
     lua_xmove(thread, t->L, 1);
+    t->slot = ++t->slots;
     return take_value(t, 0);
 }
 
@@ -176,11 +217,26 @@ static uint64_t sum_calls(tour *t, lua_State *thread)
     return sum;
 }
 
+/* What the methods of the process remember for it, without a step. */
+static uint64_t sum_settings(tour *t, const process_handle *h)
+{
+    uint64_t sum = mix(h->serves, (uint64_t)MIN(h->on_broken_pipe, SIGNAL_HANDLERS));
+    if (h->on_broken_pipe > SIGNAL_IGNORE) {
+        lua_rawgeti(t->L, LUA_REGISTRYINDEX, h->on_broken_pipe - SIGNAL_HANDLERS);
+        t->slot = 0;
+        sum = mix(sum, take_value(t, 0));
+    }
+    for (uint32_t i = 0; i < h->held_count; i++) { /* their order does not matter */
+        sum += mix(mix(mix(h->held[i].resource, h->held[i].times), h->held[i].expired), 0);
+    }
+    return sum;
+}
+
 static uint64_t position_of(const scenario *of, uint32_t process, bool is_exact)
 {
     const script *s = of->script;
     const process_handle *h = s->processes[process];
-    tour t = {s->L, NULL, VALUES_MAX, is_exact};
+    tour t = {.L = s->L, .left = VALUES_MAX, .is_exact = is_exact};
     /* A function for on() can do anything after any record. */
     if (s->record_callbacks->len > 0 || h->thread.lua == NULL || !lua_checkstack(s->L, 8) ||
         !lua_checkstack(h->thread.lua, 2)) {
@@ -188,7 +244,8 @@ static uint64_t position_of(const scenario *of, uint32_t process, bool is_exact)
     }
     t.seen = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     uint64_t sum = mix(mix(h->surprises, sandbox_draws(s->box)), sum_calls(&t, h->thread.lua));
-    sum = mix(sum, call_bytes_written(h));
+    sum = mix(mix(sum, call_bytes_written(h)), sum_settings(&t, h));
+    sum = mix(sum, sum_references(&t));
     g_hash_table_destroy(t.seen);
     return t.left < 0 ? 0 : sum | 1;
 }
@@ -206,7 +263,9 @@ uint64_t scenario_process_exact_position(const scenario *of, uint32_t process)
 uint64_t scenario_process_variables(const scenario *of, uint32_t process)
 {
     const script *s = of->script;
-    tour t = {s->L, g_hash_table_new_full(NULL, NULL, NULL, g_free), VALUES_MAX, false};
+    tour t = {.L = s->L,
+              .seen = g_hash_table_new_full(NULL, NULL, NULL, g_free),
+              .left = VALUES_MAX};
     lua_rawgeti(s->L, LUA_REGISTRYINDEX, s->processes[process]->function);
     uint64_t sum = take_value(&t, 0);
     g_hash_table_destroy(t.seen);

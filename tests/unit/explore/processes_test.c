@@ -235,6 +235,29 @@ Test (processes, make_two_equal_calls_in_a_line) {
                SEARCH_RAISES, 0);
 }
 
+/* A process reads 0 or 1, and remembers the difference only in this way. Then it makes steps. */
+Test (processes, differ_in_all_that_they_remember) {
+    static const char *const memories[][2] = {
+        {"local t = { 0, 1 } if p:read(m, 0) == 1 then t = { 1, 0 } end", "t[1] == 0"},
+        {"local a = {} local b = p:read(m, 0) == 0 and a or {}", "a == b"},
+        {"local f = p:read(m, 0) == 0 and function() return 1 end or function() end", "f()"},
+        {"p:lock(0) if p:read(m, 0) == 0 then p:lock(0, { reentrant = true }) end",
+         "p:unlock(0) and p:unlock(0)"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(memories); i++) {
+        char *text =
+            g_strdup_printf("return scenario { nodes = 1, processes = { process(0, function(p)\n"
+                            "  local m = p:attach('m', 'rw', { atomic = true })\n"
+                            "  %s\n  p:read(m, 1) p:read(m, 1) assert(%s)\n"
+                            "end), process(0, function(p)\n"
+                            "  p:write(p:attach('m', 'rw', { atomic = true }), 0, 1)\n"
+                            "end) }, run = { channel.shared_memory {}, mutex.coordinator {} } }",
+                            memories[i][0], memories[i][1]);
+        expect_end(text, SEARCH_RAISES, 0);
+        g_free(text);
+    }
+}
+
 Test (processes, race_if_only_one_access_is_atomic) {
     expect_end("local function f(atomic) return function(p)\n"
                "  p:write(p:attach('m', 'rw', { atomic = atomic }), 0, 1)\n"
