@@ -3,6 +3,7 @@
 #include "explore/clients.h"
 
 #include "base/duration.h"
+#include "script/units.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -31,6 +32,19 @@ static const char *latency_of(const scenario *s, const world *w, uint32_t from, 
 
 /* --------------------------------------------------------------------------------------- ticks */
 
+/* The last digits of the value make the tick short, so they are not rounded. */
+static void give_reason(times *t, const char *name, int64_t value)
+{
+    char exact[32];
+    int64_t digits = value;
+    while (digits % 10 == 0) {
+        digits /= 10;
+    }
+    quantity_format((quantity){DIMENSION_DURATION, value}, exact);
+    g_snprintf(t->reason, sizeof t->reason, "%s %s", name,
+               digits < 1000 ? duration_format(value).text : exact);
+}
+
 void times_add(times *t, int64_t value, const char *name)
 {
     if (value <= 0 || value == INT64_MAX) {
@@ -44,7 +58,7 @@ void times_add(times *t, int64_t value, const char *name)
     }
     if (a != t->tick || a == value) { /* a value that is the tick explains it best */
         t->tick = a;
-        g_snprintf(t->reason, sizeof t->reason, "%s %s", name, duration_format(value).text);
+        give_reason(t, name, value);
     }
     t->longest = MAX(t->longest, value);
 }
