@@ -312,6 +312,23 @@ static int call_stop(lua_State *L, const call_asked *asked)
     return ask(L, h->call);
 }
 
+/* p:read(d, { timeout = "1s" }): the options stand in the place of an optional argument, which is
+ * left out. They are a table with keys that is no list. */
+static void move_options(lua_State *L, const call_form *form)
+{
+    int last = lua_gettop(L), given = last - 1;
+    if (given != form->timeout - 1 || given <= form->min || !lua_istable(L, last) ||
+        lua_rawlen(L, last) > 0) {
+        return;
+    }
+    lua_pushnil(L);
+    if (lua_next(L, last)) {
+        lua_pop(L, 2);
+        lua_pushnil(L);
+        lua_insert(L, last);
+    }
+}
+
 int call_ask(lua_State *L, const call_form *form)
 {
     call_asked a = {.form = form, .flags = form->flags, .timeout = -1};
@@ -323,6 +340,7 @@ int call_ask(lua_State *L, const call_form *form)
         a.text = take_bytes(L, form->text + 1, form->method, &a.size);
     }
     if (form->timeout > 0) {
+        move_options(L, form);
         a.timeout = method_timeout(L, form->timeout + 1, form->method);
     }
     if (form->take) {

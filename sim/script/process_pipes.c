@@ -23,10 +23,24 @@ static void take_mode(lua_State *L, call_asked *a)
     a->flags = nonblock ? DASIM_CALL_NONBLOCK : 0;
 }
 
+static bool is_name_of_child(const script *s, const char *name)
+{
+    for (guint i = 0; name && i < s->child_names->len; i++) {
+        if (strcmp(g_array_index(s->child_names, child_name, i).name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 G_GNUC_NORETURN static void fail_receiver(lua_State *L, const location *p, const char *name)
 {
     enum { NAMES = 64 };
     const script *s = script_of(L);
+    if (handle_at(L, 2, HANDLE_PROCESS) || is_name_of_child(s, name)) {
+        fail_at(L, line_of_caller(L),
+                "p:send() cannot name a child as its receiver; send to its node, or use a pipe");
+    }
     const char *names[NAMES + 1] = {NULL};
     char hint[96] = "";
     for (uint32_t i = 0; i < MIN(s->out->process_count, NAMES); i++) {

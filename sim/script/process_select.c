@@ -28,6 +28,16 @@ static size_t list_size(lua_State *L, int which)
                 count, SELECT_MAX);
     }
     sandbox_charge(L, count);
+    size_t keys = 0;
+    for (lua_pushnil(L); keys <= count && lua_next(L, lists[which]); lua_pop(L, 1)) {
+        keys++;
+    }
+    if (keys != count) {
+        fail_at(L, line_of_caller(L),
+                "argument %d of p:select() has a gap or a key, but must be a list of descriptors; "
+                "write for example p:select({ a, b }, { timeout = \"1s\" })",
+                which + 1);
+    }
     return count;
 }
 

@@ -51,6 +51,9 @@ static const struct {
      "\"2ms\" }) p:note(#x + #y) p:write(z, \"1\") x, y = p:select({ r, v }, { w }) p:note(x[1]) "
      "p:note(y[1]) p:note(#x)",
      "a: 0;a: pipe 5;a: pipe 4;a: 1;"},
+    {"local r, w = p:pipe() p:note(#p:select({ r }, { timeout = \"1ms\" })) "
+     "p:note(p:read(r, { timeout = \"1ms\" }))",
+     "a: 0;a: nil ETIMEDOUT;"},
     {"local r, w = p:pipe() p:close(w) local x, y = p:select({ r }, { r }) p:note(#x .. #y) r, w = "
      "p:pipe() p:close(r) x, y = p:select({ w }, { w }) p:note(#x .. #y)",
      "a: 10;a: 11;"},
@@ -265,6 +268,11 @@ static const struct {
      "argument 2 of p:open() is \"x\", but must be \"r\", \"w\" or \"rw\""},
     {BOTH, "p:open(\"f\", \"r\", { nonblok = true })",
      "unknown option 'nonblok' of p:open(); did you mean 'nonblock'?"},
+    {BOTH, "p:select({ p:pipe(), timeout = \"1s\" })",
+     "argument 1 of p:select() has a gap or a key, but must be a list of descriptors; write for "
+     "example p:select({ a, b }, { timeout = \"1s\" })"},
+    {BOTH, "p:fork({ name = \"x\" }, function() end) p:send(\"x\", \"text\")",
+     "p:send() cannot name a child as its receiver; send to its node, or use a pipe"},
     {BOTH, "p:select({})", "p:select() needs at least one descriptor"},
     {BOTH, "p:select({ 3 })",
      "argument 1 of p:select() is 3, but must be a list that contains only descriptors"},
