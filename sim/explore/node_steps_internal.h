@@ -47,6 +47,7 @@ struct node_steps {
     process_steps *processes;  /* NULL: none makes calls */
     node_desk *desks;          /* of the node that makes a step, by resource; after its client */
     size_t desks_size;         /* bytes */
+    uint64_t aged_steps;       /* that were tried with other ages of their times */
     bool has_read_clock;       /* a handler of the step, before the last one */
     map known;                 /* node and input -> index of the first result */
     GArray *crashes;           /* node_crash; the first is unused */

@@ -13,6 +13,25 @@ static const int64_t an_hour = INT64_C(3600000000000);
 static const int64_t odd_times[] = {INT64_C(2711383844008), INT64_C(1108642445030),
                                     INT64_C(1202573129680), INT64_C(2034526060264)};
 
+/* A handler can compare the age of a time with any duration, or with two of them. So it is tried
+ * with ages from a microsecond to four days, each a quarter longer than the one before. Only the
+ * first steps of a search try all of them; each later step tries one, and the longest. */
+enum { AGES = 120, THOROUGH_STEPS = 256 };
+
+static bool tries_age(const node_steps *s, uint32_t index)
+{
+    return s->aged_steps < THOROUGH_STEPS || s->aged_steps % AGES == index || index == AGES - 1;
+}
+
+static int64_t age_at(uint32_t index)
+{
+    int64_t age = 1000;
+    while (index-- > 0) {
+        age += age / 4;
+    }
+    return age;
+}
+
 /* Runs the handler once more, with the same random numbers and other times: `before` changes the
  * times that it sees, and `after` changes them back. Is the result the same? `node`: what the node
  * then is. */
@@ -49,20 +68,30 @@ static bool acts_the_same(node_steps *s, uint32_t node, uint32_t input, const no
     return same;
 }
 
-/* Would the handler do the same at any time? It may store the time. `r`: what it did. */
-static bool is_timeless(node_steps *s, uint32_t node, uint32_t input, const node_result *r)
+/* Would the handler do the same if its clock were later by `by`? It may store the time. */
+static bool is_same_later(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                          int64_t by)
 {
     static const time_shift none = {0};
+    uint32_t then;
+    bool same = acts_the_same(s, node, input, r, STEPS_NOW + by, &none, &none, &then);
+    const char *a = node_steps_bytes(s, r->node, 0);
+    const char *b = node_steps_bytes(s, then, 1);
+    return same && memcmp(a, b, node_steps_head(s)) == 0 &&
+           steps_differ_by_time(s->world, a + node_steps_head(s), b + node_steps_head(s), by);
+}
+
+/* Would the handler do the same at any time? `r`: what it did. */
+static bool is_timeless(node_steps *s, uint32_t node, uint32_t input, const node_result *r)
+{
     bool same = true;
     for (size_t i = 0; i < G_N_ELEMENTS(odd_times) && same; i++) {
-        uint32_t then;
-        same = acts_the_same(s, node, input, r, STEPS_NOW + odd_times[i], &none, &none, &then);
-        const char *a = node_steps_bytes(s, r->node, 0);
-        const char *b = node_steps_bytes(s, then, 1);
-        same = same && memcmp(a, b, node_steps_head(s)) == 0 &&
-               steps_differ_by_time(s->world, a + node_steps_head(s), b + node_steps_head(s),
-                                    odd_times[i]);
+        same = is_same_later(s, node, input, r, odd_times[i]);
     }
+    for (uint32_t i = 0; i < AGES && same; i++) {
+        same = !tries_age(s, i) || is_same_later(s, node, input, r, age_at(i));
+    }
+    s->aged_steps++;
     return same;
 }
 
@@ -111,23 +140,41 @@ static bool has_declared_times(node_steps *s, uint32_t node, uint32_t input, con
     return true;
 }
 
+/* Is the result the same if the oldest times are earlier by `by`, and `step` apart? */
+static bool is_same_older(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                          int64_t by, int64_t step)
+{
+    const int64_t oldest = STEPS_NOW - s->times.memory;
+    const time_shift usual = {0, oldest, oldest, 0}, older = {0, oldest, oldest - by, step};
+    uint32_t then;
+    return acts_the_same(s, node, input, r, STEPS_NOW, &older, &usual, &then) && then == r->node;
+}
+
+static bool has_old_times(node_steps *s, uint32_t node)
+{
+    const int64_t oldest = STEPS_NOW - s->times.memory;
+    node_steps_load(s, node);
+    return steps_shift_node(s->world, s->client.id, (time_shift){0, oldest, oldest, 1}).floor !=
+           oldest;
+}
+
 /* Is `memory` long enough? It must not matter how long ago the oldest times are, nor in which
  * order. */
-static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const node_result *r)
+static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                            bool has_read_clock)
 {
-    const int64_t oldest = STEPS_NOW - s->times.memory, second = INT64_C(1000000000);
-    const time_shift usual = {0, oldest, oldest, 0};
-    const time_shift older[] = {{0, oldest, oldest - an_hour, second},
-                                {0, oldest, oldest - an_hour, -second}};
-    uint32_t then;
-    for (size_t i = 0; i < G_N_ELEMENTS(older); i++) {
-        if (!acts_the_same(s, node, input, r, STEPS_NOW, &older[i], &usual, &then) ||
-            then != r->node) {
-            node_steps_refuse(s, STEP_NEEDS_MEMORY);
-            return false;
-        }
+    const int64_t second = INT64_C(1000000000);
+    bool same = is_same_older(s, node, input, r, an_hour, second) &&
+                is_same_older(s, node, input, r, an_hour, -second);
+    bool is_aged = same && has_read_clock && has_old_times(s, node);
+    s->aged_steps += is_aged;
+    for (uint32_t i = 0; i < AGES && same && is_aged; i++) {
+        same = !tries_age(s, i) || is_same_older(s, node, input, r, age_at(i), 0);
     }
-    return true;
+    if (!same) {
+        node_steps_refuse(s, STEP_NEEDS_MEMORY);
+    }
+    return same;
 }
 
 bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
@@ -144,7 +191,7 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
     }
     if (s->times.tick > 0) {
         return has_declared_times(s, node, input, r, has_read_clock) &&
-               has_long_memory(s, node, input, r);
+               has_long_memory(s, node, input, r, has_read_clock);
     }
     if (has_read_clock && !is_timeless(s, node, input, r)) {
         node_steps_refuse(s, STEP_NEEDS_TIME);

@@ -75,3 +75,21 @@ Test (times, each_link_has_one_base) {
     expect_end(SEARCH_FAILED, NULL,
                BASE("X = function(me) me:check(false, \"no X\") end, Y = function(me) end"));
 }
+
+/* Node 1 checks how long the answer of node 0 has taken. */
+#define AGE(condition, latency)                                                                    \
+    "local ping = algorithm { name = \"ping\", messages = { PING = \"\", PONG = \"\" },\n"         \
+    "  state = { sent = 0 * ms }, on_boot = function(me)\n"                                        \
+    "    if me.id == 1 then me.sent = me:clock() me:send(0, \"PING\") end end,\n"                  \
+    "  on_message = { PING = function(me) me:send(1, \"PONG\") end, PONG = function(me)\n"         \
+    "    local age = me:clock() - me.sent me:check(" condition ", \"in time\") end } }\n"          \
+    "return scenario { nodes = 2, run = ping {}, duration = \"1s\",\n"                             \
+    "  links = { latency = " latency " } }"
+
+Test (times, matter_if_only_some_ages_are_wrong) {
+    expect_end(SEARCH_FAILED, NULL,
+               AGE("age < 20 * ms or age > 40 * ms", "uniform(\"1ms\", \"30ms\")"));
+    expect_end(SEARCH_COMPLETE, NULL,
+               AGE("age < 20 * ms or age > 40 * ms", "uniform(\"1ms\", \"9ms\")"));
+    expect_end(SEARCH_FAILED, NULL, AGE("age < 7200 * s", "uniform(\"1h\", \"2h\")"));
+}
