@@ -14,6 +14,7 @@ typedef struct recording {
     GArray *positions; /* uint64_t: of the process before each action */
     time_bounds time;  /* since the last action */
     time_bounds gap;   /* see client_action */
+    bool loses;        /* each p:unlock() returns false */
     char error[200];
 } recording;
 
@@ -112,7 +113,7 @@ static bool record_process(recording *r, client_program *program)
             break;
         }
         is_fine = take_operation(r, &next);
-        last = (answer){.kind = ANSWER_DONE, .value = next.kind == OPERATION_UNLOCK};
+        last = (answer){.kind = ANSWER_DONE, .value = next.kind == OPERATION_UNLOCK && !r->loses};
         is_action = next.kind == OPERATION_LOCK || next.kind == OPERATION_UNLOCK;
     } while (is_fine && !(is_action && has_repeated(r, program)) && ++count < CALLS_MAX);
     if (is_fine &&
@@ -156,6 +157,41 @@ static void read_process(recording *r, client_program *programs, uint64_t *varia
     }
 }
 
+static recording recording_new(scenario *s, const world *w, uint32_t process)
+{
+    return (recording){.scenario = s,
+                       .world = w,
+                       .process = process,
+                       .actions = g_array_new(FALSE, TRUE, sizeof(client_action)),
+                       .positions = g_array_new(FALSE, FALSE, sizeof(uint64_t))};
+}
+
+static bool do_the_same(const client_program *a, const client_program *b)
+{
+    bool same = a->count == b->count && a->again == b->again && a->rounds == b->rounds;
+    for (uint32_t i = 0; same && i < a->count; i++) {
+        const client_action *x = &a->actions[i], *y = &b->actions[i];
+        same = x->op == y->op && x->resource == y->resource && bounds_are_equal(x->time, y->time);
+    }
+    return same;
+}
+
+/* Does the process fail, or do something else, if p:unlock() says that it had lost its resource? */
+static bool reacts_to_loss(scenario *s, const world *w, uint32_t process,
+                           const client_program *usual, uint64_t *variables)
+{
+    recording r = recording_new(s, w, process);
+    client_program other;
+    r.loses = true;
+    bool same = record_process(&r, &other) && do_the_same(usual, &other);
+    same &= !changes_variables(s, process, variables);
+    GError *error = scenario_take_error(s);
+    g_clear_error(&error);
+    g_free(other.actions);
+    g_array_free(r.positions, TRUE);
+    return !same;
+}
+
 const char *client_processes_read(scenario *s, const world *w, client_program *programs)
 {
     static char error[200];
@@ -165,14 +201,14 @@ const char *client_processes_read(scenario *s, const world *w, client_program *p
         variables[i] = scenario_process_variables(s, i);
     }
     for (uint32_t i = 0; i < s->process_count && error[0] == '\0'; i++) {
-        recording r = {.scenario = s,
-                       .world = w,
-                       .process = i,
-                       .actions = g_array_new(FALSE, TRUE, sizeof(client_action)),
-                       .positions = g_array_new(FALSE, FALSE, sizeof(uint64_t))};
+        recording r = recording_new(s, w, i);
         read_process(&r, programs, variables);
         g_array_free(r.positions, TRUE);
         g_strlcpy(error, r.error, sizeof error);
+    }
+    for (uint32_t i = 0; i < s->process_count && error[0] == '\0'; i++) {
+        client_program *program = &programs[s->processes[i].node];
+        program->reacts_to_loss = reacts_to_loss(s, w, i, program, variables);
     }
     g_free(variables);
     return error[0] ? error : NULL;

@@ -298,6 +298,10 @@ static bool adapt_times(exploration *x, GError **error)
         break;
     case STEP_NEEDS_START:
         return refuse(x->scenario, error, "run", depends_on_start);
+    case STEP_LOSES:
+        return refuse(x->scenario, error, "processes",
+                      "a process can lose a resource that it holds, and what it does depends on "
+                      "the result of p:unlock()");
     case STEP_ENDLESS:
         return refuse(x->scenario, error, "run", "a node sends messages to itself without end");
     default:

@@ -29,7 +29,11 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
         client_hear_leader(&s->client, arg);
     }
     if (component == s->component && size >= sizeof *lock) {
+        uint32_t held = s->client.held;
         client_hear_lock(&s->client, node_steps_program(s), op, lock->resource);
+        if (op == DASIM_LOST && s->client.held != held && node_steps_program(s)->reacts_to_loss) {
+            node_steps_refuse(s, STEP_LOSES);
+        }
     } else {
         client_hear(&s->client, node_steps_program(s),
                     &(client_indication){component, op, arg, size});

@@ -226,6 +226,7 @@ typedef enum step_problem {
     STEP_NEEDS_MEMORY, /* it matters how long ago a time is that is older than `memory` */
     STEP_NEEDS_START,  /* it matters when the run has begun: the clock modulo a period */
     STEP_ENDLESS,      /* the node sends messages to itself without end */
+    STEP_LOSES,        /* a process loses a resource, and would react to that */
     STEP_HIDES_TIME,   /* a time is stored where no field of the type DASIM_TIME is declared */
 } step_problem;
 

@@ -126,7 +126,8 @@ static bool follows_from_ends(const exploration *x, const property *p)
 bool explore_decides(const exploration *x, const property *p)
 {
     return explore_extent(x, p) || follows_from_ends(x, p) ||
-           (p == &every_process_ends && x->scenario->process_count > 0 && !has_endless_client(x));
+           (p == &every_process_ends && x->scenario->process_count > 0 && !has_endless_client(x) &&
+            !(x->client_kind == CLIENTS_OF_LOCK && x->options.may_wait));
 }
 
 bool properties_are_left_out(const exploration *x)

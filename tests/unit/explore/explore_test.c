@@ -565,6 +565,35 @@ static void expect_refused(const char *text, const char *reason)
 
 #define RUN "return scenario { nodes = 3, run = mutex.raymond {}, "
 
+#define LEASE(hold)                                                                                \
+    "return scenario { nodes = 2, preempt = false,\n"                                              \
+    "  run = mutex.coordinator { lease = \"10ms\", request_timeout = \"20ms\" }, processes = {\n"  \
+    "  process(1, function(p) p:lock(0) p:sleep(" hold ") assert(p:unlock(0)) end) } }"
+
+/* EXPLORE_UNKNOWN, too, if the search is refused. */
+static explore_verdict verdict_of_text(const char *text)
+{
+    scenario *s = load_text(text, 1);
+    exploration x = {0};
+    cr_assert(explore_prepare(&x, s, NULL));
+    explore_verdict verdict = explore_run(&x, NULL) ? explore_verdict_of(&x) : EXPLORE_UNKNOWN;
+    explore_clear(&x);
+    scenario_free(s);
+    return verdict;
+}
+
+Test (explore, does_not_assume_that_a_lease_lasts_until_the_unlock) {
+    cr_expect_eq(verdict_of_text(LEASE("\"1ms\"")), EXPLORE_HOLDS);
+    cr_expect_eq(verdict_of_text(LEASE("exponential(\"1ms\")")), EXPLORE_UNKNOWN);
+}
+
+Test (explore, does_not_know_that_processes_end_if_they_may_wait) {
+    cr_expect_eq(verdict_of_text(RUN "expect = { every_request_granted = \"any\" }, processes = {\n"
+                                     "  process(0, function(p) p:lock(0) end),\n"
+                                     "  process(1, function(p) p:lock(0) end) } }"),
+                 EXPLORE_UNKNOWN);
+}
+
 Test (explore, refuses_what_it_cannot_cover) {
     expect_refused(RUN
                    "processes = { process(0, function(p) p:lock(0, { timeout = \"1s\" }) end) } }",
