@@ -52,8 +52,9 @@ static const char *longer_format(char name)
     return NULL;
 }
 
-/* Writes what `%name` stands for. Returns its size, or `room` and more if it does not fit. */
-static size_t add(char *to, size_t room, char name, const struct tm *d)
+/* Writes what `%name` stands for; without `pads`, a number has no leading zeros. Returns its size,
+ * or `room` and more if it does not fit. */
+static size_t add(char *to, size_t room, char name, bool pads, const struct tm *d)
 {
     static const char days[7][10] = {"Sunday",   "Monday", "Tuesday", "Wednesday",
                                      "Thursday", "Friday", "Saturday"};
@@ -63,6 +64,9 @@ static size_t add(char *to, size_t room, char name, const struct tm *d)
     struct tm copy = *d;
     const char *day = days[d->tm_wday % 7], *month = months[d->tm_mon % 12];
     const int year = d->tm_year + 1900, after_monday = (d->tm_wday + 6) % 7;
+    struct tm thursday = *d; /* a week of ISO 8601 belongs to the year of its Thursday */
+    thursday.tm_mday += 3 - after_monday;
+    timegm(&thursday);
     const struct {
         char name;
         int width; /* digits of a number, or the longest text */
@@ -76,6 +80,8 @@ static size_t add(char *to, size_t room, char name, const struct tm *d)
         {'C', 2, year / 100, NULL},
         {'d', 2, d->tm_mday, NULL},
         {'e', 2, d->tm_mday, NULL},
+        {'g', 2, (thursday.tm_year + 1900) % 100, NULL},
+        {'G', 1, thursday.tm_year + 1900, NULL},
         {'h', 3, 0, month},
         {'H', 2, d->tm_hour, NULL},
         {'I', 2, (d->tm_hour + 11) % 12 + 1, NULL},
@@ -89,6 +95,7 @@ static size_t add(char *to, size_t room, char name, const struct tm *d)
         {'t', 1, 0, "\t"},
         {'u', 1, after_monday + 1, NULL},
         {'U', 2, (d->tm_yday + 7 - d->tm_wday) / 7, NULL},
+        {'V', 2, thursday.tm_yday / 7 + 1, NULL},
         {'w', 1, d->tm_wday, NULL},
         {'W', 2, (d->tm_yday + 7 - after_monday) / 7, NULL},
         {'y', 2, year % 100, NULL},
@@ -100,7 +107,7 @@ static size_t add(char *to, size_t room, char name, const struct tm *d)
         if (all[i].name == name) {
             return (size_t)(all[i].text ? snprintf(to, room, "%.*s", all[i].width, all[i].text)
                                         : snprintf(to, room, name == 'e' ? "%*ld" : "%0*ld",
-                                                   all[i].width, all[i].number));
+                                                   pads ? all[i].width : 1, all[i].number));
         }
     }
     *to = name;
@@ -120,7 +127,9 @@ size_t strftime(char *restrict text, size_t size, const char *restrict format,
             used = more > 0 ? used + more : size;
             f++;
         } else {
-            used += add(text + used, size - used, *++f, date);
+            bool pads = f[1] != '-' || f[2] == '\0';
+            f += pads ? 1 : 2;
+            used += add(text + used, size - used, *f, pads, date);
         }
     }
     if (used >= size) {

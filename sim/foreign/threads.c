@@ -9,17 +9,16 @@
 #include <pthread.h>
 #include <string.h>
 
-/* At the start of a pthread_mutex_t, which is zero if it was initialised statically. */
-typedef struct mutex {
-    uint32_t locked; /* how many times */
-    bool is_recursive, returns_errors;
-} mutex;
-
-_Static_assert(sizeof(mutex) <= sizeof(pthread_mutex_t), "");
-
-static mutex *of(pthread_mutex_t *m)
+/* A mutex keeps its type where the static initialisers of the C library put it. */
+static int type_of(const pthread_mutex_t *m)
 {
-    return (mutex *)(void *)m;
+    return m->__data.__kind;
+}
+
+/* How many times it is locked. */
+static unsigned *locks_of(pthread_mutex_t *m)
+{
+    return &m->__data.__count;
 }
 
 int pthread_mutexattr_init(pthread_mutexattr_t *type)
@@ -46,22 +45,21 @@ int pthread_mutex_init(pthread_mutex_t *m, const pthread_mutexattr_t *type)
         memcpy(&kind, type, sizeof kind);
     }
     memset(m, 0, sizeof *m);
-    of(m)->is_recursive = kind == PTHREAD_MUTEX_RECURSIVE;
-    of(m)->returns_errors = kind == PTHREAD_MUTEX_ERRORCHECK;
+    m->__data.__kind = kind;
     return 0;
 }
 
 int pthread_mutex_destroy(pthread_mutex_t *m)
 {
-    return of(m)->locked ? EBUSY : 0;
+    return *locks_of(m) ? EBUSY : 0;
 }
 
 int pthread_mutex_trylock(pthread_mutex_t *m)
 {
-    if (of(m)->locked && !of(m)->is_recursive) {
+    if (*locks_of(m) && type_of(m) != PTHREAD_MUTEX_RECURSIVE) {
         return EBUSY;
     }
-    of(m)->locked++;
+    ++*locks_of(m);
     return 0;
 }
 
@@ -70,7 +68,7 @@ int pthread_mutex_lock(pthread_mutex_t *m)
     if (pthread_mutex_trylock(m) == 0) {
         return 0;
     }
-    if (!of(m)->returns_errors) {
+    if (type_of(m) != PTHREAD_MUTEX_ERRORCHECK) {
         dasim_leave(node(),
                     "it locked a mutex that it had already locked, and would wait for ever");
     }
@@ -79,10 +77,10 @@ int pthread_mutex_lock(pthread_mutex_t *m)
 
 int pthread_mutex_unlock(pthread_mutex_t *m)
 {
-    if (of(m)->locked == 0) {
+    if (*locks_of(m) == 0) {
         return EPERM;
     }
-    of(m)->locked--;
+    --*locks_of(m);
     return 0;
 }
 

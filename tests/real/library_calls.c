@@ -1,5 +1,6 @@
 /* Calls functions of the C library whose results would depend on the machine, on other nodes or on
  * dasim itself. Each assertion is what a library can expect. */
+#define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <assert.h>
 #include <dasim.h>
@@ -36,6 +37,11 @@ static void check_dates(void)
     assert(strftime(text, sizeof text, "%a %F %T %Z, day %j, week %U", &date) > 0);
     assert(strcmp(text, "Thu 2024-02-29 12:34:56 UTC, day 060, week 08") == 0);
     assert(strftime(text, 10, "%F", &date) == 0 && strftime(text, 11, "%F", &date) == 10);
+    moment = 1735516800; /* 30 December 2024 */
+    assert(strftime(text, sizeof text, "%G-W%V %g", gmtime(&moment)) > 0);
+    assert(strcmp(text, "2025-W01 25") == 0);
+    moment = 1709210096;
+    assert(strftime(text, sizeof text, "%-m/%-j", &date) > 0 && strcmp(text, "2/60") == 0);
     assert(strcmp(ctime(&moment), "Thu Feb 29 12:34:56 2024\n") == 0);
 }
 
@@ -51,7 +57,8 @@ static void check_texts(void)
 static void check_locks(void)
 {
     pthread_mutexattr_t type;
-    pthread_mutex_t recursive;
+    pthread_mutex_t recursive, initialised = PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP;
+    assert(pthread_mutex_lock(&initialised) == 0 && pthread_mutex_trylock(&initialised) == 0);
     assert(pthread_mutex_lock(&lock) == 0 && pthread_mutex_trylock(&lock) == EBUSY);
     assert(pthread_mutex_unlock(&lock) == 0 && pthread_mutex_trylock(&lock) == 0);
     pthread_mutexattr_init(&type);
