@@ -88,10 +88,13 @@ uint32_t field_count(const dasim_field *field, uint32_t nodes, uint32_t resource
 
 uint32_t field_offset(const dasim_field *fields, uint32_t index, uint32_t nodes, uint32_t resources)
 {
-    uint64_t end = 0, offset = 0;
-    for (uint32_t i = 0; i <= index; i++) {
-        offset = start_of(&fields[i], end);
-        end = end_of(&fields[i], offset, nodes, resources);
+    uint32_t i = index;
+    while (i > 0 && fields[i].offset == DASIM_AFTER) {
+        i--;
+    }
+    uint64_t offset = start_of(&fields[i], 0);
+    for (; i < index; i++) {
+        offset = start_of(&fields[i + 1], end_of(&fields[i], offset, nodes, resources));
     }
     return (uint32_t)offset;
 }
