@@ -88,11 +88,16 @@ static int side_of(const segment *s, int64_t x, int64_t y)
     return (cross > 0) - (cross < 0);
 }
 
+static box extent_of(const segment *s)
+{
+    return (box){MIN(s->x1, s->x2), MIN(s->y1, s->y2), MAX(s->x1, s->x2) + 1,
+                 MAX(s->y1, s->y2) + 1};
+}
+
 static bool crosses(const segment *s, const box *b)
 {
-    box extent = {MIN(s->x1, s->x2), MIN(s->y1, s->y2), MAX(s->x1, s->x2) + 1,
-                  MAX(s->y1, s->y2) + 1};
-    if (!overlap(&extent, b)) { /* as most segments */
+    box extent = extent_of(s);
+    if (!overlap(&extent, b)) {
         return false;
     }
     int side = side_of(s, b->left, b->top);
@@ -100,18 +105,41 @@ static bool crosses(const segment *s, const box *b)
            side != side_of(s, b->right, b->bottom);
 }
 
+/* The segments and texts that reach into `area`. Only they can disturb a text in it. */
+typedef struct surroundings {
+    GArray *segments, *taken;
+} surroundings;
+
+static surroundings surroundings_of(const drawing *d, const box *area)
+{
+    surroundings near = {g_array_new(FALSE, FALSE, sizeof(segment)),
+                         g_array_new(FALSE, FALSE, sizeof(box))};
+    for (guint i = 0; i < d->segments->len; i++) {
+        box extent = extent_of(&g_array_index(d->segments, segment, i));
+        if (overlap(&extent, area)) {
+            g_array_append_val(near.segments, g_array_index(d->segments, segment, i));
+        }
+    }
+    for (guint i = 0; i < d->taken->len; i++) {
+        if (overlap(&g_array_index(d->taken, box, i), area)) {
+            g_array_append_val(near.taken, g_array_index(d->taken, box, i));
+        }
+    }
+    return near;
+}
+
 /* How many lines a text at this place would cover. If there are more than CROSSINGS_MAX, or it
  * does not fit, the result is greater than CROSSINGS_MAX. */
-static int crossings(const drawing *d, const box *limits, bool is_bar, const box *place)
+static int crossings(const surroundings *near, const box *limits, bool is_bar, const box *place)
 {
     bool is_inside = place->left >= limits->left && place->right <= limits->right &&
                      place->top >= limits->top && place->bottom <= limits->bottom;
     int count = is_inside ? 0 : CROSSINGS_MAX + 1;
-    for (guint i = 0; i < d->taken->len && !is_bar && count <= CROSSINGS_MAX; i++) {
-        count += overlap(&g_array_index(d->taken, box, i), place) ? CROSSINGS_MAX + 1 : 0;
+    for (guint i = 0; i < near->taken->len && !is_bar && count <= CROSSINGS_MAX; i++) {
+        count += overlap(&g_array_index(near->taken, box, i), place) ? CROSSINGS_MAX + 1 : 0;
     }
-    for (guint i = 0; i < d->segments->len && count <= CROSSINGS_MAX; i++) {
-        count += crosses(&g_array_index(d->segments, segment, i), place);
+    for (guint i = 0; i < near->segments->len && count <= CROSSINGS_MAX; i++) {
+        count += crosses(&g_array_index(near->segments, segment, i), place);
     }
     return count;
 }
@@ -123,13 +151,14 @@ static bool has_same_line(const segment *a, const segment *b)
 
 /* The same for the label of an arrow. A line counts, too, if it is so near that the label could
  * belong to it. So a line that the label covers counts twice. */
-static int disturbances(const drawing *d, const box *limits, const segment *own, const box *place)
+static int disturbances(const surroundings *near, const box *limits, const segment *own,
+                        const box *place)
 {
     box around = {place->left - NEAR, place->top - NEAR / 2, place->right + NEAR,
                   place->bottom + NEAR / 2};
-    int count = crossings(d, limits, false, place);
-    for (guint i = 0; i < d->segments->len && count <= CROSSINGS_MAX; i++) {
-        const segment *other = &g_array_index(d->segments, segment, i);
+    int count = crossings(near, limits, false, place);
+    for (guint i = 0; i < near->segments->len && count <= CROSSINGS_MAX; i++) {
+        const segment *other = &g_array_index(near->segments, segment, i);
         count += !has_same_line(other, own) && crosses(other, &around);
     }
     return count;
@@ -167,15 +196,23 @@ bool diagram_place_beside(drawing *d, guint index, int64_t width, const box *lim
     static const int64_t percents[] = {50, 45, 55, 40, 60, 35, 65, 30, 70,
                                        25, 75, 20, 80, 15, 85, 10, 90};
     const segment *s = &g_array_index(d->segments, segment, index);
+    box candidates[2 * G_N_ELEMENTS(percents)], area = extent_of(s);
+    for (size_t i = 0; i < G_N_ELEMENTS(candidates); i++) {
+        box c = candidates[i] = beside(s, percents[i / 2], i % 2 == 0 ? 1 : -1, width);
+        area = (box){MIN(area.left, c.left - NEAR), MIN(area.top, c.top - NEAR),
+                     MAX(area.right, c.right + NEAR), MAX(area.bottom, c.bottom + NEAR)};
+    }
+    surroundings near = surroundings_of(d, &area);
     int fewest = CROSSINGS_MAX + 1;
-    for (size_t i = 0; i < 2 * G_N_ELEMENTS(percents) && fewest > 0; i++) {
-        box candidate = beside(s, percents[i / 2], i % 2 == 0 ? 1 : -1, width);
-        int count = disturbances(d, limits, s, &candidate);
+    for (size_t i = 0; i < G_N_ELEMENTS(candidates) && fewest > 0; i++) {
+        int count = disturbances(&near, limits, s, &candidates[i]);
         if (count < fewest) {
             fewest = count;
-            *place = candidate;
+            *place = candidates[i];
         }
     }
+    g_array_free(near.segments, TRUE);
+    g_array_free(near.taken, TRUE);
     return take(d, fewest, disturbances_max, place);
 }
 
@@ -185,12 +222,13 @@ bool diagram_place_inside(drawing *d, const box *area, bool is_bar, int crossing
     static const int64_t percents[] = {50, 35, 65, 20, 80, 5, 95};
     int64_t across = area->right - area->left - width;
     int64_t down = area->bottom - area->top - TEXT_SIZE;
+    const surroundings all = {d->segments, d->taken};
     int fewest = CROSSINGS_MAX + 1;
     for (size_t i = 0; i < 3 * G_N_ELEMENTS(percents) && fewest > 0; i++) {
         int64_t left = area->left + across * percents[i % G_N_ELEMENTS(percents)] / 100;
         int64_t top = area->top + down * percents[i / G_N_ELEMENTS(percents)] / 100;
         box candidate = {left, top, left + width, top + TEXT_SIZE};
-        int count = crossings(d, area, is_bar, &candidate);
+        int count = crossings(&all, area, is_bar, &candidate);
         if (count < fewest) {
             fewest = count;
             *place = candidate;
