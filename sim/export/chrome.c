@@ -12,6 +12,7 @@
 #include "export/lines.h"
 #include "observe/intervals.h"
 #include "observe/names.h"
+#include "text/digits.h"
 #include "text/escape.h"
 
 #include <string.h>
@@ -45,10 +46,11 @@ typedef struct chrome {
 /* {"ph":"X","pid":1,"tid":3,"ts":1.000 */
 static void open_event(chrome *c, char phase, int process, uint32_t node, int64_t at)
 {
-    g_string_append(c->out.text, c->is_first ? "\n" : ",\n");
+    g_string_append(c->out.text, c->is_first ? "\n{\"ph\":\"" : ",\n{\"ph\":\"");
     c->is_first = false;
-    g_string_append_printf(c->out.text, "{\"ph\":\"%c\",\"pid\":%d,\"tid\":", phase, process);
-    lines_number(&c->out, node + 1);
+    g_string_append_c(c->out.text, phase);
+    append_signed(c->out.text, "\",\"pid\":", process);
+    append_unsigned(c->out.text, ",\"tid\":", node + 1);
     g_string_append(c->out.text, ",\"ts\":");
     lines_microseconds(&c->out, at);
 }

@@ -1,5 +1,7 @@
 #include "export/lines.h"
 
+#include "text/digits.h"
+
 enum { WRITE_FROM = 1 << 16 };
 
 void lines_init(lines *x, FILE *file)
@@ -29,13 +31,7 @@ void lines_clear(lines *x)
 
 void lines_number(lines *x, uint64_t value)
 {
-    char digits[20];
-    size_t at = sizeof digits;
-    do {
-        digits[--at] = (char)('0' + value % 10);
-        value /= 10;
-    } while (value > 0);
-    g_string_append_len(x->text, digits + at, (gssize)(sizeof digits - at));
+    append_unsigned(x->text, "", value);
 }
 
 void lines_microseconds(lines *x, int64_t ns)

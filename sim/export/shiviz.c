@@ -9,6 +9,7 @@
 #include "export/export.h"
 #include "export/lines.h"
 #include "observe/names.h"
+#include "text/digits.h"
 #include "text/escape.h"
 
 #include <string.h>
@@ -101,10 +102,12 @@ static void append_head(shiviz *s, uint32_t node, int64_t at)
 {
     const uint32_t *clock = clock_of(s, node);
     bool is_first = true;
-    g_string_append_printf(s->out.text, "n%" G_GUINT32_FORMAT " {", node);
+    append_unsigned(s->out.text, "n", node);
+    g_string_append(s->out.text, " {");
     for (uint32_t i = 0; i < s->nodes; i++) {
         if (clock[i] > 0) {
-            g_string_append_printf(s->out.text, "%s\"n%u\":%u", is_first ? "" : ", ", i, clock[i]);
+            append_unsigned(s->out.text, is_first ? "\"n" : ", \"n", i);
+            append_unsigned(s->out.text, "\":", clock[i]);
             is_first = false;
         }
     }
@@ -123,8 +126,7 @@ static void append_event(shiviz *s, const world *w, const record *r)
         g_string_append_c(s->out.text, '}');
     }
     if (r->peer != NOBODY) {
-        g_string_append_printf(s->out.text, " %s n%" G_GUINT32_FORMAT,
-                               r->kind == RECORD_RECEIVE ? "from" : "to", r->peer);
+        append_unsigned(s->out.text, r->kind == RECORD_RECEIVE ? " from n" : " to n", r->peer);
     }
     if (r->kind == RECORD_LOST) {
         g_string_append_printf(s->out.text, " (%s)", record_reason_name(r->reason));

@@ -6,6 +6,7 @@
 
 #include "base/duration.h"
 #include "plugin/plugin.h"
+#include "text/digits.h"
 #include "text/escape.h"
 
 #include <dasim_channel.h>
@@ -128,14 +129,14 @@ static void append_value(GString *text, const style *s, const dasim_field *field
     } else if (type == DASIM_NODE && value == NOBODY) {
         g_string_append(text, s->json ? "null" : "-");
     } else if (type == DASIM_NODE && !s->json) {
-        g_string_append_printf(text, "n%" PRId64, value);
+        append_signed(text, "n", value);
     } else if (type == DASIM_TIME && !s->json) {
         append_seconds(text, value);
         g_string_append_c(text, 's');
     } else if (type == DASIM_U64) {
-        g_string_append_printf(text, "%" PRIu64, (uint64_t)value);
+        append_unsigned(text, "", (uint64_t)value);
     } else {
-        g_string_append_printf(text, "%" PRId64, value);
+        append_signed(text, "", value);
     }
 }
 
@@ -440,8 +441,9 @@ void append_seconds(GString *text, int64_t ns)
 {
     const uint64_t second = 1000000000;
     uint64_t size = ns < 0 ? -(uint64_t)ns : (uint64_t)ns;
-    g_string_append_printf(text, "%s%" PRIu64 ".%09" PRIu64, ns < 0 ? "-" : "", size / second,
-                           size % second);
+    append_unsigned(text, ns < 0 ? "-" : "", size / second);
+    g_string_append_c(text, '.');
+    append_padded(text, size % second, 9, '0');
 }
 
 void append_grouped(GString *text, uint64_t value)

@@ -1,6 +1,7 @@
 #include "observe/text_trace.h"
 
 #include "observe/names.h"
+#include "text/digits.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -31,7 +32,7 @@ static void append_node(GString *text, uint32_t node, const char *nobody)
     if (node == NOBODY) {
         g_string_append(text, nobody);
     } else {
-        g_string_append_printf(text, "n%" PRIu32, node);
+        append_unsigned(text, "n", node);
     }
 }
 
@@ -43,7 +44,8 @@ static void append_subject(const world *w, const record *r, GString *text)
         type = record_reason_name(r->reason);
     }
     if (component && world_config_of(w)->stack_size > 1) {
-        g_string_append_printf(text, "%s:", component);
+        g_string_append(text, component);
+        g_string_append_c(text, ':');
     }
     g_string_append(text, type);
     if (r->kind == RECORD_CHECK) {
@@ -77,8 +79,10 @@ static void append_line(text_trace *t, const world *w, const record *r)
 {
     GString *text = t->text;
     gsize start = text->len;
-    g_string_append_printf(text, "%4" PRId64 ".%09" PRId64 " #%" PRIu64, r->at / second,
-                           r->at % second, r->number);
+    append_padded(text, (uint64_t)(r->at / second), 4, ' ');
+    g_string_append_c(text, '.');
+    append_padded(text, (uint64_t)(r->at % second), 9, '0');
+    append_unsigned(text, " #", r->number);
     gsize column = COLUMN_NUMBER + WIDTH_NUMBER;
     pad(text, start, column);
     append_node(text, r->node, r->kind == RECORD_LINKS && r->peer != NOBODY ? "any" : "-");
@@ -90,7 +94,8 @@ static void append_line(text_trace *t, const world *w, const record *r)
     append_peer(r, text);
     if (r->cause != 0) {
         pad(text, start, column + t->node_width + 3);
-        g_string_append_printf(text, "(#%" PRIu64 ")", r->cause);
+        append_unsigned(text, "(#", r->cause);
+        g_string_append_c(text, ')');
     }
     if (r->local != r->at) {
         g_string_append(text, " clock ");
@@ -104,30 +109,42 @@ static void append_line(text_trace *t, const world *w, const record *r)
 
 /* ----------------------------------------------------------------------------------- JSON */
 
+static void append_key(GString *text, const char *key)
+{
+    g_string_append(text, ",\"");
+    g_string_append(text, key);
+    g_string_append(text, "\":");
+}
+
 static void append_id(GString *text, const char *key, uint32_t node)
 {
+    append_key(text, key);
     if (node == NOBODY) {
-        g_string_append_printf(text, ",\"%s\":null", key);
+        g_string_append(text, "null");
     } else {
-        g_string_append_printf(text, ",\"%s\":%" PRIu32, key, node);
+        append_unsigned(text, "", node);
     }
 }
 
 /* Names consist of letters, digits, blanks and underscores, so they need no escapes. */
 static void append_name(GString *text, const char *key, const char *name)
 {
+    append_key(text, key);
     if (name == NULL || *name == '\0') {
-        g_string_append_printf(text, ",\"%s\":null", key);
+        g_string_append(text, "null");
     } else {
-        g_string_append_printf(text, ",\"%s\":\"%s\"", key, name);
+        g_string_append_c(text, '"');
+        g_string_append(text, name);
+        g_string_append_c(text, '"');
     }
 }
 
 static void append_object(text_trace *t, const world *w, const record *r)
 {
     GString *text = t->text;
-    g_string_append_printf(text, "{\"number\":%" PRIu64 ",\"at\":%" PRId64 ",\"local\":%" PRId64,
-                           r->number, r->at, r->local);
+    append_unsigned(text, "{\"number\":", r->number);
+    append_signed(text, ",\"at\":", r->at);
+    append_signed(text, ",\"local\":", r->local);
     append_name(text, "kind", record_kind_name(r->kind));
     append_id(text, "node", r->node);
     append_id(text, "peer", r->peer);
@@ -139,7 +156,8 @@ static void append_object(text_trace *t, const world *w, const record *r)
         append_name(text, "reason", record_reason_name(r->reason));
     }
     if (r->cause != 0) {
-        g_string_append_printf(text, ",\"cause\":%" PRIu64 "}\n", r->cause);
+        append_unsigned(text, ",\"cause\":", r->cause);
+        g_string_append(text, "}\n");
     } else {
         g_string_append(text, ",\"cause\":null}\n");
     }
