@@ -82,9 +82,14 @@ HOST_CFLAGS = $(COMMON) -Isim -DDASIM_VERSION='"$(VERSION)"' \
         $(LUA_CFLAGS)) \
     $(if $(filter sim/export/% tests/unit/export/% tests/fuzz/%,$<),$(ZSTD_CFLAGS)) \
     $(if $(filter sim/sweep/% sim/report/% tests/fuzz/%,$<),$(SQLITE_CFLAGS))
+# The macros of Criterion make much code that runs once: to optimise it takes longer than all tests.
+UNIT_CFLAGS = $(HOST_CFLAGS) $(if $(DEBUG),,-O0 -g1)
 LUA := $(abspath $(BUILD_DIR))/liblua.a
 HOST_LIBS := $(LUA) $(GLIB_LIBS) $(SQLITE_LIBS) $(HASH_LIBS) $(ZSTD_LIBS) $(ZLIB_LIBS) -lm
 HOST_LDFLAGS := $(CFLAGS) $(INSTRUMENTS) $(LDFLAGS)
+# gold needs a third of the time of the usual linker.
+UNIT_LDFLAGS := $(if $(shell command -v ld.gold),-fuse-ld=gold) $(HOST_LDFLAGS) \
+    -Wl,--export-dynamic-symbol=mbedtls_x509_crt_parse_file
 # The program contains these libraries if the system has archives of all of them: it then starts in
 # half the time, and also runs where they are not installed.
 contained := $(filter-out -lm -ldl -lrt -lpthread,$(sort $(filter -l%,$(shell pkg-config --static \
@@ -132,6 +137,10 @@ MODULES  := $(patsubst algorithms/%.c,$(BUILD_DIR)/modules/%.so,$(ALGORITHMS))
 UNIT_SOURCES := $(sort $(wildcard tests/unit/*/*.c))
 UNIT_FOLDERS := $(sort $(patsubst tests/unit/%/,%,$(dir $(UNIT_SOURCES))))
 UNIT_TESTS   := $(addprefix $(BUILD_DIR)/unit/,$(UNIT_FOLDERS))
+# Most tests are compiled without optimisation; these ones calculate much themselves.
+UNIT_OPTIMISED := $(filter %_fuzz_test.c %/statistics/coverage_test.c tests/unit/explore/plain_%,\
+                    $(UNIT_SOURCES))
+UNIT_HEADER  := $(BUILD_DIR)/unit.h
 BENCH_SOURCES := $(sort $(wildcard tests/bench/*.c))
 BENCH        := $(if $(BENCH_SOURCES),$(BUILD_DIR)/bench)
 BENCH_MODULES := $(patsubst tests/bench/modules/%.c,$(BUILD_DIR)/bench-modules/%.so,\
@@ -366,6 +375,20 @@ $(BUILD_DIR)/obj/tests/bench/modules/%.o: tests/bench/modules/%.c $(STAMP)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(COMMON) $(MODULE_CFLAGS) -c -o $@ $<
 
+# The compiler reads the headers of Criterion and GLib once, not again for each unit test. Helpers
+# and files that define _GNU_SOURCE read their headers themselves.
+$(UNIT_HEADER).gch: $(STAMP)
+	$(call say,CC,$(UNIT_HEADER))
+	$(Q)printf '#include <%s>\n' criterion/criterion.h glib.h >$(UNIT_HEADER)
+	$(Q)$(CC) $(UNIT_CFLAGS) -x c-header -o $@ $(UNIT_HEADER)
+
+$(call object,$(filter-out $(UNIT_OPTIMISED),$(UNIT_SOURCES))): $(BUILD_DIR)/obj/%.o: %.c \
+        $(UNIT_HEADER).gch
+	$(call say,CC,$<)
+	@mkdir -p $(@D)
+	$(Q)$(CC) $(UNIT_CFLAGS) -c -o $@ $< $(if $(filter %_test.c,$<),\
+	    $$(grep -q '^#define _GNU_SOURCE' $< || echo -include $(UNIT_HEADER)))
+
 $(BUILD_DIR)/obj/%.o: %.c $(STAMP)
 	$(call say,CC,$<)
 	@mkdir -p $(@D)
@@ -386,10 +409,10 @@ $(BUILD_DIR)/bench-modules/%.so: $(BUILD_DIR)/obj/tests/bench/modules/%.o $(MODU
 # One Criterion program for each folder of tests/unit.
 define unit_rule
 $(BUILD_DIR)/unit/$(1): $(call object,$(filter tests/unit/$(1)/%,$(UNIT_SOURCES))) $(ARCHIVE) \
-        $(LUA) $(BUILD_DIR)/sources
+        $(call object,tests/unit/no_certificates.c) $(LUA) $(BUILD_DIR)/sources
 	$$(call say,LINK,$$@)
 	@mkdir -p $$(@D)
-	$$(Q)$$(CC) $$(HOST_LDFLAGS) -o $$@ $$(filter %.o,$$^) $$(ARCHIVE) -lcriterion $$(HOST_LIBS)
+	$$(Q)$$(CC) $$(UNIT_LDFLAGS) -o $$@ $$(filter %.o,$$^) $$(ARCHIVE) -lcriterion $$(HOST_LIBS)
 endef
 $(foreach folder,$(UNIT_FOLDERS),$(eval $(call unit_rule,$(folder))))
 
