@@ -26,10 +26,10 @@ static inline scenario *load_text(const char *text, uint64_t seed)
     cr_assert_geq(file, 0);
     close(file);
     cr_assert(g_file_set_contents(name, text, -1, NULL));
-    catalogue *modules = modules_of_build();
+    static catalogue *modules; /* a new one would start a process to try each module again */
+    modules = modules ? modules : modules_of_build();
     scenario *s = scenario_load(name, NULL, 0, seed, modules, &error);
     cr_assert_not_null(s, "%s", error ? error->message : "");
-    catalogue_free(modules);
     g_unlink(name);
     g_free(name);
     return s;

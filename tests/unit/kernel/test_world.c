@@ -13,6 +13,13 @@ static uint32_t act_count, number_of_actor;
 
 static seen *log_of_records;
 static size_t logged, log_capacity;
+
+/* The last result of seen_nth(). Loops ask for one record after the other. */
+static struct found_record {
+    record_kind kind;
+    uint32_t node;
+    size_t nth, index;
+} last_found;
 static digest_value rolling;
 
 bool keep_records = true;
@@ -164,10 +171,12 @@ size_t seen_count(record_kind kind, uint32_t node)
 
 const seen *seen_nth(record_kind kind, uint32_t node, size_t nth)
 {
-    size_t count = 0;
-    for (size_t i = 0; i < logged; i++) {
+    bool continues = last_found.kind == kind && last_found.node == node && last_found.nth <= nth;
+    size_t count = continues ? last_found.nth : 0;
+    for (size_t i = continues ? last_found.index : 0; i < logged; i++) {
         const record *r = &log_of_records[i].r;
         if (r->kind == kind && (node == NOBODY || r->node == node) && count++ == nth) {
+            last_found = (struct found_record){kind, node, nth, i};
             return &log_of_records[i];
         }
     }
@@ -198,6 +207,7 @@ digest_value seen_digest(void)
 void forget(void)
 {
     logged = 0;
+    last_found = (struct found_record){0};
     rolling = (digest_value){0, 0};
 }
 
