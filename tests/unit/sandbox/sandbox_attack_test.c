@@ -362,8 +362,8 @@ Test (sandbox_attack, a_sandbox_survives_many_attacks) {
     for (int round = 0; round < 2; round++) {
         check_attack(s, &MEMORY_BOMBS[0], SANDBOX_LOAD_INSTRUCTIONS);
         check_attack(s, &MEMORY_BOMBS[13], SANDBOX_LOAD_INSTRUCTIONS);
-        check_attack(s, &LOOPS[2], SANDBOX_LOAD_INSTRUCTIONS);
-        check_attack(s, &LOOPS[9], SANDBOX_LOAD_INSTRUCTIONS);
+        check_attack(s, &LOOPS[2], SANDBOX_CALLBACK_INSTRUCTIONS);
+        check_attack(s, &LOOPS[9], SANDBOX_CALLBACK_INSTRUCTIONS);
         check_attack(s, &WAYS_OUT[23], SANDBOX_LOAD_INSTRUCTIONS);
     }
     cr_expect(lua_gc(sandbox_lua(s), LUA_GCCOUNT) < SANDBOX_MEMORY_MAX / 1024);

@@ -157,7 +157,7 @@ typedef struct attack {
 /* All attacks begin after the thread has stopped and continued once. */
 static const attack ATTACKS[] = {
     {"loop", "while true do end",
-     "a.lua:1: the scenario was stopped after 50,000,000 instructions; is there an endless loop?"},
+     "a.lua:1: the scenario was stopped after 1,000,000 instructions; is there an endless loop?"},
     {"loop in pcall", "while true do pcall(function() while true do end end) end",
      "is there an endless loop?"},
     {"loop in pcall that stopped", "pcall(function() pause() while true do end end) x = 7",
@@ -207,10 +207,12 @@ static void check_attack(const attack *a)
 {
     char *source = g_strconcat("x = 0 pause() ", a->source, NULL);
     sandbox_thread t = thread_of(source);
-    sandbox_outcome outcome = resume(&t, SANDBOX_LOAD_INSTRUCTIONS);
+    bool is_loop = strstr(a->says, "endless loop"); /* it would use up a large budget, too */
+    uint64_t budget = is_loop ? SANDBOX_CALLBACK_INSTRUCTIONS : SANDBOX_LOAD_INSTRUCTIONS;
+    sandbox_outcome outcome = resume(&t, budget);
     cr_assert_eq(outcome, THREAD_YIELDED, "%s: %s", a->name, message);
     for (int i = 0; i < 3 && outcome == THREAD_YIELDED; i++) {
-        outcome = resume(&t, SANDBOX_LOAD_INSTRUCTIONS);
+        outcome = resume(&t, budget);
     }
     cr_expect_eq(outcome, THREAD_FAILED, "%s", a->name);
     cr_expect(strstr(message, a->says), "%s: %s", a->name, message);
