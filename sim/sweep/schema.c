@@ -237,14 +237,26 @@ static GHashTable *objects_of(sqlite3 *db)
     return objects;
 }
 
+/* Those of a new database. To create one takes longer than to open a file, so it happens once. */
+static GHashTable *expected_objects(void)
+{
+    static GHashTable *objects;
+    if (objects == NULL) {
+        sqlite3 *new = NULL;
+        GString *sql = g_string_new(NULL);
+        schema_append(sql);
+        int code = sqlite3_open(":memory:", &new);
+        g_assert(code == SQLITE_OK && sqlite3_exec(new, sql->str, NULL, NULL, NULL) == SQLITE_OK);
+        objects = objects_of(new);
+        g_string_free(sql, TRUE);
+        sqlite3_close(new);
+    }
+    return objects;
+}
+
 char *schema_find_difference(sqlite3 *db)
 {
-    sqlite3 *new = NULL;
-    GString *sql = g_string_new(NULL);
-    schema_append(sql);
-    int code = sqlite3_open(":memory:", &new);
-    g_assert(code == SQLITE_OK && sqlite3_exec(new, sql->str, NULL, NULL, NULL) == SQLITE_OK);
-    GHashTable *expected = objects_of(new), *found = objects_of(db);
+    GHashTable *expected = expected_objects(), *found = objects_of(db);
     GHashTableIter i;
     gpointer name, definition;
     char *first = NULL; /* in the order of the alphabet */
@@ -256,10 +268,7 @@ char *schema_find_difference(sqlite3 *db)
         }
     }
     first = g_strdup(first);
-    g_hash_table_destroy(expected);
     g_hash_table_destroy(found);
-    g_string_free(sql, TRUE);
-    sqlite3_close(new);
     return first;
 }
 
