@@ -37,7 +37,7 @@ static const target targets[] = {
     {"results", "input.db", try_results, 500},
     {"rows", "input.db", try_rows, 500},
     {"traces", "input.dtrace", try_trace, 500},
-    {"modules", "coordinator.so", try_module, 1}, /* modules are never unloaded */
+    {"modules", "coordinator.so", try_module, 50}, /* modules are never unloaded */
     {"scenarios", "input.lua", try_scenario, 500},
     {"data", "input.csv", try_data, 500},
     {0},

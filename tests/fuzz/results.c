@@ -127,6 +127,21 @@ static void store_results(input *in, store *s, int64_t cell)
     result_clear(&r);
 }
 
+/* Opens the file of the input as a new database. Its tables are created only once, then copied. */
+static store *open_new(const input *in)
+{
+    static char *empty;
+    static gsize size;
+    if (empty == NULL) {
+        remove(in->file);
+        g_assert(store_close(store_open(in->file, STORE_CREATE, NULL), NULL));
+        g_assert(g_file_get_contents(in->file, &empty, &size, NULL));
+    }
+    remove(in->file);
+    input_write(in, g_byte_array_append(g_byte_array_new(), (const guint8 *)empty, (guint)size));
+    return store_open(in->file, STORE_CREATE, NULL);
+}
+
 /* Stores damaged messages, as if a worker had sent them. So the checksums are correct, but values
  * and texts can be anything. The corpus are scenarios. */
 bool try_rows(input *in)
@@ -136,8 +151,7 @@ bool try_rows(input *in)
     input from = *in;
     from.corpus = messages;
     const GByteArray *first = messages->pdata[0];
-    remove(in->file);
-    store *s = store_open(in->file, STORE_CREATE, NULL);
+    store *s = open_new(in);
     sqlite3_exec(store_handle(s), "PRAGMA synchronous = OFF", NULL, NULL, NULL);
     for (int i = 0; i < 2; i++) {
         GByteArray *bytes = g_byte_array_append(g_byte_array_new(), first->data, first->len);

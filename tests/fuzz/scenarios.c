@@ -4,6 +4,7 @@
 #include "cli/tracing.h"
 #include "run/summary.h"
 
+#include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -108,12 +109,12 @@ bool try_data(input *in)
 extern void __sanitizer_set_report_path(const char *path) __attribute__((weak));
 
 /* The module can do what a module with a mistake does, but the process must report its end. */
-static void run_module(input *in)
+static void run_module(input *in, const char *folder)
 {
     static const char text[] =
         "return scenario { nodes = 3, run = mutex.coordinator {},\n"
         "  workload = lock_clients { think = '1ms', hold = '1ms', entries = 5 } }\n";
-    const char *const path[] = {in->folder, NULL};
+    const char *const path[] = {folder, NULL};
     char *file = g_build_filename(in->folder, "module.lua", NULL);
     int status = 0;
     g_file_set_contents(file, text, -1, NULL);
@@ -130,15 +131,25 @@ static void run_module(input *in)
     g_free(file);
 }
 
+/* The dynamic linker does not load a file or a name twice. So each input is a new file, and is
+ * loaded through a link in a new folder. */
 bool try_module(input *in)
 {
     GError *error = NULL;
+    char *folder = g_mkdtemp(g_build_filename(in->folder, "module-XXXXXX", NULL));
+    char *file = g_build_filename(folder, strrchr(in->file, '/'), NULL);
     GByteArray *bytes = input_pick(in);
     input_damage(in, bytes);
+    remove(in->file);
     input_write(in, bytes);
-    bool accepted = plugin_load_as(in->file, NULL, &error) != NULL;
+    g_assert(link(in->file, file) == 0);
+    bool accepted = plugin_load_as(file, NULL, &error) != NULL;
     if (accepted) {
-        run_module(in);
+        run_module(in, folder);
     }
+    remove(file);
+    remove(folder);
+    g_free(file);
+    g_free(folder);
     return input_end(accepted, error);
 }
