@@ -187,11 +187,12 @@ async function faultsAt(share) {
     return [...findFaults(), ...(isEmpty ? [`the stage is empty: ${JSON.stringify(ink)}`] : [])];
 }
 
-/* Runs in the background colour the strips below the sliders. They would take most of the time. */
+/* Runs in the background colour the strips below the sliders. They would take most of the time.
+ * The run of one record must pass: the page waits for it before it shows its editor. */
 function refuseBackgroundRuns() {
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = function (message, ...others) {
-        if (!message?.onlyVerdicts) {
+        if (!message?.onlyVerdicts || message.maxRecords === 1) {
             postMessage.call(this, message, ...others);
         }
     };
