@@ -1,4 +1,4 @@
-/* Integers in decimal, for text that is written for each record: several times faster than printf. */
+/* Integers in decimal, for text that is written for each record: much faster than printf. */
 #ifndef DASIM_TEXT_DIGITS_H
 #define DASIM_TEXT_DIGITS_H
 
