@@ -1,16 +1,6 @@
 /* Declared fields of message bodies and states: their offsets, counts and values. */
 #include "kernel/internal.h"
 
-static const uint32_t type_sizes[DASIM_TYPES] = {
-    [DASIM_BOOL] = 1, [DASIM_U8] = 1,  [DASIM_U16] = 2,  [DASIM_U32] = 4,  [DASIM_U64] = 8,
-    [DASIM_I32] = 4,  [DASIM_I64] = 8, [DASIM_NODE] = 4, [DASIM_TIME] = 8, [DASIM_STAMP] = 8,
-};
-
-uint32_t field_type_size(dasim_type type)
-{
-    return type_sizes[type];
-}
-
 bool field_is_from_clock(const dasim_field *field)
 {
     return field->type == DASIM_TIME || field->type == DASIM_STAMP;
@@ -18,7 +8,7 @@ bool field_is_from_clock(const dasim_field *field)
 
 uint32_t field_stride(const dasim_field *field)
 {
-    return field->stride ? field->stride : type_sizes[field->type];
+    return field->stride ? field->stride : field_type_size(field->type);
 }
 
 static uint64_t end_of(const dasim_field *field, uint64_t offset, uint32_t nodes,
@@ -26,13 +16,13 @@ static uint64_t end_of(const dasim_field *field, uint64_t offset, uint32_t nodes
 {
     uint32_t count = field_count(field, nodes, resources);
     return offset +
-           (count ? (uint64_t)(count - 1) * field_stride(field) + type_sizes[field->type] : 0);
+           (count ? (uint64_t)(count - 1) * field_stride(field) + field_type_size(field->type) : 0);
 }
 
 /* The offset of a field; `end` is the end of the field before it, for DASIM_AFTER. */
 static uint64_t start_of(const dasim_field *field, uint64_t end)
 {
-    uint64_t size = type_sizes[field->type];
+    uint64_t size = field_type_size(field->type);
     return field->offset == DASIM_AFTER ? (end + size - 1) / size * size : field->offset;
 }
 
@@ -67,7 +57,7 @@ void field_set(void *block, const dasim_field *field, uint32_t offset, uint32_t 
                int64_t value)
 {
     memcpy((unsigned char *)block + offset + (size_t)index * field_stride(field), &value,
-           type_sizes[field->type]);
+           field_type_size(field->type));
 }
 
 uint32_t field_count(const dasim_field *field, uint32_t nodes, uint32_t resources)
@@ -117,7 +107,7 @@ const dasim_field *field_cut(const dasim_field *fields, uint64_t size, uint32_t 
         uint64_t start = start_of(fields, end);
         end = end_of(fields, start, nodes, resources);
         uint64_t part = size > start && size < end ? (size - start) % field_stride(fields) : 0;
-        if (part > 0 && part < type_sizes[fields->type]) {
+        if (part > 0 && part < field_type_size(fields->type)) {
             *from = (uint32_t)(size - part);
             return fields;
         }
@@ -150,7 +140,7 @@ uint64_t fields_extent(const dasim_field *fields, uint32_t nodes, uint32_t resou
 static uint32_t count_within(const dasim_field *field, size_t offset, size_t size, uint32_t nodes,
                              uint32_t resources)
 {
-    size_t value_size = type_sizes[field->type];
+    size_t value_size = field_type_size(field->type);
     if (size < value_size || offset > size - value_size) {
         return 0;
     }

@@ -163,22 +163,27 @@ void world_restore(world *w, const void *image, size_t size)
 
 /* ---------------------------------------------------------------------------------- hash */
 
+static void hash_components(const world *w, digest *d, uint32_t node)
+{
+    digest_add(d, draws_of(w, core_of(w, node)), w->config.stack_size * sizeof(uint64_t));
+    for (uint32_t i = 0; i < w->config.stack_size; i++) {
+        digest_add(d, world_state(w, node, i), w->stack[i].state_size);
+        digest_add(d, world_stable(w, node, i), w->stack[i].stable_size);
+    }
+}
+
 static void hash_node(const world *w, digest *d, uint32_t node)
 {
     core *c = core_of(w, node);
     core plain = *c;
     plain.wait_head = plain.wait_tail = c->wait_head != SLAB_NONE; /* slots have no meaning */
     digest_add(d, &plain, sizeof plain);
-    digest_add(d, draws_of(w, c), w->config.stack_size * sizeof(uint64_t));
     for (uint32_t i = 0; i < w->timer_count; i++) {
         const timer_slot *slot = &timers_of(w, c)[i];
         int64_t armed[2] = {slot->armed, slot->armed ? slot->deadline : 0};
         digest_add(d, armed, sizeof armed);
     }
-    for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        digest_add(d, world_state(w, node, i), w->stack[i].state_size);
-        digest_add(d, world_stable(w, node, i), w->stack[i].stable_size);
-    }
+    hash_components(w, d, node);
 }
 
 /* Will this event have an effect? */
@@ -221,20 +226,26 @@ static void hash_event(const world *w, digest *d, int64_t at, uint32_t slot)
     }
 }
 
-/* Hashes the pending events in their order, which a copy of the queue gives. */
-static void hash_pending(const world *w, digest *d)
+/* The caller frees it. */
+static queue *copy_of_pending(const world *w)
 {
     size_t size = queue_image_size(w->pending);
     void *image = kernel_allocate(size);
     queue *copy = queue_new();
-    queue_entry next;
     queue_save(w->pending, image);
     queue_load(copy, image, size);
-    while (queue_pop(copy, INT64_MAX, &next)) {
+    free(image);
+    return copy;
+}
+
+/* Hashes the pending events in their order. */
+static void hash_pending(const world *w, digest *d)
+{
+    queue *copy = copy_of_pending(w);
+    for (queue_entry next; queue_pop(copy, INT64_MAX, &next);) {
         hash_event(w, d, next.at, next.item);
     }
     queue_free(copy);
-    free(image);
 }
 
 static void hash_distribution(digest *d, const distribution *from)
@@ -299,4 +310,38 @@ digest_value world_hash(const world *w)
     digest_value value = digest_now(d);
     digest_free(d);
     return value;
+}
+
+/* Frees the digest. */
+static uint64_t end_digest(digest *d)
+{
+    uint64_t low = digest_now(d).low;
+    digest_free(d);
+    return low;
+}
+
+uint64_t world_hash_without_times(const world *w)
+{
+    digest *d = digest_new();
+    for (uint32_t i = 0; i < w->node_count; i++) {
+        hash_components(w, d, i);
+    }
+    uint64_t sum = end_digest(d);
+    queue *copy = copy_of_pending(w);
+    for (queue_entry next; queue_pop(copy, INT64_MAX, &next);) {
+        if (has_effect(w, event_at(w, next.item))) {
+            d = digest_new();
+            hash_event(w, d, 0, next.item);
+            sum += end_digest(d);
+        }
+    }
+    queue_free(copy);
+    return sum;
+}
+
+bool world_take_clock_read(world *w)
+{
+    bool was_read = w->clock_was_read;
+    w->clock_was_read = false;
+    return was_read;
 }

@@ -16,6 +16,7 @@
 #include "kernel/config.h"
 #include "kernel/record.h"
 
+#include "base/field_types.h"
 #include "base/digest.h"
 
 #include <signal.h>
@@ -332,7 +333,6 @@ bool world_has_states(const world *w);
 int64_t field_value(const void *block, const dasim_field *field, uint32_t offset, uint32_t index);
 void field_set(void *block, const dasim_field *field, uint32_t offset, uint32_t index,
                int64_t value);
-uint32_t field_type_size(dasim_type type);          /* bytes of a value */
 uint32_t field_stride(const dasim_field *field);    /* bytes from one value to the next */
 bool field_is_from_clock(const dasim_field *field); /* DASIM_TIME or DASIM_STAMP */
 uint32_t field_count(const dasim_field *field, uint32_t nodes, uint32_t resources);
@@ -475,6 +475,11 @@ void world_restore(world *w, const void *image, size_t size);
 
 /* Worlds with the same hash will do the same things at the same times. */
 digest_value world_hash(const world *w);
+/* A hash of the nodes and of the pending events, without their times and their order. If it is the
+ * same as before, the world only repeats itself, unless a handler has looked at its clock. */
+uint64_t world_hash_without_times(const world *w);
+/* Has a handler read its clock since the last call? */
+bool world_take_clock_read(world *w);
 
 /* Bytes of memory in use. */
 size_t world_bytes(const world *w);

@@ -6,6 +6,7 @@
  */
 #include "plugin/vet.h"
 
+#include "base/field_types.h"
 #include "plugin/plugin.h"
 #include "text/escape.h"
 
@@ -20,11 +21,6 @@ enum {
     VALUES_MAX = 1 << 24,
     HEAP_MAX = 1 << 30, /* bytes */
     FLAGS = 2 * DASIM_EVENTUALLY_TIMELY - 1
-};
-
-static const uint32_t type_size[DASIM_TYPES] = {
-    [DASIM_BOOL] = 1, [DASIM_U8] = 1,  [DASIM_U16] = 2,  [DASIM_U32] = 4,  [DASIM_U64] = 8,
-    [DASIM_I32] = 4,  [DASIM_I64] = 8, [DASIM_NODE] = 4, [DASIM_TIME] = 8, [DASIM_STAMP] = 8,
 };
 
 char vet_position[96];
@@ -251,9 +247,9 @@ static bool vet_extent(const report *r, const char *owner, const dasim_field *f,
         return refuse(r, "field %s of %s has the unknown type %u", f->name, owner,
                       (unsigned)f->type);
     }
-    if (f->stride != 0 && f->stride < type_size[f->type]) {
+    if (f->stride != 0 && f->stride < field_type_size(f->type)) {
         return refuse(r, "field %s of %s has the stride %u, but each value needs %u bytes", f->name,
-                      owner, f->stride, type_size[f->type]);
+                      owner, f->stride, field_type_size(f->type));
     }
     bool depends = f->count >= DASIM_PER_NODE && f->count <= DASIM_PER_RESOURCE_AND_NODE;
     if (!depends && f->count > VALUES_MAX) {
@@ -265,8 +261,8 @@ static bool vet_extent(const report *r, const char *owner, const dasim_field *f,
                       owner, f->role);
     }
     uint64_t values = depends || f->count == 0 ? 1 : f->count;
-    uint64_t stride = f->stride ? f->stride : type_size[f->type];
-    uint64_t end = f->offset + (values - 1) * stride + type_size[f->type];
+    uint64_t stride = f->stride ? f->stride : field_type_size(f->type);
+    uint64_t end = f->offset + (values - 1) * stride + field_type_size(f->type);
     if (f->offset != DASIM_AFTER && end > bytes) {
         return refuse(r, "field %s of %s ends at byte %" G_GUINT64_FORMAT ", but %s has %u bytes",
                       f->name, owner, end, owner, bytes);

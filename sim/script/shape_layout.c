@@ -9,14 +9,6 @@
 
 enum { BLOCK_MAX = 1 << 28 };
 
-static uint32_t size_of(dasim_type type)
-{
-    return type == DASIM_BOOL || type == DASIM_U8                         ? 1
-           : type == DASIM_U16                                            ? 2
-           : type == DASIM_U32 || type == DASIM_I32 || type == DASIM_NODE ? 4
-                                                                          : 8;
-}
-
 /* Calls `visit` for each leaf with the number of its values. */
 typedef void (*leaf_visitor)(void *context, shape *leaf, uint64_t values, const char *path,
                              const char *used);
@@ -67,7 +59,7 @@ static void place(void *context, shape *leaf, uint64_t values, const char *path,
 {
     (void)path, (void)used;
     layout *l = context;
-    if (size_of(leaf->type) == l->width) {
+    if (field_type_size(leaf->type) == l->width) {
         leaf->offset = (uint32_t)l->end;
         leaf->stride = l->width;
         l->end = MIN(l->end + values * l->width, (uint64_t)BLOCK_MAX);
@@ -150,10 +142,10 @@ void shape_of_fields(lua_State *L, const dasim_message *m, uint32_t nodes, uint3
                       .kind = f->values ? SHAPE_CHOICE : kinds[f->type],
                       .type = f->type,
                       .offset = field_offset(fields, i, nodes, resources),
-                      .stride = f->stride ? f->stride : size_of(f->type),
+                      .stride = f->stride ? f->stride : field_type_size(f->type),
                       .initial = f->type == DASIM_NODE ? DASIM_NO_NODE : 0,
                       .values = f->values};
-        uint64_t first_end = (uint64_t)leaf.offset + size_of(f->type);
+        uint64_t first_end = (uint64_t)leaf.offset + field_type_size(f->type);
         if (first_end > m->size) {
             continue;
         }
@@ -180,7 +172,7 @@ int64_t leaf_get(const shape *leaf, const unsigned char *block, uint32_t at)
 
 void leaf_set(const shape *leaf, unsigned char *block, uint32_t at, int64_t value)
 {
-    memcpy(block + leaf->offset + (size_t)at * leaf->stride, &value, size_of(leaf->type));
+    memcpy(block + leaf->offset + (size_t)at * leaf->stride, &value, field_type_size(leaf->type));
 }
 
 static void write_all(const shape *s, unsigned char *block, uint32_t at, bool initial)
