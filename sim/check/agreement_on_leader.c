@@ -4,6 +4,9 @@
  *
  * Cachin, Guerraoui and Rodrigues call this eventual leader detection (Omega). The choice of the
  * highest node is that of the bully algorithm. What a node named before its crash does not count.
+ *
+ * The agreement must last. A run can end at a good instant although it does not: so the property is
+ * also violated if a node leaves the right leader again and again without a fault, until the end.
  */
 #include "check/property.h"
 #include "check/setbacks.h"
@@ -11,7 +14,13 @@
 #include "base/plural.h"
 #include "observe/leadership.h"
 
-enum { NODES_NAMED_MAX = 5 };
+enum { NODES_NAMED_MAX = 5, RELAPSES_MIN = 3 };
+
+/* A node named the highest live node, and now names another one. */
+typedef struct relapse {
+    moment_of_run moment;
+    uint32_t node;
+} relapse;
 
 typedef struct leader_agreement {
     leadership *history; /* NULL: there is no election in the stack */
@@ -21,6 +30,7 @@ typedef struct leader_agreement {
     uint64_t crash;     /* the last one; 0: none */
     uint32_t crashed;   /* its node */
     bool is_noticed;    /* a client has called an election after it */
+    GArray *relapses;   /* relapse, since the last fault or call of an election */
     bool has_begun;     /* an election has sent messages, or named a leader */
 } leader_agreement;
 
@@ -31,6 +41,7 @@ static void *make(const property *p, const world *w)
     self->history = leadership_new(w);
     self->setbacks = setbacks_new(w, DASIM_ELECTION);
     self->changed = g_new0(uint64_t, world_nodes(w));
+    self->relapses = g_array_new(FALSE, FALSE, sizeof(relapse));
     return self;
 }
 
@@ -38,6 +49,10 @@ static bool is_election(const world *w, uint32_t component)
 {
     return service_is(world_config_of(w)->stack[component].algorithm->provides, DASIM_ELECTION);
 }
+
+#define DISTURBANCES                                                                               \
+    (RECORDS(RECORD_BOOT) | RECORDS(RECORD_CRASH) | RECORDS(RECORD_PAUSE) |                        \
+     RECORDS(RECORD_RESUME) | RECORDS(RECORD_LINKS))
 
 static void on_record(void *state, const world *w, const record *r)
 {
@@ -56,7 +71,17 @@ static void on_record(void *state, const world *w, const record *r)
     }
     self->has_begun |=
         step == LEADER_NAMED || (r->kind == RECORD_SEND && is_election(w, r->component));
-    self->is_noticed |= r->kind == RECORD_REQUEST && r->type == DASIM_ELECT;
+    bool is_call = r->kind == RECORD_REQUEST && r->type == DASIM_ELECT;
+    self->is_noticed |= is_call;
+    if (self->relapses->len > 0 &&
+        (RECORDS(r->kind) & DISTURBANCES || (is_call && r->cause == 0))) {
+        g_array_set_size(self->relapses, 0);
+    }
+    if (step == LEADER_NAMED && named.leader != before &&
+        before == leadership_highest(self->history)) {
+        const relapse new = {{r->number, r->at}, r->node};
+        g_array_append_val(self->relapses, new);
+    }
     if (step != LEADER_OTHER && (step != LEADER_NAMED || named.leader != before)) {
         self->last = (moment_of_run){r->number, r->at};
         self->changed[r->node] = r->number;
@@ -109,12 +134,44 @@ static GString *sentence(const leadership *l, const world *w, uint32_t highest)
     return text;
 }
 
+/* Judges the node with the last relapse, from the end of the workload on, when faults stop. It has
+ * come to rest if it has kept its leader for more than twice as long as between any two of them. */
+static void judge_relapses(const leader_agreement *self, const world *w, run_end end,
+                           finding *result)
+{
+    const relapse *all = (const relapse *)(const void *)self->relapses->data;
+    const relapse *last = &all[self->relapses->len - 1], *first = last;
+    int64_t longest = 0;
+    uint32_t count = 0;
+    for (guint i = self->relapses->len; i-- > 0 && all[i].moment.at > world_worked_until(w);) {
+        if (all[i].node == last->node) {
+            longest = MAX(longest, first->moment.at - all[i].moment.at);
+            first = &all[i];
+            count++;
+        }
+    }
+    if (count >= RELAPSES_MIN && (world_now(w) - last->moment.at) / 2 <= longest) {
+        GString *reason = g_string_new(NULL);
+        g_string_printf(reason,
+                        "the leader does not last: node %" PRIu32 " changes from node %" PRIu32
+                        " to another leader %" PRIu32 " times after faults have stopped, first at "
+                        "%s and last at %s",
+                        last->node, leadership_highest(self->history), count,
+                        duration_format(first->moment.at).text,
+                        duration_format(last->moment.at).text);
+        *result = finding_at_end(end, first->moment.record, first->moment.at, reason);
+    }
+}
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     const leader_agreement *self = state;
     *result = (finding){.verdict = VERDICT_HOLDS};
     uint32_t highest = self->history ? leadership_highest(self->history) : NOBODY;
     if (highest == NOBODY || leadership_agreed(self->history) == highest) {
+        if (end.has_events && self->relapses->len > 0) {
+            judge_relapses(self, w, end, result);
+        }
         return;
     }
     GString *reason = sentence(self->history, w, highest);
@@ -141,6 +198,7 @@ static void destroy(void *state)
     leadership_free(self->history);
     setbacks_free(self->setbacks);
     g_free(self->changed);
+    g_array_free(self->relapses, TRUE);
     g_free(self);
 }
 
@@ -166,7 +224,7 @@ const property agreement_on_leader = {
     .applies = applies,
     .make = make,
     .on_record = on_record,
-    .records = SETBACK_RECORDS | LEADER_RECORDS | RECORDS(RECORD_REQUEST),
+    .records = SETBACK_RECORDS | LEADER_RECORDS | DISTURBANCES | RECORDS(RECORD_REQUEST),
     .judge = judge,
     .destroy = destroy,
 };

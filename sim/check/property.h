@@ -36,10 +36,12 @@ void finding_clear(finding *f);
 
 /* How the run ended; liveness properties need it. */
 typedef struct run_end {
-    bool settled;  /* nothing ended the run early: faults had stopped, the network had healed,
+    bool settled;    /* nothing ended the run early: faults had stopped, the network had healed,
                    * clients sent no new requests, and then the run went on until no client waited,
                    * nothing was pending or `settle` had passed */
-    bool is_short; /* but `settle` was shorter than the delays of what is still pending */
+    bool is_short;   /* but `settle` was shorter than the delays of what is still pending, or dasim
+                    * has cut the run while the nodes could still change */
+    bool has_events; /* the run would have gone on */
 } run_end;
 
 run_end end_of_status(run_status status);

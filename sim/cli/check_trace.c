@@ -85,7 +85,9 @@ static const property *const *properties_of(const checking *c)
 static void judge(checking *c)
 {
     const export_end *end = native_end(c->trace);
-    checker_finish(c->checker, c->world, end_of_status(end->status), c->verdicts);
+    run_end how = end_of_status(end->status);
+    how.has_events = end->has_events;
+    checker_finish(c->checker, c->world, how, c->verdicts);
     verdicts_name_processes(c->verdicts, end->names, end->name_count);
 }
 

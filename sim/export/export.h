@@ -80,10 +80,11 @@ typedef struct export_end {
     run_status status;
     const char *explanation; /* why the run ended before its workload was complete; or NULL */
     bool settled;            /* the run lasted long enough to check liveness */
+    bool has_events;         /* events were pending at the end */
     int64_t worked_until;    /* ns, see metrics_end() */
     const export_verdict *verdicts;
     size_t verdict_count;
-    const export_case *cases; /* a trace file does not contain them */
+    const export_case *cases;
     size_t case_count;
     const export_name *names;
     size_t name_count;

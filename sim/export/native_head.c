@@ -432,6 +432,14 @@ static void code_export_name(coder *c, void *item)
     n->name = code_text(c, n->name);
 }
 
+static void code_case(coder *c, void *item)
+{
+    export_case *reached = item;
+    reached->name = code_text(c, reached->name);
+    reached->record = code_number(c, reached->record, UINT64_MAX);
+    reached->at = code_signed(c, reached->at);
+}
+
 /* 32 hexadecimal digits, or "" if there is no digest. */
 static const char *code_digest(coder *c, const char *digits)
 {
@@ -455,6 +463,11 @@ static void code_end(coder *c, export_end *end)
         code_list(c, end->verdicts, &end->verdict_count, sizeof(export_verdict), code_verdict);
     end->name_count = MIN(end->name_count, (size_t)LIST_MAX);
     end->names = code_list(c, end->names, &end->name_count, sizeof(export_name), code_export_name);
+    if (c->out || c->in.at != c->in.end) { /* earlier writers of this version end here */
+        end->has_events = code_bool(c, end->has_events);
+        end->case_count = MIN(end->case_count, (size_t)LIST_MAX);
+        end->cases = code_list(c, end->cases, &end->case_count, sizeof(export_case), code_case);
+    }
 }
 
 void native_write_end(blob *out, const export_end *how)

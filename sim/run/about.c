@@ -2,6 +2,14 @@
 
 #include <string.h>
 
+/* Frees the text. A trace contains only UTF-8, so all other outputs of a run get the same. */
+static char *as_utf8(char *text)
+{
+    char *valid = g_utf8_make_valid(text, -1);
+    g_free(text);
+    return valid;
+}
+
 /* As words of a shell, so that a value can contain spaces. */
 static char *settings_of(const scenario *s)
 {
@@ -19,9 +27,9 @@ static char *settings_of(const scenario *s)
 export_about run_about(const scenario *s, uint64_t seed)
 {
     return (export_about){
-        .scenario = g_path_get_basename(s->file),
+        .scenario = as_utf8(g_path_get_basename(s->file)),
         .question = s->question,
-        .settings = settings_of(s),
+        .settings = as_utf8(settings_of(s)),
         .seed = seed,
         .warm_up = s->warm_up,
         .duration = s->duration,
@@ -56,6 +64,10 @@ export_end run_end_of(const scenario *s, const run_result *r)
     }
     GArray *names = scenario_names(s);
     guint name_count = names->len;
+    for (guint i = 0; i < name_count; i++) {
+        export_name *each = &g_array_index(names, export_name, i);
+        each->name = g_utf8_make_valid(each->name, -1);
+    }
     return (export_end){
         .ended_at = r->ended_at,
         .records = r->records,
@@ -64,6 +76,7 @@ export_end run_end_of(const scenario *s, const run_result *r)
         .status = r->status,
         .explanation = r->explanation,
         .settled = r->settled,
+        .has_events = !r->no_events_left,
         .worked_until = r->worked_until,
         .verdicts = all,
         .verdict_count = r->verdicts->len,
@@ -79,5 +92,8 @@ void run_end_clear(export_end *end)
     g_free((char *)(uintptr_t)end->digest);
     g_free((export_verdict *)(uintptr_t)end->verdicts);
     g_free((export_case *)(uintptr_t)end->cases);
+    for (size_t i = 0; i < end->name_count; i++) {
+        g_free((char *)(uintptr_t)end->names[i].name);
+    }
     g_free((export_name *)(uintptr_t)end->names);
 }

@@ -42,6 +42,8 @@ typedef struct execution {
     unseen unseen;            /* when the first phase ended */
     const run_observer *full; /* the observer that cannot take more records; NULL: none */
     bool is_at_rest;          /* clients have sent no new requests for a while */
+    uint64_t hash;            /* of the world without times, after ROUNDS_WATCHED */
+    bool only_repeats;        /* it was the same again later */
     limited_observer limited[RUN_OBSERVERS_MAX];
 } execution;
 
@@ -405,15 +407,36 @@ static bool has_election(const scenario *s)
 }
 
 /* Rounds (see blocked.h) of the second phase. After ROUNDS_MIN of them, a client that still waits
- * will do so for ever. With properties that are about more than clients, it takes ROUNDS_MAX. */
-enum { ROUNDS_MIN = 2, ROUNDS_MAX = 30 };
+ * will do so for ever. With properties that are about more than clients, the phase lasts for
+ * `settle` if the scenario gives it. Otherwise it is cut after ROUNDS_MAX, so that heartbeats do
+ * not make each run long; from ROUNDS_WATCHED on, dasim finds out whether that hides anything. */
+enum { ROUNDS_MIN = 2, ROUNDS_WATCHED = 20, ROUNDS_MAX = 30 };
+
+static bool is_cut(const execution *x, uint32_t rounds)
+{
+    return rounds >= ROUNDS_MAX && !x->scenario->has_settle;
+}
 
 /* An election cannot be asked whether it is finished, so the second phase with an election lasts
  * until no events are left or `settle` has passed. */
 static bool is_idle(const execution *x, uint32_t rounds)
 {
     return !has_election(x->scenario) && session_is_idle(x->session) &&
-           (!x->outlives_clients || x->result->no_events_left || rounds >= ROUNDS_MAX);
+           (!x->outlives_clients || x->result->no_events_left || is_cut(x, rounds));
+}
+
+/* At the end of a round. */
+static void look_for_repetition(execution *x, uint32_t rounds)
+{
+    world *w = x->session->world;
+    if (!x->outlives_clients || x->scenario->has_settle || has_election(x->scenario) ||
+        x->only_repeats || rounds < ROUNDS_WATCHED || rounds > ROUNDS_MAX) {
+        return;
+    }
+    bool begins = world_take_clock_read(w) || rounds == ROUNDS_WATCHED;
+    uint64_t hash = world_hash_without_times(w);
+    x->only_repeats = !begins && hash == x->hash;
+    x->hash = begins ? hash : x->hash;
 }
 
 /* What does an entry or an access cost? If the algorithm does not declare it, the run shows it. */
@@ -476,6 +499,7 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds)
         }
         if (status == WORLD_LIMIT && world_now(x->session->world) >= round_end) {
             round_end = ++*rounds < ROUNDS_MAX ? settling_round_end(x->session) : end;
+            look_for_repetition(x, *rounds);
         }
     }
     return true;
@@ -499,9 +523,9 @@ static void run_settling(execution *x)
     /* Processes on paused nodes count as idle, but some of these pauses end now. */
     bool takes_place = !is_idle(x, rounds) || x->unseen.paused->len > 0;
     bool was_quiet = x->is_blocked;
+    int64_t end = takes_place ? end_of_settling(x) : 0;
     if (takes_place) {
         was_quiet |= has_been_quiet(x);
-        int64_t end = end_of_settling(x);
         faults_stop(x->session->faults, x->session->world);
         session_drain(x->session);
         if (!settle(x, end, &rounds)) {
@@ -513,6 +537,13 @@ static void run_settling(execution *x)
         end_early(x, RUN_SHORT,
                   g_strdup_printf("`settle` = %s is too short for what is still pending",
                                   duration_format(x->scenario->settle).text));
+    }
+    if (x->outlives_clients && is_cut(x, rounds) && !x->result->no_events_left &&
+        !x->only_repeats && world_now(x->session->world) < end && x->result->status == RUN_DONE) {
+        end_early(x, RUN_SHORT,
+                  g_strdup_printf("stopped after %d rounds of timers, but the nodes can still "
+                                  "change: set `settle` to the time that they may take",
+                                  ROUNDS_MAX));
     }
     x->result->settled = takes_place;
 }
@@ -579,9 +610,11 @@ static void finish(execution *x)
     report_processes(x->session, &x->unseen, x->is_at_rest);
     unseen_clear(&x->unseen);
     if (x->checker) {
-        checker_finish(x->checker, w, end_of_status(r->status), r->verdicts);
+        run_end end = end_of_status(r->status);
+        end.has_events = !r->no_events_left;
+        checker_finish(x->checker, w, end, r->verdicts);
         name_processes(x->scenario, r->verdicts);
-        finish_measures(x, w, end_of_status(r->status));
+        finish_measures(x, w, end);
         checker_free(x->checker);
         checker_free(x->measures);
         g_free(x->needed);

@@ -92,8 +92,10 @@ static void times_read(const reader *r, scenario *out)
                 "scenario { ... } needs a duration, for example duration = \"60s\", or a workload "
                 "with a number of entries");
     }
-    out->settle = usual_settle(out);
+    out->settle = -1;
     read_duration(r, "settle", &out->settle);
+    out->has_settle = out->settle >= 0;
+    out->settle = out->has_settle ? out->settle : usual_settle(out);
     read_duration(r, "warm_up", &out->warm_up);
     if (out->duration >= 0 && out->warm_up >= out->duration && reader_get(r, "warm_up", &p)) {
         fail_value(r->L, -1, &p, "", "shorter than the duration");

@@ -30,6 +30,7 @@ typedef struct scenario_param {
     char *name, *value, *fallback; /* as strings; fallback: the default in the file */
     char *help;                    /* the third argument of param(), or "" */
     bool is_set;                   /* by --set */
+    bool has_unit, is_string;      /* "5ms": both; 5 * ms: only a unit */
     int line;
 } scenario_param;
 
@@ -71,6 +72,7 @@ typedef struct scenario {
     int64_t warm_up;  /* ns */
     uint64_t events;  /* maximum */
     uint64_t seed;    /* of a run without --seed */
+    bool has_settle;  /* the scenario gives `settle`; otherwise it is the default */
 
     GPtrArray *data_files; /* char *: paths of the files that matrix() and the like have read */
     GArray *sources;       /* source_file: the scenario, then each data file once */

@@ -193,3 +193,60 @@ Test (settle, a_recovery_at_the_time_of_the_crash_takes_place) {
     cr_expect_eq(o.result->ended_at / 1000000, 45, "the process starts again");
     outcome_clear(&o);
 }
+
+/* Timers repeat for ever. `tick` is called for each of them, and can decide. */
+#define TICKS(tick, rest)                                                                          \
+    "local a = algorithm { name = 'a', provides = 'c', promises = { 'termination' }, "             \
+    "requests = { PROPOSE = {} }, indications = { DECIDE = {} }, state = { n = 0 }, "              \
+    "on_request = { PROPOSE = function(me) me:arm('tick', '1ms') end }, "                          \
+    "on_timer = { tick = function(me) me:arm('tick', '1ms') "                                      \
+    "local function decide_if(is) if is then me:indicate('DECIDE') end end " tick " end } }\n"     \
+    "return scenario { nodes = 1, run = a {}, duration = '2ms', "                                  \
+    "faults = { at('1ms', request(0, 'PROPOSE')) }, " rest " }"
+
+#define COUNTS "me.n = me.n + 1 decide_if(me.n == 60)"
+
+Test (settle, a_run_that_dasim_has_cut_shows_a_violation_only_if_it_repeats_itself) {
+    static const struct {
+        const char *text;
+        verdict expected;
+    } cases[] = {
+        {TICKS(COUNTS, ""), VERDICT_INCONCLUSIVE},
+        {TICKS(COUNTS, "settle = '100ms'"), VERDICT_HOLDS},
+        {TICKS(COUNTS, "settle = '50ms'"), VERDICT_VIOLATED},
+        {TICKS("decide_if(me:clock() > 60 * ms)", ""), VERDICT_INCONCLUSIVE},
+        {TICKS("decide_if(me:random(1000000) == 1)", ""), VERDICT_INCONCLUSIVE},
+        {TICKS("me.n = (me.n + 1) % 3", ""), VERDICT_VIOLATED},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, "termination")->finding.verdict, cases[i].expected, "%s",
+                     cases[i].text);
+        outcome_clear(&o);
+    }
+}
+
+/* Node 0 names itself for 1 ms after each 100 ms, until it has done so `times` times. */
+#define FLAPS(times, then)                                                                         \
+    "local a = algorithm { name = 'a', provides = 'election', state = { n = 0 }, "                 \
+    "on_request = { ELECT = function() end }, on_boot = function(me) me:arm('right', '1ms') end, " \
+    "on_timer = { right = function(me) me:indicate('LEADER', { leader = 1 }) me.n = me.n + 1 "     \
+    "if me.n <= " times " then me:arm('wrong', '100ms') else " then " end end, "                   \
+    "wrong = function(me) me:indicate('LEADER', { leader = 0 }) me:arm('right', '1ms') end } }\n"  \
+    "return scenario { nodes = 2, run = a {}, duration = '10ms', settle = '2s' }"
+
+Test (settle, a_leader_must_last) {
+    static const struct {
+        const char *text;
+        verdict expected;
+    } cases[] = {
+        {FLAPS("1000", ""), VERDICT_VIOLATED},
+        {FLAPS("5", ""), VERDICT_HOLDS}, /* no events are left */
+        {FLAPS("5", "me:arm('right', '100ms')"), VERDICT_HOLDS},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        cr_expect_eq(agreement_in(&o), cases[i].expected, "%s", cases[i].text);
+        outcome_clear(&o);
+    }
+}
