@@ -8,8 +8,13 @@
  * taken effect with this result, perhaps after other pending ones.
  *
  * If a node crashes or gives up, its write or compare-and-set can still take effect at any time.
+ *
+ * If the requests have a field `key`, each key is a register of its own. An answer belongs to the
+ * oldest request of its kind on the node; if it has a `key`, to the oldest one with this key.
  */
 #include "check/operations.h"
+
+#include "base/map.h"
 
 #include <string.h>
 
@@ -55,13 +60,30 @@ typedef struct completion {
     int64_t at;
 } completion;
 
-typedef struct registers {
-    operation_reader readers[KINDS];
+typedef struct one_register {
     pending_operation pending[PENDING_MAX];
     GHashTable *states;  /* a set of register_state */
     GArray *completions; /* at the last instant: operations that begin then can be earlier */
     finding wrong;
-    bool is_too_large, is_used;
+    bool is_too_large;
+    const value_texts *texts;
+    bool has_key;
+    int64_t key;
+} one_register;
+
+/* A request without an answer. */
+typedef struct open_request {
+    one_register *of;
+    register_kind kind;
+    uint32_t node;
+} open_request;
+
+typedef struct registers {
+    operation_reader readers[KINDS];
+    value_texts texts;
+    GPtrArray *all; /* one_register * */
+    map by_key;     /* key -> one_register * */
+    GArray *open;   /* open_request, the oldest first */
 } registers;
 
 static guint state_hash(const void *s)
@@ -85,26 +107,66 @@ static GHashTable *states_new(void)
     return g_hash_table_new_full(state_hash, state_equal, g_free, NULL);
 }
 
+static bool find_reader(const world_config *config, register_kind kind, operation_reader *reader)
+{
+    const operation_names each = {names[kind][0], names[kind][1], .without_value = true,
+                                  .only_indications = true};
+    return operations_find(config, &each, reader);
+}
+
+/* Another field of READ and WRITE than `key` could select a register, or only name the request. */
 static bool applies(const world_config *config)
 {
-    const operation_names reads = {names[READ][0], names[READ][1], .without_value = true};
-    operation_reader reader;
-    return !operations_find(config, &reads, &reader) || operations_has_one_value(reader.indication);
+    operation_reader read, write;
+    value_fields result;
+    if (!find_reader(config, READ, &read)) {
+        return true;
+    }
+    bool is_clear = operations_find_value(read.indication, &result);
+    if (is_clear && find_reader(config, WRITE, &write)) {
+        is_clear = write.request_value.is_list == result.is_list &&
+                   write.request_value.has_names == result.has_names;
+        for (const dasim_field *f = read.request->fields; f && f->name; f++) {
+            is_clear &= !operations_has_field(write.request, f->name) ||
+                        strcmp(f->name, "key") == 0 || strcmp(f->name, "key_count") == 0;
+        }
+    }
+    return is_clear;
+}
+
+static void register_free(void *data)
+{
+    one_register *self = data;
+    finding_clear(&self->wrong);
+    g_hash_table_destroy(self->states);
+    g_array_free(self->completions, TRUE);
+    g_free(self);
 }
 
 static void *make(const property *p, const world *w)
 {
     registers *self = g_new0(registers, 1);
     (void)p;
-    for (int kind = 0; kind < KINDS; kind++) {
-        const operation_names each = {names[kind][0], names[kind][1]};
-        operations_find(world_config_of(w), &each, &self->readers[kind]);
+    for (register_kind kind = READ; kind < KINDS; kind++) {
+        find_reader(world_config_of(w), kind, &self->readers[kind]);
     }
+    self->all = g_ptr_array_new_with_free_func(register_free);
+    map_init(&self->by_key, sizeof(uint64_t));
+    self->open = g_array_new(FALSE, FALSE, sizeof(open_request));
+    return self;
+}
+
+static one_register *register_new(const registers *of)
+{
+    const operation_reader *reads = &of->readers[READ];
+    const int64_t unwritten[] = {NO_VALUE, reads->indication ? operations_zero(reads) : 0};
+    one_register *self = g_new0(one_register, 1);
     self->states = states_new();
     self->completions = g_array_new(FALSE, FALSE, sizeof(completion));
-    for (int64_t value = NO_VALUE; value <= 0; value++) { /* what nobody has written */
+    self->texts = &of->texts;
+    for (size_t i = 0; i < G_N_ELEMENTS(unwritten); i++) {
         register_state *first = g_new0(register_state, 1);
-        first->value = value;
+        first->value = unwritten[i];
         g_hash_table_add(self->states, first);
     }
     return self;
@@ -132,7 +194,7 @@ static register_state *without(const register_state *s, uint32_t index)
 }
 
 /* Adds the states in which one more operation has taken effect to `list`, if they are new. */
-static void add_next(const registers *self, const register_state *s, GHashTable *seen,
+static void add_next(const one_register *self, const register_state *s, GHashTable *seen,
                      GPtrArray *list)
 {
     for (uint32_t i = 0; i < PENDING_MAX; i++) {
@@ -149,7 +211,7 @@ static void add_next(const registers *self, const register_state *s, GHashTable 
 }
 
 /* Keeps the states that explain this result. */
-static void complete(registers *self, const completion *c)
+static void complete(one_register *self, const completion *c)
 {
     GHashTable *seen = states_new(), *kept = states_new();
     GPtrArray *list = g_ptr_array_new();
@@ -177,19 +239,21 @@ static void complete(registers *self, const completion *c)
     self->pending[c->operation].is_used = false;
 }
 
-static void report(registers *self, const completion *c, const pending_operation *o)
+static void report(one_register *self, const completion *c, const pending_operation *o)
 {
     GString *text = g_string_new(NULL);
     g_string_printf(text, "no order explains that node %" PRIu32, o->node);
     if (o->kind == READ && c->result == NO_VALUE) {
         g_string_append(text, " reads no value");
     } else if (o->kind == READ) {
-        g_string_append_printf(text, " reads %" PRId64, c->result);
+        g_string_append_printf(text, " reads %s", value_text_of(self->texts, c->result).text);
     } else {
-        g_string_append_printf(text,
-                               c->result ? " changes %" PRId64 " to %" PRId64
-                                         : " does not change %" PRId64 " to %" PRId64,
-                               o->from, o->to);
+        g_string_append_printf(text, " %s %s to %s", c->result ? "changes" : "does not change",
+                               value_text_of(self->texts, o->from).text,
+                               value_text_of(self->texts, o->to).text);
+    }
+    if (self->has_key) {
+        g_string_append_printf(text, " for key %s", value_text_of(self->texts, self->key).text);
     }
     g_string_append_printf(text, " at %s", duration_format(c->at).text);
     self->wrong = (finding){.verdict = VERDICT_VIOLATED,
@@ -198,7 +262,7 @@ static void report(registers *self, const completion *c, const pending_operation
                             .reason = g_string_free(text, FALSE)};
 }
 
-static void complete_all(registers *self)
+static void complete_all(one_register *self)
 {
     for (guint i = 0; i < self->completions->len && self->wrong.record == 0; i++) {
         const completion *c = &g_array_index(self->completions, completion, i);
@@ -213,7 +277,7 @@ static void complete_all(registers *self)
 
 /* ------------------------------------------------------------------------------------- records */
 
-static void begin(registers *self, const record *r, register_kind kind, int64_t value)
+static void begin(one_register *self, const record *r, register_kind kind, int64_t from, int64_t to)
 {
     uint32_t i = 0;
     while (i < PENDING_MAX && self->pending[i].is_used) {
@@ -223,20 +287,11 @@ static void begin(registers *self, const record *r, register_kind kind, int64_t 
         self->is_too_large = true;
         return;
     }
-    const operation_reader *reader = &self->readers[kind];
-    self->is_used = true;
-    self->pending[i] = (pending_operation){
-        .kind = kind,
-        .node = r->node,
-        .record = r->number,
-        .from = kind == CAS ? operations_field(reader, r, "from") : 0,
-        .to = kind == CAS ? operations_field(reader, r, "to") : value,
-        .is_used = true,
-    };
+    self->pending[i] = (pending_operation){kind, r->node, r->number, from, to, .is_used = true};
 }
 
 /* It does not matter whether this read takes effect. */
-static void forget(registers *self, uint32_t operation)
+static void forget(one_register *self, uint32_t operation)
 {
     GHashTable *kept = states_new();
     GHashTableIter i;
@@ -251,7 +306,7 @@ static void forget(registers *self, uint32_t operation)
 }
 
 /* The oldest operation of this kind that the node has not ended; PENDING_MAX: there is none. */
-static uint32_t find_oldest(const registers *self, uint32_t node, register_kind kind)
+static uint32_t find_oldest(const one_register *self, uint32_t node, register_kind kind)
 {
     uint32_t found = PENDING_MAX;
     for (uint32_t i = 0; i < PENDING_MAX; i++) {
@@ -264,14 +319,13 @@ static uint32_t find_oldest(const registers *self, uint32_t node, register_kind 
     return found;
 }
 
-/* An operation of the node has ended, or its client does not wait any more. Returns false if the
- * node has none of this kind. */
-static bool end(registers *self, const record *r, register_kind kind, bool is_given_up,
+/* An operation of the node has ended, or its client does not wait any more. */
+static void end(one_register *self, const record *r, register_kind kind, bool is_given_up,
                 int64_t result)
 {
     uint32_t i = find_oldest(self, r->node, kind);
     if (i == PENDING_MAX) {
-        return false;
+        return;
     }
     const completion c = {i, result, r->number, r->at};
     self->pending[i].has_ended = true;
@@ -280,13 +334,63 @@ static bool end(registers *self, const record *r, register_kind kind, bool is_gi
     } else if (kind == READ) {
         forget(self, i);
     }
-    return true;
 }
 
-static void give_up_all(registers *self, const record *r)
+/* Judges the operations that have ended before this time. Returns false if nothing that follows
+ * matters for this register. */
+static bool advance(one_register *self, int64_t now)
 {
-    for (register_kind kind = READ; kind <= CAS;) {
-        kind += !end(self, r, kind, true, 0);
+    const GArray *last = self->completions;
+    if (last->len > 0 && g_array_index(last, completion, 0).at < now && !self->is_too_large) {
+        complete_all(self);
+    }
+    return self->wrong.record == 0 && !self->is_too_large;
+}
+
+/* ---------------------------------------------------------------------------------------- keys */
+
+static void on_request(registers *self, const record *r, register_kind kind, int64_t value)
+{
+    const operation_reader *reader = &self->readers[kind];
+    int64_t key = operations_field(reader, r, "key", &self->texts);
+    one_register **known = map_at(&self->by_key, operation_key(key));
+    if (*known == NULL) {
+        *known = register_new(self);
+        (*known)->key = key;
+        (*known)->has_key = operations_has_field(reader->request, "key");
+        g_ptr_array_add(self->all, *known);
+    }
+    const open_request new = {*known, kind, r->node};
+    g_array_append_val(self->open, new);
+    if (advance(*known, r->at)) {
+        begin(*known, r, kind, operations_field(reader, r, "from", &self->texts),
+              kind == CAS ? operations_field(reader, r, "to", &self->texts) : value);
+    }
+}
+
+/* Ends the open request with this index. */
+static void end_request(registers *self, guint index, const record *r, bool is_given_up,
+                        int64_t result)
+{
+    const open_request request = g_array_index(self->open, open_request, index);
+    g_array_remove_index(self->open, index);
+    if (advance(request.of, r->at)) {
+        end(request.of, r, request.kind, is_given_up, result);
+    }
+}
+
+static void on_answer(registers *self, const record *r, register_kind kind, int64_t value)
+{
+    const operation_reader *reader = &self->readers[kind];
+    bool has_key = operations_has_field(reader->indication, "key");
+    int64_t key = has_key ? operations_field(reader, r, "key", NULL) : 0;
+    for (guint i = 0; i < self->open->len; i++) {
+        const open_request *each = &g_array_index(self->open, open_request, i);
+        if (each->node == r->node && each->kind == answered[kind] &&
+            (!has_key || !each->of->has_key || each->of->key == key)) {
+            end_request(self, i, r, kind >= UNCERTAIN_WRITE, kind == READ ? value : kind == CAS);
+            return;
+        }
     }
 }
 
@@ -294,24 +398,17 @@ static void on_record(void *state, const world *w, const record *r)
 {
     (void)w;
     registers *self = state;
-    const GArray *last = self->completions;
-    if (last->len > 0 && g_array_index(last, completion, 0).at < r->at) {
-        complete_all(self);
+    for (guint i = self->open->len; r->kind == RECORD_CRASH && i-- > 0;) {
+        if (g_array_index(self->open, open_request, i).node == r->node) {
+            end_request(self, i, r, true, 0);
+        }
     }
-    if (self->wrong.record > 0 || self->is_too_large) {
-        return;
-    }
-    if (r->kind == RECORD_CRASH) {
-        give_up_all(self, r);
-        return;
-    }
-    for (int kind = 0; kind < KINDS; kind++) {
-        operation_step s = operations_read(&self->readers[kind], r);
+    for (register_kind kind = READ; kind < KINDS; kind++) {
+        operation_step s = operations_read(&self->readers[kind], r, &self->texts);
         if (s.direction == DIRECTION_REQUEST && kind <= CAS) {
-            begin(self, r, kind, s.value);
+            on_request(self, r, kind, s.value);
         } else if (s.direction == DIRECTION_INDICATION) {
-            end(self, r, answered[kind], kind >= UNCERTAIN_WRITE,
-                kind == READ ? s.value : kind == CAS);
+            on_answer(self, r, kind, s.value);
         }
     }
 }
@@ -319,25 +416,33 @@ static void on_record(void *state, const world *w, const record *r)
 static void judge(void *state, const world *w, run_end run, finding *result)
 {
     registers *self = state;
+    bool is_too_large = false;
     (void)w, (void)run;
-    if (!self->is_too_large) {
-        complete_all(self);
+    *result = (finding){.verdict = VERDICT_HOLDS};
+    for (guint i = 0; i < self->all->len; i++) {
+        one_register *each = self->all->pdata[i];
+        advance(each, INT64_MAX);
+        is_too_large |= each->is_too_large;
+        if (each->wrong.record > 0 &&
+            (result->record == 0 || each->wrong.record < result->record)) {
+            *result = each->wrong;
+        }
     }
-    *result = self->wrong;
-    self->wrong.reason = NULL;
-    result->is_empty = !self->is_used;
-    if (result->record == 0) {
-        result->verdict = self->is_too_large ? VERDICT_INCONCLUSIVE : VERDICT_HOLDS;
-        result->reason = self->is_too_large ? g_strdup("there are too many possible orders") : NULL;
+    result->reason = g_strdup(result->reason);
+    result->is_empty = self->all->len == 0;
+    if (result->record == 0 && is_too_large) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        result->reason = g_strdup("there are too many possible orders");
     }
 }
 
 static void destroy(void *state)
 {
     registers *self = state;
-    finding_clear(&self->wrong);
-    g_hash_table_destroy(self->states);
-    g_array_free(self->completions, TRUE);
+    value_texts_clear(&self->texts);
+    g_ptr_array_free(self->all, TRUE);
+    map_clear(&self->by_key);
+    g_array_free(self->open, TRUE);
     g_free(self);
 }
 
@@ -346,7 +451,8 @@ const property atomic_register = {
     .statement =
         "one order in real time explains all reads, writes and compare-and-sets of a value "
         "that is 0 or -1 (none) at first",
-    .detail = "Reads are READ and READ_OK. A register does not need CAS.",
+    .detail = "Reads are READ and READ_OK. A register does not need CAS. If the requests have a\n"
+              "field `key`, each key is a register of its own.",
     .reference = "Maelstrom, doc/workloads.md, lin-kv",
     .operations = &of_registers,
     .applies = applies,

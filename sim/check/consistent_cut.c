@@ -115,7 +115,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         return r->node != r->peer && on_receive(self, r, v);
     }
     operations_find(world_config_of(w), &of_snapshots, &reader);
-    operation_direction direction = operations_read(&reader, r).direction;
+    operation_direction direction = operations_read(&reader, r, NULL).direction;
     self->complete += direction == DIRECTION_INDICATION;
     if (direction == DIRECTION_REQUEST && self->complete >= self->nodes) { /* the next one */
         self->complete = 0;

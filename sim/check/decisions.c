@@ -18,7 +18,8 @@ static const char *const starts[] = {"PROPOSE", "BEGIN", NULL};
 static const char *const decisions_made[] = {"DECIDE", "DECIDED", "APPLIED", NULL};
 static const char *const ends[] = {"DECIDE", "DECIDED", NULL};
 
-static const operation_names of_agreement = {proposals, decisions_made, .is_per_node = true};
+static const operation_names of_agreement = {proposals, decisions_made, .only_indications = true,
+                                             .is_per_node = true};
 static const operation_names of_validity = {values, decisions_made, .is_per_node = true};
 static const operation_names of_termination = {starts, ends, .without_value = true,
                                                .is_per_node = true};
@@ -31,6 +32,7 @@ typedef struct decision {
 
 typedef struct decisions {
     operation_reader reader;
+    value_texts texts;
     map first;    /* index -> the first decision */
     map proposed; /* value -> 1 */
     GArray *all;  /* decision */
@@ -49,6 +51,7 @@ static void start(decisions *self, const world *w, const operation_names *names)
 static void clear(void *state)
 {
     decisions *self = state;
+    value_texts_clear(&self->texts);
     map_clear(&self->first);
     map_clear(&self->proposed);
     g_array_free(self->all, TRUE);
@@ -63,10 +66,10 @@ static char *describe(const decisions *self, const decision *a, const decision *
         g_string_append_printf(text, "index %" PRIu64 ": ", a->index);
     }
     g_string_append_printf(text,
-                           "node %" PRIu32 " has %s %" PRId64 " at %s, but node %" PRIu32
-                           " has %s %" PRId64 " at %s",
-                           a->node, name, a->value, duration_format(a->at).text, b->node, name,
-                           b->value, duration_format(b->at).text);
+                           "node %" PRIu32 " has %s %s at %s, but node %" PRIu32 " has %s %s at %s",
+                           a->node, name, value_text_of(&self->texts, a->value).text,
+                           duration_format(a->at).text, b->node, name,
+                           value_text_of(&self->texts, b->value).text, duration_format(b->at).text);
     return g_string_free(text, FALSE);
 }
 
@@ -80,9 +83,9 @@ static const decision *find_other(map *first, const decision *d)
     return earlier->value == d->value ? NULL : earlier;
 }
 
-static bool take_decision(const decisions *self, const record *r, decision *d)
+static bool take_decision(decisions *self, const record *r, decision *d)
 {
-    operation_step s = operations_read(&self->reader, r);
+    operation_step s = operations_read(&self->reader, r, &self->texts);
     *d = (decision){s.value, r->at, s.index, r->number, r->node, 0};
     return s.direction == DIRECTION_INDICATION;
 }
@@ -183,16 +186,17 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
 {
     (void)w;
     decisions *self = state;
-    operation_step s = operations_read(&self->reader, r);
+    operation_step s = operations_read(&self->reader, r, &self->texts);
     if (s.direction == DIRECTION_REQUEST) {
         *(uint64_t *)map_at(&self->proposed, operation_key(s.value)) = 1;
     } else if (s.direction == DIRECTION_INDICATION &&
                map_find(&self->proposed, operation_key(s.value)) == NULL) {
+        shown_value value = value_text_of(&self->texts, s.value);
         v->reason =
-            g_strdup_printf("node %" PRIu32 " has %s %" PRId64
-                            " at %s, but no node has requested %s %" PRId64 " before",
-                            r->node, self->reader.indication->name, s.value,
-                            duration_format(r->at).text, self->reader.request->name, s.value);
+            g_strdup_printf("node %" PRIu32
+                            " has %s %s at %s, but no node has requested %s %s before",
+                            r->node, self->reader.indication->name, value.text,
+                            duration_format(r->at).text, self->reader.request->name, value.text);
         return true;
     }
     return false;
@@ -246,7 +250,7 @@ static void record_termination(void *state, const world *w, const record *r)
         self->up[r->node] = r->kind == RECORD_BOOT;
         return;
     }
-    operation_direction direction = operations_read(&self->reader, r).direction;
+    operation_direction direction = operations_read(&self->reader, r, NULL).direction;
     if (direction == DIRECTION_REQUEST && self->record == 0) {
         self->record = r->number;
         self->at = r->at;

@@ -20,6 +20,7 @@ typedef struct pending_echo {
 
 typedef struct echoes {
     operation_reader reader;
+    value_texts texts;
     finding wrong;  /* the first wrong answer */
     bool is_used;   /* there was a request */
     uint64_t noted; /* the last NOTE ... */
@@ -41,8 +42,9 @@ static char *words_of(const echoes *self, const record *r, int64_t given, int64_
     duration_text at = duration_format(r->at);
     return self->note && self->noted + 1 == r->number
                ? g_strdup_printf("node %" PRIu32 " %s at %s", r->node, self->note, at.text)
-               : g_strdup_printf("node %" PRIu32 " answers %" PRId64 " to ECHO %" PRId64 " at %s",
-                                 r->node, given, value, at.text);
+               : g_strdup_printf("node %" PRIu32 " answers %s to ECHO %s at %s", r->node,
+                                 value_text_of(&self->texts, given).text,
+                                 value_text_of(&self->texts, value).text, at.text);
 }
 
 /* An answer belongs to the oldest request with its value. If there is none, it is wrong, and
@@ -77,7 +79,7 @@ static void on_record(void *state, const world *w, const record *r)
         g_clear_pointer(pending, g_array_unref);
         return;
     }
-    operation_step s = operations_read(&self->reader, r);
+    operation_step s = operations_read(&self->reader, r, &self->texts);
     if (s.direction == DIRECTION_REQUEST) {
         const pending_echo new = {s.value, r->at, r->number};
         self->is_used = true;
@@ -98,8 +100,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         if (pending && pending->len > 0) {
             const pending_echo *e = &g_array_index(pending, pending_echo, 0);
             GString *text = g_string_new(NULL);
-            g_string_printf(text, "node %" PRIu32 " has not answered ECHO %" PRId64 " since %s",
-                            node, e->value, duration_format(e->since).text);
+            g_string_printf(text, "node %" PRIu32 " has not answered ECHO %s since %s", node,
+                            value_text_of(&self->texts, e->value).text,
+                            duration_format(e->since).text);
             *result = finding_at_end(end, e->record, e->since, text);
         }
     }
@@ -114,6 +117,7 @@ static void destroy(void *state)
         g_clear_pointer(&self->of_node[node], g_array_unref);
     }
     finding_clear(&self->wrong);
+    value_texts_clear(&self->texts);
     g_free(self->note);
     g_free(self);
 }

@@ -280,6 +280,23 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
     judge_reads(state, end, judge_sum, result);
 }
 
+/* READ_OK is a list of numbers, or their sum: it cannot show that a list was added. */
+static bool adds_numbers(const world_config *config, const operation_names *names)
+{
+    operation_reader found;
+    return operations_find(config, names, &found) && !found.request_value.is_list;
+}
+
+static bool applies_to_sets(const world_config *config)
+{
+    return adds_numbers(config, &of_sets);
+}
+
+static bool applies_to_counters(const world_config *config)
+{
+    return adds_numbers(config, &of_counters);
+}
+
 #define MAELSTROM "Maelstrom, doc/workloads.md, "
 #define RECORDS_OF_READS                                                                           \
     (RECORDS(RECORD_BOOT) | RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) |                      \
@@ -291,6 +308,7 @@ const property every_value_read = {
     .reference = MAELSTROM "broadcast and g-set",
     .liveness = true,
     .operations = &of_sets,
+    .applies = applies_to_sets,
     .make = make,
     .on_record = on_record,
     .records = RECORDS_OF_READS,
@@ -304,6 +322,7 @@ const property exact_sum = {
     .reference = MAELSTROM "g-counter and pn-counter",
     .liveness = true,
     .operations = &of_counters,
+    .applies = applies_to_counters,
     .make = make,
     .on_record = on_record,
     .records = RECORDS_OF_READS,

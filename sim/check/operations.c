@@ -1,8 +1,13 @@
 #include "check/operations.h"
 
+#include "base/rng.h"
 #include "plugin/plugin.h"
 
 #include <string.h>
+
+enum { PARTS_MAX = 64 };
+
+/* ------------------------------------------------------------------------------------- finding */
 
 /* The first of the names that the algorithm has. */
 static const dasim_message *find_one(const dasim_algorithm *a, bool is_request,
@@ -17,38 +22,85 @@ static const dasim_message *find_one(const dasim_algorithm *a, bool is_request,
     return NULL;
 }
 
-/* The index of the field with this name; that of the end of the list if there is none. */
-static uint32_t find_field(const dasim_field *fields, const char *name)
+bool operations_has_field(const dasim_message *o, const char *name)
 {
-    uint32_t index = 0;
-    while (fields && fields[index].name && strcmp(fields[index].name, name) != 0) {
-        index++;
+    const dasim_field *f = o->fields;
+    while (f && f->name && strcmp(f->name, name) != 0) {
+        f++;
     }
-    return index;
+    return f && f->name;
 }
 
-/* The index of the field `value`, or of the only field besides `index`. The index of the end of the
- * list if there is no field; UINT32_MAX if there are several. */
-static uint32_t value_field(const dasim_field *fields)
+/* Does this field only say how many values of another one are in use? */
+static bool is_counter(const dasim_field *fields, const char *name)
 {
-    uint32_t found = find_field(fields, "value"), others = 0, other = found;
-    if (fields == NULL || fields[found].name) {
-        return found;
+    while (fields->name && g_strcmp0(fields->used, name) != 0) {
+        fields++;
     }
-    for (uint32_t i = 0; fields[i].name; i++) {
-        if (strcmp(fields[i].name, "index") != 0) {
-            others++;
-            other = i;
+    return fields->name != NULL;
+}
+
+/* The field with this name. For a list of records, these are the fields NAME_MEMBER; lists within
+ * another value also have NAME_count. */
+static value_fields fields_named(const dasim_message *o, const char *name)
+{
+    value_fields found = {0};
+    bool has_members = !operations_has_field(o, name);
+    for (uint32_t i = 0; o->fields && i < PARTS_MAX && o->fields[i].name; i++) {
+        const dasim_field *f = &o->fields[i];
+        const char *rest = g_str_has_prefix(f->name, name) ? f->name + strlen(name) : "?";
+        bool is_part =
+            *rest == '\0' || strcmp(rest, "_count") == 0 || (has_members && *rest == '_');
+        if (is_part && !is_counter(o->fields, f->name)) {
+            found.is_list |= found.parts != 0 || f->count > 1 || f->used != NULL;
+            found.has_names |= f->values != NULL;
+            found.parts |= UINT64_C(1) << i;
         }
     }
-    return others > 1 ? UINT32_MAX : other;
+    return found;
 }
 
-bool operations_has_one_value(const dasim_message *o)
+/* Has the operation no other field, except for `index` and counters? */
+static bool is_all(const dasim_field *fields, value_fields value)
 {
-    uint32_t index = value_field(o->fields);
-    return index != UINT32_MAX &&
-           (o->fields == NULL || (o->fields[index].count <= 1 && o->fields[index].used == NULL));
+    bool is = true;
+    for (uint32_t i = 0; fields && fields[i].name; i++) {
+        is &= (i < PARTS_MAX && value.parts >> i & 1) || strcmp(fields[i].name, "index") == 0 ||
+              is_counter(fields, fields[i].name);
+    }
+    return is;
+}
+
+bool operations_find_value(const dasim_message *o, value_fields *found)
+{
+    *found = fields_named(o, "value");
+    if (found->parts != 0 || is_all(o->fields, *found)) {
+        return true;
+    }
+    for (const dasim_field *f = o->fields; f->name; f++) {
+        char name[160];
+        g_strlcpy(name, f->name, sizeof name);
+        if (g_str_has_suffix(name, "_count") && is_counter(o->fields, name)) {
+            *strrchr(name, '_') = '\0';
+        }
+        value_fields each = fields_named(o, name);
+        if (is_all(o->fields, each)) {
+            *found = each;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns false if the property cannot compare the values. */
+static bool find_values(operation_reader *r, const operation_names *names)
+{
+    const value_fields *a = &r->request_value, *b = &r->indication_value;
+    bool are_clear = operations_find_value(r->request, &r->request_value);
+    are_clear &= operations_find_value(r->indication, &r->indication_value);
+    bool are_compared = !names->only_indications && a->parts != 0 && b->parts != 0;
+    r->ignores_names = are_compared && a->has_names != b->has_names;
+    return are_clear && !(are_compared && a->is_list != b->is_list);
 }
 
 bool operations_find(const world_config *config, const operation_names *names, operation_reader *r)
@@ -60,52 +112,169 @@ bool operations_find(const world_config *config, const operation_names *names, o
         r->request = find_one(a, true, names->requests, &r->request_op);
         r->indication = find_one(a, false, names->indications, &r->indication_op);
         if (r->request && r->indication) {
-            return names->without_value || (operations_has_one_value(r->request) &&
-                                            operations_has_one_value(r->indication));
+            return find_values(r, names) || names->without_value;
         }
     }
     return false;
 }
 
-/* 0 if the operation does not have this field. */
-static int64_t read_field(const operation_reader *reader, const dasim_message *o, const record *r,
-                          uint32_t index)
+/* ------------------------------------------------------------------------------------- reading */
+
+/* The values of one field in a record. */
+typedef struct entries {
+    const dasim_field *field;
+    const void *body;
+    uint32_t offset, count;
+    bool has_names;
+} entries;
+
+static entries entries_of(const operation_reader *reader, const dasim_field *fields, uint32_t index,
+                          const record *r)
 {
     uint32_t nodes = reader->nodes, resources = reader->resources;
-    if (o->fields == NULL || index == UINT32_MAX || o->fields[index].name == NULL) {
+    return (entries){&fields[index], r->body, field_offset(fields, index, nodes, resources),
+                     field_present(r->body, r->size, fields, index, nodes, resources),
+                     fields[index].values && !reader->ignores_names};
+}
+
+/* Returns the name of the entry; NULL: it is only a number. An entry that is missing is 0. */
+static const char *entry_at(const entries *e, uint32_t index, int64_t *number)
+{
+    *number = index < e->count ? field_value(e->body, e->field, e->offset, index) : 0;
+    return e->has_names ? field_value_name(e->field, *number) : NULL;
+}
+
+static uint64_t mix(uint64_t sum, uint64_t more)
+{
+    return rng_mix(sum ^ RNG_SECRET_0, RNG_SECRET_1) + rng_mix(more ^ RNG_SECRET_2, RNG_SECRET_3);
+}
+
+static int64_t entry_value(const entries *e, uint32_t index)
+{
+    int64_t number;
+    const char *name = entry_at(e, index, &number);
+    return name ? (int64_t)digest_of(name, strlen(name)).low : number;
+}
+
+static void append_entry(GString *text, const entries *e, uint32_t index)
+{
+    int64_t number;
+    const char *name = entry_at(e, index, &number);
+    if (name || (e->field->type == DASIM_NODE && number == NOBODY)) {
+        g_string_append(text, name ? name : "nobody");
+    } else {
+        g_string_append_printf(text, "%" PRId64, number);
+    }
+}
+
+/* "[1 2]"; with several fields "value_a=[1 2] value_b=[0 0]" */
+static char *text_of(const operation_reader *reader, const dasim_field *fields, value_fields value,
+                     const record *r)
+{
+    enum { ROOM = sizeof(shown_value) - sizeof "..." };
+    GString *text = g_string_new(NULL);
+    for (uint64_t left = value.parts; left != 0; left &= left - 1) {
+        entries e = entries_of(reader, fields, (uint32_t)__builtin_ctzll(left), r);
+        if (value.parts & (value.parts - 1)) {
+            g_string_append_printf(text, "%s%s=", text->len > 0 ? " " : "", e.field->name);
+        }
+        g_string_append(text, value.is_list ? "[" : "");
+        for (uint32_t i = 0; i < (value.is_list ? e.count : 1) && text->len <= ROOM; i++) {
+            g_string_append(text, i > 0 ? " " : "");
+            append_entry(text, &e, i);
+        }
+        g_string_append(text, value.is_list ? "]" : "");
+    }
+    if (text->len > ROOM) {
+        g_string_append(g_string_truncate(text, ROOM), "...");
+    }
+    return g_string_free(text, FALSE);
+}
+
+static int64_t hash_of_list(const operation_reader *reader, const dasim_field *fields,
+                            uint64_t parts, const record *r)
+{
+    uint64_t sum = 0;
+    for (; parts != 0; parts &= parts - 1) {
+        entries e = entries_of(reader, fields, (uint32_t)__builtin_ctzll(parts), r);
+        sum = mix(sum, e.count);
+        for (uint32_t i = 0; i < e.count; i++) {
+            sum = mix(sum, (uint64_t)entry_value(&e, i));
+        }
+    }
+    return (int64_t)sum;
+}
+
+static int64_t read_value(const operation_reader *reader, const dasim_field *fields,
+                          value_fields value, const record *r, value_texts *texts)
+{
+    if (value.parts == 0) {
         return 0;
     }
-    bool exists = field_present(r->body, r->size, o->fields, index, nodes, resources) > 0;
-    return exists ? field_value(r->body, &o->fields[index],
-                                field_offset(o->fields, index, nodes, resources), 0)
-                  : 0;
+    entries first = entries_of(reader, fields, (uint32_t)__builtin_ctzll(value.parts), r);
+    int64_t number =
+        value.is_list ? hash_of_list(reader, fields, value.parts, r) : entry_value(&first, 0);
+    bool is_nobody = first.field->type == DASIM_NODE && number == NOBODY;
+    if (texts && (value.is_list || first.has_names || is_nobody)) {
+        if (texts->by_value == NULL) {
+            texts->by_value = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
+        }
+        if (!g_hash_table_contains(texts->by_value, &number)) {
+            g_hash_table_insert(texts->by_value, g_memdup2(&number, sizeof number),
+                                text_of(reader, fields, value, r));
+        }
+    }
+    return number;
 }
 
-int64_t operations_field(const operation_reader *reader, const record *r, const char *name)
+int64_t operations_field(const operation_reader *reader, const record *r, const char *name,
+                         value_texts *texts)
 {
     const dasim_message *o = r->kind == RECORD_REQUEST ? reader->request : reader->indication;
-    return read_field(reader, o, r, find_field(o->fields, name));
+    return read_value(reader, o->fields, fields_named(o, name), r, texts);
 }
 
-operation_step operations_read(const operation_reader *reader, const record *r)
+operation_step operations_read(const operation_reader *reader, const record *r, value_texts *texts)
 {
-    operation_step step = {DIRECTION_NONE, 0, 0};
-    const dasim_message *o = NULL;
-    if (r->component != reader->component) {
-        return step;
+    bool is_request = r->kind == RECORD_REQUEST && r->type == reader->request_op;
+    bool is_indication = r->kind == RECORD_INDICATION && r->type == reader->indication_op;
+    const dasim_message *o = is_request ? reader->request : reader->indication;
+    if (r->component != reader->component || !(is_request || is_indication) || o == NULL) {
+        return (operation_step){DIRECTION_NONE, 0, 0};
     }
-    if (r->kind == RECORD_REQUEST && r->type == reader->request_op) {
-        step.direction = DIRECTION_REQUEST;
-        o = reader->request;
-    } else if (r->kind == RECORD_INDICATION && r->type == reader->indication_op) {
-        step.direction = DIRECTION_INDICATION;
-        o = reader->indication;
+    value_fields value = is_request ? reader->request_value : reader->indication_value;
+    return (operation_step){
+        is_request ? DIRECTION_REQUEST : DIRECTION_INDICATION,
+        read_value(reader, o->fields, value, r, texts),
+        operations_has_field(o, "index") ? (uint64_t)operations_field(reader, r, "index", NULL) : 0,
+    };
+}
+
+int64_t operations_zero(const operation_reader *reader)
+{
+    void *body = g_malloc0(reader->indication->size);
+    const record r = {.body = body, .size = reader->indication->size};
+    int64_t zero =
+        read_value(reader, reader->indication->fields, reader->indication_value, &r, NULL);
+    g_free(body);
+    return zero;
+}
+
+shown_value value_text_of(const value_texts *texts, int64_t value)
+{
+    shown_value words;
+    const char *known = texts->by_value ? g_hash_table_lookup(texts->by_value, &value) : NULL;
+    if (known) {
+        g_strlcpy(words.text, known, sizeof words.text);
+    } else {
+        g_snprintf(words.text, sizeof words.text, "%" PRId64, value);
     }
-    if (o) {
-        step.value = read_field(reader, o, r, value_field(o->fields));
-        step.index = (uint64_t)read_field(reader, o, r, find_field(o->fields, "index"));
-    }
-    return step;
+    return words;
+}
+
+void value_texts_clear(value_texts *texts)
+{
+    g_clear_pointer(&texts->by_value, g_hash_table_destroy);
 }
 
 void operations_list(const world *w, const record *r, GArray *values)

@@ -5,7 +5,10 @@
  * An operation says what it is about in its field `value`, or in its only field. If it has a field
  * `index`, as the entries of a log have, each index stands for a decision of its own. With several
  * other fields and no `value` it is not clear what must be equal: the properties do not apply.
- * Nor do they if the value is a list, because they compare single numbers.
+ *
+ * Properties compare values as numbers. A list is represented by a 64-bit hash of its entries, and
+ * a value with a name by a hash of the name, because two operations can number their names
+ * differently.
  */
 #ifndef DASIM_CHECK_OPERATIONS_H
 #define DASIM_CHECK_OPERATIONS_H
@@ -15,15 +18,24 @@
 /* The component needs one of the requests and one of the indications. The lists end with NULL. */
 struct operation_names {
     const char *const *requests, *const *indications;
-    bool without_value; /* the property does not compare values */
-    bool is_per_node;   /* operations of different nodes have no order, unless they have the same
+    bool without_value;    /* the property does not compare values */
+    bool only_indications; /* it does not compare the value of a request with others */
+    bool is_per_node;      /* operations of different nodes have no order, unless they have the same
                          * value */
 };
+
+/* The fields of an operation that make up a value: a list of records has several. */
+typedef struct value_fields {
+    uint64_t parts; /* a bit for each field; 0: the operation has no such value */
+    bool is_list, has_names;
+} value_fields;
 
 typedef struct operation_reader {
     uint32_t component, nodes, resources;
     const dasim_message *request, *indication;
     uint32_t request_op, indication_op; /* their numbers */
+    value_fields request_value, indication_value;
+    bool ignores_names; /* only one of the two operations has names for its values */
 } operation_reader;
 
 typedef enum operation_direction {
@@ -38,8 +50,18 @@ typedef struct operation_step {
     uint64_t index; /* 0: there is none */
 } operation_step;
 
-/* Is it clear what the value of this operation is, and is it no list? */
-bool operations_has_one_value(const dasim_message *o);
+/* The texts of values that are no plain numbers, for the reasons of verdicts. Zero at first. */
+typedef struct value_texts {
+    GHashTable *by_value;
+} value_texts;
+
+typedef struct shown_value {
+    char text[120]; /* "7", "commit", "nobody", "[1 2]" */
+} shown_value;
+
+/* Returns false if it is not clear what the value of this operation is. */
+bool operations_find_value(const dasim_message *o, value_fields *found);
+bool operations_has_field(const dasim_message *o, const char *name);
 /* Finds the operations in the highest component that has them. Returns false if there is none. */
 bool operations_find(const world_config *config, const operation_names *names, operation_reader *r);
 /* The value as the key of a map, which cannot be UINT64_MAX. -1 shares a key with a value that
@@ -49,9 +71,15 @@ static inline uint64_t operation_key(int64_t value)
     return value == -1 ? (uint64_t)INT64_MIN + 1 : (uint64_t)value;
 }
 
-operation_step operations_read(const operation_reader *reader, const record *r);
-/* Another field of the same operation; 0 if it does not have this one. */
-int64_t operations_field(const operation_reader *reader, const record *r, const char *name);
+/* `texts` receives the text of the value; it can be NULL. */
+operation_step operations_read(const operation_reader *reader, const record *r, value_texts *texts);
+/* Another value of the same operation; 0 if it does not have this one. */
+int64_t operations_field(const operation_reader *reader, const record *r, const char *name,
+                         value_texts *texts);
+/* The value of an indication in which all bytes are 0: the empty list, the first name. */
+int64_t operations_zero(const operation_reader *reader);
+shown_value value_text_of(const value_texts *texts, int64_t value);
+void value_texts_clear(value_texts *texts);
 /* Appends all values of its longest field (int64_t): the others say how many there are. */
 void operations_list(const world *w, const record *r, GArray *values);
 

@@ -8,6 +8,7 @@
  */
 #include "check/operations.h"
 
+#include "base/plural.h"
 #include "plugin/plugin.h"
 
 #include <string.h>
@@ -109,6 +110,13 @@ static void add_poll(streams *self, const record *r, const GArray *list)
     for (guint i = 0; i + 2 < list->len; i += 3) {
         add_message(self, r, number_at(list, i), number_at(list, i + 1), number_at(list, i + 2));
     }
+    if (list->len % 3 != 0) {
+        const message at = {.at = r->at, .record = r->number};
+        report(self, &at,
+               g_strdup_printf("node %" PRIu32 " returns %u number%s for a poll, but each message "
+                               "needs three: stream, offset and value",
+                               r->node, list->len, plural_s(list->len)));
+    }
     g_array_append_val(self->polls, p);
     self->open[r->node] = g_array_new(FALSE, FALSE, sizeof(int64_t));
 }
@@ -151,8 +159,8 @@ static void on_record(void *state, const world *w, const record *r)
         GArray *open = self->open[r->node];
         g_array_set_size(open, 0);
         if (r->type == reader->request_op) {
-            const int64_t sent[] = {operations_field(reader, r, "stream"),
-                                    operations_field(reader, r, "value")};
+            const int64_t sent[] = {operations_field(reader, r, "stream", NULL),
+                                    operations_field(reader, r, "value", NULL)};
             g_array_append_vals(open, sent, 2);
         } else {
             operations_list(w, r, open);

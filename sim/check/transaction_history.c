@@ -51,14 +51,19 @@ static void end(transaction_history *h, const world *w, const record *r)
     operations_list(w, r, h->values);
     for (guint i = t->first; i < t->first + t->count; i++) {
         part *p = part_at(h, i);
-        if (p->value == 0 && at < h->values->len) {
-            guint length = (guint)MAX(value_at(h, at), 0);
-            p->first = at + 1;
-            p->length = MIN(length, h->values->len - at - 1);
-            p->has_result = true;
-            at += 1 + p->length;
+        if (p->value != 0 || at == h->values->len) {
+            continue;
         }
+        int64_t length = value_at(h, at);
+        if (length < 0 || length >= h->values->len - at) {
+            return; /* the list is incomplete, so this read has no result */
+        }
+        p->first = at + 1;
+        p->length = (guint)length;
+        p->has_result = true;
+        at += 1 + p->length;
     }
+    t->surplus = h->values->len - at;
 }
 
 void transactions_record(transaction_history *h, const world *w, const record *r)

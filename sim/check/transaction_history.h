@@ -13,6 +13,7 @@ typedef struct transaction {
     bool is_committed;   /* acknowledged, or another one has read what it has appended */
     uint64_t begin, end; /* records; end 0: there is no answer */
     int64_t begin_at, end_at;
+    guint surplus; /* numbers in the answer after the result of the last read */
 } transaction;
 
 /* An operation of a transaction. */

@@ -18,6 +18,8 @@
 #include "check/dependencies.h"
 #include "check/transaction_history.h"
 
+#include "base/plural.h"
+
 #include <string.h>
 
 static const char *const requests[] = {"TXN", NULL};
@@ -342,6 +344,18 @@ static void report_cycle(transactions *self, const GArray *cycle, bool in_time)
 
 /* ----------------------------------------------------------------------------------- judging */
 
+static void check_surplus(transactions *self, const transaction *t)
+{
+    if (t->surplus > 0) {
+        self->wrong = (finding){.verdict = VERDICT_VIOLATED, .record = t->end, .at = t->end_at};
+        self->wrong.reason = g_strdup_printf("the answer to the transaction of node %" PRIu32
+                                             " at %s has %u number%s more than "
+                                             "the results of its reads",
+                                             t->node, duration_format(t->begin_at).text, t->surplus,
+                                             plural_s(t->surplus));
+    }
+}
+
 /* `kinds`: which dependencies must have no cycle. */
 static void judge(transactions *self, unsigned kinds, finding *result)
 {
@@ -356,6 +370,9 @@ static void judge(transactions *self, unsigned kinds, finding *result)
             report_list(self, PART(self, i), "", "but its answer has no result for list",
                         PART(self, i)->key);
         }
+    }
+    for (guint i = 0; i < self->history.all->len && self->wrong.record == 0; i++) {
+        check_surplus(self, TRANSACTION(self, i));
     }
     dependencies_init(&self->dependencies, self->history.all->len);
     for (guint i = 0; i < self->history.parts->len && self->wrong.record == 0; i++) {

@@ -35,7 +35,7 @@ static void on_record(void *state, const world *w, const record *r)
 {
     (void)w;
     ids *self = state;
-    operation_step s = operations_read(&self->reader, r);
+    operation_step s = operations_read(&self->reader, r, NULL);
     self->is_used |= s.direction != DIRECTION_NONE;
     if (s.direction != DIRECTION_INDICATION || self->wrong.record > 0) {
         return;

@@ -221,8 +221,8 @@ static bool have_same_value(const property_judge *j, const record *a, const reco
         if (at(j, i)->property->operations == NULL) {
             continue;
         }
-        const operation_step first = operations_read(&at(j, i)->operations, a);
-        const operation_step second = operations_read(&at(j, i)->operations, b);
+        const operation_step first = operations_read(&at(j, i)->operations, a, NULL);
+        const operation_step second = operations_read(&at(j, i)->operations, b, NULL);
         have = first.direction && second.direction && first.value == second.value;
     }
     return have;

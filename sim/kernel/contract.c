@@ -1,6 +1,8 @@
 /* Implements include/dasim.h: the functions that a handler can call. */
 #include "kernel/send.h"
 
+#include "base/node_words.h"
+
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -251,8 +253,8 @@ static NOINLINE void send_with_checks(dasim_node *self, uint32_t to, uint32_t ty
 {
     handler *h = enter(self);
     if (UNLIKELY(to >= h->world->node_count)) {
-        misuse(self, "it sent a message to node %" PRIu32 ", but the nodes are 0 to %" PRIu32 "%s",
-               to, h->world->node_count - 1, pattern_reason(to));
+        misuse(self, "it sent a message to %s, but the nodes are 0 to %" PRIu32 "%s",
+               node_words(to).text, h->world->node_count - 1, pattern_reason(to));
     } else if (LIKELY(can_send(self, type, body, size))) {
         h->in_module = false;
         if (LIKELY(may_send(h))) {
@@ -303,9 +305,8 @@ static const uint32_t *api_neighbours(dasim_node *self, uint32_t *count)
 static bool is_node(dasim_node *self, uint32_t node)
 {
     uint32_t count = handler_of(self)->world->node_count;
-    return LIKELY(node < count) ||
-           misuse(self, "it used node %" PRIu32 ", but the nodes are 0 to %" PRIu32 "%s", node,
-                  count - 1, pattern_reason(node));
+    return LIKELY(node < count) || misuse(self, "it used %s, but the nodes are 0 to %" PRIu32 "%s",
+                                          node_words(node).text, count - 1, pattern_reason(node));
 }
 
 static uint32_t api_next_hop(dasim_node *self, uint32_t to)

@@ -2,6 +2,7 @@
  * arguments that they carry. */
 #include "plugin/plugin.h"
 
+#include "base/node_words.h"
 #include "base/plural.h"
 
 #include <dasim_channel.h>
@@ -255,8 +256,14 @@ bool operation_has_valid_id(const dasim_message *o, const void *arg, const dasim
     if (id < count) {
         return true;
     }
-    snprintf(error, error_size, "%s %s for %s %" PRIu32 ", but the %ss are 0 to %" PRIu32, verb,
-             o->name, is_node ? "node" : "resource", id, is_node ? "node" : "resource", count - 1);
+    if (is_node) {
+        snprintf(error, error_size, "%s %s for %s, but the nodes are 0 to %" PRIu32, verb, o->name,
+                 node_words(id).text, count - 1);
+    } else {
+        snprintf(error, error_size,
+                 "%s %s for resource %" PRIu32 ", but the resources are 0 to %" PRIu32, verb,
+                 o->name, id, count - 1);
+    }
     return false;
 }
 

@@ -2,6 +2,8 @@
  * point only to strings of modules and to memory of the scenario. */
 #include "script/algorithm.h"
 
+#include "base/node_words.h"
+
 #include <dasim_channel.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -212,9 +214,8 @@ static void check_receiver(lua_State *L, int line, const client_request *r)
     uint32_t node = ((const dasim_call *)r->argument)->process,
              nodes = script_of(L)->out->world.nodes;
     if (node >= nodes) {
-        fail_at(L, line,
-                "request() sends OUTPUT to node %" PRIu32 ", but the nodes are 0 to %" PRIu32, node,
-                nodes - 1);
+        fail_at(L, line, "request() sends OUTPUT to %s, but the nodes are 0 to %" PRIu32,
+                node_words(node).text, nodes - 1);
     }
 }
 

@@ -86,6 +86,12 @@ Test (polls_in_order, a_poll_returns_each_message_once_and_in_order) {
     judge("1p0 1=015025", "duplicate: message 5 has the offsets 1 and 2 of stream 0");
 }
 
+Test (polls_in_order, a_poll_returns_whole_messages) {
+    judge("1p0 1=0151",
+          "node 1 returns 4 numbers for a poll, but each message needs three: stream, "
+          "offset and value");
+}
+
 Test (polls_in_order, only_clients_commit_offsets) {
     judge("0c14 1k13", NULL);
     judge("0c14 1k15",

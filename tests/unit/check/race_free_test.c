@@ -68,6 +68,7 @@ static const racing_case cases[] = {
     {"nor the child what the parent does next", "0k1 0wx 1rx", 3, 2},
     {"children do not know of each other", "0k1 0k2 1wx 2wx", 4, 3},
     {"a parent that has waited for its child is ordered after it", "0k1 1wx 1e. 0j1 0wx", 0, 0},
+    {"a parent with a forged number is ignored", "0k1 1wx 1e. 0J1 0wx", 5, 2},
     {"the end of a child alone says nothing", "0k1 1wx 1e. 0wx", 4, 2},
     {"another process of the same number", "0k1 1wx 1e. 0k1 1wx", 5, 2},
     {"a child has the file locks of its parent", "0Ef 0k1 0e. 1wx 1e. 2Ef 2wx", 0, 0},

@@ -115,7 +115,7 @@ static void condition_of(uint32_t process, char verb, char letter)
 static void life_of(uint32_t process, char verb, uint32_t other)
 {
     dasim_call call = {process, -1, other, 0, 0};
-    client_body body = {(int32_t)process, other};
+    client_body body = {verb == 'J' ? -65536 : (int32_t)process, other};
     if (verb == 'k') {
         ask(DASIM_FORK, call, NULL);
         call.value = 0;
@@ -174,7 +174,7 @@ static void play_word(uint32_t process, char verb, char object)
         access_of(process, verb, object);
     } else if (strchr("cgs", verb)) {
         condition_of(process, verb, object);
-    } else if (strchr("kje", verb)) {
+    } else if (strchr("kjJe", verb)) {
         life_of(process, verb, (uint32_t)(object - '0'));
     } else if (strchr("oiab", verb)) {
         outside(process, verb);

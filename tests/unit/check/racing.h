@@ -11,6 +11,7 @@
  *   0Ef 0Sf 0Uf   locks file f (f, g) exclusively, shared; unlocks it
  *   0df       detaches the file
  *   0kd 0jd   forks process d; has waited for its end
+ *   0Jd       the same in a forged trace: the parent has the number 4,294,901,760
  *   0e.       ends
  *   0o. 0i.   writes to another channel; has read from it
  *   0a. 0b.   the node sends a request to another service; receives an indication

@@ -91,6 +91,12 @@ Test (transactions, one_after_the_other_they_are_strictly_serializable) {
     judge_all("0:r1a15r1 0=.5.", 3, NULL);
 }
 
+Test (transactions, an_answer_has_nothing_but_the_results) {
+    judge_all("0:r1 0=..", 0,
+              "the answer to the transaction of node 0 at 1 ns has 1 number more than the results "
+              "of its reads");
+}
+
 Test (transactions, an_answer_has_a_result_for_each_read) {
     judge_all("0:r1r2 0=.", 0,
               "the transaction of node 0 at 1 ns reads list 2 but its answer has no result for "

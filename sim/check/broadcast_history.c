@@ -1,0 +1,158 @@
+#include "check/broadcast_history.h"
+
+#include <string.h>
+
+static const char *const requests[] = {"BROADCAST", "APPEND", NULL};
+static const char *const indications[] = {"DELIVER", "APPLIED", NULL};
+const operation_names of_broadcasts = {requests, indications, .is_per_node = true};
+
+void broadcasts_start(void *state, const world *w)
+{
+    broadcasts *self = state;
+    uint32_t nodes = world_nodes(w);
+    operations_find(world_config_of(w), &of_broadcasts, &self->reader);
+    self->nodes = nodes;
+    map_init(&self->known, sizeof(uint64_t));
+    map_init(&self->repetitions, sizeof(uint64_t));
+    map_init(&self->by_number, sizeof(uint64_t));
+    map_init(&self->deliveries, sizeof(delivery));
+    self->messages = g_array_new(FALSE, FALSE, sizeof(message));
+    self->needs = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    self->delivered = g_new(GArray *, nodes);
+    for (uint32_t node = 0; node < nodes; node++) {
+        self->delivered[node] = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    }
+    self->sent = g_new0(uint32_t, nodes);
+    self->incarnation = g_new0(uint32_t, nodes);
+    self->up = g_new0(bool, nodes);
+    self->counts = g_new0(uint32_t, (gsize)nodes * nodes);
+    self->latest = g_new0(uint32_t, (gsize)nodes * nodes);
+    self->previous = g_new0(uint32_t, (gsize)nodes * nodes);
+}
+
+void broadcasts_clear(void *state)
+{
+    broadcasts *self = state;
+    value_texts_clear(&self->texts);
+    map_clear(&self->known);
+    map_clear(&self->repetitions);
+    map_clear(&self->by_number);
+    map_clear(&self->deliveries);
+    g_array_free(self->messages, TRUE);
+    g_array_free(self->needs, TRUE);
+    for (uint32_t node = 0; node < self->nodes; node++) {
+        g_array_free(self->delivered[node], TRUE);
+    }
+    g_free(self->delivered);
+    g_free(self->sent);
+    g_free(self->incarnation);
+    g_free(self->up);
+    g_free(self->counts);
+    g_free(self->latest);
+    g_free(self->previous);
+}
+
+/* Returns its index. */
+static uint32_t add_message(broadcasts *self, const record *r, int64_t value, uint32_t first)
+{
+    message m = {.value = value,
+                 .at = r->at,
+                 .record = r->number,
+                 .first = first,
+                 .sender = NOBODY};
+    g_array_append_val(self->messages, m);
+    g_array_append_vals(self->needs, &self->counts[(gsize)r->node * self->nodes], self->nodes);
+    return self->messages->len - 1;
+}
+
+/* The index of the first message with this value; adds it if it is new. */
+static uint32_t find_message(broadcasts *self, const record *r, int64_t value)
+{
+    uint64_t *index = map_at(&self->known, operation_key(value));
+    if (*index == 0) {
+        *index = add_message(self, r, value, self->messages->len) + 1;
+    }
+    return (uint32_t)(*index - 1);
+}
+
+static void on_broadcast(broadcasts *self, const record *r, int64_t value)
+{
+    uint32_t first = find_message(self, r, value), index = first;
+    message *m = &g_array_index(self->messages, message, first);
+    uint64_t times = ++m->times;
+    if (times > 1) {
+        m->is_shared |= m->sender != r->node;
+        index = add_message(self, r, value, first);
+        *index_at(&self->repetitions, first, times) = index;
+        m = &g_array_index(self->messages, message, index);
+    }
+    m->sender = r->node;
+    m->incarnation = self->incarnation[r->node];
+    m->number = ++self->sent[r->node];
+    *index_at(&self->by_number, m->sender, m->number) = index;
+    g_array_index(self->needs, uint32_t, (gsize)index * self->nodes + r->node) = m->number - 1;
+}
+
+void broadcasts_add_place(broadcasts *self, uint32_t index, uint32_t node)
+{
+    g_array_append_val(self->delivered[node], index);
+    delivery_of(self, index, node)->place = self->delivered[node]->len;
+}
+
+static void on_crash(broadcasts *self, uint32_t node)
+{
+    for (uint32_t number = self->sent[node]; number > 0; number--) {
+        message *m = sent_by(self, node, number);
+        if (m->incarnation != self->incarnation[node]) {
+            break;
+        }
+        m->is_abandoned = !message_at(self, m->first)->is_delivered;
+    }
+    memset(&self->previous[(gsize)node * self->nodes], 0, self->nodes * sizeof(uint32_t));
+}
+
+bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)
+{
+    if (r->kind == RECORD_CRASH) {
+        on_crash(self, r->node);
+    }
+    if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
+        self->up[r->node] = r->kind == RECORD_BOOT;
+        self->incarnation[r->node] += r->kind == RECORD_BOOT;
+        return false;
+    }
+    operation_step s = operations_read(&self->reader, r, &self->texts);
+    if (s.direction == DIRECTION_REQUEST) {
+        on_broadcast(self, r, s.value);
+    }
+    if (s.direction != DIRECTION_INDICATION) {
+        return false;
+    }
+    *index = find_message(self, r, s.value);
+    g_array_index(self->messages, message, *index).is_delivered = true;
+    delivery *d = delivery_of(self, *index, r->node);
+    if (d->incarnation != self->incarnation[r->node]) {
+        d->incarnation = self->incarnation[r->node];
+        d->times = 0;
+    }
+    d->times++;
+    d->total++;
+    if (d->place == 0) {
+        broadcasts_add_place(self, *index, r->node);
+    }
+    return true;
+}
+
+char *delivery_sentence(const broadcasts *self, const record *r, uint32_t index, const char *format,
+                        ...)
+{
+    GString *text = g_string_new(NULL);
+    va_list more;
+    g_string_printf(text, "node %" PRIu32 " has %s %s at %s, ", r->node,
+                    self->reader.indication->name, text_of(self, message_at(self, index)).text,
+                    duration_format(r->at).text);
+    va_start(more, format);
+    g_string_append_vprintf(text, format, more);
+    va_end(more);
+    return g_string_free(text, FALSE);
+}

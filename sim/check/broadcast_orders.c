@@ -1,0 +1,217 @@
+/* Broadcasts: in which order do the nodes deliver the messages? */
+#include "check/broadcast_history.h"
+
+/* The node has just delivered this value for the n-th time. Returns n; 0 if this delivery has no
+ * order, because it is a duplicate or may repeat one from before a crash. */
+static uint64_t count_for_order(broadcasts *self, uint32_t index, uint32_t node)
+{
+    const delivery *d = delivery_of(self, index, node);
+    bool counts = d->total == d->times && d->times <= MAX(message_at(self, index)->times, 1);
+    return counts ? d->times : 0;
+}
+
+/* The first of the first `count` messages of this sender whose value the node has not delivered.
+ * Messages that the sender has abandoned before this incarnation are not missing. */
+static const message *find_missing_of(broadcasts *self, uint32_t node, uint32_t sender,
+                                      uint32_t count, uint32_t incarnation)
+{
+    uint32_t *known = &self->counts[(gsize)node * self->nodes + sender];
+    for (uint32_t number = *known + 1; number <= count; number++) {
+        const message *m = sent_by(self, sender, number);
+        if (m->is_abandoned && m->incarnation < incarnation) {
+            continue;
+        }
+        if (delivery_of(self, m->first, node)->place == 0) {
+            return m;
+        }
+        *known += message_at(self, m->first)->is_shared && number == *known + 1;
+    }
+    return NULL;
+}
+
+/* A message that the node needs before this one, and has not delivered; NULL: there is none. */
+static const message *find_missing(broadcasts *self, uint32_t node, uint32_t index, bool causal)
+{
+    const uint32_t *needs = &g_array_index(self->needs, uint32_t, (gsize)index * self->nodes);
+    const message *delivered = message_at(self, index), *oldest = NULL;
+    for (uint32_t sender = 0; sender < self->nodes; sender++) {
+        if (needs[sender] > 0 && (causal || sender == delivered->sender)) {
+            const message *latest =
+                sender == delivered->sender ? delivered : sent_by(self, sender, needs[sender]);
+            const message *m =
+                find_missing_of(self, node, sender, needs[sender], latest->incarnation);
+            oldest = m && (oldest == NULL || m < oldest) ? m : oldest;
+        }
+    }
+    return oldest;
+}
+
+/* Several nodes have broadcast this value. Can the node deliver one of these messages now? */
+static bool fits_any(broadcasts *self, uint32_t node, uint32_t first, bool causal)
+{
+    for (uint64_t n = 1; n <= message_at(self, first)->times; n++) {
+        uint32_t index = nth_broadcast(self, first, n);
+        if (find_missing(self, node, index, causal) == NULL) {
+            const message *m = message_at(self, index);
+            find_missing_of(self, node, m->sender, m->number, m->incarnation); /* counts it */
+            return true;
+        }
+    }
+    return false;
+}
+
+/* One node has broadcast this value, and a node delivers it for the n-th time. Replaces *index by
+ * that of the first broadcast which no later message has overtaken; false if there is none. */
+static bool find_not_overtaken(broadcasts *self, const uint32_t *counts, uint64_t n,
+                               uint32_t *index)
+{
+    for (const uint32_t first = *index; n <= message_at(self, first)->times; n++) {
+        *index = nth_broadcast(self, first, n);
+        const message *m = message_at(self, *index);
+        if (m->number > counts[m->sender]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The node has just delivered this message. Had it delivered the previous one of this `sender`
+ * after it, before a crash? Only for values that were broadcast once. */
+static bool reverses_order(broadcasts *self, const record *r, uint32_t index, uint32_t sender,
+                           finding *v)
+{
+    if (message_at(self, index)->times > 1 || delivery_of(self, index, r->node)->times > 1) {
+        return false;
+    }
+    uint32_t *slot = &self->previous[(gsize)r->node * self->nodes + sender], previous = *slot;
+    uint32_t place = delivery_of(self, index, r->node)->place;
+    *slot = index + 1;
+    if (previous == 0 || delivery_of(self, previous - 1, r->node)->place < place) {
+        return false;
+    }
+    v->reason = delivery_sentence(self, r, index, "after %s, but before its crash it had it first",
+                                  text_of(self, message_at(self, previous - 1)).text);
+    return true;
+}
+
+/* Until the first violation, each node delivers the messages of a sender in their order, so counts
+ * are enough: they are vector clocks. */
+static bool step_order(broadcasts *self, const record *r, bool causal, finding *v)
+{
+    uint32_t index;
+    if (!broadcasts_take(self, r, &index) || message_at(self, index)->sender == NOBODY) {
+        return false;
+    }
+    if (reverses_order(self, r, index, message_at(self, index)->sender, v)) {
+        return true;
+    }
+    uint32_t *counts = &self->counts[(gsize)r->node * self->nodes];
+    uint64_t n = count_for_order(self, index, r->node);
+    bool is_shared = message_at(self, index)->is_shared;
+    if (n == 0 || (is_shared && (n > 1 || fits_any(self, r->node, index, causal)))) {
+        return false;
+    }
+    if (n > 1 && !find_not_overtaken(self, counts, n, &index)) {
+        v->reason = delivery_sentence(self, r, index,
+                                      "after a message that was sent after this repetition");
+        return true;
+    }
+    const message *m = message_at(self, index),
+                  *missing = find_missing(self, r->node, index, causal);
+    if (missing) {
+        v->reason =
+            delivery_sentence(self, r, index, "before %s, which node %" PRIu32 " %s before it",
+                              text_of(self, missing).text, m->sender,
+                              causal ? "has sent or delivered" : "has sent");
+        return true;
+    }
+    const uint32_t *needs = &g_array_index(self->needs, uint32_t, (gsize)index * self->nodes);
+    for (uint32_t sender = 0; causal && sender < self->nodes; sender++) {
+        counts[sender] = MAX(counts[sender], needs[sender]);
+    }
+    counts[m->sender] = MAX(counts[m->sender], m->number);
+    return false;
+}
+
+static bool step_fifo(void *state, const world *w, const record *r, finding *v)
+{
+    (void)w;
+    return step_order(state, r, false, v);
+}
+
+static bool step_causal(void *state, const world *w, const record *r, finding *v)
+{
+    (void)w;
+    return step_order(state, r, true, v);
+}
+
+/* Node a delivers a message now. If node b has delivered it before another one that a already has,
+ * their orders differ. */
+static bool step_total(void *state, const world *w, const record *r, finding *v)
+{
+    (void)w;
+    broadcasts *self = state;
+    uint32_t index, a = r->node;
+    if (!broadcasts_take(self, r, &index)) {
+        return false;
+    }
+    if (reverses_order(self, r, index, 0, v)) { /* all senders count as one */
+        return true;
+    }
+    uint64_t n = count_for_order(self, index, a);
+    if (n == 0) {
+        return false;
+    }
+    if (n > 1) {
+        index = nth_broadcast(self, index, n);
+        broadcasts_add_place(self, index, a);
+    }
+    for (uint32_t b = 0; b < self->nodes; b++) {
+        uint32_t place = b == a ? 0 : delivery_of(self, index, b)->place;
+        uint32_t *latest = &self->latest[(gsize)a * self->nodes + b];
+        if (place == 0) {
+            continue;
+        }
+        if (place < *latest) {
+            uint32_t other = g_array_index(self->delivered[b], uint32_t, *latest - 1);
+            v->reason = delivery_sentence(self, r, index,
+                                          "after %s, but node %" PRIu32 " in the other order",
+                                          text_of(self, message_at(self, other)).text, b);
+            return true;
+        }
+        *latest = place;
+        self->latest[(gsize)b * self->nodes + a] = delivery_of(self, index, a)->place;
+    }
+    return false;
+}
+
+BROADCAST_RULE(fifo_rule, step_fifo);
+BROADCAST_RULE(causal_rule, step_causal);
+BROADCAST_RULE(total_rule, step_total);
+
+const property fifo_order = {
+    .name = "fifo_order",
+    .statement = "nodes deliver the messages of each sender in the order of sending",
+    .reference = CACHIN "module 3.8",
+    .operations = &of_broadcasts,
+    .rule = &fifo_rule,
+    SAFETY_FUNCTIONS,
+};
+
+const property causal_order = {
+    .name = "causal_order",
+    .statement = "a node delivers a message after all that its sender had sent or delivered",
+    .reference = CACHIN "module 3.9",
+    .operations = &of_broadcasts,
+    .rule = &causal_rule,
+    SAFETY_FUNCTIONS,
+};
+
+const property total_order = {
+    .name = "total_order",
+    .statement = "no two nodes deliver two messages in different orders",
+    .reference = CACHIN "module 6.1",
+    .operations = &of_broadcasts,
+    .rule = &total_rule,
+    SAFETY_FUNCTIONS,
+};

@@ -1,0 +1,80 @@
+/* Generic properties with values that are lists or have names, and registers with keys. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+/* `reason`: a part of it; NULL: the property holds. Frees the text. */
+static void expect(char *text, const char *name, const char *reason)
+{
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, name)->finding;
+    cr_expect_eq(f->verdict, reason ? VERDICT_VIOLATED : VERDICT_HOLDS, "%s", text);
+    cr_expect(reason == NULL || (f->reason && strstr(f->reason, reason)), "%s", f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+/* Both nodes get APPEND with `proposed`, and answer APPLIED with `decided`. */
+static void judge_log(const char *name, const char *const types[2], const char *proposed,
+                      const char *decided, const char *reason)
+{
+    expect(g_strdup_printf(
+               "local a = algorithm { name = 'a', provides = 'log', promises = { '%s' }, "
+               "requests = { APPEND = { value = %s } }, indications = { APPLIED = { v = %s } }, "
+               "on_request = { APPEND = function(me) me:indicate('APPLIED', { v = %s }) end } }\n"
+               "local function append(node) return request(node, 'APPEND', { value = %s }) end\n"
+               "return scenario { nodes = 2, run = a {}, duration = '1s', "
+               "faults = { at('1ms', append(0), append(1)) } }",
+               name, types[0], types[1], decided, proposed),
+           name, reason);
+}
+
+Test (operation_values, lists_are_compared_with_all_their_entries) {
+    const char *const lists[] = {"list(2, 0)", "list(3, 0)"};
+    judge_log("agreement", lists, "{ 1 }", "{ 1, 2 }", NULL);
+    judge_log("agreement", lists, "{ 1 }", "{ 1, me.id }", "node 1 has APPLIED [1 1]");
+    judge_log("validity", lists, "{ 1, 2 }", "{ 1, 2 }", NULL);
+    judge_log("validity", lists, "{ 1 }", "{ 1, 0 }", "requested APPEND [1 0] before");
+    judge_log("no_creation", lists, "{ 1, 2 }", "{ 1, 3 }", "has APPLIED [1 3]");
+    judge_log("reliable_delivery", lists, "{ 1, node }", "{ 1, me.id }", "never delivered [1 0]");
+}
+
+Test (operation_values, a_value_can_have_records_or_an_entry_for_each_node) {
+    const char *const records[] = {"list(2, { a = 0, b = 0 })", "list(2, { a = 0, b = 0 })"};
+    const char *const rows[] = {"0", "per_node(0)"};
+    judge_log("validity", records, "{ { a = 1, b = 2 } }", "{ { a = 1, b = 2 } }", NULL);
+    judge_log("agreement", records, "{}", "{ { a = 1, b = me.id } }", "v_a=[1] v_b=[1]");
+    judge_log("agreement", rows, "0", "{ [0] = 7, [1] = me.id }", "APPLIED [7 1]");
+}
+
+Test (operation_values, names_are_compared_and_shown_instead_of_their_numbers) {
+    const char *const names[] = {"one_of('a', 'b')", "one_of('b', 'a')"};
+    const char *const nodes[] = {"nobody", "nobody"};
+    judge_log("validity", names, "'a'", "'a'", NULL);
+    judge_log("validity", names, "'a'", "'b'", "has APPLIED b");
+    judge_log("validity", nodes, "0", "nobody", "has APPLIED nobody");
+}
+
+/* A map with two keys. A WRITE stores its value at `index`. */
+static void judge_map(const char *index, const char *reason)
+{
+    expect(g_strdup_printf(
+               "local a = algorithm { name = 'a', provides = 'map', state = { v = per_node(0) }, "
+               "promises = { 'atomic_register' }, "
+               "requests = { READ = { key = 0 }, WRITE = { key = 0, value = 0 } }, "
+               "indications = { READ_OK = { value = 0 }, WRITE_OK = {} }, on_request = { "
+               "READ = function(me, m) me:indicate('READ_OK', { value = me.v[m.key] }) end, "
+               "WRITE = function(me, m) me.v[%s] = m.value me:indicate('WRITE_OK') end } }\n"
+               "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { "
+               "at('1ms', request(0, 'WRITE', { key = 1, value = 5 })), "
+               "at('2ms', request(0, 'READ', { key = 0 })), "
+               "at('3ms', request(0, 'READ', { key = 1 })) } }",
+               index),
+           "atomic_register", reason);
+}
+
+Test (operation_values, each_key_is_a_register) {
+    judge_map("m.key", NULL);
+    judge_map("0", "node 0 reads 5 for key 0");
+}
