@@ -9,6 +9,8 @@
 #include <string.h>
 
 enum opcode {
+    OP_LOADK = 3,
+    OP_GETUPVAL = 9,
     OP_SETUPVAL = 10,
     OP_GETTABUP = 11,
     OP_GETFIELD = 14,
@@ -40,6 +42,8 @@ typedef struct input {
     const unsigned char *at, *end;
     void (*report)(void *context, const fact *f);
     void *context;
+    bool
+        only_marks; /* nothing is reported: the functions only mark the variables that they assign */
 } input;
 
 typedef struct text {
@@ -61,6 +65,8 @@ typedef struct body {
     const int *lines; /* of the instructions */
     const text *constants;
     const local *locals;
+    const struct variable *variables;
+    bool is_assigned[256]; /* by register: a function within this one assigns a variable there */
 } body;
 
 /* The variables of an enclosing function that a function uses: `outer` is the number of the
@@ -68,6 +74,9 @@ typedef struct body {
 typedef struct variable {
     int outer;
     bool is_environment;
+    body *owner;    /* the function to which it is local; NULL: not known */
+    uint32_t value; /* its register there, ... */
+    size_t at;      /* ... at this instruction */
 } variable;
 
 static const unsigned char *take(input *in, size_t size)
@@ -268,6 +277,61 @@ static text origin_of(const body *b, size_t n, uint32_t value)
                                                                       : (text){.size = 0};
 }
 
+static bool writes(uint32_t i, uint32_t value)
+{
+    uint32_t operation = i & 0x7F;
+    bool only_reads = (operation >= OP_JMP && operation <= OP_TEST) ||
+                      (operation >= OP_MMBIN && operation <= OP_MMBINK) ||
+                      operation == OP_SETUPVAL || operation == OP_SETTABUP ||
+                      operation == OP_EXTRAARG;
+    return (i >> 7 & 0xFF) == value && !only_reads;
+}
+
+/* The last instruction before `end` that writes this register; `end` if there is none. */
+static size_t last_write(const body *b, size_t end, uint32_t value)
+{
+    size_t n = end;
+    while (n > 0 && !writes(instruction(b, n - 1), value)) {
+        n--;
+    }
+    return n > 0 ? n - 1 : end;
+}
+
+/* The name of the parameter, if the register is a variable that always has the result of
+ * param("name", ...). */
+static text param_in(const body *b, size_t n, uint32_t value)
+{
+    const text none = {.size = 0};
+    const local *held = find_local(b, value, n);
+    if (held == NULL || b->is_assigned[value]) {
+        return none;
+    }
+    size_t call = last_write(b, held->first, value), load = last_write(b, call, value);
+    if (load >= call || call >= held->first) {
+        return none;
+    }
+    uint32_t function = instruction(b, load), name = instruction(b, load + 1);
+    bool is = (instruction(b, call) & 0x7F) == OP_CALL && (function & 0x7F) == OP_GETTABUP &&
+              function >> 24 < b->constant_count && b->constants[function >> 24].size == 5 &&
+              memcmp(b->constants[function >> 24].bytes, "param", 5) == 0 &&
+              (name & 0x7F) == OP_LOADK && name >> 15 < b->constant_count &&
+              (load == 0 || jump_target(b, load - 1) <= call) && /* `x and 0 or param()` */
+              last_write(b, held->end, value) == call;
+    return is ? b->constants[name >> 15] : none;
+}
+
+/* The same for the register at instruction n, which can be a copy of an outer variable. */
+static text param_of(const body *b, size_t n, uint32_t value)
+{
+    uint32_t before = n > 0 ? instruction(b, n - 1) : 0;
+    if ((before & 0x7FFF) != (value << 7 | OP_GETUPVAL) || find_local(b, value, n)) {
+        return param_in(b, n, value);
+    }
+    const variable *outer = &b->variables[before >> 16 & 0xFF];
+    bool is_certain = outer->owner && (n < 2 || jump_target(b, n - 2) != n);
+    return is_certain ? param_in(outer->owner, outer->at, outer->value) : (text){.size = 0};
+}
+
 /* Instruction number n uses the value in `value` as a condition or compares it. It counts if the
  * instruction before it has put a field there, or if the value is the result of a call. */
 static void read_comparison(const input *in, const body *b, size_t n, uint32_t value, compared with,
@@ -280,8 +344,10 @@ static void read_comparison(const input *in, const body *b, size_t n, uint32_t v
         report_name(in, f, b->constants[before >> 24], other,
                     local_in(b, before >> 16 & 0xFF, n - 1));
     } else if (with == COMPARED_NUMBER || with == COMPARED_TEXT) {
-        const fact f = {.kind = FACT_COMPARES_RESULT, .line = b->lines[n], .with = with};
+        fact f = {.kind = FACT_COMPARES_RESULT, .line = b->lines[n], .with = with};
         report_name(in, f, origin_of(b, n, value), other, (text){.size = 0});
+        f.kind = FACT_COMPARES_PARAM;
+        report_name(in, f, param_of(b, n, value), other, (text){.size = 0});
     }
 }
 
@@ -353,7 +419,33 @@ static void read_code(const input *in, const body *code, const variable *variabl
     }
 }
 
-static void read_function(input *in, const variable *enclosing, bool is_outermost)
+static void mark_assigned(const body *b)
+{
+    for (size_t n = 0; n < b->count; n++) {
+        uint32_t i = instruction(b, n);
+        const variable *outer = (i & 0x7F) == OP_SETUPVAL ? &b->variables[i >> 16 & 0xFF] : NULL;
+        if (outer && outer->owner) {
+            outer->owner->is_assigned[outer->value] = true;
+        }
+    }
+}
+
+static void read_function(input *in, const variable *enclosing, body *parent, size_t at);
+
+/* The functions within `b`. They are in the order of the instructions that make them. */
+static void read_functions(input *in, body *b)
+{
+    size_t at = 0;
+    for (size_t functions = take_size(in); functions > 0; functions--, at++) {
+        while (at < b->count && (instruction(b, at) & 0x7F) != OP_CLOSURE) {
+            at++;
+        }
+        read_function(in, b->variables, b, at);
+    }
+}
+
+/* `parent`: the function that makes this one at instruction `at`; NULL for the outermost one. */
+static void read_function(input *in, const variable *enclosing, body *parent, size_t at)
 {
     int top = lua_gettop(in->L);
     luaL_checkstack(in->L, 8, "nested functions");
@@ -369,19 +461,29 @@ static void read_function(input *in, const variable *enclosing, bool is_outermos
     variable *variables = lua_newuserdatauv(in->L, (variable_count + 1) * sizeof *variables, 0);
     for (size_t i = 0; i < variable_count; i++) {
         bool is_local = described[3 * i]; /* of the enclosing function */
-        variables[i] = is_outermost ? enclosing[i]
-                       : is_local   ? (variable){.outer = -1}
-                                    : enclosing[described[3 * i + 1]];
+        uint32_t index = described[3 * i + 1];
+        variables[i] = parent == NULL ? enclosing[i]
+                       : is_local
+                           ? (variable){.outer = -1, .owner = parent, .value = index, .at = at}
+                           : enclosing[index];
     }
-    for (size_t functions = take_size(in); functions > 0; functions--) {
-        read_function(in, variables, false);
-    }
+    b.variables = variables;
+    /* The inner functions need the names of the local variables, which come after them. */
+    input inner = *in;
+    in->only_marks = true;
+    read_functions(in, &b);
+    in->only_marks = inner.only_marks;
     b.lines = take_lines(in, b.count, first_line);
     b.locals = take_locals(in, &b.local_count);
     for (size_t names = take_size(in); names > 0; names--) {
         take_string(in);
     }
-    read_code(in, &b, variables);
+    if (in->only_marks) {
+        mark_assigned(&b);
+    } else {
+        read_functions(&inner, &b);
+        read_code(in, &b, variables);
+    }
     lua_settop(in->L, top);
 }
 
@@ -421,6 +523,6 @@ void bytecode_read(lua_State *L, void (*report)(void *context, const fact *f), v
     if (memcmp(header, LUA_SIGNATURE "\x54", 5) != 0) {
         luaL_error(L, "this version of Lua has another bytecode");
     }
-    read_function(&in, variables, true);
+    read_function(&in, variables, NULL, 0);
     lua_settop(L, function);
 }

@@ -15,6 +15,7 @@ typedef enum fact_kind {
     FACT_COMPARES, /* compares a field called `name` with a constant, or uses it as a condition */
     FACT_COMPARES_RESULT, /* the same for the result of `name`, a global function or a method that
                            * is called without arguments */
+    FACT_COMPARES_PARAM,  /* the same for a variable whose only value is that of param(`name`) */
     FACT_CALLS_METHOD,    /* calls the method `name` of `object` */
     FACT_DISCARDS         /* calls the global function `name`, and does not use its result */
 } fact_kind;

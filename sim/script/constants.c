@@ -187,7 +187,8 @@ static void on_fact(void *context, const fact *f)
         }
         return;
     }
-    if (f->kind == FACT_DISCARDS || f->kind == FACT_COMPARES_RESULT) {
+    if (f->kind == FACT_DISCARDS || f->kind == FACT_COMPARES_RESULT ||
+        f->kind == FACT_COMPARES_PARAM) {
         return;
     }
     if (f->kind == FACT_CALLS_METHOD) {

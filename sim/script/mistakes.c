@@ -4,6 +4,7 @@
  *   crash(3)                alone it does nothing: the result of the function is an action
  *   if e.at == "21ms" then  a time is never equal to a text, or to a number
  *   if p:now() == 0 then    the same
+ *   if delay == 0 then      the same, after local delay = param("delay", "5ms")
  *   { a = 1, a = 2 }        the first value is lost
  */
 #include "script/bytecode.h"
@@ -56,6 +57,29 @@ static void check_time_comparison(lua_State *L, const fact *f)
     }
 }
 
+static void check_param_comparison(lua_State *L, const fact *f)
+{
+    const GArray *params = script_of(L)->out->params;
+    for (guint i = 0; i < params->len; i++) {
+        const scenario_param *p = &g_array_index(params, scenario_param, i);
+        if (!p->has_unit || strcmp(p->name, f->name) != 0) {
+            continue;
+        }
+        if (p->is_string && f->with == COMPARED_NUMBER) {
+            fail_at(L, f->line,
+                    "parameter %s is a string with a unit, so it is never equal to a number; write "
+                    "its default and the other value as products, for example 5 * ms and 0 * ms",
+                    p->name);
+        }
+        if (!p->is_string) {
+            fail_at(L, f->line,
+                    "parameter %s has a unit, so it is never equal to a %s; write a number and a "
+                    "unit, for example 0 * ms",
+                    p->name, f->with == COMPARED_NUMBER ? "number" : "text");
+        }
+    }
+}
+
 static void on_fact(void *context, const fact *f)
 {
     lua_State *L = context;
@@ -70,6 +94,9 @@ static void on_fact(void *context, const fact *f)
             L, f->line,
             "%s() alone does nothing, because its result is a fault; put it into faults = { ... }",
             f->name);
+    }
+    if (f->kind == FACT_COMPARES_PARAM) {
+        check_param_comparison(L, f);
     }
     if (is_time(&script_of(L)->text, f)) {
         check_time_comparison(L, f);

@@ -168,7 +168,7 @@ static bool is_known(lua_State *L, const char *name)
 }
 
 /* The value of the parameter in this run is on top of the stack. */
-static void add_param(lua_State *L, const char *name, bool is_set)
+static void add_param(lua_State *L, const char *name, bool is_set, kind wanted)
 {
     scenario *out = script_of(L)->out;
     if (is_known(L, name)) {
@@ -184,6 +184,8 @@ static void add_param(lua_State *L, const char *name, bool is_set)
         .fallback = text_of(L, 2),
         .help = lua_type(L, 3) == LUA_TSTRING ? g_strdup(lua_tostring(L, 3)) : g_strdup(""),
         .is_set = is_set,
+        .has_unit = wanted == KIND_QUANTITY,
+        .is_string = lua_type(L, -1) == LUA_TSTRING,
         .line = line_of_caller(L),
     };
     g_array_append_val(out->params, param);
@@ -209,7 +211,7 @@ static int make_param(lua_State *L)
         fail_at(L, line_of_caller(L), "--set %s=%s: the value must be %s", name,
                 quote(setting, strlen(setting), found), expected_words(wanted, d));
     }
-    add_param(L, name, setting != NULL);
+    add_param(L, name, setting != NULL, wanted);
     return 1;
 }
 

@@ -65,7 +65,11 @@ static int ask_function(lua_State *L)
     char found[128];
     lua_rawgeti(L, LUA_REGISTRYINDEX, of->function);
     run_push(L);
-    lua_call(L, 1, 2);
+    if (of->has_at) {
+        shared_data_call(L, 2, of->line);
+    } else {
+        lua_call(L, 1, 2); /* at the end of the run, when a change has no effect on it */
+    }
     if (of->is_measure) {
         measured_take(L, -2, of->head.name, of->line, &a->value);
         return 0;

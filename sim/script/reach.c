@@ -168,7 +168,7 @@ static int ask_function(lua_State *L)
     script_case *of = lua_touserdata(L, 1);
     lua_rawgeti(L, LUA_REGISTRYINDEX, of->function);
     run_push(L);
-    lua_call(L, 1, 1);
+    shared_data_call(L, 1, of->line);
     if (!lua_isnil(L, -1) && !lua_isboolean(L, -1)) {
         char found[128];
         fail_at(L, of->line, "the case \"%s\" of reach returned %s, but must return true or false",

@@ -3,8 +3,8 @@
  * them, so the run must not depend on them: they must not assign a variable that a process or a
  * function for on() or call() uses. constants.c has the rule for algorithms.
  *
- * Assignments are found in the bytecode before the run starts. Changes to the content of a table
- * are not found.
+ * Assignments are found in the bytecode before the run starts. shared_data.c finds changes to the
+ * content of a table during the run.
  */
 #include "script/bytecode.h"
 #include "script/script.h"
@@ -112,25 +112,57 @@ static void search_watchers(search *s, const scenario *of)
     }
 }
 
-static void search_users(search *s, const script *of)
+/* `acting`: see list_acting(). */
+static void search_users(search *s, const script *of, const int *acting)
 {
-    s->user = "a process";
+    size_t first_on = of->out->process_count, first_call = first_on + of->record_callbacks->len;
+    for (size_t i = 0; i < first_call + of->functions->len; i++) {
+        s->user = i < first_on     ? "a process"
+                  : i < first_call ? "a function for on()"
+                                   : "a function for call()";
+        visit_reference(s, acting[i]);
+    }
+}
+
+/* The functions that are called before the end of the run. */
+static const int *list_watching(lua_State *L, const scenario *of)
+{
+    int *all = script_allocate(L, (of->properties->len + of->cases->len) * sizeof *all),
+        *next = all;
+    for (guint i = 0; of->properties->pdata[i]; i++) {
+        if (scenario_has_moments(of->properties->pdata[i])) {
+            *next++ = property_function(of->properties->pdata[i]);
+        }
+    }
+    for (guint i = 0; i < of->cases->len; i++) {
+        *next++ = case_function(of->cases->pdata[i]);
+    }
+    *next = LUA_NOREF;
+    return all;
+}
+
+/* Those of processes, then those for on(), then those for call(). */
+static const int *list_acting(lua_State *L, const script *of)
+{
+    size_t count = (size_t)of->out->process_count + of->record_callbacks->len + of->functions->len;
+    int *all = script_allocate(L, (count + 1) * sizeof *all), *next = all;
     for (uint32_t i = 0; i < of->out->process_count; i++) {
-        visit_reference(s, of->processes[i]->function);
+        *next++ = of->processes[i]->function;
     }
-    s->user = "a function for on()";
     for (guint i = 0; i < of->record_callbacks->len; i++) {
-        visit_reference(s, g_array_index(of->record_callbacks, record_callback, i).function);
+        *next++ = g_array_index(of->record_callbacks, record_callback, i).function;
     }
-    s->user = "a function for call()";
     for (guint i = 0; i < of->functions->len; i++) {
-        visit_reference(s, g_array_index(of->functions, planned_call, i).function);
+        *next++ = g_array_index(of->functions, planned_call, i).function;
     }
+    *next = LUA_NOREF;
+    return all;
 }
 
 int check_read_only(lua_State *L)
 {
     const script *of = script_of(L);
+    const int *acting = list_acting(L, of);
     lua_settop(L, 0);
     lua_newtable(L);
     lua_newtable(L);
@@ -139,7 +171,8 @@ int check_read_only(lua_State *L)
     if (s.has_assignment) {
         lua_newtable(L); /* both kinds of functions can call the same function */
         lua_replace(L, s.seen);
-        search_users(&s, of);
+        search_users(&s, of, acting);
     }
+    shared_data_find(L, list_watching(L, of->out), acting);
     return 0;
 }

@@ -217,6 +217,18 @@ static bool state_get(lua_State *L, script *s, uint32_t node, uint32_t component
     return false;
 }
 
+static void refuse_field_up(lua_State *L, const dasim_algorithm *a, const dasim_field *fields)
+{
+    for (; fields && fields->name; fields++) {
+        if (strcmp(fields->name, "up") == 0) {
+            fail_at(L, line_of_caller(L),
+                    "`up` is ambiguous: every node has it, and %s also declares a field with this "
+                    "name; choose another name for the field",
+                    a->name);
+        }
+    }
+}
+
 /* A field of the highest component that has it. Without its stable storage, the state of a node
  * that is down is nil. */
 static int node_get(lua_State *L, uint32_t node)
@@ -225,6 +237,11 @@ static int node_get(lua_State *L, uint32_t node)
     const world_config *config = world_config_of(s->world);
     const char *names[NAMES_MAX + 1] = {"up"};
     if (lua_type(L, 2) == LUA_TSTRING && strcmp(lua_tostring(L, 2), "up") == 0) {
+        for (uint32_t i = 0; i < config->stack_size; i++) {
+            const dasim_algorithm *a = config->stack[i].algorithm;
+            refuse_field_up(L, a, a->state);
+            refuse_field_up(L, a, a->stable);
+        }
         case_reads_node(s, node);
         searched_reads_nodes(s);
         lua_pushboolean(L, world_is_up(s->world, node));

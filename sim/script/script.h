@@ -212,7 +212,9 @@ struct script {
     bool is_judging;                        /* such a function runs, or one of `reach` */
     struct script_case *asked;              /* whose function runs; NULL: none */
     bool lacks_states;                      /* it needs states that the trace does not contain */
-    struct searched *searched;              /* NULL: this is no search through all runs */
+    int shared_data;       /* reference in Lua's registry, see shared_data.c; 0: there is none */
+    int64_t shared_credit; /* entries of tables that its checksums may still visit */
+    struct searched *searched; /* NULL: this is no search through all runs */
     const struct shape
         *shapes[STACK_MAX][2][OPERATIONS_MAX]; /* of arguments; see argument_shape() */
     /* While a function or a process of the scenario runs: */
@@ -411,6 +413,12 @@ int case_function(const scenario_case *c); /* reference in Lua's registry */
 
 /* A Lua function: fails if a function that only watches the run can change it (read_only.c). */
 int check_read_only(lua_State *L);
+/* Finds the data that both kinds of functions can reach (shared_data.c). The lists have references
+ * in Lua's registry, and end with LUA_NOREF. */
+void shared_data_find(lua_State *L, const int *watching, const int *acting);
+/* As lua_call() for a watching function with one argument, but fails at `line` if it changes such
+ * data. Other values can stay on the stack below the results. */
+void shared_data_call(lua_State *L, int results, int line);
 
 /* The names of all properties that the scenario can expect; ends with NULL. */
 const char *const *property_names(lua_State *L);

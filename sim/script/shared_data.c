@@ -1,0 +1,310 @@
+/*
+ * The variables and tables that are shared by functions that only watch a run (property() with
+ * `at`, and `reach`) and functions that act on it (processes, on(), call()).
+ *
+ * The bytecode does not show which table an assignment changes. So the shared data is found once,
+ * before the run, and its checksums are compared before and after each call of a watching function.
+ * Most scenarios share nothing, and then this costs nothing.
+ */
+#include "script/bytecode.h"
+#include "script/script.h"
+
+#include "base/rng.h"
+
+#include <lauxlib.h>
+#include <string.h>
+
+/* Entries of tables that the checksums may visit: at first, and more with each call. If the shared
+ * tables are larger, only some calls are checked, so that a run does not take quadratic time. */
+enum { ENTRIES_AT_FIRST = 1 << 22, ENTRIES_PER_CALL = 1000 };
+
+/* The list of shared data has three entries for each part: its name, a holder, and a number. A
+ * positive number is that of an upvalue of the holder. */
+enum { PART_NAME = 1, PART_HOLDER, PART_NUMBER, PART_SIZE = PART_NUMBER };
+enum { IS_GLOBAL = 0, IS_TABLE = -1 };
+
+static bool leads_on(lua_State *L, int index)
+{
+    return lua_istable(L, index) || (lua_isfunction(L, index) && !lua_iscfunction(L, index));
+}
+
+/* ------------------------------------------------------------------------------------- finding */
+
+/* Tables on the Lua stack. `watched`: the key of each variable (name of a global, address of
+ * another) and table that watching functions reach, with the name by which they do. */
+typedef struct search {
+    lua_State *L;
+    int watched, shared, seen, queue; /* queue: a value, then the name of its variable, ... */
+    lua_Integer queued;
+    bool is_acting; /* false: the watching functions are searched */
+} search;
+
+static void append(lua_State *L, int list)
+{
+    lua_rawseti(L, list, (lua_Integer)lua_rawlen(L, list) + 1);
+}
+
+/* Pops a value, which will be visited if it can lead to others. */
+static void enqueue(search *s, const char *name)
+{
+    lua_State *L = s->L;
+    int top = lua_gettop(L);
+    if (leads_on(L, top) && lua_rawgetp(L, s->seen, lua_topointer(L, top)) == LUA_TNIL) {
+        lua_pushboolean(L, true);
+        lua_rawsetp(L, s->seen, lua_topointer(L, top));
+        lua_pushvalue(L, top);
+        lua_rawseti(L, s->queue, ++s->queued);
+        lua_pushstring(L, name);
+        lua_rawseti(L, s->queue, ++s->queued);
+    }
+    lua_settop(L, top - 1);
+}
+
+/* Pops the key of a variable or table that the search has reached. */
+static void meet(const search *s, const char *name, int holder, int number)
+{
+    lua_State *L = s->L;
+    int key = lua_gettop(L);
+    lua_pushvalue(L, key);
+    if (!s->is_acting) {
+        lua_pushstring(L, name);
+        lua_rawset(L, s->watched);
+    } else if (lua_rawget(L, s->watched) != LUA_TNIL) {
+        append(L, s->shared);
+        lua_pushvalue(L, holder);
+        append(L, s->shared);
+        lua_pushinteger(L, number);
+        append(L, s->shared);
+        lua_pushnil(L);
+        lua_rawset(L, s->watched); /* each part only once */
+    }
+    lua_settop(L, key - 1);
+}
+
+static void push_global(lua_State *L, const char *name)
+{
+    lua_pushglobaltable(L);
+    lua_pushstring(L, name);
+    lua_rawget(L, -2);
+    lua_remove(L, -2);
+}
+
+static void on_fact(void *context, const fact *f)
+{
+    search *s = context;
+    static const char *const libraries[] = {"string", "table", "math", NULL};
+    if ((f->kind != FACT_READS_GLOBAL && f->kind != FACT_SETS_GLOBAL) ||
+        g_strv_contains(libraries, f->name)) {
+        return;
+    }
+    push_global(s->L, f->name);
+    if (lua_iscfunction(s->L, -1) || lua_isuserdata(s->L, -1)) { /* such as pairs and ms */
+        lua_pop(s->L, 1);
+        return;
+    }
+    enqueue(s, f->name);
+    lua_pushstring(s->L, f->name);
+    meet(s, f->name, lua_gettop(s->L), IS_GLOBAL);
+}
+
+static void visit_function(search *s, int function)
+{
+    const char *name;
+    bytecode_read(s->L, on_fact, s);
+    for (int i = 1; (name = lua_getupvalue(s->L, function, i)) != NULL; i++) {
+        if (strcmp(name, "_ENV") == 0) {
+            lua_pop(s->L, 1);
+            continue;
+        }
+        enqueue(s, name);
+        lua_pushlightuserdata(s->L, lua_upvalueid(s->L, function, i));
+        meet(s, name, function, i);
+    }
+}
+
+static void visit_table(search *s, int table, const char *name)
+{
+    lua_pushvalue(s->L, table);
+    meet(s, name, table, IS_TABLE);
+    for (lua_pushnil(s->L); lua_next(s->L, table);) {
+        enqueue(s, name);
+    }
+    if (lua_getmetatable(s->L, table)) {
+        enqueue(s, name);
+    }
+}
+
+/* Visits all that the functions with these references can reach. */
+static void visit_all(search *s, const int *references)
+{
+    lua_State *L = s->L;
+    lua_newtable(L);
+    lua_replace(L, s->seen);
+    for (; *references != LUA_NOREF; references++) {
+        lua_rawgeti(L, LUA_REGISTRYINDEX, *references);
+        enqueue(s, "");
+    }
+    while (s->queued > 0) {
+        lua_rawgeti(L, s->queue, s->queued--);
+        const char *name = lua_tostring(L, -1);
+        if (lua_rawgeti(L, s->queue, s->queued--) == LUA_TTABLE) {
+            visit_table(s, lua_gettop(L), name);
+        } else {
+            visit_function(s, lua_gettop(L));
+        }
+        lua_pop(L, 2);
+    }
+}
+
+void shared_data_find(lua_State *L, const int *watching, const int *acting)
+{
+    int top = lua_gettop(L);
+    search s = {L, top + 1, top + 2, top + 3, top + 4};
+    luaL_checkstack(L, 24, "shared data");
+    while (lua_gettop(L) < s.queue) {
+        lua_newtable(L);
+    }
+    visit_all(&s, watching);
+    lua_pushnil(L);
+    if (lua_next(L, s.watched)) {
+        s.is_acting = true;
+        visit_all(&s, acting);
+    }
+    if (lua_rawlen(L, s.shared) > 0) {
+        lua_pushvalue(L, s.shared);
+        script_of(L)->shared_data = luaL_ref(L, LUA_REGISTRYINDEX);
+        script_of(L)->shared_credit = ENTRIES_AT_FIRST;
+    }
+    lua_settop(L, top);
+}
+
+/* ----------------------------------------------------------------------------------- comparing */
+
+static uint64_t mix(uint64_t a, uint64_t b)
+{
+    return rng_mix(a ^ RNG_SECRET_0, RNG_SECRET_1) ^ rng_mix(b ^ RNG_SECRET_2, RNG_SECRET_3);
+}
+
+/* The sums are only compared with each other, so they can depend on addresses. */
+static uint64_t identity(lua_State *L, int index)
+{
+    uint64_t bits = (uintptr_t)lua_topointer(L, index) + (uint64_t)lua_toboolean(L, index);
+    if (lua_isinteger(L, index)) {
+        bits = (uint64_t)lua_tointeger(L, index);
+    } else if (lua_type(L, index) == LUA_TNUMBER) {
+        lua_Number number = lua_tonumber(L, index);
+        memcpy(&bits, &number, sizeof bits);
+    }
+    return mix((uint64_t)lua_type(L, index), bits);
+}
+
+/* The value on top of the stack is the part `key` of the object at this address. It stays there, to
+ * be visited later, if it has parts itself. */
+static uint64_t sum_part(lua_State *L, const void *address, uint64_t key)
+{
+    uint64_t sum = mix(mix((uintptr_t)address, key), mix(identity(L, -1), 0));
+    script_of(L)->shared_credit--;
+    if (!leads_on(L, -1) || !lua_checkstack(L, 4)) {
+        lua_pop(L, 1);
+    }
+    return sum;
+}
+
+/* Of the entries and the metatable of a table, or of the variables of a function. */
+static uint64_t sum_parts(lua_State *L, int object)
+{
+    const void *address = lua_topointer(L, object);
+    const char *name;
+    uint64_t sum = 0;
+    for (int i = 1; (name = lua_getupvalue(L, object, i)) != NULL; i++) {
+        if (strcmp(name, "_ENV") == 0) {
+            lua_pop(L, 1);
+        } else {
+            sum += sum_part(L, address, (uint64_t)i);
+        }
+    }
+    if (!lua_istable(L, object)) {
+        return sum;
+    }
+    for (lua_pushnil(L); lua_next(L, object);) {
+        int key = lua_gettop(L) - 1;
+        sum += sum_part(L, address, identity(L, key));
+        lua_rotate(L, key, -1); /* the key is on top again */
+    }
+    return sum + (lua_getmetatable(L, object) ? sum_part(L, address, 0) : 0);
+}
+
+/* Pops a value. The objects that are still to be visited wait on the stack. */
+static uint64_t take_sum(lua_State *L, GHashTable *seen)
+{
+    uint64_t sum = identity(L, -1);
+    for (int bottom = lua_gettop(L), object = bottom; object >= bottom; object = lua_gettop(L)) {
+        if (leads_on(L, object) && lua_checkstack(L, 4) &&
+            g_hash_table_add(seen, (void *)(uintptr_t)lua_topointer(L, object))) {
+            sum += sum_parts(L, object);
+        }
+        lua_remove(L, object);
+    }
+    return sum;
+}
+
+static void push_part(lua_State *L, int list, lua_Integer first)
+{
+    lua_rawgeti(L, list, first + PART_NAME);
+    lua_rawgeti(L, list, first + PART_NUMBER);
+    const char *name = lua_tostring(L, -2);
+    int number = (int)lua_tointeger(L, -1);
+    lua_pop(L, 2);
+    if (number == IS_GLOBAL) {
+        push_global(L, name);
+        return;
+    }
+    lua_rawgeti(L, list, first + PART_HOLDER);
+    if (number != IS_TABLE) {
+        lua_getupvalue(L, -1, number);
+        lua_remove(L, -2);
+    }
+}
+
+/* Replaces the sums. Returns the index of the first one that has changed; `count`: none. */
+static size_t update_sums(lua_State *L, int list, uint64_t *sums, size_t count)
+{
+    GHashTable *seen = g_hash_table_new(NULL, NULL);
+    size_t changed = count;
+    for (size_t i = 0; i < count; i++) {
+        push_part(L, list, (lua_Integer)i * PART_SIZE);
+        uint64_t sum = take_sum(L, seen);
+        changed = sum != sums[i] ? MIN(changed, i) : changed;
+        sums[i] = sum;
+    }
+    g_hash_table_destroy(seen);
+    script_of(L)->shared_credit -= (int64_t)count;
+    return changed;
+}
+
+void shared_data_call(lua_State *L, int results, int line)
+{
+    script *s = script_of(L);
+    s->shared_credit += ENTRIES_PER_CALL;
+    if (s->shared_data == 0 || s->shared_credit <= 0) {
+        lua_call(L, 1, results);
+        return;
+    }
+    int list = lua_gettop(L) - 1;
+    luaL_checkstack(L, 8, "shared data");
+    lua_rawgeti(L, LUA_REGISTRYINDEX, s->shared_data);
+    size_t count = lua_rawlen(L, -1) / PART_SIZE;
+    uint64_t *sums = memset(lua_newuserdatauv(L, count * sizeof *sums, 0), 0, count * sizeof *sums);
+    lua_rotate(L, list, 2);
+    update_sums(L, list, sums, count);
+    lua_call(L, 1, results);
+    size_t changed = update_sums(L, list, sums, count);
+    if (changed < count) {
+        lua_rawgeti(L, list, (lua_Integer)changed * PART_SIZE + PART_NAME);
+        fail_at(L, line,
+                "this function has changed %s, which a process or a function for on() or call() "
+                "uses, but a function of property() or reach must not change the run; give it "
+                "data of its own",
+                lua_tostring(L, -1));
+    }
+}

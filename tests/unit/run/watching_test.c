@@ -1,0 +1,53 @@
+/* Mistakes that show only during a run: in functions that watch it, and with `nobody`. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+/* `explanation`: a part of it; NULL: the run ends normally. */
+static void expect_end(const char *text, const char *explanation)
+{
+    outcome o = perform(text, 1, NULL);
+    const char *found = o.result->explanation;
+    cr_expect(explanation ? found && strstr(found, explanation) : o.result->status == RUN_DONE,
+              "%s: %s", text, found ? found : "no explanation");
+    outcome_clear(&o);
+}
+
+/* The process uses the table t, and the variable n through a function in t. */
+#define SHARING(body, rest)                                                                        \
+    "local n, own = 0, {} local t = { count = 0, inner = {}, get = function() return n end }\n"    \
+    "local alias, tools = t.inner, { add = function() n = n + 1 end } t.inner.outer = t\n"         \
+    "local function watch() " body " end\n" rest
+#define PROCESS(more)                                                                              \
+    "return scenario { nodes = 1, run = mutex.coordinator {}, " more " processes = { "             \
+    "process(0, function(p) p:lock(0) t.count = t.get() + 1 p:unlock(0) end) } }"
+#define DURING_RUN "property('x', 'y', watch, { at = 'GRANTED' })\n" PROCESS("")
+
+Test (watching, a_function_cannot_change_a_table_that_a_process_uses) {
+    expect_end(SHARING("t.count = t.count + 1", DURING_RUN), ":4: this function has changed t,");
+    expect_end(SHARING("table.insert(alias, 1)", DURING_RUN), "has changed ");
+    expect_end(SHARING("setmetatable(t, {})", DURING_RUN), "has changed t,");
+    expect_end(SHARING("tools.add()", DURING_RUN), "has changed ");
+    expect_end(SHARING("t.count = 7", PROCESS("reach = { seen = watch },")), "has changed t,");
+}
+
+Test (watching, it_can_read_such_a_table_and_change_its_own) {
+    expect_end(SHARING("own[#own + 1] = t.count", DURING_RUN), NULL);
+    expect_end(SHARING("t.count = 7", "property('x', 'y', watch)\n" PROCESS("")), NULL);
+}
+
+Test (watching, a_field_named_up_is_not_hidden) {
+    expect_end("local a = algorithm { name = 'a', state = { up = false } }\n"
+               "property('x', 'y', function(run) local _ = run.nodes[0].up end)\n"
+               "return scenario { nodes = 1, run = a {}, duration = '1s' }",
+               "`up` is ambiguous");
+}
+
+Test (watching, nobody_is_not_shown_as_a_number) {
+    expect_end("local a = algorithm { name = 'a', provides = 'election', "
+               "on_request = { ELECT = function() end }, "
+               "on_boot = function(me) me:indicate('LEADER', { leader = nobody }) end }\n"
+               "return scenario { nodes = 2, run = a {}, duration = '1s' }",
+               "it sent LEADER for nobody, but the nodes are 0 to 1");
+}
