@@ -202,6 +202,13 @@ uint32_t chaos_on(uint32_t kinds, uint64_t seed)
     for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
         on |= (kinds >> kind & draw_kind(seed, kind).is_on) << kind;
     }
+    if (on == 0 && kinds != 0) { /* one of the kinds, each with the same probability */
+        uint64_t skipped = draw(seed, CHAOS_KINDS, 1, (uint64_t)__builtin_popcount(kinds));
+        for (; skipped > 0; skipped--) {
+            kinds &= kinds - 1;
+        }
+        on = kinds & -kinds;
+    }
     return on;
 }
 
@@ -243,10 +250,10 @@ static void append_kind(GString *text, uint32_t kind, drawn d)
 char *chaos_words(uint32_t kinds, uint64_t seed)
 {
     GString *text = g_string_new(NULL), *left_out = g_string_new(NULL);
+    uint32_t on = chaos_on(kinds, seed);
     for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
-        drawn d = draw_kind(seed, kind);
-        if (d.is_on && kinds >> kind & 1) {
-            append_kind(text, kind, d);
+        if (on >> kind & 1) {
+            append_kind(text, kind, draw_kind(seed, kind));
         } else {
             g_string_append_printf(left_out, "%s%s", left_out->len > 0 ? ", " : "", names[kind]);
         }

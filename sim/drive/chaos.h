@@ -1,7 +1,8 @@
 /*
  * Random faults, which depend only on the seed of a run. As in swarm testing (A. Groce, C. Zhang,
  * E. Eide, Y. Chen, J. Regehr, "Swarm Testing", ISSTA 2012), each run omits some kinds of fault,
- * because one kind can hide the errors that another would reveal.
+ * because one kind can hide the errors that another would reveal. No run omits all kinds that the
+ * user has named.
  *
  * The result is a list of faults as in a scenario (drive/fault.h). They happen from time 0 until a
  * random end; then all faults end.

@@ -84,6 +84,14 @@ Test (chaos, half_of_the_kinds_are_omitted_each_equally_often) {
     }
 }
 
+Test (chaos, each_seed_has_at_least_one_of_the_named_kinds) {
+    for (uint64_t seed = 1; seed <= 200; seed++) {
+        const uint32_t two = 1u << CHAOS_PAUSE | 1u << CHAOS_LOSS, on = chaos_on(two, seed);
+        cr_expect_eq(chaos_on(1u << CHAOS_CRASH, seed), 1u << CHAOS_CRASH);
+        cr_expect(on != 0 && (on & ~two) == 0);
+    }
+}
+
 static GArray *drawn(uint32_t kinds, uint64_t seed)
 {
     GArray *out = g_array_new(FALSE, FALSE, sizeof(fault));
@@ -96,6 +104,9 @@ Test (chaos, the_draws_of_a_kind_do_not_depend_on_the_others) {
         GArray *all = drawn(CHAOS_ALL, seed);
         guint at = 0;
         for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
+            if (!(chaos_on(CHAOS_ALL, seed) >> kind & 1)) {
+                continue;
+            }
             GArray *alone = drawn(1u << kind, seed);
             cr_assert(at + alone->len <= all->len);
             for (guint i = 0; i < alone->len; i++, at++) {
@@ -123,8 +134,7 @@ Test (chaos, the_text_has_durations_with_fitting_units) {
 
 Test (chaos, the_text_names_the_kinds_that_occur_and_those_that_do_not) {
     char *words = chaos_words(1u << CHAOS_LOSS, 1);
-    bool on = chaos_on(1u << CHAOS_LOSS, 1);
-    cr_expect_eq(strncmp(words, on ? "loss " : "nothing", on ? 5 : 7), 0, "%s", words);
+    cr_expect_eq(strncmp(words, "loss ", 5), 0, "%s", words);
     cr_expect_not_null(strstr(words, "not: crash, pause, slow, cut, partition, "));
     g_free(words);
 }
