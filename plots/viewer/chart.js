@@ -89,11 +89,11 @@ function takeRoom(chart, x, y, width, height) {
 
 function badgeOf(chart) {
     const { run, inView, isDense } = chart, parts = [];
-    const of = inView === run.count ? '' : ` of ${groupThousands(run.count)}`;
+    const records = `${inView === run.count ? '' : `${groupThousands(inView)} of `}${countOf(run.count, 'record')}`;
     if (isDense) {
-        parts.push(`${groupThousands(inView)}${of} records in view: drawn as density`);
+        parts.push(`${records} in view: drawn as density`);
     } else {
-        parts.push(`all ${groupThousands(inView)}${of} records in view drawn`);
+        parts.push(`all ${records} in view drawn`);
     }
     if (chart.everyMessage > 1) {
         parts.push(`1 of ${chart.everyMessage} messages drawn (${groupThousands(chart.messagesDrawn)} of ` +
@@ -110,14 +110,14 @@ function badgeOf(chart) {
     }
     if (chart.scrollMax > 1) {
         const lanes = Math.floor((chart.height - RULER) / chart.lane);
-        parts.push(`${lanes} of ${chart.shown.length} lanes in view`);
+        parts.push(`${lanes} of ${countOf(chart.shown.length, 'lane')} in view`);
     }
     const filtered = run.what.length - run.show.reduce((sum, isShown) => sum + isShown, 0);
     if (filtered > 0) {
         parts.push('some types hidden');
     }
     if (run.count < run.about.records) {
-        parts.push(`the page holds ${groupThousands(run.count)} of ${groupThousands(run.about.records)} records`);
+        parts.push(`the page holds ${groupThousands(run.count)} of ${countOf(run.about.records, 'record')}`);
     }
     return parts.join(' · ');
 }

@@ -88,7 +88,7 @@ function splitColumns(about, bytes) {
         columns[name] = bytes.subarray(from, from += size);
     }
     if (from !== bytes.length) {
-        throw new Damaged(`it has ${bytes.length} bytes instead of ${from}`);
+        throw new Damaged(`its size in bytes is ${bytes.length} instead of ${from}`);
     }
     return columns;
 }

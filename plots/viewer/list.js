@@ -37,8 +37,8 @@ function renderList() {
     }
     list.indices = listedIndices(app.run);
     const n = listCount();
-    byId('list-head').textContent = n === app.run.count ? `all ${groupThousands(n)} records`
-        : `${groupThousands(n)} of ${groupThousands(app.run.count)} records`;
+    byId('list-head').textContent = n === app.run.count ? `all ${countOf(n, 'record')}`
+        : `${groupThousands(n)} of ${countOf(app.run.count, 'record')}`;
     byId('list-rows').style.height = `${Math.min(n * ROW, SCROLL_MAX)}px`;
     showInList();
 }

@@ -215,7 +215,7 @@ function nodesTable(run, index) {
     return [h('h2', 'All nodes at this moment'),
         h('div.scroll', h('table.every', h('thead', h('tr', h('th', ''), h('th', 'status'),
             fields.map((field) => h('th', { title: `${field.component}: ${field.help}` }, field.name)))), h('tbody', rows))),
-        shown.length < run.nodes && h('p.quiet', `${run.nodes - shown.length} nodes are not listed.`)];
+        shown.length < run.nodes && h('p.quiet', `Not listed: ${countOf(run.nodes - shown.length, 'node')}.`)];
 }
 
 /* ---------------------------------------------------------------------------------- the run */

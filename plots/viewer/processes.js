@@ -100,7 +100,7 @@ function drawPipe(pen, run, area, pipe, box) {
     pen.beginPath();
     pen.roundRect(box.x, box.y, box.width, box.height, box.height / 2);
     pen.stroke();
-    const state = pipe.bytes === 0 ? 'empty' : pipe.bytes >= PIPE_CAPACITY ? 'full' : `${groupThousands(pipe.bytes)} bytes`;
+    const state = pipe.bytes === 0 ? 'empty' : pipe.bytes >= PIPE_CAPACITY ? 'full' : countOf(pipe.bytes, 'byte');
     writeClear(pen, `${pipe.name}: ${state}`, area.middle, box.y - 0.8 * size, colours.ink, size, '600');
 }
 

@@ -47,7 +47,8 @@ function operationInWords(run, index) {
     if (known && fields.every((name) => name === 'resource' || fieldOf(run, index, name) !== undefined)) {
         const text = known[0].replace(/(n?)\{(\w+)\}/g, (whole, n, name) => {
             const value = fieldOf(run, index, name) ?? '';
-            return name === 'resource' ? (run.about.resources > 1 ? `resource ${value}` : 'the resource') : n ? value.replace(/^n?/, 'n') : value;
+            return name === 'resource' ? (run.about.resources > 1 ? `resource ${value}` : 'the resource') :
+                n && value === '-' ? 'nobody' : n ? value.replace(/^n?/, 'n') : value;
         });
         return { text, tone: known[1] };
     }

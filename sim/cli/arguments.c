@@ -310,8 +310,12 @@ static scenario *load(const char *file, const arguments *a, catalogue *modules,
     GError *error = NULL;
     const scenario_setting *settings = (const void *)a->settings->data;
     guint count = a->settings->len;
+    static bool has_loaded; /* then there can be results */
+    cli_set_starting(!has_loaded);
     scenario *s = seed ? scenario_load(file, settings, count, *seed, modules, &error)
                        : scenario_load_with_its_seed(file, settings, count, modules, &error);
+    cli_set_starting(false);
+    has_loaded = true;
     if (s == NULL) {
         *status = g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_UNREADABLE) ? EXIT_FILE
                                                                                     : EXIT_USAGE;

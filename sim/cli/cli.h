@@ -75,7 +75,7 @@ extern int (*cli_sweep_elsewhere)(struct sweep_options *options);
         "chaos", "KINDS",                                                                          \
             "draw faults from the seed: allowed, all, or some of "                                 \
             "crash,pause,slow,cut,partition,loss,"                                                 \
-            "duplicate,reorder,delay,drift; each kind is used with half of the seeds"              \
+            "duplicate,reorder,delay,drift; a seed uses about half of them, and at least one"      \
     }
 /* False: `list` is not a value for --chaos, and an error was printed. */
 bool cli_chaos_fits(const char *list);
@@ -177,6 +177,9 @@ bool cli_colour(void); /* standard output is a terminal and NO_COLOR is not set 
  * immediately. */
 extern volatile sig_atomic_t cli_signal;
 void cli_catch_signals(void);
+/* While a command loads its scenario, it has no results to keep: then a signal ends it
+ * immediately. */
+void cli_set_starting(bool is);
 void cli_raise_again(void); /* ends the process if a signal was caught */
 
 #endif

@@ -6,7 +6,7 @@
 static const option options[] = {
     {"to", "FORMAT", "one of the formats below (default: by the end of the file name)"},
     {"out", "FILE", "or -o FILE: file to write (default: standard output); may be repeated"},
-    {"no-state", NULL, "for .dtrace and .html: without the states of nodes"},
+    {"no-state", NULL, "for .dtrace, .html and .svg: without the states of nodes"},
     WINDOW_OPTIONS,
     {0},
 };

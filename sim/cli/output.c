@@ -388,6 +388,13 @@ static void write_words(const char *words)
     (void)written;
 }
 
+static volatile sig_atomic_t is_starting;
+
+void cli_set_starting(bool is)
+{
+    is_starting = is;
+}
+
 /* The first signal asks the command to end and to write what it has, however long that takes. One
  * Ctrl-C can arrive as two or three signals, because `timeout`, shells and other programs pass on
  * those that they receive. So these change nothing, and only another one abandons the results. */
@@ -396,6 +403,12 @@ static void on_signal(int number)
     enum { WARNS = 3, ABANDONS = 4 };
     static volatile sig_atomic_t count;
     if (number == SIGXCPU && cli_signal != 0) { /* the system repeats it every second */
+        return;
+    }
+    if (is_starting) {
+        remove_unfinished();
+        signal(number, SIG_DFL);
+        raise(number);
         return;
     }
     count = count + 1;

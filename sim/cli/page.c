@@ -2,7 +2,9 @@
 
 #include "export/html.h"
 #include "run/about.h"
+#include "script/source.h"
 
+#include <glib/gstdio.h>
 #include <string.h>
 
 extern const char live_sources[]; /* checksum of what `make live` compiles; from the Makefile */
@@ -45,6 +47,21 @@ bool cli_is_scenario(const char *file)
 {
     const char *extension = strrchr(file, '.');
     return extension && g_ascii_strcasecmp(extension, ".lua") == 0;
+}
+
+bool cli_runs_as_scenario(const char *file)
+{
+    enum { SCENARIO_BYTES_MAX = 1 << 20 }; /* more than the language allows */
+    GStatBuf status;
+    char *bytes = NULL;
+    gsize size;
+    bool is = cli_is_scenario(file) ||
+              (g_stat(file, &status) == 0 && S_ISREG(status.st_mode) &&
+               status.st_size <= SCENARIO_BYTES_MAX &&
+               g_file_get_contents(file, &bytes, &size, NULL) && memchr(bytes, 0, size) == NULL &&
+               source_table(&(source){bytes, size}, 1, "scenario") != SOURCE_NOWHERE);
+    g_free(bytes);
+    return is;
 }
 
 static void collect(void *self, const world *w, const record *r)
@@ -160,8 +177,8 @@ int cli_page(const arguments *a, const window *seen, const char *out, bool *writ
         int result;
         const char *file = a->words->pdata[i];
         collection c = {.window = seen, .without_state = arguments_value(a, "no-state") != NULL};
-        *written = cli_is_scenario(file) ? run_file(file, a, lessons, &c, &result)
-                                         : read_trace(file, &c, &result);
+        *written = cli_runs_as_scenario(file) ? run_file(file, a, lessons, &c, &result)
+                                              : read_trace(file, &c, &result);
         status = result == EXIT_AS_EXPECTED ? status : result;
         if (c.run) {
             runs[count++] = c.run;

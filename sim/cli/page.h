@@ -11,6 +11,8 @@ void cli_read_simulator(bool is_view);
 
 /* Whether this is a scenario and not a trace: its name ends with .lua or .LUA. */
 bool cli_is_scenario(const char *file);
+/* The same, or a text file with another name that contains scenario { ... }. */
+bool cli_runs_as_scenario(const char *file);
 
 /* Writes the page of a->words to the file `out`: of one native trace or scenario, of two to compare
  * them, or with --lessons of many scenarios. A scenario runs with --seed and --set. Returns the

@@ -16,7 +16,7 @@ static const option options[] = {
      "write all records to FILE, - for standard output; the extension determines the format; may "
      "be repeated"},
     {"to", "FORMAT", "format of the traces, instead of that of the extension"},
-    {"no-state", NULL, "leave the states of the nodes out of a .dtrace; smaller and faster"},
+    {"no-state", NULL, "leave the states of the nodes out of the trace; smaller and faster"},
     {"trace-limit", "SIZE", "end the run when a trace has this size (default: 500MB)"},
     PROGRAMS_OPTION,
     {"untrusted", NULL,

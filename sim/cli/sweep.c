@@ -248,6 +248,11 @@ static bool print_summary(sweep *s, const sweep_options *o, const display *d)
     return fine;
 }
 
+static void on_loaded(void)
+{
+    cli_set_starting(false);
+}
+
 static int run_sweep(const sweep_options *o, const display *d)
 {
     sweep s;
@@ -289,6 +294,8 @@ static int run(int count, char **words)
         o.on_progress = on_progress;
         o.context = &d;
         int elsewhere = cli_sweep_elsewhere ? cli_sweep_elsewhere(&o) : -1;
+        o.on_loaded = on_loaded;
+        cli_set_starting(cli_sweep_elsewhere == NULL); /* MPI must end all its processes */
         status = elsewhere < 0 ? run_sweep(&o, &d) : elsewhere;
     } else if (a.help) {
         status = EXIT_AS_EXPECTED;

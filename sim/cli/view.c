@@ -66,6 +66,13 @@ static void open_page(char *file)
 
 static char *page_file;
 
+static void remove_empty_folder(void)
+{
+    char *folder = g_path_get_dirname(page_file);
+    g_rmdir(folder);
+    g_free(folder);
+}
+
 /* The helper: this process reads traces, so it is confined and cannot start a browser. */
 enum { OPEN_PAGE, REMOVE_FOLDER };
 static void serve(int socket)
@@ -75,12 +82,11 @@ static void serve(int socket)
         if (request == OPEN_PAGE) {
             open_page(page_file);
         } else {
-            char *folder = g_path_get_dirname(page_file);
-            g_rmdir(folder);
-            g_free(folder);
+            remove_empty_folder();
         }
         helper_answer(socket, 0);
     }
+    remove_empty_folder(); /* a signal can have ended the other process */
 }
 
 static void announce(const char *file, int *status)
@@ -127,7 +133,7 @@ static bool fits(const arguments *a)
 {
     bool lessons = arguments_value(a, "lessons") != NULL, has_scenario = false;
     for (guint i = 0; i < a->words->len; i++) {
-        has_scenario |= cli_is_scenario(a->words->pdata[i]);
+        has_scenario |= cli_runs_as_scenario(a->words->pdata[i]);
     }
     if (!has_scenario && (arguments_value(a, "seed") || a->settings->len > 0)) {
         complain("--%s is only for a scenario, but %s is read as a trace",
@@ -135,7 +141,7 @@ static bool fits(const arguments *a)
         return false;
     }
     for (guint i = 0; lessons && i < a->words->len; i++) {
-        if (!cli_is_scenario(a->words->pdata[i])) {
+        if (!cli_runs_as_scenario(a->words->pdata[i])) {
             complain("--lessons takes scenarios, but %s is not a .lua file",
                      (const char *)a->words->pdata[i]);
             return false;

@@ -9,6 +9,7 @@ enum { ARROWS_MAX = 600, NODES_MAX = 100 };
 
 struct diagram {
     picture picture;
+    bool without_state;  /* then the roles are not known */
     bool *has_role;      /* by node: `roles` has been set */
     GPtrArray *expected; /* names of the properties in the scenario's `expect` */
     intervals *watch;
@@ -112,6 +113,7 @@ diagram *diagram_new(const world *w, const export_about *about)
     d->until = about->window->until;
     d->watch = intervals_new(w, on_interval, d);
     d->locks = local_locks_new(on_local_lock, d);
+    d->without_state = about->without_state;
     d->has_role = g_new0(bool, nodes);
     d->expected = g_ptr_array_new_with_free_func(g_free);
     for (size_t i = 0; i < about->expectation_count; i++) {
@@ -226,7 +228,7 @@ static void begin(diagram *d)
 /* A role is drawn beside the name of the node, so it must be the same all the time. */
 static void follow_role(diagram *d, const world *w, uint32_t node)
 {
-    const char *role = node_role(w, node);
+    const char *role = d->without_state ? NULL : node_role(w, node);
     if (!d->has_role[node]) {
         d->has_role[node] = true;
         d->picture.roles[node] = role;

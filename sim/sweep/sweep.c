@@ -242,6 +242,9 @@ static bool plan(execution *x)
     if (!pool_plan(x->pool, on_cell, x, &error, &status)) {
         return fail(x->sweep, status, error);
     }
+    if (x->options->on_loaded) {
+        x->options->on_loaded();
+    }
     bool (*are_known)(const char *const *names) = x->options->are_known;
     return are_known == NULL || are_known(x->options->metrics) || fail(x->sweep, 2, NULL);
 }

@@ -41,9 +41,10 @@ typedef struct sweep_options {
     /* Are these metrics known, when the scenario has defined its own? Complains if not. May be
      * NULL. */
     bool (*are_known)(const char *const *names);
-    const char *compare; /* an axis whose values the table compares; NULL: none */
-    bool retry;          /* repeat runs that failed in an earlier sweep */
-    pool *pool;          /* was started before; the sweep frees it. NULL: the sweep starts one */
+    void (*on_loaded)(void); /* the scenario of each cell was loaded; may be NULL */
+    const char *compare;     /* an axis whose values the table compares; NULL: none */
+    bool retry;              /* repeat runs that failed in an earlier sweep */
+    pool *pool; /* was started before; the sweep frees it. NULL: the sweep starts one */
     const remote_workers *remote;             /* NULL: the workers of the pool */
     const volatile sig_atomic_t *interrupted; /* the sweep ends soon after this is set */
     void (*on_progress)(void *context, const sweep_progress *p); /* about ten times per second */
