@@ -1,11 +1,16 @@
 /*
  * Services are names (dasim.h). Those that dasim knows have operations with fixed numbers; of any
  * other service, the modules declare the operations.
+ *
+ * This header also has the other facts of dasim.h that both the kernel and sim/plugin need.
  */
 #ifndef DASIM_BASE_SERVICE_H
 #define DASIM_BASE_SERVICE_H
 
 #include <dasim.h>
+
+#include <inttypes.h>
+#include <stdio.h>
 
 enum { USES_MAX = 8 }; /* services that one algorithm can use */
 
@@ -34,5 +39,29 @@ bool operation_belongs(const dasim_algorithm *a, const char *service, uint32_t o
 bool operation_completes(const dasim_algorithm *a, uint32_t indication, uint32_t request);
 /* The number of indications that complete such a request. */
 uint32_t operation_answers(const dasim_algorithm *a, uint32_t request);
+
+/* The bytes of one value of a declared field. The type must be less than DASIM_TYPES. */
+static inline uint32_t field_type_size(dasim_type type)
+{
+    static const uint32_t sizes[DASIM_TYPES] = {
+        [DASIM_BOOL] = 1, [DASIM_U8] = 1,  [DASIM_U16] = 2,  [DASIM_U32] = 4,  [DASIM_U64] = 8,
+        [DASIM_I32] = 4,  [DASIM_I64] = 8, [DASIM_NODE] = 4, [DASIM_TIME] = 8, [DASIM_STAMP] = 8,
+    };
+    return sizes[type];
+}
+
+/* "node 3" or "nobody", for messages about a node that a module or a scenario has named. */
+typedef struct node_text {
+    char text[sizeof "node 4294967294"];
+} node_text;
+
+static inline node_text node_words(uint32_t node)
+{
+    node_text words = {"nobody"};
+    if (node != DASIM_NO_NODE) {
+        snprintf(words.text, sizeof words.text, "node %" PRIu32, node);
+    }
+    return words;
+}
 
 #endif

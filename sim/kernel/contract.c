@@ -1,7 +1,7 @@
 /* Implements include/dasim.h: the functions that a handler can call. */
 #include "kernel/send.h"
 
-#include "base/node_words.h"
+#include "base/service.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

@@ -16,7 +16,6 @@
 #include "kernel/config.h"
 #include "kernel/record.h"
 
-#include "base/field_types.h"
 #include "base/digest.h"
 
 #include <signal.h>

@@ -2,7 +2,7 @@
  * arguments that they carry. */
 #include "plugin/plugin.h"
 
-#include "base/node_words.h"
+#include "base/service.h"
 #include "base/plural.h"
 
 #include <dasim_channel.h>

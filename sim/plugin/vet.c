@@ -6,7 +6,7 @@
  */
 #include "plugin/vet.h"
 
-#include "base/field_types.h"
+#include "base/service.h"
 #include "plugin/plugin.h"
 #include "text/escape.h"
 

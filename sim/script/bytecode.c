@@ -42,8 +42,7 @@ typedef struct input {
     const unsigned char *at, *end;
     void (*report)(void *context, const fact *f);
     void *context;
-    bool
-        only_marks; /* nothing is reported: the functions only mark the variables that they assign */
+    bool only_marks; /* nothing is reported; functions only mark the variables that they assign */
 } input;
 
 typedef struct text {

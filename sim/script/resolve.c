@@ -2,7 +2,7 @@
  * point only to strings of modules and to memory of the scenario. */
 #include "script/algorithm.h"
 
-#include "base/node_words.h"
+#include "base/service.h"
 
 #include <dasim_channel.h>
 #include <inttypes.h>
