@@ -576,10 +576,10 @@ static explore_verdict verdict_of_text(const char *text)
     scenario *s = load_text(text, 1);
     exploration x = {0};
     cr_assert(explore_prepare(&x, s, NULL));
-    explore_verdict verdict = explore_run(&x, NULL) ? explore_verdict_of(&x) : EXPLORE_UNKNOWN;
+    explore_verdict found = explore_run(&x, NULL) ? explore_verdict_of(&x) : EXPLORE_UNKNOWN;
     explore_clear(&x);
     scenario_free(s);
-    return verdict;
+    return found;
 }
 
 Test (explore, does_not_assume_that_a_lease_lasts_until_the_unlock) {
