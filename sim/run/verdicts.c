@@ -73,8 +73,8 @@ static receiver receiver_of(const check *c)
                    : (receiver){NULL, p->on_record, c->self, c->self};
 }
 
-/* The kinds of records that on_record() shows to a check. There are so many messages that a check can
- * observe them itself. */
+/* The kinds of records that on_record() shows to a check. There are so many messages that a check
+ * can observe them itself. */
 static uint32_t shown_to(const check *c)
 {
     return c->records & ~(c->property->observe_messages ? MESSAGE_RECORDS : 0);
