@@ -48,6 +48,7 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
 {
     char buffer[32], words[64];
     const char *violated = verdict_of(x) == BORDER_VIOLATED ? explore_violated(x) : NULL;
+    const char *safe = x->result.is_sampled ? "safe with the numbers tried" : "safe in all runs";
     GString *text = g_string_new(NULL);
     if (!r->has_begun) {
         g_string_append_printf(text, "%s, %" PRIu32 " node%s\n  ", x->scenario->file,
@@ -58,7 +59,7 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
     }
     g_snprintf(words, sizeof words, "%s%s",
                violated                           ? violated
-               : verdict_of(x) == BORDER_SAFE     ? "safe in all runs"
+               : verdict_of(x) == BORDER_SAFE     ? safe
                : verdict_of(x) == BORDER_VIOLATED ? "a module fails"
                                                   : "inconclusive",
                violated ? " violated" : "");

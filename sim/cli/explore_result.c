@@ -53,7 +53,8 @@ static void append_verdict(const exploration *x, const char *name, bool is_final
         g_string_append(
             text, e->may_repeat && is_final
                       ? "inconclusive: holds in all runs that end, the others were not checked"
-                      : "holds in all runs");
+                  : x->result.is_sampled ? "holds with the random numbers that were tried"
+                                         : "holds in all runs");
     }
     g_string_append_c(text, '\n');
 }
@@ -64,7 +65,8 @@ static void append_assertions(const exploration *x, GString *text)
     if (x->doubt[0]) {
         g_string_append(text, "inconclusive, see below");
     } else if (x->result.end == SEARCH_COMPLETE) {
-        g_string_append(text, "hold in all runs");
+        g_string_append(text, x->result.is_sampled ? "hold with the random numbers that were tried"
+                                                   : "hold in all runs");
     } else if (x->result.end == SEARCH_FAILED || x->result.end == SEARCH_RAISES) {
         g_string_append(text, "violated");
     } else {

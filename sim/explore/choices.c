@@ -2,6 +2,8 @@
 
 #include "kernel/steps.h"
 
+#include <glib.h>
+
 /* 0, the highest value, and two between them. `bound`: 0 is 2^64. */
 static uint64_t large_number(const choices *c, uint64_t bound)
 {
@@ -20,8 +22,10 @@ uint64_t choices_draw(void *self, uint32_t purpose, uint64_t subject, uint64_t n
         return 0;
     }
     if (bound == 0 || bound > CHOICE_BOUND_MAX || c->drawn == CHOICES_MAX) {
+        uint64_t before = c->large_values, count = MIN(bound - 1, UINT32_MAX - 1) + 1;
         c->has_large = true;
-        return large_number(c, bound);
+        c->large_values = MIN(before * count, UINT32_MAX);
+        return c->tries_all ? c->sample / before % count : large_number(c, bound);
     }
     if (c->drawn == c->count) {
         c->values[c->count] = 0;
@@ -32,13 +36,15 @@ uint64_t choices_draw(void *self, uint32_t purpose, uint64_t subject, uint64_t n
 
 void choices_begin(choices *c)
 {
-    c->count = c->drawn = 0;
+    c->count = 0;
     c->has_large = false;
+    choices_repeat(c);
 }
 
 void choices_repeat(choices *c)
 {
     c->drawn = 0;
+    c->large_values = 1;
 }
 
 bool choices_next(choices *c)
@@ -46,6 +52,6 @@ bool choices_next(choices *c)
     while (c->count > 0 && ++c->values[c->count - 1] == c->bounds[c->count - 1]) {
         c->count--;
     }
-    c->drawn = 0;
+    choices_repeat(c);
     return c->count > 0;
 }

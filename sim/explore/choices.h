@@ -1,7 +1,7 @@
 /*
  * The random numbers of a step: a search tries every combination, one after the other. Numbers with
  * more than 256 values are 0. Usually they are the duration of a timer, which does not matter if
- * timers can expire at any moment: to find out, a search tries a few others.
+ * timers can expire at any moment: to find out, a search tries the others, or a few.
  */
 #ifndef DASIM_EXPLORE_CHOICES_H
 #define DASIM_EXPLORE_CHOICES_H
@@ -13,12 +13,14 @@ enum { CHOICES_MAX = 32, CHOICE_BOUND_MAX = 256, CHOICE_SAMPLES = 4 };
 
 typedef struct choices {
     uint64_t values[CHOICES_MAX], bounds[CHOICES_MAX];
-    uint32_t count;  /* numbers that the step draws */
-    uint32_t drawn;  /* so far */
-    uint32_t sample; /* less than CHOICE_SAMPLES: which value large numbers have; 0: they are 0 */
-    bool has_large;  /* the step draws a large number */
-    bool is_sampled; /* so did some step, and CHOICE_SAMPLES values were tried */
-    bool is_partial; /* other values were not tried, but matter */
+    uint32_t count;        /* numbers that the step draws */
+    uint32_t drawn;        /* so far */
+    uint32_t sample;       /* which values large numbers have; 0: they are 0 */
+    bool tries_all;        /* `sample` is less than `large_values`; else than CHOICE_SAMPLES */
+    uint64_t large_values; /* combinations of the large numbers so far; at most UINT32_MAX */
+    bool has_large;        /* the step draws a large number */
+    bool is_sampled;       /* so did some step, and not all values were tried */
+    bool is_partial;       /* other values were not tried, but matter */
 } choices;
 
 void choices_begin(choices *c); /* a new step */

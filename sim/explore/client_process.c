@@ -15,6 +15,7 @@ typedef struct recording {
     time_bounds time;  /* since the last action */
     time_bounds gap;   /* see client_action */
     bool loses;        /* each p:unlock() returns false */
+    uint64_t token;    /* each p:lock() returns this fencing token; 0: true */
     char error[200];
 } recording;
 
@@ -114,6 +115,7 @@ static bool record_process(recording *r, client_program *program)
         }
         is_fine = take_operation(r, &next);
         last = (answer){.kind = ANSWER_DONE, .value = next.kind == OPERATION_UNLOCK && !r->loses};
+        last.value = next.kind == OPERATION_LOCK ? r->token : last.value;
         is_action = next.kind == OPERATION_LOCK || next.kind == OPERATION_UNLOCK;
     } while (is_fine && !(is_action && has_repeated(r, program)) && ++count < CALLS_MAX);
     if (is_fine &&
@@ -176,20 +178,45 @@ static bool do_the_same(const client_program *a, const client_program *b)
     return same;
 }
 
-/* Does the process fail, or do something else, if p:unlock() says that it had lost its resource? */
-static bool reacts_to_loss(scenario *s, const world *w, uint32_t process,
-                           const client_program *usual, uint64_t *variables)
+/* Does the process fail, or do something else, with the answers of this recording? `positions`:
+ * receives those of the process, for g_array_unref(). */
+static bool reacts(recording r, const client_program *usual, uint64_t *variables,
+                   GArray **positions)
 {
-    recording r = recording_new(s, w, process);
     client_program other;
-    r.loses = true;
     bool same = record_process(&r, &other) && do_the_same(usual, &other);
-    same &= !changes_variables(s, process, variables);
-    GError *error = scenario_take_error(s);
+    same &= !changes_variables(r.scenario, r.process, variables);
+    GError *error = scenario_take_error(r.scenario);
     g_clear_error(&error);
     g_free(other.actions);
-    g_array_free(r.positions, TRUE);
+    *positions = r.positions;
     return !same;
+}
+
+static bool are_equal(const GArray *a, const GArray *b)
+{
+    return a->len == b->len &&
+           (a->len == 0 || memcmp(a->data, b->data, a->len * sizeof(uint64_t)) == 0);
+}
+
+/* Runs the process with the other answers that it can receive. If it stores a token, its positions
+ * differ. */
+static void find_reactions(scenario *s, const world *w, uint32_t process, client_program *program,
+                           uint64_t *variables)
+{
+    GArray *positions[3];
+    recording r = recording_new(s, w, process);
+    r.loses = true;
+    program->reacts_to_loss = reacts(r, program, variables, &positions[0]);
+    for (uint64_t token = 1; token <= 2; token++) {
+        r = recording_new(s, w, process);
+        r.token = token;
+        program->reads_token |= reacts(r, program, variables, &positions[token]);
+    }
+    program->reads_token |= !are_equal(positions[1], positions[2]);
+    for (size_t i = 0; i < G_N_ELEMENTS(positions); i++) {
+        g_array_unref(positions[i]);
+    }
 }
 
 const char *client_processes_read(scenario *s, const world *w, client_program *programs)
@@ -207,8 +234,7 @@ const char *client_processes_read(scenario *s, const world *w, client_program *p
         g_strlcpy(error, r.error, sizeof error);
     }
     for (uint32_t i = 0; i < s->process_count && error[0] == '\0'; i++) {
-        client_program *program = &programs[s->processes[i].node];
-        program->reacts_to_loss = reacts_to_loss(s, w, i, program, variables);
+        find_reactions(s, w, i, &programs[s->processes[i].node], variables);
     }
     g_free(variables);
     return error[0] ? error : NULL;

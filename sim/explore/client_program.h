@@ -37,6 +37,7 @@ typedef struct client_program {
     uint32_t rounds;  /* and does so until it has come to the end this often; UINT32_MAX: always */
     bool has_entries; /* if it loses a resource, it begins the entry again; else it continues */
     bool reacts_to_loss;   /* then it does something else than `actions` */
+    bool reads_token;      /* a fencing token changes its variables, or what it does */
     client_return returns; /* when its node starts again after a crash */
     time_bounds start;     /* before the time of the first action; 0: none */
     interval first;        /* both together, in ticks, if there is a `start` */

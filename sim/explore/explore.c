@@ -180,6 +180,7 @@ bool explore_prepare(exploration *x, scenario *s, GError **error)
         return false;
     }
     x->config = s->world;
+    x->options.times.compared = scenario_compared_durations(s);
     const char *reason = set_links(x);
     if (reason) {
         return refuse(s, error, "links", reason);
@@ -293,6 +294,9 @@ static bool adapt_times(exploration *x, GError **error)
     case STEP_NEEDS_TICK:
         times_add(&x->times, r->need, "a timer of");
         break;
+    case STEP_COMPARES:
+        times_add(&x->times, r->need, "compared durations that differ by");
+        break;
     case STEP_NEEDS_MEMORY:
         x->options.times.memory *= 2;
         break;
@@ -302,6 +306,9 @@ static bool adapt_times(exploration *x, GError **error)
         return refuse(x->scenario, error, "processes",
                       "a process can lose a resource that it holds, and what it does depends on "
                       "the result of p:unlock()");
+    case STEP_READS_TOKEN:
+        return refuse(x->scenario, error, "processes",
+                      "a process uses the fencing token that p:lock() returns");
     case STEP_ENDLESS:
         return refuse(x->scenario, error, "run", "a node sends messages to itself without end");
     default:

@@ -34,6 +34,10 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
         if (op == DASIM_LOST && s->client.held != held && node_steps_program(s)->reacts_to_loss) {
             node_steps_refuse(s, STEP_LOSES);
         }
+        if (op == DASIM_GRANTED && s->client.held != held && lock->fencing != 0 &&
+            node_steps_program(s)->reads_token) {
+            node_steps_refuse(s, STEP_READS_TOKEN);
+        }
     } else {
         client_hear(&s->client, node_steps_program(s),
                     &(client_indication){component, op, arg, size});
@@ -429,6 +433,7 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
                          .first_answer = s->answers->len};
         s->first_fact = s->facts->len;
         node_steps_load(s, node);
+        node_steps_watch_comparisons(s, s->times.tick);
         if (!node_steps_run(s, input)) {
             node_steps_refuse(s, STEP_FAILED);
             return 0;

@@ -24,6 +24,7 @@ typedef struct step_times {
     bool is_free;   /* if tick is 0: timers can expire at any moment, else there must be none */
     int64_t memory; /* ns: times that were stored longer ago are all the same */
     interval pause; /* how long a node pauses, in ticks */
+    struct compared_durations *compared; /* by handlers in Lua, see units.h */
 } step_times;
 
 /* What a search must know about a node without looking into it. */
@@ -223,10 +224,12 @@ typedef enum step_problem {
     STEP_FAILED,       /* a module has failed, see world_failure() */
     STEP_NEEDS_TIME,   /* `tick` is 0, but it matters how much time has passed */
     STEP_NEEDS_TICK,   /* a timer expires between two ticks: `need` is its time, ns */
+    STEP_COMPARES,     /* a handler compares durations that differ by `need` ns: no whole ticks */
     STEP_NEEDS_MEMORY, /* it matters how long ago a time is that is older than `memory` */
     STEP_NEEDS_START,  /* it matters when the run has begun: the clock modulo a period */
     STEP_ENDLESS,      /* the node sends messages to itself without end */
     STEP_LOSES,        /* a process loses a resource, and would react to that */
+    STEP_READS_TOKEN,  /* a process receives a fencing token, and would use it */
     STEP_HIDES_TIME,   /* a time is stored where no field of the type DASIM_TIME is declared */
 } step_problem;
 

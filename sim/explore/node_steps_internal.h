@@ -8,6 +8,7 @@
 #include "explore/judge.h"
 #include "explore/node_desk.h"
 #include "explore/node_steps.h"
+#include "script/units.h"
 #include "explore/numbers.h"
 #include "explore/process_steps.h"
 
@@ -47,6 +48,7 @@ struct node_steps {
     process_steps *processes;  /* NULL: none makes calls */
     node_desk *desks;          /* of the node that makes a step, by resource; after its client */
     size_t desks_size;         /* bytes */
+    uint64_t tried_numbers;    /* how often handlers have run with other large random numbers */
     uint64_t aged_steps;       /* that were tried with other ages of their times */
     bool has_read_clock;       /* a handler of the step, before the last one */
     map known;                 /* node and input -> index of the first result */
@@ -106,7 +108,10 @@ bool node_steps_run(node_steps *s, uint32_t input);
 /* node_views.c: what the present node is. Refuses timers that the search cannot have. */
 node_view node_steps_look(node_steps *s);
 
-/* time_checks.c: is the result `r` of a step right at any other time, too? If not, says why. */
+/* time_checks.c: returns what handlers have compared since the last call, and notes it anew for
+ * this tick; 0: notes nothing. */
+compared_durations node_steps_watch_comparisons(node_steps *s, int64_t tick);
+/* Is the result `r` of a step right at any other time, too? If not, says why. */
 bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                             bool has_read_clock);
 /* Notes whether the result would be another one with other large random numbers. Returns false if

@@ -16,7 +16,7 @@ static const int64_t odd_times[] = {INT64_C(2711383844008), INT64_C(110864244503
 /* A handler can compare the age of a time with any duration, or with two of them. So it is tried
  * with ages from a microsecond to four days, each a quarter longer than the one before. Only the
  * first steps of a search try all of them; each later step tries one, and the longest. */
-enum { AGES = 120, THOROUGH_STEPS = 256 };
+enum { AGES = 120, THOROUGH_STEPS = 256, COMPARED_AGES = 256 };
 
 static bool tries_age(const node_steps *s, uint32_t index)
 {
@@ -81,6 +81,40 @@ static bool is_same_later(node_steps *s, uint32_t node, uint32_t input, const no
            steps_differ_by_time(s->world, a + node_steps_head(s), b + node_steps_head(s), by);
 }
 
+compared_durations node_steps_watch_comparisons(node_steps *s, int64_t tick)
+{
+    compared_durations before = {0};
+    if (s->times.compared) {
+        before = *s->times.compared;
+        *s->times.compared = (compared_durations){.tick = tick};
+    }
+    return before;
+}
+
+/* Says whether a handler does the same if the times that it has stored are older by `by`. */
+typedef bool age_check(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                       int64_t by);
+
+static bool is_same_at_all_ages(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                                age_check *is_same)
+{
+    bool same = true;
+    for (uint32_t i = 0; i < AGES && same; i++) {
+        same = !tries_age(s, i) || is_same(s, node, input, r, age_at(i));
+    }
+    s->aged_steps++;
+    /* A handler in Lua shows what it compares. The age grows by the smallest difference each time,
+     * so it passes no value at which a comparison changes its result. */
+    int64_t by = 0, gap = s->times.compared != NULL;
+    for (uint32_t i = 0; i < COMPARED_AGES && same && gap > 0 && gap < STEPS_NOW / 4 - by; i++) {
+        by += gap;
+        node_steps_watch_comparisons(s, 1);
+        same = is_same(s, node, input, r, by);
+        gap = node_steps_watch_comparisons(s, 0).smallest;
+    }
+    return same;
+}
+
 /* Would the handler do the same at any time? `r`: what it did. */
 static bool is_timeless(node_steps *s, uint32_t node, uint32_t input, const node_result *r)
 {
@@ -88,11 +122,7 @@ static bool is_timeless(node_steps *s, uint32_t node, uint32_t input, const node
     for (size_t i = 0; i < G_N_ELEMENTS(odd_times) && same; i++) {
         same = is_same_later(s, node, input, r, odd_times[i]);
     }
-    for (uint32_t i = 0; i < AGES && same; i++) {
-        same = !tries_age(s, i) || is_same_later(s, node, input, r, age_at(i));
-    }
-    s->aged_steps++;
-    return same;
+    return same && is_same_at_all_ages(s, node, input, r, is_same_later);
 }
 
 /* Says in which byte two nodes differ. If they are equal, the difference is in a message. */
@@ -150,6 +180,12 @@ static bool is_same_older(node_steps *s, uint32_t node, uint32_t input, const no
     return acts_the_same(s, node, input, r, STEPS_NOW, &older, &usual, &then) && then == r->node;
 }
 
+static bool is_same_older_by(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                             int64_t by)
+{
+    return is_same_older(s, node, input, r, by, 0);
+}
+
 static bool has_old_times(node_steps *s, uint32_t node)
 {
     const int64_t oldest = STEPS_NOW - s->times.memory;
@@ -166,10 +202,8 @@ static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const 
     const int64_t second = INT64_C(1000000000);
     bool same = is_same_older(s, node, input, r, an_hour, second) &&
                 is_same_older(s, node, input, r, an_hour, -second);
-    bool is_aged = same && has_read_clock && has_old_times(s, node);
-    s->aged_steps += is_aged;
-    for (uint32_t i = 0; i < AGES && same && is_aged; i++) {
-        same = !tries_age(s, i) || is_same_older(s, node, input, r, age_at(i), 0);
+    if (same && has_read_clock && has_old_times(s, node)) {
+        same = is_same_at_all_ages(s, node, input, r, is_same_older_by);
     }
     if (!same) {
         node_steps_refuse(s, STEP_NEEDS_MEMORY);
@@ -177,10 +211,21 @@ static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const 
     return same;
 }
 
+/* Can a comparison change its result only at a whole tick? A difference as large as the clock is
+ * one between a time and 0, which stands for "never". */
+static bool has_short_ticks(node_steps *s, int64_t uneven)
+{
+    if (uneven > 0 && uneven < STEPS_NOW / 4) {
+        s->need = uneven;
+        node_steps_refuse(s, STEP_COMPARES);
+    }
+    return s->problem == STEP_FINE;
+}
+
 bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                             bool has_read_clock)
 {
-    const int64_t need = s->need;
+    const int64_t need = s->need, uneven = node_steps_watch_comparisons(s, 0).uneven;
     if (s->problem == STEP_NEEDS_TICK) { /* a better reason is that no tick is right */
         has_declared_times(s, node, input, r, has_read_clock);
         s->need = need;
@@ -191,7 +236,7 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
     }
     if (s->times.tick > 0) {
         return has_declared_times(s, node, input, r, has_read_clock) &&
-               has_long_memory(s, node, input, r, has_read_clock);
+               has_short_ticks(s, uneven) && has_long_memory(s, node, input, r, has_read_clock);
     }
     if (has_read_clock && !is_timeless(s, node, input, r)) {
         node_steps_refuse(s, STEP_NEEDS_TIME);
@@ -199,18 +244,30 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
     return s->problem == STEP_FINE;
 }
 
+/* A step runs with all values of its large random numbers if there are at most ALL_VALUES_MAX
+ * combinations, and until a search has made ALL_VALUES_RUNS such runs. */
+enum { ALL_VALUES_MAX = 100000, ALL_VALUES_RUNS = 1000000 };
+
 bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, const node_result *r)
 {
     static const time_shift none = {0};
     uint32_t then;
-    bool same = !s->choices.has_large || s->times.tick == 0; /* else timers have these durations */
-    for (uint32_t i = 1; i < CHOICE_SAMPLES && s->choices.has_large && same; i++) {
-        s->choices.sample = i;
-        same = acts_the_same(s, node, input, r, STEPS_NOW, &none, &none, &then) && then == r->node;
+    choices *c = &s->choices;
+    if (!c->has_large) {
+        return s->problem == STEP_FINE;
     }
-    s->choices.sample = 0;
-    s->choices.is_sampled |= s->choices.has_large;
-    s->choices.is_partial |= !same;
+    const uint64_t values = c->large_values;
+    bool same = s->times.tick == 0; /* else timers have these durations */
+    c->tries_all = values <= ALL_VALUES_MAX && s->tried_numbers < ALL_VALUES_RUNS;
+    bool is_complete = c->tries_all;
+    for (c->sample = 1; c->sample < (c->tries_all ? values : CHOICE_SAMPLES) && same; c->sample++) {
+        same = acts_the_same(s, node, input, r, STEPS_NOW, &none, &none, &then) && then == r->node;
+        is_complete &= c->large_values == values;
+        s->tried_numbers++;
+    }
+    c->sample = 0;
+    c->is_sampled |= !is_complete;
+    c->is_partial |= !same;
     if (world_failure(s->world)) {
         node_steps_refuse(s, STEP_FAILED);
     }

@@ -25,7 +25,7 @@ typedef struct times {
     int64_t gap;       /* how long a process waits after a step at the latest */
     times_allowed allowed;
     int64_t tick;    /* ns; 0: all times are 0 or have no limit */
-    char reason[64]; /* the value that made the tick as small as it is */
+    char reason[72]; /* the value that made the tick as small as it is */
     int64_t longest; /* ns; the longest finite time */
 } times;
 

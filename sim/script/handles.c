@@ -182,27 +182,43 @@ static int remainder_of(lua_State *L)
     return push_checked(L, (quantity){d, a.value - floored(L, a.value, b.value) * b.value});
 }
 
-static int is_equal(lua_State *L)
+compared_durations *scenario_compared_durations(scenario *s)
+{
+    return &s->script->compared;
+}
+
+/* -1, 0 or 1: the first operand is less than the second one, equal, or greater. */
+static int compare(lua_State *L)
 {
     quantity a, b;
-    operands(L, &a, &b);
-    lua_pushboolean(L, a.value == b.value);
+    compared_durations *c = &script_of(L)->compared;
+    if (operands(L, &a, &b) == DIMENSION_DURATION && c->tick > 0) {
+        int64_t gap =
+            (int64_t)MIN((uint64_t)MAX(a.value, b.value) - (uint64_t)MIN(a.value, b.value),
+                         INT64_MAX);
+        c->smallest = MAX(c->smallest > 0 ? MIN(c->smallest, gap) : gap, 1);
+        if (gap % c->tick != 0) {
+            c->uneven = c->uneven > 0 ? MIN(c->uneven, gap) : gap;
+        }
+    }
+    return (a.value > b.value) - (a.value < b.value);
+}
+
+static int is_equal(lua_State *L)
+{
+    lua_pushboolean(L, compare(L) == 0);
     return 1;
 }
 
 static int is_less(lua_State *L)
 {
-    quantity a, b;
-    operands(L, &a, &b);
-    lua_pushboolean(L, a.value < b.value);
+    lua_pushboolean(L, compare(L) < 0);
     return 1;
 }
 
 static int is_at_most(lua_State *L)
 {
-    quantity a, b;
-    operands(L, &a, &b);
-    lua_pushboolean(L, a.value <= b.value);
+    lua_pushboolean(L, compare(L) <= 0);
     return 1;
 }
 

@@ -214,6 +214,7 @@ struct script {
     bool lacks_states;                      /* it needs states that the trace does not contain */
     int shared_data;       /* reference in Lua's registry, see shared_data.c; 0: there is none */
     int64_t shared_credit; /* entries of tables that its checksums may still visit */
+    compared_durations compared;
     struct searched *searched; /* NULL: this is no search through all runs */
     const struct shape
         *shapes[STACK_MAX][2][OPERATIONS_MAX]; /* of arguments; see argument_shape() */

@@ -258,6 +258,29 @@ Test (processes, differ_in_all_that_they_remember) {
     }
 }
 
+/* Only one of the two values that a process can read protects it; no variable shows which. */
+Test (processes, differ_in_their_settings) {
+    static const char *const settings[][2] = {
+        {"p:serve()", "p:wait(p:semaphore('s', 0))"},
+        {"p:signal('SIGPIPE', 'ignore')", "p:close(r) p:write(w, 'x') p:post(done)"},
+    };
+    for (size_t i = 0; i < 2 * G_N_ELEMENTS(settings); i++) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = 1, processes = { process(0, function(p)\n"
+            "  local m, done = p:attach('m', 'rw', { atomic = true }), p:semaphore('done', 0)\n"
+            "  local r, w = p:pipe()\n"
+            "  if p:read(m, 0) == %d then %s end\n"
+            "  p:read(m, 1) p:read(m, 1) %s\n"
+            "end), process(0, function(p)\n"
+            "  p:write(p:attach('m', 'rw', { atomic = true }), 0, 1) %s\n"
+            "end) }, run = { channel.shared_memory {}, channel.pipe {} } }",
+            (int)(i % 2), settings[i / 2][0], settings[i / 2][1],
+            i / 2 == 1 ? "p:wait(p:semaphore('done', 0))" : "");
+        expect_end(text, SEARCH_STOPS, 0);
+        g_free(text);
+    }
+}
+
 Test (processes, race_if_only_one_access_is_atomic) {
     expect_end("local function f(atomic) return function(p)\n"
                "  p:write(p:attach('m', 'rw', { atomic = atomic }), 0, 1)\n"
