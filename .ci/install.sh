@@ -22,6 +22,16 @@ put() # mode, file, path below the prefix
     echo "$3" >>"$list.new"
 }
 
+# Many small files that no program has open: one command copies all of a folder.
+put_tree() # folder, path below the prefix in which it is put
+{
+    find "$1" -type d | sort | while read -r from; do
+        folder "$2/$from"
+        find "$from" -maxdepth 1 -type f -exec install -m 644 -t "$root/$2/$from" {} +
+    done
+    find "$1" -type f | sort | sed "s|^|$2/|" >>"$list.new"
+}
+
 install()
 {
     made=$BUILD_DIR/installed-folders
@@ -52,9 +62,7 @@ install()
     "$BUILD_DIR/dasim" --bash-completion >"$BUILD_DIR/dasim.completion"
     put 644 "$BUILD_DIR/dasim.completion" share/bash-completion/completions/dasim
     put 644 plots/dasim.lua share/dasim/dasim.lua
-    find scenarios -type f | sort | while read -r file; do
-        put 644 "$file" "share/dasim/$file"
-    done
+    put_tree scenarios share/dasim
     if [ -e "$list" ]; then # remove files of the version before that no longer exist
         grep '/$' "$list" >>"$made" || true
         grep -v '/$' "$list" | sort >"$list.old"
@@ -74,11 +82,9 @@ uninstall()
     fi
     all=$(cat "$list")
     rm -f "$list"
-    printf '%s\n' "$all" | sort -r | while read -r path; do # files before their folder
-        case $path in
-        */) rmdir "$root/$path" 2>/dev/null || true ;; # only if it is empty
-        *) rm -f "$root/$path" ;;
-        esac
+    printf '%s\n' "$all" | grep -v '/$' | tr '\n' '\0' | (cd "$root" && xargs -0 rm -f --)
+    printf '%s\n' "$all" | grep '/$' | sort -r | while read -r path; do # inner folders first
+        rmdir "$root/$path" 2>/dev/null || true # only if it is empty
     done
 }
 
