@@ -149,9 +149,13 @@ static void append_cases(const exploration *x, GString *text)
         if (steps > 0) {
             g_string_append_printf(text, "reached after %" PRIu32 " step%s\n", steps - 1,
                                    plural_s(steps - 1));
+        } else if (x->case_seeds && x->case_seeds[i] != 0) {
+            g_string_append_printf(text, "reached in the run with seed %" PRIu64 "\n",
+                                   x->case_seeds[i]);
         } else {
-            g_string_append(text,
-                            x->result.end == SEARCH_COMPLETE ? "unreachable\n" : "not reached\n");
+            bool is_sure =
+                x->result.end == SEARCH_COMPLETE && !x->doubt[0] && !x->result.is_sampled;
+            g_string_append(text, is_sure ? "unreachable\n" : "not reached\n");
         }
     }
 }

@@ -153,6 +153,18 @@ static scenario *load_again(const exploration *x, scenario_files *files, uint64_
     return s;
 }
 
+static void note_cases(const exploration *x, const run_result *r)
+{
+    uint32_t count = 0;
+    const reached_case *cases =
+        r && r->reach && x->case_seeds ? reach_cases(r->reach, &count) : NULL;
+    for (uint32_t i = 0; i < MIN(count, x->scenario->cases->len); i++) {
+        if (cases[i].record != 0 && x->case_seeds[i] == 0) {
+            x->case_seeds[i] = r->seed;
+        }
+    }
+}
+
 /* The first of the random runs that violates this property; `wanted` is NULL: any. Returns its
  * description, or NULL if there is none. */
 static char *violating_run(const exploration *x, catalogue *modules, const char *wanted)
@@ -167,6 +179,7 @@ static char *violating_run(const exploration *x, catalogue *modules, const char 
         if (violated) {
             words = words_for(x, seed, violated);
         }
+        note_cases(x, r);
         run_result_free(r);
         if (!s->serves_all_seeds) {
             scenario_free(s);
@@ -186,7 +199,7 @@ static const char *gap_of(const exploration *x)
     const search_result *r = &x->result;
     return r->starts == 0 ? "the state in which the nodes start is beyond the bound"
            : r->transitions == 0
-               ? "nothing happens in any run: no client requests anything, and no node acts"
+               ? "nothing happens after the start: no client requests anything, and no node acts"
            : x->leaves_out_requests ? "some requests or functions in `faults` are left out"
            : x->scenario->has_drawn
                ? "the scenario itself draws random numbers, and only those of one "
@@ -218,6 +231,7 @@ static char *repeat_violation(exploration *x, catalogue *modules)
 
 static void look_for_gaps(exploration *x, catalogue *modules)
 {
+    x->case_seeds = g_new0(uint64_t, x->scenario->cases->len);
     char *words = violating_run(x, modules, NULL);
     const char *gap = gap_of(x);
     if (words) {

@@ -137,12 +137,30 @@ static void look_at_steps(successors *s, uint32_t node)
     }
 }
 
+/* Shows what nodes are between two messages to themselves. Returns true if these messages have
+ * begun to arrive: everything else of this instant has happened before. */
+static bool show_own_steps(successors *s)
+{
+    bool has_begun = false;
+    for (uint32_t i = 0; i < s->row.n && !is_over(s); i++) {
+        const node_view v = *node_steps_view(s->nodes, s->row.numbers[i]);
+        has_begun |= v.takes_own;
+        if (v.has_own) {
+            successors_step_own(s, i);
+        }
+    }
+    return has_begun;
+}
+
 /* Messages of `node` and perhaps of others to themselves wait. They arrive after its next step, or
  * later. What several nodes do at the same instant is independent, so if messages of several nodes
  * wait, that is only to be seen: nothing new can follow. */
 void instant_go_on(successors *s, uint32_t node)
 {
     const uint32_t others = s->row.n - node - 1;
+    if (s->options->sees_nodes && show_own_steps(s)) {
+        return;
+    }
     s->node = s->from = node;
     if (is_alone(s, node)) {
         successors_step_running(s, node);

@@ -46,6 +46,14 @@ bool node_steps_handle_own(node_steps *s)
     return fine;
 }
 
+bool node_steps_handle_first_own(node_steps *s)
+{
+    uint32_t message = g_array_index(s->own, uint32_t, 0);
+    g_array_remove_index(s->own, 0);
+    s->client.takes_own = 1;
+    return node_steps_step_message(s, message, false);
+}
+
 void node_steps_save_own(node_steps *s, guint first)
 {
     if (s->own->len == 0 || !world_is_up(s->world, s->client.id)) {

@@ -354,6 +354,8 @@ static bool run_handler(node_steps *s, uint32_t input)
         s->client.has_called = 1;
         return steps_request(s->world, s->client.id, s->election, DASIM_ELECT, NULL, 0,
                              node_steps_take_message, s);
+    case INPUT_OWN:
+        return node_steps_handle_first_own(s);
     case INPUT_PAUSE:
     case INPUT_RESUME:
         s->client.is_paused = input == INPUT_PAUSE;

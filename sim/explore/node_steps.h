@@ -41,6 +41,7 @@ typedef struct node_view {
     bool is_up, is_paused;
     interval resumes; /* time until it resumes, if it is paused */
     bool has_own;     /* messages to itself wait until it has handled other things */
+    bool takes_own;   /* they have begun to arrive */
     bool is_outside;  /* a field exceeds its bound */
     bool has_called;  /* the client has called an election, and learned of no leader since */
     uint8_t leader;   /* that the node names: its ID + 1; 0: none */
@@ -63,6 +64,7 @@ typedef enum node_input {
     INPUT_RESUME,
     INPUT_ELECT,               /* the client calls an election */
     INPUT_LET_WAIT,            /* see node_steps_patient() */
+    INPUT_OWN,                 /* the first of its waiting messages to itself arrives */
     INPUT_DOOM = 0x7F000010,   /* + moment of the next handler at which the node crashes */
     INPUT_ACTION = 0x7F000100, /* + index in the program of the client */
     INPUT_TIMER = 0x7F008000,  /* + number of the timer */

@@ -92,6 +92,7 @@ bool node_steps_step_message(node_steps *s, uint32_t message, bool only_asks);
 void node_steps_load_own(node_steps *s);
 /* They arrive, in the order of sending. */
 bool node_steps_handle_own(node_steps *s);
+bool node_steps_handle_first_own(node_steps *s); /* the others still wait */
 /* They wait. `first`: of the outputs of this step. */
 void node_steps_save_own(node_steps *s, guint first);
 

@@ -59,6 +59,7 @@ node_view node_steps_look(node_steps *s)
                       .led = s->client.led,
                       .is_up = world_is_up(s->world, s->client.id),
                       .has_own = s->client.own != 0,
+                      .takes_own = s->client.takes_own,
                       .is_paused = s->client.is_paused != 0,
                       .resumes = s->client.resumes};
     view_client(s, &view);

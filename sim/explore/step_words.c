@@ -95,6 +95,8 @@ static void append_step(const exploration *x, const search_step *step, bool has_
     } else if (step->input == INPUT_PAUSE || step->input == INPUT_RESUME) {
         g_string_append_printf(text, "node %" PRIu32 " %s", step->node,
                                step->input == INPUT_PAUSE ? "pauses" : "resumes");
+    } else if (step->input == INPUT_OWN) {
+        g_string_append_printf(text, "node %" PRIu32 " receives a message from itself", step->node);
     } else if (step->input == INPUT_ELECT) {
         g_string_append_printf(text, "the client of node %" PRIu32 " calls an election",
                                step->node);

@@ -375,6 +375,12 @@ void successors_step_running(successors *s, uint32_t node)
     s->from = node;
 }
 
+void successors_step_own(successors *s, uint32_t node)
+{
+    s->node = s->from = node;
+    take_patiently(s, INPUT_OWN, 0, 0);
+}
+
 static void step_node(successors *s, uint32_t node)
 {
     const node_view v = *node_steps_view(s->nodes, s->row.numbers[node]);

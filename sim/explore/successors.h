@@ -44,6 +44,8 @@ void successors_start_node(successors *s, uint32_t state);
 
 /* What a running node does by itself, and which messages arrive at it. */
 void successors_step_running(successors *s, uint32_t node);
+/* The first waiting message of the node to itself arrives, if others wait after it. */
+void successors_step_own(successors *s, uint32_t node);
 
 /* The last number of the first row. */
 uint32_t successors_faults(const search_options *o);

@@ -91,6 +91,19 @@ Test (instants, show_several_nodes_before_their_messages_to_themselves_arrive) {
                  4);
 }
 
+/* Both nodes count to 3 at the same instant, with a message to themselves for each number. */
+Test (instants, show_nodes_between_two_messages_to_themselves) {
+    static const char text[] =
+        "local function count(me) me.n = me.n + 1 if me.n < 3 then me:send(me.id, 'NEXT') end end\n"
+        "local three = algorithm { name = 'three', provides = 'three', requests = { GO = {} },\n"
+        "  messages = { NEXT = '' }, state = { n = 0 },\n"
+        "  on_request = { GO = count }, on_message = { NEXT = count } }\n"
+        "return scenario { nodes = 2, run = three {}, duration = '1s',\n"
+        "  faults = { at('1ms', request(0, 'GO'), request(1, 'GO')) },\n"
+        "  reach = { both = function(run) return run.nodes[0].n * run.nodes[1].n == 4 end } }";
+    cr_expect_eq(steps_to_case(text), 4);
+}
+
 Test (instants, are_seen_by_a_property_that_looks_at_a_record) {
     static const char text[] =
         "property('alone', 'nobody begins while node 0 is busy', function(run)\n"
