@@ -12,11 +12,16 @@ typedef struct lost_message {
     request_id request;
 } lost_message;
 
+/* Of the messages on one way after which none arrived. */
+typedef struct losses {
+    lost_message first, last;
+} losses;
+
 struct setbacks {
     uint32_t components; /* bits */
     bool is_separate;    /* see setbacks_separate() */
     uint64_t served;     /* the latest beginning of a request that was served */
-    map lost;            /* way of a message -> lost_message: the first after which none arrived */
+    map lost;            /* way of a message -> losses */
     GArray *stops;       /* record: crashes, and pauses that have not ended; after `served` */
     bool *is_paused;     /* by node */
     followups *followups;
@@ -31,7 +36,7 @@ setbacks *setbacks_new(const world *w, const char *service)
         s->components |= (uint32_t)counts << i;
     }
     s->is_paused = g_new0(bool, world_nodes(w));
-    map_init(&s->lost, sizeof(lost_message));
+    map_init(&s->lost, sizeof(losses));
     s->stops = g_array_new(FALSE, FALSE, sizeof(record));
     s->followups = followups_new(world_nodes(w), s->components);
     return s;
@@ -74,9 +79,10 @@ static uint64_t way_of(const setbacks *s, const record *r, uint32_t from, uint32
 
 static void on_lost(setbacks *s, const record *r)
 {
-    lost_message *first = map_at(&s->lost, way_of(s, r, r->node, r->peer));
-    if (first->record.number == 0) {
-        *first = (lost_message){*r, followups_request(s->followups, r->cause)};
+    losses *lost = map_at(&s->lost, way_of(s, r, r->node, r->peer));
+    lost->last = (lost_message){*r, followups_request(s->followups, r->cause)};
+    if (lost->first.record.number == 0) {
+        lost->first = lost->last;
     }
 }
 
@@ -183,7 +189,10 @@ static void consider_lost(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
     search *s = context;
-    const lost_message *lost = map_find(&s->of->lost, way);
+    const losses *all = map_find(&s->of->lost, way);
+    /* A loss before the request must not hide that of a later message of the node. */
+    bool is_old = all->first.record.number <= s->since && all->last.record.node == s->node;
+    const lost_message *lost = is_old ? &all->last : &all->first;
     const record *r = &lost->record;
     bool was_for_node = lost->request.node == s->node && lost->request.record >= s->since;
     if (r->number > s->of->served || r->node == s->node || r->peer == s->node || was_for_node) {
@@ -276,7 +285,7 @@ static void consider_single(void *context, uint64_t way, int64_t unused)
     (void)unused;
     single_search *s = context;
     const setbacks *of = s->any.of;
-    const lost_message *lost = map_find(&of->lost, way);
+    const lost_message *lost = &((const losses *)map_find(&of->lost, way))->first;
     const record *r = &lost->record;
     if (of->is_separate && lost->request.record != s->any.since) {
         return;
@@ -311,7 +320,7 @@ static void consider_received(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
     search *s = context;
-    const record *r = &((const lost_message *)map_find(&s->of->lost, way))->record;
+    const record *r = &((const losses *)map_find(&s->of->lost, way))->first.record;
     if (r->peer == s->node && r->component <= s->component) {
         s->first = s->first.number == 0 || r->number < s->first.number ? *r : s->first;
     }
