@@ -15,7 +15,7 @@ struct diagram {
     intervals *watch;
     local_locks *locks;
     map lock_index; /* `resource` of an interval of a local lock -> index in `locks` + 1 */
-    map sent;       /* number of a SEND record -> index in `arrows` + 1, for messages in flight */
+    map sent;       /* number of a SEND record -> index in `arrows` + 1, of the last copy */
     map earlier; /* the same -> message_arrow: it was sent before the selected time, or only its end
                   * can have a selected type */
     const window *window;
@@ -194,15 +194,27 @@ static void on_send(diagram *d, const world *w, const record *r, bool selected)
     }
 }
 
+/* The last arrow of the message with this SEND record; NULL if it has none. */
+static message_arrow *arrow_of(const diagram *d, uint64_t number)
+{
+    const uint64_t *index = map_find(&d->sent, number);
+    return index ? &g_array_index(d->picture.arrows, message_arrow, *index - 1) : NULL;
+}
+
 static void on_end_of_message(diagram *d, const record *r, bool selected)
 {
-    uint64_t index;
     message_arrow early;
     if (map_take(&d->earlier, r->cause, &early) && selected) {
         add_arrow(d, &early, r->at);
     }
-    if (r->at <= d->until && map_take(&d->sent, r->cause, &index)) {
-        message_arrow *message = &g_array_index(d->picture.arrows, message_arrow, index - 1);
+    message_arrow *message = r->at <= d->until ? arrow_of(d, r->cause) : NULL;
+    if (message && message->fate != MESSAGE_IN_FLIGHT) { /* this is another copy */
+        message_arrow copy = *message;
+        copy.fate = MESSAGE_IN_FLIGHT;
+        add_arrow(d, &copy, r->at);
+        message = arrow_of(d, r->cause);
+    }
+    if (message && message->fate == MESSAGE_IN_FLIGHT) {
         message->to = r->at;
         message->fate = r->kind == RECORD_LOST ? MESSAGE_LOST : MESSAGE_ARRIVED;
         widen(&d->picture, r->at);
