@@ -65,7 +65,14 @@ static void add_property(text_table *t, const analysis *a, sqlite3_stmt *row)
 {
     bool is_one_cell = a->cells->len == 1 || sqlite3_column_type(row, 3) != SQLITE_NULL;
     text_table_add(t, (const char *)sqlite3_column_text(row, 0));
-    text_table_add(t, is_one_cell ? report_cell_name(cell_at(a, row, 3)->label) : "all cells");
+    guint cells = (guint)sqlite3_column_int(row, 4); /* that have a verdict */
+    if (is_one_cell) {
+        text_table_add(t, report_cell_name(cell_at(a, row, 3)->label));
+    } else if (cells == a->cells->len) {
+        text_table_add(t, "all cells");
+    } else {
+        text_table_take(t, g_strdup_printf("%u of %u cells", cells, a->cells->len));
+    }
     uint64_t runs = (uint64_t)sqlite3_column_int64(row, 2);
     add_share(t, (uint64_t)sqlite3_column_int64(row, 1), runs, is_one_cell ? runs : count_seeds(a));
 }
@@ -99,8 +106,8 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
         "parts AS ("
         "  SELECT name, violated, runs, "
         "         iif(sum(violated) OVER (PARTITION BY name) > 0, cell, NULL) AS cell FROM counts) "
-        "SELECT name, sum(violated), sum(runs), cell FROM parts GROUP BY name, cell "
-        "ORDER BY name, cell",
+        "SELECT name, sum(violated), sum(runs), cell, sum(runs > 0) FROM parts "
+        "GROUP BY name, cell ORDER BY name, cell",
         "llrl",
         {"property", "cell", "violated in runs", "share (95 % interval)", NULL},
         add_property,
