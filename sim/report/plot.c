@@ -93,6 +93,18 @@ void plot_set(plot *p, const char *name, const char *value)
     g_string_append_c(p->settings, '\n');
 }
 
+/* gnuplot labels only powers of ten. If there is a single one, 2 and 5 times a power are added. */
+static void add_ticks(plot *p, const char *axis, double min, double max)
+{
+    double power = pow(10, ceil(log10(min)));
+    const double factors[] = {0.2, 0.5, 2, 5};
+    for (size_t i = 0; 10 * power > max && i < G_N_ELEMENTS(factors); i++) {
+        g_string_append_printf(p->settings, "set %stics add (", axis);
+        plot_append(p->settings, factors[i] * power);
+        g_string_append(p->settings, ")\n");
+    }
+}
+
 void plot_set_range(plot *p, const char *axis, double min, double max, bool is_logarithmic)
 {
     double margin = fabs(max) * 1e-5;
@@ -107,6 +119,7 @@ void plot_set_range(plot *p, const char *axis, double min, double max, bool is_l
     g_string_append(p->settings, "]\n");
     if (is_logarithmic) {
         g_string_append_printf(p->settings, "set logscale %s\n", axis);
+        add_ticks(p, axis, min, max);
     }
 }
 
