@@ -27,7 +27,9 @@ function indexSystemCalls(run) {
     const isChannel = run.what.map((what) => (what.kind === 'REQUEST' || what.kind === 'INDICATION') && what.component >= 0 &&
         run.about.stack[what.component].service === 'channel');
     for (let i = 0; isChannel.includes(true) && i < run.count; i++) {
-        if (isChannel[run.whatOf[i]]) {
+        if (run.kind[i] === KIND.CRASH) { /* its processes can start and end again */
+            [...ended].filter((key) => key.startsWith(`${run.node[i]},`)).forEach((key) => ended.delete(key));
+        } else if (isChannel[run.whatOf[i]]) {
             const call = readCall(run, i);
             if (call) {
                 run.calls.set(i, call);
@@ -95,7 +97,8 @@ const callOf = (run, index) => run.calls.get(index);
 /*
  * The objects of all nodes after a record. system.processes: "node,process" -> { node, process, files, call, condition,
  * hasEnded }; files: descriptor -> { reads, writes } or { object }; call: the index of the call in which it waits;
- * condition: for which it waits, or null. system.objects: list of { kind, node, name, ... }:
+ * condition: for which it waits, or null. system.objects: list of { kind, node, name, isLost, ... }, also
+ * those that were lost in a crash:
  *   pipe       chunks: [{ text, size }], bytes
  *   segment    words: number -> value
  *   file       words; owners: the processes that have locked it
@@ -121,11 +124,25 @@ function advance(run, system, index) {
             (call.isRequest ? beginCall : endCall)(run, system, call, i);
         } else if (asked?.name === 'WAIT' && asked.text && asked.hasWaited) {
             waitForCondition(system, asked);
+        } else if (run.kind[i] === KIND.CRASH) {
+            crashNode(system, run.node[i], run.what[run.whatOf[i]].label === 'STABLE_LOST');
         }
     }
     system.index = index;
     return system;
 }
+
+/* Only files survive, without their locks. */
+function crashNode(system, node, losesFiles) {
+    for (const object of system.objects.filter((own) => own.node === node)) {
+        object.isLost = object.isLost || object.kind !== 'file' || losesFiles;
+        object.owners = [];
+    }
+    [...system.processes].filter(([, process]) => process.node === node).forEach(([key]) => system.processes.delete(key));
+}
+
+const findObject = (system, kind, node, name) => system.objects.find((object) =>
+    object.kind === kind && object.node === node && object.name === name && !object.isLost);
 
 function processIn(system, node, process) {
     const key = `${node},${process}`;
@@ -246,7 +263,7 @@ const ENDS = {
         }
     },
     OPEN(system, process, request, answer) {
-        const name = request.text ?? 'pipe', known = system.objects.find((object) => object.kind === 'pipe' && object.node === process.node && object.name === name);
+        const name = request.text ?? 'pipe', known = findObject(system, 'pipe', process.node, name);
         const pipe = known ?? addPipe(system, process.node, name);
         process.files.set(answer.descriptor, [{ reads: pipe }, { writes: pipe }, { reads: pipe, writes: pipe }][request.value] ?? {});
     },
@@ -265,7 +282,7 @@ const ENDS = {
     },
     ATTACH(system, process, request, answer) {
         const kind = ATTACH_KINDS[request.flags & ATTACH_KIND], { node } = process, name = request.text ?? '';
-        const known = system.objects.find((object) => object.kind === kind && object.node === node && object.name === name);
+        const known = findObject(system, kind, node, name);
         const object = known ?? addObject(system, { kind, node, name, words: new Map(), count: request.value, owners: [] });
         process.files.set(answer.descriptor, { object });
     },
@@ -354,18 +371,28 @@ function callInWords(run, index) {
     const who = nameOfProcess(run, call.node, call.process, index);
     const object = objectName(run, call.isRequest ? index : Math.max(call.partner, 0), request);
     if (answer && answer.value < 0 && call.name !== 'LOAD') {
+        const error = ERRORS[-answer.value];
+        if (NO_FAILURES[error]) {
+            return { who, text: `${NO_FAILURES[error](object)} (${error})`, tone: 'good' };
+        }
         return { who, text: failureInWords(request, answer, object), tone: 'lost' };
     }
     const words = (call.module === 'mailbox' && MAILBOX_WORDS[call.name]) || CALL_WORDS[call.name];
     return { who, text: words?.(run, request, answer, object, index) ?? `calls ${call.name.toLowerCase()}`, tone: answer ? 'good' : '' };
 }
 
+/* A call with one of these errors has its effect. */
+const NO_FAILURES = {
+    EOWNERDEAD: (object) => `locks ${object}, which its last owner has not unlocked`,
+    EINPROGRESS: () => 'begins to connect',
+};
+
 function objectName(run, index, request) {
     if (request.module === 'mailbox') {
         return 'its mailbox';
     }
     const object = run.calls.has(index) ? objectOf(run, index) : null;
-    return object === null ? (request.text && request.name !== 'OUTPUT' ? request.text : 'the socket')
+    return object === null ? (request.text && request.name !== 'OUTPUT' ? request.text : request.module === 'socket' ? 'the socket' : 'the descriptor')
         : object.kind === 'pipe' ? `the ${['pipe', 'socket'].includes(object.name) ? object.name : `pipe ${object.name}`}` : nameOfObject(run, object);
 }
 

@@ -65,11 +65,12 @@ function isInFuture(run, future, index) {
  * (sim/observe/why.c). */
 function causeOf(run, index) {
     const { spans } = run, isKind = (i, kind) => run.about.spanKinds[spans.kind[i]] === kind;
-    const request = spans.from.findIndex((from, i) => from === index && isKind(i, 'waits'));
+    const request = spans.from.findIndex((from, i) => from === index && isKind(i, 'waits') && spans.fromAt[i] === run.at[index]);
+    const isEndInPage = (i) => run.node[spans.to[i]] === spans.node[i] && run.at[spans.to[i]] === spans.toAt[i];
     let cause = run.cause[index];
     for (let i = 0; request >= 0 && i < spans.count; i++) {
         if (isKind(i, 'holds') && !spans.lasts[i] && spans.node[i] === spans.node[request] &&
-            spans.client[i] === spans.client[request] && spans.to[i] > cause && spans.to[i] < index) {
+            spans.client[i] === spans.client[request] && spans.to[i] > cause && spans.to[i] < index && isEndInPage(i)) {
             cause = spans.to[i];
         }
     }
@@ -104,10 +105,11 @@ function waitsAt(run, index) {
     return run.waits;
 }
 
+/* In a part of a run, `from` and `to` of a span can be earlier records, so its times count, too. */
 function findWaits(run, index) {
-    const spans = run.spans, waiting = [], holders = new Map();
+    const spans = run.spans, at = run.at[index], waiting = [], holders = new Map();
     for (let i = 0; i < spans.count; i++) {
-        const lasts = spans.from[i] <= index && (spans.lasts[i] || index < spans.to[i]);
+        const lasts = spans.from[i] <= index && spans.fromAt[i] <= at && (spans.lasts[i] || index < spans.to[i] || at < spans.toAt[i]);
         if (!lasts) {
             continue;
         }

@@ -116,7 +116,7 @@ function badgeOf(chart) {
     if (filtered > 0) {
         parts.push('some types hidden');
     }
-    if (run.count < run.about.records) {
+    if (isPartOfRun(run)) {
         parts.push(`the page holds ${groupThousands(run.count)} of ${countOf(run.about.records, 'record')}`);
     }
     return parts.join(' · ');

@@ -26,7 +26,8 @@ function findDifference(a, b) {
 function differenceInWords() {
     const [a, b] = app.runs, difference = app.difference;
     if (!difference) {
-        return h('span.good', '✓ the two runs are equal, record by record');
+        return a.about.digest === b.about.digest || !(isPartOfRun(a) || isPartOfRun(b)) ? h('span.good', '✓ the two runs are equal, record by record')
+            : h('span.bad', '✕ the two runs differ, but not in this part');
     }
     const of = (run) => difference.index < run.count
         ? `${formatTime(run.at[difference.index])} ${run.node[difference.index] >= 0 ? `n${run.node[difference.index]} ` : ''}` +
@@ -36,9 +37,9 @@ function differenceInWords() {
 }
 
 function firstDifferenceLink() {
-    const { index } = app.difference;
+    const { index } = app.difference, number = Math.min(...app.runs.map((run) => run.number[index] ?? Infinity));
     return h('button.link', { onclick: () => select(Math.min(index, app.run.count - 1), { show: true }) },
-        `first difference: record #${groupThousands(index + 1)}`);
+        `first difference${app.runs.some(isPartOfRun) ? ' in this part' : ''}: record #${groupThousands(number)}`);
 }
 
 /* The verdicts before and after an edit. */

@@ -160,10 +160,11 @@ function whatHappened(run, violation) {
     } else if (property === 'every_request_granted') {
         const spans = spansAt(run, 'waits', end);
         if (spans.length > 0) {
-            const what = run.about.resources > 1 ? `resource ${listWords([...new Set(spans.map((span) => span.resource))])}` : 'the resource';
+            const resources = [...new Set(spans.map((span) => span.resource))], areMany = resources.length > 1;
+            const what = run.about.resources > 1 ? `resource${areMany ? 's' : ''} ${listWords(resources)}` : 'the resource';
             const isOne = new Set(spans.map(({ node, client }) => `${node},${client}`)).size === 1;
             const because = NAMED_HOLDER.exec(violation.reason ?? '')?.[1].replace(', so its', ', and its');
-            const happened = of(`${clientsInWords(run, spans)} ${isOne ? 'waits' : 'wait'} for ${what} and never ${isOne ? 'gets' : 'get'} it`, spans);
+            const happened = of(`${clientsInWords(run, spans)} ${isOne ? 'waits' : 'wait'} for ${what} and never ${isOne ? 'gets' : 'get'} ${areMany ? 'them' : 'it'}`, spans);
             return because ? { ...happened, because, nodes: [...nodesNamed(run, because), ...nodesOfProcess(run, because.split(' ')[0])] } : happened; /* the rest is about the holder */
         }
     }

@@ -160,6 +160,20 @@ function indexClocks(run) {
     }
 }
 
+/* Returns true if options have selected a part of the run for the page. */
+const isPartOfRun = (run) => run.count < run.about.records;
+
+/* The nodes that are down at the start. A part of a run contains all starts after time 0. */
+function lateNodes(run) {
+    return [...Array(run.count > 0 ? run.nodes : 0).keys()].filter((node) => {
+        if (run.eventStart[node] === run.eventStart[node + 1]) {
+            return !isPartOfRun(run);
+        }
+        const first = run.events[run.eventStart[node]];
+        return run.kind[first] === KIND.BOOT && run.at[first] > 0;
+    });
+}
+
 /* The periods in which nodes were down or paused, links cut, or the network partitioned. */
 function indexFaults(run) {
     const open = new Map(), faults = [];
@@ -174,6 +188,7 @@ function indexFaults(run) {
             open.delete(key);
         }
     };
+    lateNodes(run).forEach((node) => begin(`down${node}`, 0, { what: 'down', node, fromAt: 0, isLate: true }));
     for (let i = 0; i < run.count; i++) {
         const node = run.node[i];
         switch (run.kind[i]) {
@@ -199,7 +214,7 @@ function indexLinks(run, i, begin, end, open) {
         begin(cut, i, { what: 'cut', node: from, peer: to });
     } else if (reason === 'join') {
         end('partition', i);
-    } else if (reason === 'heal' && open.has(cut)) {
+    } else if (reason === 'heal' && (from >= 0 || to >= 0)) {
         end(cut, i);
     } else if (reason === 'heal') {
         [...open.keys()].filter((key) => key.startsWith('cut') || key === 'partition')

@@ -156,10 +156,14 @@ function renderHead() {
     const settings = all((run) => run.about.settings);
     byId('facts').replaceChildren(h('b', all(algorithmOf)), ` · seed ${all((run) => run.about.seed)}`, settings && ` · ${settings}`,
         ` · ${all((run) => countOf(run.about.nodes, 'node'))} · ${all((run) => countOf(run.about.records, 'record'))} · ` +
-        `${all(({ counts }) => countOf(counts.sends, 'message') + (counts.lost > 0 ? `, ${groupThousands(counts.lost)} lost` : ''))}` +
-        ` · ${all((run) => formatDuration(run.about.ended))}`);
+        `${all(messagesInWords)} · ${all((run) => formatDuration(run.about.ended))}`);
     byId('verdict').replaceChildren(...(isEdit ? bothVerdictsInWords() : runs.length > 1 ? [differenceInWords()] : verdictsInWords(app.run)));
     byId('violation').disabled = app.run.violations.length === 0;
+}
+
+function messagesInWords(run) {
+    const { sends, lost } = run.counts;
+    return `${countOf(sends, 'message')}${isPartOfRun(run) ? ' in this part' : ''}${lost > 0 ? `, ${groupThousands(lost)} lost` : ''}`;
 }
 
 /* The words and the colour of the whole run, by its exit status. Nothing is green if a run is not as

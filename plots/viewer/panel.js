@@ -80,7 +80,7 @@ function clockList(run, index) {
         const future = futureOf(run, index).total;
         rows.push(h('dt', 'Lamport clock'), h('dd', run.lamport[index]),
             h('dt', 'vector clock'), h('dd', vectorOf(run, vector, node)),
-            run.count < run.about.records && [h('dt'), h('dd.quiet', 'counted in the part of the run that this page contains')],
+            isPartOfRun(run) && [h('dt'), h('dd.quiet', 'counted in the part of the run that this page contains')],
             h('dt', 'causal past'), h('dd', `${countOf(total, 'event')} including this one, `,
                 h('button.link', { onclick: () => toggleCone('past') }, 'show'), ' (p)'),
             h('dt', 'causal future'), h('dd', `${countOf(future, 'event')} including this one, `,
@@ -154,7 +154,7 @@ function fieldValue(run, field, state, changed) {
     if (left > 0 && left === count) {
         return h('span.quiet', `all ${left} are ${zero}`);
     }
-    return ['[', parts.slice(0, -1), ']', left > 0 && h('span.quiet', ` the other ${left} are ${zero}`)];
+    return ['[', parts.slice(0, -1), ']', left > 0 && h('span.quiet', ` the other ${left === 1 ? 'one is' : `${left} are`} ${zero}`)];
 }
 
 /* ---------------------------------------------------------------------------------------- why */
@@ -230,7 +230,7 @@ function renderRun() {
                 ['seed', about.seed], ['nodes', about.nodes], ['ended at', formatTime(about.ended)],
                 ['records', groupThousands(about.records)],
                 ['messages', `${groupThousands(run.counts.sends)} sent, ${groupThousands(run.counts.received)} received, ` +
-                    `${groupThousands(run.counts.lost)} lost`],
+                    `${groupThousands(run.counts.lost)} lost${isPartOfRun(run) ? ' in this part' : ''}`],
                 ['digest', about.digest]].filter(([, value]) => value !== '').map(([key, value]) =>
                 [h('dt', key), h('dd', key === 'digest' ? h('code', value) : value)])),
             h('h2', 'Algorithms, top of the stack first'),

@@ -64,7 +64,7 @@ function layOutProcesses(run, node, width, height, size) {
 /* Objects that a process has open, the newest ones if there are too many; memory and locks always. */
 function objectsShown(system, node) {
     const open = new Set([...system.processes.values()].flatMap((process) => [...process.files.values()].flatMap((file) => [file.reads, file.writes, file.object])));
-    return system.objects.filter((object) => object.node === node && (object.kind !== 'pipe' || open.has(object) || object.bytes > 0)).slice(-OBJECTS_MAX);
+    return system.objects.filter((object) => object.node === node && !object.isLost && (object.kind !== 'pipe' || open.has(object) || object.bytes > 0)).slice(-OBJECTS_MAX);
 }
 
 function drawObjects(pen, run, area, system) {
@@ -160,7 +160,8 @@ const WAITS_TO = { INPUT: 'waits', OUTPUT: 'waits', WAIT: 'waits', SELECT: 'wait
 function drawProcess(pen, run, area, process, state, isBad, index) {
     const { x, y, radius } = area.places.get(process), { size } = area, call = state && state.call >= 0 ? run.calls.get(state.call) : null;
     const last = lastSteps(run).get(`${area.node},${nameOfProcess(run, area.node, process, index)}`), step = run.at[index] >= last?.since ? last.step : '';
-    const hasEnded = state?.hasEnded || step === 'ENDED', word = hasEnded ? 'has ended' : (call && WAITS_TO[call.name]) || (step === 'WAITS' ? 'waits' : '');
+    const isNodeDown = isDown(run, area.node, index), hasEnded = isNodeDown || state?.hasEnded || step === 'ENDED';
+    const word = isNodeDown ? 'down' : hasEnded ? 'has ended' : (call && WAITS_TO[call.name]) || (step === 'WAITS' ? 'waits' : '');
     pen.fillStyle = hasEnded ? colours.panel : word ? colours.wait : colours.paper;
     pen.beginPath();
     pen.arc(x, y, radius, 0, 2 * Math.PI);

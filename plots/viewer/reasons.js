@@ -179,7 +179,7 @@ function oddMessages(run, scene) {
         const own = 2 * [from, to].filter((node) => scene.nodes.includes(node)).length + (scene.operations.includes(run.cause[sent]) ? 6 : 0);
         const add = (kind, weight = 0) => found.push({ kind, m, index: sent, weight: WEIGHTS[kind] + own + weight + (isForgotten(run, scene, m) ? FORGOTTEN : 0), at: run.at[sent] });
         if (end >= 0 && run.kind[end] === KIND.LOST) {
-            if (['dropped', 'loss', 'queue full', 'corrupt'].includes(what.reason) && isOver) {
+            if (['dropped', 'loss', 'queue full', 'corrupt', 'relay down', 'no link'].includes(what.reason) && isOver) {
                 add('dropped', end === named ? WEIGHTS.named : isReplaced(run, scene, m) ? FORGOTTEN : 0);
             }
             continue;
@@ -287,6 +287,9 @@ function reasonText(run, reason, violation) {
     const { fault } = reason, at = timeInWords(reason.at);
     switch (reason.kind) {
     case 'crash': {
+        if (fault.isLate) {
+            return `node ${fault.node} ${fault.lasts ? 'had not started' : `was down until it started ${timeInWords(fault.toAt)}`}`;
+        }
         const isBack = !fault.lasts && fault.to <= violation.index;
         return `node ${fault.node}${roleInWords(run, fault.node, fault.from - 1)} crashed ${at}${isBack ? ` and recovered ${timeInWords(fault.toAt)} without its state` : ''}`;
     }

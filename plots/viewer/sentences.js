@@ -65,6 +65,9 @@ function linksInWords(run, index) {
     if (reason === 'partition') {
         return { who: 'The network', text: `is split into ${listWords(groupsInWords(run, JSON.parse(bodyOf(run, index)).group))}`, tone: 'lost' };
     }
+    if (reason === 'join') {
+        return { who: 'The network', text: 'is no longer split', tone: 'good' };
+    }
     const isNetwork = from < 0 && to < 0, isMany = !isNetwork && (from < 0 || to < 0);
     const text = agree(reason === 'heal' ? 'works again' : reason === 'cut' ? 'is cut' : 'changes', isMany);
     return { who: isNetwork ? 'The network' : capitalised(linkInWords(from, to, nameOfNode)), text, tone: reason === 'heal' ? 'good' : 'lost' };
@@ -98,13 +101,13 @@ function tellRecords(run, all) {
         return { who, text: agree(text, isMany), tone };
     }
     case 'CRASH': return { who, text: agree('crashes', isMany), tone: 'lost' };
-    case 'BOOT': return { who, text: agree(run.at[index] === 0 ? 'starts' : 'recovers', isMany), tone: 'good' };
+    case 'BOOT': return { who, text: agree(what.label === 'RECOVERING' ? 'recovers' : 'starts', isMany), tone: 'good' };
     case 'PAUSE': return { who, text: agree('is paused', isMany), tone: 'lost' };
     case 'RESUME': return { who, text: agree('continues', isMany), tone: 'good' };
     case 'LINKS': return linksInWords(run, index);
     case 'CLOCK': return { who: `The clock${isMany ? 's' : ''} of ${who}`, text: agree(clockInWords(run, index), isMany), tone: 'lost' };
     case 'SLOW': return { who, text: agree(speedInWords(run, index), isMany), tone: 'lost' };
-    case 'TIMER': return { who: '', text: `timer ${inWords(what.label)} of ${who} ${agree('expires', isMany)}`, tone: 'quiet' };
+    case 'TIMER': return { who: '', text: `timer${isMany ? 's' : ''} ${inWords(what.label)} of ${who} ${agree('expires', isMany)}`, tone: 'quiet' };
     case 'NOTE': return noteInWords(run, index, who);
     case 'CHECK': return { who, text: `a check failed: ${bodyOf(run, index)}`, tone: 'bad' };
     case 'PROCESS': return processInWords(run, index);

@@ -5,7 +5,7 @@
 
 const STORY_ROWS = 160; /* entries in the page at the same time */
 const CAPTIONS_MAX = 3;
-const BODIES_COMPARED_MAX = 100000; /* in longer runs, only messages share a sentence */
+const BODIES_COMPARED_MAX = 100000; /* in longer runs, only messages whose words have no fields share a sentence */
 
 /* What is in the page already: the list of `run` from entry `from` on, at entry `now`; the caption of a record. */
 const story = { run: null, from: -1, now: -1, captionOf: null, captionAt: -1 };
@@ -21,11 +21,34 @@ function isTold(run, index) {
     return kind !== KIND.RECEIVE && !(kind === KIND.BOOT && run.at[index] === 0) && !isBackground(run, index) && !isQuietCall(run, index);
 }
 
-/* Records with the same key at the same time share a sentence. */
+/* Records with the same key at the same time can share a sentence. null: the record has its own. */
 function entryKey(run, index) {
-    const kind = run.kind[index];
-    return kind === KIND.SEND || kind === KIND.LOST ? run.whatOf[index] * run.nodes + run.node[index]
-        : kind === KIND.NOTE || kind === KIND.CLIENT || callOf(run, index) || run.count > BODIES_COMPARED_MAX ? `#${index}` : `${run.whatOf[index]} ${bodyOf(run, index)}`;
+    const kind = run.kind[index], what = run.whatOf[index], isLong = run.count > BODIES_COMPARED_MAX;
+    if (kind === KIND.SEND && run.what[what].words.includes('{')) {
+        return isLong ? null : `${what} ${run.node[index]} ${wordsOf(run, index)}`;
+    }
+    if (kind === KIND.SEND || kind === KIND.LOST) {
+        return what * run.nodes + run.node[index];
+    }
+    const isSingle = [KIND.NOTE, KIND.CLIENT, KIND.LINKS].includes(kind) || callOf(run, index);
+    return isSingle || isLong ? null : `${what} ${bodyOf(run, index)}`;
+}
+
+/* A sentence names each node once, so a step that a node repeats is told again.
+ * same: key -> the last entry with it, and the nodes that it names. */
+function addToStory(run, index, entries, same) {
+    const key = entryKey(run, index), last = same.get(key);
+    const named = run.what[run.whatOf[index]].isMessage ? run.peer[index] : run.node[index];
+    if (last && !last.named.has(named)) {
+        last.entry.all.push(index);
+        last.named.add(named);
+        return;
+    }
+    const entry = { from: index, all: [index] };
+    entries.push(entry);
+    if (key !== null) {
+        same.set(key, { entry, named: new Set([named]) });
+    }
 }
 
 function listEntries(run) {
@@ -40,13 +63,7 @@ function listEntries(run) {
             same = new Map();
         }
         if (isTold(run, i)) {
-            const key = entryKey(run, i), entry = same.get(key);
-            if (entry) {
-                entry.all.push(i);
-            } else {
-                same.set(key, { from: i, all: [i] });
-                entries.push(same.get(key));
-            }
+            addToStory(run, i, entries, same);
         }
         if (violations.has(i)) {
             entries.push({ from: i, all: [i], violations: violations.get(i) });

@@ -41,4 +41,16 @@ async function differenceIsShown(browser, name, a, b) {
     await page.close();
 }
 
-module.exports = { differenceIsShown };
+/* The page contains only a part of two runs that differ. */
+async function partsAreCompared(browser, name, a, b) {
+    const expected = firstDifference(a, b), head = async (...options) => {
+        const page = await open(browser, pair(a, b, ...options)), text = await page.text('#verdict');
+        await page.close();
+        return text;
+    };
+    const before = await head('--until', '0'), after = await head('--from', '1ns');
+    claim(/the two runs differ, but not in this part/.test(before), `${name}: equal parts are not equal runs`, before);
+    claim(after.includes(`in this part: record #${expected.toLocaleString('en')}`), `${name}: the record has its number in the run`, after);
+}
+
+module.exports = { differenceIsShown, partsAreCompared };

@@ -9,7 +9,8 @@ const { claim, equal } = require('./tap');
 const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('readRun', 'indexRun', 'mainViolation', 'explain', 'explanationInWords', 'placesOfViolations', 'entriesOf', 'tellRecords', 'momentOf',
-    'placeInRun', 'systemAt', 'flightsAt', 'rowNames', 'situationInWords', 'nameOfObject', 'lastSteps');
+    'placeInRun', 'systemAt', 'flightsAt', 'rowNames', 'situationInWords', 'nameOfObject', 'lastSteps', 'objectsShown', 'isDown', 'waitsAt', 'chainOf',
+    'indexOfRecord', 'messagesInWords');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(`scenarios/${scenario}.lua`, path.join(work, `story-${path.basename(scenario)}.html`), ...options));
@@ -17,10 +18,10 @@ function runOf(scenario, ...options) {
 }
 
 /* A scenario that is written in the test. */
-function runOfText(name, text) {
+function runOfText(name, text, ...options) {
     const file = path.join(work, `${name}.lua`);
     fs.writeFileSync(file, text);
-    return viewer.indexRun(viewer.readRun(...Object.values(runInPage(writePage(file, path.join(work, `${name}.html`))))));
+    return viewer.indexRun(viewer.readRun(...Object.values(runInPage(writePage(file, path.join(work, `${name}.html`), ...options)))));
 }
 
 /* A reader who sees only this sentence must know why it happened. */
@@ -198,4 +199,67 @@ function lateMessagesAreShown() {
     claim(late.includes('1 2'), 'a message that does not arrive stays on the stage', late);
 }
 
-module.exports = { violationsAreExplained, surprisesComeFirst, storyIsComplete, operationsAreToldTruly, callsAreToldTruly, processesHaveTheirNames, effectsAreToldTruly, locksAreFollowed, objectsAreFollowed, lateMessagesAreShown };
+const sentencesOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
+    .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, text }) => `${who} ${text}`.trim());
+const explanationOf = (run) => viewer.explanationInWords(viewer.explain(run, viewer.mainViolation(run)));
+
+/* Records of the same time share a sentence only if it is true of each, and none is left out. */
+function sharedSentencesAreTrue() {
+    const run = runOfText('shared', `local a = algorithm { name = "a", provides = "a", requests = { GO = {} }, indications = { HEAR = {} },
+            messages = { V = { "it is {v}", v = 0 } }, on_message = { V = function(me) me:indicate("HEAR") end },
+            on_request = { GO = function(me) me:send({ 1, 2 }, "V", { v = 7 }) me:send(1, "V", { v = 8 }) end } }
+        return scenario { nodes = 4, late = { 3 }, run = a {}, duration = "1s", faults = { at("1ms", request(0, "GO")),
+            at("3ms", cut(0, 1), cut(2, 3)), at("4ms", partition({ 0 }, { lasts = "1ms" })), at("6ms", join(3)) } }`);
+    equal(sentencesOf(run), ['n0 is asked to go', 'n0 → n1 and n2 it is 7', 'n0 → n1 it is 8', 'n1 and n2 report hear', 'n1 reports hear',
+        'The link from n0 to n1 is cut', 'The link from n2 to n3 is cut', 'The network is split into node 0 and nodes 1, 2 and 3',
+        'The network is no longer split', 'n3 starts'], 'the story tells each value, each repetition and each fault');
+    equal([0, run.count - 2, run.count - 1].map((index) => viewer.isDown(run, 3, index)), [true, true, false], 'a late node is down until it starts');
+}
+
+/* Losses at a relay and at a late node. The changed GRANT does no harm. */
+function lossesComeFirst() {
+    const lock = (name, keys) => explanationOf(runOfText(name, `return scenario { nodes = 3, run = mutex.coordinator {}, ${keys} }`));
+    const relay = lock('relay', `topology = line(), routing = "shortest", workload = lock_clients { clients = { 2 }, think = "10ms", entries = 2 },
+        faults = { change("GRANT", nth(1), { resource = 0 }), at("26500us", crash(1, { lasts = "3ms" })) }`);
+    claim(/Before that, GRANT .* was lost at 27\.0 ms\.$/.test(relay), 'the page names the lost message that the property names', relay);
+    const late = lock('late_node', 'late = { 0 }, workload = lock_clients { clients = { 2 }, entries = 1 }, faults = { at("5ms", join(0)) }');
+    claim(/Before that, node 0 was down until it started at 5\.00 ms\.$/.test(late), 'or the late node at which it was lost', late);
+}
+
+function crashesEndLocks() {
+    const run = runOfText('crash', `return scenario { nodes = 1, run = channel.shared_memory {}, preempt = false,
+        faults = { at("5ms", crash(0, { lasts = "5ms" })) }, processes = { process(0, { name = "a", on_recover = true }, function(p)
+            p:write(p:attach("g", "rw"), 0, 5) p:write(p:attach("f", "rw", { file = true }), 0, 9) p:lock(p:mutex("m")) p:sleep("8ms") end) } }`);
+    const shown = (index) => viewer.objectsShown(viewer.systemAt(run, index), 0).map(({ name }) => name), crash = run.faults[0];
+    equal([shown(crash.from - 1), shown(crash.to), shown(run.count - 1)], [['g', 'f', 'm'], ['f'], ['f', 'g', 'm']], 'only files are on the stage after a crash');
+}
+
+function errorsAreToldTruly() {
+    const told = sentencesOf(runOfText('errors', `return scenario { nodes = 2, preempt = false,
+        run = { channel.shared_memory {}, channel.socket { transport = transport.sliding_window {} } }, processes = {
+        process(0, { name = "a" }, function(p) p:lock(p:mutex("m", { robust = true })) end),
+        process(0, { name = "b" }, function(p) p:sleep("1ms") p:lock(p:mutex("m"))
+            p:connect(p:socket("internet", "stream", { nonblock = true }), 1, 80) end) } }`));
+    equal(told.filter((text) => /E[A-Z]{4}/.test(text)), ['b locks mutex m, which its last owner has not unlocked (EOWNERDEAD)', 'b begins to connect (EINPROGRESS)'],
+        'a call that has its effect is not told as a failure');
+    const pipe = sentencesOf(runOfText('closed', `return scenario { nodes = 1, run = channel.pipe {}, processes = {
+        process(0, { name = "a" }, function(p) local r = p:pipe() p:close(r) p:close(r) end) } }`));
+    claim(pipe.includes('a cannot close the descriptor: EBADF'), 'a closed pipe is no socket', pipe);
+}
+
+/* Node 1 waits from 10 to 12 ms, holds until 15 ms, and so on every 15 ms. */
+function partsAreToldTruly() {
+    const part = (...options) => runOfText('part', `return scenario { nodes = 2, run = mutex.coordinator {},
+        workload = lock_clients { clients = { 1 }, think = "10ms", hold = "3ms", entries = 3 },
+        faults = { at("1ms", pause(0, { lasts = "1ms" })), at("35ms", pause(0, { lasts = "1ms" })) } }`, ...options);
+    const grants = part('--type', 'GRANT'), waits = (run, at) => viewer.waitsAt(run, run.at.indexOf(at)).waiting.map((span) => span.at);
+    equal([waits(grants, 11e6), waits(grants, 12e6)], [[10e6], []], 'no client waits since a later time');
+    equal(viewer.messagesInWords(grants), '3 messages in this part', 'the head says that it counts a part');
+    const later = part('--from', '20ms');
+    equal(viewer.chainOf(later, later.at.indexOf(25e6), 9), [], 'no record stands in for a cause that is not in the page');
+    const earlier = part('--until', '10ms');
+    equal(viewer.flightsAt(earlier, viewer.momentOf(earlier, earlier.count - 1)), [], 'no message stays in flight after the selected time');
+}
+
+module.exports = { sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, errorsAreToldTruly, partsAreToldTruly,
+    violationsAreExplained, surprisesComeFirst, storyIsComplete, operationsAreToldTruly, callsAreToldTruly, processesHaveTheirNames, effectsAreToldTruly, locksAreFollowed, objectsAreFollowed, lateMessagesAreShown };

@@ -82,9 +82,9 @@ function pastCount(clocks, number) {
 }
 
 /* The page of two of them. */
-function pair(a, b) {
+function pair(a, b, ...options) {
     const file = path.join(work, `${path.parse(a.trace).name}-${path.parse(b.trace).name}.html`);
-    execFileSync(DASIM, ['export', a.trace, b.trace, '-o', file], { stdio: ['ignore', 'ignore', 'inherit'] });
+    execFileSync(DASIM, ['export', a.trace, b.trace, ...options, '-o', file], { stdio: ['ignore', 'ignore', 'inherit'] });
     return file;
 }
 
