@@ -17,11 +17,12 @@ const lua = require('./lua_test');
 const worker = require('./worker_test');
 const story = require('./story_test');
 const editor = require('./editor_test');
-const { differenceIsShown } = require('./difference_test');
+const { differenceIsShown, partsAreCompared } = require('./difference_test');
 const { damageIsSaid } = require('./damage_test');
 const { lessonsAreReadable, makeContactSheets } = require('./layout_test');
 const { hostileTextsAreTexts, hostileLinksAreHarmless } = require('./hostile_test');
 const { runsEqualNative, timesArePrinted } = require('./simulator_test');
+const { countsAgree } = require('./plural_test');
 const { policyRefusesAll } = require('./policy_test');
 const lessons = require('./lessons_test');
 const { writeLargeRun, opensLargeRun } = require('./speed_test');
@@ -97,6 +98,7 @@ async function compareTwo(browser, name) {
     await differenceIsShown(browser, `${name}, two settings`, a, b);
     await differenceIsShown(browser, `${name}, two seeds`, a, largeRun('other', '--set', 'entries=2', '--seed', '2'));
     await differenceIsShown(browser, `${name}, one run twice`, a, a);
+    await partsAreCompared(browser, `${name}, parts`, a, b);
 }
 
 /* name of a group -> its tests; `only`: the one browser that can run them. */
@@ -110,6 +112,7 @@ const GROUPS = {
     moving: { test: (browser, words) => moveOne(browser, words, runOf('partition')) },
     keys: { test: (browser, words) => moving.keysStep(browser, words, runOf('partition')) },
     schemes: { test: (browser, words) => moving.schemesDiffer(browser, words, runOf('partition')), only: 'chromium' },
+    plurals: { test: countsAgree, only: 'chromium' },
     difference: { test: compareTwo },
     damage: { test: (browser, words) => damageIsSaid(browser, words, runOf('partition')) },
     policy: { test: (browser, words) => policyRefusesAll(browser, words, runOf('partition')) },
