@@ -16,6 +16,7 @@ enum {
 };
 
 static const size_t states_max = (size_t)1 << 31; /* bytes, for all nodes together */
+enum { UNUSED_STATES_FACTOR = 8 }; /* if the trace has none, they need only addresses */
 
 /* A message in flight. */
 typedef struct sent {
@@ -179,8 +180,11 @@ static const char *size_error(const native_trace *t)
     if (config->nodes > t->frames.records + NODES_WITHOUT_RECORDS) {
         return "it has more nodes than records";
     }
-    if (bytes_of_states(config) > states_max / config->nodes) {
-        return "the states of all nodes need more than 2 GiB";
+    if (t->head->has_states && bytes_of_states(config) > states_max / config->nodes) {
+        return "the states of all nodes need more than 2 GiB; run again with --no-state";
+    }
+    if (bytes_of_states(config) / UNUSED_STATES_FACTOR > states_max / config->nodes) {
+        return "the states of all nodes need more than 16 GiB";
     }
     return NULL;
 }
