@@ -14,6 +14,7 @@
 #include "drive/fault_internal.h"
 
 #include "base/duration.h"
+#include "base/service.h"
 
 #define ID_BITS 30
 #define ID_MASK ((UINT32_C(1) << ID_BITS) - 1)
@@ -320,6 +321,12 @@ bool faults_request_waits(const faults *f, world *w)
     bool waits = false;
     for (uint32_t node = 0; f->requests->len > 0 && node < world_nodes(w) && !waits; node++) {
         waits = mark_of(f, w, node)->requests > 0 && world_is_paused(w, node);
+    }
+    for (guint i = 0; i < f->requests->len && !waits; i++) {
+        const client_request *r = &g_array_index(f->requests, kept_request, i).request;
+        const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
+        waits = r->op < DASIM_OWN ? !algorithm_provides(a, DASIM_ELECTION)
+                                  : operation_answers(a, r->op) > 0;
     }
     return waits;
 }

@@ -159,7 +159,7 @@ int64_t faults_last(const faults *f);
 int64_t faults_last_work(const faults *f);
 /* The same for requests alone, such as an election. */
 int64_t faults_last_request(const faults *f);
-/* Does such a request wait until its paused node continues? */
+/* Can such a request be pending? It waits until its paused node continues, or it has an answer. */
 bool faults_request_waits(const faults *f, world *w);
 
 /* Is a fault planned after the time `from` that could let a process continue, or the recovery of a

@@ -307,6 +307,7 @@ static void time_out(const processes *self, world *w, uint32_t id)
         process_leave_queue(self, w, id, p->object);
     } else if (p->kind == OPERATION_ASK) {
         process_stop_asking(self, w, id);
+        process_state_of(self, w)->has_left_request = true;
     }
     p->is_idle = true;
     if (self->config.preempt.kind == PREEMPT_NEVER) {
@@ -340,6 +341,22 @@ static bool lease_may_be_over(const processes *self, const world *w, uint32_t id
            world_has_overdue_timer(w, process_node(self, s, id), self->mutex);
 }
 
+/* The overdue timer is usually the next event. If the process is here for the second time at one
+ * instant, its node is slow, and handles the timer later. */
+static void wait_for_timer(const processes *self, world *w, uint32_t id)
+{
+    process *p = &process_state_of(self, w)->processes[id];
+    int64_t now = world_now(w);
+    int64_t next = p->deferred == now + 1 ? world_look_ahead(w).next : now;
+    p->deferred = now + 1;
+    process_wake(self, w, id, next - now);
+}
+
+bool processes_have_left_request(const processes *self, const world *w)
+{
+    return process_state_of(self, w)->has_left_request;
+}
+
 void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data)
 {
     (void)node;
@@ -355,7 +372,7 @@ void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data)
         return; /* the process has continued since then */
     }
     if (lease_may_be_over(self, w, id)) {
-        process_wake(self, w, id, 0);
+        wait_for_timer(self, w, id);
         return;
     }
     if (p->phase == PHASE_WAITING) {

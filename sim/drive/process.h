@@ -218,6 +218,10 @@ uint32_t processes_endless(const processes *p, const world *w);
 /* A process that has repeated the same steps very often without a pause; NOBODY: there is none. */
 uint32_t processes_busy(const processes *p, const world *w);
 
+/* Has a process stopped waiting for the answer to an access or to p:ask(), because of a timeout or
+ * a kill? The answer can still come when all processes have ended. */
+bool processes_have_left_request(const processes *p, const world *w);
+
 /* Returns false if the process has not started. */
 bool process_status_of(const processes *p, const world *w, uint32_t process, process_status *out);
 

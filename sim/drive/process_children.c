@@ -226,6 +226,7 @@ void process_die(const processes *self, world *w, uint32_t id)
     world_note(w, process_node(self, s, id), id, note, (size_t)size);
     if (p->phase == PHASE_WAITING) {
         p->has_access = p->kind == OPERATION_READ || p->kind == OPERATION_WRITE;
+        s->has_left_request |= p->has_access || p->kind == OPERATION_ASK;
         if (p->kind == OPERATION_LOCK) {
             process_leave_queue(self, w, id, p->object);
         } else if (p->kind == OPERATION_ASK) {

@@ -63,12 +63,13 @@ typedef struct process_loop {
 } process_loop;
 
 typedef struct process {
-    uint64_t draws; /* n of its random draws */
-    uint64_t value; /* READY: the answer; WAITING with an ASK: its place in the queue */
-    int64_t since;  /* of the operation that blocks, or of the end of the process */
-    int64_t until;  /* WAITING: the end of the timeout; -1: none. SLEEPING: when it ends */
-    uint64_t asked; /* the last record before `since` */
-    uint32_t turn;  /* number of the operation that blocks */
+    uint64_t draws;   /* n of its random draws */
+    uint64_t value;   /* READY: the answer; WAITING with an ASK: its place in the queue */
+    int64_t since;    /* of the operation that blocks, or of the end of the process */
+    int64_t deferred; /* 1 + the last time at which it waited for an overdue timer; 0: never */
+    int64_t until;    /* WAITING: the end of the timeout; -1: none. SLEEPING: when it ends */
+    uint64_t asked;   /* the last record before `since` */
+    uint32_t turn;    /* number of the operation that blocks */
     uint32_t object;
     uint32_t previous, next; /* in the queue for a resource: ID + 1; 0: none */
     uint32_t holds;          /* number of locks */
@@ -115,9 +116,9 @@ typedef struct process_state {
     uint64_t runs; /* how often functions that can change variables of Lua have continued: those of
                     * processes outside of a known loop, and of the scenario */
     last_change change;
-    uint32_t endless; /* ID + 1 of a process that does not let the time advance; 0: none */
-    uint32_t unused;
-    process processes[]; /* those of the scenario, then slots for children */
+    uint32_t endless;          /* ID + 1 of a process that does not let the time advance; 0: none */
+    uint32_t has_left_request; /* see processes_have_left_request() */
+    process processes[];       /* those of the scenario, then slots for children */
 } process_state;
 
 struct processes {

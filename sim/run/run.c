@@ -510,8 +510,10 @@ static bool has_been_quiet(const execution *x)
 static void run_settling(execution *x)
 {
     uint32_t rounds = 0;
-    /* A request of a fault has no client that says when it is complete. */
-    x->outlives_clients |= faults_request_waits(x->session->faults, x->session->world);
+    /* No client says when a request of a fault is complete, or one that a process has left. */
+    const session *s = x->session;
+    x->outlives_clients |= faults_request_waits(s->faults, s->world) ||
+                           (s->processes && processes_have_left_request(s->processes, s->world));
     /* Processes on paused nodes count as idle, but some of these pauses end now. */
     bool takes_place = !is_idle(x, rounds) || x->unseen.paused->len > 0;
     bool was_quiet = x->is_blocked;
