@@ -15,6 +15,7 @@
 #include "check/operations.h"
 
 #include "base/map.h"
+#include "plugin/plugin.h"
 
 #include <string.h>
 
@@ -115,23 +116,47 @@ static bool find_reader(const world_config *config, register_kind kind, operatio
 }
 
 /* Another field of READ and WRITE than `key` could select a register, or only name the request. */
+static bool are_alike(const operation_reader *read, const operation_reader *write,
+                      value_fields result)
+{
+    bool are = write->request_value.is_list == result.is_list &&
+               write->request_value.has_names == result.has_names;
+    for (const dasim_field *f = read->request->fields; f && f->name; f++) {
+        are &= !operations_has_field(write->request, f->name) || strcmp(f->name, "key") == 0 ||
+               strcmp(f->name, "key_count") == 0;
+    }
+    return are;
+}
+
+/* What the algorithm would have to declare; NULL: nothing. */
+static const char *missing(const world_config *config)
+{
+    operation_reader change, read, write, cas;
+    value_fields result;
+    operations_find(config, &of_registers, &change);
+    if (find_reader(config, CAS, &cas) &&
+        !(operations_has_field(cas.request, "from") && operations_has_field(cas.request, "to"))) {
+        return "CAS needs the fields `from` and `to`";
+    }
+    if (!find_reader(config, READ, &read)) {
+        const dasim_algorithm *a = config->stack[change.component].algorithm;
+        return operation_find(a, true, "READ") < OPERATIONS_MAX
+                   ? "the answer to READ must have the name READ_OK"
+                   : NULL;
+    }
+    if (!operations_find_value(read.indication, &result) ||
+        (find_reader(config, WRITE, &write) && !are_alike(&read, &write, result))) {
+        return "the property does not apply to the algorithms of this run";
+    }
+    if (operations_has_field(read.request, "key") != operations_has_field(change.request, "key")) {
+        return "either all of READ, WRITE and CAS need the field `key`, or none";
+    }
+    return result.parts == 0 ? "READ_OK needs a field `value`" : NULL;
+}
+
 static bool applies(const world_config *config)
 {
-    operation_reader read, write;
-    value_fields result;
-    if (!find_reader(config, READ, &read)) {
-        return true;
-    }
-    bool is_clear = operations_find_value(read.indication, &result);
-    if (is_clear && find_reader(config, WRITE, &write)) {
-        is_clear = write.request_value.is_list == result.is_list &&
-                   write.request_value.has_names == result.has_names;
-        for (const dasim_field *f = read.request->fields; f && f->name; f++) {
-            is_clear &= !operations_has_field(write.request, f->name) ||
-                        strcmp(f->name, "key") == 0 || strcmp(f->name, "key_count") == 0;
-        }
-    }
-    return is_clear;
+    return missing(config) == NULL;
 }
 
 static void register_free(void *data)
@@ -456,6 +481,7 @@ const property atomic_register = {
     .reference = "Maelstrom, doc/workloads.md, lin-kv",
     .operations = &of_registers,
     .applies = applies,
+    .missing = missing,
     .make = make,
     .on_record = on_record,
     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),

@@ -62,8 +62,8 @@ static char *describe(const decisions *self, const decision *a, const decision *
 {
     GString *text = g_string_new(NULL);
     const char *name = self->reader.indication->name;
-    if (a->index > 0) {
-        g_string_append_printf(text, "index %" PRIu64 ": ", a->index);
+    if (a->index != 0) {
+        g_string_append_printf(text, "index %" PRId64 ": ", (int64_t)a->index);
     }
     g_string_append_printf(text,
                            "node %" PRIu32 " has %s %s at %s, but node %" PRIu32 " has %s %s at %s",
@@ -76,7 +76,7 @@ static char *describe(const decisions *self, const decision *a, const decision *
 /* Returns the first decision at the same index, if it has another value. */
 static const decision *find_other(map *first, const decision *d)
 {
-    decision *earlier = map_at(first, d->index);
+    decision *earlier = map_at(first, operation_key((int64_t)d->index));
     if (earlier->record == 0) {
         *earlier = *d;
     }

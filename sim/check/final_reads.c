@@ -98,7 +98,16 @@ static void on_request(final_reads *self, const world *w, const record *r)
     }
 }
 
-/* The name of an acknowledgement is that of the request with "_OK". */
+/* The name of an acknowledgement ends with "_OK". If it begins with the name of the request,
+ * `answers` need not declare it. */
+static bool acknowledges(const dasim_algorithm *a, uint32_t indication, uint32_t request)
+{
+    const char *name = operation_name(a, false, indication);
+    const char *of = operation_name(a, true, request);
+    return (g_str_has_prefix(name, of) && strcmp(name + strlen(of), "_OK") == 0) ||
+           (operation_completes(a, indication, request) && g_str_has_suffix(name, "_OK"));
+}
+
 static void on_indication(final_reads *self, const world *w, const record *r)
 {
     node_state *n = &self->of_node[r->node];
@@ -109,11 +118,11 @@ static void on_indication(final_reads *self, const world *w, const record *r)
         n->last_read_at = r->at;
         g_array_set_size(n->values, 0);
         operations_list(w, r, n->values);
-    } else if (operation_completes(self->algorithm, r->type, self->change) && n->change > 0) {
-        if (g_str_has_suffix(operation_name(self->algorithm, false, r->type), "_OK")) {
-            g_array_index(self->changes, change, n->change - 1).is_acknowledged = true;
-            self->last_done = r->number;
-        }
+    } else if (n->change > 0 && acknowledges(self->algorithm, r->type, self->change)) {
+        g_array_index(self->changes, change, n->change - 1).is_acknowledged = true;
+        self->last_done = r->number;
+        n->change = 0;
+    } else if (operation_completes(self->algorithm, r->type, self->change)) {
         n->change = 0;
     }
 }
@@ -280,21 +289,49 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
     judge_reads(state, end, judge_sum, result);
 }
 
-/* READ_OK is a list of numbers, or their sum: it cannot show that a list was added. */
-static bool adds_numbers(const world_config *config, const operation_names *names)
+/* What the algorithm would have to declare; NULL: nothing. READ_OK is a list of numbers, or their
+ * sum: it cannot show that a list was added. */
+static const char *missing_of(const world_config *config, const operation_names *names)
 {
     operation_reader found;
-    return operations_find(config, names, &found) && !found.request_value.is_list;
+    value_fields result;
+    if (!operations_find(config, names, &found) || found.request_value.is_list) {
+        return "the property does not apply to the algorithms of this run";
+    }
+    const dasim_algorithm *a = config->stack[found.component].algorithm;
+    bool is_set = names == &of_sets, is_acknowledged = false;
+    for (uint32_t op = DASIM_OWN; op < OPERATIONS_MAX && operation_of(a, false, op); op++) {
+        is_acknowledged |= acknowledges(a, op, found.request_op);
+    }
+    if (!is_acknowledged) {
+        return is_set ? "no indication BROADCAST_OK or INSERT_OK acknowledges a value"
+                      : "no indication ADD_OK acknowledges an addition";
+    }
+    if (operations_find_value(found.indication, &result) &&
+        (result.parts == 0 || result.is_list != is_set)) {
+        return is_set ? "READ_OK needs a list of the values" : "READ_OK needs a number, the sum";
+    }
+    return NULL;
+}
+
+static const char *missing_of_sets(const world_config *config)
+{
+    return missing_of(config, &of_sets);
+}
+
+static const char *missing_of_counters(const world_config *config)
+{
+    return missing_of(config, &of_counters);
 }
 
 static bool applies_to_sets(const world_config *config)
 {
-    return adds_numbers(config, &of_sets);
+    return missing_of_sets(config) == NULL;
 }
 
 static bool applies_to_counters(const world_config *config)
 {
-    return adds_numbers(config, &of_counters);
+    return missing_of_counters(config) == NULL;
 }
 
 #define MAELSTROM "Maelstrom, doc/workloads.md, "
@@ -309,6 +346,7 @@ const property every_value_read = {
     .liveness = true,
     .operations = &of_sets,
     .applies = applies_to_sets,
+    .missing = missing_of_sets,
     .make = make,
     .on_record = on_record,
     .records = RECORDS_OF_READS,
@@ -323,6 +361,7 @@ const property exact_sum = {
     .liveness = true,
     .operations = &of_counters,
     .applies = applies_to_counters,
+    .missing = missing_of_counters,
     .make = make,
     .on_record = on_record,
     .records = RECORDS_OF_READS,

@@ -100,6 +100,8 @@ static bool find_values(operation_reader *r, const operation_names *names)
     are_clear &= operations_find_value(r->indication, &r->indication_value);
     bool are_compared = !names->only_indications && a->parts != 0 && b->parts != 0;
     r->ignores_names = are_compared && a->has_names != b->has_names;
+    /* Two operations without a value are about the same thing. */
+    are_clear &= b->parts != 0 || (a->parts == 0 && !names->only_indications);
     return are_clear && !(are_compared && a->is_list != b->is_list);
 }
 

@@ -9,7 +9,7 @@
 
 static const char *const requests[] = {"GENERATE", NULL};
 static const char *const answers[] = {"GENERATE_OK", NULL};
-static const operation_names of_ids = {requests, answers};
+static const operation_names of_ids = {requests, answers, .only_indications = true};
 
 typedef struct generated {
     uint64_t record, node;
