@@ -14,7 +14,8 @@ enum { ACCESSES_NAMED_MAX = 5 };
 
 typedef struct pending_access {
     uint32_t node, tag, object, op;
-    uint32_t answered; /* 1 + the object of a wrong answer; 0: there was none */
+    uint32_t answered;   /* 1 + the object of a wrong answer; 0: there was none */
+    bool has_other_kind; /* a read was answered as a write, or a write as a read */
     uint64_t record;
     int64_t since;
 } pending_access;
@@ -46,6 +47,7 @@ static void on_done(completion *self, const record *r, const dasim_access *acces
             return;
         }
         a->answered = is_its ? access->object + 1 : a->answered;
+        a->has_other_kind |= a->node == r->node && a->tag == access->tag && !is_its;
     }
 }
 
@@ -72,7 +74,8 @@ static void on_record(void *state, const world *w, const record *r)
     }
     const dasim_access *access = r->body;
     if (r->kind == RECORD_REQUEST && (r->type == DASIM_READ || r->type == DASIM_WRITE)) {
-        pending_access new = {r->node, access->tag, access->object, r->type, 0, r->number, r->at};
+        pending_access new = {r->node, access->tag,         access->object,
+                              r->type, .record = r->number, .since = r->at};
         g_array_append_val(self->pending, new);
     } else if (r->kind == RECORD_INDICATION) {
         on_done(self, r, access);
@@ -90,6 +93,9 @@ static GString *sentence(const GArray *pending)
                                duration_format(a->since).text);
         if (a->answered > 0) {
             g_string_append_printf(text, ", but was answered for object %" PRIu32, a->answered - 1);
+        } else if (a->has_other_kind) {
+            g_string_append_printf(text, ", but was answered by %s",
+                                   a->op == DASIM_WRITE ? "READ_DONE" : "WRITE_DONE");
         }
     }
     if (pending->len > ACCESSES_NAMED_MAX) {

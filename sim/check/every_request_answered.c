@@ -14,6 +14,7 @@
 typedef struct pending_request {
     uint64_t record; /* 0: there is none */
     int64_t since;
+    uint32_t other; /* the last answer to another kind of request since then; 0: none */
 } pending_request;
 
 typedef struct answers {
@@ -64,6 +65,9 @@ static void on_record(void *state, const world *w, const record *r)
                    operation_completes(self->algorithm, r->type, op)) {
             setbacks_served(self->setbacks, request->record);
             request->record = 0;
+        } else if (r->kind == RECORD_INDICATION && r->type >= DASIM_OWN &&
+                   self->algorithm->indications[r->type - DASIM_OWN].answers) {
+            request->other = r->type;
         }
     }
 }
@@ -89,6 +93,10 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     g_string_printf(reason, "node %" PRIu32 " has been waiting for an answer to %s since %s", node,
                     self->algorithm->requests[first % self->kinds].name,
                     duration_format(oldest.since).text);
+    if (oldest.other > 0) {
+        g_string_append_printf(reason, ", but received %s",
+                               self->algorithm->indications[oldest.other - DASIM_OWN].name);
+    }
     if (count > 1) {
         g_string_append_printf(reason, "; %" PRIu32 " more %s no answer", count - 1,
                                plural_of(count - 1, "request has", "requests have"));

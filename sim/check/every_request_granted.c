@@ -265,6 +265,12 @@ static void find_beginning(const granting *self, const world *w, request *oldest
                         "node %" PRIu32 " was granted resource %" PRIu32
                         " at %s without a request, so its client does not release it; ",
                         unasked->node, unasked->resource, duration_format(unasked->since).text);
+    } else if (unasked->record > first.record && unasked->node == first.node) {
+        g_string_append_printf(why,
+                               "node %" PRIu32 " was granted resource %" PRIu32
+                               " at %s, which it had not requested; ",
+                               unasked->node, unasked->resource,
+                               duration_format(unasked->since).text);
     }
     g_string_prepend(text, why->str);
     g_string_free(why, TRUE);

@@ -145,8 +145,8 @@ static void append_access(GString *text, const memory_access *a, const memory_ac
     } else {
         g_string_append_printf(text, "node %" PRIu32 "'s", a->node);
     }
-    g_string_append_printf(text, " %s of %" PRIu64 " %s object %" PRIu32 " (record %" PRIu64 ")",
-                           kind_of(a), a->value, a->is_write ? "to" : "from", a->object,
+    g_string_append_printf(text, " %s of %" PRId64 " %s object %" PRIu32 " (record %" PRIu64 ")",
+                           kind_of(a), (int64_t)a->value, a->is_write ? "to" : "from", a->object,
                            a->is_write ? a->asked : a->done);
 }
 
@@ -188,8 +188,8 @@ static char *sentence(const part *p, memory_model model)
     GString *text = g_string_new(NULL);
     uint64_t effort = *p->effort / 4;
     memory_order *o = order_of(p, p->refused, p->slack);
-    g_string_append_printf(text, "node %" PRIu32 " read %" PRIu64 " from object %" PRIu32 " at %s",
-                           last->node, last->value, last->object,
+    g_string_append_printf(text, "node %" PRIu32 " read %" PRId64 " from object %" PRIu32 " at %s",
+                           last->node, (int64_t)last->value, last->object,
                            duration_format(last->done_at).text);
     bool is_derived = !memory_order_derive(o, &effort);
     const GArray *why = o->contradiction;

@@ -26,6 +26,7 @@ static const size_t memory_max = 256 << 20;
 typedef struct past_access {
     race_access access;
     int64_t at;
+    uint64_t record;
 } past_access;
 
 typedef struct word {
@@ -126,9 +127,11 @@ static word *word_of(node_memory *m, const race_access *a)
 
 /* ----------------------------------------------------------------------------- the sentence */
 
-static void append_access(GString *text, const race_access *a, uint32_t node, const char *verb)
+static void append_access(GString *text, const race_access *a, uint32_t node, uint64_t number,
+                          const char *verb)
 {
-    g_string_append_printf(text, "process %" PRIu32 " of node %" PRIu32, a->process, node);
+    g_string_append_printf(text, "process %" PRIu32 " of node %" PRIu32 " in record %" PRIu64,
+                           a->process, node, number);
     if (a->line > 0) {
         g_string_append_printf(text, " (line %" PRIu32 ")", a->line);
     }
@@ -141,10 +144,10 @@ static char *sentence(const node_memory *m, const record *r, const past_access *
     GString *text = g_string_new(NULL);
     char *name = g_utf8_make_valid(race_node_name(m->order, now->object), -1);
     g_string_append_printf(text, "at %s ", duration_format(r->at).text);
-    append_access(text, now, r->node, now->is_write ? "wrote" : "read");
+    append_access(text, now, r->node, r->number, now->is_write ? "wrote" : "read");
     g_string_append_printf(text, " word %" PRIu32 " of %s '%s', which ", now->word,
                            race_node_is_file(m->order, now->object) ? "file" : "segment", name);
-    append_access(text, &earlier->access, r->node,
+    append_access(text, &earlier->access, r->node, earlier->record,
                   earlier->access.is_write ? "had written" : "had read");
     g_string_append_printf(text, " at %s; happened-before does not order the two accesses",
                            duration_format(earlier->at).text);
@@ -193,7 +196,7 @@ static bool on_access(node_memory *m, const record *r, const race_access *access
 {
     word *accessed = word_of(m, access);
     const past_access *earlier = &accessed->write;
-    past_access now = {*access, r->at};
+    past_access now = {*access, r->at, r->number};
     if (!accessed->is_written || race_node_is_before(m->order, &earlier->access, access)) {
         earlier = racing_access(m, accessed, access);
     }

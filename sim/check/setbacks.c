@@ -240,11 +240,22 @@ static char *words_of(const world *w, const record *r)
                                  name, r->node, r->peer);
 }
 
+/* A fault that can be permanent, if it is the reason of a loss. */
+static const char *fault_of(const record *r)
+{
+    return r->kind != RECORD_LOST           ? ""
+           : r->reason == REASON_CUT        ? ", because the link was cut"
+           : r->reason == REASON_PARTITION  ? ", because of a partition"
+           : r->reason == REASON_DOWN       ? ", because its receiver was down"
+           : r->reason == REASON_RELAY_DOWN ? ", because a node on its way was down"
+                                            : "";
+}
+
 /* "node 3 crashed at 12.0 ms; " */
 static void prepend(const world *w, const record *r, GString *text)
 {
     char *what = words_of(w, r);
-    char *begin = g_strdup_printf("%s at %s; ", what, duration_format(r->at).text);
+    char *begin = g_strdup_printf("%s at %s%s; ", what, duration_format(r->at).text, fault_of(r));
     g_string_prepend(text, begin);
     g_free(begin);
     g_free(what);
@@ -298,6 +309,13 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
         const record *r = &g_array_index(s->stops, record, i);
         if (followups_last_message(s->followups, r->node) > since->record) {
             consider(&found.any, r);
+        }
+    }
+    for (guint i = s->stops->len; i-- > 0 && found.any.first.number == 0;) {
+        const record *r = &g_array_index(s->stops, record, i);
+        bool lasts = r->kind == RECORD_PAUSE || !world_is_up(w, r->node);
+        if (lasts && followups_last_message(s->followups, r->node) > since->record) {
+            found.any.first = *r; /* it came earlier */
         }
     }
     const record *r = found.to_node.first.number > 0 ? &found.to_node.first : &found.any.first;

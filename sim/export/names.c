@@ -1,6 +1,7 @@
 /*
  * Records know processes only by their index. Texts that are made from records alone say "process 1
- * of node 0"; here they get the names of the scenario.
+ * of node 0"; here they get the names of the scenario. Children can have the same index one after
+ * the other; "process 1 of node 0 in record 12" says which one is meant.
  */
 #include "export/export.h"
 
@@ -9,14 +10,14 @@
 #include <string.h>
 
 /* The name of the process; NULL: several children have had this index until record `last`, and the
- * text may be about a former one. */
+ * text may be about a former one. `is_exact`: it is about the one of this very record. */
 static const char *name_of(const export_name *names, size_t count, uint32_t node, uint32_t process,
-                           uint64_t last)
+                           uint64_t last, bool is_exact)
 {
     const char *found = NULL;
     for (size_t i = 0; i < count; i++) {
         if (names[i].node == node && names[i].process == process && names[i].since <= last) {
-            if (found) {
+            if (found && !is_exact) {
                 return NULL;
             }
             found = names[i].name;
@@ -76,13 +77,18 @@ char *export_name_processes(const char *text, const export_name *names, size_t c
     while (*text) {
         uint32_t process, node;
         int length = read_process(text, names, count, &process, &node);
-        const char *name = length > 0 ? name_of(names, count, node, process, last) : NULL;
+        uint64_t moment = last;
+        int more = 0;
+        bool is_exact = length > 0 && g_str_has_prefix(text + length, " in record ") &&
+                        sscanf(text + length, " in record %" SCNu64 "%n", &moment, &more) == 1;
+        const char *name =
+            length > 0 ? name_of(names, count, node, process, moment, is_exact) : NULL;
         if (name) {
             g_string_append(named, name);
             if (!is_unique(names, count, name)) {
                 g_string_append_printf(named, " on node %" PRIu32, node);
             }
-            text += length;
+            text += length + more;
         } else {
             g_string_append_c(named, *text++);
         }

@@ -31,7 +31,7 @@ struct accesses {
     cause causes[CAUSES_REMEMBERED]; /* a ring buffer */
     uint64_t cause_count;
     recent in_flight;        /* number of a SEND of these components -> its kind */
-    map *open[ACCESS_KINDS]; /* node and tag -> time of the request */
+    map *open[ACCESS_KINDS]; /* open_key() -> time of the request */
     uint64_t asked[ACCESS_KINDS], messages[ACCESS_KINDS];
     histogram *time[ACCESS_KINDS];
 };
@@ -84,13 +84,19 @@ static uint64_t access_of(const record *r)
     return (uint64_t)r->node << 32 | ((const dasim_access *)r->body)->tag;
 }
 
+/* Clients ignore an answer for another object, so the object is mixed into the tag. */
+static uint64_t open_key(const record *r)
+{
+    return access_of(r) ^ (uint32_t)(((const dasim_access *)r->body)->object * 0x9E3779B1u);
+}
+
 static access_event on_request(accesses *a, const record *r)
 {
     access_kind kind = r->type == DASIM_WRITE ? ACCESS_WRITE : ACCESS_READ;
     bool counts = r->at >= a->warm_up;
     remember(a, r->number, counts ? kind : NEITHER);
     a->asked[kind] += counts;
-    map_put(a->open[kind], access_of(r), r->at);
+    map_put(a->open[kind], open_key(r), r->at);
     return counts ? ACCESS_REQUESTED : ACCESS_OTHER;
 }
 
@@ -98,7 +104,7 @@ static access_event on_done(accesses *a, const record *r)
 {
     access_kind kind = r->type == DASIM_READ_DONE ? ACCESS_READ : ACCESS_WRITE;
     int64_t since;
-    if (!map_take(a->open[kind], access_of(r), &since) || r->at < a->warm_up ||
+    if (!map_take(a->open[kind], open_key(r), &since) || r->at < a->warm_up ||
         r->type == DASIM_WRITE_UNCERTAIN) {
         return ACCESS_OTHER;
     }

@@ -79,7 +79,7 @@ static const access_case cases[] = {
     {"another's answer is none",
      {{1, 'R', 0, 1, 7}, {2, 'r', 1, 1, 7}, {3, 'w', 0, 1, 7}},
      1,
-     "node 0 has been reading object 1 since 1 ns"},
+     "node 0 has been reading object 1 since 1 ns, but was answered by WRITE_DONE"},
     {"an answer for another object ends nothing",
      {{1, 'R', 0, 1, 7}, {2, 'r', 0, 0, 7}},
      1,

@@ -97,17 +97,17 @@ Test (race_free, histories) {
 
 Test (race_free, the_sentence_names_processes_lines_object_and_times) {
     finding f = racing_judge("0rx 1wx");
-    cr_expect_str_eq(
-        f.reason,
-        "at 2.00 ms process 1 of node 0 (line 2) wrote word 3 of segment 'x', which process 0 of "
-        "node 0 (line 1) had read at 1.00 ms; happened-before does not order the two accesses");
+    cr_expect_str_eq(f.reason,
+                     "at 2.00 ms process 1 of node 0 in record 60 (line 2) wrote word 3 of segment "
+                     "'x', which process 0 of node 0 in record 30 (line 1) had read at 1.00 ms; "
+                     "happened-before does not order the two accesses");
     cr_expect_eq(f.at, 2000000);
     finding_clear(&f);
     f = racing_judge("2wf 1rf");
-    cr_expect_str_eq(
-        f.reason,
-        "at 2.00 ms process 1 of node 0 (line 2) read word 3 of file 'f', which process 2 of node "
-        "0 (line 1) had written at 1.00 ms; happened-before does not order the two accesses");
+    cr_expect_str_eq(f.reason,
+                     "at 2.00 ms process 1 of node 0 in record 60 (line 2) read word 3 of file "
+                     "'f', which process 2 of node 0 in record 30 (line 1) had written at 1.00 ms; "
+                     "happened-before does not order the two accesses");
     finding_clear(&f);
 }
 

@@ -253,8 +253,8 @@ static const struct ending {
      "nodes = 2, links = { latency = '100ms' }, run = channel.mailbox {}, preempt = false, "
      "faults = { at('50ms', partition({0}, {1})) }",
      A("p:receive()") B_ON_1("p:send(0, 'x')"), VERDICT_VIOLATED,
-     "the MAIL from node 1 to node 0 was lost at 100 ms; a (line 2) waits in p:receive(); from 100 "
-     "ms on, it cannot continue"},
+     "the MAIL from node 1 to node 0 was lost at 100 ms, because of a partition; a (line 2) waits "
+     "in p:receive(); from 100 ms on, it cannot continue"},
     {"a process that asks for messages again and again", MAIL,
      A("while not p:receive({ timeout = '1ms' }) do end") B_ON_1("p:sleep('2s')"), VERDICT_VIOLATED,
      "a (line 2) is in an endless loop with p:receive(); from 2.00 s on, it cannot make progress"},
