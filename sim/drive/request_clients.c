@@ -46,15 +46,31 @@ static uint32_t find_request(const dasim_algorithm *a, const char *name, size_t 
     return r && r->name && r->size == size && operation_answers(a, op) > 0 ? op : 0;
 }
 
+typedef struct request_form {
+    const char *name;
+    size_t size;
+    const char *fields; /* as a scenario declares them */
+} request_form;
+
+static const request_form changes[] = {
+    {"ECHO", sizeof(int64_t), "{ value = 0 }"},
+    {"GENERATE", 0, "{}"},
+    {"BROADCAST", sizeof(int64_t), "{ value = 0 }"},
+    {"INSERT", sizeof(int64_t), "{ value = 0 }"},
+    {"ADD", sizeof(int64_t), "{ value = 0 }"},
+    {"WRITE", sizeof(int64_t), "{ value = 0 }"},
+    {"TXN", NUMBERS_SIZE, "{ values = list(8, 0) }"},
+    {"SEND", sizeof(stream_message), "{ stream = 0, value = 0 }"},
+};
+static const request_form of_streams[] = {
+    {"POLL", NUMBERS_SIZE, "{ values = list(8, 0) }"},
+    {"COMMIT", NUMBERS_SIZE, "{ values = list(8, 0) }"},
+    {"COMMITTED", 0, "{}"},
+};
+static const request_form plain_read = {"READ", 0, "{}"};
+
 static bool find_service(const dasim_algorithm *a, request_service *found)
 {
-    static const struct {
-        const char *name;
-        size_t size;
-    } changes[] = {{"ECHO", sizeof(int64_t)},      {"GENERATE", 0},
-                   {"BROADCAST", sizeof(int64_t)}, {"INSERT", sizeof(int64_t)},
-                   {"ADD", sizeof(int64_t)},       {"WRITE", sizeof(int64_t)},
-                   {"TXN", NUMBERS_SIZE},          {"SEND", sizeof(stream_message)}};
     size_t k = 0;
     while (k < G_N_ELEMENTS(changes) && !find_request(a, changes[k].name, changes[k].size)) {
         k++;
@@ -85,6 +101,44 @@ bool request_service_find(const world_config *config, request_service *found)
         }
     }
     return false;
+}
+
+/* NULL: clients can send this request, or it is neither declared nor needed. */
+static char *flaw_of(const dasim_algorithm *a, const request_form *form, bool is_needed)
+{
+    const dasim_message *r = a->requests;
+    while (r && r->name && strcmp(r->name, form->name) != 0) {
+        r++;
+    }
+    bool is_declared = r && r->name;
+    if (is_declared ? r->size != form->size : is_needed) {
+        return g_strdup_printf("the request %s = %s in %s", form->name, form->fields, a->name);
+    }
+    return is_declared && !find_request(a, form->name, form->size)
+               ? g_strdup_printf("an answer to %s in %s: answers = { %s = \"%s_OK\" }", form->name,
+                                 a->name, form->name, form->name)
+               : NULL;
+}
+
+char *request_service_flaw(const world_config *config)
+{
+    request_service found;
+    if (request_service_find(config, &found)) {
+        const dasim_algorithm *a = config->stack[found.component].algorithm;
+        return found.read == 0 ? flaw_of(a, &plain_read, false) : NULL;
+    }
+    char *flaw = NULL;
+    for (uint32_t i = config->stack_size; i-- > 0 && !flaw;) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        bool has_streams = find_request(a, "SEND", sizeof(stream_message)) > 0;
+        for (size_t k = 0; k < G_N_ELEMENTS(changes) && !flaw; k++) {
+            flaw = flaw_of(a, &changes[k], false);
+        }
+        for (size_t k = 0; k < G_N_ELEMENTS(of_streams) && has_streams && !flaw; k++) {
+            flaw = flaw_of(a, &of_streams[k], true);
+        }
+    }
+    return flaw;
 }
 
 static clients_state *state_of(const request_clients *self, const world *w)

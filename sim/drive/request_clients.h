@@ -58,6 +58,10 @@ typedef struct request_service {
 /* Returns false if there is no such component. */
 bool request_service_find(const world_config *config, request_service *found);
 
+/* What the clients need for a request that a component declares, but that they cannot send; to be
+ * freed. NULL: there is no such request. */
+char *request_service_flaw(const world_config *config);
+
 /* Registers a driver. `config` is a requests_config; it is copied, but not what it points to. */
 client_load *request_clients_make(world *w, const void *config);
 bool request_clients_has_client(const void *config, uint32_t node);

@@ -298,7 +298,8 @@ static const char *wrong_state(action_kind kind)
 static void append_missed_trigger(GString *text, const missed_fault *missed, int64_t worked_until)
 {
     if (missed->event) {
-        const char *type = missed->event->type ? missed->event->type : "event";
+        const char *type =
+            missed->event->type ? missed->event->type : record_kind_name(missed->event->kind);
         g_string_append_printf(text, ": it waited for %s number ", type);
         append_grouped(text, missed->event->nth);
         g_string_append(text, missed->seen > 0 ? ", but saw only " : ", but saw none");
@@ -386,7 +387,9 @@ static void put_unused_disk(page *p, const scenario *s, const run_result *r)
         if (f->action.kind == ACTION_DISK) {
             put_fault_label(p, f->line);
             put(p, YELLOW, "had no effect");
-            g_string_append(p->text, ": no algorithm has called me:sync() or dasim_sync()\n");
+            g_string_append(
+                p->text,
+                ": no algorithm with stable storage has called me:sync() or dasim_sync()\n");
             return;
         }
     }

@@ -239,12 +239,14 @@ static int me_has(lua_State *L)
     return 1;
 }
 
+enum { TEXT_MAX = 250 };
+
 static uint32_t text_of(lua_State *L, lua_component *c, int index)
 {
     size_t size;
     const char *text = sandbox_tostring(L, index, &size);
     uint32_t first = c->bytes->len;
-    size = MIN(size, 250);
+    size = MIN(size, TEXT_MAX);
     g_byte_array_append(c->bytes, (const guint8 *)text, (guint)size);
     g_byte_array_append(c->bytes, (const guint8 *)"", 1);
     lua_pop(L, 1);
@@ -269,6 +271,13 @@ static int me_agree(lua_State *L)
     }
     const location p = argument_of(L, "me:agree", 1);
     int64_t value = take_integer(L, 2, &p, INT64_MIN, INT64_MAX);
+    size_t size;
+    sandbox_tostring(L, 3, &size);
+    if (size > TEXT_MAX) { /* two subjects could be cut to the same text */
+        fail_at(L, p.line, "argument 2 of me:agree() has %zu bytes, but must have at most %d", size,
+                TEXT_MAX);
+    }
+    lua_pop(L, 1);
     uint32_t first = text_of(L, c, 3);
     effect *e = add(L, c, EFFECT_AGREE);
     e->first = first;

@@ -229,8 +229,13 @@ static void connect_services(const builder *b, const dasim_algorithm *const lowe
     }
     known = (name_set){0};
     table = copy_handlers(b->L, b->d->on_indication);
-    for (uint32_t i = 0; i < USES_MAX && lower[i]; i++) {
+    bool has_all = true;
+    for (uint32_t i = 0; i < USES_MAX && a->uses && a->uses[i].service; i++) {
         const char *service = a->uses[i].service;
+        if (lower[i] == NULL) {
+            has_all = false;
+            continue;
+        }
         c->lower[i] = lower[i];
         connect_operations(b, lower[i], false, service, "on_indication", table, &known,
                            c->indication[i]);
@@ -239,7 +244,10 @@ static void connect_services(const builder *b, const dasim_algorithm *const lowe
             c->requests[i][op] = o ? shape_of_operation(b, o, NULL, NULL) : NULL;
         }
     }
-    refuse_rest(b, table, "on_indication", &known);
+    if (has_all) { /* otherwise the rest can be for an optional component that is left out */
+        refuse_rest(b, table, "on_indication", &known);
+    }
+    lua_settop(b->L, table - 1);
 }
 
 static int numbers_of(lua_State *L, const char *const *list, size_t stride)

@@ -10,7 +10,15 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
     const requests_config *config = h->plan.config;
     request_service found;
     clients_check(L, h, config->clients, config->client_count);
-    if (!request_service_find(&out->world, &found)) {
+    bool is_found = request_service_find(&out->world, &found);
+    char *flaw = !is_found || config->reads > 0 ? request_service_flaw(&out->world) : NULL;
+    if (flaw) {
+        char words[300];
+        g_strlcpy(words, flaw, sizeof words);
+        g_free(flaw);
+        fail_at(L, h->head.line, "request_clients needs %s", words);
+    }
+    if (!is_found) {
         fail_at(L, h->head.line,
                 "request_clients needs an algorithm with the request ECHO, GENERATE, BROADCAST, "
                 "INSERT, ADD, WRITE, TXN or SEND, and with an answer to it, for example run = "

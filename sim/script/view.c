@@ -267,6 +267,13 @@ static int row_is_at_most(lua_State *L)
     return 1;
 }
 
+static int refuse_as_number(lua_State *L)
+{
+    fail_at(L, line_of_caller(L),
+            "a list, a record or a per_node() is no number: use one of its entries, or count(). "
+            "For vector clocks, write a <= b and a ~= b instead of a < b");
+}
+
 /* Two different views can have equal values. */
 static int is_equal(lua_State *L)
 {
@@ -416,6 +423,11 @@ void view_prepare(lua_State *L, shape *s, const blocks *current)
     lua_setfield(L, -2, "__tostring");
     lua_pushcfunction(L, refuse_to_join);
     lua_setfield(L, -2, "__concat");
+    for (const char *const *name = (const char *const[]){"__lt", "__add", "__sub", NULL}; *name;
+         name++) {
+        lua_pushcfunction(L, refuse_as_number);
+        lua_setfield(L, -2, *name);
+    }
     lua_pushboolean(L, 0);
     lua_setfield(L, -2, "__metatable");
     s->metatable = luaL_ref(L, LUA_REGISTRYINDEX);

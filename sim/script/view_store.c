@@ -6,6 +6,7 @@
 #include "sandbox/sandbox.h"
 #include "script/algorithm.h"
 
+#include <inttypes.h>
 #include <lauxlib.h>
 #include <stdio.h>
 #include <string.h>
@@ -71,12 +72,14 @@ int64_t leaf_take(lua_State *L, int index, const char *name, const shape *s, uin
         if (!exact) {
             value_refuse(L, index, name, "", "a whole number");
         }
-        if ((s->type == DASIM_U8 && (value < 0 || value > UINT8_MAX)) ||
-            (s->type == DASIM_U16 && (value < 0 || value > UINT16_MAX)) ||
-            (s->type == DASIM_U32 && (value < 0 || value > UINT32_MAX)) ||
-            (s->type == DASIM_I32 && (value < INT32_MIN || value > INT32_MAX)) ||
-            (s->type == DASIM_U64 && value < 0)) {
-            value_refuse(L, index, name, "", "a number that fits the field");
+        int64_t min = s->type == DASIM_I32 ? INT32_MIN : s->type == DASIM_I64 ? INT64_MIN : 0;
+        int64_t max = s->type == DASIM_U8    ? UINT8_MAX
+                      : s->type == DASIM_U16 ? UINT16_MAX
+                      : s->type == DASIM_U32 ? UINT32_MAX
+                      : s->type == DASIM_I32 ? INT32_MAX
+                                             : INT64_MAX;
+        if (value < min || value > max) {
+            value_refuse(L, index, name, "", "a number from %" PRId64 " to %" PRId64, min, max);
         }
         return value;
     }
