@@ -48,9 +48,9 @@ void setbacks_separate(setbacks *s);
 /* For what happens at most once, such as a decision: `node` has not done it, and nothing has
  * changed since *since. A message to this node that was lost after the record `own` is the answer.
  * If there is none, it is the first crash, lasting pause or lost message after *since, of a node
- * that took part, or else the last earlier crash or pause of such a node that still lasts. Puts it before
- * the text, and replaces *since by it if it came later. After setbacks_separate(), only messages
- * that follow from the request with the record *since count. */
+ * that took part, or else the last earlier crash or pause of such a node that still lasts. Puts it
+ * before the text, and replaces *since by it if it came later. After setbacks_separate(), only
+ * messages that follow from the request with the record *since count. */
 void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t own,
                       moment_of_run *since, GString *text);
 
