@@ -7,6 +7,8 @@
  * effect, and with which result. When an operation ends, only those states stay in which it has
  * taken effect with this result, perhaps after other pending ones.
  *
+ * Operations at the same instant are concurrent, unless they are on one node.
+ *
  * If a node crashes or gives up, its write or compare-and-set can still take effect at any time.
  *
  * If the requests have a field `key`, each key is a register of its own. An answer belongs to the
@@ -45,6 +47,9 @@ typedef struct pending_operation {
     uint64_t record;         /* of its request */
     int64_t from, to;        /* WRITE: only `to` */
     bool is_used, has_ended; /* both: it can take effect later, or waits in `completions` */
+    bool has_result;         /* it waits in `completions` */
+    int64_t result;
+    uint64_t earlier; /* a bit for each operation that its node has completed before it began */
 } pending_operation;
 
 typedef struct register_state {
@@ -66,6 +71,10 @@ typedef struct one_register {
     GArray *completions; /* at the last instant: operations that begin then can be earlier */
     finding wrong;
     bool is_too_large;
+    /* If an instant has too many operations, some are judged before it ends: see make_room(). */
+    int64_t early_at;     /* this instant, or -1 */
+    uint32_t early_node;  /* of these operations; DASIM_NO_NODE: several nodes */
+    bool has_lost_orders; /* so an operation of another node could not be before them */
     const value_texts *texts;
     bool has_key;
     int64_t key;
@@ -164,6 +173,7 @@ static one_register *register_new(const registers *of)
     self->states = states_new();
     self->completions = g_array_new(FALSE, FALSE, sizeof(completion));
     self->texts = &of->texts;
+    self->early_at = -1;
     for (size_t i = 0; i < G_N_ELEMENTS(unwritten); i++) {
         register_state *first = g_new0(register_state, 1);
         first->value = unwritten[i];
@@ -198,9 +208,11 @@ static void add_next(const one_register *self, const register_state *s, GHashTab
                      GPtrArray *list)
 {
     for (uint32_t i = 0; i < PENDING_MAX; i++) {
-        if (self->pending[i].is_used && (s->effective >> i & 1) == 0) {
-            register_state *next = after(s, &self->pending[i], i);
-            if (g_hash_table_contains(seen, next)) {
+        const pending_operation *o = &self->pending[i];
+        if (o->is_used && (s->effective >> i & 1) == 0 && (o->earlier & ~s->effective) == 0) {
+            register_state *next = after(s, o, i);
+            if ((o->has_result && next->results[i] != o->result) ||
+                g_hash_table_contains(seen, next)) {
                 g_free(next);
             } else {
                 g_hash_table_add(seen, next);
@@ -237,6 +249,9 @@ static void complete(one_register *self, const completion *c)
     g_hash_table_destroy(self->states);
     self->states = kept;
     self->pending[c->operation].is_used = false;
+    for (uint32_t later = 0; later < PENDING_MAX; later++) {
+        self->pending[later].earlier &= ~(UINT64_C(1) << c->operation);
+    }
 }
 
 static void report(one_register *self, const completion *c, const pending_operation *o)
@@ -268,7 +283,9 @@ static void complete_all(one_register *self)
         const completion *c = &g_array_index(self->completions, completion, i);
         const pending_operation o = self->pending[c->operation];
         complete(self, c);
-        if (g_hash_table_size(self->states) == 0 && !self->is_too_large) {
+        bool is_unexplained = g_hash_table_size(self->states) == 0;
+        self->is_too_large |= is_unexplained && self->has_lost_orders;
+        if (is_unexplained && !self->is_too_large) {
             report(self, c, &o);
         }
     }
@@ -277,17 +294,47 @@ static void complete_all(one_register *self)
 
 /* ------------------------------------------------------------------------------------- records */
 
-static void begin(one_register *self, const record *r, register_kind kind, int64_t from, int64_t to)
+/* PENDING_MAX: there is none. */
+static uint32_t find_unused(const one_register *self)
 {
     uint32_t i = 0;
     while (i < PENDING_MAX && self->pending[i].is_used) {
         i++;
     }
-    if (i == PENDING_MAX) {
+    return i;
+}
+
+/* Judges the operations that have ended at this instant. An order that is found afterwards is still
+ * valid, but it may not be the only one. */
+static void make_room(one_register *self)
+{
+    for (guint i = 0; i < self->completions->len; i++) {
+        const completion *c = &g_array_index(self->completions, completion, i);
+        uint32_t node = self->pending[c->operation].node;
+        bool is_alone = self->early_at != c->at || self->early_node == node;
+        self->early_node = is_alone ? node : DASIM_NO_NODE;
+        self->early_at = c->at;
+    }
+    complete_all(self);
+}
+
+static void begin(one_register *self, const record *r, register_kind kind, int64_t from, int64_t to)
+{
+    if (find_unused(self) == PENDING_MAX) {
+        make_room(self);
+    }
+    uint32_t unused = find_unused(self);
+    if (unused == PENDING_MAX) {
         self->is_too_large = true;
         return;
     }
-    self->pending[i] = (pending_operation){kind, r->node, r->number, from, to, .is_used = true};
+    pending_operation new = {kind, r->node, r->number, from, to, .is_used = true};
+    for (guint i = 0; i < self->completions->len; i++) {
+        uint32_t ended = g_array_index(self->completions, completion, i).operation;
+        new.earlier |= (uint64_t)(self->pending[ended].node == r->node) << ended;
+    }
+    self->has_lost_orders |= self->early_at == r->at && self->early_node != r->node;
+    self->pending[unused] = new;
 }
 
 /* It does not matter whether this read takes effect. */
@@ -331,6 +378,8 @@ static void end(one_register *self, const record *r, register_kind kind, bool is
     self->pending[i].has_ended = true;
     if (!is_given_up) {
         g_array_append_val(self->completions, c);
+        self->pending[i].has_result = true;
+        self->pending[i].result = result;
     } else if (kind == READ) {
         forget(self, i);
     }

@@ -78,3 +78,27 @@ Test (operation_values, each_key_is_a_register) {
     judge_map("m.key", NULL);
     judge_map("0", "node 0 reads 5 for key 0");
 }
+
+/* The client never waits, so all operations are at the same instant. */
+static void judge_instant(int requests, const char *read, const char *reason)
+{
+    expect(g_strdup_printf(
+               "local a = algorithm { name = 'a', provides = 'map', state = { new = 0, old = 0 }, "
+               "promises = { 'atomic_register' }, "
+               "requests = { READ = {}, WRITE = { value = 0 } }, "
+               "indications = { READ_OK = { value = 0 }, WRITE_OK = {} }, "
+               "answers = { READ = 'READ_OK', WRITE = 'WRITE_OK' }, on_request = { "
+               "READ = function(me) me:indicate('READ_OK', { value = me.%s }) end, "
+               "WRITE = function(me, m) me.old, me.new = me.new, m.value "
+               "me:indicate('WRITE_OK') end } }\n"
+               "return scenario { nodes = 1, run = a {}, "
+               "workload = request_clients { requests = %d, reads = '50%%' } }",
+               read, requests),
+           "atomic_register", reason);
+}
+
+Test (operation_values, operations_of_one_node_at_the_same_instant_keep_their_order) {
+    judge_instant(100, "new", NULL);
+    judge_instant(100, "old", "no order explains that node 0 reads");
+    judge_instant(8, "old", "no order explains that node 0 reads");
+}
