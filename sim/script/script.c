@@ -145,6 +145,9 @@ static int find_global(lua_State *L)
         did_you_mean(name, (const char *const *)script_of(L)->names->pdata, hint);
     }
     if (hint[0] == '\0' && source_has_member(&script_of(L)->text, line_of_caller(L), name)) {
+        if (stack_push_unknown_service(L, name)) {
+            return 1;
+        }
         fail_at(L, line_of_caller(L), "no algorithm provides the service %s. %s",
                 quote(name, size, found), PLUGIN_PATH_HINT);
     }

@@ -280,6 +280,9 @@ bool external_push_maker(lua_State *L, const char *service);
 void external_choose_service(lua_State *L, int line, const dasim_algorithm *a, const char *service);
 /* Pushes the table of a service that dasim does not know, if there is a module that provides it. */
 bool stack_push_service(lua_State *L, const char *name);
+/* Pushes the table of any service, if the user has folders with modules. A module that cannot be
+ * loaded provides nothing, so only the name of the algorithm leads to the reason. */
+bool stack_push_unknown_service(lua_State *L, const char *name);
 /* "; did you mean mutex.NAME { ... }?" if `name` is an algorithm, else "". */
 const char *did_you_mean_algorithm(lua_State *L, const char *name, char buffer[96]);
 /* "; it is a method: write p:sleep(...)" if `name` is a method of processes or of `me`, else "". */

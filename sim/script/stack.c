@@ -358,6 +358,16 @@ bool stack_push_service(lua_State *L, const char *name)
     return exists;
 }
 
+bool stack_push_unknown_service(lua_State *L, const char *name)
+{
+    catalogue *modules = script_of(L)->modules;
+    bool has_own_modules = modules && catalogue_path(modules)[0] != NULL;
+    if (has_own_modules) {
+        push_service(L, name);
+    }
+    return has_own_modules;
+}
+
 /* ------------------------------------------------------------------------------------ layout */
 
 static void lay_out(lua_State *L, component *c, scenario *out)
