@@ -3,6 +3,7 @@
 #include "foreign/internal.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 
 struct tm *localtime_r(const time_t *restrict seconds, struct tm *restrict date)
@@ -52,9 +53,9 @@ static const char *longer_format(char name)
     return NULL;
 }
 
-/* Writes what `%name` stands for; without `pads`, a number has no leading zeros. Returns its size,
- * or `room` and more if it does not fit. */
-static size_t add(char *to, size_t room, char name, bool pads, const struct tm *d)
+/* Writes what `%name` stands for. `flag` says what fills a short number: zeros (0), blanks (_) or
+ * nothing (-). Returns its size, or `room` and more if it does not fit. */
+static size_t add(char *to, size_t room, char name, char flag, const struct tm *d)
 {
     static const char days[7][10] = {"Sunday",   "Monday", "Tuesday", "Wednesday",
                                      "Thursday", "Friday", "Saturday"};
@@ -86,10 +87,13 @@ static size_t add(char *to, size_t room, char name, bool pads, const struct tm *
         {'H', 2, d->tm_hour, NULL},
         {'I', 2, (d->tm_hour + 11) % 12 + 1, NULL},
         {'j', 3, d->tm_yday + 1, NULL},
+        {'k', 2, d->tm_hour, NULL},
+        {'l', 2, (d->tm_hour + 11) % 12 + 1, NULL},
         {'m', 2, d->tm_mon + 1, NULL},
         {'M', 2, d->tm_min, NULL},
         {'n', 1, 0, "\n"},
         {'p', 2, 0, d->tm_hour < 12 ? "AM" : "PM"},
+        {'P', 2, 0, d->tm_hour < 12 ? "am" : "pm"},
         {'s', 1, timegm(&copy), NULL},
         {'S', 2, d->tm_sec, NULL},
         {'t', 1, 0, "\t"},
@@ -103,11 +107,12 @@ static size_t add(char *to, size_t room, char name, bool pads, const struct tm *
         {'z', 5, 0, "+0000"},
         {'Z', 3, 0, "UTC"},
     };
+    const bool has_blanks = flag == '_' || (flag != '0' && strchr("ekl", name));
     for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
         if (all[i].name == name) {
             return (size_t)(all[i].text ? snprintf(to, room, "%.*s", all[i].width, all[i].text)
-                                        : snprintf(to, room, name == 'e' ? "%*ld" : "%0*ld",
-                                                   pads ? all[i].width : 1, all[i].number));
+                                        : snprintf(to, room, has_blanks ? "%*ld" : "%0*ld",
+                                                   flag == '-' ? 1 : all[i].width, all[i].number));
         }
     }
     *to = name;
@@ -119,17 +124,21 @@ size_t strftime(char *restrict text, size_t size, const char *restrict format,
 {
     size_t used = 0;
     for (const char *f = format; *f && used < size; f++) {
-        const char *longer = *f == '%' ? longer_format(f[1]) : NULL;
         if (*f != '%' || f[1] == '\0') {
             text[used++] = *f;
-        } else if (longer) {
-            size_t more = strftime(text + used, size - used, longer, date);
+            continue;
+        }
+        char flag = f[2] && strchr("-_0^", f[1]) ? *++f : '\0';
+        f += f[2] && strchr("EO", f[1]) ? 2 : 1; /* the locale has no other eras or digits */
+        size_t at = used;
+        if (longer_format(*f)) {
+            size_t more = strftime(text + used, size - used, longer_format(*f), date);
             used = more > 0 ? used + more : size;
-            f++;
         } else {
-            bool pads = f[1] != '-' || f[2] == '\0';
-            f += pads ? 1 : 2;
-            used += add(text + used, size - used, *f, pads, date);
+            used += add(text + used, size - used, *f, flag, date);
+        }
+        for (; flag == '^' && at < used && at < size; at++) {
+            text[at] = text[at] >= 'a' && text[at] <= 'z' ? (char)(text[at] - 'a' + 'A') : text[at];
         }
     }
     if (used >= size) {

@@ -1,8 +1,8 @@
 /*
  * malloc() and its family, for the heap of one node (heap.h).
  *
- * The same calls always give the same addresses. A freed block is used again for the same size
- * only, so nothing is ever joined or divided.
+ * The same calls always give the same addresses. A freed block is used again for the same size.
+ * Only if the heap would be full otherwise, free blocks are joined and divided.
  *
  * New memory is filled with 0xA5 and freed memory with 0xDE. So a mistake has the same effect in
  * each run, and soon: these are no addresses. free() finds writes past the end of a block, and
@@ -32,9 +32,30 @@ static uint32_t size_index(size_t bytes)
     return index;
 }
 
+static heap *the_heap(void)
+{
+    return (heap *)(void *)FOREIGN_WINDOW->heap;
+}
+
+static head *head_at(size_t offset)
+{
+    return (head *)(void *)(FOREIGN_WINDOW->heap + offset);
+}
+
+/* With its head. */
+static size_t whole_size(uint32_t index)
+{
+    return sizeof(head) + block_size(index);
+}
+
 /* Ends the run if the module has written to this block where it must not. */
 static void look_for_damage(const head *h)
 {
+    bool is_whole = h->index < SIZES &&
+                    (h->mark == FREE || (h->mark == USED && h->size < block_size(h->index)));
+    if (!is_whole) {
+        dasim_leave(node(), "it wrote before the start of memory that it had allocated");
+    }
     const unsigned char *at = block_damage(h), *block = (const unsigned char *)(h + 1);
     char text[160];
     if (at && h->mark == FREE) {
@@ -50,15 +71,68 @@ static void look_for_damage(const head *h)
     }
 }
 
+static void look_at_all_blocks(void)
+{
+    for (size_t at = heap_first(); at < the_heap()->used; at += whole_size(head_at(at)->index)) {
+        look_for_damage(head_at(at));
+    }
+}
+
+/* Returns the end of the block. It is in no list yet. */
+static size_t make_free_block(size_t at, uint32_t index)
+{
+    *head_at(at) = (head){.mark = FREE, .index = index};
+    memset(head_at(at) + 1, FREED, block_size(index));
+    return at + whole_size(index);
+}
+
+static void list_free_blocks(heap *all)
+{
+    memset(all->freed, 0, sizeof all->freed);
+    for (size_t at = heap_first(); at < all->used; at += whole_size(head_at(at)->index)) {
+        head *h = head_at(at);
+        if (h->mark == FREE) {
+            h->next = all->freed[h->index];
+            all->freed[h->index] = h;
+        }
+    }
+}
+
+/* Makes a free block with this index of its size from the first free neighbours that are large
+ * enough, if there are any. */
+static void join_free_blocks(heap *all, uint32_t index)
+{
+    size_t start = heap_first(), end = start;
+    look_at_all_blocks();
+    while (end < all->used && end - start < whole_size(index)) {
+        const head *h = head_at(end);
+        end += whole_size(h->index);
+        start = h->mark == FREE ? start : end;
+    }
+    if (whole_size(index) > FOREIGN_WINDOW->heap_size - start) {
+        return;
+    }
+    size_t at = make_free_block(start, index);
+    all->used = at > all->used ? at : all->used;
+    while (at < end) {
+        uint32_t rest = size_index(end - at - sizeof(head));
+        at = make_free_block(at, whole_size(rest) > end - at ? rest - 1 : rest);
+    }
+    list_free_blocks(all);
+}
+
 static void *allocate(size_t requested)
 {
-    heap *all = (heap *)(void *)FOREIGN_WINDOW->heap;
+    heap *all = the_heap();
     const size_t room = FOREIGN_WINDOW->heap_size;
     dasim_node *self = node();
     uint32_t index = requested < room ? size_index(requested + AFTER_LEAST) : SIZES;
     size_t size = index < SIZES ? block_size(index) : 0;
     if (all->used == 0) {
         all->used = heap_first();
+    }
+    if (index < SIZES && all->freed[index] == NULL && whole_size(index) > room - all->used) {
+        join_free_blocks(all, index);
     }
     head *h = index < SIZES ? all->freed[index] : NULL;
     if (h) {
@@ -72,7 +146,7 @@ static void *allocate(size_t requested)
                  requested, room);
         dasim_leave(self, text);
     } else {
-        h = (head *)(void *)(FOREIGN_WINDOW->heap + all->used);
+        h = head_at(all->used);
         all->used += size + sizeof *h;
     }
     *h = (head){.mark = USED, .index = index, .size = requested};
@@ -93,6 +167,7 @@ static head *head_of(void *p, const char *function)
     }
     if (!is_inside || h->mark != USED) {
         char text[128];
+        look_at_all_blocks(); /* perhaps a write past the block before it has destroyed the head */
         snprintf(text, sizeof text, "it called %s() for memory that %s", function,
                  is_inside && h->mark == FREE ? "is already free" : "malloc() has not returned");
         dasim_leave(node(), text);
@@ -115,7 +190,7 @@ void free(void *p)
     if (p == NULL) {
         return;
     }
-    heap *all = (heap *)(void *)FOREIGN_WINDOW->heap;
+    heap *all = the_heap();
     head *h = head_of(p, "free");
     look_for_damage(h);
     memset(h + 1, FREED, block_size(h->index));
@@ -168,7 +243,7 @@ size_t malloc_usable_size(void *p)
 /* A larger block, with a second head before the aligned address. */
 void *aligned_alloc(size_t alignment, size_t size)
 {
-    if (alignment <= UNIT) {
+    if (alignment <= UNIT || size >= FOREIGN_WINDOW->heap_size) { /* the sum below could overflow */
         return allocate(size);
     }
     char *block = allocate(size + alignment + sizeof(head));
@@ -189,6 +264,9 @@ void *memalign(size_t alignment, size_t size)
 
 int posix_memalign(void **p, size_t alignment, size_t size)
 {
+    if (alignment < sizeof(void *) || (alignment & (alignment - 1)) != 0) {
+        return EINVAL;
+    }
     *p = aligned_alloc(alignment, size);
     return 0;
 }

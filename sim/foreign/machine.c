@@ -18,11 +18,27 @@ static const time_t start = 1000000000; /* seconds after 1970, when the clock of
 
 /* ------------------------------------------------------------------------------------- time */
 
+/* The clock of the node can be negative, but the parts of a second never are. */
+static struct timespec to_timespec(int64_t ns)
+{
+    int64_t part = (ns % NS_PER_S + NS_PER_S) % NS_PER_S;
+    return (struct timespec){start + ns / NS_PER_S - (ns % NS_PER_S < 0), part};
+}
+
+/* The clock of the node, without its steps back. Each node has its own copy of these variables. */
+static int64_t monotonic_clock(void)
+{
+    static int64_t last = INT64_MIN, set_back;
+    int64_t ns = dasim_clock(node());
+    set_back += ns < last ? last - ns : 0;
+    last = ns;
+    return ns + set_back;
+}
+
 int clock_gettime(clockid_t clock, struct timespec *now)
 {
-    int64_t ns = dasim_clock(node());
-    (void)clock;
-    *now = (struct timespec){start + ns / NS_PER_S, ns % NS_PER_S};
+    bool is_date = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+    *now = to_timespec(is_date ? dasim_clock(node()) : monotonic_clock());
     return 0;
 }
 
@@ -37,15 +53,15 @@ int clock_getres(clockid_t clock, struct timespec *smallest)
 
 int gettimeofday(struct timeval *restrict now, void *restrict zone)
 {
-    int64_t ns = dasim_clock(node());
+    struct timespec exact = to_timespec(dasim_clock(node()));
     (void)zone;
-    *now = (struct timeval){start + ns / NS_PER_S, ns % NS_PER_S / NS_PER_US};
+    *now = (struct timeval){exact.tv_sec, exact.tv_nsec / NS_PER_US};
     return 0;
 }
 
 time_t time(time_t *now)
 {
-    time_t seconds = start + dasim_clock(node()) / NS_PER_S;
+    time_t seconds = to_timespec(dasim_clock(node())).tv_sec;
     if (now) {
         *now = seconds;
     }

@@ -84,6 +84,9 @@ const char *guard_explain_address(const world *w, const void *address)
     static char text[128];
     const component_info *l = &w->stack[w->handler.component];
     if (block_is_near(w->nodes, nodes_bytes(w), address)) {
+        if (l->algorithm->foreign) { /* its `state_size` includes the heap */
+            return "it used an address far outside of its state, its variables and its heap";
+        }
         snprintf(text, sizeof text,
                  "it used an address far outside of its state; state_size is %" PRIu32 " bytes",
                  l->state_size);

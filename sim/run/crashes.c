@@ -76,6 +76,10 @@ static void describe_access(const siginfo_t *info, void *context, char *text, si
     const char *reason = module_address_reason(info->si_addr);
     if (info->si_code <= 0 || info->si_code == SI_KERNEL) { /* without an address */
         snprintf(text, size, "it used an invalid pointer");
+    } else if (address == 0 && is_next_instruction(info->si_addr, context)) {
+        snprintf(text, size,
+                 "it continued at address 0; did it call a pointer to a function that is NULL, or "
+                 "write past the end of an array?");
     } else if (is_next_instruction(info->si_addr, context)) {
         snprintf(text, size,
                  "it continued at an address without code; did it write past the end of an "

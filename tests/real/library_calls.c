@@ -42,6 +42,8 @@ static void check_dates(void)
     assert(strcmp(text, "2025-W01 25") == 0);
     moment = 1709210096;
     assert(strftime(text, sizeof text, "%-m/%-j", &date) > 0 && strcmp(text, "2/60") == 0);
+    assert(strftime(text, sizeof text, "%_m %l%P %^a %Ey %Od %EX", &date) > 0);
+    assert(strcmp(text, " 2 12pm THU 24 29 12:34:56") == 0);
     assert(strcmp(ctime(&moment), "Thu Feb 29 12:34:56 2024\n") == 0);
 }
 
@@ -52,6 +54,20 @@ static void check_texts(void)
     assert(inet_pton(AF_INET, "10.0.0.7", &address) == 1);
     assert(strcmp(inet_ntop(AF_INET, &address, text, sizeof text), "10.0.0.7") == 0);
     assert(strcmp(localeconv()->decimal_point, ".") == 0);
+}
+
+static void check_memory(void)
+{
+    void *volatile buffer = NULL;
+    void *aligned;
+    assert(posix_memalign(&aligned, 4, 8) == EINVAL && posix_memalign(&aligned, 24, 8) == EINVAL);
+    assert(posix_memalign(&aligned, 256, 8) == 0 && (uintptr_t)aligned % 256 == 0);
+    for (size_t size = 10000; size < 250000; size += 10000) { /* together more than the heap has */
+        buffer = realloc(buffer, size);
+    }
+    free(buffer);
+    buffer = malloc(900000);
+    free(buffer);
 }
 
 static void check_locks(void)
@@ -75,6 +91,7 @@ static void on_boot(dasim_node *self, bool recovering)
     check_random_numbers();
     check_dates();
     check_texts();
+    check_memory();
     check_locks();
     assert(strcmp(strtok(words, ","), "one") == 0);
     assert(pow(2, 0.5) * pow(2, 0.5) - 2 < 1e-15 && log10(1000) == 3 && exp(0) == 1);
