@@ -6,6 +6,7 @@
 #include "script/external.h"
 #include "sweep/passing.h"
 
+#include <fcntl.h>
 #include <glib.h>
 #include <stdio.h>
 #include <string.h>
@@ -45,6 +46,7 @@ static void serve(int socket)
     external_request r;
     GString *reply = g_string_new(NULL);
     programs = g_ptr_array_new();
+    fcntl(socket, F_SETFD, FD_CLOEXEC); /* programs must not have it */
     while (helper_next(socket, &r, sizeof r) && r.size < EXTERNAL_TEXT_MAX) {
         int64_t wake = PROGRAM_NEVER;
         char *text = g_malloc0(r.size + 2);

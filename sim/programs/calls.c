@@ -12,6 +12,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/futex.h>
+#include <linux/sockios.h>
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
@@ -37,10 +38,10 @@ enum { LOOKS_MAX = 1000, TIME_OF_LOOK = 1000 };
 
 /* ----------------------------------------------------------------------------------- clocks */
 
-static int64_t at_0(uint64_t clock)
+static int64_t at_0(const thread *t, uint64_t clock)
 {
     bool is_date = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
-    return is_date ? date_at_0 : uptime_at_0;
+    return is_date ? date_at_0 - t->program->set_back : uptime_at_0;
 }
 
 static int64_t now_of(const thread *t)
@@ -70,10 +71,10 @@ static int64_t after(const thread *t, int64_t duration)
     return duration < PROGRAM_NEVER - MAX(now, 0) ? now + MAX(duration, 0) : PROGRAM_NEVER;
 }
 
-/* The time on a clock of the program as one on that of its node. */
-static int64_t at_time(int64_t time, uint64_t clock)
+/* The time on a clock of Linux as one on `clock` of the program. */
+static int64_t at_time(const thread *t, int64_t time, uint64_t clock)
 {
-    return time == PROGRAM_NEVER ? time : time - at_0(clock);
+    return time == PROGRAM_NEVER ? time : time - at_0(t, clock);
 }
 
 static void answer(thread *t, int64_t result)
@@ -87,12 +88,12 @@ static void look_at_clock(thread *t, const system_call *c)
 {
     t->program->clock += ++t->program->looks > LOOKS_MAX ? TIME_OF_LOOK : 0;
     if (c->number == SYS_clock_gettime) {
-        struct timespec now = to_timespec(now_of(t) + at_0(c->arguments[0]));
+        struct timespec now = to_timespec(now_of(t) + at_0(t, c->arguments[0]));
         memory_write(t->id, c->arguments[1], &now, sizeof now);
         answer(t, 0);
         return;
     }
-    struct timespec now = to_timespec(now_of(t) + date_at_0);
+    struct timespec now = to_timespec(now_of(t) + at_0(t, CLOCK_REALTIME));
     if (c->number == SYS_gettimeofday) {
         struct timeval day = {now.tv_sec, now.tv_nsec / microsecond};
         memory_write(t->id, c->arguments[0], &day, sizeof day);
@@ -143,7 +144,7 @@ static void sleep_for(thread *t, const system_call *c)
     if (t->watches) {
         watch(t);
     } else if (!is_plain && c->arguments[1] & TIMER_ABSTIME) {
-        wait_for(t, WAIT_TIME, at_time(duration, c->arguments[0]));
+        wait_for(t, WAIT_TIME, at_time(t, duration, c->arguments[0]));
     } else {
         wait_for(t, WAIT_TIME, after(t, duration));
     }
@@ -157,9 +158,10 @@ static void wait_for_word(thread *t, const system_call *c)
     t->address = c->arguments[0];
     t->value = (uint32_t)c->arguments[2];
     wait_for(t, WAIT_WORD,
-             is_relative ? after(t, time)
-                         : at_time(time, operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME
-                                                                          : CLOCK_MONOTONIC));
+             is_relative
+                 ? after(t, time)
+                 : at_time(t, time,
+                           operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC));
 }
 
 /* Is the standard input of this process the pipe from dasim? */
@@ -346,6 +348,37 @@ static void send_signal(thread *t, const system_call *c)
     }
 }
 
+/* Other requests of ioctl() could change the attributes of a file, or a terminal. */
+static bool is_harmless_request(uint32_t request)
+{
+    static const uint32_t harmless[] = {TCGETS,         TIOCGWINSZ,     TIOCGPGRP,   TIOCOUTQ,
+                                        FIONREAD,       FIONBIO,        FIOCLEX,     FIONCLEX,
+                                        SIOCGIFCONF,    SIOCGIFFLAGS,   SIOCGIFADDR, SIOCGIFNAME,
+                                        SIOCGIFNETMASK, SIOCGIFBRDADDR, SIOCGIFMTU,  SIOCGIFHWADDR,
+                                        SIOCGIFINDEX,   0x802C542A /* TCGETS2 */};
+    for (size_t i = 0; i < G_N_ELEMENTS(harmless); i++) {
+        if (harmless[i] == request) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* For calls that could change a file or disturb another process, but only with some arguments. */
+static bool is_allowed(const thread *t, const system_call *c)
+{
+    pid_t process = (pid_t)c->arguments[0];
+    uint32_t request = (uint32_t)c->arguments[1];
+    switch (c->number) {
+    case SYS_ioctl:
+        return is_harmless_request(request);
+    case SYS_fcntl: /* the owner of a descriptor receives signals; a lease blocks others */
+        return request != F_SETOWN && request != F_SETOWN_EX && request != F_SETLEASE;
+    default:
+        return process == 0 || is_own_process(t->program, process);
+    }
+}
+
 void call_begins(thread *t)
 {
     system_call c = registers_call(t->id);
@@ -374,6 +407,16 @@ void call_begins(thread *t)
     case SYS_rt_sigqueueinfo:
     case SYS_rt_tgsigqueueinfo:
         send_signal(t, &c);
+        break;
+    case SYS_prlimit64:
+    case SYS_sched_setaffinity:
+    case SYS_fcntl:
+    case SYS_ioctl:
+        if (is_allowed(t, &c)) {
+            thread_continue(t, false);
+        } else {
+            answer(t, -EPERM);
+        }
         break;
     case SYS_sched_yield:
         registers_skip(t->id, 0);

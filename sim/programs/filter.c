@@ -3,6 +3,7 @@
 #include "programs/internal.h"
 
 #include <errno.h>
+#include <linux/audit.h>
 #include <linux/filter.h>
 #include <linux/futex.h>
 #include <linux/seccomp.h>
@@ -29,6 +30,10 @@ static const int calls[] = {
     SYS_tgkill,
     SYS_rt_sigqueueinfo,
     SYS_rt_tgsigqueueinfo,
+    SYS_prlimit64,
+    SYS_sched_setaffinity,
+    SYS_fcntl,
+    SYS_ioctl,
 #ifdef SYS_epoll_pwait2
     SYS_epoll_pwait2,
 #endif
@@ -66,6 +71,8 @@ static const int refused[] = {
     SYS_sched_setattr,
     SYS_ptrace,
     SYS_process_vm_writev,
+    SYS_migrate_pages,
+    SYS_move_pages,
     SYS_add_key,
     SYS_keyctl,
     SYS_clock_settime,
@@ -85,8 +92,20 @@ static const int refused[] = {
     SYS_utimes,
     SYS_futimesat,
 #endif
+    425 /* io_uring_setup: the filter would not see the calls in its queue */,
     452 /* fchmodat2 */,
 };
+
+/* Calls from this number on fail with ENOSYS, as in an older Linux. The first is setxattrat(), and
+ * nobody knows what future ones can change. */
+enum { FIRST_UNKNOWN = 463 };
+
+/* A program can also make the calls of a processor with 32 bits, which have other numbers. */
+#ifdef __aarch64__
+#define OWN_PROCESSOR AUDIT_ARCH_AARCH64
+#else
+#define OWN_PROCESSOR AUDIT_ARCH_X86_64
+#endif
 
 enum { CALLS = sizeof calls / sizeof *calls, REFUSED = sizeof refused / sizeof *refused };
 
@@ -99,7 +118,11 @@ bool filter_calls(void)
 {
     /* read() only from the standard input, futex() only to wait */
     const struct sock_filter begin[] = {
+        LOAD(arch),
+        IF_EQUAL(OWN_PROCESSOR, 0, 2),
         LOAD(nr),
+        BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, FIRST_UNKNOWN, 0, 1),
+        RETURN(SECCOMP_RET_ERRNO | ENOSYS),
         IF_EQUAL(SYS_read, 0, 3),
         LOAD(args[0]),
         IF_EQUAL(0, 0, 6),
@@ -117,8 +140,8 @@ bool filter_calls(void)
     for (int i = 0; i < BEGIN; i++) {
         all[i] = begin[i];
     }
-    all[3].jf = ALLOWS - 4; /* a jump counts from the next instruction */
-    all[9].jf = ALLOWS - 10;
+    all[7].jf = ALLOWS - 8; /* a jump counts from the next instruction */
+    all[13].jf = ALLOWS - 14;
     for (int i = 0; i < CALLS + REFUSED; i++) {
         int at = BEGIN + i, call = i < CALLS ? calls[i] : refused[i - CALLS];
         all[at] =

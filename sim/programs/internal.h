@@ -46,13 +46,16 @@ struct program {
     pid_t process;
     int in, out, notes;       /* the ends of this process; `notes`: its standard error */
     int in_there;             /* the end of the program, to look at its flags */
-    int64_t clock;            /* the time that the program sees, in ns on the clock of the node */
+    int64_t clock;            /* the time that the program sees, in ns; it never goes back */
+    int64_t node_clock;       /* when the program has last continued */
+    int64_t set_back;         /* the sum of all steps back of the node's clock; dates follow them */
     uint32_t looks;           /* at the clock, since it has continued */
     uint64_t random;          /* the state of its random numbers */
     uint64_t steps;           /* how often a thread has done something and then waited */
     GPtrArray *threads;       /* thread *, in the order of their starts */
     guint last;               /* index of the thread that has run last */
     GString *lines, *remarks; /* what it has written to its standard output and error */
+    GString *input;           /* lines for which its pipe has no room yet */
     bool has_begun;           /* the program itself has started */
     bool has_ended;
     int status; /* of waitpid() */

@@ -13,7 +13,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { OUTPUT_MAX = 1 << 20, STATUS_UNWATCHED = 126, STATUS_UNKNOWN = 127 };
+enum { OUTPUT_MAX = 1 << 20, INPUT_MAX = 16 << 20, STATUS_UNWATCHED = 126, STATUS_UNKNOWN = 127 };
+enum { SUBSTITUTE = 0x1A }; /* for a zero byte, which would end the text */
 
 /* ------------------------------------------------------------------------------------- start */
 
@@ -47,6 +48,7 @@ static char **make_environment(uint64_t seed)
     g_snprintf(text, sizeof text, "%" G_GUINT64_FORMAT, (guint64)seed);
     all = g_environ_setenv(all, "DASIM_SEED", text, TRUE);
     all = g_environ_setenv(all, "PYTHONHASHSEED", "0", TRUE);
+    all = g_environ_setenv(all, "PERL_HASH_SEED", "0", TRUE);
     return g_environ_setenv(all, "GOMAXPROCS", "1", TRUE);
 }
 
@@ -58,29 +60,38 @@ static bool make_pipes(int pipes[6])
            fcntl(pipes[2], F_SETFL, O_NONBLOCK) == 0 && fcntl(pipes[4], F_SETFL, O_NONBLOCK) == 0;
 }
 
-static program *start(char **words, const char *path, uint64_t seed, int64_t now)
+static program *start(char **words, const char *path, uint64_t seed, int64_t now, GString *reply)
 {
-    int pipes[6]; /* for the standard input, output and error: an end to read, an end to write */
-    if (!make_pipes(pipes)) {
+    /* for the standard input, output and error: an end to read, an end to write */
+    int pipes[6] = {-1, -1, -1, -1, -1, -1};
+    pid_t process = make_pipes(pipes) ? fork() : -1;
+    if (process < 0) {
+        g_string_printf(reply,
+                        "its program cannot be started: %s; use fewer nodes, or raise the limits "
+                        "that `ulimit -a` shows",
+                        g_strerror(errno));
+        for (int i = 0; i < 6; i++) {
+            close(pipes[i]);
+        }
         return NULL;
     }
-    char **environment = make_environment(seed);
+    if (process == 0) {
+        become(words, make_environment(seed), path, pipes);
+    }
+    close(pipes[3]);
+    close(pipes[5]);
     program *p = g_new0(program, 1);
-    *p = (program){.process = fork(),
+    *p = (program){.process = process,
                    .in_there = pipes[0],
                    .in = pipes[1],
                    .out = pipes[2],
                    .notes = pipes[4],
                    .clock = now,
+                   .node_clock = now,
                    .random = seed,
+                   .input = g_string_new(NULL),
                    .lines = g_string_new(NULL),
                    .remarks = g_string_new(NULL)};
-    if (p->process == 0) {
-        become(words, environment, path, pipes);
-    }
-    close(pipes[3]);
-    close(pipes[5]);
-    g_strfreev(environment);
     threads_begin(p);
     return p;
 }
@@ -96,11 +107,16 @@ program *program_start(const char *folder, const char *command, uint64_t seed, i
     char *path = good ? g_find_program_in_path(words[0]) : NULL;
     if (!registers_are_known) {
         g_string_assign(reply, "programs need a processor of the type x86-64 or ARM64");
+    } else if (path == NULL && good && g_file_test(words[0], G_FILE_TEST_IS_REGULAR)) {
+        g_string_printf(reply,
+                        "its program cannot be started: write its interpreter before %.80s, such "
+                        "as python3; or make it executable, and begin the command with ./",
+                        words[0]);
     } else if (path == NULL) {
         g_string_printf(reply, "its program cannot be started: %s",
                         error ? error->message : "there is no such program");
     } else {
-        p = start(words, path, seed, now);
+        p = start(words, path, seed, now, reply);
     }
     if (here >= 0 && fchdir(here) == 0) { /* the next folder is relative, too */
         close(here);
@@ -119,6 +135,9 @@ static void collect(int from, GString *to)
     ssize_t size = 1;
     while (size > 0 && to->len <= OUTPUT_MAX) {
         size = read(from, bytes, sizeof bytes);
+        for (ssize_t i = 0; i < size; i++) {
+            bytes[i] = bytes[i] == '\0' ? SUBSTITUTE : bytes[i];
+        }
         g_string_append_len(to, bytes, MAX(size, 0));
     }
 }
@@ -158,56 +177,82 @@ static void describe_end(program *p, GString *reply)
 }
 
 /* Remarks come first, each with a character before it that no JSON begins with. */
-static void append_output(program *p, GString *reply)
+static void prepend_remarks(program *p, GString *reply)
 {
+    GString *all = g_string_new(NULL);
     char **remarks = g_strsplit(g_strchomp(p->remarks->str), "\n", -1);
     for (char **r = remarks; *r; r++) {
-        g_string_append_printf(reply, "%c%s\n", PROGRAM_REMARK, *r);
+        g_string_append_printf(all, "%c%s\n", PROGRAM_REMARK, *r);
     }
+    g_string_prepend(reply, all->str);
+    g_string_free(all, TRUE);
     g_strfreev(remarks);
     g_string_truncate(p->remarks, 0);
-    const char *end = strrchr(p->lines->str, '\n');
-    gsize complete = end ? (gsize)(end + 1 - p->lines->str) : 0;
-    g_string_append_len(reply, p->lines->str, (gssize)complete);
-    g_string_erase(p->lines, 0, (gssize)complete);
 }
 
-/* A long line does not fit into the pipe: then the program reads a part of it first. */
+/* Returns false and the reason if the program waits for the answer to a line that it has not
+ * ended. */
+static bool take_lines(program *p, bool sleeps, GString *reply)
+{
+    const char *end = strrchr(p->lines->str, '\n');
+    gsize complete = end ? (gsize)(end + 1 - p->lines->str) : 0;
+    if (!sleeps && g_str_has_suffix(p->lines->str, "}")) {
+        g_string_assign(reply, "its program has written a message without a newline at its end");
+        return false;
+    }
+    g_string_append_len(reply, p->lines->str, (gssize)complete);
+    g_string_erase(p->lines, 0, (gssize)complete);
+    return true;
+}
+
+/* Returns false if there is no input, or no room for it. */
+static bool fill_pipe(program *p)
+{
+    ssize_t size = p->input->len > 0 ? write(p->in, p->input->str, p->input->len) : 0;
+    g_string_erase(p->input, 0, MAX(size, 0));
+    return size > 0;
+}
+
+/* If the pipe is full, the rest waits until the program has read a part: now, or after it has
+ * slept. */
 static threads_end give(program *p, int owner, const char *line, int64_t *wake)
 {
-    size_t left = line ? strlen(line) : 0;
-    threads_end end = THREADS_WAIT;
+    threads_end end;
+    g_string_append(p->input, line ? line : "");
+    fill_pipe(p);
     do {
-        ssize_t size = left > 0 ? write(p->in, line, left) : 0;
-        if (size < 0) {
-            return THREADS_RUN_ON; /* it does not read */
-        }
-        line += size;
-        left -= (size_t)size;
         p->steps++;
         end = threads_run(p, owner, wake);
-    } while (left > 0 && end == THREADS_WAIT);
+    } while (end == THREADS_WAIT && fill_pipe(p));
     return end;
 }
 
 bool program_continue(program *p, int owner, const char *line, int64_t now, GString *reply,
                       int64_t *wake)
 {
-    p->clock = MAX(p->clock, now);
+    p->set_back += MAX(p->node_clock - now, 0);
+    p->node_clock = now;
+    p->clock = MAX(p->clock, now + p->set_back);
     p->looks = 0;
     threads_end end = give(p, owner, line, wake);
-    if (!program_collect(p)) {
-        g_string_assign(reply, "its program has written more than 1 MiB without reading the "
-                               "next line; is there an endless loop?");
-    } else if (end == THREADS_ENDED) {
+    *wake -= *wake == PROGRAM_NEVER ? 0 : p->set_back;
+    bool good = false, has_room = program_collect(p);
+    if (end == THREADS_ENDED) {
         describe_end(p, reply);
     } else if (end == THREADS_RUN_ON) {
         g_string_assign(reply, "its program did not wait for the next line within 10 s");
+    } else if (p->input->len > INPUT_MAX) {
+        g_string_assign(reply, "its program has left more than 16 MiB of messages unread");
     } else {
-        append_output(p, reply);
-        return true;
+        good = take_lines(p, *wake != PROGRAM_NEVER, reply);
     }
-    return false;
+    prepend_remarks(p, reply);
+    if (!has_room || reply->len > OUTPUT_MAX) {
+        g_string_assign(reply, "its program has written more than 1 MiB without reading the "
+                               "next line; is there an endless loop?");
+        return false;
+    }
+    return good;
 }
 
 void program_end(program *p)
@@ -218,6 +263,7 @@ void program_end(program *p)
         close(p->in_there);
         close(p->out);
         close(p->notes);
+        g_string_free(p->input, TRUE);
         g_string_free(p->lines, TRUE);
         g_string_free(p->remarks, TRUE);
         g_free(p);
