@@ -17,7 +17,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { LINE_MAX_SIZE = 1 << 14, OPEN_MAX = 64, AT_ONCE_MAX = 10000 };
+enum { LINE_MAX_SIZE = 1 << 14, OPEN_MAX = 64, AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
 enum {
     TIMER_REPEAT, /* a client sends refused requests again */
     TIMER_WAKE,   /* the program has slept */
@@ -36,10 +36,11 @@ typedef struct external_algorithm {
 
 typedef struct state {
     open_request open[OPEN_MAX];
-    int64_t last;     /* when the program got its last line */
-    uint64_t at_once; /* lines at this time */
-    uint32_t written; /* the program has written a line */
-    uint32_t sleeps;  /* it waits for a time, too, not only for the next line */
+    int64_t last;              /* when the program got its last line */
+    uint32_t at_once;          /* lines at this time, since the last request of the client */
+    uint32_t requests_at_once; /* of the client, at this time */
+    uint32_t written;          /* the program has written a line */
+    uint32_t sleeps;           /* it waits for a time, too, not only for the next line */
 } state;
 
 /* It survives crashes: an old answer must not fit to a new request. */
@@ -63,6 +64,16 @@ static bool transfer(bool writes, void *bytes, size_t size)
     return true;
 }
 
+/* Adds the remarks at the start of the lines to the trace. Returns what follows them. */
+static char *note_remarks(dasim_node *self, char *lines)
+{
+    for (char *end; *lines == EXTERNAL_REMARK && (end = strchr(lines, '\n')); lines = end + 1) {
+        *end = '\0';
+        dasim_note(self, "%s", lines + 1);
+    }
+    return lines;
+}
+
 /* Returns what the program has written. If it has failed, the run ends. */
 static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, size_t size)
 {
@@ -80,7 +91,7 @@ static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, siz
     }
     lines[a.size] = '\0';
     if (a.failed) {
-        dasim_leave(self, lines);
+        dasim_leave(self, note_remarks(self, lines));
     }
     ((state *)self->state)->sleeps = a.wake != INT64_MAX;
     if (a.wake == INT64_MAX) {
@@ -193,18 +204,15 @@ static void let_work(dasim_node *self, uint32_t kind, const char *line)
     state *my = self->state;
     int64_t now = dasim_clock(self);
     my->at_once = now == my->last ? my->at_once + 1 : 0;
+    my->requests_at_once = now == my->last ? my->requests_at_once : 0;
     my->last = now;
     if (my->at_once > AT_ONCE_MAX) {
         dasim_leave(self, "its program works without end, although no time passes");
     }
-    char *next = ask_launcher(self, kind, line, strlen(line));
+    char *next = note_remarks(self, ask_launcher(self, kind, line, strlen(line)));
     for (char *end; (end = strchr(next, '\n')) != NULL; next = end + 1) {
         *end = '\0';
-        if (*next == EXTERNAL_REMARK) {
-            dasim_note(self, "%s", next + 1);
-        } else {
-            carry_out(self, next);
-        }
+        carry_out(self, next);
     }
 }
 
@@ -309,6 +317,11 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     state *my = self->state;
     open_request r = request_of_client(module_context_of(self).algorithm->provides, op, arg, size);
     uint32_t free = 0;
+    my->at_once = 0;
+    if (++my->requests_at_once > REQUESTS_AT_ONCE_MAX) {
+        dasim_leave(self, "its client has sent 100,000 requests, although no time passes; set "
+                          "`think` in the workload");
+    }
     if (!request_is_answered(&r)) {
         send_request(self, &r);
         check_answers(self);

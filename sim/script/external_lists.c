@@ -38,7 +38,12 @@ void transaction_write(const number_list *list, GString *text)
     g_string_append_c(text, ']');
 }
 
-/* Adds the length of the list and its values. null is an empty one. */
+bool is_list(const char *value)
+{
+    return value && (*value == '[' || strncmp(value, "null", 4) == 0);
+}
+
+/* Adds the length of the list and its values. */
 static bool add_list(program_reply *a, const char *list)
 {
     uint64_t at = a->argument.values.count;
@@ -53,7 +58,7 @@ static bool add_list(program_reply *a, const char *list)
     if (at < VALUES_MAX) {
         a->argument.values.all[at] = (int64_t)(a->argument.values.count - at - 1);
     }
-    return list && (*list == '[' || strncmp(list, "null", 4) == 0);
+    return is_list(list);
 }
 
 bool transaction_read(const number_list *list, const char *answer, program_reply *a)
@@ -67,12 +72,15 @@ bool transaction_read(const number_list *list, const char *answer, program_reply
         const char *value = key ? json_element(operation, key) : NULL;
         int64_t number;
         bool reads = list->values[i + 1] == 0;
-        if (!json_integer(key, &number) || number != list->values[i] ||
-            (reads && !add_list(a, value))) {
+        if (!json_integer(key, &number) || number != list->values[i]) {
+            return false;
+        }
+        if (reads ? !add_list(a, value)
+                  : !json_integer(value, &number) || number != list->values[i + 1]) {
             return false;
         }
     }
-    return end_numbers(a);
+    return end_numbers(a) && operation == NULL;
 }
 
 /* ----------------------------------------------------------------------------------- streams */

@@ -295,7 +295,7 @@ enum { KEY_DOES_NOT_EXIST = 20, PRECONDITION_FAILED = 22, NO_VALUE = -1 };
 static bool read_values(const char *list, program_reply *a)
 {
     a->argument.values.count = 0;
-    bool good = list && *list == '[';
+    bool good = is_list(list);
     for (const char *e = json_element(list, NULL); e && good; e = json_element(list, e)) {
         good = a->argument.values.count < VALUES_MAX &&
                json_integer(e, &a->argument.values.all[a->argument.values.count++]);
@@ -307,10 +307,13 @@ static bool read_values(const char *list, program_reply *a)
 /* Any other answer than the text of the request is -1; then the remark contains both texts. */
 static void read_echo(const open_request *r, const char *value, program_reply *a)
 {
-    char text[64] = "", rest;
+    char text[64] = "", exact[64];
     bool is_text = json_string(value, text, sizeof text);
     a->size = sizeof a->argument.value;
-    if (!is_text || sscanf(text, "Please echo %" SCNd64 "%c", &a->argument.value, &rest) != 1) {
+    a->argument.value = -1;
+    sscanf(text, "Please echo %" SCNd64, &a->argument.value);
+    snprintf(exact, sizeof exact, "Please echo %" PRId64, a->argument.value);
+    if (strcmp(text, exact) != 0) {
         a->argument.value = -1;
     }
     if (a->argument.value != (int64_t)r->value) {
@@ -328,8 +331,7 @@ static bool read_any(const char *value, program_reply *a)
     if (value == NULL || json_integer(value, &a->argument.value)) {
         return value != NULL;
     }
-    char *text = g_malloc(strlen(value) + 1);
-    json_copy(value, text);
+    char *text = json_normal(value);
     digest *d = digest_new();
     digest_add(d, text, strlen(text));
     a->argument.value = (int64_t)(digest_now(d).low >> 2 | UINT64_C(1) << 62);
@@ -389,6 +391,9 @@ static void read_error(const struct request_kind *k, const open_request *r, uint
     if (strcmp(k->service, "register") == 0 && code == KEY_DOES_NOT_EXIST && k->result) {
         a->argument.value = NO_VALUE;
         a->size = sizeof a->argument.value;
+    } else if (strcmp(k->service, "counter") == 0 && code == KEY_DOES_NOT_EXIST && k->result) {
+        a->argument.value = 0;
+        a->size = sizeof a->argument.value;
     } else if (k->form == FORM_CAS && is_compared) {
         a->op = OWN(3);
         a->size = 0;
@@ -431,6 +436,9 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
                    : k->form == FORM_TRANSACTION ? "an answer without the operations of the request"
                    : k->form == FORM_POLL        ? "an answer without lists of offsets and messages"
                    : k->form == FORM_ALL         ? "an answer without offsets"
-                                         : "an answer without a whole number of 0 or more as value";
+                   : k->form == FORM_STREAM      ? "an answer without a whole number as offset"
+                   : has_own_operations(k)
+                       ? "an answer without a whole number as value"
+                       : "an answer without a whole number of 0 or more as value";
     }
 }

@@ -60,7 +60,9 @@ void request_write(const open_request *r, char *text, size_t size);
 /* Reads the body of an answer. */
 void reply_read(const open_request *r, const char *body, program_reply *reply);
 
-/* external_lists.c. `answer`: the transaction as the program has returned it; false: it is another
+/* external_lists.c. null is an empty list: Go writes it so, and Maelstrom accepts it. */
+bool is_list(const char *value);
+/* `answer`: the transaction as the program has returned it; false: it is another
  * one, or has no lists. */
 void transaction_write(const number_list *list, GString *text);
 bool transaction_read(const number_list *list, const char *answer, program_reply *reply);

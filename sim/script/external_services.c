@@ -90,8 +90,7 @@ static void put(store *s, const char *key, const char *value, uint64_t since)
 
 /* ----------------------------------------------------------------------------------- requests */
 
-/* Values are compared as texts, so that a value is the same only if its members are in the same
- * order. */
+/* A value keeps its spelling, so a program reads what it has written. */
 static char *text_of(const char *value)
 {
     char *text = value ? g_malloc(strlen(value) + 1) : NULL;
@@ -99,6 +98,15 @@ static char *text_of(const char *value)
         json_copy(value, text);
     }
     return text;
+}
+
+static bool are_equal(const char *a, const char *b)
+{
+    char *first = json_normal(a), *second = json_normal(b);
+    bool equal = strcmp(first, second) == 0;
+    g_free(first);
+    g_free(second);
+    return equal;
 }
 
 static void refuse(GString *reply, int code, const char *text)
@@ -119,7 +127,7 @@ static char *apply(const store *s, uint64_t state, const char *key, const char *
         g_string_printf(reply, "\"type\": \"read_ok\", \"value\": %s", old->value);
     } else if (strcmp(type, "write") == 0) {
         new = text_of(json_member(body, "value"));
-    } else if (strcmp(type, "cas") == 0 && old && from && strcmp(from, old->value) != 0) {
+    } else if (strcmp(type, "cas") == 0 && old && from && !are_equal(from, old->value)) {
         refuse(reply, WRONG_VALUE, "the current value is another one");
     } else if (strcmp(type, "cas") == 0 && (old || (create && strncmp(create, "true", 4) == 0))) {
         new = text_of(json_member(body, "to"));
@@ -154,7 +162,7 @@ static void apply_sequential(dasim_node *self, const char *key, const char *body
     uint64_t state = oldest + dasim_random(self, s->state - oldest + 1);
     char *value = apply(s, state, key, body, reply);
     const version *old = find(s, key, state);
-    if (value && !(old && strcmp(old->value, value) == 0)) { /* it changes something */
+    if (value && !(old && are_equal(old->value, value))) { /* it changes something */
         g_string_truncate(reply, 0);
         apply_newest(s, key, body, reply);
         state = s->state;
@@ -222,7 +230,8 @@ static char *carry_out(dasim_node *self, const transfer *t)
 {
     GString *text = g_string_new(NULL);
     const char *body = json_member(t->line, "body");
-    char *key = text_of(json_member(body, "key")), *number = text_of(json_member(body, "msg_id"));
+    char *key = json_normal(json_member(body, "key")),
+         *number = text_of(json_member(body, "msg_id"));
     if (t->service->apply == NULL) {
         g_string_printf(text, "\"type\": \"ts_ok\", \"ts\": %" PRIu64, all.timestamps++);
     } else if (key == NULL) {

@@ -1,6 +1,7 @@
 #include "text/json.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -83,14 +84,14 @@ bool json_is_object(const char *text)
 
 const char *json_member(const char *object, const char *name)
 {
-    const size_t length = strlen(name);
+    char text[64];
     const char *p = object ? skip_blanks(object) : "";
     if (*p != '{' || *skip_blanks(p + 1) == '}') {
         return NULL;
     }
     do {
         const char *found = skip_blanks(p + 1), *value = skip_name(found);
-        if (strncmp(found + 1, name, length) == 0 && found[length + 1] == '"') {
+        if (json_string(found, text, sizeof text) && strcmp(text, name) == 0) {
             return value;
         }
         p = skip_blanks(skip_value(value, 0));
@@ -121,15 +122,131 @@ void json_copy(const char *value, char *to)
     *to = '\0';
 }
 
+/* The number in the escape sequence \uXXXX at p; -1: there is none. */
+static long read_code(const char *p)
+{
+    char digits[5] = "";
+    if (p[0] != '\\' || p[1] != 'u' || strspn(p + 2, "0123456789abcdefABCDEF") < 4) {
+        return -1;
+    }
+    return strtol(memcpy(digits, p + 2, 4), NULL, 16);
+}
+
+/* Reads a byte or an escape sequence of a string, and moves *p to the next one. Returns the number
+ * of its bytes in UTF-8. */
+static size_t read_character(const char **p, char to[4])
+{
+    static const char letters[] = "bfnrt", controls[] = "\b\f\n\r\t";
+    long code = read_code(*p);
+    if (code < 0) {
+        const char *letter = **p == '\\' ? strchr(letters, *++*p) : NULL;
+        to[0] = letter ? controls[letter - letters] : **p;
+        ++*p;
+        return 1;
+    }
+    *p += 6;
+    if (code >> 10 == 0xD800 >> 10 && read_code(*p) >= 0xDC00 && read_code(*p) <= 0xDFFF) {
+        code = 0x10000 + ((code & 0x3FF) << 10 | (read_code(*p) & 0x3FF)); /* a surrogate pair */
+        *p += 6;
+    }
+    size_t size = code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+    for (size_t i = size - 1; i > 0; i--, code >>= 6) {
+        to[i] = (char)(0x80 | (code & 0x3F));
+    }
+    to[0] = (char)(size == 1 ? code : (0xFF00 >> size & 0xFF) | code);
+    return size;
+}
+
 bool json_string(const char *value, char *to, size_t size)
 {
-    size_t length = value && *value == '"' ? strcspn(value + 1, "\"\\") : size;
-    if (length >= size || value[length + 1] != '"') {
+    size_t length = 0;
+    if (value == NULL || *value++ != '"') {
         return false;
     }
-    memcpy(to, value + 1, length);
+    while (*value != '"') {
+        char bytes[4];
+        size_t more = read_character(&value, bytes);
+        if (length + more >= size || bytes[0] == '\0') {
+            to[0] = '\0';
+            return false;
+        }
+        memcpy(to + length, bytes, more);
+        length += more;
+    }
     to[length] = '\0';
     return true;
+}
+
+static void append_normal_string(GString *text, const char *p)
+{
+    g_string_append_c(text, *p++);
+    while (*p != '"') {
+        char bytes[4];
+        size_t size = read_character(&p, bytes);
+        if ((unsigned char)bytes[0] < ' ' || bytes[0] == '"' || bytes[0] == '\\') {
+            g_string_append_printf(text, "\\u%04x", (unsigned)bytes[0]);
+        } else {
+            g_string_append_len(text, bytes, (gssize)size);
+        }
+    }
+    g_string_append_c(text, '"');
+}
+
+static int compare_texts(const void *a, const void *b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+static void append_normal(GString *text, const char *value);
+
+static void append_normal_object(GString *text, const char *p)
+{
+    GPtrArray *members = g_ptr_array_new_with_free_func(g_free);
+    while (*p != '}' && *skip_blanks(p + 1) != '}') {
+        const char *name = skip_blanks(p + 1), *value = skip_name(name);
+        GString *member = g_string_new(NULL);
+        append_normal_string(member, name);
+        g_string_append_c(member, ':');
+        append_normal(member, value);
+        g_ptr_array_add(members, g_string_free(member, FALSE));
+        p = skip_blanks(skip_value(value, 0));
+    }
+    g_ptr_array_sort(members, compare_texts);
+    g_string_append_c(text, '{');
+    for (guint i = 0; i < members->len; i++) {
+        g_string_append_printf(text, "%s%s", i > 0 ? "," : "", (const char *)members->pdata[i]);
+    }
+    g_string_append_c(text, '}');
+    g_ptr_array_free(members, TRUE);
+}
+
+static void append_normal(GString *text, const char *value)
+{
+    if (*value == '{') {
+        append_normal_object(text, value);
+    } else if (*value == '[') {
+        const char *first = json_element(value, NULL);
+        g_string_append_c(text, '[');
+        for (const char *e = first; e; e = json_element(value, e)) {
+            g_string_append(text, e == first ? "" : ",");
+            append_normal(text, e);
+        }
+        g_string_append_c(text, ']');
+    } else if (*value == '"') {
+        append_normal_string(text, value);
+    } else {
+        g_string_append_len(text, value, skip_word(value) - value);
+    }
+}
+
+char *json_normal(const char *value)
+{
+    if (value == NULL) {
+        return NULL;
+    }
+    GString *text = g_string_new(NULL);
+    append_normal(text, value);
+    return g_string_free(text, FALSE);
 }
 
 bool json_number(const char *value, uint64_t *number)

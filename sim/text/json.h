@@ -19,7 +19,10 @@ const char *json_element(const char *list, const char *previous);
 
 /* Copies a value without the blanks between its parts, to at least strlen(value) + 1 bytes. */
 void json_copy(const char *value, char *to);
-/* Copies a string; false if it is none, is too long or has escape sequences. */
+/* A text that is the same for equal values, whatever their blanks, their escape sequences and the
+ * order of their members. Numbers stay as they are written. NULL for NULL; to be freed. */
+char *json_normal(const char *value);
+/* Copies a string, as UTF-8; false if it is none, is too long or contains a zero byte. */
 bool json_string(const char *value, char *to, size_t size);
 /* Reads a whole number from 0 to 2^64-1; false if it is none. */
 bool json_number(const char *value, uint64_t *number);

@@ -1,6 +1,7 @@
 #include "text/json.h"
 
 #include <criterion/criterion.h>
+#include <glib.h>
 #include <string.h>
 
 Test (json, knows_what_is_an_object) {
@@ -43,10 +44,24 @@ Test (json, takes_only_what_fits) {
     char word[4];
     uint64_t number;
     cr_assert(!json_string("\"long\"", word, sizeof word));
-    cr_assert(!json_string("\"a\\n\"", word, sizeof word));
+    cr_assert(!json_string("\"a\\u0000\"", word, sizeof word));
     cr_assert(!json_string("12", word, sizeof word));
     cr_assert(!json_number("1.5", &number) && !json_number("-1", &number));
     cr_assert(!json_number("18446744073709551616", &number) && !json_number(NULL, &number));
+}
+
+Test (json, reads_escape_sequences) {
+    char word[16];
+    const char *value = json_member("{\"\\u0061\": \"\\/\\n\\u00e9\\u20AC\\ud83d\\ude00\"}", "a");
+    cr_assert(json_string(value, word, sizeof word));
+    cr_assert_str_eq(word, "/\né€😀");
+}
+
+Test (json, equal_values_have_the_same_normal_text) {
+    char *text =
+        json_normal("{ \"b\": [1, { }, \"\\u00e9\\\"\"], \"\\u0061\": {\"y\": 1, \"x\": []}}");
+    cr_assert_str_eq(text, "{\"a\":{\"x\":[],\"y\":1},\"b\":[1,{},\"é\\u0022\"]}");
+    g_free(text);
 }
 
 Test (json, reads_the_numbers_of_a_list) {
