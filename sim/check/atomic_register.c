@@ -333,8 +333,21 @@ static void begin(one_register *self, const record *r, register_kind kind, int64
         uint32_t ended = g_array_index(self->completions, completion, i).operation;
         new.earlier |= (uint64_t)(self->pending[ended].node == r->node) << ended;
     }
-    self->has_lost_orders |= self->early_at == r->at && self->early_node != r->node;
     self->pending[unused] = new;
+}
+
+/* A request of another node at the same instant could explain what make_room() has judged. */
+static void note_lost_orders(one_register *self, const record *request)
+{
+    if (self->early_at != request->at || self->early_node == request->node) {
+        return;
+    }
+    self->has_lost_orders = true;
+    if (self->wrong.record > 0 && self->wrong.at == request->at) {
+        finding_clear(&self->wrong);
+        self->wrong = (finding){0};
+        self->is_too_large = true;
+    }
 }
 
 /* It does not matter whether this read takes effect. */
@@ -415,6 +428,7 @@ static void on_request(registers *self, const record *r, register_kind kind, int
         begin(*known, r, kind, operations_field(reader, r, "from", &self->texts),
               kind == CAS ? operations_field(reader, r, "to", &self->texts) : value);
     }
+    note_lost_orders(*known, r);
 }
 
 /* Ends the open request with this index. */

@@ -102,3 +102,19 @@ Test (operation_values, operations_of_one_node_at_the_same_instant_keep_their_or
     judge_instant(100, "old", "no order explains that node 0 reads");
     judge_instant(8, "old", "no order explains that node 0 reads");
 }
+
+Test (operation_values, a_later_write_of_another_node_at_the_same_instant_can_explain_a_read) {
+    outcome o = perform(
+        "local a = algorithm { name = 'a', provides = 'map', promises = { 'atomic_register' }, "
+        "requests = { READ = {}, WRITE = { value = 0 } }, "
+        "indications = { READ_OK = { value = 0 }, WRITE_OK = {} }, on_request = { "
+        "READ = function(me) me:indicate('READ_OK', { value = 7 }) end, "
+        "WRITE = function(me) me:indicate('WRITE_OK') end } }\n"
+        "local faults = {}\n"
+        "for i = 1, 40 do faults[i] = at('1ms', request(0, 'READ')) end\n"
+        "faults[41] = at('1ms', request(1, 'WRITE', { value = 7 }))\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s', faults = faults }",
+        1, NULL);
+    cr_expect_neq(verdict_of(&o, "atomic_register")->finding.verdict, VERDICT_VIOLATED);
+    outcome_clear(&o);
+}
