@@ -53,6 +53,12 @@ static bool applies(const world_config *config)
     return a->messages && a->messages[find_marker(a)].name;
 }
 
+static const char *missing(const world_config *config)
+{
+    (void)config;
+    return "the property needs a message with the name MARKER";
+}
+
 static void start(void *state, const world *w)
 {
     snapshot *self = state;
@@ -140,6 +146,7 @@ const property consistent_cut = {
                  "Distributed Systems\", ACM Transactions on Computer Systems 3(1), 1985",
     .operations = &of_snapshots,
     .applies = applies,
+    .missing = missing,
     .rule = &rule,
     SAFETY_FUNCTIONS,
 };

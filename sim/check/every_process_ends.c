@@ -412,7 +412,8 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     }
     guint unfinished = append_others(g, text, false);
     append_others(g, text, true);
-    if (stuck > 0 && !name_lost_message(g, w, text) && could_serve(g)) {
+    if (stuck > 0 && !name_lost_message(g, w, text) &&
+        !setbacks_name_crash(g->setbacks, w, since.record, text) && could_serve(g)) {
         g_string_append(text, "; a process that is meant to wait or go on forever can say so with "
                               "p:serve()");
     }

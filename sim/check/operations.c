@@ -120,6 +120,29 @@ bool operations_find(const world_config *config, const operation_names *names, o
     return false;
 }
 
+static void append_names(GString *text, const char *const *names)
+{
+    for (size_t i = 0; names[i]; i++) {
+        g_string_append_printf(text, "%s%s", i == 0 ? "" : names[i + 1] ? ", " : " or ", names[i]);
+    }
+}
+
+char *operations_missing(const world_config *config, const operation_names *names)
+{
+    operation_reader r;
+    operations_find(config, names, &r);
+    if (r.request && r.indication) {
+        return g_strdup_printf("the property cannot compare the values of %s and %s; each needs a "
+                               "field `value` of the same kind",
+                               r.request->name, r.indication->name);
+    }
+    GString *text = g_string_new("the property needs an algorithm with the request ");
+    append_names(text, names->requests);
+    g_string_append(text, " and the indication ");
+    append_names(text, names->indications);
+    return g_string_free(text, FALSE);
+}
+
 /* ------------------------------------------------------------------------------------- reading */
 
 /* The values of one field in a record. */
@@ -164,8 +187,9 @@ static void append_entry(GString *text, const entries *e, uint32_t index)
     const char *name = entry_at(e, index, &number);
     if (name || (e->field->type == DASIM_NODE && number == NOBODY)) {
         g_string_append(text, name ? name : "nobody");
-    } else {
-        g_string_append_printf(text, "%" PRId64, number);
+    } else { /* a time is not rounded: two values must look different */
+        g_string_append_printf(text, "%" PRId64 "%s", number,
+                               e->field->type == DASIM_TIME ? " ns" : "");
     }
 }
 
@@ -217,7 +241,8 @@ static int64_t read_value(const operation_reader *reader, const dasim_field *fie
     int64_t number =
         value.is_list ? hash_of_list(reader, fields, value.parts, r) : entry_value(&first, 0);
     bool is_nobody = first.field->type == DASIM_NODE && number == NOBODY;
-    if (texts && (value.is_list || first.has_names || is_nobody)) {
+    if (texts &&
+        (value.is_list || first.has_names || is_nobody || first.field->type == DASIM_TIME)) {
         if (texts->by_value == NULL) {
             texts->by_value = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
         }

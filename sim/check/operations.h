@@ -64,6 +64,8 @@ bool operations_find_value(const dasim_message *o, value_fields *found);
 bool operations_has_field(const dasim_message *o, const char *name);
 /* Finds the operations in the highest component that has them. Returns false if there is none. */
 bool operations_find(const world_config *config, const operation_names *names, operation_reader *r);
+/* Why operations_find() returns false, as a sentence for g_free(). */
+char *operations_missing(const world_config *config, const operation_names *names);
 /* The value as the key of a map, which cannot be UINT64_MAX. -1 shares a key with a value that
  * nobody uses. */
 static inline uint64_t operation_key(int64_t value)

@@ -354,3 +354,15 @@ bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32
     }
     return found.first.number > 0;
 }
+
+bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GString *text)
+{
+    for (guint i = 0; i < s->stops->len; i++) {
+        const record *r = &g_array_index(s->stops, record, i);
+        if (r->number == number && r->kind == RECORD_CRASH) {
+            prepend(w, r, text);
+            return true;
+        }
+    }
+    return false;
+}

@@ -65,4 +65,7 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, 
 bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,
                         GString *text);
 
+/* The same if the record with this number is a crash. */
+bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GString *text);
+
 #endif

@@ -50,14 +50,18 @@ static bool applies(const world *w, const property *p)
     return is_provided(config, p) && (p->applies == NULL || p->applies(config));
 }
 
-/* Why is there no check? */
-static const char *missing_part(const world *w, const property *p, bool lacks_states)
+/* Why is there no check? For g_free(). */
+static char *missing_part(const world *w, const property *p, bool lacks_states)
 {
     const world_config *config = world_config_of(w);
-    return lacks_states ? "the trace does not contain the states of the nodes"
-           : p->missing && is_provided(config, p)
-               ? p->missing(config)
-               : "the property does not apply to the algorithms of this run";
+    if (!lacks_states && !is_provided(config, p)) {
+        return p->service
+                   ? g_strdup_printf("the property needs an algorithm that provides %s", p->service)
+                   : operations_missing(config, p->operations);
+    }
+    return g_strdup(lacks_states ? "the trace does not contain the states of the nodes"
+                    : p->missing ? p->missing(config)
+                                 : "the property does not apply to the algorithms of this run");
 }
 
 /* A trace can be without the states of the nodes, which some properties need. */
@@ -307,7 +311,7 @@ void checker_finish(checker *c, const world *w, run_end end, GArray *verdicts)
             (*p)->judge(candidate->self, w, end, &v.finding);
         } else {
             v.finding.verdict = VERDICT_INCONCLUSIVE;
-            v.finding.reason = g_strdup(missing_part(w, *p, lacks_states));
+            v.finding.reason = missing_part(w, *p, lacks_states);
         }
         if (!end.settled && v.finding.verdict == VERDICT_HOLDS) {
             v.finding.verdict = VERDICT_INCONCLUSIVE; /* the rest of the run could violate it */

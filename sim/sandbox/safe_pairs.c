@@ -215,11 +215,37 @@ static int pairs(lua_State *lua)
 
 /* ----------------------------------------------------------------------------------- next */
 
+/* For a value that is no table, but has the __pairs on top of the stack: the pair that follows the
+ * key in argument 2. */
+static int next_by_pairs(lua_State *lua)
+{
+    enum { LAST = 2, ITERATOR, STATE, KEY };
+    lua_pushvalue(lua, 1);
+    lua_call(lua, 1, 3);
+    for (bool is_next = lua_isnil(lua, LAST);; lua_settop(lua, KEY)) {
+        sandbox_charge(lua, 4);
+        for (int i = ITERATOR; i <= KEY; i++)
+            lua_pushvalue(lua, i);
+        lua_call(lua, 2, 2);
+        if (lua_isnil(lua, KEY + 1)) {
+            lua_pushnil(lua);
+            return 1;
+        }
+        if (is_next)
+            return 2;
+        is_next = lua_rawequal(lua, KEY + 1, LAST);
+        lua_copy(lua, KEY + 1, KEY);
+    }
+}
+
 /* Finds the smallest key after argument 2. The time is proportional to the size of the table. */
 static int next(lua_State *lua)
 {
-    luaL_checktype(lua, 1, LUA_TTABLE);
+    luaL_checkany(lua, 1);
     lua_settop(lua, 2); /* 1 the table, 2 the last key, 3 the best so far */
+    if (lua_isuserdata(lua, 1) && luaL_getmetafield(lua, 1, "__pairs") != LUA_TNIL)
+        return next_by_pairs(lua);
+    luaL_checktype(lua, 1, LUA_TTABLE);
     bool has_last = !lua_isnil(lua, 2), found = false;
     key last = {.rank = RANK_NUMBER}, best = last;
     if (has_last)

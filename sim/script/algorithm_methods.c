@@ -272,7 +272,10 @@ static int me_agree(lua_State *L)
     const location p = argument_of(L, "me:agree", 1);
     int64_t value = take_integer(L, 2, &p, INT64_MIN, INT64_MAX);
     size_t size;
-    sandbox_tostring(L, 3, &size);
+    const char *subject = sandbox_tostring(L, 3, &size);
+    if (memchr(subject, '\0', size)) {
+        fail_at(L, p.line, "argument 2 of me:agree() must not contain the byte \\0");
+    }
     if (size > TEXT_MAX) { /* two subjects could be cut to the same text */
         fail_at(L, p.line, "argument 2 of me:agree() has %zu bytes, but must have at most %d", size,
                 TEXT_MAX);

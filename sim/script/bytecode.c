@@ -15,10 +15,12 @@ enum opcode {
     OP_GETTABUP = 11,
     OP_GETFIELD = 14,
     OP_SETTABUP = 15,
+    OP_NEWTABLE = 19,
     OP_SELF = 20,
     OP_MMBIN = 46, /* follows an operation, for values that are no numbers */
     OP_MMBINK = 48,
     OP_JMP = 56, /* the tests follow, up to OP_TEST */
+    OP_EQ = 57,
     OP_EQK = 60,
     OP_EQI = 61,
     OP_TEST = 66,
@@ -402,6 +404,12 @@ static void read_code(const input *in, const body *code, const variable *variabl
             if (c < code->constant_count) {
                 f.kind = FACT_CALLS_METHOD;
                 report_name(in, f, code->constants[c], none, local_in(code, b, n));
+            }
+            break;
+        case OP_EQ: /* `{}` is two instructions */
+            if (n > 2 && (instruction(code, n - 2) & 0x7FFF) == (b << 7 | OP_NEWTABLE) &&
+                !find_local(code, b, n)) {
+                read_comparison(in, code, n - 2, a, COMPARED_EMPTY_TABLE, none);
             }
             break;
         case OP_EQI:

@@ -24,6 +24,7 @@ typedef enum compared {
     COMPARED_TEXT,
     COMPARED_NUMBER,
     COMPARED_NIL,
+    COMPARED_EMPTY_TABLE,
     COMPARED_AS_CONDITION
 } compared;
 

@@ -166,11 +166,13 @@ static void check_comparison(const search *s, const fact *f)
          [SHAPE_TIME] = "a duration",           [SHAPE_NODE] = "a node or nobody",
          [SHAPE_CHOICE] = "one of its names",   [SHAPE_RECORD] = "a record",
          [SHAPE_ROW] = "a value for each node", [SHAPE_LIST] = "a list"};
-    static const char *const results[] = {[COMPARED_TEXT] = "so it is never a text",
-                                          [COMPARED_NUMBER] = "so it is never a number",
-                                          [COMPARED_NIL] = "so it is never nil",
-                                          [COMPARED_AS_CONDITION] =
-                                              "so this condition is always true"};
+    static const char *const results[] =
+        {[COMPARED_TEXT] = "so it is never a text",
+         [COMPARED_NUMBER] = "so it is never a number",
+         [COMPARED_NIL] = "so it is never nil",
+         [COMPARED_EMPTY_TABLE] =
+             "but never equal to {}; use # for the length of a list, and count() for a per_node",
+         [COMPARED_AS_CONDITION] = "so this condition is always true"};
     const char *advice = comparison_advice(field->kind, f->with);
     fail_at(s->L, f->line, "me.%s is %s, %s%s%s%s%s", f->name, kinds[field->kind], results[f->with],
             advice ? "; compare it, for example me." : "", advice ? f->name : "",

@@ -64,6 +64,20 @@ static void collect_roles(const scenario *out, name_set *roles)
     }
 }
 
+/* The largest number of values that a field with this role has. */
+static uint32_t values_with_role(const world_config *config, const dasim_field *field,
+                                 const char *role)
+{
+    uint32_t count = 0;
+    for (; field && field->name; field++) {
+        if (g_strcmp0(field->role, role) == 0 ||
+            (field->values && g_strv_contains(field->values, role))) {
+            count = MAX(count, field_count(field, config->nodes, config->resources));
+        }
+    }
+    return count;
+}
+
 static void resolve_role(lua_State *L, const action_plan *plan, const target_plan *from, target *to)
 {
     name_set roles = {0};
@@ -74,6 +88,18 @@ static void resolve_role(lua_State *L, const action_plan *plan, const target_pla
         fail_at(L, plan->line, "%s(): no algorithm has a role %.40s; the roles are %s%s",
                 plan->name, from->role, name_set_words(&roles, words),
                 did_you_mean(from->role, roles.list, hint));
+    }
+    const world_config *config = &script_of(L)->out->world;
+    uint32_t count = MAX(config->resources, 1);
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        count = MAX(count, values_with_role(config, config->stack[i].algorithm->state, to->role));
+        count = MAX(count, values_with_role(config, config->stack[i].algorithm->stable, to->role));
+    }
+    if (to->number >= count) {
+        fail_at(L, plan->line,
+                "%s(): the role %s is for resource %u, but the last one is %u; for node %u, write "
+                "only %u",
+                plan->name, to->role, to->number, count - 1, to->number, to->number);
     }
 }
 

@@ -9,7 +9,7 @@
 static scenario *with_faults(const char *list)
 {
     char parts[600];
-    g_snprintf(parts, sizeof parts, "faults = { %s }", list);
+    g_snprintf(parts, sizeof parts, "resources = 3, faults = { %s }", list);
     return load_parts(parts);
 }
 

@@ -60,7 +60,7 @@ static char *written(const scenario *s)
 
 Test (writer, faults_are_written_as_they_were_read) {
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
-        char *parts = g_strdup_printf("faults = { %s }", texts[i]);
+        char *parts = g_strdup_printf("resources = 3, faults = { %s }", texts[i]);
         scenario *s = load_parts(parts);
         char *text = written(s);
         cr_expect_str_eq(text, texts[i]);
