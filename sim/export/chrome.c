@@ -124,7 +124,8 @@ static void on_interval(void *self, const interval *ended)
 {
     chrome *c = self;
     bool is_lock = ended->kind == INTERVAL_WAITING || ended->kind == INTERVAL_HOLDING;
-    bool is_drawn = is_lock || ended->kind == INTERVAL_CRASHED || ended->kind == INTERVAL_PAUSED;
+    bool is_drawn = is_lock || ended->kind == INTERVAL_CRASHED || ended->kind == INTERVAL_PAUSED ||
+                    ended->kind == INTERVAL_UNSTARTED;
     if (is_drawn && ended->from < ended->to && window_overlaps(c->window, ended->from, ended->to) &&
         window_has_node(c->window, ended->node)) {
         mark m = {.node = ended->node,

@@ -1,7 +1,7 @@
 /*
- * The table of intervals: waiting for a lock and holding it; crashed, paused and partitioned nodes;
- * links that are cut. An interval is selected if it overlaps the selected time and its node is
- * selected. Selected types of records do not matter.
+ * The table of intervals: waiting for a lock and holding it; late, crashed, paused and partitioned
+ * nodes; links that are cut. An interval is selected if it overlaps the selected time and its node
+ * is selected. Selected types of records do not matter.
  */
 #include "observe/intervals.h"
 #include "export/csv.h"

@@ -33,6 +33,7 @@ typedef enum diagram_style {
     DIAGRAM_LEADING,
     DIAGRAM_HOLDING,
     DIAGRAM_PAUSED,
+    DIAGRAM_UNSTARTED,
     DIAGRAM_CRASHED,
     DIAGRAM_VIOLATION, /* the line at its time */
     DIAGRAM_MARK,      /* the box with its text */

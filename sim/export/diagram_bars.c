@@ -22,7 +22,8 @@ static diagram_style style_of(interval_kind kind)
         {[INTERVAL_WAITING] = DIAGRAM_WAITING,     [INTERVAL_HOLDING] = DIAGRAM_HOLDING,
          [INTERVAL_CRASHED] = DIAGRAM_CRASHED,     [INTERVAL_PAUSED] = DIAGRAM_PAUSED,
          [INTERVAL_ACCESSING] = DIAGRAM_ACCESSING, [INTERVAL_CALLING] = DIAGRAM_ACCESSING,
-         [INTERVAL_ASKING] = DIAGRAM_ACCESSING,    [INTERVAL_LEADING] = DIAGRAM_LEADING};
+         [INTERVAL_ASKING] = DIAGRAM_ACCESSING,    [INTERVAL_LEADING] = DIAGRAM_LEADING,
+         [INTERVAL_UNSTARTED] = DIAGRAM_UNSTARTED};
     return styles[kind];
 }
 
@@ -117,6 +118,7 @@ static const char *const *bar_texts(const drawing *d, const interval *i)
     static const char *const texts[INTERVAL_KINDS][5] = {
         [INTERVAL_WAITING] = {"waits for resource %u", "waits for %u", "%u"},
         [INTERVAL_HOLDING] = {"holds resource %u", "holds %u", "%u"},
+        [INTERVAL_UNSTARTED] = {"not started"},
         [INTERVAL_CRASHED] = {"crashed"},
         [INTERVAL_PAUSED] = {"paused"},
         [INTERVAL_ACCESSING] = {"accesses object %u", "access"},

@@ -385,6 +385,7 @@ static int64_t draw_legend(drawing *d)
                  {DIAGRAM_LEADING, "leader"},
                  {DIAGRAM_ACCESSING, "a call or an access is in progress"},
                  {DIAGRAM_PAUSED, "paused"},
+                 {DIAGRAM_UNSTARTED, "not started"},
                  {DIAGRAM_CRASHED, "crashed"},
                  {DIAGRAM_CONFLICT, "both hold the same resource"}};
     legend l = {d, d->sheet->margin, d->bottom + LINE + 220};

@@ -19,6 +19,8 @@ struct intervals {
     bool is_channel[STACK_MAX];      /* several can answer the calls of processes */
     uint32_t nodes, resources;
     const world *world;
+    bool *has_started;        /* by node */
+    bool has_boots;           /* the records begin with a BOOT, as those of a whole run do */
     map open[INTERVAL_KINDS]; /* key_of() -> interval */
     map shared;               /* the keys are the nodes whose processes are clients of their own */
     map reads; /* the keys are those of request_key(), if the last request only reads */
@@ -366,6 +368,17 @@ static void on_links(intervals *x, const record *r)
     }
 }
 
+/* No record says that a node is late: it only has no BOOT at time 0. */
+static void note_start(intervals *x, uint32_t node, int64_t at, uint64_t number)
+{
+    if (x->has_boots && !x->has_started[node] && at > 0) {
+        interval late = of_node(INTERVAL_UNSTARTED, node);
+        late.first = 1;
+        report(x, &late, at, number);
+    }
+    x->has_started[node] = true;
+}
+
 void intervals_record(intervals *x, const record *r)
 {
     switch ((record_kind)r->kind) {
@@ -382,6 +395,8 @@ void intervals_record(intervals *x, const record *r)
         open(x, of_node(INTERVAL_CRASHED, r->node), r);
         break;
     case RECORD_BOOT:
+        x->has_boots |= r->number == 1;
+        note_start(x, r->node, r->at, r->number);
         close_one(x, of_node(INTERVAL_CRASHED, r->node), r);
         break;
     case RECORD_PAUSE:
@@ -400,6 +415,9 @@ void intervals_record(intervals *x, const record *r)
 
 void intervals_end(intervals *x, int64_t at)
 {
+    for (uint32_t node = 0; node < x->nodes; node++) {
+        note_start(x, node, at, 0);
+    }
     close_all(x, ALL_KINDS, NOBODY, at, 0);
 }
 
@@ -421,6 +439,7 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
     x->election = world_component(w, DASIM_ELECTION);
     x->world = w;
     x->nodes = world_nodes(w);
+    x->has_started = g_new0(bool, x->nodes);
     x->resources = world_config_of(w)->resources;
     for (int kind = 0; kind < INTERVAL_KINDS; kind++) {
         map_init(&x->open[kind], sizeof(interval));
@@ -438,6 +457,7 @@ void intervals_free(intervals *x)
         }
         map_clear(&x->shared);
         map_clear(&x->reads);
+        g_free(x->has_started);
         g_free(x);
     }
 }
@@ -449,6 +469,7 @@ const char *interval_name(interval_kind kind)
          [INTERVAL_CRASHED] = "crashed",         [INTERVAL_PAUSED] = "paused",
          [INTERVAL_PARTITIONED] = "partitioned", [INTERVAL_CUT] = "cut",
          [INTERVAL_ACCESSING] = "accessing",     [INTERVAL_CALLING] = "calling",
-         [INTERVAL_LEADING] = "leading",         [INTERVAL_ASKING] = "asking"};
+         [INTERVAL_LEADING] = "leading",         [INTERVAL_ASKING] = "asking",
+         [INTERVAL_UNSTARTED] = "not started"};
     return names[kind];
 }

@@ -17,6 +17,7 @@
 typedef enum interval_kind {
     INTERVAL_WAITING,     /* node, client, resource */
     INTERVAL_HOLDING,     /* node, client, resource */
+    INTERVAL_UNSTARTED,   /* node: it is `late`, and has not joined yet */
     INTERVAL_CRASHED,     /* node */
     INTERVAL_PAUSED,      /* node */
     INTERVAL_PARTITIONED, /* node; resource: its group */
