@@ -18,9 +18,12 @@
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/ioctl.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/sysinfo.h>
 #include <sys/time.h>
+#include <sys/times.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -83,27 +86,55 @@ static void answer(thread *t, int64_t result)
     thread_continue(t, false);
 }
 
-/* clock_gettime(), gettimeofday() and time(). */
+/* A call that writes a structure and returns a number. Nothing is written to the address 0. */
+static void answer_with(thread *t, int64_t result, uint64_t address, const void *bytes, size_t size)
+{
+    memory_write(t->id, address, bytes, size);
+    answer(t, result);
+}
+
+static const struct rusage no_usage; /* a program needs no time to compute */
+
+/* The machine has no load, and all its memory is free. */
+static void describe_machine(thread *t, uint64_t address, int64_t uptime)
+{
+    struct sysinfo real = {0}, shown;
+    sysinfo(&real);
+    memset(&shown, 0, sizeof shown);
+    shown.uptime = uptime / second;
+    shown.totalram = shown.freeram = real.totalram;
+    shown.mem_unit = real.mem_unit;
+    answer_with(t, 0, address, &shown, sizeof shown);
+}
+
 static void look_at_clock(thread *t, const system_call *c)
 {
     t->program->clock += ++t->program->looks > LOOKS_MAX ? TIME_OF_LOOK : 0;
-    if (c->number == SYS_clock_gettime) {
-        struct timespec now = to_timespec(now_of(t) + at_0(t, c->arguments[0]));
-        memory_write(t->id, c->arguments[1], &now, sizeof now);
-        answer(t, 0);
-        return;
+    const uint64_t first = c->arguments[0];
+    const int64_t uptime = now_of(t) + uptime_at_0;
+    const struct timespec now =
+        to_timespec(now_of(t) + at_0(t, c->number == SYS_clock_gettime ? first : CLOCK_REALTIME));
+    const struct timeval day = {now.tv_sec, now.tv_nsec / microsecond};
+    switch (c->number) {
+    case SYS_clock_gettime:
+        answer_with(t, 0, c->arguments[1], &now, sizeof now);
+        break;
+    case SYS_gettimeofday:
+        answer_with(t, 0, first, &day, sizeof day);
+        break;
+    case SYS_times:
+        answer_with(t, uptime / (second / sysconf(_SC_CLK_TCK)), first, &(struct tms){0},
+                    sizeof(struct tms));
+        break;
+    case SYS_getrusage:
+        answer_with(t, 0, c->arguments[1], &no_usage, sizeof no_usage);
+        break;
+    case SYS_sysinfo:
+        describe_machine(t, first, uptime);
+        break;
+    default: /* time() */
+        answer_with(t, now.tv_sec, first, &now.tv_sec, sizeof now.tv_sec);
     }
-    struct timespec now = to_timespec(now_of(t) + at_0(t, CLOCK_REALTIME));
-    if (c->number == SYS_gettimeofday) {
-        struct timeval day = {now.tv_sec, now.tv_nsec / microsecond};
-        memory_write(t->id, c->arguments[0], &day, sizeof day);
-        answer(t, 0);
-        return;
-    }
-    if (c->arguments[0]) {
-        memory_write(t->id, c->arguments[0], &now.tv_sec, sizeof now.tv_sec);
-    }
-    answer(t, now.tv_sec);
 }
 
 /* -------------------------------------------------------------------------------- waiting */
@@ -198,14 +229,21 @@ typedef enum timeout_form { IN_MS, AS_TIMESPEC, AS_TIMEVAL, WITH_FLAG } timeout_
 static const struct repeated_call {
     int number, argument; /* index of the timeout */
     timeout_form form;
+    bool counts_down; /* the call replaces its timeout with the time that is left */
+    int nothing;      /* its result if nothing has happened */
 } repeated_calls[] = {
-    {SYS_epoll_pwait, 3, IN_MS},        {SYS_ppoll, 2, AS_TIMESPEC}, {SYS_pselect6, 4, AS_TIMESPEC},
+    {SYS_epoll_pwait, 3, IN_MS},
+    {SYS_ppoll, 2, AS_TIMESPEC, .counts_down = true},
+    {SYS_pselect6, 4, AS_TIMESPEC, .counts_down = true},
+    {SYS_rt_sigtimedwait, 2, AS_TIMESPEC, .nothing = -EAGAIN},
     {SYS_wait4, 2, WITH_FLAG},
 #ifdef SYS_epoll_pwait2
     {SYS_epoll_pwait2, 3, AS_TIMESPEC},
 #endif
 #ifdef SYS_poll
-    {SYS_epoll_wait, 3, IN_MS},         {SYS_poll, 2, IN_MS},        {SYS_select, 4, AS_TIMEVAL},
+    {SYS_epoll_wait, 3, IN_MS},
+    {SYS_poll, 2, IN_MS},
+    {SYS_select, 4, AS_TIMEVAL, .counts_down = true},
 #endif
 };
 
@@ -288,13 +326,28 @@ static void begin_repeated(thread *t, const system_call *c, const struct repeate
     try_call(t, r);
 }
 
+/* The call keeps the result of its last attempt. */
+static void end_repeated(thread *t)
+{
+    const struct repeated_call *r = find_repeated(t->call.number);
+    uint64_t timeout = t->call.arguments[r->argument];
+    registers_set_argument(t->id, r->argument, timeout); /* try_call() has changed it */
+    if (r->counts_down && t->until != PROGRAM_NEVER) {
+        struct timespec left = to_timespec(MAX(t->until - now_of(t), 0));
+        left.tv_nsec /= r->form == AS_TIMEVAL ? microsecond : 1;
+        memory_write(t->id, timeout, &left, sizeof left);
+    }
+    t->repeats = false;
+}
+
 void call_ends(thread *t)
 {
-    if (registers_result(t->id) == 0 && t->until > t->program->clock) {
+    bool has_result = registers_result(t->id) != find_repeated(t->call.number)->nothing;
+    if (!has_result && t->until > t->program->clock) {
         t->state = THREAD_WAITS;
         t->wait = WAIT_CALL;
     } else {
-        t->repeats = false;
+        end_repeated(t);
         t->program->steps++;
         thread_continue(t, false);
     }
@@ -383,6 +436,10 @@ void call_begins(thread *t)
 {
     system_call c = registers_call(t->id);
     const struct repeated_call *r = find_repeated(c.number);
+    if (c.number == SYS_wait4 && c.arguments[3]) { /* Linux would write what the child has used */
+        memory_write(t->id, c.arguments[3], &no_usage, sizeof no_usage);
+        registers_set_argument(t->id, 3, c.arguments[3] = 0);
+    }
     if (r) {
         begin_repeated(t, &c, r);
         return;
@@ -461,7 +518,7 @@ bool call_can_continue(thread *t)
     if (t->wait == WAIT_CALL && is_over(t)) {
         repeat_call(t);
     } else if (t->wait == WAIT_CALL) {
-        t->repeats = false; /* it has the result 0 */
+        end_repeated(t);
     } else if (t->wait == WAIT_TIME || t->wait == WAIT_WATCH) {
         registers_skip(t->id, 0);
     } else if (!is_over(t)) {

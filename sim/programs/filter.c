@@ -14,6 +14,10 @@
 static const int calls[] = {
     SYS_clock_gettime,
     SYS_gettimeofday,
+    SYS_times,
+    SYS_getrusage,
+    SYS_sysinfo,
+    SYS_rt_sigtimedwait,
     SYS_clock_nanosleep,
     SYS_nanosleep,
     SYS_ppoll,

@@ -58,7 +58,8 @@ struct program {
     GString *input;           /* lines for which its pipe has no room yet */
     bool has_begun;           /* the program itself has started */
     bool has_ended;
-    int status; /* of waitpid() */
+    int status;   /* of waitpid() */
+    char *ending; /* how it has ended, in words; NULL: not yet */
 };
 
 /* ---- calls.c. The thread stands still before a system call, or after one that was to be repeated.

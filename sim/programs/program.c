@@ -205,6 +205,19 @@ static bool take_lines(program *p, bool sleeps, GString *reply)
     return true;
 }
 
+/* The last lines of a program count. So its end is reported only after them, when it is continued
+ * again. Returns false and the reason if there are none. */
+static bool take_last_lines(program *p, GString *reply)
+{
+    if (p->ending == NULL) {
+        describe_end(p, reply);
+        p->ending = g_strdup(reply->str);
+    }
+    bool has_lines = strchr(p->lines->str, '\n') != NULL;
+    g_string_assign(reply, has_lines ? "" : p->ending);
+    return has_lines && take_lines(p, true, reply);
+}
+
 /* Returns false if there is no input, or no room for it. */
 static bool fill_pipe(program *p)
 {
@@ -238,7 +251,8 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, GStr
     *wake -= *wake == PROGRAM_NEVER ? 0 : p->set_back;
     bool good = false, has_room = program_collect(p);
     if (end == THREADS_ENDED) {
-        describe_end(p, reply);
+        good = take_last_lines(p, reply);
+        *wake = now;
     } else if (end == THREADS_RUN_ON) {
         g_string_assign(reply, "its program did not wait for the next line within 10 s");
     } else if (p->input->len > INPUT_MAX) {
@@ -266,6 +280,7 @@ void program_end(program *p)
         g_string_free(p->input, TRUE);
         g_string_free(p->lines, TRUE);
         g_string_free(p->remarks, TRUE);
+        g_free(p->ending);
         g_free(p);
     }
 }
