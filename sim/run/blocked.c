@@ -1,6 +1,7 @@
 #include "run/blocked.h"
 
 #include "base/plural.h"
+#include "script/external.h"
 #include "base/duration.h"
 
 #include <inttypes.h>
@@ -243,6 +244,7 @@ char *progress_watch_words(const progress_watch *p, const session *s)
     g_string_append_printf(text, "no client has made progress since %s",
                            duration_format(since).text);
     append_waiting(s, text);
+    external_append_errors(s->scenario, s->world, text);
     if (progress_watch_sees_loop(s)) {
         g_string_append(text, "; processes only sleep, read or try again: set `duration` if this "
                               "is not an endless loop, let a process that waits for a time call "

@@ -3,6 +3,7 @@
  * program of the node, and carry out the lines with which it answers. */
 #include "script/external.h"
 
+#include "base/plural.h"
 #include "script/data.h"
 #include "script/external_requests.h"
 #include "script/external_services.h"
@@ -36,6 +37,7 @@ typedef struct external_algorithm {
 
 typedef struct state {
     open_request open[OPEN_MAX];
+    uint64_t init, topology;   /* the numbers of these requests; 0: there was none */
     int64_t last;              /* when the program got its last line */
     uint32_t at_once;          /* lines at this time, since the last request of the client */
     uint32_t requests_at_once; /* of the client, at this time */
@@ -115,6 +117,19 @@ static void complain_about(dasim_node *self, uint32_t writer, const char *what, 
     dasim_leave(self, text);
 }
 
+/* A long object is cut, so only its wrong member is shown if it has this one, or the wrong element
+ * in it. Both can be NULL. */
+static void complain_about_part(dasim_node *self, uint32_t writer, const char *what,
+                                const char *object, const char *member, const char *element)
+{
+    char part[256] = "";
+    const char *value = member ? json_member(object, member) : NULL;
+    const char *shown = element ? element : value ? value : object;
+    int size = value ? snprintf(part, sizeof part, "\"%s\": %s", member, element ? "... " : "") : 0;
+    snprintf(part + size, sizeof part - (size_t)size, "%.*s", (int)json_size(shown), shown);
+    complain_about(self, writer, what, part);
+}
+
 /* A program answers the client of this node. Answers to requests that are no longer open are
  * ignored. */
 static void answer_client(dasim_node *self, uint32_t writer, const char *body)
@@ -123,10 +138,19 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
     state *my = self->state;
     uint64_t number = 0;
     open_request *r = my->open;
+    char type[8];
     json_number(json_member(body, "in_reply_to"), &number);
     if (number == 0 || number > ((stable *)self->stable)->requests) {
-        complain_about(self, writer, "an answer whose in_reply_to is not the number of a request",
-                       body);
+        complain_about_part(self, writer,
+                            "an answer whose in_reply_to is not the number of a request", body,
+                            "in_reply_to", NULL);
+    }
+    if ((number == my->init || number == my->topology) &&
+        json_string(json_member(body, "type"), type, sizeof type) && strcmp(type, "error") == 0) {
+        complain_about_part(self, writer,
+                            number == my->init ? "an error as the answer to init"
+                                               : "an error as the answer to topology",
+                            body, "text", NULL);
     }
     while (r < my->open + OPEN_MAX && r->number != number) {
         r++;
@@ -136,9 +160,11 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
     }
     reply_read(r, body, &reply);
     if (reply.kind == REPLY_WRONG) {
-        complain_about(self, writer, reply.error, body);
+        complain_about_part(self, writer, reply.error, body, reply.member, reply.element);
     } else if (reply.kind == REPLY_REFUSED) {
         r->is_refused = true;
+        r->refusals++;
+        r->code = reply.code;
         dasim_arm(self, TIMER_REPEAT, repeat_after);
     } else {
         *r = (open_request){0};
@@ -177,15 +203,17 @@ static void carry_out(dasim_node *self, const char *line)
         complain_about(self, self->id, "a line that is no JSON object", line);
     }
     const char *body = json_member(line, "body");
+    bool has_body = body && *body == '{';
     json_string(json_member(line, "dest"), service, sizeof service);
-    if (services_know(service) && body && *body == '{') {
+    if (services_know(service) && has_body) {
         dasim_note(self, "%s", line);
         services_send(self, service, line);
         wait_for_services(self);
         return;
     }
-    if (!read_place(self, line, &is_client, &node) || body == NULL || *body != '{') {
-        complain_about(self, self->id, "a message without a known dest or without a body", line);
+    if (!read_place(self, line, &is_client, &node) || !has_body) {
+        complain_about_part(self, self->id, "a message without a known dest or without a body",
+                            line, has_body ? "dest" : "body", NULL);
     }
     if (strlen(line) >= LINE_MAX_SIZE) {
         complain_about(self, self->id, "a message of more than 16 KiB", line);
@@ -261,10 +289,12 @@ static char *write_nodes(const dasim_node *self, char *to, uint32_t of)
 static void send_init(dasim_node *self)
 {
     char body[LINE_MAX_SIZE];
+    state *my = self->state;
+    my->init = ++((stable *)self->stable)->requests;
     char *end = body + sprintf(body,
                                "{\"type\": \"init\", \"msg_id\": %" PRIu64
                                ", \"node_id\": \"n%u\", \"node_ids\": ",
-                               ++((stable *)self->stable)->requests, self->id);
+                               my->init, self->id);
     strcpy(write_nodes(self, end, DASIM_NO_NODE), "}");
     tell_for_client(self, body);
 }
@@ -273,9 +303,11 @@ static void send_init(dasim_node *self)
 static void send_topology(dasim_node *self)
 {
     static char body[EXTERNAL_TEXT_MAX - LINE_MAX_SIZE];
+    state *my = self->state;
+    my->topology = ++((stable *)self->stable)->requests;
     char *end =
         body + sprintf(body, "{\"type\": \"topology\", \"msg_id\": %" PRIu64 ", \"topology\": {",
-                       ++((stable *)self->stable)->requests);
+                       my->topology);
     for (uint32_t node = 0; node < self->nodes; node++) {
         end += sprintf(end, "%s\"n%u\": ", node > 0 ? ", " : "", node);
         end = write_nodes(self, end, node);
@@ -422,7 +454,7 @@ static int make_for_service(lua_State *L, const char *service)
     if (external_launcher < 0 && !files_missing(script_of(L)->files)) { /* a trace needs no run */
         fail_at(L, r.line,
                 "%s%sexternal starts programs: allow it with `dasim run --programs` or `dasim "
-                "sweep --programs`",
+                "sweep --programs`; verify and explore cannot start programs",
                 service ? service : "", service ? "." : "");
     }
     external_algorithm *a = script_allocate(L, sizeof *a);
@@ -473,14 +505,36 @@ void external_choose_service(lua_State *L, int line, const dasim_algorithm *a, c
     }
 }
 
+/* The size of the stack if no component consists of programs. */
+static uint32_t find_component(const scenario *s)
+{
+    uint32_t i = 0;
+    while (i < s->world.stack_size && s->stack[i].algorithm->on_boot != on_boot) {
+        i++;
+    }
+    return i;
+}
+
 bool external_is_used(const scenario *s)
 {
-    for (uint32_t i = 0; i < s->world.stack_size; i++) {
-        if (s->stack[i].algorithm->on_boot == on_boot) {
-            return true;
+    return find_component(s) < s->world.stack_size;
+}
+
+void external_append_errors(const scenario *s, const world *w, GString *text)
+{
+    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
+        const state *of_node = world_state(w, node, find_component(s));
+        for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
+            if (r->refusals > 0) {
+                g_string_append_printf(
+                    text,
+                    "; the client of node %" PRIu32 " has received %" PRIu64
+                    " error%s instead of its answer, the last with the code %" PRIu64,
+                    node, r->refusals, plural_s(r->refusals), r->code);
+                return;
+            }
         }
     }
-    return false;
 }
 
 bool external_push_maker(lua_State *L, const char *service)

@@ -41,4 +41,8 @@ extern int external_launcher;
 /* Has the scenario nodes that are programs? */
 bool external_is_used(const scenario *s);
 
+/* Appends words about the first request that a program has answered only with errors, if there is
+ * one. They begin with "; ". */
+void external_append_errors(const scenario *s, const world *w, GString *text);
+
 #endif

@@ -72,6 +72,7 @@ bool transaction_read(const number_list *list, const char *answer, program_reply
         const char *value = key ? json_element(operation, key) : NULL;
         int64_t number;
         bool reads = list->values[i + 1] == 0;
+        a->element = operation;
         if (!json_integer(key, &number) || number != list->values[i]) {
             return false;
         }
@@ -80,6 +81,7 @@ bool transaction_read(const number_list *list, const char *answer, program_reply
             return false;
         }
     }
+    a->element = operation;
     return end_numbers(a) && operation == NULL;
 }
 
@@ -135,6 +137,7 @@ bool messages_read(const char *answer, program_reply *a)
         for (const char *e = json_element(list, NULL); e && good; e = json_element(list, e)) {
             const char *first = json_element(e, NULL);
             int64_t offset = 0, value = 0;
+            a->element = e;
             good = first && json_integer(first, &offset) &&
                    json_integer(json_element(e, first), &value);
             add_number(a, i);

@@ -297,6 +297,7 @@ static bool read_values(const char *list, program_reply *a)
     a->argument.values.count = 0;
     bool good = is_list(list);
     for (const char *e = json_element(list, NULL); e && good; e = json_element(list, e)) {
+        a->element = e;
         good = a->argument.values.count < VALUES_MAX &&
                json_integer(e, &a->argument.values.all[a->argument.values.count++]);
     }
@@ -414,23 +415,25 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
 {
     const struct request_kind *k = &kinds[r->kind];
     char type[32] = "", wanted[32];
-    uint64_t code = 0;
     a->kind = REPLY_GOOD;
+    a->element = NULL;
     a->remark[0] = '\0';
     a->op = k->indication;
     snprintf(wanted, sizeof wanted, "%s_ok", k->type);
     json_string(json_member(body, "type"), type, sizeof type);
     if (strcmp(type, "error") == 0) {
-        if (json_number(json_member(body, "code"), &code)) {
-            read_error(k, r, code, a);
+        if (json_number(json_member(body, "code"), &a->code)) {
+            read_error(k, r, a->code, a);
         } else {
             *a = (program_reply){.kind = REPLY_WRONG, .error = "an error without a code"};
         }
     } else if (strcmp(type, wanted) != 0) {
         a->kind = REPLY_WRONG;
         a->error = "a wrong answer";
+        a->member = "type";
     } else if (!read_result(k, r, body, a)) {
         a->kind = REPLY_WRONG;
+        a->member = k->result;
         a->error = k->form == FORM_LIST          ? "an answer without a list of whole numbers"
                    : k->form == FORM_ANY         ? "an answer without an id"
                    : k->form == FORM_TRANSACTION ? "an answer without the operations of the request"

@@ -109,6 +109,11 @@ const char *json_element(const char *list, const char *previous)
     return *first == ']' ? NULL : first;
 }
 
+size_t json_size(const char *value)
+{
+    return (size_t)(skip_value(value, 0) - value);
+}
+
 void json_copy(const char *value, char *to)
 {
     const char *end = skip_value(value, 0);

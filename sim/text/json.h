@@ -17,6 +17,8 @@ const char *json_member(const char *object, const char *name);
 /* The first element of a list, or the one after `previous`; NULL: there is none. */
 const char *json_element(const char *list, const char *previous);
 
+/* The number of characters of a value. */
+size_t json_size(const char *value);
 /* Copies a value without the blanks between its parts, to at least strlen(value) + 1 bytes. */
 void json_copy(const char *value, char *to);
 /* A text that is the same for equal values, whatever their blanks, their escape sequences and the
