@@ -7,7 +7,10 @@
  * effect, and with which result. When an operation ends, only those states stay in which it has
  * taken effect with this result, perhaps after other pending ones.
  *
- * Operations at the same instant are concurrent, unless they are on one node.
+ * Operations at the same instant are concurrent, unless one happened before the other (instant.h).
+ * If several nodes have too many of them, only the order of their records is tried. An order that
+ * is found is valid. But others were omitted, so the search also continues with assumed states,
+ * which stand for all of them. The property is violated only if no assumed state is left either.
  *
  * If a node crashes or gives up, its write or compare-and-set can still take effect at any time.
  *
@@ -17,6 +20,7 @@
 #include "check/operations.h"
 
 #include "base/map.h"
+#include "check/instant.h"
 #include "plugin/plugin.h"
 
 #include <string.h>
@@ -49,12 +53,14 @@ typedef struct pending_operation {
     int64_t from, to;        /* WRITE: only `to` */
     bool is_used, has_ended; /* both: it can take effect later, or waits in `completions` */
     bool has_result;         /* it waits in `completions` */
+    bool may_be_done;        /* in assumed states, it can have taken effect before them */
     int64_t result;
-    uint64_t earlier; /* a bit for each operation that its node has completed before it began */
+    uint64_t earlier; /* a bit for each operation that has ended before it began */
 } pending_operation;
 
 typedef struct register_state {
     int64_t value;
+    uint64_t is_assumed;          /* 1: no order is known that leads to it */
     uint64_t effective;           /* a bit for each pending operation that has taken effect */
     int64_t results[PENDING_MAX]; /* READ: the value; CAS: 1 if it has written */
 } register_state;
@@ -76,6 +82,7 @@ typedef struct one_register {
     int64_t early_at;     /* this instant, or -1 */
     uint32_t early_node;  /* of these operations; DASIM_NO_NODE: several nodes */
     bool has_lost_orders; /* so an operation of another node could not be before them */
+    GHashTable *assumed;  /* a set of register_state: the values that this instant can leave */
     const value_texts *texts;
     bool has_key;
     int64_t key;
@@ -91,6 +98,7 @@ typedef struct open_request {
 typedef struct registers {
     operation_reader readers[KINDS];
     value_texts texts;
+    instant *instant;
     GPtrArray *all; /* one_register * */
     map by_key;     /* key -> one_register * */
     GArray *open;   /* open_request, the oldest first */
@@ -115,6 +123,12 @@ static gboolean state_equal(const void *a, const void *b)
 static GHashTable *states_new(void)
 {
     return g_hash_table_new_full(state_hash, state_equal, g_free, NULL);
+}
+
+static void add_value(GHashTable *states, int64_t value, bool is_assumed)
+{
+    const register_state s = {value, is_assumed};
+    g_hash_table_add(states, g_memdup2(&s, sizeof s));
 }
 
 static bool find_reader(const world_config *config, register_kind kind, operation_reader *reader)
@@ -173,6 +187,7 @@ static void register_free(void *data)
     one_register *self = data;
     finding_clear(&self->wrong);
     g_hash_table_destroy(self->states);
+    g_hash_table_destroy(self->assumed);
     g_array_free(self->completions, TRUE);
     g_free(self);
 }
@@ -184,6 +199,7 @@ static void *make(const property *p, const world *w)
     for (register_kind kind = READ; kind < KINDS; kind++) {
         find_reader(world_config_of(w), kind, &self->readers[kind]);
     }
+    self->instant = instant_new(world_nodes(w));
     self->all = g_ptr_array_new_with_free_func(register_free);
     map_init(&self->by_key, sizeof(uint64_t));
     self->open = g_array_new(FALSE, FALSE, sizeof(open_request));
@@ -193,29 +209,26 @@ static void *make(const property *p, const world *w)
 static one_register *register_new(const registers *of)
 {
     const operation_reader *reads = &of->readers[READ];
-    const int64_t unwritten[] = {NO_VALUE, reads->indication ? operations_zero(reads) : 0};
     one_register *self = g_new0(one_register, 1);
     self->states = states_new();
     self->completions = g_array_new(FALSE, FALSE, sizeof(completion));
     self->texts = &of->texts;
     self->early_at = -1;
-    for (size_t i = 0; i < G_N_ELEMENTS(unwritten); i++) {
-        register_state *first = g_new0(register_state, 1);
-        first->value = unwritten[i];
-        g_hash_table_add(self->states, first);
-    }
+    self->assumed = states_new();
+    add_value(self->states, NO_VALUE, false);
+    add_value(self->states, reads->indication ? operations_zero(reads) : 0, false);
     return self;
 }
 
 /* -------------------------------------------------------------------------------------- states */
 
-static register_state *after(const register_state *s, const pending_operation *o, uint32_t index)
+static register_state after(const register_state *s, const pending_operation *o, uint32_t index)
 {
-    register_state *next = g_memdup2(s, sizeof *s);
+    register_state next = *s;
     bool writes = o->kind == WRITE || (o->kind == CAS && s->value == o->from);
-    next->effective |= UINT64_C(1) << index;
-    next->results[index] = o->kind == READ ? s->value : o->kind == CAS && writes;
-    next->value = writes ? o->to : s->value;
+    next.effective |= UINT64_C(1) << index;
+    next.results[index] = o->kind == READ ? s->value : o->kind == CAS && writes;
+    next.value = writes ? o->to : s->value;
     return next;
 }
 
@@ -228,6 +241,15 @@ static register_state *without(const register_state *s, uint32_t index)
     return next;
 }
 
+static void add_if_new(const register_state *s, GHashTable *seen, GPtrArray *list)
+{
+    if (!g_hash_table_contains(seen, s)) {
+        register_state *copy = g_memdup2(s, sizeof *s);
+        g_hash_table_add(seen, copy);
+        g_ptr_array_add(list, copy);
+    }
+}
+
 /* Adds the states in which one more operation has taken effect to `list`, if they are new. */
 static void add_next(const one_register *self, const register_state *s, GHashTable *seen,
                      GPtrArray *list)
@@ -235,13 +257,14 @@ static void add_next(const one_register *self, const register_state *s, GHashTab
     for (uint32_t i = 0; i < PENDING_MAX; i++) {
         const pending_operation *o = &self->pending[i];
         if (o->is_used && (s->effective >> i & 1) == 0 && (o->earlier & ~s->effective) == 0) {
-            register_state *next = after(s, o, i);
-            if ((o->has_result && next->results[i] != o->result) ||
-                g_hash_table_contains(seen, next)) {
-                g_free(next);
-            } else {
-                g_hash_table_add(seen, next);
-                g_ptr_array_add(list, next);
+            register_state next = after(s, o, i);
+            if (!o->has_result || next.results[i] == o->result) {
+                add_if_new(&next, seen, list);
+            }
+            if (o->has_result && o->may_be_done && s->is_assumed) {
+                next.value = s->value;
+                next.results[i] = o->result;
+                add_if_new(&next, seen, list);
             }
         }
     }
@@ -256,9 +279,7 @@ static void complete(one_register *self, const completion *c)
     void *each;
     g_hash_table_iter_init(&i, self->states);
     while (g_hash_table_iter_next(&i, &each, NULL)) {
-        register_state *copy = g_memdup2(each, sizeof(register_state));
-        g_hash_table_add(seen, copy);
-        g_ptr_array_add(list, copy);
+        add_if_new(each, seen, list);
     }
     for (guint at = 0; at < list->len && list->len < STATES_MAX; at++) {
         const register_state *s = list->pdata[at];
@@ -308,13 +329,84 @@ static void complete_all(one_register *self)
         const completion *c = &g_array_index(self->completions, completion, i);
         const pending_operation o = self->pending[c->operation];
         complete(self, c);
-        bool is_unexplained = g_hash_table_size(self->states) == 0;
-        self->is_too_large |= is_unexplained && self->has_lost_orders;
-        if (is_unexplained && !self->is_too_large) {
+        if (g_hash_table_size(self->states) == 0 && !self->has_lost_orders && !self->is_too_large) {
             report(self, c, &o);
         }
     }
     g_array_set_size(self->completions, 0);
+}
+
+/* ----------------------------------------------------------- instants with too many operations */
+
+/* After this instant, the register has a value that it has now, or one of a pending change. */
+static void note_values(one_register *self)
+{
+    GHashTableIter i;
+    void *each;
+    g_hash_table_iter_init(&i, self->states);
+    while (g_hash_table_iter_next(&i, &each, NULL)) {
+        add_value(self->assumed, ((const register_state *)each)->value, true);
+    }
+    for (const pending_operation *o = self->pending; o < self->pending + PENDING_MAX; o++) {
+        if (o->is_used && o->kind != READ) {
+            add_value(self->assumed, o->to, true);
+        }
+    }
+}
+
+/* Leaves only those orders in which no operation is before one that had ended when it began. */
+static void keep_order_of_records(one_register *self)
+{
+    for (guint i = 0; i < self->completions->len; i++) {
+        const completion *c = &g_array_index(self->completions, completion, i);
+        for (pending_operation *o = self->pending; o < self->pending + PENDING_MAX; o++) {
+            o->earlier |= (uint64_t)(c->record < o->record) << c->operation;
+        }
+    }
+    self->has_lost_orders = true;
+}
+
+/* Judges the operations that have ended at this instant. An order that is found afterwards is still
+ * valid, but it may not be the only one. */
+static void make_room(one_register *self)
+{
+    for (guint i = 0; i < self->completions->len; i++) {
+        const completion *c = &g_array_index(self->completions, completion, i);
+        uint32_t node = self->pending[c->operation].node;
+        if (self->early_at != c->at) {
+            g_hash_table_remove_all(self->assumed);
+        }
+        bool is_alone = self->early_at != c->at || self->early_node == node;
+        self->early_node = is_alone ? node : DASIM_NO_NODE;
+        self->early_at = c->at;
+    }
+    note_values(self);
+    if (self->early_node == DASIM_NO_NODE) {
+        keep_order_of_records(self);
+    }
+    complete_all(self);
+}
+
+/* The instant has ended, and some of its orders were not tried. */
+static void assume_lost_orders(one_register *self)
+{
+    GHashTableIter i;
+    void *each;
+    make_room(self);
+    g_hash_table_iter_init(&i, self->assumed);
+    while (g_hash_table_iter_next(&i, &each, NULL)) {
+        add_value(self->states, ((const register_state *)each)->value, true);
+    }
+    for (uint32_t k = 0; k < PENDING_MAX; k++) {
+        self->pending[k].may_be_done = true;
+    }
+    self->has_lost_orders = false;
+}
+
+static gboolean is_known(void *state, void *same, void *unused)
+{
+    (void)same, (void)unused;
+    return !((const register_state *)state)->is_assumed;
 }
 
 /* ------------------------------------------------------------------------------------- records */
@@ -329,21 +421,9 @@ static uint32_t find_unused(const one_register *self)
     return i;
 }
 
-/* Judges the operations that have ended at this instant. An order that is found afterwards is still
- * valid, but it may not be the only one. */
-static void make_room(one_register *self)
-{
-    for (guint i = 0; i < self->completions->len; i++) {
-        const completion *c = &g_array_index(self->completions, completion, i);
-        uint32_t node = self->pending[c->operation].node;
-        bool is_alone = self->early_at != c->at || self->early_node == node;
-        self->early_node = is_alone ? node : DASIM_NO_NODE;
-        self->early_at = c->at;
-    }
-    complete_all(self);
-}
-
-static void begin(one_register *self, const record *r, register_kind kind, int64_t from, int64_t to)
+/* `past`: what the node knows of this instant. */
+static void begin(one_register *self, const record *r, const instant_past *past, register_kind kind,
+                  int64_t from, int64_t to)
 {
     if (find_unused(self) == PENDING_MAX) {
         make_room(self);
@@ -355,8 +435,10 @@ static void begin(one_register *self, const record *r, register_kind kind, int64
     }
     pending_operation new = {kind, r->node, r->number, from, to, .is_used = true};
     for (guint i = 0; i < self->completions->len; i++) {
-        uint32_t ended = g_array_index(self->completions, completion, i).operation;
-        new.earlier |= (uint64_t)(self->pending[ended].node == r->node) << ended;
+        const completion *c = &g_array_index(self->completions, completion, i);
+        uint32_t node = self->pending[c->operation].node;
+        bool is_earlier = node == r->node || instant_past_has(past, node, c->record);
+        new.earlier |= (uint64_t)is_earlier << c->operation;
     }
     self->pending[unused] = new;
 }
@@ -428,6 +510,9 @@ static void end(one_register *self, const record *r, register_kind kind, bool is
 static bool advance(one_register *self, int64_t now)
 {
     const GArray *last = self->completions;
+    if (self->has_lost_orders && self->early_at < now && !self->is_too_large) {
+        assume_lost_orders(self);
+    }
     if (last->len > 0 && g_array_index(last, completion, 0).at < now && !self->is_too_large) {
         complete_all(self);
     }
@@ -450,8 +535,10 @@ static void on_request(registers *self, const record *r, register_kind kind, int
     const open_request new = {*known, kind, r->node};
     g_array_append_val(self->open, new);
     if (advance(*known, r->at)) {
-        begin(*known, r, kind, operations_field(reader, r, "from", &self->texts),
+        instant_past *past = instant_keep(self->instant, r);
+        begin(*known, r, past, kind, operations_field(reader, r, "from", &self->texts),
               kind == CAS ? operations_field(reader, r, "to", &self->texts) : value);
+        instant_past_drop(past);
     }
     note_lost_orders(*known, r);
 }
@@ -462,6 +549,7 @@ static void end_request(registers *self, guint index, const record *r, bool is_g
 {
     const open_request request = g_array_index(self->open, open_request, index);
     g_array_remove_index(self->open, index);
+    instant_end(self->instant, r);
     if (advance(request.of, r->at)) {
         end(request.of, r, request.kind, is_given_up, result);
     }
@@ -486,6 +574,10 @@ static void on_record(void *state, const world *w, const record *r)
 {
     (void)w;
     registers *self = state;
+    if (r->kind == RECORD_RECEIVE) {
+        instant_receive(self->instant, r);
+        return;
+    }
     for (guint i = self->open->len; r->kind == RECORD_CRASH && i-- > 0;) {
         if (g_array_index(self->open, open_request, i).node == r->node) {
             end_request(self, i, r, true, 0);
@@ -510,7 +602,7 @@ static void judge(void *state, const world *w, run_end run, finding *result)
     for (guint i = 0; i < self->all->len; i++) {
         one_register *each = self->all->pdata[i];
         advance(each, INT64_MAX);
-        is_too_large |= each->is_too_large;
+        is_too_large |= each->is_too_large || !g_hash_table_find(each->states, is_known, NULL);
         if (each->wrong.record > 0 &&
             (result->record == 0 || each->wrong.record < result->record)) {
             *result = each->wrong;
@@ -530,6 +622,7 @@ static void destroy(void *state)
     value_texts_clear(&self->texts);
     g_ptr_array_free(self->all, TRUE);
     map_clear(&self->by_key);
+    instant_free(self->instant);
     g_array_free(self->open, TRUE);
     g_free(self);
 }
@@ -548,6 +641,7 @@ const property atomic_register = {
     .make = make,
     .on_record = on_record,
     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
+    .tie_records = RECORDS(RECORD_RECEIVE),
     .judge = judge,
     .destroy = destroy,
 };

@@ -118,3 +118,57 @@ Test (operation_values, a_later_write_of_another_node_at_the_same_instant_can_ex
     cr_expect_neq(verdict_of(&o, "atomic_register")->finding.verdict, VERDICT_VIOLATED);
     outcome_clear(&o);
 }
+
+/* Node 0 has the value, and answers the others with messages that take no time. `read`: what they
+ * do for a READ. */
+static void judge_copies(const char *read, const char *keys, const char *reason)
+{
+    expect(g_strdup_printf(
+               "local function ask(me) me:send(0, 'ASK', { value = -1 }) end\n"
+               "local function write(me, m) me:send(0, 'ASK', { value = m.value }) end\n"
+               "local function guess(me) me:indicate('READ_OK', { value = me.id }) end\n"
+               "local a = algorithm { name = 'a', provides = 'map', state = { value = 0 }, "
+               "promises = { 'atomic_register' }, requests = { READ = {}, WRITE = { value = 0 } }, "
+               "indications = { READ_OK = { value = 0 }, WRITE_OK = {} }, "
+               "answers = { READ = 'READ_OK', WRITE = 'WRITE_OK' }, "
+               "messages = { ASK = { value = 0 }, VALUE = { value = 0 }, DONE = { value = 0 } }, "
+               "on_request = { READ = %s, WRITE = write }, on_message = { "
+               "ASK = function(me, m) me.value = m.value < 0 and me.value or m.value "
+               "me:send(m.from, m.value < 0 and 'VALUE' or 'DONE', { value = me.value }) end, "
+               "VALUE = function(me, m) me:indicate('READ_OK', { value = m.value }) end, "
+               "DONE = function(me) me:indicate('WRITE_OK') end } }\n"
+               "return scenario { nodes = 5, run = a {}, links = { latency = '0ms' }, %s }",
+               read, keys),
+           "atomic_register", reason);
+}
+
+Test (operation_values, many_operations_of_several_nodes_at_one_instant_have_a_verdict) {
+    const char *workload = "workload = request_clients { requests = 20, reads = '50%' }";
+    judge_copies("ask", workload, NULL);
+    judge_copies("guess", workload, "no order explains that node");
+}
+
+/* Node 0 writes, and then node 1 reads the old value. */
+static void judge_after_write(const char *send, const char *reason)
+{
+    expect(
+        g_strdup_printf(
+            "local a = algorithm { name = 'a', provides = 'map', promises = { 'atomic_register' }, "
+            "requests = { READ = {}, WRITE = { value = 0 }, TELL = {} }, messages = { NEWS = {} }, "
+            "indications = { READ_OK = { value = 0 }, WRITE_OK = {} }, on_request = { "
+            "READ = function(me) me:indicate('READ_OK') end, "
+            "WRITE = function(me) me:indicate('WRITE_OK') end, "
+            "TELL = function(me) me:send(%s, 'NEWS') end }, on_message = { NEWS = function() end } "
+            "}\n"
+            "return scenario { nodes = 3, run = a {}, links = { latency = '0ms' }, duration = "
+            "'1s', "
+            "faults = { at('1ms', request(0, 'WRITE', { value = 7 }), request(0, 'TELL')), "
+            "when({ received = 'NEWS' }, request(1, 'READ')) } }",
+            send),
+        "atomic_register", reason);
+}
+
+Test (operation_values, a_message_that_takes_no_time_orders_operations_on_a_register) {
+    judge_after_write("1", "no order explains that node 1 reads 0");
+    judge_after_write("2", NULL);
+}
