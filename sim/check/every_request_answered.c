@@ -1,10 +1,10 @@
 /*
  * Every live client of request_clients gets its answer. No algorithm has to promise this.
  *
- * A client has one request at a time, and takes the first indication that answers a request of that
- * kind. So only the oldest request of each kind matters on a node. A crash ends the requests of its
- * node. Records do not show who makes a request, so those of request() to the same component count,
- * too, if they have an answer. The violation begins as in every_request_granted.c.
+ * Records do not show who makes a request, so those of request() to the same component count, too,
+ * if they have an answer. A node needs as many answers as it has requests of each kind. If it has
+ * only a part of them, its last request counts as the one that waits. A crash ends the requests of
+ * its node. The violation begins as in every_request_granted.c.
  */
 #include "check/setbacks.h"
 
@@ -14,7 +14,10 @@
 typedef struct pending_request {
     uint64_t record; /* 0: there is none */
     int64_t since;
-    uint32_t other; /* the last answer to another kind of request since then; 0: none */
+    uint32_t other;       /* the last answer to another kind of request since then; 0: none */
+    uint32_t count;       /* of this kind without an answer */
+    uint64_t last_record; /* of the last of them */
+    int64_t last_since;
 } pending_request;
 
 typedef struct answers {
@@ -59,12 +62,16 @@ static void on_record(void *state, const world *w, const record *r)
         uint32_t op = DASIM_OWN + kind;
         if (r->kind == RECORD_CRASH) {
             request->record = 0;
-        } else if (r->kind == RECORD_REQUEST && r->type == op && request->record == 0) {
-            *request = (pending_request){r->number, r->at};
+        } else if (r->kind == RECORD_REQUEST && r->type == op) {
+            *request = request->record > 0 ? *request : (pending_request){r->number, r->at};
+            request->count++;
+            request->last_record = r->number;
+            request->last_since = r->at;
         } else if (r->kind == RECORD_INDICATION && request->record > 0 &&
                    operation_completes(self->algorithm, r->type, op)) {
             setbacks_served(self->setbacks, request->record);
-            request->record = 0;
+            request->record = --request->count > 0 ? request->last_record : 0;
+            request->since = request->last_since;
         } else if (r->kind == RECORD_INDICATION && r->type >= DASIM_OWN &&
                    self->algorithm->indications[r->type - DASIM_OWN].answers) {
             request->other = r->type;

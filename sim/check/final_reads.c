@@ -31,9 +31,13 @@ typedef struct change {
     bool is_acknowledged;
 } change;
 
+/* With request() or processes, a node can have several requests at the same time, and answer them
+ * in any order. So they count as one, from the first request to the last answer. */
 typedef struct node_state {
     bool up;
-    uint32_t change;                /* index + 1 of the one without an answer; 0: none */
+    uint32_t change, last_change;      /* index + 1 of the first and last of them; change 0: none */
+    uint32_t changes_open, reads_open; /* number of missing answers */
+    bool is_uncertain; /* one of these changes had another answer than an acknowledgement */
     uint64_t read_since, last_read; /* records: of READ without an answer, of the last READ_OK */
     int64_t read_since_at, last_read_at;
     uint64_t last_began; /* record of the READ that the last READ_OK has answered */
@@ -84,7 +88,7 @@ static void destroy(void *state)
 static void on_request(final_reads *self, const world *w, const record *r)
 {
     node_state *n = &self->of_node[r->node];
-    if (r->type == self->read) {
+    if (r->type == self->read && n->reads_open++ == 0) {
         n->read_since = r->number;
         n->read_since_at = r->at;
     } else if (r->type == self->change) {
@@ -93,7 +97,8 @@ static void on_request(final_reads *self, const world *w, const record *r)
         change c = {value->len > 0 ? g_array_index(value, int64_t, 0) : 0, r->at, r->number,
                     r->node, false};
         g_array_append_val(self->changes, c);
-        n->change = self->changes->len;
+        n->last_change = self->changes->len;
+        n->change = n->changes_open++ > 0 ? n->change : n->last_change;
         g_array_free(value, TRUE);
     }
 }
@@ -108,22 +113,36 @@ static bool acknowledges(const dasim_algorithm *a, uint32_t indication, uint32_t
            (operation_completes(a, indication, request) && g_str_has_suffix(name, "_OK"));
 }
 
+static void end_change(final_reads *self, const record *r, bool is_acknowledged)
+{
+    node_state *n = &self->of_node[r->node];
+    self->last_done = is_acknowledged ? r->number : self->last_done;
+    n->is_uncertain |= !is_acknowledged;
+    if (--n->changes_open > 0) {
+        return;
+    }
+    for (uint32_t i = n->change; i <= n->last_change && !n->is_uncertain; i++) {
+        change *c = &g_array_index(self->changes, change, i - 1);
+        c->is_acknowledged |= c->node == r->node;
+    }
+    n->change = 0;
+    n->is_uncertain = false;
+}
+
 static void on_indication(final_reads *self, const world *w, const record *r)
 {
     node_state *n = &self->of_node[r->node];
     if (r->type == self->has_read && n->read_since > 0) {
         n->last_began = n->read_since;
-        n->read_since = 0;
+        n->read_since = --n->reads_open > 0 ? n->read_since : 0;
         n->last_read = r->number;
         n->last_read_at = r->at;
         g_array_set_size(n->values, 0);
         operations_list(w, r, n->values);
     } else if (n->change > 0 && acknowledges(self->algorithm, r->type, self->change)) {
-        g_array_index(self->changes, change, n->change - 1).is_acknowledged = true;
-        self->last_done = r->number;
-        n->change = 0;
-    } else if (operation_completes(self->algorithm, r->type, self->change)) {
-        n->change = 0;
+        end_change(self, r, true);
+    } else if (n->change > 0 && operation_completes(self->algorithm, r->type, self->change)) {
+        end_change(self, r, false);
     }
 }
 
@@ -132,9 +151,7 @@ static void on_record(void *state, const world *w, const record *r)
     final_reads *self = state;
     node_state *n = &self->of_node[r->node];
     if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
-        n->up = r->kind == RECORD_BOOT;
-        n->change = 0;
-        n->read_since = n->last_read = 0;
+        *n = (node_state){.up = r->kind == RECORD_BOOT, .values = n->values};
     } else if (r->component == self->component && r->kind == RECORD_REQUEST) {
         on_request(self, w, r);
     } else if (r->component == self->component && r->kind == RECORD_INDICATION) {

@@ -296,3 +296,15 @@ void operations_list(const world *w, const record *r, GArray *values)
         g_array_append_val(values, value);
     }
 }
+
+void operations_doubt(const record *overlap, finding *result)
+{
+    if (overlap->number > 0 && result->verdict == VERDICT_VIOLATED) {
+        finding_clear(result);
+        *result =
+            (finding){VERDICT_INCONCLUSIVE, overlap->number, overlap->at,
+                      g_strdup_printf("node %" PRIu32 " has two requests at the same time, and "
+                                      "an answer does not show to which of them it belongs",
+                                      overlap->node)};
+    }
+}

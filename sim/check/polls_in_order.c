@@ -34,6 +34,8 @@ typedef struct streams {
     operation_reader reader;
     uint32_t poll, polled, commit, committed; /* numbers of operations */
     GArray **open;                            /* by node: int64_t, argument of the last request */
+    bool *waits;    /* by node: its last request is a SEND or POLL without an answer */
+    record overlap; /* see operations_doubt() */
     GArray *messages, *polls;
     GArray *highest; /* int64_t, by stream: the highest offset that a client has committed */
     finding wrong;
@@ -59,6 +61,7 @@ static void *make(const property *p, const world *w)
     self->polls = g_array_new(FALSE, FALSE, sizeof(poll));
     g_array_set_clear_func(self->polls, clear_poll);
     self->highest = g_array_new(FALSE, TRUE, sizeof(int64_t));
+    self->waits = g_new0(bool, self->reader.nodes);
     self->open = g_new0(GArray *, self->reader.nodes);
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
         self->open[node] = g_array_new(FALSE, FALSE, sizeof(int64_t));
@@ -73,6 +76,7 @@ static void destroy(void *state)
         g_array_free(self->open[node], TRUE);
     }
     g_free(self->open);
+    g_free(self->waits);
     g_array_free(self->messages, TRUE);
     g_array_free(self->polls, TRUE);
     g_array_free(self->highest, TRUE);
@@ -148,11 +152,22 @@ static void check_committed(streams *self, const record *r, const GArray *offset
     }
 }
 
+static void find_overlap(streams *self, const record *r)
+{
+    if (r->kind == RECORD_CRASH || r->component == self->reader.component) {
+        bool is_request = r->kind == RECORD_REQUEST;
+        self->overlap = is_request && self->waits[r->node] ? *r : self->overlap;
+        self->waits[r->node] =
+            is_request && (r->type == self->reader.request_op || r->type == self->poll);
+    }
+}
+
 static void on_record(void *state, const world *w, const record *r)
 {
     streams *self = state;
     const operation_reader *reader = &self->reader;
-    if (r->component != reader->component) {
+    find_overlap(self, r);
+    if (r->kind == RECORD_CRASH || r->component != reader->component) {
         return;
     }
     if (r->kind == RECORD_REQUEST) {
@@ -306,6 +321,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
     result->is_empty = self->messages->len == 0;
+    operations_doubt(&self->overlap, result);
 }
 
 const property polls_in_order = {
@@ -315,7 +331,7 @@ const property polls_in_order = {
     .operations = &of_streams,
     .make = make,
     .on_record = on_record,
-    .records = RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
+    .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
     .judge = judge,
     .destroy = destroy,
 };

@@ -73,6 +73,7 @@ void transactions_record(transaction_history *h, const world *w, const record *r
         h->open[r->node] = 0;
     } else if (r->component == reader->component && r->kind == RECORD_REQUEST &&
                r->type == reader->request_op) {
+        h->overlap = h->open[r->node] > 0 ? *r : h->overlap;
         begin(h, w, r);
     } else if (r->component == reader->component && r->kind == RECORD_INDICATION &&
                h->open[r->node] > 0) {

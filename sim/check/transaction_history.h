@@ -29,6 +29,7 @@ typedef struct transaction_history {
     GArray *all, *parts, *values;
     GArray *ended; /* guint: indices of transactions, in the order of their ends */
     operation_reader reader;
+    record overlap; /* see operations_doubt() */
 } transaction_history;
 
 void transactions_init(transaction_history *h, const operation_names *names, const world *w);

@@ -400,6 +400,7 @@ static void judge(transactions *self, unsigned kinds, finding *result)
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
     result->is_empty = self->history.all->len == 0;
+    operations_doubt(&self->history.overlap, result);
 }
 
 static void judge_committed(void *state, const world *w, run_end end, finding *result)

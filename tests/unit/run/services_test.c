@@ -53,3 +53,49 @@ Test (services, the_answer_to_a_read_does_not_end_a_write_of_the_same_node) {
                                               "at('3ms', request(1, 'READ'))"),
                    "atomic_register", VERDICT_HOLDS);
 }
+
+/* An algorithm that answers 5 ms after its last request. */
+#define LATE(declarations, on_request, answers)                                                    \
+    "local a = algorithm { name = 'a', " declarations ",\n"                                        \
+    "on_request = { " on_request " = function(me) me:arm('done', 5 * ms) end },\n"                 \
+    "on_timer = { done = function(me) " answers " end } }\n"
+
+Test (services, two_requests_of_a_node_need_two_answers) {
+    expect_verdict(
+        LATE("requests = { GENERATE = {} }, indications = { GENERATE_OK = {} }, "
+             "answers = { GENERATE = 'GENERATE_OK' }",
+             "GENERATE",
+             "me:indicate('GENERATE_OK')") "return scenario { nodes = 1, run = a {}, workload = "
+                                           "request_clients { requests = 1 },\n"
+                                           "faults = { at('1ms', request(0, 'GENERATE')) } }",
+        "every_request_answered", VERDICT_VIOLATED);
+}
+
+#define SUM_OF_TWO(sum)                                                                            \
+    LATE("promises = { 'exact_sum' }, requests = { READ = {}, ADD = { value = 0 } }, "             \
+         "indications = { READ_OK = { value = 0 }, ADD_OK = {} }",                                 \
+         "READ = function(me) me:indicate('READ_OK', { value = " sum " }) end, ADD",               \
+         "me:indicate('ADD_OK') me:indicate('ADD_OK')")                                            \
+    WITH_FAULTS("at('1ms', request(0, 'ADD', { value = 1 }), request(0, 'ADD', { value = 2 })), "  \
+                "at('9ms', request(0, 'READ'))")
+
+Test (services, both_of_two_changes_at_the_same_time_count) {
+    expect_verdict(SUM_OF_TWO("3"), "exact_sum", VERDICT_HOLDS);
+    expect_verdict(SUM_OF_TWO("2"), "exact_sum", VERDICT_VIOLATED);
+}
+
+Test (services, an_answer_to_one_of_two_requests_is_no_violation_of_the_other) {
+    expect_verdict(
+        LATE("promises = { 'serializable' }, requests = { TXN = { values = list(8, 0) } }, "
+             "indications = { TXN_OK = { values = list(8, 0) } }",
+             "TXN", "me:indicate('TXN_OK') me:indicate('TXN_OK', { values = { 1, 7 } })")
+            WITH_FAULTS("at('1ms', request(0, 'TXN', { values = { 0, 7 } }), "
+                        "request(0, 'TXN', { values = { 0, 0 } }))"),
+        "serializable", VERDICT_INCONCLUSIVE);
+    expect_verdict(
+        LATE("promises = { 'polls_in_order' }, requests = { SEND = { stream = 0, value = 0 } }, "
+             "indications = { SEND_OK = { value = 0 } }",
+             "SEND", "me:indicate('SEND_OK') me:indicate('SEND_OK', { value = 1 })")
+            WITH_FAULTS("at('1ms', request(0, 'SEND'), request(0, 'SEND', { value = 7 }))"),
+        "polls_in_order", VERDICT_INCONCLUSIVE);
+}
