@@ -344,9 +344,11 @@ $(MODULE_ARCHIVE): $(call object,$(MODULE_MEMORY))
 	$(call say,AR,$@)
 	$(Q)rm -f $@ && ar rcsD $@ $<
 
+# The "last calls" before a crash name only those of these functions that a library can call: the
+# static ones have no names, and the others stay on the stack.
 $(FOREIGN_ARCHIVE): $(call object,$(FOREIGN_SOURCES))
 	$(call say,AR,$@)
-	$(Q)rm -f $@ && ar rcsD $@ $^
+	$(Q)rm -f $@ && ar rcsD $@ $^ && strip -D --discard-all $@
 
 $(FOREIGN_LAST): $(call object,$(FOREIGN_END))
 	$(Q)cp $< $@
@@ -355,7 +357,7 @@ $(call object,$(FOREIGN_SOURCES) $(FOREIGN_END)): $(BUILD_DIR)/obj/%.o: %.c $(ST
 	$(call say,CC,$<)
 	@mkdir -p $(@D)
 	$(Q)$(CC) -std=gnu17 $(WARNINGS) -O2 -fno-builtin -ffp-contract=off -MMD -MP $(MODULE_CFLAGS) -Iinclude -Isim \
-	    -c -o $@ $<
+	    -fno-optimize-sibling-calls -c -o $@ $<
 
 # The compiler must not turn the loop of memcpy into a call of memcpy. Never instrumented: it goes
 # into modules that are built elsewhere.

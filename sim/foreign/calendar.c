@@ -74,6 +74,7 @@ static size_t add(char *to, size_t room, char name, char flag, const struct tm *
         long number;
         const char *text;
     } all[] = {
+        {'%', 1, 0, "%"},
         {'a', 3, 0, day},
         {'A', 9, 0, day},
         {'b', 3, 0, month},
@@ -115,8 +116,12 @@ static size_t add(char *to, size_t room, char name, char flag, const struct tm *
                                                    flag == '-' ? 1 : all[i].width, all[i].number));
         }
     }
-    *to = name;
-    return 1;
+    char text[128];
+    snprintf(text, sizeof text,
+             "it called strftime() with %%%c; dasim supports no widths, and at most one of the "
+             "flags -_0^",
+             name);
+    dasim_leave(node(), text);
 }
 
 size_t strftime(char *restrict text, size_t size, const char *restrict format,

@@ -56,7 +56,7 @@ static void look_for_damage(const head *h)
     if (!is_whole) {
         dasim_leave(node(), "it wrote before the start of memory that it had allocated");
     }
-    const unsigned char *at = block_damage(h), *block = (const unsigned char *)(h + 1);
+    const unsigned char *at = block_damage(h);
     char text[160];
     if (at && h->mark == FREE) {
         snprintf(text, sizeof text,
@@ -64,9 +64,9 @@ static void look_for_damage(const head *h)
         dasim_leave(node(), text);
     } else if (at) {
         snprintf(text, sizeof text,
-                 "it wrote after the end of %llu bytes that it had allocated, to byte %td; `dasim "
+                 "it wrote after the end of %zu bytes that it had allocated, to byte %td; `dasim "
                  "verify` finds the function",
-                 (unsigned long long)h->size, at - block);
+                 block_requested(h), at - block_memory(h));
         dasim_leave(node(), text);
     }
 }
@@ -167,17 +167,14 @@ static head *head_of(void *p, const char *function)
     }
     if (!is_inside || h->mark != USED) {
         char text[128];
+        /* free() overwrites the second head of aligned memory */
+        bool is_free = is_inside && (h->mark == FREE || h->mark == FREED * 0x01010101u);
         look_at_all_blocks(); /* perhaps a write past the block before it has destroyed the head */
         snprintf(text, sizeof text, "it called %s() for memory that %s", function,
-                 is_inside && h->mark == FREE ? "is already free" : "malloc() has not returned");
+                 is_free ? "is already free" : "malloc() has not returned");
         dasim_leave(node(), text);
     }
     return h;
-}
-
-static size_t size_of(const head *h)
-{
-    return h->size;
 }
 
 void *malloc(size_t size)
@@ -233,11 +230,7 @@ void *reallocarray(void *p, size_t count, size_t size)
 /* Up to the end of what was requested. */
 size_t malloc_usable_size(void *p)
 {
-    if (p == NULL) {
-        return 0;
-    }
-    head *h = head_of(p, "realloc");
-    return size_of(h) - (size_t)((char *)p - (char *)(h + 1));
+    return p ? block_requested(head_of(p, "realloc")) : 0;
 }
 
 /* A larger block, with a second head before the aligned address. */
@@ -254,6 +247,7 @@ void *aligned_alloc(size_t alignment, size_t size)
     size_t end = (size_t)(p - block) + size;
     memset(p + size, AFTER, h->size - end);
     h->size = end;
+    h->skipped = (uint32_t)((p - block) / UNIT);
     return p;
 }
 

@@ -20,7 +20,8 @@ enum { USED = 0x55534544, FREE = 0x46524545, ALIGNED = 0x414C4947 }; /* marks of
 /* Before each block. */
 typedef struct head {
     uint32_t mark;
-    uint32_t index; /* of its size */
+    uint32_t index : 8;    /* of its size */
+    uint32_t skipped : 24; /* units before an aligned address; `size` includes them */
     union {
         uint64_t size;     /* USED: as requested */
         struct head *next; /* FREE */
@@ -48,6 +49,17 @@ static inline size_t block_size(uint32_t index)
     }
     uint32_t doubled = (index - EXACT) / STEPS, steps = (index - EXACT) % STEPS;
     return ((size_t)(EXACT + steps * (EXACT / STEPS)) << doubled) * UNIT;
+}
+
+/* USED: the memory that the module has received, and its size. */
+static inline const unsigned char *block_memory(const head *h)
+{
+    return (const unsigned char *)(h + 1) + (size_t)h->skipped * UNIT;
+}
+
+static inline size_t block_requested(const head *h)
+{
+    return h->size - (size_t)h->skipped * UNIT;
 }
 
 /* The first byte that the module has changed, but must not change; NULL: none. */

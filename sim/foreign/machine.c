@@ -5,6 +5,8 @@
 #define _GNU_SOURCE
 #include "foreign/internal.h"
 
+#include <errno.h>
+#include <limits.h>
 #include <locale.h>
 #include <stdlib.h>
 #include <string.h>
@@ -37,6 +39,10 @@ static int64_t monotonic_clock(void)
 
 int clock_gettime(clockid_t clock, struct timespec *now)
 {
+    if (clock > CLOCK_TAI) {
+        errno = EINVAL;
+        return -1;
+    }
     bool is_date = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
     *now = to_timespec(is_date ? dasim_clock(node()) : monotonic_clock());
     return 0;
@@ -168,7 +174,13 @@ char *secure_getenv(const char *name)
 struct lconv *localeconv(void)
 {
     static char point[] = ".", none[] = "";
-    static struct lconv numbers = {.decimal_point = point, .thousands_sep = none, .grouping = none};
+    static struct lconv numbers;
+    memset(&numbers, CHAR_MAX, sizeof numbers); /* in the members of the type char: not available */
+    numbers.decimal_point = point;
+    numbers.thousands_sep = numbers.grouping = none;
+    numbers.currency_symbol = numbers.int_curr_symbol = none;
+    numbers.mon_decimal_point = numbers.mon_thousands_sep = numbers.mon_grouping = none;
+    numbers.positive_sign = numbers.negative_sign = none;
     return &numbers;
 }
 

@@ -11,6 +11,7 @@
 #include <string.h>
 
 enum { TEXT_MAX = 4096 };
+enum { SUBSTITUTE = 0x1A }; /* for a zero byte, which would end the note */
 
 static char streams[3];
 FILE *stdout = (FILE *)(void *)&streams[0];
@@ -31,7 +32,7 @@ static void print(const char *text, size_t size)
     foreign_window *w = FOREIGN_WINDOW;
     for (size_t i = 0; i < size; i++) {
         if (text[i] != '\n') {
-            w->line[w->line_size++] = text[i];
+            w->line[w->line_size++] = text[i] == '\0' ? SUBSTITUTE : text[i];
         }
         if (text[i] == '\n' || w->line_size == FOREIGN_LINE_MAX) {
             end_line();
@@ -77,7 +78,7 @@ size_t fwrite(const void *restrict bytes, size_t size, size_t count, FILE *restr
 {
     (void)stream;
     print(bytes, size * count);
-    return count;
+    return size > 0 ? count : 0;
 }
 
 int fputs(const char *restrict text, FILE *restrict stream)
@@ -99,7 +100,7 @@ int fputc(int character, FILE *stream)
     char text = (char)character;
     (void)stream;
     print(&text, 1);
-    return character;
+    return (unsigned char)character;
 }
 
 int putc(int character, FILE *stream)

@@ -12,7 +12,6 @@
 #include "foreign/heap.h"
 #include "foreign/window.h"
 
-#include <inttypes.h>
 #include <stdatomic.h>
 #include <stdio.h>
 
@@ -76,8 +75,8 @@ static void report(world *w, const head *h, const unsigned char *at)
     char text[sizeof w->g.failure.text];
     if (h->mark == USED) {
         snprintf(text, sizeof text,
-                 "it wrote after the end of %" PRIu64 " bytes that it had allocated, to byte %td",
-                 h->size, at - (const unsigned char *)(h + 1));
+                 "it wrote after the end of %zu bytes that it had allocated, to byte %td",
+                 block_requested(h), at - block_memory(h));
     } else {
         snprintf(text, sizeof text, "it wrote %s",
                  h->mark == FREE ? "to memory after free()"

@@ -15,8 +15,8 @@ static const char allowed[] =
     " strcasecmp strncasecmp strchr strrchr strchrnul strstr strcasestr strspn strcspn strpbrk"
     " strsep strtok_r __strtok_r strcoll strerror __xpg_basename"
     /* text and numbers */
-    " snprintf vsnprintf sprintf vsprintf sscanf vsscanf __isoc99_sscanf __isoc99_vsscanf"
-    " __isoc23_sscanf atoi atol atoll atof strtol strtoll strtoul strtoull strtod strtof strtoimax"
+    " snprintf vsnprintf sprintf vsprintf __vsscanf"
+    " atoi atol atoll atof strtol strtoll strtoul strtoull strtod strtof strtoimax"
     " strtoumax __isoc23_strtol __isoc23_strtoll __isoc23_strtoul __isoc23_strtoull"
     " toupper tolower isalpha isdigit isalnum isspace isupper islower isxdigit isprint ispunct"
     " __ctype_b_loc __ctype_tolower_loc __ctype_toupper_loc"

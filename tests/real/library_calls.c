@@ -5,6 +5,7 @@
 #include <assert.h>
 #include <dasim.h>
 #include <errno.h>
+#include <limits.h>
 #include <locale.h>
 #include <math.h>
 #include <pthread.h>
@@ -15,6 +16,7 @@
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static char *second_word;
+static int64_t first_date, first_uptime;
 
 static void check_random_numbers(void)
 {
@@ -54,6 +56,25 @@ static void check_texts(void)
     assert(inet_pton(AF_INET, "10.0.0.7", &address) == 1);
     assert(strcmp(inet_ntop(AF_INET, &address, text, sizeof text), "10.0.0.7") == 0);
     assert(strcmp(localeconv()->decimal_point, ".") == 0);
+    assert(*localeconv()->currency_symbol == '\0' && localeconv()->frac_digits == CHAR_MAX);
+    assert(sscanf("5%ms", "%1s%%ms", text) == 1 && strcmp(text, "5") == 0);
+    printf("before%cafter\n", 0);
+}
+
+static void check_mathematics(void)
+{
+    volatile double zero = 0;
+    errno = 0;
+    assert(log(zero + 1) == 0 && pow(zero, 2) == 0 && errno == 0);
+    assert(isnan(log(zero - 1)) && errno == EDOM);
+    assert(isinf(expf((float)zero + 100)) && errno == ERANGE);
+}
+
+static int64_t milliseconds(clockid_t clock)
+{
+    struct timespec now;
+    assert(clock_gettime(clock, &now) == 0);
+    return now.tv_sec * 1000 + now.tv_nsec / 1000000;
 }
 
 static void check_memory(void)
@@ -91,6 +112,7 @@ static void on_boot(dasim_node *self, bool recovering)
     check_random_numbers();
     check_dates();
     check_texts();
+    check_mathematics();
     check_memory();
     check_locks();
     assert(strcmp(strtok(words, ","), "one") == 0);
@@ -99,8 +121,19 @@ static void on_boot(dasim_node *self, bool recovering)
     dasim_note(self, "a record, which dasim can write to a file");
     assert(errno == ERANGE);
     errno = (int)self->id + 1;
+    first_date = milliseconds(CLOCK_REALTIME);
+    first_uptime = milliseconds(CLOCK_MONOTONIC);
+    dasim_send(self, (self->id + 1) % self->nodes, 0, NULL, 0);
     dasim_arm(self, 0, DASIM_MS);
     printf("without a newline");
+}
+
+static void on_message(dasim_node *self, const dasim_envelope *message)
+{
+    (void)self, (void)message;
+    assert(milliseconds(CLOCK_REALTIME) < first_date); /* the scenario has set the clock back */
+    assert(milliseconds(CLOCK_MONOTONIC) >= first_uptime);
+    printf("the monotonic clock has not gone back\n");
 }
 
 static void on_timer(dasim_node *self, uint32_t timer)
@@ -115,4 +148,5 @@ static void on_timer(dasim_node *self, uint32_t timer)
 
 DASIM_ALGORITHM(.name = "library_calls", .title = "calls of a library",
                 .provides = DASIM_APPLICATION, .timers = (const char *const[]){"later", NULL},
-                .on_boot = on_boot, .on_timer = on_timer, .foreign = true);
+                .messages = (const dasim_message[]){{"LOOK", 0}, {0}}, .on_boot = on_boot,
+                .on_message = on_message, .on_timer = on_timer, .foreign = true);
