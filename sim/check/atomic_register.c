@@ -374,7 +374,8 @@ static void make_room(one_register *self)
         const completion *c = &g_array_index(self->completions, completion, i);
         uint32_t node = self->pending[c->operation].node;
         if (self->early_at != c->at) {
-            g_hash_table_remove_all(self->assumed);
+            g_hash_table_destroy(self->assumed);
+            self->assumed = states_new();
         }
         bool is_alone = self->early_at != c->at || self->early_node == node;
         self->early_node = is_alone ? node : DASIM_NO_NODE;
@@ -403,10 +404,16 @@ static void assume_lost_orders(one_register *self)
     self->has_lost_orders = false;
 }
 
-static gboolean is_known(void *state, void *same, void *unused)
+static bool has_known_state(const one_register *self)
 {
-    (void)same, (void)unused;
-    return !((const register_state *)state)->is_assumed;
+    GHashTableIter each;
+    void *state;
+    bool has = false;
+    g_hash_table_iter_init(&each, self->states);
+    while (!has && g_hash_table_iter_next(&each, &state, NULL)) {
+        has = !((const register_state *)state)->is_assumed;
+    }
+    return has;
 }
 
 /* ------------------------------------------------------------------------------------- records */
@@ -602,7 +609,7 @@ static void judge(void *state, const world *w, run_end run, finding *result)
     for (guint i = 0; i < self->all->len; i++) {
         one_register *each = self->all->pdata[i];
         advance(each, INT64_MAX);
-        is_too_large |= each->is_too_large || !g_hash_table_find(each->states, is_known, NULL);
+        is_too_large |= each->is_too_large || !has_known_state(each);
         if (each->wrong.record > 0 &&
             (result->record == 0 || each->wrong.record < result->record)) {
             *result = each->wrong;

@@ -3,6 +3,7 @@
 #include "base/plural.h"
 #include "base/duration.h"
 #include "explore/border.h"
+#include "text/escape.h"
 #include "explore/clients.h"
 #include "explore/confirm.h"
 
@@ -68,6 +69,10 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
                            plural_s(x->result.states));
     if (x->options.times.tick > 0) {
         g_string_append_printf(text, ", ticks of %s", duration_format(x->times.tick).text);
+    }
+    const char *reason = x->doubt[0] ? x->doubt : explore_limit(x);
+    if (verdict_of(x) == BORDER_UNKNOWN && reason) {
+        g_string_append_printf(text, "\n      %s", reason);
     }
     g_string_append_c(text, '\n');
     print(r, text->str);
@@ -181,6 +186,45 @@ static int64_t round_step(int64_t value)
     return step;
 }
 
+static void append_option(GString *text, const char *name, const char *value)
+{
+    g_string_append_printf(text, " --%s%s", name, *value ? " " : "");
+    if (*value) {
+        append_shell_word(text, value);
+    }
+}
+
+static void append_setting(GString *text, const char *name, const char *value)
+{
+    char *both = g_strconcat(name, "=", value, NULL);
+    append_option(text, "set", both);
+    g_free(both);
+}
+
+/* The same command for one value. */
+static void append_command(const border_run *r, const char *value, GString *text)
+{
+    const arguments *a = r->arguments;
+    g_string_append(text, "dasim explore ");
+    append_shell_file(text, a->words->pdata[0]);
+    for (guint i = 0; i < a->path->len; i++) {
+        append_option(text, "plugin-path", a->path->pdata[i]);
+    }
+    for (guint i = 0; i < a->names->len; i++) {
+        if (!g_str_equal(a->names->pdata[i], "for")) {
+            append_option(text, a->names->pdata[i], a->values->pdata[i]);
+        }
+    }
+    for (guint i = 0; i < a->settings->len; i++) {
+        const scenario_setting *s = &g_array_index(a->settings, scenario_setting, i);
+        if (!g_str_equal(s->name, r->name)) {
+            append_setting(text, s->name, s->value);
+        }
+    }
+    append_setting(text, r->name, value);
+    g_string_append_c(text, '\n');
+}
+
 static void print_border(border_run *r, const border *found, bool is_found, border_verdict first)
 {
     char safe[32], violated[32];
@@ -191,10 +235,10 @@ static void print_border(border_run *r, const border *found, bool is_found, bord
         g_string_append_printf(text,
                                "%s: %s is violated, %s is safe%s.\n"
                                "This assumes that the verdict changes only once.\n"
-                               "To see what goes wrong: dasim explore %s --set %s=%s\n",
+                               "To see what goes wrong: ",
                                r->name, violated, safe,
-                               found->is_done ? "" : "; between them, a search was inconclusive",
-                               (const char *)r->arguments->words->pdata[0], r->name, violated);
+                               found->is_done ? "" : "; between them, a search was inconclusive");
+        append_command(r, violated, text);
     } else if (r->searches > 1 && !r->has_other_size && !r->has_unknown) {
         g_string_append_printf(text,
                                "%s: no border was found. All searches had the same number of "
@@ -220,6 +264,10 @@ int explore_border(const exploration *options, const arguments *a, catalogue *mo
                     .modules = modules,
                     .name = arguments_value(a, "for"),
                     .is_written = true};
+    if (arguments_value(a, "out")) {
+        complain("--for writes no scenario; omit --out, and use it with the value that fails");
+        return EXIT_USAGE;
+    }
     scenario *s = cli_load(a->words->pdata[0], a, modules, 1, &status);
     int64_t start = s ? start_of(&r, s) : 0;
     if (start > 0 && is_overridden(&r, s, start)) {

@@ -18,6 +18,10 @@ static void append_failure(const exploration *x, GString *text)
                            x->config.stack[f->component].algorithm->name,
                            module_error_words(f->error), module_function_name(f->function), f->node,
                            f->text);
+    if (x->options.is_anonymous) {
+        g_string_append(
+            text, "  With --anonymous, no message has a sender. Does the algorithm need it?\n");
+    }
 }
 
 /* The error with which a process fails. */

@@ -31,6 +31,19 @@ static int print_counts(const char *name, const merge_counts *c)
     return status;
 }
 
+/* `failed`: the index of the file that has the error. */
+static void say_what_is_added(const arguments *a, guint failed, GError *error)
+{
+    if (a->words->len > 2) {
+        char *text = g_strconcat(error->message,
+                                 failed == 1 ? "; no file was added"
+                                             : "; only the files before it were added",
+                                 NULL);
+        g_free(error->message);
+        error->message = text;
+    }
+}
+
 static int merge(const arguments *a)
 {
     GError *error = NULL;
@@ -58,6 +71,7 @@ static int merge(const arguments *a)
         const merge_counts before = counts;
         if (!store_merge(into, a->words->pdata[i], &counts, &error)) {
             counts = before; /* nothing of this file was added */
+            say_what_is_added(a, i, error);
         }
     }
     if (error) {

@@ -66,6 +66,10 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
         g_string_append(text, "  the runs are too short, or the times never become stable\n");
         return;
     }
+    if (r->grows) {
+        g_string_append(text, "  the times grow until the end of the runs, so no warm-up helps\n");
+        return;
+    }
     append_mean(text, "of all requests", r->all);
     if (r->cut == 0) {
         g_string_append(text, "  no warm-up is needed (MSER-5)\n");
@@ -115,9 +119,9 @@ static int find_warm_up(const arguments *a, const grid *g)
         GString *text = g_string_new(NULL);
         warm_up_find(w, &r);
         append_result(a->words->pdata[0], g, &r, text);
-        status = !cli_print(text)      ? EXIT_FILE
-                 : r.cut == r.requests ? EXIT_INCONCLUSIVE
-                                       : EXIT_AS_EXPECTED;
+        status = !cli_print(text)                 ? EXIT_FILE
+                 : r.cut == r.requests || r.grows ? EXIT_INCONCLUSIVE
+                                                  : EXIT_AS_EXPECTED;
         g_string_free(text, TRUE);
     }
     warm_up_free(w);
@@ -160,6 +164,6 @@ const command command_warmup = {
         "MSER-5 (White 1997) finds the end of the warm-up. Write the result into the scenario as\n"
         "`warm_up`.\n"
         "\n"
-        "Exit status: 0 found; 3 the runs are too short.",
+        "Exit status: 0 found; 3 the runs are too short, or the times do not become stable.",
     .run = run,
 };

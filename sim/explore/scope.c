@@ -70,8 +70,8 @@ static bool take_fault(exploration *x, const char *text)
     for (size_t i = 0; words[0] && words[1] && i < G_N_ELEMENTS(kinds); i++) {
         if (g_str_equal(words[0], kinds[i].name) &&
             g_ascii_string_to_unsigned(words[1], 10, 1, FAULTS_MAX, &count, NULL)) {
+            found = *count_of(x, i) == 0 && take_rest(x, words);
             *count_of(x, i) = (uint32_t)count;
-            found = take_rest(x, words);
         }
     }
     g_strfreev(words);
@@ -92,7 +92,8 @@ bool explore_faults(exploration *x, const char *text, GError **error)
         g_set_error(
             error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
             "'%s' is no list of faults such as \"loss 2, duplicate 1, crash 1, pause 1\" or "
-            "\"crash 1 of 1 2\", in which only nodes 1 and 2 can crash, or \"restart 1\"",
+            "\"crash 1 of 1 2\", in which only nodes 1 and 2 can crash, or \"restart 1\"; name "
+            "each kind once",
             text);
     }
     return fine;

@@ -124,5 +124,9 @@ void analysis_find_differences(analysis *a)
     for (guint i = 0; i < a->cells->len; i++) {
         analysis_cell *c = a->cells->pdata[i];
         c->label = analysis_label(a, c, NULL);
+        if (*c->label == '\0' && a->cells->len > 1) { /* it would be called "all runs" */
+            g_free(c->label);
+            c->label = g_strdup("defaults");
+        }
     }
 }

@@ -16,7 +16,7 @@
 static double relative_width(estimate e)
 {
     double half = estimate_half_width(e), size = fabs(e.value);
-    return half == 0 ? 0 : half < size ? half / (size - half) : INFINITY;
+    return half < size ? half / (size - half) : INFINITY;
 }
 
 /* --seeds can end before --precision is reached. Names the widest interval. */

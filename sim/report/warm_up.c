@@ -166,6 +166,28 @@ static int64_t *average(const warm_up *w, size_t count)
     return means;
 }
 
+/* The mean time of the requests of each run from index `first` up to before `end`. */
+static estimate mean_between(const warm_up *w, size_t first, size_t end)
+{
+    moments m = {0};
+    for (guint i = 0; i < w->runs->len; i++) {
+        observation run = {0, (int64_t)(end - first)};
+        for (size_t k = first; k < end; k++) {
+            run.numerator += g_array_index((const GArray *)w->runs->pdata[i], request, k).took;
+        }
+        moments_add(&m, run);
+    }
+    return moments_estimate(&m);
+}
+
+/* Do the later of the remaining requests take at least half as long again as the earlier ones? */
+static bool still_grows(const warm_up *w, size_t cut, size_t count)
+{
+    estimate early = mean_between(w, cut, (cut + count) / 2);
+    estimate late = mean_between(w, (cut + count) / 2, count);
+    return late.value > 1.5 * early.value && (w->runs->len == 1 || late.low > early.high);
+}
+
 void warm_up_find(const warm_up *w, warm_up_result *result)
 {
     *result = (warm_up_result){.runs = w->runs->len};
@@ -183,6 +205,7 @@ void warm_up_find(const warm_up *w, warm_up_result *result)
         const GArray *requests = w->runs->pdata[i];
         result->until = MAX(result->until, g_array_index(requests, request, result->cut).at);
     }
+    result->grows = result->cut < result->requests && still_grows(w, result->cut, result->requests);
     result->until = rounded_up(result->until);
     result->all = mean_from(w, INT64_MIN);
     result->rest = mean_from(w, result->until);

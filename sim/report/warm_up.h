@@ -30,6 +30,7 @@ typedef struct warm_up_result {
     size_t cut;      /* number of requests to exclude; == requests: the runs are too short */
     int64_t until;   /* ns: every run has made these requests by then; rounded up to two digits */
     estimate all, rest; /* mean times, ns: of all requests, and of those from `until` on */
+    bool grows;         /* the times still grow after `cut`, which MSER-5 does not notice */
 } warm_up_result;
 
 void warm_up_find(const warm_up *w, warm_up_result *result);

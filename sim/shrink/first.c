@@ -183,12 +183,25 @@ static bool fails_with_plan(const first_run *run, bool with_messages, trial *t, 
 
 /* ------------------------------------------------------------------------------------- settings */
 
+/* --set preempt needs no param(). The scenario has accepted the value, so it is a plain word. */
+static char *with_preempt(const char *text, const char *value)
+{
+    bool is_switch = g_str_equal(value, "true") || g_str_equal(value, "false");
+    char *written = g_strdup_printf(is_switch ? "%s" : "\"%s\"", value);
+    char *changed = draft_set(text, "preempt", written);
+    g_free(written);
+    return changed;
+}
+
 /* The file with the values of --set as defaults. */
 static char *text_with_settings(const shrink_options *o, GError **error)
 {
     char *text = g_strdup(o->text);
     for (size_t i = 0; text && i < o->setting_count; i++) {
         char *changed = draft_set_param(text, o->settings[i].name, o->settings[i].value);
+        if (changed == NULL && g_str_equal(o->settings[i].name, "preempt")) {
+            changed = with_preempt(text, o->settings[i].value);
+        }
         g_free(text);
         text = changed;
         if (text == NULL) {

@@ -137,7 +137,9 @@ size_t precision_runs(const observation *all, size_t count, uint32_t relative_pp
         if (i + 1 == look) {
             estimate e = moments_estimate(&m);
             double size = e.value < 0 ? -e.value : e.value;
-            if (e.runs >= PRECISION_RUNS_MIN && estimate_half_width(e) <= share * size) {
+            /* A mean of 0 has no relative precision: a rare event may not have happened yet. */
+            if (e.runs >= PRECISION_RUNS_MIN && size > 0 &&
+                estimate_half_width(e) <= share * size) {
                 return look;
             }
             look = precision_next(look);
