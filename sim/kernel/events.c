@@ -2,10 +2,14 @@
 #include "kernel/events.h"
 
 /* The tie draw of an event depends only on its own source and on `n`, so no other part of the run
- * can change the order. Events with equal draws keep the order in which they were scheduled. */
-static uint32_t tie_of(world *w, const event *head, uint64_t n)
+ * can change the order. Events with equal draws keep the order in which they were scheduled. The
+ * messages that a node sends to itself at one time have equal draws, so none overtakes another. */
+static uint32_t tie_of(world *w, const event *head, int64_t at, uint64_t n)
 {
     uint32_t source = head->peer;
+    if (source == head->node) {
+        n = (uint64_t)at;
+    }
     if (source == NOBODY) { /* it is no message */
         source = UINT32_C(1) << 31 | (uint32_t)head->kind << 24 | (uint32_t)head->component << 16 |
                  head->type;
@@ -26,7 +30,8 @@ void event_complete(world *w, uint32_t slot, int64_t at, const void *body, uint6
     if (w->events.live > w->events_max || w->long_bodies.live > w->long_bodies_max) {
         events_overflow(w);
     }
-    queue_push(w->pending, (queue_entry){at, w->config.shuffle_ties ? tie_of(w, e, n) : 0, slot});
+    uint32_t tie = w->config.shuffle_ties ? tie_of(w, e, at, n) : 0;
+    queue_push(w->pending, (queue_entry){at, tie, slot});
 }
 
 void event_drop(world *w, uint32_t slot)
