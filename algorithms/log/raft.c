@@ -59,13 +59,20 @@ static void submit_all(dasim_node *self)
     }
 }
 
+/* The log is never shortened. */
+static void need_room(dasim_node *self, uint32_t entries)
+{
+    if (entries > self->params[CAPACITY]) {
+        dasim_leave(self, "its log is full; increase the parameter `capacity`");
+    }
+}
+
 static void accept(dasim_node *self, bool is_read, const client_command *c)
 {
     state *my = self->state;
     stable *kept = self->stable;
-    DASIM_CHECK(self, my->requests < self->params[WAITING]); /* otherwise increase `waiting` */
     if (my->requests == self->params[WAITING]) {
-        return;
+        dasim_leave(self, "too many requests wait; increase the parameter `waiting`");
     }
     request *r = &requests_of(self)[my->requests++];
     *r = (request){.command = *c, .serial = ++kept->serial, .index = UNKNOWN, .is_read = is_read};
@@ -230,8 +237,8 @@ static void become_leader(dasim_node *self)
         dasim_arm(self, HEARTBEAT, self->params[HEARTBEAT_EVERY]);
     }
     name_leader(self, self->id);
-    DASIM_CHECK(self, kept->length < self->params[CAPACITY]); /* otherwise increase `capacity` */
-    if (self->params[BLANK] && kept->length < self->params[CAPACITY]) {
+    if (self->params[BLANK]) {
+        need_room(self, kept->length + 1);
         kept->log[kept->length++] = (entry){.term = kept->term, .origin = DASIM_NO_NODE};
     }
     send_append_to_all(self);
@@ -355,7 +362,7 @@ static void on_append(dasim_node *self, uint32_t from, const append *m)
     }
     if (answer.stored) {
         answer.index += m->count;
-        DASIM_CHECK(self, answer.index <= self->params[CAPACITY]);
+        need_room(self, answer.index);
         for (uint32_t i = 0; i < m->count; i++) {
             store(kept, m->previous + 1 + i, &m->entries[i]);
         }
@@ -436,12 +443,10 @@ static void on_command(dasim_node *self, uint32_t from, const command *m)
     if (my->role != LEADER || contains(kept, from, m->serial)) {
         return;
     }
-    DASIM_CHECK(self, kept->length < self->params[CAPACITY]); /* otherwise increase `capacity` */
-    if (kept->length < self->params[CAPACITY]) {
-        kept->log[kept->length++] = (entry){m->value, m->object, kept->term, from, m->serial};
-        send_append_to_all(self);
-        advance_committed(self);
-    }
+    need_room(self, kept->length + 1);
+    kept->log[kept->length++] = (entry){m->value, m->object, kept->term, from, m->serial};
+    send_append_to_all(self);
+    advance_committed(self);
 }
 
 /* A new leader does not know yet which entries of earlier terms are committed, so a read waits for
@@ -508,10 +513,14 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
 
 static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t size)
 {
+    const state *my = self->state;
     (void)size;
+    /* A candidate tries again after a random time. If it did so for each ELECT, clients with equal
+     * timeouts could split the votes for ever. */
+    bool tries_again = my->role == CANDIDATE && self->params[TIMEOUT] > 0;
     if (op == REQUEST_APPEND || op == REQUEST_CONFIRM) {
         accept(self, op == REQUEST_CONFIRM, arg);
-    } else { /* CAMPAIGN, and ELECT of the service election */
+    } else if (op == REQUEST_CAMPAIGN || (op == DASIM_ELECT && !tries_again)) {
         campaign(self);
     }
 }
@@ -553,7 +562,9 @@ DASIM_ALGORITHM(
             "A majority elects a leader for each term. Only it appends commands to the log, and "
             "an\n"
             "entry is committed when a majority has stored it. Clients can use any node; CONFIRM\n"
-            "makes a read of the local state linearizable.",
+            "makes a read of the local state linearizable.\n"
+            "Requests complete only if a majority is up. After faults, they also need `blank`,\n"
+            "and `timeout`, `spread` and `repeat_every` above 0.",
         .provides = "log", .also_provides = (const char *const[]){DASIM_ELECTION, NULL},
         .assumes = DASIM_EVENTUALLY_TIMELY,
         .promises = (const char *const[]){"one_leader_per_term", "uniform_agreement", "validity",
