@@ -35,7 +35,7 @@ static const dasim_param params[] = {
     [INTERVAL] = {"interval", DASIM_DURATION, 50 * DASIM_MS, 1000, HOUR,
                   "time between two heartbeats"},
     [TIMEOUT] = {"timeout", DASIM_DURATION, 200 * DASIM_MS, 1, HOUR,
-                 "a node is suspected if no heartbeat arrives for this time"},
+                 "a node is suspected if no heartbeat arrives for this time", .timely = true},
     [GROW] = {"grow", DASIM_DURATION, 0, 0, HOUR,
               "each wrong suspicion makes the timeout for that node longer by this time"},
     {0},

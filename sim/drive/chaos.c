@@ -66,6 +66,13 @@ static bool needs_links(const component_config *c)
     return (c->algorithm->assumes & DASIM_RELIABLE) && (component_assumes(c) & DASIM_TIMELY);
 }
 
+/* A failure detector with a timeout suspects a live node if some of its messages are lost. */
+static bool needs_messages(const component_config *c)
+{
+    return g_strcmp0(c->algorithm->provides, DASIM_DETECTOR) == 0 &&
+           (component_assumes(c) & DASIM_TIMELY);
+}
+
 uint32_t chaos_allowed(const world_config *config)
 {
     uint32_t assumes = 0, allowed = CHAOS_ALL;
@@ -73,6 +80,9 @@ uint32_t chaos_allowed(const world_config *config)
         assumes |= component_assumes(&config->stack[i]);
         allowed &=
             needs_links(&config->stack[i]) ? ~(1u << CHAOS_CUT | 1u << CHAOS_PARTITION) : CHAOS_ALL;
+        if (needs_messages(&config->stack[i])) {
+            allowed &= ~(1u << CHAOS_CUT | 1u << CHAOS_PARTITION | 1u << CHAOS_LOSS);
+        }
     }
     /* A number of losses or crashes excludes them, too: these faults repeat. */
     if (assumes & DASIM_RELIABLE) { /* messages to a crashed node are lost, too */
@@ -243,7 +253,7 @@ static void append_kind(GString *text, uint32_t kind, drawn d)
         g_string_append_printf(text, " %" PRId64 ".%" PRId64 " %%", d.ratio / PERCENT,
                                d.ratio * 10 / PERCENT % 10);
     } else if (kind == CHAOS_DELAY) {
-        g_string_append_printf(text, " %s", duration_format(d.amount / 10).text);
+        g_string_append_printf(text, " %s for ever", duration_format(d.amount / 10).text);
     }
 }
 

@@ -5,7 +5,7 @@
  * user has named.
  *
  * The result is a list of faults as in a scenario (drive/fault.h). They happen from time 0 until a
- * random end; then all faults end.
+ * random end; then all faults end. Only the delays of links and the drifts of clocks stay.
  */
 #ifndef DASIM_DRIVE_CHAOS_H
 #define DASIM_DRIVE_CHAOS_H

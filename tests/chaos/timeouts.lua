@@ -7,6 +7,9 @@ local locks = {
   },
   coordinator = mutex.coordinator { request_timeout = "20ms" },
   coordinator_epochs = mutex.coordinator { request_timeout = "20ms", epochs = true },
+  detector = mutex.ricart_agrawala {
+    request_timeout = "20ms", failure_detector = failure_detector.heartbeat {},
+  },
 }
 local memories = {
   write_invalidate = memory.write_invalidate {
