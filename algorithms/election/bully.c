@@ -333,7 +333,9 @@ DASIM_ALGORITHM(
             "answers with OK and starts its own election. A node that receives no OK in time is\n"
             "the highest live node: it sends COORDINATOR to all lower nodes. A node that recovers\n"
             "also starts an election. Without a failure detector, no node notices that the leader\n"
-            "has crashed: a client must call the election.",
+            "has crashed: a client must call the election.\n"
+            "The promise needs more than the list below. Without `patience`, no node may crash\n"
+            "during an election.",
         .provides = DASIM_ELECTION,
         .uses = (const dasim_use[]){[DETECTOR] = {DASIM_DETECTOR, .optional = true}, {0}},
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES,

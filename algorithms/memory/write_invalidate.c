@@ -612,7 +612,9 @@ DASIM_ALGORITHM(
             "A page has one owner and any number of read-only copies; a central manager knows\n"
             "them all. For a read fault, the owner sends a copy. For a write fault, the manager\n"
             "invalidates all copies, and then the owner transfers the page. The requester\n"
-            "confirms before the manager serves the next fault of this page.",
+            "confirms before the manager serves the next fault of this page.\n"
+            "With `durable`, a crashed node must recover. `give_up_after` is wrong if so many\n"
+            "repetitions to a live node are lost.",
         .provides = DASIM_MEMORY, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
         .promises = (const char *const[]){"coherent", "every_access_completed", "linearizable",
                                           "sequentially_consistent", "single_writer_or_readers",

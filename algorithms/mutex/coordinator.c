@@ -607,7 +607,11 @@ DASIM_ALGORITHM(
             "asks for the resource, GRANT grants it, RELEASE returns it; requests are granted in\n"
             "the order in which they arrive. With request_timeout and other parameters, a waiting\n"
             "client repeats its REQUEST; the coordinator answers with WAIT and queries the\n"
-            "holder. A new coordinator queries all nodes, in a new epoch.",
+            "holder. A new coordinator queries all nodes, in a new epoch.\n"
+            "The promises need more than the list below. A crashed node must recover, unless an\n"
+            "election replaces it as coordinator and a timeout or lease ends its request. A new\n"
+            "coordinator needs `epochs`. A lease needs clocks that drift by at most `drift`.\n"
+            "`alive_timeout` is wrong if all messages of a live holder are lost for this time.",
         .provides = DASIM_MUTEX,
         .uses = (const dasim_use[]){[ELECTION] = {DASIM_ELECTION, .optional = true}, {0}},
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,

@@ -394,7 +394,9 @@ DASIM_ALGORITHM(
             "A node enters when it has the votes of its quorum: the row and the column of the\n"
             "node in a grid, or a line of a projective plane. Any two quorums have a node in\n"
             "common, and each node has one vote. An earlier request can take a vote back\n"
-            "(INQUIRE, YIELD) from a node that cannot enter now (FAILED).",
+            "(INQUIRE, YIELD) from a node that cannot enter now (FAILED).\n"
+            "`vote_timeout` must be longer than any waiting time plus the critical section:\n"
+            "otherwise there are two holders.",
         .provides = DASIM_MUTEX,
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_FIFO | DASIM_NO_CRASH,
         .promises = (const char *const[]){"every_request_granted", "mutual_exclusion", NULL},

@@ -182,7 +182,9 @@ static void on_boot(dasim_node *self, bool recovering)
         resource_state *s = state_of(self, r);
         s->token = self->id == first;
         s->toward = next_toward(self, first);
-        DASIM_CHECK(self, s->toward != DASIM_NO_NODE); /* the topology is connected */
+        if (s->toward == DASIM_NO_NODE) {
+            dasim_leave(self, "the topology has no path to the node `first`; connect all nodes");
+        }
     }
 }
 

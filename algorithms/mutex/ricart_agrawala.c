@@ -470,7 +470,9 @@ DASIM_ALGORITHM(
         .description =
             "A REQUEST with a logical timestamp is sent to all other nodes; a node enters when\n"
             "all of them have sent a REPLY. A node defers its REPLY while it is in the critical\n"
-            "section, or while it waits itself with a request that is earlier by (timestamp, id).",
+            "section, or while it waits itself with a request that is earlier by (timestamp, id).\n"
+            "With `stable_clock`, a crashed node must recover, unless there is a failure\n"
+            "detector. The detector must never suspect a live node.",
         .provides = DASIM_MUTEX,
         .uses = (const dasim_use[]){[DETECTOR] = {DASIM_DETECTOR, .optional = true}, {0}},
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,

@@ -269,7 +269,9 @@ DASIM_ALGORITHM(
             "A node that needs the token broadcasts a numbered REQUEST. The token carries a\n"
             "queue, and the number of the latest request of each node that was served. When a\n"
             "node leaves the critical section, it adds all new requesters to the queue and sends\n"
-            "the token to the first. A node that has the token enters without a message.",
+            "the token to the first. A node that has the token enters without a message.\n"
+            "`regenerate` must be longer than any waiting time, with the critical sections of\n"
+            "all other clients: otherwise there are two tokens.",
         .provides = DASIM_MUTEX, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
         .nodes_max = NODES_MAX,
         .promises = (const char *const[]){"every_request_granted", "mutual_exclusion",

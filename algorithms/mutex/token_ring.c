@@ -86,7 +86,8 @@ static const dasim_param params[] = {
     [RETRIES] = {"retries", DASIM_COUNT, 8, 1, 1000000,
                  "number of messages without an answer after which a node is suspected"},
     [SILENCE] = {"silence", DASIM_DURATION, 0, 0, HOUR,
-                 "a node that has received no token for this time sends ALIVE; 0: never"},
+                 "a node that has received no token for this time sends ALIVE; 0: never",
+                 .needs = "acknowledge"},
     [REGENERATE] = {"regenerate", DASIM_DURATION, 0, 0, HOUR,
                     "create a new token if none has arrived for this time; 0: never",
                     .timely = true, .tolerates = DASIM_NO_CRASH},
@@ -580,7 +581,11 @@ DASIM_ALGORITHM(
             "A token for each resource moves around the ring 0, 1, ..., n-1 forever, and gives\n"
             "the right to enter. If it is lost, all nodes wait forever, unless the loss is\n"
             "detected: by timeouts and epochs (parameters acknowledge, regenerate, recall,\n"
-            "fencing), or by a second token (mutex.two_tokens).",
+            "fencing), or by a second token (mutex.two_tokens).\n"
+            "The promises need more than the list below. `regenerate` must be longer than two\n"
+            "rounds, with their critical sections. Without `recall`, nodes that restart can\n"
+            "create two tokens. If `retries` messages in a row are lost, a live node is left\n"
+            "out; only `silence` brings it back.",
         .provides = DASIM_MUTEX, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
         .promises = (const char *const[]){"every_request_granted", "mutual_exclusion", NULL},
         .costs = (const dasim_cost[]){{"messages per entry", "1", "saturated"},

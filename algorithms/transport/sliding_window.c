@@ -264,7 +264,8 @@ static void indicate_room(dasim_node *self, uint32_t node)
     peer *p = peer_of(self, node);
     state *my = self->state;
     uint64_t window = (uint64_t)self->params[WINDOW], waiting = p->end - p->oldest;
-    int64_t free = self->params[POOL] * 3 / 4 - my->to;
+    int64_t usable = self->params[POOL] > 1 ? self->params[POOL] * 3 / 4 : 1;
+    int64_t free = usable - my->to;
     int64_t room = waiting < 2 * window ? (int64_t)(2 * window - waiting) : 0;
     my->starved |= free < room;
     room = room < free ? room : free;
