@@ -88,6 +88,14 @@ int draft_line(const char *text, const char *path)
     return at.has_key ? source_line(&s, at.begin) : 0;
 }
 
+bool draft_has_several(const char *text)
+{
+    source s = source_of(text);
+    size_t first = source_table(&s, 1, "scenario");
+    return first != SOURCE_NOWHERE &&
+           source_table(&s, source_line(&s, first) + 1, "scenario") != SOURCE_NOWHERE;
+}
+
 bool draft_can_set(const char *text, const char *path)
 {
     source s = source_of(text);

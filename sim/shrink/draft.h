@@ -26,6 +26,9 @@ char *draft_set_number(const char *text, const char *path, guint64 value);
 /* The same for the default of param("name", default). `value`: as for --set. */
 char *draft_set_param(const char *text, const char *name, const char *value);
 
+/* Returns true if the text has several `scenario { ... }`; other functions see the first. */
+bool draft_has_several(const char *text);
+
 /* Returns true if the key can be changed, or added. */
 bool draft_can_set(const char *text, const char *path);
 

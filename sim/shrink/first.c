@@ -295,6 +295,12 @@ static bool make_entries(const shrink_options *o, first_run *run, GError **error
 
 static bool read_entries(const shrink_options *o, const char *text, first_run *run, GError **error)
 {
+    if (draft_has_several(text)) {
+        g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD,
+                    "%s: found several scenario { ... }, but dasim shrink needs a file with one",
+                    o->file);
+        return false;
+    }
     if (!draft_can_set(text, "faults")) {
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD,
                     "%s: dasim shrink can change the scenario only if its keys stand in "

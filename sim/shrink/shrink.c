@@ -332,10 +332,27 @@ static char *with_expectation(const trial *t, char *text)
     return changed ? changed : text;
 }
 
+/* The small scenario keeps only one violation, so it cannot expect others. Frees `text`. */
+static char *without_other_violations(const trial *t, char *text)
+{
+    for (const property *const *p = property_all(); *p; p++) {
+        char *path = g_strconcat("expect.", (*p)->name, NULL);
+        char *expected = draft_value(text, path);
+        if (expected && strstr(expected, "violated") && g_strcmp0((*p)->name, t->property) != 0) {
+            char *changed = draft_set(text, path, "\"any\"");
+            g_free(text);
+            text = changed;
+        }
+        g_free(expected);
+        g_free(path);
+    }
+    return text;
+}
+
 /* The complete file. The comment can move lines that the reason names, so the last run counts. */
 static char *finished_text(search *s)
 {
-    char *text = candidate_text(&s->best);
+    char *text = without_other_violations(&s->trial, candidate_text(&s->best));
     text = s->trial.is_any ? with_expectation(&s->trial, text) : text;
     char *all = comment_on(s->options, &s->trial, text);
     if (s->trial.is_long) {
