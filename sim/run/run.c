@@ -239,12 +239,13 @@ static bool has_events_left(execution *x, uint64_t done, uint64_t *left)
     uint64_t own = x->scenario->events, max = x->options->events;
     bool is_own = max == 0 || own <= max;
     *left = (is_own ? own : max) - done;
-    return *left > 0 ||
-           end_early(x, RUN_LIMIT,
-                     g_strdup_printf("stopped after %" PRIu64 " event%s%s", done, plural_s(done),
-                                     is_own ? ": set `duration`, or a higher limit `events`"
-                                            : ", the maximum of this run: set a shorter "
-                                              "`duration`"));
+    const char *advice = !is_own ? ", the maximum of this run: set a shorter `duration`"
+                         : x->scenario->duration < 0
+                             ? ": set `duration`, or a higher limit `events`"
+                             : ": set a higher limit `events`";
+    return *left > 0 || end_early(x, RUN_LIMIT,
+                                  g_strdup_printf("stopped after %" PRIu64 " event%s%s", done,
+                                                  plural_s(done), advice));
 }
 
 /* Runs until the simulated time `limit`. Returns false if the run must end now. */
