@@ -186,21 +186,6 @@ static int64_t round_step(int64_t value)
     return step;
 }
 
-static void append_option(GString *text, const char *name, const char *value)
-{
-    g_string_append_printf(text, " --%s%s", name, *value ? " " : "");
-    if (*value) {
-        append_shell_word(text, value);
-    }
-}
-
-static void append_setting(GString *text, const char *name, const char *value)
-{
-    char *both = g_strconcat(name, "=", value, NULL);
-    append_option(text, "set", both);
-    g_free(both);
-}
-
 /* The same command for one value. */
 static void append_command(const border_run *r, const char *value, GString *text)
 {
@@ -208,20 +193,21 @@ static void append_command(const border_run *r, const char *value, GString *text
     g_string_append(text, "dasim explore ");
     append_shell_file(text, a->words->pdata[0]);
     for (guint i = 0; i < a->path->len; i++) {
-        append_option(text, "plugin-path", a->path->pdata[i]);
+        append_shell_option(text, "plugin-path", a->path->pdata[i]);
     }
     for (guint i = 0; i < a->names->len; i++) {
         if (!g_str_equal(a->names->pdata[i], "for")) {
-            append_option(text, a->names->pdata[i], a->values->pdata[i]);
+            const char *given = a->values->pdata[i];
+            append_shell_option(text, a->names->pdata[i], *given ? given : NULL);
         }
     }
     for (guint i = 0; i < a->settings->len; i++) {
         const scenario_setting *s = &g_array_index(a->settings, scenario_setting, i);
         if (!g_str_equal(s->name, r->name)) {
-            append_setting(text, s->name, s->value);
+            append_shell_setting(text, s->name, s->value);
         }
     }
-    append_setting(text, r->name, value);
+    append_shell_setting(text, r->name, value);
     g_string_append_c(text, '\n');
 }
 

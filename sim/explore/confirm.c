@@ -6,6 +6,7 @@
 #include "run/run.h"
 #include "shrink/draft.h"
 #include "shrink/trial.h"
+#include "text/escape.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -125,7 +126,7 @@ static char *words_for(const exploration *x, uint64_t seed, const char *violated
     for (guint i = 0; i < s->params->len; i++) {
         const scenario_param *p = &g_array_index(s->params, scenario_param, i);
         if (p->is_set) {
-            g_string_append_printf(text, " --set %s=%s", p->name, p->value);
+            append_shell_setting(text, p->name, p->value);
         }
     }
     g_string_append_printf(text, "` violates %s", violated);

@@ -76,10 +76,7 @@ static void append_fixed(const analysis *a, GString *out)
     for (guint i = 0; i + 1 < first->parameters->len; i += 2) {
         const char *name = first->parameters->pdata[i], *value = first->parameters->pdata[i + 1];
         if (!g_ptr_array_find_with_equal_func(a->varied, name, g_str_equal, NULL)) {
-            char *pair = g_strconcat(name, "=", value, NULL);
-            g_string_append(out, " --set ");
-            append_shell_word(out, pair);
-            g_free(pair);
+            append_shell_setting(out, name, value);
         }
     }
     if (chaos) {

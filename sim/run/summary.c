@@ -250,10 +250,7 @@ static void append_command(const scenario *s, const run_result *r, GString *text
     for (guint i = 0; i < s->params->len; i++) {
         const scenario_param *param = &g_array_index(s->params, scenario_param, i);
         if (param->is_set) {
-            char *setting = g_strconcat(param->name, "=", param->value, NULL);
-            g_string_append(text, " --set ");
-            append_shell_word(text, setting);
-            g_free(setting);
+            append_shell_setting(text, param->name, param->value);
         }
     }
     bool is_first = true;

@@ -32,10 +32,7 @@ static char *origin_of(const shrink_options *o)
     char *file = g_path_get_basename(o->file);
     g_string_printf(words, "dasim shrink has made this of %s, --seed %" PRIu64, file, o->seed);
     for (size_t i = 0; i < o->setting_count; i++) {
-        char *pair = g_strconcat(o->settings[i].name, "=", o->settings[i].value, NULL);
-        g_string_append(words, " --set ");
-        append_shell_word(words, pair);
-        g_free(pair);
+        append_shell_setting(words, o->settings[i].name, o->settings[i].value);
     }
     g_string_append_printf(words, "%s%s.", o->chaos ? " --chaos " : "", o->chaos ? o->chaos : "");
     g_free(file);

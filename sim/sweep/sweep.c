@@ -107,31 +107,23 @@ static void on_cell(void *context, uint32_t cell, cell_facts *facts)
     g_array_append_val(((execution *)context)->facts, *facts);
 }
 
-static void append_option(GString *text, const char *option, const char *value)
-{
-    g_string_append_printf(text, " %s ", option);
-    append_shell_word(text, value);
-}
-
 /* " --set nodes=4 --set loss=1%": the options of `dasim run` for this cell, without the seed. Only
  * a sweep with --programs has a launcher. */
 static char *settings_text(const sweep_options *o, const cell_facts *facts)
 {
     GString *text = g_string_new(NULL);
     for (const char *const *folder = o->path; folder && *folder; folder++) {
-        append_option(text, "--plugin-path", *folder);
+        append_shell_option(text, "plugin-path", *folder);
     }
     g_string_append(text, external_launcher >= 0 ? " --programs" : "");
     for (guint i = 0; i < facts->parameters->len; i++) {
         const cell_parameter *p = &g_array_index(facts->parameters, cell_parameter, i);
-        char *pair = g_strdup_printf("%s=%s", p->name, p->value);
         if (p->is_set) {
-            append_option(text, "--set", pair);
+            append_shell_setting(text, p->name, p->value);
         }
-        g_free(pair);
     }
     if (o->grid->chaos) {
-        append_option(text, "--chaos", o->grid->chaos);
+        append_shell_option(text, "chaos", o->grid->chaos);
     }
     return g_string_free(text, FALSE);
 }

@@ -188,6 +188,21 @@ void append_shell_word(GString *out, const char *word)
     g_free(plain);
 }
 
+void append_shell_option(GString *out, const char *name, const char *value)
+{
+    g_string_append_printf(out, " --%s%s", name, value ? " " : "");
+    if (value) {
+        append_shell_word(out, value);
+    }
+}
+
+void append_shell_setting(GString *out, const char *name, const char *value)
+{
+    char *both = g_strconcat(name, "=", value, NULL);
+    append_shell_option(out, "set", both);
+    g_free(both);
+}
+
 void append_shell_file(GString *out, const char *file)
 {
     char *name = g_strconcat(*file == '-' ? "./" : "", file, NULL);

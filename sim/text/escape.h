@@ -36,6 +36,10 @@ void append_lua_string(GString *out, const char *text);
 void append_shell_word(GString *out, const char *word);
 /* The same for the name of a file, which a command must not take for an option. */
 void append_shell_file(GString *out, const char *file);
+/* " --name value"; `value` is NULL: " --name". */
+void append_shell_option(GString *out, const char *name, const char *value);
+/* " --set name=value" */
+void append_shell_setting(GString *out, const char *name, const char *value);
 /* Words that append_shell_word() wrote and that a file has kept since. If they were changed so that
  * a shell would do more than read words, the whole text becomes one word. */
 void append_shell_words(GString *out, const char *words);
