@@ -215,7 +215,7 @@ lint: ## check which folder includes which, layout and formatting
 format: ## apply .clang-format to every C file
 	$(Q)clang-format -i $(shell find sim algorithms include tests -name '*.[ch]')
 
-bench: all $(BENCH) $(BENCH_MODULES) ## measure the speed; PARTS="runs sweeps": only these
+bench: all $(BENCH) $(BENCH_MODULES) $(BUILD_DIR)/dasim-unguarded ## measure the speed; PARTS="runs sweeps": only these
 	$(Q)$(BENCH) $(BUILD_DIR) $(BUILD_DIR)/bench.json $(PARTS)
 
 mpi: all $(BUILD_DIR)/dasim-mpi ## build dasim-mpi: sweeps on many machines (needs Open MPI)
@@ -279,9 +279,11 @@ help: ## print this list
 # ------------------------------------------------------------------------------------- rules
 $(call object,$(MAIN)): $(BUILD_DIR)/commit.h
 
-$(BUILD_DIR)/dasim: $(call object,$(MAIN)) $(ARCHIVE) $(LUA)
+$(BUILD_DIR)/dasim-unguarded: $(patsubst sim/kernel/%.c,$(BUILD_DIR)/unguarded/%.o,\
+                                  $(filter sim/kernel/%,$(SOURCES)))
+$(BUILD_DIR)/dasim $(BUILD_DIR)/dasim-unguarded: $(call object,$(MAIN)) $(ARCHIVE) $(LUA)
 	$(call say,LINK,$@)
-	$(Q)$(CC) $(HOST_LDFLAGS) -o $@.linked $< $(ARCHIVE) $(PROGRAM_LIBS)
+	$(Q)$(CC) $(HOST_LDFLAGS) -o $@.linked $(filter %.o,$^) $(ARCHIVE) $(PROGRAM_LIBS)
 	$(Q)rm -f $@ && cp $@.linked $@ && rm $@.linked # a file in one piece starts a tenth faster
 
 $(BUILD_DIR)/dasim-mpi: $(MPI_MAIN) $(ARCHIVE) $(LUA) $(STAMP)
@@ -421,6 +423,11 @@ $(foreach folder,$(UNIT_FOLDERS),$(eval $(call unit_rule,$(folder))))
 $(BUILD_DIR)/bench: $(call object,$(BENCH_SOURCES)) $(ARCHIVE) $(LUA) $(BUILD_DIR)/sources
 	$(call say,LINK,$@)
 	$(Q)$(CC) $(HOST_LDFLAGS) -o $@ $(call object,$(BENCH_SOURCES)) $(ARCHIVE) $(HOST_LIBS)
+
+# dasim without the guards of its kernel, to measure what they cost.
+$(BUILD_DIR)/unguarded/%.o: sim/kernel/%.c $(BUILD_DIR)/obj/sim/kernel/%.o
+	@mkdir -p $(@D)
+	$(Q)$(CC) $(HOST_CFLAGS) -DDASIM_UNGUARDED -c -o $@ $<
 
 $(SOAK): $(call object,tests/soak/soak.c) $(ARCHIVE) $(LUA)
 	$(call say,LINK,$@)

@@ -103,14 +103,14 @@ static ALWAYS_INLINE bool has_stack_left(const world *w)
 /* True if enter() only has to count the call. */
 static ALWAYS_INLINE bool is_usual_call(const world *w, const dasim_node *self)
 {
-    return processor_flags() == 0 && self == &w->view->self && w->handler.calls_left != 1 &&
-           has_stack_left(w);
+    return (LIKELY(w->handler.checks == CHECKS_NONE) || processor_flags() == 0) &&
+           self == &w->view->self && w->handler.calls_left != 1 && has_stack_left(w);
 }
 
 COLD static void enter_with_checks(dasim_node *self)
 {
     if (processor_flags() != 0) {
-        module_restore_processor(running);
+        module_check_processor(running);
     }
     handler *h = handler_of(self);
     if (--h->calls_left == 0 || !has_stack_left(h->world)) {

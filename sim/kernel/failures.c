@@ -104,19 +104,25 @@ void module_fail(world *w, module_error error, const char *text, uint32_t line, 
     w->handler.in_module = in_module;
 }
 
-void module_restore_processor(world *w)
+void module_check_processor(world *w)
 {
     uint64_t flags = processor_flags();
+    if (flags == 0 && processor_rounding() == w->rounding) {
+        return;
+    }
     processor_restore(w->rounding);
-    module_fail(
-        w, MODULE_MISUSE,
-        flags & PROCESSOR_DIRECTION
-            ? "it set the direction flag of the processor and did not clear it"
-        : flags & PROCESSOR_ALIGNMENT
-            ? "it switched on the alignment check of the processor and did not switch it off"
-            : "it changed how the processor computes with floating-point numbers, and did "
-              "not restore it",
-        0, NOBODY);
+    char text[sizeof w->g.failure.text];
+    snprintf(text, sizeof text,
+             guard_has_checked_processor(w)
+                 ? "it %s"
+                 : "it or an earlier handler %s; `dasim verify` names the handler",
+             flags & PROCESSOR_DIRECTION
+                 ? "set the direction flag of the processor and did not clear it"
+             : flags & PROCESSOR_ALIGNMENT
+                 ? "switched on the alignment check of the processor and did not switch it off"
+                 : "changed how the processor computes with floating-point numbers, and did not "
+                   "restore it");
+    module_fail(w, MODULE_MISUSE, text, 0, NOBODY);
 }
 
 bool module_is_running(uint64_t *step)
@@ -253,6 +259,7 @@ __attribute__((noinline)) static void do_job(void *context, void *data)
     guard_set(end);
     w->stack_guard = end;
     j->work(w, j->context);
+    module_check_processor(w);
 }
 
 static void finish_calls(world *w, void *context)
@@ -269,6 +276,7 @@ bool modules_run(world *w, void (*work)(world *w, void *context), void *context)
     w->stack_top = &here;
     w->rounding = processor_rounding();
     w->handler.in_module = false;
+    w->handler.checks = usual_checks(w);
     running = w;
     if (UNLIKELY(w->has_foreign)) {
         foreign_take_place(w);

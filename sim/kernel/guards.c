@@ -10,6 +10,9 @@
  *   compares them afterwards. The first handlers of a run have it, then fewer and fewer, down to
  *   one of SKIPPED_MAX: a handler that makes a mistake often makes it soon. With
  *   world_check_all_writes(), all have it.
+ * - To read the flags of the processor (base/processor.h) costs 5 % of a short handler. So this is
+ *   a part of the full check. Only C libraries under test have it after each handler: they can call
+ *   fesetround(). A last check follows when the kernel returns to its caller.
  */
 #include "kernel/handler.h"
 
@@ -163,7 +166,7 @@ void guard_remember(world *w, const void *input, size_t size)
         remember_near(&w->guarded[GUARDED_BEFORE_STABLE], w->stable, stable_bytes(w), stable,
                       stable + l->stable_size + (l->stable_size > 0 ? GUARD_AFTER : 0));
     }
-    w->handler.is_fully_checked = true;
+    w->handler.checks = CHECKS_FULL;
 }
 
 /* The first byte that has changed, or NULL. */
@@ -180,15 +183,10 @@ static const unsigned char *changed_byte(const unsigned char *now, const unsigne
     return now + i;
 }
 
-bool guard_is_intact(const world *w)
+bool guard_has_checked_processor(const world *w)
 {
-    for (int i = 0; i < GUARDED; i++) {
-        const guarded_bytes *g = &w->guarded[i];
-        if (changed_byte(g->from, g->copy, g->size)) {
-            return false;
-        }
-    }
-    return true;
+    return w->has_foreign || w->checks_all ||
+           (w->g.fully_checked <= CHECKED_FIRST && w->g.unchecked == 0);
 }
 
 /* ----------------------------------------------------------------------------------- reports */
@@ -205,19 +203,17 @@ static const unsigned char *find_write(const world *w, guarded_part *part)
         *part = GUARDED_AFTER_STABLE;
         at = changed_byte(h->stable_end, pattern, GUARD_AFTER);
     }
-    for (int i = 0; i < GUARDED && at == NULL && h->is_fully_checked; i++) {
+    for (int i = 0; i < GUARDED && at == NULL && h->checks == CHECKS_FULL; i++) {
         *part = (guarded_part)i;
         at = changed_byte(w->guarded[i].from, w->guarded[i].copy, w->guarded[i].size);
     }
     return at;
 }
 
-void guard_report(world *w)
+static void report_write(world *w, const unsigned char *at, guarded_part part)
 {
     const component_info *l = &w->stack[w->handler.component];
     char text[sizeof w->g.failure.text];
-    guarded_part part;
-    const unsigned char *at = find_write(w, &part);
     bool is_stable = part == GUARDED_BEFORE_STABLE || part == GUARDED_AFTER_STABLE;
     if (part == GUARDED_INPUT && at >= (const unsigned char *)&w->view->self) {
         snprintf(text, sizeof text,
@@ -236,6 +232,19 @@ void guard_report(world *w)
                  is_stable ? l->stable_size : l->state_size);
     }
     module_fail(w, MODULE_WRITE, text, 0, NOBODY);
+}
+
+void guard_check(world *w)
+{
+    guarded_part part;
+    module_check_processor(w);
+    const unsigned char *at = w->handler.checks == CHECKS_FULL || !guard_bytes_hold(&w->handler)
+                                  ? find_write(w, &part)
+                                  : NULL;
+    if (at) {
+        report_write(w, at, part);
+    }
+    w->handler.checks = usual_checks(w);
 }
 
 void guards_free(world *w)

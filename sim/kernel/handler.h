@@ -11,6 +11,12 @@
 
 /* Bytes after each state and stable storage, which have the pattern; bytes before the first. */
 enum { GUARD_AFTER = READABLE_AFTER_STATE, GUARD_BEFORE = 16, GUARD_PATTERN = 0xA5 };
+/* `make bench` also builds the kernel without guards, to measure what they cost. */
+#ifdef DASIM_UNGUARDED
+enum { HAS_GUARDS = false };
+#else
+enum { HAS_GUARDS = true };
+#endif
 enum { NEAR_BYTES = 8192 }; /* before and after a block: a full check finds writes there */
 
 /* 16 bytes at any address: the compiler uses one instruction for them. */
@@ -32,12 +38,22 @@ static inline bool guard_holds(const unsigned char *end)
     return (changed[0] | changed[1]) == 0;
 }
 
+static inline bool guard_bytes_hold(const handler *h)
+{
+    return guard_holds(h->state_end) && (h->stable_end == NULL || guard_holds(h->stable_end));
+}
+
+/* Of the handlers that have no full check. */
+static inline handler_checks usual_checks(const world *w)
+{
+    return w->has_foreign ? CHECKS_PROCESSOR : CHECKS_NONE;
+}
+
 void guard_remember(world *w, const void *input, size_t size); /* before a full check */
-bool guard_is_intact(const world *w);                          /* the full check, afterwards */
+void guard_check(world *w);                                    /* a finding ends the run */
 /* What a module has done that used an address near the blocks of the nodes; NULL: it is not. */
 const char *guard_explain_address(const world *w, const void *address);
 void view_reserve(world *w, size_t input); /* makes `view`, with room for an input of this size */
-void guard_report(world *w);   /* the handler has written to wrong memory: the run ends */
 void params_protect(world *w); /* copies the parameters of w->config to constant memory */
 void guards_free(world *w);
 
@@ -66,8 +82,10 @@ static inline uint32_t padding_used(const body_form *form, const void *body, siz
 /* The world inside of modules_run(). NULL: no function of a module can be running. */
 extern world *running;
 
-/* The module has changed flags of the processor. Restores them; the run ends. */
-void module_restore_processor(world *w);
+/* If a module has changed flags of the processor, restores them; the run then ends. */
+void module_check_processor(world *w);
+/* False if a handler that had no check of the processor can have changed its flags. */
+bool guard_has_checked_processor(const world *w);
 
 /* The node has crashed within its handler (world_crash_in_broadcast), which has now returned. */
 void handler_crash(world *w);
@@ -120,7 +138,9 @@ static ALWAYS_INLINE void handler_begin(world *w, core *c, uint32_t node, uint32
     if (l->stable_size > 0) {
         self->stable = w->stable + (size_t)node * w->stable_stride + l->stable_offset;
         stable_end = (unsigned char *)self->stable + l->stable_size;
-        guard_set(stable_end);
+        if (HAS_GUARDS) {
+            guard_set(stable_end);
+        }
     }
     h->state_end = state_end;
     h->stable_end = stable_end;
@@ -131,10 +151,11 @@ static ALWAYS_INLINE void handler_begin(world *w, core *c, uint32_t node, uint32
     h->calls_left = w->calls_max;
     h->function = function;
     h->input_size = size;
-    h->is_fully_checked = false;
-    guard_set(state_end);
-    if (UNLIKELY(w->g.unchecked-- == 0)) {
-        guard_remember(w, input, size);
+    if (HAS_GUARDS) {
+        guard_set(state_end);
+        if (UNLIKELY(w->g.unchecked-- == 0)) {
+            guard_remember(w, input, size);
+        }
     }
     h->in_module = true;
 }
@@ -143,13 +164,9 @@ static ALWAYS_INLINE void handler_begin(world *w, core *c, uint32_t node, uint32
 static ALWAYS_INLINE void handler_end(world *w)
 {
     handler *h = &w->handler;
-    if (UNLIKELY((processor_flags() | (processor_rounding() ^ w->rounding)) != 0)) {
-        module_restore_processor(w);
-    }
     h->in_module = false;
-    if (UNLIKELY(!guard_holds(h->state_end) || (h->stable_end && !guard_holds(h->stable_end)) ||
-                 (h->is_fully_checked && !guard_is_intact(w)))) {
-        guard_report(w);
+    if (HAS_GUARDS && UNLIKELY(h->checks != CHECKS_NONE || !guard_bytes_hold(h))) {
+        guard_check(w);
     }
     if (UNLIKELY(h->crashes)) {
         handler_crash(w);

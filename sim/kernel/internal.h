@@ -186,6 +186,9 @@ typedef struct module_view {
     _Alignas(16) dasim_node self;
 } module_view;
 
+/* What is checked after a handler, besides the guard bytes; see guards.c. */
+typedef enum handler_checks { CHECKS_NONE, CHECKS_PROCESSOR, CHECKS_FULL } handler_checks;
+
 /* The running handler of a component. */
 typedef struct handler {
     world *world;
@@ -201,7 +204,7 @@ typedef struct handler {
     uint64_t has_no_list; /* the cause of the last handler for which dasim_neighbours() was NULL */
     module_function function;
     volatile bool in_module; /* false: the kernel is running, perhaps called by the handler */
-    bool is_fully_checked;   /* see guards.c */
+    uint8_t checks;          /* a handler_checks */
     bool formats_note;       /* dasim_note() reads the texts of the module */
     bool crashes;
     bool stable_is_new; /* of the node that started last */

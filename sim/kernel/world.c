@@ -97,9 +97,7 @@ static void ask_sizes(world *w, void *sizes)
         s->stable = ask_size(a->stable_size, &config);
         enter_module(w, TIMER_COUNT);
         s->timers = a->timer_count ? a->timer_count(&config) : 0;
-        if (processor_flags() != 0 || processor_rounding() != w->rounding) {
-            module_restore_processor(w);
-        }
+        module_check_processor(w);
         w->handler.in_module = false;
     }
 }
@@ -306,7 +304,7 @@ static const char *compute_layout(world *w)
     node_size = align16(node_size + w->timer_count * sizeof(timer_slot)) + GUARD_BEFORE;
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
         w->stack[i].state_offset = (uint32_t)node_size;
-        node_size = align16(node_size + w->stack[i].state_size + GUARD_AFTER);
+        node_size = align16(node_size + w->stack[i].state_size + HAS_GUARDS * GUARD_AFTER);
         if (w->stack[i].stable_size > 0) {
             stable += stable == 0 ? GUARD_BEFORE : 0;
             w->stack[i].stable_offset = (uint32_t)stable;

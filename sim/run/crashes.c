@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/resource.h>
 #include <sys/time.h>
 #include <ucontext.h>
@@ -118,15 +119,26 @@ static void describe(int number, const siginfo_t *info, void *context, char *tex
     }
 }
 
-_Noreturn static void end_with_bug(void)
+_Noreturn static void end_with(int status, const char *line)
 {
-    static const char words[] =
-        "dasim: a bug in dasim: it crashed while no handler of a module was "
-        "running. (A module that writes to wrong addresses can also be the "
-        "reason.)\n";
-    ssize_t written = write(STDERR_FILENO, words, sizeof words - 1);
+    ssize_t written = write(STDERR_FILENO, line, strlen(line));
     (void)written;
-    _exit(70);
+    _exit(status);
+}
+
+/* Not all handlers have a check of the processor's flags (kernel/guards.c). Did the crash happen
+ * with flags that only a module can have set? */
+static bool had_flags_of_module(const void *context)
+{
+#ifdef __x86_64__
+    enum { ALL_EXCEPTIONS_MASKED = 0x1F80 };
+    const mcontext_t *c = &((const ucontext_t *)context)->uc_mcontext;
+    return (c->gregs[REG_EFL] & (PROCESSOR_ALIGNMENT | PROCESSOR_DIRECTION)) ||
+           (c->fpregs && (~c->fpregs->mxcsr & ALL_EXCEPTIONS_MASKED));
+#else
+    (void)context;
+    return false;
+#endif
 }
 
 /* The system switches the alignment check off for the handler of a signal only on some
@@ -161,9 +173,16 @@ static void on_crash(int number, siginfo_t *info, void *context)
         }
         module_abandon(MODULE_CRASH, text);
     }
+    if (had_flags_of_module(context)) {
+        end_with(1,
+                 "dasim: a module has changed flags of the processor, so this run has no result; "
+                 "`dasim verify` names the handler\n");
+    }
     for (int i = 0; i < CAUGHT; i++) {
         if (caught[i] == number && before[i].sa_handler == SIG_DFL && number != SIGTRAP) {
-            end_with_bug();
+            end_with(70, "dasim: a bug in dasim: it crashed while no handler of a module was "
+                         "running. (A module that writes to wrong addresses can also be the "
+                         "reason.)\n");
         } else if (caught[i] == number) { /* a sanitizer reports it, or a debugger */
             sigaction(number, &before[i], NULL);
             raise(number);

@@ -34,12 +34,14 @@ static bool has_failed(const run_result *r)
     return r->status == RUN_CHECK || r->status == RUN_CRASH || r->status == RUN_CALLBACK;
 }
 
-/* The first failure, or a wrong write that only the second way finds when it happens. */
+/* The failure of the first way, unless the second one, which checks more, finds the mistake when it
+ * happens. */
 static void take_failure(verification *v, int way, const run_result *r)
 {
     const module_failure *f = world_failure(r->world);
     bool is_write = f && f->address != 0;
-    if (v->result->failure == NULL || is_write) {
+    bool is_earlier = way == 1 && world_records(r->world) < v->result->ways[0].records;
+    if (v->result->failure == NULL || is_write || is_earlier) {
         g_free(v->result->failure);
         v->result->failure = g_strdup(r->explanation);
         v->result->failed_way = names[way];
