@@ -218,12 +218,13 @@ typedef struct dasim_param {
     dasim_unit unit;
     int64_t value, min, max; /* the default value and the bounds, which are allowed values */
     const char *help;
-    const char *needs; /* the name of another parameter, or NULL. dasim refuses a scenario in which
-                        * this parameter is not 0, but the other one is */
+    const char *needs; /* NULL, or other parameters: "lease", "lease and epochs". dasim refuses a
+                        * scenario in which one of them is 0, but this parameter is neither 0 nor
+                        * its default */
     /* If the parameter is not 0: */
     bool timely;        /* the algorithm assumes that a message and its answer take less time than
                          * this: DASIM_TIMELY, or DASIM_EVENTUALLY_TIMELY if that is in `assumes`.
-                         * Of a COUNT: than so many times the parameter that it needs */
+                         * Of a COUNT: than so many times the first parameter that it needs */
     uint32_t tolerates; /* it no longer assumes this: DASIM_RELIABLE | ... */
 } dasim_param;
 

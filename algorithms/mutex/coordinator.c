@@ -536,10 +536,17 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
     (void)from, (void)op, (void)size;
     const dasim_leader *now = arg;
     state *my = self->state;
+    bool had_leader = my->leader != DASIM_NO_NODE;
     my->leader = now->leader;
     my->coordinates = false;
     if (my->leader == self->id) {
         take_over(self, now->term);
+    }
+    /* Without timeouts, nothing else repeats a request that had no receiver. */
+    for (uint32_t r = 0; r < self->resources && !had_leader && !has_timeouts(self); r++) {
+        if (lock_of(self, r)->phase == WAITING) {
+            send_request(self, r);
+        }
     }
 }
 

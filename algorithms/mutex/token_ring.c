@@ -84,16 +84,17 @@ static const dasim_param params[] = {
          "repeat a TOKEN that is not acknowledged for this time; 0: no acknowledgements",
          .timely = true, .tolerates = DASIM_RELIABLE | DASIM_NO_DUPLICATES},
     [RETRIES] = {"retries", DASIM_COUNT, 8, 1, 1000000,
-                 "number of messages without an answer after which a node is suspected"},
+                 "number of messages without an answer after which a node is suspected",
+                 .needs = "acknowledge"},
     [SILENCE] = {"silence", DASIM_DURATION, 0, 0, HOUR,
                  "a node that has received no token for this time sends ALIVE; 0: never",
                  .needs = "acknowledge"},
     [REGENERATE] = {"regenerate", DASIM_DURATION, 0, 0, HOUR,
                     "create a new token if none has arrived for this time; 0: never",
-                    .timely = true, .tolerates = DASIM_NO_CRASH},
+                    .timely = true},
     [RECALLS] = {"recall", DASIM_SWITCH, 0, 0, 1,
                  "all nodes give up the old token before there is a new one",
-                 .needs = "acknowledge"},
+                 .needs = "acknowledge and regenerate", .tolerates = DASIM_NO_CRASH},
     [FENCING] = {"fencing", DASIM_SWITCH, 0, 0, 1, "each grant has a fencing token"},
     [FIRST] = {"first", DASIM_ID, 0, 0, UINT32_MAX - 1, "node at which the token starts"},
     {0},
@@ -583,9 +584,8 @@ DASIM_ALGORITHM(
             "detected: by timeouts and epochs (parameters acknowledge, regenerate, recall,\n"
             "fencing), or by a second token (mutex.two_tokens).\n"
             "The promises need more than the list below. `regenerate` must be longer than two\n"
-            "rounds, with their critical sections. Without `recall`, nodes that restart can\n"
-            "create two tokens. If `retries` messages in a row are lost, a live node is left\n"
-            "out; only `silence` brings it back.",
+            "rounds, with their critical sections. If `retries` messages in a row are lost, a\n"
+            "live node is left out; only `silence` brings it back.",
         .provides = DASIM_MUTEX, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
         .promises = (const char *const[]){"every_request_granted", "mutual_exclusion", NULL},
         .costs = (const dasim_cost[]){{"messages per entry", "1", "saturated"},

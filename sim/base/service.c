@@ -58,3 +58,15 @@ uint32_t operation_answers(const dasim_algorithm *a, uint32_t request)
     }
     return count;
 }
+
+const dasim_param *param_next_needed(const dasim_param *all, const char **needs)
+{
+    static const char separator[] = " and ";
+    const char *name = *needs, *end = strstr(name, separator);
+    size_t length = end ? (size_t)(end - name) : strlen(name);
+    *needs = end ? end + strlen(separator) : NULL;
+    while (all->name && (strncmp(all->name, name, length) != 0 || all->name[length] != '\0')) {
+        all++;
+    }
+    return all;
+}

@@ -2,6 +2,7 @@
 
 #include "base/duration.h"
 #include "base/rng.h"
+#include "base/service.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -73,11 +74,25 @@ static bool needs_messages(const component_config *c)
            (component_assumes(c) & DASIM_TIMELY);
 }
 
+/* For a component that uses an election, a new leader is like the crash of the old one. */
+static bool needs_same_leader(const component_config *c)
+{
+    const dasim_use *uses = c->algorithm->uses;
+    for (uint32_t i = 0; uses && uses[i].service; i++) {
+        if (service_is(uses[i].service, DASIM_ELECTION) &&
+            (!uses[i].optional || (c->given >> i & 1))) {
+            return component_assumes(c) & DASIM_NO_CRASH;
+        }
+    }
+    return false;
+}
+
 uint32_t chaos_allowed(const world_config *config)
 {
     uint32_t assumes = 0, allowed = CHAOS_ALL;
     for (uint32_t i = 0; i < config->stack_size; i++) {
         assumes |= component_assumes(&config->stack[i]);
+        assumes |= needs_same_leader(&config->stack[i]) ? DASIM_RELIABLE | DASIM_TIMELY : 0;
         allowed &=
             needs_links(&config->stack[i]) ? ~(1u << CHAOS_CUT | 1u << CHAOS_PARTITION) : CHAOS_ALL;
         if (needs_messages(&config->stack[i])) {

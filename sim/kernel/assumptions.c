@@ -1,21 +1,19 @@
 /* What a component assumes with the values of its parameters. */
 #include "kernel/config.h"
 
-#include <string.h>
+#include "base/service.h"
 
 /* The value of a `timely` parameter as a duration: a count is a number of other durations. */
 static int64_t timeout_of(const component_config *c, uint32_t param)
 {
     const dasim_param *all = c->algorithm->params;
     int64_t value = c->params[param];
-    uint32_t unit = 0;
     if (all[param].unit == DASIM_DURATION || value == 0) {
         return value;
     }
-    while (strcmp(all[unit].name, all[param].needs) != 0) {
-        unit++;
-    }
-    return c->params[unit] > INT64_MAX / value ? INT64_MAX : value * c->params[unit];
+    const char *needs = all[param].needs;
+    int64_t unit = c->params[param_next_needed(all, &needs) - all];
+    return unit > INT64_MAX / value ? INT64_MAX : value * unit;
 }
 
 int64_t component_timeout(const component_config *c)

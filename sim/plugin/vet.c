@@ -445,22 +445,17 @@ static bool vet_param(const report *r, const dasim_param *p)
     return vet_text(r, "help", p->name, p->help, false);
 }
 
-/* A scenario that sets no parameter must be valid. */
 static bool vet_need(const report *r, const dasim_param *all, const dasim_param *p)
 {
-    const dasim_param *other = all;
     if (!vet_text(r, "needs", p->name, p->needs, false)) {
         return false;
     }
-    while (p->needs && other->name && strcmp(other->name, p->needs) != 0) {
-        other++;
-    }
-    if (p->needs && (other->name == NULL || other == p)) {
-        return refuse(r, "parameter %s needs %s, which is not another parameter", p->name,
-                      p->needs);
-    }
-    if (p->needs && p->value != 0 && other->value == 0) {
-        return refuse(r, "parameter %s needs %s, whose default is 0", p->name, p->needs);
+    for (const char *needs = p->needs; needs;) {
+        const dasim_param *other = param_next_needed(all, &needs);
+        if (other->name == NULL || other == p) {
+            return refuse(r, "parameter %s needs %s, which is not another parameter", p->name,
+                          p->needs);
+        }
     }
     return true;
 }

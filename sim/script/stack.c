@@ -71,16 +71,17 @@ static void check_needs(const reader *r, const dasim_algorithm *a, const int64_t
         {[DASIM_COUNT] = "1",      [DASIM_DURATION] = "\"100ms\"", [DASIM_BYTES] = "\"1KiB\"",
          [DASIM_RATIO] = "\"1%\"", [DASIM_SWITCH] = "true",        [DASIM_ID] = "1"};
     location p;
-    for (uint32_t i = 0, other = 0; i < param_count(a); i++, other = 0) {
+    for (uint32_t i = 0; i < param_count(a); i++) {
         const dasim_param *param = &a->params[i];
-        while (param->needs && strcmp(a->params[other].name, param->needs) != 0) {
-            other++;
-        }
-        if (param->needs && values[i] != 0 && values[other] == 0) {
-            bool is_given = reader_get(r, param->name, &p);
-            fail_at(r->L, is_given ? location_line(r->L, &p) : r->line,
-                    "%s needs %s, for example %s = %s", param->name, param->needs, param->needs,
-                    examples[a->params[other].unit]);
+        const char *needs = values[i] != 0 && values[i] != param->value ? param->needs : NULL;
+        while (needs) {
+            const dasim_param *other = param_next_needed(a->params, &needs);
+            if (values[other - a->params] == 0) {
+                bool is_given = reader_get(r, param->name, &p);
+                fail_at(r->L, is_given ? location_line(r->L, &p) : r->line,
+                        "%s needs %s, for example %s = %s", param->name, other->name, other->name,
+                        examples[other->unit]);
+            }
         }
     }
 }

@@ -5,6 +5,9 @@ local locks = {
   token_ring_recall = mutex.token_ring {
     acknowledge = "20ms", silence = "100ms", regenerate = "300ms", recall = true,
   },
+  token_ring_regenerate = mutex.token_ring { acknowledge = "30ms", regenerate = "1s" },
+  elected = mutex.coordinator { election = log.raft {} },
+  elected_timeout = mutex.coordinator { election = log.raft {}, request_timeout = "50ms" },
   coordinator = mutex.coordinator { request_timeout = "20ms" },
   coordinator_epochs = mutex.coordinator { request_timeout = "20ms", epochs = true },
   detector = mutex.ricart_agrawala {

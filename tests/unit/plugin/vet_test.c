@@ -383,8 +383,9 @@ Test (vet, parameters_have_defaults_within_their_bounds) {
     REFUSED("parameter wait needs wait, which is not another parameter",
             p.params[0].needs = "wait");
     REFUSED("parameter wait needs far, which is not another parameter", p.params[0].needs = "far");
-    REFUSED("parameter wait needs fair, whose default is 0", p.params[0].needs = "fair",
-            p.params[1].value = 0);
+    REFUSED("parameter wait needs fair and fa, which is not another parameter",
+            p.params[0].needs = "fair and fa");
+    ACCEPTED(p.params[0].needs = "fair", p.params[1].value = 0);
     ACCEPTED(p.params[0].needs = "fair");
     REFUSED("two parameters are called wait", p.params[1].name = "wait");
     REFUSED("parameter 2 has no name; end the list with {0}", p.params[2].value = 1);
