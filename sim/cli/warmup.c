@@ -55,6 +55,13 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
     }
     g_string_append_printf(text, "\n  %zu run%s with at least %zu request%s\n", r->runs,
                            plural_s(r->runs), r->requests, plural_s(r->requests));
+    if (r->unexpected > 0) {
+        g_string_append_printf(text,
+                               "  %zu run%s had an unexpected verdict, the first with seed "
+                               "%" G_GUINT64_FORMAT
+                               ": these are the times of a system that fails\n",
+                               r->unexpected, plural_s(r->unexpected), r->unexpected_seed);
+    }
     if (r->requests < r->most / 2) {
         g_string_append_printf(
             text,

@@ -47,13 +47,45 @@ static uint32_t id_of(uint64_t bits)
     return id == ID_MASK ? NOBODY : id;
 }
 
+/* An answer names its access by the tag, so no two pending accesses of a node may have the same. */
+static uint32_t free_tag(const faults *f, node_mark *mark)
+{
+    if (mark->accesses++ > 0) {
+        return FAULT_TAGS + ++mark->overlaps;
+    }
+    return f->config.has_clients ? FAULT_TAGS : 0;
+}
+
+static bool is_access(const world *w, uint32_t component, uint32_t op, size_t size)
+{
+    return component == world_component(w, DASIM_MEMORY) && op < DASIM_OWN &&
+           size == sizeof(dasim_access);
+}
+
+void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
+                     const void *arg, size_t size)
+{
+    const faults *f = self;
+    node_mark *mark = mark_of(f, w, node);
+    if (mark->accesses > 0 && is_access(w, component, op, size)) {
+        uint32_t tag = ((const dasim_access *)arg)->tag;
+        mark->accesses -= tag >= FAULT_TAGS || (tag == 0 && !f->config.has_clients);
+    }
+}
+
 static void make_request(const faults *f, world *w, uint32_t node, uint32_t index)
 {
     const kept_request *kept = &g_array_index(f->requests, kept_request, index);
     const client_request *r = &kept->request;
     mark_of(f, w, node)->requests--;
     fault_state_of(f, w)->progress[kept->fault].effect = EFFECT_DONE;
-    world_request(w, node, r->component, r->op, r->argument, r->size);
+    dasim_access access;
+    const void *argument = r->argument;
+    if (is_access(w, r->component, r->op, r->size)) {
+        argument = memcpy(&access, r->argument, sizeof access);
+        access.tag = access.tag != 0 ? access.tag : free_tag(f, mark_of(f, w, node));
+    }
+    world_request(w, node, r->component, r->op, argument, r->size);
 }
 
 /* `until`: when the fault ends; 0 or INT64_MAX: not by itself. faults_stop() does not wait. */
@@ -117,6 +149,7 @@ void fault_crashed(faults *f, world *w, uint32_t node)
     }
     mark->in_broadcast = 0;
     mark->requests = 0; /* the kernel drops their alarms */
+    mark->accesses = 0;
     mark->down_until = 0;
     if (mark->down_for > 0) {
         mark->down_until = duration_after(world_now(w), mark->down_for);

@@ -245,6 +245,8 @@ faults *faults_new(world *w, const faults_config *config)
                                nodes * sizeof(node_mark),
                 .on_start = on_start,
                 .on_crash = on_crash,
+                .on_indication =
+                    world_component(w, DASIM_MEMORY) < STACK_MAX ? fault_indicated : NULL,
                 .on_alarm = on_alarm,
                 .on_post = on_post,
                 .on_record = watches ? on_record : NULL,

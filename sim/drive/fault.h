@@ -133,6 +133,7 @@ typedef struct faults_config {
     const char *(*type_name)(const world *w, const record *r);
     /* For ACTION_KILL. Returns the number of processes that it has killed. */
     uint32_t (*kill)(void *context, world *w, const char *process);
+    bool has_clients; /* a workload or processes make requests, too */
 } faults_config;
 
 typedef struct faults faults;

@@ -50,7 +50,11 @@ typedef struct node_mark {
     uint32_t in_broadcast; /* a crash in its next broadcast is planned: index in `progress` + 1 */
     uint32_t disks;    /* number of the last ACTION_DISK; the end of an earlier one is ignored */
     uint32_t requests; /* of ACTION_REQUEST, whose alarms are pending */
+    uint32_t accesses; /* of these, accesses to a memory that have no answer yet */
+    uint32_t overlaps; /* such accesses so far that began before another one had ended */
 } node_mark;
+
+enum { FAULT_TAGS = 1000000 }; /* the first tag of such accesses: no other client has it */
 
 typedef struct fault_state {
     uint64_t done;
@@ -102,6 +106,9 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
 void fault_end(faults *f, world *w, uint64_t data);
 /* A node has crashed. If this was a planned crash in a broadcast, its end is planned now. */
 void fault_crashed(faults *f, world *w, uint32_t node);
+/* on_indication of the driver. */
+void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
+                     const void *arg, size_t size);
 bool action_has_end(const action *a);
 
 #endif

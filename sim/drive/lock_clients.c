@@ -196,16 +196,32 @@ static void plan_turn(lock_clients *self, world *w, clients_state *s)
     load_wake(&self->load, w, NOBODY, after, alarm_turn);
 }
 
+static uint32_t client_node(const lock_clients_config *config, uint64_t index)
+{
+    return config->clients ? config->clients[index] : (uint32_t)index;
+}
+
+static bool has_running_client(const lock_clients_config *config, const world *w, uint64_t count)
+{
+    for (uint64_t i = 0; i < count; i++) {
+        if (world_is_up(w, client_node(config, i)) && !world_is_paused(w, client_node(config, i))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A paused node gets the turn only if all are paused: it would keep the others from their turns. */
 static void begin_turn(lock_clients *self, world *w, clients_state *s)
 {
     const lock_clients_config *config = &self->config;
     uint64_t count = config->clients ? config->client_count : world_nodes(w);
     s->is_turn = false;
     uint64_t first = world_choose(w, PURPOSE_TURN, 0, s->turns++, count);
+    bool has_runner = has_running_client(config, w, count);
     for (uint64_t i = 0; i < count && !s->counts.draining; i++) {
-        uint64_t index = (first + i) % count;
-        uint32_t node = config->clients ? config->clients[index] : (uint32_t)index;
-        if (world_is_up(w, node)) {
+        uint32_t node = client_node(config, (first + i) % count);
+        if (world_is_up(w, node) && (!has_runner || !world_is_paused(w, node))) {
             s->is_turn = true;
             s->clients[node].phase = PHASE_THINKING;
             /* an alarm of the node, so that the client waits if its node is paused */

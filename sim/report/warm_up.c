@@ -15,6 +15,8 @@ typedef struct request {
 
 struct warm_up {
     GPtrArray *runs; /* GArray of request, in the order of the requests */
+    size_t unexpected;
+    uint64_t unexpected_seed;
 };
 
 typedef struct collector {
@@ -103,7 +105,7 @@ bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
     run_observer watcher = {.self = &c, .on_record = on_record};
     run_options options = {.observers = &watcher,
                            .observer_count = 1,
-                           .without_results = true,
+                           .only_needed = true,
                            .interrupted = interrupted};
     run_result *r = run_scenario(s, seed, &options, error);
     bool has_failed =
@@ -116,6 +118,8 @@ bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
     if (fine) {
         g_array_sort(c.requests, by_time);
         g_ptr_array_add(w->runs, c.requests);
+        w->unexpected_seed = w->unexpected == 0 ? seed : w->unexpected_seed;
+        w->unexpected += r->exit_status == 1;
     } else {
         g_array_free(c.requests, TRUE);
     }
@@ -190,7 +194,9 @@ static bool still_grows(const warm_up *w, size_t cut, size_t count)
 
 void warm_up_find(const warm_up *w, warm_up_result *result)
 {
-    *result = (warm_up_result){.runs = w->runs->len};
+    *result = (warm_up_result){.runs = w->runs->len,
+                               .unexpected = w->unexpected,
+                               .unexpected_seed = w->unexpected_seed};
     for (guint i = 0; i < w->runs->len; i++) {
         size_t requests = ((const GArray *)w->runs->pdata[i])->len;
         result->most = MAX(result->most, requests);

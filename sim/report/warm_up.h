@@ -29,8 +29,10 @@ typedef struct warm_up_result {
     size_t most;     /* requests in the run with the most */
     size_t cut;      /* number of requests to exclude; == requests: the runs are too short */
     int64_t until;   /* ns: every run has made these requests by then; rounded up to two digits */
-    estimate all, rest; /* mean times, ns: of all requests, and of those from `until` on */
-    bool grows;         /* the times still grow after `cut`, which MSER-5 does not notice */
+    estimate all, rest;       /* mean times, ns: of all requests, and of those from `until` on */
+    bool grows;               /* the times still grow after `cut`, which MSER-5 does not notice */
+    size_t unexpected;        /* runs with a verdict that is not as expected */
+    uint64_t unexpected_seed; /* of the first of them */
 } warm_up_result;
 
 void warm_up_find(const warm_up *w, warm_up_result *result);

@@ -167,6 +167,7 @@ static void add_drivers(session *s)
         .fault_count = list->len,
         .rules = (const message_rule *)(const void *)of->rules->data,
         .rule_count = of->rules->len,
+        .has_clients = s->load_count > 0,
         .call = on_call,
         .kill = on_kill,
         .context = s,
