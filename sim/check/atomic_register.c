@@ -1,40 +1,19 @@
 /*
  * Is there one order of all reads, writes and compare-and-sets that explains their results and
- * keeps real time? After Maelstrom's workload lin-kv.
- *
- * After: G. Lowe, "Testing for linearizability", Concurrency and Computation 29(4), 2017: keep all
- * states that the register can have. A state also knows which of the pending operations have taken
- * effect, and with which result. When an operation ends, only those states stay in which it has
- * taken effect with this result, perhaps after other pending ones.
- *
- * Operations at the same instant are concurrent, unless one happened before the other (instant.h).
- * If several nodes have too many of them, only the order of their records is tried. An order that
- * is found is valid. But others were omitted, so the search also continues with assumed states,
- * which stand for all of them. The property is violated only if no assumed state is left either.
- *
- * If a node crashes or gives up, its write or compare-and-set can still take effect at any time.
+ * keeps real time? After Maelstrom's workload lin-kv. register_orders.c searches for this order.
  *
  * If the requests have a field `key`, each key is a register of its own. An answer belongs to the
  * oldest request of its kind on the node; if it has a `key`, to the oldest one with this key.
  */
-#include "check/operations.h"
+#include "check/register_orders.h"
 
 #include "base/map.h"
-#include "check/instant.h"
 #include "plugin/plugin.h"
 
 #include <string.h>
 
-enum { PENDING_MAX = 32, STATES_MAX = 1 << 16, NO_VALUE = -1 };
-typedef enum register_kind {
-    READ,
-    WRITE,
-    CAS,
-    FAILED_CAS,
-    UNCERTAIN_WRITE,
-    UNCERTAIN_CAS,
-    KINDS
-} register_kind;
+/* The answers: first one for each register_kind, then these. */
+enum { FAILED_CAS = CAS + 1, UNCERTAIN_WRITE, UNCERTAIN_CAS, KINDS };
 
 static const char *const names[KINDS][2][2] = {
     {{"READ"}, {"READ_OK"}},   {{"WRITE"}, {"WRITE_OK"}},        {{"CAS"}, {"CAS_OK"}},
@@ -47,50 +26,11 @@ static const char *const changes[] = {"WRITE", "CAS", NULL};
 static const char *const change_answers[] = {"WRITE_OK", "CAS_OK", NULL};
 static const operation_names of_registers = {changes, change_answers, true};
 
-typedef struct pending_operation {
-    uint32_t kind, node;
-    uint64_t record;         /* of its request */
-    int64_t from, to;        /* WRITE: only `to` */
-    bool is_used, has_ended; /* both: it can take effect later, or waits in `completions` */
-    bool has_result;         /* it waits in `completions` */
-    bool may_be_done;        /* in assumed states, it can have taken effect before them */
-    int64_t result;
-    uint64_t earlier; /* a bit for each operation that has ended before it began */
-} pending_operation;
-
-typedef struct register_state {
-    int64_t value;
-    uint64_t is_assumed;          /* 1: no order is known that leads to it */
-    uint64_t effective;           /* a bit for each pending operation that has taken effect */
-    int64_t results[PENDING_MAX]; /* READ: the value; CAS: 1 if it has written */
-} register_state;
-
-typedef struct completion {
-    uint32_t operation; /* its index among the pending ones */
-    int64_t result;
-    uint64_t record;
-    int64_t at;
-} completion;
-
-typedef struct one_register {
-    pending_operation pending[PENDING_MAX];
-    GHashTable *states;  /* a set of register_state */
-    GArray *completions; /* at the last instant: operations that begin then can be earlier */
-    finding wrong;
-    bool is_too_large;
-    /* If an instant has too many operations, some are judged before it ends: see make_room(). */
-    int64_t early_at;     /* this instant, or -1 */
-    uint32_t early_node;  /* of these operations; DASIM_NO_NODE: several nodes */
-    bool has_lost_orders; /* so an operation of another node could not be before them */
-    GHashTable *assumed;  /* a set of register_state: the values that this instant can leave */
-    const value_texts *texts;
-    bool has_key;
-    int64_t key;
-} one_register;
-
 /* A request without an answer. */
 typedef struct open_request {
-    one_register *of;
+    register_orders *of;
+    bool has_key;
+    int64_t key;
     register_kind kind;
     uint32_t node;
 } open_request;
@@ -99,39 +39,12 @@ typedef struct registers {
     operation_reader readers[KINDS];
     value_texts texts;
     instant *instant;
-    GPtrArray *all; /* one_register * */
-    map by_key;     /* key -> one_register * */
+    GPtrArray *all; /* register_orders * */
+    map by_key;     /* key -> register_orders * */
     GArray *open;   /* open_request, the oldest first */
 } registers;
 
-static guint state_hash(const void *s)
-{
-    const uint64_t *words = s;
-    uint64_t hash = 0;
-    for (size_t i = 0; i < sizeof(register_state) / sizeof *words; i++) {
-        hash = (hash ^ words[i]) * UINT64_C(0x9E3779B97F4A7C15);
-        hash ^= hash >> 32;
-    }
-    return (guint)hash;
-}
-
-static gboolean state_equal(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(register_state)) == 0;
-}
-
-static GHashTable *states_new(void)
-{
-    return g_hash_table_new_full(state_hash, state_equal, g_free, NULL);
-}
-
-static void add_value(GHashTable *states, int64_t value, bool is_assumed)
-{
-    const register_state s = {value, is_assumed};
-    g_hash_table_add(states, g_memdup2(&s, sizeof s));
-}
-
-static bool find_reader(const world_config *config, register_kind kind, operation_reader *reader)
+static bool find_reader(const world_config *config, uint32_t kind, operation_reader *reader)
 {
     const operation_names each = {names[kind][0], names[kind][1], .without_value = true,
                                   .only_indications = true};
@@ -182,348 +95,18 @@ static bool applies(const world_config *config)
     return missing(config) == NULL;
 }
 
-static void register_free(void *data)
-{
-    one_register *self = data;
-    finding_clear(&self->wrong);
-    g_hash_table_destroy(self->states);
-    g_hash_table_destroy(self->assumed);
-    g_array_free(self->completions, TRUE);
-    g_free(self);
-}
-
 static void *make(const property *p, const world *w)
 {
     registers *self = g_new0(registers, 1);
     (void)p;
-    for (register_kind kind = READ; kind < KINDS; kind++) {
+    for (uint32_t kind = READ; kind < KINDS; kind++) {
         find_reader(world_config_of(w), kind, &self->readers[kind]);
     }
     self->instant = instant_new(world_nodes(w));
-    self->all = g_ptr_array_new_with_free_func(register_free);
+    self->all = g_ptr_array_new_with_free_func(register_orders_free);
     map_init(&self->by_key, sizeof(uint64_t));
     self->open = g_array_new(FALSE, FALSE, sizeof(open_request));
     return self;
-}
-
-static one_register *register_new(const registers *of)
-{
-    const operation_reader *reads = &of->readers[READ];
-    one_register *self = g_new0(one_register, 1);
-    self->states = states_new();
-    self->completions = g_array_new(FALSE, FALSE, sizeof(completion));
-    self->texts = &of->texts;
-    self->early_at = -1;
-    self->assumed = states_new();
-    add_value(self->states, NO_VALUE, false);
-    add_value(self->states, reads->indication ? operations_zero(reads) : 0, false);
-    return self;
-}
-
-/* -------------------------------------------------------------------------------------- states */
-
-static register_state after(const register_state *s, const pending_operation *o, uint32_t index)
-{
-    register_state next = *s;
-    bool writes = o->kind == WRITE || (o->kind == CAS && s->value == o->from);
-    next.effective |= UINT64_C(1) << index;
-    next.results[index] = o->kind == READ ? s->value : o->kind == CAS && writes;
-    next.value = writes ? o->to : s->value;
-    return next;
-}
-
-/* The same state after the end of an operation. */
-static register_state *without(const register_state *s, uint32_t index)
-{
-    register_state *next = g_memdup2(s, sizeof *s);
-    next->effective &= ~(UINT64_C(1) << index);
-    next->results[index] = 0;
-    return next;
-}
-
-static void add_if_new(const register_state *s, GHashTable *seen, GPtrArray *list)
-{
-    if (!g_hash_table_contains(seen, s)) {
-        register_state *copy = g_memdup2(s, sizeof *s);
-        g_hash_table_add(seen, copy);
-        g_ptr_array_add(list, copy);
-    }
-}
-
-/* Adds the states in which one more operation has taken effect to `list`, if they are new. */
-static void add_next(const one_register *self, const register_state *s, GHashTable *seen,
-                     GPtrArray *list)
-{
-    for (uint32_t i = 0; i < PENDING_MAX; i++) {
-        const pending_operation *o = &self->pending[i];
-        if (o->is_used && (s->effective >> i & 1) == 0 && (o->earlier & ~s->effective) == 0) {
-            register_state next = after(s, o, i);
-            if (!o->has_result || next.results[i] == o->result) {
-                add_if_new(&next, seen, list);
-            }
-            if (o->has_result && o->may_be_done && s->is_assumed) {
-                next.value = s->value;
-                next.results[i] = o->result;
-                add_if_new(&next, seen, list);
-            }
-        }
-    }
-}
-
-/* Keeps the states that explain this result. */
-static void complete(one_register *self, const completion *c)
-{
-    GHashTable *seen = states_new(), *kept = states_new();
-    GPtrArray *list = g_ptr_array_new();
-    GHashTableIter i;
-    void *each;
-    g_hash_table_iter_init(&i, self->states);
-    while (g_hash_table_iter_next(&i, &each, NULL)) {
-        add_if_new(each, seen, list);
-    }
-    for (guint at = 0; at < list->len && list->len < STATES_MAX; at++) {
-        const register_state *s = list->pdata[at];
-        if ((s->effective >> c->operation & 1) == 0) {
-            add_next(self, s, seen, list);
-        } else if (s->results[c->operation] == c->result) {
-            g_hash_table_add(kept, without(s, c->operation));
-        }
-    }
-    self->is_too_large |= list->len >= STATES_MAX;
-    g_ptr_array_free(list, TRUE);
-    g_hash_table_destroy(seen);
-    g_hash_table_destroy(self->states);
-    self->states = kept;
-    self->pending[c->operation].is_used = false;
-    for (uint32_t later = 0; later < PENDING_MAX; later++) {
-        self->pending[later].earlier &= ~(UINT64_C(1) << c->operation);
-    }
-}
-
-static void report(one_register *self, const completion *c, const pending_operation *o)
-{
-    GString *text = g_string_new(NULL);
-    g_string_printf(text, "no order explains that node %" PRIu32, o->node);
-    if (o->kind == READ && c->result == NO_VALUE) {
-        g_string_append(text, " reads no value");
-    } else if (o->kind == READ) {
-        g_string_append_printf(text, " reads %s", value_text_of(self->texts, c->result).text);
-    } else {
-        g_string_append_printf(text, " %s %s to %s", c->result ? "changes" : "does not change",
-                               value_text_of(self->texts, o->from).text,
-                               value_text_of(self->texts, o->to).text);
-    }
-    if (self->has_key) {
-        g_string_append_printf(text, " for key %s", value_text_of(self->texts, self->key).text);
-    }
-    g_string_append_printf(text, " at %s", duration_format(c->at).text);
-    self->wrong = (finding){.verdict = VERDICT_VIOLATED,
-                            .record = c->record,
-                            .at = c->at,
-                            .reason = g_string_free(text, FALSE)};
-}
-
-static void complete_all(one_register *self)
-{
-    for (guint i = 0; i < self->completions->len && self->wrong.record == 0; i++) {
-        const completion *c = &g_array_index(self->completions, completion, i);
-        const pending_operation o = self->pending[c->operation];
-        complete(self, c);
-        if (g_hash_table_size(self->states) == 0 && !self->has_lost_orders && !self->is_too_large) {
-            report(self, c, &o);
-        }
-    }
-    g_array_set_size(self->completions, 0);
-}
-
-/* ----------------------------------------------------------- instants with too many operations */
-
-/* After this instant, the register has a value that it has now, or one of a pending change. */
-static void note_values(one_register *self)
-{
-    GHashTableIter i;
-    void *each;
-    g_hash_table_iter_init(&i, self->states);
-    while (g_hash_table_iter_next(&i, &each, NULL)) {
-        add_value(self->assumed, ((const register_state *)each)->value, true);
-    }
-    for (const pending_operation *o = self->pending; o < self->pending + PENDING_MAX; o++) {
-        if (o->is_used && o->kind != READ) {
-            add_value(self->assumed, o->to, true);
-        }
-    }
-}
-
-/* Leaves only those orders in which no operation is before one that had ended when it began. */
-static void keep_order_of_records(one_register *self)
-{
-    for (guint i = 0; i < self->completions->len; i++) {
-        const completion *c = &g_array_index(self->completions, completion, i);
-        for (pending_operation *o = self->pending; o < self->pending + PENDING_MAX; o++) {
-            o->earlier |= (uint64_t)(c->record < o->record) << c->operation;
-        }
-    }
-    self->has_lost_orders = true;
-}
-
-/* Judges the operations that have ended at this instant. An order that is found afterwards is still
- * valid, but it may not be the only one. */
-static void make_room(one_register *self)
-{
-    for (guint i = 0; i < self->completions->len; i++) {
-        const completion *c = &g_array_index(self->completions, completion, i);
-        uint32_t node = self->pending[c->operation].node;
-        if (self->early_at != c->at) {
-            g_hash_table_destroy(self->assumed);
-            self->assumed = states_new();
-        }
-        bool is_alone = self->early_at != c->at || self->early_node == node;
-        self->early_node = is_alone ? node : DASIM_NO_NODE;
-        self->early_at = c->at;
-    }
-    note_values(self);
-    if (self->early_node == DASIM_NO_NODE) {
-        keep_order_of_records(self);
-    }
-    complete_all(self);
-}
-
-/* The instant has ended, and some of its orders were not tried. */
-static void assume_lost_orders(one_register *self)
-{
-    GHashTableIter i;
-    void *each;
-    make_room(self);
-    g_hash_table_iter_init(&i, self->assumed);
-    while (g_hash_table_iter_next(&i, &each, NULL)) {
-        add_value(self->states, ((const register_state *)each)->value, true);
-    }
-    for (uint32_t k = 0; k < PENDING_MAX; k++) {
-        self->pending[k].may_be_done = true;
-    }
-    self->has_lost_orders = false;
-}
-
-static bool has_known_state(const one_register *self)
-{
-    GHashTableIter each;
-    void *state;
-    bool has = false;
-    g_hash_table_iter_init(&each, self->states);
-    while (!has && g_hash_table_iter_next(&each, &state, NULL)) {
-        has = !((const register_state *)state)->is_assumed;
-    }
-    return has;
-}
-
-/* ------------------------------------------------------------------------------------- records */
-
-/* PENDING_MAX: there is none. */
-static uint32_t find_unused(const one_register *self)
-{
-    uint32_t i = 0;
-    while (i < PENDING_MAX && self->pending[i].is_used) {
-        i++;
-    }
-    return i;
-}
-
-/* `past`: what the node knows of this instant. */
-static void begin(one_register *self, const record *r, const instant_past *past, register_kind kind,
-                  int64_t from, int64_t to)
-{
-    if (find_unused(self) == PENDING_MAX) {
-        make_room(self);
-    }
-    uint32_t unused = find_unused(self);
-    if (unused == PENDING_MAX) {
-        self->is_too_large = true;
-        return;
-    }
-    pending_operation new = {kind, r->node, r->number, from, to, .is_used = true};
-    for (guint i = 0; i < self->completions->len; i++) {
-        const completion *c = &g_array_index(self->completions, completion, i);
-        uint32_t node = self->pending[c->operation].node;
-        bool is_earlier = node == r->node || instant_past_has(past, node, c->record);
-        new.earlier |= (uint64_t)is_earlier << c->operation;
-    }
-    self->pending[unused] = new;
-}
-
-/* A request of another node at the same instant could explain what make_room() has judged. */
-static void note_lost_orders(one_register *self, const record *request)
-{
-    if (self->early_at != request->at || self->early_node == request->node) {
-        return;
-    }
-    self->has_lost_orders = true;
-    if (self->wrong.record > 0 && self->wrong.at == request->at) {
-        finding_clear(&self->wrong);
-        self->wrong = (finding){0};
-        self->is_too_large = true;
-    }
-}
-
-/* It does not matter whether this read takes effect. */
-static void forget(one_register *self, uint32_t operation)
-{
-    GHashTable *kept = states_new();
-    GHashTableIter i;
-    void *each;
-    g_hash_table_iter_init(&i, self->states);
-    while (g_hash_table_iter_next(&i, &each, NULL)) {
-        g_hash_table_add(kept, without(each, operation));
-    }
-    g_hash_table_destroy(self->states);
-    self->states = kept;
-    self->pending[operation].is_used = false;
-}
-
-/* The oldest operation of this kind that the node has not ended; PENDING_MAX: there is none. */
-static uint32_t find_oldest(const one_register *self, uint32_t node, register_kind kind)
-{
-    uint32_t found = PENDING_MAX;
-    for (uint32_t i = 0; i < PENDING_MAX; i++) {
-        const pending_operation *o = &self->pending[i];
-        if (o->is_used && !o->has_ended && o->node == node && o->kind == kind &&
-            (found == PENDING_MAX || o->record < self->pending[found].record)) {
-            found = i;
-        }
-    }
-    return found;
-}
-
-/* An operation of the node has ended, or its client does not wait any more. */
-static void end(one_register *self, const record *r, register_kind kind, bool is_given_up,
-                int64_t result)
-{
-    uint32_t i = find_oldest(self, r->node, kind);
-    if (i == PENDING_MAX) {
-        return;
-    }
-    const completion c = {i, result, r->number, r->at};
-    self->pending[i].has_ended = true;
-    if (!is_given_up) {
-        g_array_append_val(self->completions, c);
-        self->pending[i].has_result = true;
-        self->pending[i].result = result;
-    } else if (kind == READ) {
-        forget(self, i);
-    }
-}
-
-/* Judges the operations that have ended before this time. Returns false if nothing that follows
- * matters for this register. */
-static bool advance(one_register *self, int64_t now)
-{
-    const GArray *last = self->completions;
-    if (self->has_lost_orders && self->early_at < now && !self->is_too_large) {
-        assume_lost_orders(self);
-    }
-    if (last->len > 0 && g_array_index(last, completion, 0).at < now && !self->is_too_large) {
-        complete_all(self);
-    }
-    return self->wrong.record == 0 && !self->is_too_large;
 }
 
 /* ---------------------------------------------------------------------------------------- keys */
@@ -532,22 +115,19 @@ static void on_request(registers *self, const record *r, register_kind kind, int
 {
     const operation_reader *reader = &self->readers[kind];
     int64_t key = operations_field(reader, r, "key", &self->texts);
-    one_register **known = map_at(&self->by_key, operation_key(key));
+    bool has_key = operations_has_field(reader->request, "key");
+    register_orders **known = map_at(&self->by_key, operation_key(key));
     if (*known == NULL) {
-        *known = register_new(self);
-        (*known)->key = key;
-        (*known)->has_key = operations_has_field(reader->request, "key");
+        const operation_reader *reads = &self->readers[READ];
+        int64_t zero = reads->indication ? operations_zero(reads) : 0;
+        *known = register_orders_new(&self->texts, zero, has_key ? &key : NULL);
         g_ptr_array_add(self->all, *known);
     }
-    const open_request new = {*known, kind, r->node};
+    const open_request new = {*known, has_key, key, kind, r->node};
     g_array_append_val(self->open, new);
-    if (advance(*known, r->at)) {
-        instant_past *past = instant_keep(self->instant, r);
-        begin(*known, r, past, kind, operations_field(reader, r, "from", &self->texts),
-              kind == CAS ? operations_field(reader, r, "to", &self->texts) : value);
-        instant_past_drop(past);
-    }
-    note_lost_orders(*known, r);
+    int64_t from = operations_field(reader, r, "from", &self->texts);
+    int64_t to = kind == CAS ? operations_field(reader, r, "to", &self->texts) : value;
+    register_orders_begin(*known, r, self->instant, kind, from, to);
 }
 
 /* Ends the open request with this index. */
@@ -557,12 +137,10 @@ static void end_request(registers *self, guint index, const record *r, bool is_g
     const open_request request = g_array_index(self->open, open_request, index);
     g_array_remove_index(self->open, index);
     instant_end(self->instant, r);
-    if (advance(request.of, r->at)) {
-        end(request.of, r, request.kind, is_given_up, result);
-    }
+    register_orders_end(request.of, r, request.kind, is_given_up, result);
 }
 
-static void on_answer(registers *self, const record *r, register_kind kind, int64_t value)
+static void on_answer(registers *self, const record *r, uint32_t kind, int64_t value)
 {
     const operation_reader *reader = &self->readers[kind];
     bool has_key = operations_has_field(reader->indication, "key");
@@ -570,7 +148,7 @@ static void on_answer(registers *self, const record *r, register_kind kind, int6
     for (guint i = 0; i < self->open->len; i++) {
         const open_request *each = &g_array_index(self->open, open_request, i);
         if (each->node == r->node && each->kind == answered[kind] &&
-            (!has_key || !each->of->has_key || each->of->key == key)) {
+            (!has_key || !each->has_key || each->key == key)) {
             end_request(self, i, r, kind >= UNCERTAIN_WRITE, kind == READ ? value : kind == CAS);
             return;
         }
@@ -590,10 +168,10 @@ static void on_record(void *state, const world *w, const record *r)
             end_request(self, i, r, true, 0);
         }
     }
-    for (register_kind kind = READ; kind < KINDS; kind++) {
+    for (uint32_t kind = READ; kind < KINDS; kind++) {
         operation_step s = operations_read(&self->readers[kind], r, &self->texts);
         if (s.direction == DIRECTION_REQUEST && kind <= CAS) {
-            on_request(self, r, kind, s.value);
+            on_request(self, r, (register_kind)kind, s.value);
         } else if (s.direction == DIRECTION_INDICATION) {
             on_answer(self, r, kind, s.value);
         }
@@ -607,12 +185,9 @@ static void judge(void *state, const world *w, run_end run, finding *result)
     (void)w, (void)run;
     *result = (finding){.verdict = VERDICT_HOLDS};
     for (guint i = 0; i < self->all->len; i++) {
-        one_register *each = self->all->pdata[i];
-        advance(each, INT64_MAX);
-        is_too_large |= each->is_too_large || !has_known_state(each);
-        if (each->wrong.record > 0 &&
-            (result->record == 0 || each->wrong.record < result->record)) {
-            *result = each->wrong;
+        const finding *wrong = register_orders_judge(self->all->pdata[i], &is_too_large);
+        if (wrong && (result->record == 0 || wrong->record < result->record)) {
+            *result = *wrong;
         }
     }
     result->reason = g_strdup(result->reason);
