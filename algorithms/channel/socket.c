@@ -29,6 +29,9 @@ static const dasim_param params[] = {
     [TIME_WAIT] = {"time_wait", DASIM_DURATION, 60000 * DASIM_MS, 0, INT64_C(3600000) * DASIM_MS,
                    "time for which a port stays in use after a connection that was closed here "
                    "first"},
+    [PROBE_EVERY] = {"probe_every", DASIM_DURATION, 2000 * DASIM_MS, 0, INT64_C(3600000) * DASIM_MS,
+                     "a stream that waits for a connection or for room asks so often whether the "
+                     "other node is still there; 0: never"},
     {0},
 };
 
@@ -416,6 +419,7 @@ static void settle(dasim_node *self)
         }
         i = served ? 0 : i + 1;
     }
+    streams_watch(self);
 }
 
 /* Ends the call in progress, after its timeout or at the end of its process. */
@@ -452,6 +456,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     }
     if (w.call.flags & DASIM_CALL_CANCEL) {
         cancel(self, process, true);
+        streams_watch(self);
         return;
     }
     if (op == DASIM_EXIT) { /* this call has no answer */
@@ -486,6 +491,12 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
     settle(self);
 }
 
+static void on_timer(dasim_node *self, uint32_t timer)
+{
+    (void)timer;
+    streams_probe(self);
+}
+
 DASIM_ALGORITHM(
         .name = "socket",
         .title = "sockets: streams and datagrams, within a node and between nodes",
@@ -498,4 +509,5 @@ DASIM_ALGORITHM(
         .provides = DASIM_CHANNEL,
         .uses = (const dasim_use[]){[TRANSPORT] = {DASIM_TRANSPORT, .optional = true}, {0}},
         .state = state_fields, .params = params, .state_size = state_size, .on_request = on_request,
-        .on_indication = on_indication);
+        .on_indication = on_indication, .timers = (const char *const[]){[PROBE] = "probe", NULL},
+        .on_timer = on_timer);

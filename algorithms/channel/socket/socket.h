@@ -20,7 +20,8 @@ enum {
     RESTING = 128      /* ports of closed connections that a node remembers */
 };
 
-enum param { SOCKETS, BUFFER, TIME_WAIT };
+enum param { SOCKETS, BUFFER, TIME_WAIT, PROBE_EVERY };
+enum timer { PROBE };
 
 enum use { TRANSPORT }; /* the service that it uses */
 enum kind { OPEN, OPENED, DATA, WINDOW, SHUT, RESET, PACKET, NO_RECEIVER };
@@ -81,8 +82,9 @@ typedef struct wait {
 
 typedef struct state {
     uint32_t ids, names, waiting;
-    uint32_t port;             /* the latest port for a socket that requested any port; 0: none */
-    uint32_t order[PROCESSES]; /* waiting processes, the longest first */
+    uint32_t is_probing, unused; /* the timer PROBE runs; no padding */
+    uint32_t port;               /* the latest port for a socket that requested any port; 0: none */
+    uint32_t order[PROCESSES];   /* waiting processes, the longest first */
     wait waits[PROCESSES];
     uint16_t files[PROCESSES][DESCRIPTORS]; /* index of the socket + 1 */
     socket sockets[SOCKETS_MAX];
@@ -189,6 +191,10 @@ int64_t stream_accept(dasim_node *self, const dasim_call *c, socket *s);
 uint32_t stream_room(dasim_node *self, const socket *s);
 int64_t stream_send(dasim_node *self, wait *w, socket *s, const uint8_t *text);
 int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s);
+/* After each event: starts or stops the timer PROBE. */
+void streams_watch(dasim_node *self);
+/* It has expired. */
+void streams_probe(dasim_node *self);
 /* SHUTDOWN. */
 int64_t socket_shut(dasim_node *self, const dasim_call *c, socket *s);
 /* Closes a descriptor; the last one closes the socket. */

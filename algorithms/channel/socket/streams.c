@@ -402,3 +402,42 @@ int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s)
     }
     return size;
 }
+
+/* ---- probes */
+
+/* The stream can go on only after a frame of another node, and has sent nothing that would make the
+ * transport notice if that node has crashed or given up. */
+static bool is_stalled(const dasim_node *self, const socket *s)
+{
+    bool is_full = s->phase == CONNECTED && !(s->shut & OUTPUT) && s->sent == s->limit;
+    return s->type == DASIM_SOCKET_STREAM && s->node != self->id &&
+           (s->phase == CONNECTING || is_full);
+}
+
+void streams_watch(dasim_node *self)
+{
+    state *my = socket_state(self);
+    bool can_probe = my->waiting > 0 && self->params[PROBE_EVERY] > 0, probes = false;
+    for (uint32_t i = 0; can_probe && !probes && i < self->params[SOCKETS]; i++) {
+        probes = is_stalled(self, &my->sockets[i]);
+    }
+    if (probes && !my->is_probing) {
+        dasim_arm(self, PROBE, self->params[PROBE_EVERY]);
+    } else if (!probes && my->is_probing) {
+        dasim_disarm(self, PROBE);
+    }
+    my->is_probing = probes;
+}
+
+/* Any frame will do; to repeat the last WINDOW changes nothing at the other end. */
+void streams_probe(dasim_node *self)
+{
+    state *my = socket_state(self);
+    for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
+        if (is_stalled(self, &my->sockets[i])) {
+            send_frame(self, &my->sockets[i], WINDOW, my->sockets[i].advertised);
+        }
+    }
+    my->is_probing = false;
+    streams_watch(self);
+}
