@@ -260,9 +260,8 @@ bool operation_has_valid_id(const dasim_message *o, const void *arg, const dasim
         snprintf(error, error_size, "%s %s for %s, but the nodes are 0 to %" PRIu32, verb, o->name,
                  node_words(id).text, count - 1);
     } else {
-        snprintf(error, error_size,
-                 "%s %s for resource %" PRIu32 ", but the resources are 0 to %" PRIu32, verb,
-                 o->name, id, count - 1);
+        snprintf(error, error_size, "%s %s for %s %" PRIu32 ", but the %ss are 0 to %" PRIu32, verb,
+                 o->name, o->fields[0].name, id, o->fields[0].name, count - 1);
     }
     return false;
 }

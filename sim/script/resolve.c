@@ -300,6 +300,22 @@ static void need_process(lua_State *L, const action_plan *plan)
     }
 }
 
+/* A lock has one client on each node, so it cannot tell the requests of two apart. */
+static void need_no_client(lua_State *L, const action_plan *plan, const action *a)
+{
+    const scenario *of = script_of(L)->out;
+    const load_plan *load = &of->workload;
+    if (a->who.kind == TARGET_NODE && a->request.op < DASIM_OWN && load->make &&
+        service_is(load->service, DASIM_MUTEX) &&
+        algorithm_provides(of->world.stack[a->request.component].algorithm, DASIM_MUTEX) &&
+        load->has_client(load->config, a->who.number)) {
+        fail_at(L, plan->line,
+                "request(): the workload already has a client of the lock on node %" PRIu32
+                "; leave this node out of `clients`",
+                a->who.number);
+    }
+}
+
 void action_resolve(lua_State *L, const action_plan *plan, event_scope scope, action *out)
 {
     *out = plan->action;
@@ -326,6 +342,9 @@ void action_resolve(lua_State *L, const action_plan *plan, event_scope scope, ac
         out->groups = plan->member_count > 0 ? resolve_groups(L, plan) : NULL;
     } else if (out->kind != ACTION_HEAL && out->kind != ACTION_CALL) {
         resolve_target(L, plan, &plan->who, scope, any, &out->who);
+    }
+    if (out->kind == ACTION_REQUEST) {
+        need_no_client(L, plan, out);
     }
     if (links) {
         resolve_target(L, plan, &plan->whom, scope, any, &out->whom);
