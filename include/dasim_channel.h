@@ -221,7 +221,7 @@ enum { DASIM_ERRORS(DASIM_ERROR_CONSTANT) };
  * `process` is the ID of the other node. The component above sends the request OUTPUT, with the
  * frame as text. The transport sends these indications:
  *   INPUT   a frame from that node has arrived
- *   OUTPUT  there is room for `value` frames to that node
+ *   OUTPUT  there is room for `value` frames to that node; this can be less than before
  *   CLOSE   frames to or from that node are lost; `value` is the reason, such as
  *           -DASIM_ETIMEDOUT */
 

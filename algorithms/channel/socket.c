@@ -485,7 +485,7 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
         socket *s = &socket_state(self)->sockets[i];
         if (s->domain == DASIM_SOCKET_INTERNET && s->type == DASIM_SOCKET_STREAM &&
             s->node == c->process) {
-            stream_lose(s, (uint32_t)-c->value);
+            stream_end_session(self, s, (uint32_t)-c->value);
         }
     }
     settle(self);

@@ -63,10 +63,10 @@ enum param { WINDOW, POOL, TRIES, FIRST, SHORTEST, LONGEST };
 static const dasim_param params[] = {
     [WINDOW] = {"window", DASIM_COUNT, 16, 1, 1024,
                 "largest number of frames in flight to one node"},
-    [POOL] =
-        {"pool", DASIM_COUNT, 128, 1, 65536,
-         "frames that a node can store: sent and not acknowledged, or received too early; if the "
-         "pool is full, the session ends"},
+    [POOL] = {"pool", DASIM_COUNT, 128, 1, 65536,
+              "frames that a node can store: sent and not acknowledged, or received too early; the "
+              "nodes "
+              "to which it sends have equal shares"},
     [TRIES] = {"tries", DASIM_COUNT, 15, 1, 1000000,
                "repetitions of a frame without an acknowledgement before the session ends"},
     [FIRST] = {"timeout", DASIM_DURATION, 200 * DASIM_MS, 1000, MINUTE,
@@ -102,6 +102,8 @@ typedef struct peer {
     uint32_t tries;
     uint32_t same_acks; /* consecutive acknowledgements that expect the oldest frame */
     uint32_t allowed;   /* frames that the component above may still send */
+    uint32_t has_share; /* of the pool: the node was sent a frame, in any session */
+    uint32_t unused;
 } peer;
 
 typedef struct state {
@@ -109,6 +111,8 @@ typedef struct state {
     uint32_t free;     /* list of free slots */
     uint32_t starved;  /* a node may send less because the pool is almost full */
     uint32_t to, from; /* used slots: frames to and from other nodes */
+    uint32_t shares;   /* nodes that have a share */
+    uint32_t allowed;  /* sum over all nodes */
     peer peers[];      /* [node], followed by the slots */
 } state;
 
@@ -257,22 +261,61 @@ static void send_window(dasim_node *self, uint32_t node)
     }
 }
 
-/* Tells the component above if there is room for more frames to the node: at most two windows. A
- * quarter of the pool stays free for frames that cannot wait. */
+/* A quarter of the pool stays free for frames that cannot wait. */
+static int64_t usable_slots(const dasim_node *self)
+{
+    return self->params[POOL] > 1 ? self->params[POOL] * 3 / 4 : 1;
+}
+
+/* How many more frames to the node fit into its share of the pool, which is at most two windows. */
+static int64_t rest_of_share(dasim_node *self, const peer *p)
+{
+    const state *my = self->state;
+    int64_t share = usable_slots(self) / (my->shares > 0 ? my->shares : 1);
+    int64_t waiting = (int64_t)(p->end - p->oldest), max = 2 * self->params[WINDOW];
+    share = share < 1 ? 1 : share > max ? max : share;
+    return waiting < share ? share - waiting : 0;
+}
+
+static void set_allowed(dasim_node *self, peer *p, uint32_t frames)
+{
+    state *my = self->state;
+    my->allowed = my->allowed - p->allowed + frames;
+    p->allowed = frames;
+}
+
+static void allow(dasim_node *self, uint32_t node, int64_t frames)
+{
+    set_allowed(self, peer_of(self, node), (uint32_t)frames);
+    dasim_call c = {.process = node, .descriptor = -1, .value = frames};
+    dasim_indicate(self, DASIM_OUTPUT, &c, sizeof c);
+}
+
+/* The node gets a share of the pool, so those of the others become smaller. */
+static void add_share(dasim_node *self, peer *p)
+{
+    state *my = self->state;
+    p->has_share = 1;
+    my->shares++;
+    for (uint32_t i = 0; i < self->nodes; i++) {
+        if (my->peers[i].allowed > rest_of_share(self, &my->peers[i])) {
+            allow(self, i, rest_of_share(self, &my->peers[i]));
+        }
+    }
+}
+
+/* Tells the component above if there is room for more frames to the node. No slot is offered for two
+ * nodes, unless there are more nodes than slots: those that send nothing must not stop the others. */
 static void indicate_room(dasim_node *self, uint32_t node)
 {
     peer *p = peer_of(self, node);
     state *my = self->state;
-    uint64_t window = (uint64_t)self->params[WINDOW], waiting = p->end - p->oldest;
-    int64_t usable = self->params[POOL] > 1 ? self->params[POOL] * 3 / 4 : 1;
-    int64_t free = usable - my->to;
-    int64_t room = waiting < 2 * window ? (int64_t)(2 * window - waiting) : 0;
+    int64_t room = rest_of_share(self, p), free = usable_slots(self) - my->to;
+    free -= my->shares <= usable_slots(self) ? my->allowed - p->allowed : 0;
     my->starved |= free < room;
     room = room < free ? room : free;
-    if (p->allowed < window && room > p->allowed) {
-        p->allowed = (uint32_t)room;
-        dasim_call c = {.process = node, .descriptor = -1, .value = room};
-        dasim_indicate(self, DASIM_OUTPUT, &c, sizeof c);
+    if (p->allowed < self->params[WINDOW] && room > p->allowed) {
+        allow(self, node, room);
     }
 }
 
@@ -314,7 +357,8 @@ static void start_session(dasim_node *self, uint32_t node, uint64_t mine, uint64
     while (p->early) {
         free_first(self, &my->from, &p->early);
     }
-    *p = (peer){.mine = mine, .its = its, .due = NEVER};
+    set_allowed(self, p, 0);
+    *p = (peer){.mine = mine, .its = its, .due = NEVER, .has_share = p->has_share};
 }
 
 static void close(dasim_node *self, uint32_t node, int64_t error)
@@ -465,13 +509,18 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     }
     peer *p = peer_of(self, c->process);
     uint32_t which = store(self, &((state *)self->state)->to, p->end, c + 1, c->size);
+    if (!p->has_share) {
+        add_share(self, p);
+    }
     if (which == 0) {
+        dasim_note(self, "the pool is full, so the session with node %u ends; set a larger `pool`",
+                   c->process);
         end_session(self, c->process, -DASIM_ENOBUFS);
     } else {
         *(p->first ? &slot_of(self, p->last)->next : &p->first) = which;
         p->last = which;
         p->end++;
-        p->allowed -= p->allowed > 0;
+        set_allowed(self, p, p->allowed - (p->allowed > 0));
         send_window(self, c->process);
         indicate_room(self, c->process);
     }

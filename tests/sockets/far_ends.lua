@@ -86,6 +86,25 @@ cases.returned = {
   faults = { at("50ms", crash(1, { lasts = "200ms" })) },
 }
 
+-- The client has not noticed the crash. Its new connection works, and only the old one is reset.
+cases.connects_again = {
+  server = function(p)
+    local l = listener(p, 80)
+    p:send(p:accept(l), "hello")
+    p:sleep("1s")
+  end,
+  client = function(p)
+    local old, new = stream(p), stream(p)
+    assert(p:connect(old, 1, 80) and p:receive(old, 10) == "hello")
+    p:sleep("500ms")
+    assert(p:connect(new, 1, 80))
+    assert(p:receive(new, 10) == "hello")
+    expect_error("ECONNRESET", p:send(old, "x"))
+  end,
+  faults = { at("50ms", crash(1, { lasts = "200ms" })) },
+  on_recover = true,
+}
+
 -- There is no listener: a node that is up refuses the connection, one that is down does not answer.
 cases.refused = {
   server = function(p)
@@ -176,7 +195,7 @@ return scenario {
   nodes = 2,
   run = channel.socket { time_wait = "4s", transport = transport.sliding_window { tries = 6 } },
   processes = {
-    process(1, { name = "server" }, case.server),
+    process(1, { name = "server", on_recover = case.on_recover }, case.server),
     process(0, { name = "client" }, function(p)
       p:signal("SIGPIPE", "ignore")
       p:sleep("10ms")

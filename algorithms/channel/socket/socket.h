@@ -181,6 +181,9 @@ void frame_send(dasim_node *self, uint32_t node, const frame *f, const void *byt
 void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes, uint32_t size);
 /* The other end of an INTERNET stream no longer exists. */
 void stream_lose(socket *s, uint32_t error);
+/* The transport has lost frames to or from the node of the stream. If that node has begun a new
+ * session, for example after a crash, a request for a connection is repeated, as in TCP. */
+void stream_end_session(dasim_node *self, socket *s, uint32_t error);
 /* Returns the oldest connection of a listener that is complete (or not), and the number of
  * these. */
 socket *stream_pending(dasim_node *self, const socket *l, bool complete, uint32_t *count);

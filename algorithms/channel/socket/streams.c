@@ -45,6 +45,15 @@ void stream_lose(socket *s, uint32_t error)
     }
 }
 
+void stream_end_session(dasim_node *self, socket *s, uint32_t error)
+{
+    if (s->phase == CONNECTING && error == DASIM_ECONNRESET) {
+        send_frame(self, s, OPEN, s->advertised);
+    } else {
+        stream_lose(s, error);
+    }
+}
+
 socket *stream_pending(dasim_node *self, const socket *l, bool complete, uint32_t *count)
 {
     socket *oldest = NULL;

@@ -336,6 +336,22 @@ Test (system_calls, a_write_to_a_socket_waits_until_all_is_written) {
                  "a: 16384 2s;");
 }
 
+/* The frames of all streams together are more than the pool of the transport can store. */
+Test (system_calls, a_server_can_write_to_many_nodes_at_the_same_time) {
+    outcome o = perform(
+        "local all = { process(0, function(p) local l = p:socket('internet', 'stream') "
+        "p:bind(l, 80) p:listen(l, 12) for _ = 1, 12 do local s = p:accept(l) "
+        "p:fork(function(c) c:write(s, ('x'):rep(50000)) end) p:close(s) end end) } "
+        "for i = 1, 12 do all[i + 1] = process(i, function(p) "
+        "local s, size = p:socket('internet', 'stream'), 0 p:connect(s, 0, 80) "
+        "while size < 50000 do size = size + #assert(p:read(s)) end end) end "
+        "return scenario { nodes = 13, processes = all, preempt = false, "
+        "run = channel.socket { buffer = '64KiB', transport = transport.sliding_window {} } }",
+        1, NULL);
+    cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
+    outcome_clear(&o);
+}
+
 Test (system_calls, unlink_reaches_the_sockets_after_another_module) {
     expect_notes("run = { channel.shared_memory {}, channel.socket {} }",
                  PROCESS("p:bind(p:socket('unix', 'stream'), 'name') p:note(p:unlink('name'))"),
