@@ -490,6 +490,9 @@ static void exited(dasim_node *self, uint32_t process)
     }
     for (uint32_t i = 0; i < self->params[OBJECTS]; i++) {
         object *o = (object *)self->stable + i;
+        if (o->creator == process + 1u) { /* a later child can have the same index */
+            o->creator = 0;
+        }
         if (o->owner == process + 1u) {
             o->count = 0;
             o->owner = o->robust == STALLED ? DEAD : 0;

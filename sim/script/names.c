@@ -37,7 +37,7 @@ GArray *scenario_names(const scenario *s)
     guint child_count = children->len > CHILD_NAMES_MAX ? 0 : children->len;
     for (guint i = 0; i < child_count; i++) {
         const child_name *child = &g_array_index(children, child_name, i);
-        uint32_t node = scenario_process_node(s, child->process);
+        uint32_t node = child->node;
         uint32_t index = count_on(s, node, s->process_count) + child->process - s->process_count;
         add(names, node, index, child->since, child->name);
     }

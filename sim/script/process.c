@@ -232,11 +232,11 @@ void scenario_process_dead(scenario *of, uint32_t process)
     forget(of->script, of->script->processes[process]);
 }
 
-static void keep_name(GArray *names, uint32_t child, uint64_t since, const char *name)
+static void keep_name(GArray *names, const process_handle *child, uint64_t since)
 {
-    child_name new = {.process = child, .since = since};
+    child_name new = {.process = child->number, .node = child->node, .since = since};
     if (names->len <= CHILD_NAMES_MAX) {
-        g_strlcpy(new.name, name, sizeof new.name);
+        g_strlcpy(new.name, child->name, sizeof new.name);
         g_array_append_val(names, new);
     }
 }
@@ -258,7 +258,7 @@ void scenario_forked(scenario *of, uint32_t parent, uint32_t child, uint64_t sin
     h->number = child;
     from->child = LUA_NOREF;
     s->processes[child] = h;
-    keep_name(s->child_names, child, since, h->name);
+    keep_name(s->child_names, h, since);
 }
 
 uint32_t scenario_process_node(const scenario *of, uint32_t process)

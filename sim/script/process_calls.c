@@ -185,7 +185,20 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
 {
     bool is_word = a->form->call == DASIM_LOAD || a->form->call == DASIM_STORE;
     g_snprintf(buffer, 64, ": it has no word %" PRIu32, a->flags);
-    return is_word && error == -DASIM_EFAULT ? buffer : "";
+    if (is_word && error == -DASIM_EFAULT) {
+        return buffer;
+    }
+    if (error == -DASIM_EMFILE) {
+        return ": the process has too many open descriptors";
+    }
+    if (a->form->call == DASIM_ATTACH && error == -DASIM_ENOMEM) {
+        return ": the node has too many processes; set `processes` of channel.shared_memory";
+    }
+    if (a->form->call == DASIM_ATTACH && error == -DASIM_ENOSPC) {
+        return ": the node has too many objects; set `objects` of channel.shared_memory";
+    }
+    bool is_full = error == -DASIM_ENFILE || error == -DASIM_ENOMEM || error == -DASIM_ENOSPC;
+    return is_full ? ": a table of the module is full; see its parameters with dasim doc" : "";
 }
 
 /* EPIPE often follows from a call that failed before. */

@@ -166,7 +166,7 @@ enum { CHILD_NAMES_MAX = 1000 };
 
 /* Children use the same number one after the other. */
 typedef struct child_name {
-    uint32_t process;
+    uint32_t process, node;
     uint64_t since; /* the last record before the child started */
     char name[NAME_SIZE];
 } child_name;

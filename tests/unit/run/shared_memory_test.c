@@ -25,6 +25,9 @@ static const lesson programs_have_the_expected_results[] = {
      "end,"
      "function(p) p:sleep('1us') assert(select(2, p:attach('a', 'r')) == 'EACCES') "
      "assert(select(2, p:attach('b', 'r')) == 'EACCES') assert(p:attach('b', 'w')) end"},
+    {"a later child does not have the rights of a former one",
+     "function(p) p:fork(function(c) c:attach('a', 'rw', { others = 'none' }) end) p:wait() "
+     "p:fork(function(c) assert(select(2, c:attach('a', 'r')) == 'EACCES') end) p:wait() end"},
     {"only what is there, only what is not there",
      "function(p) assert(select(2, p:attach('a', 'r', { create = false })) == 'ENOENT') "
      "assert(p:attach('a', 'r', { exclusive = true })) "
@@ -155,6 +158,28 @@ Test (shared_memory, a_race_is_reported_with_its_lines) {
     expect_verdict("local m = p:attach('a', 'rw')\nlocal x = p:read(m, 0)\np:write(m, 0, x + 1)",
                    VERDICT_VIOLATED,
                    "p1 (line 4) wrote word 0 of segment 'a', which p2 (line 3) had read");
+}
+
+Test (shared_memory, a_race_names_a_child_whose_slot_another_node_has_used_since) {
+    outcome o = perform("return scenario { nodes = 2, run = channel.shared_memory {}, processes = {"
+                        "process(0, function(p) local m = p:attach('a', 'rw') "
+                        "p:fork({ name = 'first' }, function(c) c:write(m, 0, 1) end) "
+                        "p:write(m, 0, 2) p:wait() end), "
+                        "process(1, function(p) p:sleep('1s') p:fork(function() end) end) } }",
+                        1, NULL);
+    const char *reason = verdict_of(&o, "race_free")->finding.reason;
+    cr_expect_not_null(strstr(reason, "first (line 1)"), "%s", reason);
+    outcome_clear(&o);
+}
+
+Test (shared_memory, a_full_table_is_reported_with_its_parameter) {
+    outcome o = perform("return scenario { nodes = 1, run = channel.shared_memory { objects = 1 }, "
+                        "processes = { process(0, function(p) p:mutex('a') p:mutex('b') end) } }",
+                        1, NULL);
+    cr_expect_str_eq(scenario_process_failure(o.scenario, 0, false),
+                     "p1 (line 1): p:mutex(\"b\") failed with ENOSPC: the node has too many "
+                     "objects; set `objects` of channel.shared_memory");
+    outcome_clear(&o);
 }
 
 /* Here one process happens to end before the other one begins. */
