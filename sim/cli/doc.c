@@ -333,11 +333,23 @@ static void strip_lines(GString *text)
     g_string_truncate(text, to);
 }
 
+/* The metric with this name, or with this title as in a summary: "waiting time", "waiting_time". */
+static const metric_kind *find_metric(const char *name)
+{
+    char *title = g_strdelimit(g_strdup(name), "_", ' ');
+    const metric_kind *found = metric_find(name);
+    for (const metric_kind *kind = metric_all(); found == NULL && kind->name; kind++) {
+        found = strcmp(kind->title, title) == 0 ? kind : NULL;
+    }
+    g_free(title);
+    return found;
+}
+
 static int document(catalogue *modules, const char *name)
 {
     GError *error = NULL;
     const property *p = property_find(name);
-    const metric_kind *metric = metric_find(name);
+    const metric_kind *metric = find_metric(name);
     const char *dot = strchr(name, '.'); /* accepts mutex.NAME */
     const char *plain = dot ? dot + 1 : name;
     const dasim_algorithm *a = p || metric ? NULL : catalogue_load(modules, plain, &error);

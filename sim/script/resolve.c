@@ -388,7 +388,7 @@ static void resolve_end(lua_State *L, const pattern_plan *plan, const target *en
 
 void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
 {
-    static const char *const kinds[] = {"", "message", "request", "indication", "timer"};
+    static const char *const kinds[] = {"", "a message", "a request", "an indication", "a timer"};
     *out = plan->event;
     resolve_end(L, plan, &plan->event.from);
     resolve_end(L, plan, &plan->event.to);
@@ -400,9 +400,8 @@ void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
     collect_names(script_of(L)->out, plan->named, &all);
     out->type = find_name(&all, plan->type);
     if (out->type == NULL) {
-        fail_at(L, plan->line, "no algorithm has a %s %.40s; the names are %s%s",
-                kinds[plan->named], plan->type, name_set_words(&all, words),
-                did_you_mean(plan->type, all.list, hint));
+        fail_at(L, plan->line, "no algorithm has %s %.40s; the names are %s%s", kinds[plan->named],
+                plan->type, name_set_words(&all, words), did_you_mean(plan->type, all.list, hint));
     }
 }
 
