@@ -342,12 +342,13 @@ static bool lease_may_be_over(const processes *self, const world *w, uint32_t id
 }
 
 /* The overdue timer is usually the next event. If the process is here for the second time at one
- * instant, its node is slow, and handles the timer later. */
+ * instant, its node is slow, and handles the timer later. If that is still at this instant, shuffled
+ * ties could put the process before the timer again and again. */
 static void wait_for_timer(const processes *self, world *w, uint32_t id)
 {
     process *p = &process_state_of(self, w)->processes[id];
     int64_t now = world_now(w);
-    int64_t next = p->deferred == now + 1 ? world_look_ahead(w).next : now;
+    int64_t next = p->deferred == now + 1 ? MAX(world_look_ahead(w).next, now + 1) : now;
     p->deferred = now + 1;
     process_wake(self, w, id, next - now);
 }
@@ -355,6 +356,11 @@ static void wait_for_timer(const processes *self, world *w, uint32_t id)
 bool processes_have_left_request(const processes *self, const world *w)
 {
     return process_state_of(self, w)->has_left_request;
+}
+
+bool processes_await_grant(const processes *self, const world *w)
+{
+    return process_state_of(self, w)->requests > 0;
 }
 
 void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data)

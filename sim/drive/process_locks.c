@@ -123,7 +123,8 @@ void process_on_granted(const processes *self, world *w, uint32_t node, const da
     }
     uint32_t id = lock->first - 1;
     process *p = &s->processes[id];
-    if (lock->is_shared && !p->call) { /* the reader has given up, and a writer is next */
+    if (lock->is_shared !=
+        p->call) { /* a reader has given up and a writer is next, or vice versa */
         refuse(self, w, node, grant->resource);
         request_if_needed(self, w, node, grant->resource);
         return;

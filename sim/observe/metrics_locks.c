@@ -199,9 +199,14 @@ static bool has_waited_since(const metrics *m, uint32_t resource, int64_t time)
     return has;
 }
 
-/* No client of the node wants the resource any more: that is no entry, and others still wait. */
+/* No client of the node wants this grant any more: that is no entry, and others still wait. So does
+ * the client of the node, if it has requested something else in the meantime. */
 static void on_refused(metrics *m, uint32_t node, uint32_t resource)
 {
+    const lock_use *use = map_find(&m->uses, client_of(m, node, resource));
+    if (use && use->waiting_from >= 0) {
+        map_put(m->waits, only_client_of(node), use->waiting_from);
+    }
     cancel(m, node, resource);
     if (m->handed_over_from >= 0 && has_waited_since(m, resource, m->handed_over_from)) {
         m->freed[resource] = m->handed_over_from;

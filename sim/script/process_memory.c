@@ -38,7 +38,7 @@ static void take_rights(lua_State *L, call_asked *a)
     bool atomic = false, create = true, exclusive = false, file = false;
     uint32_t for_others = 3;
     a->flags = rights[take_choice(L, 3, &mode, modes) + 1];
-    if (!lua_isnone(L, 4)) {
+    if (!lua_isnoneornil(L, 4)) {
         reader r = reader_of_argument(L, 4, "p:attach", options, false);
         read_switch(&r, "atomic", &atomic);
         read_switch(&r, "create", &create);
@@ -88,7 +88,7 @@ static void take_mutex(lua_State *L, call_asked *a)
     static const char *const options[] = {"robust", "type", NULL};
     static const char *const types[] = {"normal", "errorcheck", "recursive", NULL};
     static const uint32_t flags[] = {0, DASIM_ATTACH_ERRORCHECK, DASIM_ATTACH_RECURSIVE};
-    bool robust = false, has_options = !lua_isnone(L, 3);
+    bool robust = false, has_options = !lua_isnoneornil(L, 3);
     location p;
     if (has_options) {
         reader r = reader_of_argument(L, 3, "p:mutex", options, false);

@@ -85,7 +85,7 @@ int64_t method_timeout(lua_State *L, int index, const char *method)
 {
     static const char *const options[] = {"timeout", NULL};
     int64_t timeout = -1;
-    if (!lua_isnone(L, index)) {
+    if (!lua_isnoneornil(L, index)) {
         reader r = reader_of_argument(L, index, method, options, false);
         read_duration(&r, "timeout", &timeout);
     }
@@ -259,6 +259,12 @@ G_GNUC_NORETURN static void fail_held(lua_State *L, const char *method, const he
                                       bool to_write)
 {
     uint32_t resource = held->resource;
+    if (held->times == held->expired) {
+        fail_at(L, line_of_caller(L),
+                "the process has lost resource %u, but has not unlocked it; call p:unlock(%u) "
+                "before %s(%u)",
+                resource, resource, method, resource);
+    }
     if (held->reads && to_write) {
         fail_at(L, line_of_caller(L),
                 "the process holds resource %u only for reading; call p:unlock(%u) before %s(%u)",
@@ -303,7 +309,7 @@ static int ask_lock(lua_State *L)
     }
     static const char *const keys[] = {"timeout", "shared", "reentrant", NULL};
     lock_options options = {.timeout = -1};
-    if (!lua_isnone(L, 3)) {
+    if (!lua_isnoneornil(L, 3)) {
         reader r = reader_of_argument(L, 3, "p:lock", keys, false);
         read_duration(&r, "timeout", &options.timeout);
         read_switch(&r, "shared", &options.shared);

@@ -20,7 +20,7 @@ static void take_socket(lua_State *L, call_asked *a)
     int64_t protocol = 0;
     a->value = (int64_t)(take_choice(L, 2, &domain, domains) + 1);
     a->value |= (int64_t)(take_choice(L, 3, &type, types) + 1) << 8;
-    if (!lua_isnone(L, 4)) {
+    if (!lua_isnoneornil(L, 4)) {
         reader r = reader_of_argument(L, 4, "p:socket", options, false);
         read_switch(&r, "nonblock", &nonblock);
         read_integer(&r, "protocol", 0, 255, &protocol);

@@ -2,6 +2,8 @@
  * that still wait at the end. */
 #include "test_run.h"
 
+#include "observe/metric_table.h"
+
 #include <criterion/criterion.h>
 #include <glib/gstdio.h>
 #include <stdio.h>
@@ -88,6 +90,52 @@ Test (process_run, a_writer_does_not_take_the_grant_of_a_reader) {
                  "process(2, function(p) p:sleep(\"2ms\") p:lock(0, { shared = true }) "
                  "p:note(p:now()) end)",
                  "n1 p2: false;n2 p4: 6ms;");
+}
+
+Test (process_run, a_reader_does_not_take_the_grant_of_a_writer) {
+    expect_notes(READERS,
+                 "process(1, function(p) p:lock(0) p:sleep('10ms') p:unlock(0) end),\n"
+                 "process(2, function(p) p:lock(0, { timeout = '5ms' }) "
+                 "p:lock(0, { shared = true }) p:sleep('100ms') p:unlock(0) end),\n"
+                 "process(3, function(p) p:sleep('20ms') p:lock(0, { shared = true }) "
+                 "p:note(p:now()) end)",
+                 "n3 p3: 22ms;");
+}
+
+/* The second p:lock of node 2 lasts from 5 ms to 106 ms; in between, the node refuses a grant. */
+Test (process_run, a_refused_grant_does_not_shorten_the_waiting_time) {
+    char *text =
+        scenario_with(READERS, "process(1, function(p) p:lock(0) p:sleep('100ms') p:unlock(0) end),"
+                               "process(2, function(p) p:lock(0, { shared = true, timeout = '5ms' "
+                               "}) p:lock(0) p:unlock(0) end)");
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(histogram_max(metric_read(metric_find("waiting_ns"), o.result->metrics).times),
+                 101000000);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+/* After the pause, the process waits for an overdue timer of a slow node, at the same instant. */
+Test (process_run, shuffled_ties_do_not_stop_the_time) {
+    char *text = scenario_with(
+        "run = mutex.coordinator { lease = '30ms', request_timeout = '10ms' }, events = 1000, "
+        "shuffle_ties = true, faults = { at('3ms', pause(1, { lasts = '50ms' }), slow(1, '1ms')) }",
+        "process(1, function(p) p:lock(0) p:sleep('5ms') p:unlock(0) end)");
+    for (uint64_t seed = 1; seed <= 10; seed++) {
+        outcome o = perform(text, seed, NULL);
+        cr_expect_eq(o.result->status, RUN_DONE, "%s", o.result->explanation);
+        outcome_clear(&o);
+    }
+    g_free(text);
+}
+
+Test (process_run, options_can_be_nil) {
+    expect_notes("run = { mutex.coordinator {}, channel.shared_memory {}, channel.pipe {}, "
+                 "channel.socket {} }",
+                 "process(0, function(p) p:lock(0, nil) p:lock(p:mutex('m', nil), nil) "
+                 "p:attach('a', 'r', nil) p:socket('unix', 'stream', nil) p:mkfifo('f') "
+                 "p:note(p:write(p:open('f', 'rw', nil), 'x', nil)) end)",
+                 "n0 p1: 1;");
 }
 
 Test (process_run, tries_without_waiting) {
@@ -366,6 +414,9 @@ static const struct {
     {LOCK, "p:lock(0) p:lock(0)",
      "the process already holds resource 0; call p:unlock(0) before p:lock(0), or "
      "write p:lock(0, { reentrant = true })"},
+    {"run = mutex.coordinator { lease = '5ms', request_timeout = '9ms' }",
+     "p:lock(0) p:sleep('9ms') p:lock(0)",
+     "the process has lost resource 0, but has not unlocked it; call p:unlock(0) before p:lock(0)"},
     {READERS, "p:lock(0, { shared = true }) p:lock(0, { reentrant = true })",
      "the process holds resource 0 only for reading; call p:unlock(0) before p:lock(0)"},
     {LOCK, "p:sleep(\"3ms\") p:lock(0, { timeout = \"1ms\" }) p:unlock(0)",
