@@ -56,6 +56,15 @@ static void add_owners(const descriptors *d, const caller *c, const open_end *en
     }
 }
 
+static bool is_locked(const descriptors *d, uint64_t object)
+{
+    bool is = false;
+    for (guint i = 0; i < d->locks->len && !is; i++) {
+        is = g_array_index(d->locks, held_lock, i).object == object;
+    }
+    return is;
+}
+
 /* What the descriptor contributes: SELECT waits for several. */
 static void add_blockers(const descriptors *d, const caller *c, int32_t descriptor,
                          blocked_call *out)
@@ -67,10 +76,11 @@ static void add_blockers(const descriptors *d, const caller *c, int32_t descript
         add_users(d, c, end->object, READS + WRITES - end->side, 0, out);
         take_leaving(&out->since, &d->left, end->object);
     } else if (end && c->op == DASIM_WAIT) {
-        bool has_owner = c->call.size == 0 && end->kind != DASIM_ATTACH_SEMAPHORE;
+        bool for_condition = c->call.size > 0 && !(c->is_woken && is_locked(d, end->object));
+        bool has_owner = !for_condition && end->kind != DASIM_ATTACH_SEMAPHORE;
         scope = has_owner ? BLOCKED_BY_OWNERS : BLOCKED_BY_NODE;
         out->has_object = true;
-        out->condition = c->call.size > 0 ? g_strdup(c->text) : NULL;
+        out->condition = for_condition ? g_strdup(c->text) : NULL;
         if (has_owner) {
             add_owners(d, c, end, out);
         } else {

@@ -159,6 +159,11 @@ static void append_wait(const process_graph *g, GString *text, const process *p)
 {
     process *child;
     append_name(g, text, p);
+    if (is_frozen(g, p) && p->body.line == 0) {
+        g_string_append_printf(text, " has not started on node %" PRIu32 ", which stays paused",
+                               p->node);
+        return;
+    }
     g_string_append_printf(text, " (line %" PRIu32 ") ", p->body.line);
     if (is_frozen(g, p)) {
         g_string_append_printf(text, "is in %s on node %" PRIu32 ", which stays paused", p->call,
@@ -171,6 +176,9 @@ static void append_wait(const process_graph *g, GString *text, const process *p)
     } else if (p->body.awaits == AWAITS_CHILD && nth_blocker(g, p, 0, &child) && child) {
         g_string_append(text, "waits for the end of ");
         append_name(g, text, child);
+        if (nth_blocker(g, p, 1, &child)) {
+            g_string_append(text, " or of another child");
+        }
     } else {
         append_call(g, text, p);
     }

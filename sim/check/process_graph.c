@@ -143,8 +143,9 @@ static process *find(const GArray *list, const map *positions, uint64_t key)
 bool nth_blocker(const process_graph *g, const process *p, guint i, process **out)
 {
     if (p->body.awaits == AWAITS_ANSWER) {
-        bool exists = p->blocked.scope <= BLOCKED_BY_ENDS && i < p->blocked.processes->len;
-        uint32_t index = exists ? g_array_index(p->blocked.processes, uint32_t, i) : 0;
+        const GArray *known = p->blocked.processes; /* NULL: the call would end by itself */
+        bool exists = p->blocked.scope <= BLOCKED_BY_ENDS && known && i < known->len;
+        uint32_t index = exists ? g_array_index(known, uint32_t, i) : 0;
         *out = exists ? find(g->processes, &g->by_index, key_of(p->node, index)) : NULL;
         return exists;
     }

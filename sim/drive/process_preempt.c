@@ -92,6 +92,8 @@ void process_start(const processes *self, world *w, uint32_t id)
     p->turn++;
     p->value = 0;
     p->is_killed = p->has_access = false;
+    p->kind = OPERATION_SLEEP; /* the call and the loop of a former incarnation have ended */
+    p->loop = (process_loop){0};
     process_change(s, p, PHASE_STARTING, 0);
     if (self->config.preempt.kind == PREEMPT_RANDOM) { /* any process can be the first */
         uint64_t draw = choose_for(self, w, PURPOSE_GAP, id);

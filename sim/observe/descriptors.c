@@ -273,6 +273,24 @@ static void on_wait(descriptors *d, const caller *c, const open_end *end, const 
     }
 }
 
+/* A signal wakes the process that has waited longest for the condition, a broadcast all of them. */
+static void on_signal(descriptors *d, const caller *c, uint64_t monitor)
+{
+    caller *first = NULL;
+    for (guint i = 0; i < d->callers->len; i++) {
+        caller *other = d->callers->pdata[i];
+        const open_end *end = end_at(other, other->call.descriptor);
+        if (other->op == DASIM_WAIT && !other->is_woken && end && end->object == monitor &&
+            other->since.record < c->since.record && strcmp(other->text, c->text) == 0) {
+            other->is_woken = (c->call.flags & DASIM_POST_ALL) != 0;
+            first = first && first->since.record < other->since.record ? first : other;
+        }
+    }
+    if (first) {
+        first->is_woken = true;
+    }
+}
+
 static void on_fork(descriptors *d, const caller *parent, const record *r)
 {
     if (parent->call.value < 0 || parent->call.value >= 1 << 24) {
@@ -320,6 +338,8 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
     case DASIM_POST:
         if (end && c->call.size == 0) {
             unlock(d, end->object, end->kind == DASIM_ATTACH_MUTEX ? 0 : end->opened);
+        } else if (end) {
+            on_signal(d, c, end->object);
         }
         break;
     case DASIM_FORK:
@@ -366,11 +386,12 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
         end_process(d, c, r);
         return;
     }
+    c->is_woken = (call->flags & DASIM_CALL_CANCEL) != 0;
     if (call->flags & DASIM_CALL_CANCEL) {
         return;
     }
     bool has_text = r->type == DASIM_ATTACH || r->type == DASIM_OPEN || r->type == DASIM_SELECT ||
-                    r->type == DASIM_WAIT;
+                    r->type == DASIM_WAIT || r->type == DASIM_POST;
     uint32_t size = has_text ? MIN(call->size, KEPT_TEXT_MAX) : 0;
     c->op = r->type;
     c->call = *call;

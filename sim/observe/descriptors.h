@@ -33,6 +33,7 @@ typedef struct caller {
     GArray *ends;       /* open_end */
     uint32_t op;        /* the call in progress; 0: none */
     uint32_t failed_op; /* the last call that was answered, if it failed; 0: it did not */
+    bool is_woken;      /* its wait for a condition has ended, but it needs the mutex again */
     dasim_call call;
     char *text;
     moment_of_run since;

@@ -73,6 +73,30 @@ bool progress_watch_sees_loop(const session *s)
     return is_endless;
 }
 
+/* All processes that have not ended are meant to go on, and none of them waits for a service. A
+ * longer run would not end them, so it is not needed for a verdict. */
+static bool only_servers_are_left(const progress_watch *p, const session *s)
+{
+    if (s->processes == NULL || s->load_count > 1 || p->goes_on ||
+        processes_await_grant(s->processes, s->world)) {
+        return false;
+    }
+    bool only = true;
+    for (uint32_t i = 0; only && i < s->scenario->process_count + s->scenario->child_count; i++) {
+        process_status status;
+        only = !process_status_of(s->processes, s->world, i, &status) ||
+               status.step == PROCESS_ENDED ||
+               (scenario_process_serves(s->scenario, i) &&
+                (status.step == PROCESS_CONTINUES || status.kind == OPERATION_CALL));
+    }
+    return only;
+}
+
+bool progress_watch_leaves_servers(const progress_watch *p, const session *s)
+{
+    return progress_watch_sees_loop(s) && only_servers_are_left(p, s);
+}
+
 /* Processes are left, but none of them can continue. */
 static bool is_stuck(const session *s)
 {
@@ -233,6 +257,11 @@ char *progress_watch_words(const progress_watch *p, const session *s)
 {
     GString *text = g_string_new(NULL);
     int64_t since = session_last_progress(s);
+    if (progress_watch_leaves_servers(p, s)) {
+        g_string_append(text, "only processes that have called p:serve() are left: set `duration` "
+                              "to choose the length of the run");
+        return g_string_free(text, FALSE);
+    }
     if (progress_watch_sees_loop(s) && processes_cycle(s->processes, s->world)) {
         g_string_append_printf(text,
                                "processes have only repeated the same steps since %s: set "

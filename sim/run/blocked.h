@@ -49,6 +49,8 @@ bool progress_watch_round(progress_watch *p, const session *s);
 /* The clients are blocked, but some of them could continue: processes that sleep, read or try again
  * in a loop. Whether it ends is not certain. */
 bool progress_watch_sees_loop(const session *s);
+/* The same, but all of them have called p:serve(). The run can end, as at a `duration`. */
+bool progress_watch_leaves_servers(const progress_watch *p, const session *s);
 /* The clients are blocked, but a further repetition could have had another result. */
 bool progress_watch_is_guess(const progress_watch *p, const session *s);
 /* "no client has made progress since 52.0 ms; clients of nodes 1 and 2 wait; only timers repeat" */

@@ -355,8 +355,9 @@ static bool run_experiment(execution *x)
             }
             if (!session_is_complete(x->session)) {
                 x->result->explanation = progress_watch_words(&x->progress, x->session);
-                x->result->status = progress_watch_sees_loop(x->session) ? RUN_LIMIT : RUN_DONE;
-                x->is_blocked = true;
+                x->is_blocked = !progress_watch_leaves_servers(&x->progress, x->session);
+                bool is_unclear = x->is_blocked && progress_watch_sees_loop(x->session);
+                x->result->status = is_unclear ? RUN_LIMIT : RUN_DONE;
             }
             return true;
         }
@@ -552,6 +553,12 @@ static void judge_guess(execution *x)
         (progress_watch_is_guess(&x->progress, s) || session_last_progress(s) > x->unseen.from)) {
         x->result->status = RUN_LIMIT;
         x->result->settled = false;
+        if (session_last_progress(s) > x->unseen.from) {
+            end_early(x, RUN_LIMIT,
+                      g_strdup_printf("%s; clients continued after faults had stopped at %s",
+                                      x->result->explanation,
+                                      duration_format(x->unseen.from).text));
+        }
     }
 }
 

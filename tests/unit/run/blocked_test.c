@@ -59,6 +59,17 @@ Test (blocked, faults_that_repeat_for_ever_do_not_keep_a_run_alive) {
     outcome_clear(&o);
 }
 
+Test (blocked, it_is_reported_that_clients_continue_without_the_faults) {
+    outcome o = perform("return scenario { nodes = 2, run = mutex.coordinator {}, settle = '1s', "
+                        "workload = lock_clients { hold = '5ms', entries = 4 }, "
+                        "faults = { every('1ms', pause(1, { lasts = '1ms' })) } }",
+                        1, NULL);
+    cr_expect_not_null(strstr(o.result->explanation,
+                              "repeat; clients continued after faults had stopped at "),
+                       "%s", o.result->explanation);
+    outcome_clear(&o);
+}
+
 Test (blocked, a_given_duration_counts) {
     outcome o = perform(LOST_REPLY(", duration = '100s'"), 1, NULL);
     cr_expect_null(o.result->explanation);

@@ -53,6 +53,25 @@ static const struct ending {
      A(MUTEXES "p:lock(x) p:sleep(\"1ms\") p:lock(y)")
          B(MUTEXES "p:lock(y) p:sleep(\"1ms\") p:lock(x)") CLOCK,
      VERDICT_VIOLATED, "a (line 2) waits for mutex y, which b holds; b (line 3) waits for mutex x"},
+    {"a signalled process needs the monitor again, the next one still needs a signal", MEMORY,
+     A("local m = p:monitor('m') p:fork(function(c) c:sleep('1ms') c:enter(m) c:wait(m, 'c') end) "
+       "p:enter(m) p:wait(m, 'c')")
+         B("local m = p:monitor('m') p:sleep('2ms') p:enter(m) p:signal(m, 'c')"),
+     VERDICT_VIOLATED,
+     "a (line 2) waits for monitor m, which b held when it ended; "
+     "a.1 (line 2) waits for condition c of monitor m"},
+    {"after its timeout, a process needs the monitor again", MEMORY,
+     A("local m = p:monitor('m') p:enter(m) p:wait(m, 'c', { timeout = '2ms' })")
+         B("p:sleep('1ms') p:enter(p:monitor('m'))"),
+     VERDICT_VIOLATED, "a (line 2) waits for monitor m, which b held when it ended"},
+    {"a wait for any child", MEMORY,
+     A("local s = p:semaphore('s', 0) for _ = 1, 2 do p:fork(function(c) c:wait(s) end) end "
+       "p:wait()"),
+     VERDICT_VIOLATED, "a (line 2) waits for the end of a.1 or of another child"},
+    {"only a server is left, and it changes something in each round", MEMORY,
+     A("p:serve() local s = p:semaphore('s', 0) while true do p:post(s) p:sleep('1s') end")
+         B("p:wait(p:semaphore('s', 0))"),
+     VERDICT_HOLDS, "serving: a (line 2)"},
     {"a cycle that a timeout ends", MEMORY,
      A(MUTEXES "p:lock(x) p:sleep(\"1ms\") p:lock(y, { timeout = \"1s\" }) p:unlock(x)")
          B(MUTEXES "p:lock(y) p:sleep(\"1ms\") p:lock(x)"),
@@ -395,6 +414,18 @@ static const struct ending {
      "a (line 2) waits in p:receive(); b (line 3) is in p:sleep(...) on node 1, which stays "
      "paused; "
      "from 1.00 ms on, none of them can continue"},
+    {"a call with a timeout on a node that stays paused", MAIL ", faults = { at('1ms', pause(1)) }",
+     B_ON_1("p:receive({ timeout = '1h' })"), VERDICT_VIOLATED,
+     "b (line 2) is in p:receive() on node 1, which stays paused"},
+    {"a process that cannot start again on a node that stays paused",
+     MAIL ", faults = { at('1ms', crash(1)), at('2ms', recover(1), pause(1)) }",
+     "process(1, { name = 'b', on_recover = true }, function(p) p:receive() end)", VERDICT_VIOLATED,
+     "b has not started on node 1, which stays paused"},
+    {"a process that starts again has left its endless loop",
+     MAIL ", faults = { at('500s', crash(1, { lasts = '1s' })) }",
+     "process(1, { on_recover = true }, function(p) if p:now() < 1 * s then "
+     "while true do p:sleep('1s') end end for _ = 1, 5000 do p:sleep('1s') end end)",
+     VERDICT_HOLDS, NULL},
     {"a process on a node that is resumed after the run",
      MAIL ", duration = '2ms', faults = { at('1ms', pause(1, { lasts = '1s' })) }",
      B_ON_1("p:sleep('5ms')"), VERDICT_INCONCLUSIVE,
