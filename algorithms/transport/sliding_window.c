@@ -304,8 +304,8 @@ static void add_share(dasim_node *self, peer *p)
     }
 }
 
-/* Tells the component above if there is room for more frames to the node. No slot is offered for two
- * nodes, unless there are more nodes than slots: those that send nothing must not stop the others. */
+/* Tells the component above if there is room for more frames to the node. No slot is offered for
+ * two nodes, unless there are more nodes than slots: idle nodes must not stop the others. */
 static void indicate_room(dasim_node *self, uint32_t node)
 {
     peer *p = peer_of(self, node);

@@ -342,8 +342,8 @@ static bool lease_may_be_over(const processes *self, const world *w, uint32_t id
 }
 
 /* The overdue timer is usually the next event. If the process is here for the second time at one
- * instant, its node is slow, and handles the timer later. If that is still at this instant, shuffled
- * ties could put the process before the timer again and again. */
+ * instant, its node is slow, and handles the timer later. If that is still at this instant,
+ * shuffled ties could put the process before the timer again and again. */
 static void wait_for_timer(const processes *self, world *w, uint32_t id)
 {
     process *p = &process_state_of(self, w)->processes[id];
