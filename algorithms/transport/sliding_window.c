@@ -65,8 +65,7 @@ static const dasim_param params[] = {
                 "largest number of frames in flight to one node"},
     [POOL] = {"pool", DASIM_COUNT, 128, 1, 65536,
               "frames that a node can store: sent and not acknowledged, or received too early; the "
-              "nodes "
-              "to which it sends have equal shares"},
+              "nodes to which it sends have equal shares"},
     [TRIES] = {"tries", DASIM_COUNT, 15, 1, 1000000,
                "repetitions of a frame without an acknowledgement before the session ends"},
     [FIRST] = {"timeout", DASIM_DURATION, 200 * DASIM_MS, 1000, MINUTE,
