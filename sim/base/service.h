@@ -40,8 +40,8 @@ bool operation_completes(const dasim_algorithm *a, uint32_t indication, uint32_t
 /* The number of indications that complete such a request. */
 uint32_t operation_answers(const dasim_algorithm *a, uint32_t request);
 
-/* Reads the next name of a `.needs`, and moves `*needs` to the one after it, or to NULL. Returns the
- * parameter of `all` with this name, or the end of that list. */
+/* Reads the next name of a `.needs`, and moves `*needs` to the one after it, or to NULL. Returns
+ * the parameter of `all` with this name, or the end of that list. */
 const dasim_param *param_next_needed(const dasim_param *all, const char **needs);
 
 /* The bytes of one value of a declared field. The type must be less than DASIM_TYPES. */
