@@ -195,10 +195,28 @@ static bool may_open_files(void)
     return true;
 }
 
+/* A process inherits blocked and ignored signals, for example from a service. Without these,
+ * no time limit works, and dasim cannot wait for its workers and for gnuplot. */
+static void restore_signals(void)
+{
+    static const int needed[] = {SIGCHLD, SIGPROF, SIGVTALRM, SIGXCPU};
+    sigset_t blocked;
+    sigemptyset(&blocked);
+    for (size_t i = 0; i < G_N_ELEMENTS(needed); i++) {
+        struct sigaction before;
+        if (sigaction(needed[i], NULL, &before) == 0 && before.sa_handler == SIG_IGN) {
+            signal(needed[i], SIG_DFL);
+        }
+        sigaddset(&blocked, needed[i]);
+    }
+    sigprocmask(SIG_UNBLOCK, &blocked, NULL);
+}
+
 bool cli_begin(void)
 {
     struct rlimit memory;
     open_closed_streams();
+    restore_signals();
     signal(SIGXFSZ, SIG_IGN); /* then write() returns an error if a file is too large */
     if (getrlimit(RLIMIT_AS, &memory) == 0 && memory.rlim_cur != RLIM_INFINITY) {
         cli_limit(&(run_limits){.memory = memory.rlim_cur}); /* to say why the process ends */

@@ -10,7 +10,9 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { JOBS_MAX = 1024 };
+enum { JOBS_MAX = 1024, SHARDS_MAX = 100000 };
+enum { MEMORY_MIN = 32 };              /* MiB; with less, not even the stack of a worker can grow */
+#define SEEDS_MAX UINT64_C(4000000000) /* each cell has a bit for each seed */
 
 int (*cli_sweep_elsewhere)(struct sweep_options *options);
 
@@ -98,11 +100,13 @@ static bool take_shard(const arguments *a, sweep_options *o)
     if (text) {
         const char *slash = strchr(text, '/');
         char *first = g_strndup(text, slash ? (gsize)(slash - text) : 0);
-        bool fine = slash && g_ascii_string_to_unsigned(slash + 1, 10, 1, 100000, &shards, NULL) &&
+        bool fine = slash &&
+                    g_ascii_string_to_unsigned(slash + 1, 10, 1, SHARDS_MAX, &shards, NULL) &&
                     g_ascii_string_to_unsigned(first, 10, 1, shards, &shard, NULL);
         g_free(first);
         if (!fine) {
-            complain("found --shard '%s', expected --shard I/N with I from 1 to N", text);
+            complain("found --shard '%s', expected --shard I/N with I from 1 to N, and N up to %d",
+                     text, SHARDS_MAX);
             return false;
         }
     }
@@ -131,6 +135,9 @@ static bool take_grid(const arguments *a, grid *g)
     } else if (grid_cells(g) == 0) {
         complain("--grid has more than %d combinations of values; use fewer values",
                  GRID_CELLS_MAX);
+        fine = false;
+    } else if (g->seed_count > SEEDS_MAX) {
+        complain("--seeds has more than %" G_GUINT64_FORMAT " seeds; use fewer", SEEDS_MAX);
         fine = false;
     }
     return fine;
@@ -169,6 +176,10 @@ static bool take_options(const arguments *a, grid *g, sweep_options *o)
         !take_count(a, "run-memory", 4096, 0, 1 << 20, &memory)) {
         return false;
     }
+    if (memory > 0 && memory < MEMORY_MIN) {
+        complain("--run-memory is too small: a run needs at least %d MiB", MEMORY_MIN);
+        return false;
+    }
     g->chaos = arguments_value(a, "chaos");
     if (!cli_chaos_fits(g->chaos)) {
         return false;
@@ -176,6 +187,7 @@ static bool take_options(const arguments *a, grid *g, sweep_options *o)
     o->file = a->words->pdata[0];
     o->grid = g;
     o->database = arguments_value(a, "out");
+    g->is_stored = o->database != NULL;
     o->jobs = (uint32_t)jobs;
     o->limits = (run_limits){ms, memory << 20};
     o->retry = arguments_value(a, "retry") != NULL;

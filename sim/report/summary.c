@@ -84,7 +84,12 @@ static void append_heading(const sweep *s, const analysis *a, const sweep_option
         g_string_append(text, " of them from an earlier sweep");
     }
     append_other_runs(a, p->skipped + p->finished, text);
-    g_string_append(text, s->interrupted ? "; interrupted\n\n" : "\n\n");
+    g_string_append(text, s->interrupted ? "; interrupted\n" : "\n");
+    if (s->earlier_failures > 0) {
+        g_string_append(text,
+                        "  runs that failed in an earlier sweep are repeated only with --retry\n");
+    }
+    g_string_append_c(text, '\n');
 }
 
 static void append_comparisons(const analysis *a, const sweep_options *o, GString *text)

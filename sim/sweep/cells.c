@@ -3,6 +3,7 @@
 #include "sweep/cells.h"
 
 #include "check/property.h"
+#include "drive/chaos.h"
 
 #include <string.h>
 
@@ -76,6 +77,7 @@ void cell_facts_put(GByteArray *out, const cell_facts *facts)
 {
     put_digest(out, facts->scenario);
     put_digest(out, facts->key);
+    put_digest(out, facts->text);
     frame_put_text(out, facts->question);
     frame_put_text(out, facts->liveness);
     frame_put_number(out, facts->nodes);
@@ -104,6 +106,7 @@ bool cell_facts_take(frame *f, cell_facts *facts)
     facts_init(facts);
     facts->scenario = take_digest(f);
     facts->key = take_digest(f);
+    facts->text = take_digest(f);
     facts->question = g_strdup(frame_take_text(f));
     facts->liveness = g_strdup(frame_take_text(f));
     facts->nodes = (uint32_t)frame_take_number(f);
@@ -129,6 +132,30 @@ bool cell_facts_take(frame *f, cell_facts *facts)
         cell_facts_clear(facts);
     }
     return !f->bad;
+}
+
+static bool is_same(digest_value a, digest_value b)
+{
+    return a.high == b.high && a.low == b.low;
+}
+
+void cell_facts_unite(GArray *cells)
+{
+    cell_facts *all = (cell_facts *)(void *)cells->data;
+    bool differ = false;
+    for (guint i = 1; i < cells->len; i++) {
+        differ |= !is_same(all[i].scenario, all[0].scenario);
+    }
+    for (guint i = 0; differ && i < cells->len; i++) {
+        if (!is_same(all[i].scenario, all[i].text)) {
+            /* The database can have the old key already, in another row of `sweeps`. */
+            GByteArray *bytes = g_byte_array_new();
+            put_digest(bytes, all[i].key);
+            all[i].key = digest_of(bytes->data, bytes->len);
+            all[i].scenario = all[i].text;
+            g_byte_array_free(bytes, TRUE);
+        }
+    }
 }
 
 /* ------------------------------------------------------------------------------------- loading */
@@ -176,6 +203,20 @@ static bool module_digest(loader *l, const char *file, digest_value *value, GErr
     return true;
 }
 
+/* "slow,pause" gives the same runs as "pause,slow". */
+static void put_chaos(GByteArray *out, const char *chaos)
+{
+    GString *sorted = g_string_new(NULL);
+    uint32_t kinds = strchr(chaos, ',') ? chaos_kinds(chaos, NULL) : 0;
+    for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
+        if (kinds >> kind & 1) {
+            g_string_append_printf(sorted, "%s%s", sorted->len > 0 ? "," : "", chaos_name(kind));
+        }
+    }
+    frame_put_text(out, kinds ? sorted->str : chaos);
+    g_string_free(sorted, TRUE);
+}
+
 static digest_value key_of(const cell_facts *facts, const char *chaos)
 {
     GByteArray *text = g_byte_array_new();
@@ -193,7 +234,7 @@ static digest_value key_of(const cell_facts *facts, const char *chaos)
     }
     if (chaos) {
         frame_put_text(text, "--chaos");
-        frame_put_text(text, chaos);
+        put_chaos(text, chaos);
     }
     digest_value key = digest_of(text->data, text->len);
     g_byte_array_free(text, TRUE);
@@ -215,7 +256,9 @@ static char *own_liveness(const scenario *s)
 static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GError **error)
 {
     bool fine = true;
+    const source_file *text = &g_array_index(s->sources, source_file, 0);
     facts->scenario = s->digest;
+    facts->text = digest_of(text->bytes, text->size);
     facts->question = g_strdup(s->question);
     facts->liveness = own_liveness(s);
     facts->nodes = s->world.nodes;
@@ -264,4 +307,23 @@ bool loader_facts(loader *l, uint32_t cell, cell_facts *facts, GError **error)
     }
     scenario_free(s);
     return fine;
+}
+
+char *cell_key_problem(const scenario *first, const scenario *other)
+{
+    if (!is_same(first->digest, other->digest)) {
+        return g_strdup_printf(
+            "%s: with --out, all seeds must read the same files; read them all, then choose",
+            other->file);
+    }
+    for (guint i = 0; i < MIN(first->params->len, other->params->len); i++) {
+        const scenario_param *a = &g_array_index(first->params, scenario_param, i),
+                             *b = &g_array_index(other->params, scenario_param, i);
+        if (g_str_equal(a->name, b->name) && !g_str_equal(a->value, b->value)) {
+            return g_strdup_printf(
+                "%s:%d: with --out, the default of %s must not depend on the seed", other->file,
+                b->line, b->name);
+        }
+    }
+    return NULL;
 }

@@ -24,6 +24,7 @@ typedef struct cell_module {
  * the stack, and all parameters. Cells with the same key have the same results. */
 typedef struct cell_facts {
     digest_value scenario, key;
+    digest_value text; /* of the scenario without its data files */
     char *question;
     char *liveness; /* names of the scenario's own liveness properties, each before a space */
     uint32_t nodes;
@@ -38,6 +39,10 @@ typedef struct cell_facts {
 void cell_facts_clear(cell_facts *facts);
 void cell_facts_put(GByteArray *out, const cell_facts *facts);
 bool cell_facts_take(frame *f, cell_facts *facts); /* false: nothing to clear */
+
+/* A database has one row of `sweeps` for each digest of a scenario. If the cells (cell_facts) read
+ * different files, this gives all of them the digest of the text, so that they stay together. */
+void cell_facts_unite(GArray *cells);
 
 /* Loads the scenario of each cell, but reads each file and loads each module only once. */
 typedef struct loader {
@@ -54,5 +59,8 @@ void loader_clear(loader *l);
 scenario *loader_scenario(loader *l, uint32_t cell, uint64_t seed, GError **error);
 /* Loads the cell with the first seed and collects its facts. */
 bool loader_facts(loader *l, uint32_t cell, cell_facts *facts, GError **error);
+/* The key of a cell comes from its first seed. Returns NULL if it also describes the scenario of
+ * another seed; otherwise the reason, for g_free(). */
+char *cell_key_problem(const scenario *first, const scenario *other);
 
 #endif

@@ -31,6 +31,7 @@ typedef struct grid {
     GArray *seeds; /* seed_range, ascending, with gaps between them */
     uint64_t seed_count;
     const char *chaos; /* kinds of random faults (drive/chaos.h), borrowed; NULL: none */
+    bool is_stored;    /* later sweeps can use the results: --out */
 } grid;
 
 grid *grid_new(void);

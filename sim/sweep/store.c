@@ -419,11 +419,23 @@ static bool empty_log(store *s, GError **error)
     return false;
 }
 
+/* SQLite goes on writing to a file that has no name any more. */
+static bool is_in_place(store *s, GError **error)
+{
+    int has_moved = 0;
+    sqlite3_file_control(s->db, "main", SQLITE_FCNTL_HAS_MOVED, &has_moved);
+    if (has_moved) {
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
+                    "%s: the file was removed or renamed while dasim wrote to it", s->file);
+    }
+    return !has_moved;
+}
+
 bool store_close(store *s, GError **error)
 {
     bool fine = store_commit(s, error);
     if (g_hash_table_size(s->properties) > 0) { /* opened for writing */
-        fine = empty_log(s, fine ? error : NULL) && fine;
+        fine = empty_log(s, fine ? error : NULL) && fine && is_in_place(s, error);
     }
     free_store(s);
     return fine;

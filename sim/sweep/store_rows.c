@@ -76,7 +76,8 @@ static int64_t add_sweep(store *s, const char *file, const cell_facts *facts, GE
     sqlite3_stmt *add = store_statement(s, add_sql), *find = store_statement(s, find_sql);
     bind_digest(add, 1, facts->scenario);
     bind_text(add, 2, DASIM_VERSION);
-    bind_text(add, 3, file);
+    /* In the commands of the views, the name must not look like an option. */
+    sqlite3_bind_text(add, 3, g_strconcat(*file == '-' ? "./" : "", file, NULL), -1, g_free);
     bind_text(add, 4, facts->question);
     if (!store_execute(s, add, error)) {
         return -1;

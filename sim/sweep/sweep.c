@@ -185,6 +185,7 @@ static bool open_store(execution *x)
     if (!open_cells(x)) {
         return false;
     }
+    x->sweep->earlier_failures = work_failures(x->work);
     set_precision(x);
     return true;
 }
@@ -234,6 +235,7 @@ static bool plan(execution *x)
     if (!pool_plan(x->pool, on_cell, x, &error, &status)) {
         return fail(x->sweep, status, error);
     }
+    cell_facts_unite(x->facts);
     if (x->options->on_loaded) {
         x->options->on_loaded();
     }

@@ -59,6 +59,7 @@ typedef struct sweep {
     int status;        /* exit status: 0, or 2, 4 or 70 if the sweep was impossible */
     char *error;       /* the reason, in one line; else NULL */
     bool interrupted;
+    uint64_t earlier_failures; /* runs that had failed before, and were not repeated */
 } sweep;
 
 /* What `precision_ppm` is about, NULL-ended: the chosen metrics, or else the times of clients. */

@@ -18,6 +18,7 @@ typedef struct worker {
     GByteArray *out;
     int64_t sent_at;    /* ns of the monotonic clock */
     scenario *scenario; /* of the last run; NULL: none */
+    scenario *first;    /* of the same cell with its first seed; NULL: not needed yet */
     uint32_t cell;
 } worker;
 
@@ -55,16 +56,38 @@ static void fail(worker *w, uint32_t cell, uint64_t seed, failure_kind kind, con
     frame_end(w->out, begin);
 }
 
+/* A later sweep would take the result for that of other files or parameters. */
+static bool fits_key(worker *w, GError **error)
+{
+    const grid *g = w->loader->grid;
+    if (!g->is_stored || !w->scenario->has_drawn) {
+        return true;
+    }
+    if (w->first == NULL) {
+        w->first = loader_scenario(w->loader, w->cell, grid_seed(g, 0), error);
+    }
+    char *problem = w->first ? cell_key_problem(w->first, w->scenario) : NULL;
+    bool fits = w->first && problem == NULL;
+    if (problem) {
+        g_set_error_literal(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD, problem);
+    }
+    g_free(problem);
+    return fits;
+}
+
 /* Loads the scenario of the cell, unless the loaded one can be used for this seed, too. */
 static bool load(worker *w, uint32_t cell, uint64_t seed, GError **error)
 {
     if (w->scenario && w->cell == cell && w->scenario->serves_all_seeds) {
         return true;
     }
+    if (w->cell != cell) {
+        g_clear_pointer(&w->first, scenario_free);
+    }
     scenario_free(w->scenario);
     w->scenario = loader_scenario(w->loader, cell, seed, error);
     w->cell = cell;
-    return w->scenario != NULL;
+    return w->scenario != NULL && fits_key(w, error);
 }
 
 static void run_seed(worker *w, uint32_t cell, uint64_t seed)
@@ -123,6 +146,7 @@ void worker_run(loader *l, int socket, const run_limits *limits)
         }
     }
     scenario_free(w.scenario);
+    scenario_free(w.first);
     inbox_clear(&in);
     g_byte_array_free(w.out, TRUE);
 }

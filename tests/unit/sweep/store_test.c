@@ -60,6 +60,22 @@ Test (store, a_file_that_a_killed_sweep_was_creating_needs_the_sweep_again) {
     g_free(folder);
 }
 
+Test (store, a_file_that_was_removed_while_it_was_open_is_an_error) {
+    char *folder = g_dir_make_tmp("dasim-XXXXXX", NULL);
+    char *file = g_build_filename(folder, "removed.db", NULL);
+    GError *error = NULL;
+    store *s = store_open(file, STORE_CREATE, &error);
+    cr_assert_not_null(s);
+    discard(folder, "removed.db");
+    cr_assert_not(store_close(s, &error));
+    cr_expect(g_str_has_suffix(error->message, "was removed or renamed while dasim wrote to it"),
+              "%s", error->message);
+    g_clear_error(&error);
+    g_rmdir(folder);
+    g_free(file);
+    g_free(folder);
+}
+
 static cell_facts facts_new(void)
 {
     cell_facts facts = {.question = "", .liveness = "", .nodes = 1, .together = 1};
