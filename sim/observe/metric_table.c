@@ -18,11 +18,15 @@ static metric_value fraction(uint64_t numerator, uint64_t denominator)
     return (metric_value){(int64_t)numerator, (int64_t)denominator, NULL};
 }
 
+/* A sum of more than 292 years does not fit. Then fewer times with the same mean stand for it. */
 static metric_value times_of(const histogram *h)
 {
     unsigned __int128 sum = histogram_sum(h);
-    return (metric_value){sum > INT64_MAX ? INT64_MAX : (int64_t)sum, (int64_t)histogram_count(h),
-                          h};
+    if (sum > INT64_MAX) {
+        int64_t mean = histogram_mean(h), count = INT64_MAX / mean;
+        return (metric_value){mean * count, count, h};
+    }
+    return (metric_value){(int64_t)sum, (int64_t)histogram_count(h), h};
 }
 
 /* Entries or accesses per second. */

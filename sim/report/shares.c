@@ -34,23 +34,40 @@ static uint64_t count_seeds(const analysis *a)
     return count;
 }
 
-/* "323 of 1000" and "32.3 % (29.4 .. 35.3 %)"; "0 of 1000" and "at most 0.37 %". */
-static void add_share(text_table *t, uint64_t count, uint64_t runs, uint64_t seeds)
+/* "323 of 1000" and "32.3 % (29.4 .. 35.3 %)"; "0 of 1000" and "at most 0.37 %". `undecided` more
+ * runs have no verdict. A violation is often found early, so these are no random sample: the
+ * interval allows any verdict for them. */
+static void add_share(text_table *t, uint64_t count, uint64_t runs, uint64_t undecided,
+                      uint64_t seeds)
 {
     static const number_unit percent = {0.01, "%"};
-    estimate e = share_of_seeds(count, runs, seeds);
+    uint64_t all = runs + undecided;
+    estimate e = share_of_seeds(count, all, seeds);
     double width = estimate_half_width(e);
+    e.high = share_of_seeds(count + undecided, all, seeds).high;
     text_table_take(t, g_strdup_printf("%" PRIu64 " of %" PRIu64, count, runs));
     char *share = number_text(e.value, width, percent), *low = number_text(e.low, width, percent),
          *high = number_text(e.high, width, percent);
-    char *text = runs == 0       ? g_strdup("-")
-                 : count == 0    ? g_strdup_printf("at most %s %%", high)
-                 : count == runs ? g_strdup_printf("at least %s %%", low)
-                                 : g_strdup_printf("%s %% (%s .. %s %%)", share, low, high);
-    text_table_take(t, seeds < runs ? g_strdup_printf("%s, from %" PRIu64 " seed%s", text, seeds,
-                                                      plural_s(seeds))
-                                    : g_strdup(text));
-    g_free(text);
+    GString *text = g_string_new(NULL);
+    if (runs == 0) {
+        g_string_append_c(text, '-');
+    } else if (count == 0) {
+        g_string_printf(text, "at most %s %%", high);
+    } else if (count == runs) {
+        g_string_printf(text, "at least %s %%", low);
+    } else if (undecided > 0) {
+        g_string_printf(text, "%s .. %s %%", low, high);
+    } else {
+        g_string_printf(text, "%s %% (%s .. %s %%)", share, low, high);
+    }
+    if (undecided > 0) {
+        g_string_append_printf(text, ", with %" PRIu64 " inconclusive run%s", undecided,
+                               plural_s(undecided));
+    }
+    if (seeds < all) {
+        g_string_append_printf(text, ", from %" PRIu64 " seed%s", seeds, plural_s(seeds));
+    }
+    text_table_take(t, g_string_free(text, FALSE));
     g_free(share);
     g_free(low);
     g_free(high);
@@ -74,13 +91,15 @@ static void add_property(text_table *t, const analysis *a, sqlite3_stmt *row)
         text_table_take(t, g_strdup_printf("%u of %u cells", cells, a->cells->len));
     }
     uint64_t runs = (uint64_t)sqlite3_column_int64(row, 2);
-    add_share(t, (uint64_t)sqlite3_column_int64(row, 1), runs, is_one_cell ? runs : count_seeds(a));
+    uint64_t undecided = (uint64_t)sqlite3_column_int64(row, 5);
+    add_share(t, (uint64_t)sqlite3_column_int64(row, 1), runs, undecided,
+              is_one_cell ? runs + undecided : count_seeds(a));
 }
 
 static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
 {
     text_table_add(t, (const char *)sqlite3_column_text(row, 0));
-    add_share(t, (uint64_t)sqlite3_column_int64(row, 1), (uint64_t)sqlite3_column_int64(row, 2),
+    add_share(t, (uint64_t)sqlite3_column_int64(row, 1), (uint64_t)sqlite3_column_int64(row, 2), 0,
               count_seeds(a));
     if (sqlite3_column_type(row, 3) == SQLITE_NULL) {
         text_table_add(t, "-");
@@ -91,7 +110,7 @@ static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
     text_table_take_as(t, TEXT_CELL_CODE, g_string_free(command, FALSE));
 }
 
-/* Only properties that are expected to hold or to be violated. A run without a verdict says
+/* Only properties that are expected to hold or to be violated. A cell without any verdict says
  * nothing. If no cell has a violation, all cells are one row. */
 bool report_append_violations(store *s, const analysis *a, text_table_style style, GString *out,
                               GError **error)
@@ -99,14 +118,14 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
     static const query_table table = {
         "WITH counts AS ("
         "  SELECT p.name, l.key AS cell, sum(v.verdict = 1) AS violated, sum(v.verdict <> 2) AS "
-        "runs "
+        "runs, sum(v.verdict = 2) AS undecided "
         "  FROM json_each(?1) l JOIN verdicts v ON v.cell = l.value "
         "       JOIN properties p ON p.id = v.property "
         "  GROUP BY p.name, l.key HAVING sum(v.expected <> 2) > 0), "
         "parts AS ("
-        "  SELECT name, violated, runs, "
+        "  SELECT name, violated, runs, iif(runs > 0, undecided, 0) AS undecided, "
         "         iif(sum(violated) OVER (PARTITION BY name) > 0, cell, NULL) AS cell FROM counts) "
-        "SELECT name, sum(violated), sum(runs), cell, sum(runs > 0) FROM parts "
+        "SELECT name, sum(violated), sum(runs), cell, sum(runs > 0), sum(undecided) FROM parts "
         "GROUP BY name, cell ORDER BY name, cell",
         "llrl",
         {"property", "cell", "violated in runs", "share (95 % interval)", NULL},

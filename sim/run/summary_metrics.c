@@ -280,7 +280,7 @@ static void put_durations(page *p, const metric_kind *kind, const histogram *tim
         } else {
             g_string_append_c(cell, '-');
         }
-        g_string_append_printf(p->text, "%*s", COLUMN_WIDTH, cell->str);
+        g_string_append_printf(p->text, " %*s", COLUMN_WIDTH - 1, cell->str);
     }
     g_string_append_c(p->text, '\n');
     g_string_free(cell, TRUE);
