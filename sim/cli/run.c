@@ -7,6 +7,7 @@
 #include "run/summary.h"
 #include "sandbox/self_test.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static const option options[] = {
@@ -163,6 +164,7 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
         g_error_free(error);
         return EXIT_USAGE;
     }
+    r->is_untrusted = o->is_untrusted;
     int status = write_result(s, r, o) ? r->exit_status : EXIT_FILE;
     if (r->status == RUN_CALLBACK) {
         complain("%s", r->explanation);
@@ -205,18 +207,52 @@ static int run_seeded(const arguments *a, uint64_t seed, stop in_debugger)
     return status;
 }
 
-/* A stranger can upload a link to any file. */
-static bool outputs_are_safe(const arguments *a)
+/* The first part of the path that is a link which a stranger can have made: the last part, or one
+ * in or below the folder `upload`. For g_free(); NULL: there is none. */
+static char *uploaded_link(const char *path, const char *upload)
 {
-    for (guint i = 0; arguments_value(a, "untrusted") && i < a->names->len; i++) {
-        const char *name = a->names->pdata[i], *file = a->values->pdata[i];
-        if ((strcmp(name, "trace") == 0 || strcmp(name, "json") == 0) &&
-            g_file_test(file, G_FILE_TEST_IS_SYMLINK)) {
-            complain("%s is a link; --untrusted does not write through links", file);
-            return false;
+    for (size_t size = 1; size <= strlen(path); size++) {
+        if (path[size] != '/' && path[size] != '\0') {
+            continue;
+        }
+        char *part = g_strndup(path, size), *parent = g_path_get_dirname(part);
+        char *real = realpath(parent, NULL);
+        bool is_uploaded = real && upload && g_str_has_prefix(real, upload) &&
+                           (real[strlen(upload)] == '/' || real[strlen(upload)] == '\0');
+        free(real);
+        g_free(parent);
+        if ((is_uploaded || path[size] == '\0') && g_file_test(part, G_FILE_TEST_IS_SYMLINK)) {
+            return part;
+        }
+        g_free(part);
+    }
+    return NULL;
+}
+
+/* A stranger can upload a link to any file or folder. */
+static bool has_no_links(const arguments *a)
+{
+    const char *scenario_file = a->words->pdata[0];
+    if (g_file_test(scenario_file, G_FILE_TEST_IS_SYMLINK)) {
+        complain("%s is a link; --untrusted reads no scenario through a link", scenario_file);
+        return false;
+    }
+    char *folder = g_path_get_dirname(scenario_file), *upload = realpath(folder, NULL);
+    char *link = NULL;
+    for (guint i = 0; link == NULL && i < a->names->len; i++) {
+        const char *name = a->names->pdata[i];
+        if (strcmp(name, "trace") == 0 || strcmp(name, "json") == 0) {
+            link = uploaded_link(a->values->pdata[i], upload);
         }
     }
-    return true;
+    bool is_safe = link == NULL;
+    if (link) {
+        complain("%s is a link; --untrusted does not write through links", link);
+    }
+    g_free(link);
+    free(upload);
+    g_free(folder);
+    return is_safe;
 }
 
 static int run(int count, char **words)
@@ -227,7 +263,8 @@ static int run(int count, char **words)
     int status = EXIT_USAGE;
     if (arguments_parse(&command_run, count, words, 1, 1, &a) && !a.help &&
         arguments_seed(&a, &seed) && read_stop(&a, &in_debugger) &&
-        (in_debugger.record == 0 || debugger_begin(count, words)) && outputs_are_safe(&a)) {
+        (in_debugger.record == 0 || debugger_begin(count, words)) &&
+        (!arguments_value(&a, "untrusted") || has_no_links(&a))) {
         cli_confine_reading(&a, command_run.access, NULL);
         cli_catch_signals();
         sandbox_self_test();

@@ -76,13 +76,14 @@ typedef struct run_result {
     char *reached;  /* {"two candidates":{"record":29,"at_ns":32000000},"three":null}, see reach.h;
                      * NULL if the scenario has no `reach` */
 
-    uint32_t chaos;          /* as in the options */
-    metrics *metrics;        /* NULL if the options exclude results */
-    notes *notes;            /* the same; also NULL if there are no processes */
-    breaches *breaches;      /* the same: which assumptions the run has broken */
-    reach *reach;            /* the same; also NULL if the scenario has no `reach` */
-    GArray *verdicts;        /* run_verdict, sorted by name */
-    world *world;            /* at the end of the run */
+    uint32_t chaos;     /* as in the options */
+    bool is_untrusted;  /* set by the caller: the command that repeats the run has --untrusted */
+    metrics *metrics;   /* NULL if the options exclude results */
+    notes *notes;       /* the same; also NULL if there are no processes */
+    breaches *breaches; /* the same: which assumptions the run has broken */
+    reach *reach;       /* the same; also NULL if the scenario has no `reach` */
+    GArray *verdicts;   /* run_verdict, sorted by name */
+    world *world;       /* at the end of the run */
     struct session *session; /* private */
 } run_result;
 

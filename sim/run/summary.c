@@ -246,6 +246,7 @@ static void append_command(const scenario *s, const run_result *r, GString *text
         append_shell_word(text, *folder);
     }
     g_string_append(text, external_is_used(s) ? " --programs" : "");
+    g_string_append(text, r->is_untrusted ? " --untrusted" : "");
     g_string_append_printf(text, " --seed %" PRIu64, r->seed);
     for (guint i = 0; i < s->params->len; i++) {
         const scenario_param *param = &g_array_index(s->params, scenario_param, i);

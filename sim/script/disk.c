@@ -1,6 +1,7 @@
 /* Which files of the disk a scenario may read. */
 #include "script/files.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,36 +11,48 @@ static bool is_below(const char *path, const char *folder)
     return strncmp(path, folder, size) == 0 && (path[size] == '/' || g_str_equal(folder, "/"));
 }
 
-/* The path names no file. Does the part of it that exists lead out of the folder, or contain a link
- * to nowhere? */
-static bool leads_away(const char *folder, const char *path)
+/* Follows `rest` from `at`, which is `place` or below it, as the kernel would. Returns false as
+ * soon as it leaves `place`. It looks at nothing outside, so that nobody learns which files exist
+ * there. */
+static bool stays_inside(const char *place, GString *at, GString *rest)
 {
-    char *part = g_strdup(path), *real = NULL, *place = realpath(folder, NULL);
-    while (!(real = realpath(part, NULL)) && strchr(part, '/') &&
-           !g_file_test(part, G_FILE_TEST_IS_SYMLINK)) {
-        *strrchr(part, '/') = 0;
+    enum { LINKS_MAX = 40 };
+    int links = 0;
+    bool is_inside = true;
+    while (is_inside && rest->len > 0) {
+        size_t size = strcspn(rest->str, "/"), before = at->len;
+        if (size == 2 && g_str_has_prefix(rest->str, "..")) {
+            is_inside = at->len > strlen(place);
+            g_string_truncate(at, (gsize)(strrchr(at->str, '/') - at->str));
+        } else if (size > 1 || (size == 1 && rest->str[0] != '.')) {
+            g_string_append_len(g_string_append_c(at, '/'), rest->str, (gssize)size);
+        }
+        g_string_erase(rest, 0, (gssize)MIN(size + 1, rest->len));
+        char *content = at->len > before ? g_file_read_link(at->str, NULL) : NULL;
+        if (content) {
+            bool is_absolute = content[0] == '/';
+            is_inside = ++links <= LINKS_MAX &&
+                        (!is_absolute || g_str_equal(content, place) || is_below(content, place));
+            g_string_truncate(at, is_absolute ? strlen(place) : before);
+            g_string_prepend_c(rest, '/');
+            g_string_prepend(rest, is_absolute && is_inside ? content + strlen(place) : content);
+        }
+        g_free(content);
+        is_inside = is_inside && at->len < PATH_MAX; /* a link with a longer path cannot be read */
     }
-    bool is_inside = real && place && (g_str_equal(real, place) || is_below(real, place));
-    g_free(part);
-    free(real);
-    free(place);
-    return !is_inside;
+    return is_inside;
 }
 
 bool files_allow(const char *folder, const char *path)
 {
-    char *file = realpath(path, NULL), *place = file ? realpath(folder, NULL) : NULL;
-    bool allowed;
-    if (place) {
-        allowed = is_below(file, place);
-    } else { /* no such file: the same answer, so that nobody learns which files exist */
-        char *name = g_canonicalize_filename(path, NULL);
-        char *folder_name = g_canonicalize_filename(folder, NULL);
-        allowed = is_below(name, folder_name) && !leads_away(folder, path);
-        g_free(name);
-        g_free(folder_name);
+    if (!is_below(path, folder)) {
+        return false;
     }
-    free(file);
+    char *place = realpath(folder, NULL);
+    GString *at = g_string_new(place), *rest = g_string_new(path + strlen(folder));
+    bool allowed = place && stays_inside(place, at, rest);
+    g_string_free(at, TRUE);
+    g_string_free(rest, TRUE);
     free(place);
     return allowed;
 }

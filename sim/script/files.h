@@ -7,7 +7,7 @@
 
 #include "script/scenario.h"
 
-/* Returns true if `path` is below the folder of the scenario. */
+/* Returns true if `path` begins with the folder of the scenario, and never leaves it. */
 bool files_allow(const char *folder, const char *path);
 
 /* Copies the content that was kept for this path, and adds a 0 byte. The caller frees it with

@@ -203,6 +203,12 @@ static int make_param(lua_State *L)
     if (!lua_isnil(L, 3)) {
         take_text(L, 3, &help);
     }
+    for (int i = 2; i <= 3; i++) { /* every summary and page contains these texts */
+        location p = argument_of(L, "param", i);
+        if (lua_type(L, i) == LUA_TSTRING && lua_rawlen(L, i) > VALUE_MAX) {
+            fail_value(L, i, &p, "", "a string of at most %d bytes", VALUE_MAX);
+        }
+    }
     const char *setting = setting_of(s, name);
     if (setting == NULL) {
         lua_pushvalue(L, 2);

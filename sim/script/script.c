@@ -55,6 +55,14 @@ void *script_allocate(lua_State *L, size_t size)
 
 char *script_keep(lua_State *L, const char *text)
 {
+    enum { TEXTS_MAX = 4 << 20 }; /* the head of a page contains them, whatever --trace-limit is */
+    script_of(L)->kept_bytes += strlen(text);
+    if (script_of(L)->kept_bytes > TEXTS_MAX) {
+        fail_at(L, line_of_caller(L),
+                "the names and descriptions of the scenario have more than %d MiB, which is the "
+                "maximum",
+                TEXTS_MAX >> 20);
+    }
     return strcpy(script_allocate(L, strlen(text) + 1), text);
 }
 

@@ -187,6 +187,7 @@ struct script {
     char *folder;          /* of the scenario's file */
     source text;
     GPtrArray *pool;
+    size_t kept_bytes; /* of the texts of script_keep() */
     size_t pool_bytes;
     GArray *settings;         /* scenario_setting, from --set; used until the file has run */
     int scenario_line;        /* of scenario{}; 0: not called yet */
