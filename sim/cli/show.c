@@ -139,6 +139,9 @@ static int show_chain(native_trace *t, const char *file, const world *w, const w
 static int show_why(native_trace *t, const char *file, world *w, uint64_t number, writing *out)
 {
     GError *error = NULL;
+    if (number > native_records(t) && native_fault(t)) { /* the record can be in the lost part */
+        return reading_status(t, file, NULL);
+    }
     if (number > native_records(t)) {
         complain("--why %" G_GUINT64_FORMAT
                  ": the records of this trace are 1 to %" G_GUINT64_FORMAT,

@@ -18,6 +18,8 @@
 #include <string.h>
 
 enum { INSTANT = 1000 }; /* ns */
+/* The names are written before --trace-limit is checked. Further threads have only a number. */
+enum { NAMED_NODES = 4096 };
 
 /* A slice of a thread. */
 typedef struct mark {
@@ -74,7 +76,7 @@ static void add_names(chrome *c, const export_about *about)
 {
     add_name(c, "process_name", 1, 0, about->scenario);
     add_name(c, "process_name", 2, 0, "counters");
-    for (uint32_t node = 0; node < c->nodes; node++) {
+    for (uint32_t node = 0; node < MIN(c->nodes, NAMED_NODES); node++) {
         char name[16];
         g_snprintf(name, sizeof name, "n%" G_GUINT32_FORMAT, node);
         add_name(c, "thread_name", 1, node, name);
@@ -208,7 +210,7 @@ static void on_record(void *self, const world *w, const record *r, bool selected
     if (selected && prefix && r->node != NOBODY) {
         mark m = {.node = r->node,
                   .from = r->at,
-                  .to = r->at + INSTANT,
+                  .to = r->at + MIN(INSTANT, INT64_MAX - r->at),
                   .record = r->number,
                   .prefix = prefix,
                   .name = record_type_name(w, r),
@@ -265,20 +267,19 @@ static void put_back(chrome *c, guint at, mark rest)
     g_array_insert_val(c->marks, at, rest);
 }
 
-/* The time of the first later mark of the same node. */
+/* The time of the first later mark of the same node. Very many marks can have the same time. */
 static int64_t next_begin(const chrome *c, guint at)
 {
-    const mark *m = &g_array_index(c->marks, mark, at);
-    for (guint i = at + 1; i < c->marks->len; i++) {
-        const mark *next = &g_array_index(c->marks, mark, i);
-        if (next->node != m->node) {
-            break;
-        }
-        if (next->from > m->from) {
-            return next->from;
+    const mark *all = (const mark *)(const void *)c->marks->data, *m = &all[at];
+    guint low = at + 1, high = c->marks->len;
+    for (guint middle = low; low < high; middle = low + (high - low) / 2) {
+        if (all[middle].node == m->node && all[middle].from == m->from) {
+            low = middle + 1;
+        } else {
+            high = middle;
         }
     }
-    return INT64_MAX;
+    return low < c->marks->len && all[low].node == m->node ? all[low].from : INT64_MAX;
 }
 
 /* `ends`: int64_t, the ends of the enclosing slices, the innermost last. */
@@ -354,8 +355,9 @@ static void end(void *self, const world *w, const export_end *how)
 
 static uint64_t size(const void *self)
 {
+    enum { COUNT_SIZE = 90 };
     const chrome *c = self;
-    return lines_size(&c->out) + c->marks_size;
+    return lines_size(&c->out) + c->marks_size + in_flight_pending(c->messages) * COUNT_SIZE;
 }
 
 const exporter export_chrome = {

@@ -41,6 +41,13 @@ static void end(void *self, const world *w, const export_end *how)
     g_free(f);
 }
 
+static uint64_t size(const void *self)
+{
+    enum { ROW_SIZE = 28 };
+    const flight *f = self;
+    return lines_size(&f->csv->out) + in_flight_pending(f->messages) * ROW_SIZE;
+}
+
 const exporter export_csv_in_flight = {
     .name = "csv-in-flight",
     .extension = ".in-flight.csv",
@@ -48,4 +55,5 @@ const exporter export_csv_in_flight = {
     .begin = begin,
     .on_record = on_record,
     .end = end,
+    .size = size,
 };

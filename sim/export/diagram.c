@@ -322,7 +322,7 @@ static void set_time(diagram *d, int64_t ended_at)
     }
     p->last = d->until < ended_at ? d->until
               : p->last == 0      ? p->ended_at
-                                  : MIN(p->last + (p->last - p->first) / 10, p->ended_at);
+                                  : p->last + MIN((p->last - p->first) / 10, p->ended_at - p->last);
 }
 
 static gint by_number(gconstpointer a, gconstpointer b)

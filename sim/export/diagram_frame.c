@@ -224,7 +224,9 @@ static void draw_time(const drawing *d)
     int64_t tick = tick_of(span, CLAMP((d->right - d->left) / TICK_WIDTH, 2, 8));
     time_unit unit = unit_of(d, tick);
     diagram_write(d, TEXT_SMALL, DIAGRAM_END, d->left - 80, d->bottom + LINE, unit.title);
-    for (int64_t at = (d->first + tick - 1) / tick * tick; at <= d->last; at += tick) {
+    /* The time of the tick after the last one can be too large for an integer. */
+    for (int64_t i = d->first / tick - (d->first % tick == 0); i < d->last / tick; i++) {
+        int64_t at = (i + 1) * tick;
         int64_t x = diagram_x(d, at);
         char *text = tick_text(at, tick, unit.ns);
         diagram_line(d, DIAGRAM_GRID, &(segment){x, d->top, x, d->bottom});

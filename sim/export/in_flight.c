@@ -26,8 +26,9 @@ struct in_flight {
     moment reported; /* the last one; at -1: none. Its number can be that of a later time */
     moment *times;   /* ring buffer */
     uint64_t first, count;
-    map sent;        /* number of the SEND -> sent_message */
-    uint64_t *ended; /* ring buffer: the SENDs of messages that have ended */
+    uint64_t pending; /* times in the ring buffer that are selected */
+    map sent;         /* number of the SEND -> sent_message */
+    uint64_t *ended;  /* ring buffer: the SENDs of messages that have ended */
     uint64_t end_count;
 };
 
@@ -69,6 +70,7 @@ static void report_beginning(in_flight *f, int64_t at)
 static void report_first(in_flight *f)
 {
     moment m = *nth(f, f->first++);
+    f->pending -= window_overlaps(f->seen, m.at, m.at);
     if (m.at > f->seen->until) {
         return;
     }
@@ -90,6 +92,7 @@ static moment *now(in_flight *f, int64_t at)
             report_first(f);
         }
         *nth(f, f->count++) = (moment){at, last.messages};
+        f->pending += window_overlaps(f->seen, at, at);
     }
     return nth(f, f->count - 1);
 }
@@ -133,6 +136,11 @@ void in_flight_record(in_flight *f, const world *w, const record *r)
             keep(f, r->cause);
         }
     }
+}
+
+uint64_t in_flight_pending(const in_flight *f)
+{
+    return f->pending;
 }
 
 void in_flight_end(in_flight *f, int64_t at)
