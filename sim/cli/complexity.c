@@ -82,7 +82,8 @@ static void write_figure(task *t)
     for (guint i = 0; i < t->all->len; i++) {
         complexity_append_data(t->all->pdata[i], data, i == 0);
     }
-    char *data_name = g_strconcat(name, ".tsv", NULL);
+    /* For gnuplot, a name that begins with $ or < is not that of a file. */
+    char *data_name = g_strconcat(g_ascii_isalnum(*name) ? "" : "./", name, ".tsv", NULL);
     complexity_append_figure(t->all, data_name, settings, plots);
     char *script = g_strconcat(settings->str, built_in_text("style.gp"), plots->str, NULL);
     const figure f = {folder, name, script, data};

@@ -121,6 +121,7 @@ static bool run_gnuplot(const figure *f, const char *format, GString *image, FIL
     char *script = g_strconcat("./", f->name, ".gp", NULL); /* it could begin with '-' */
     const char *const words[] = {"gnuplot", "-e", setting, script, NULL};
     char **environment = g_environ_setenv(g_get_environ(), "LC_ALL", "C", TRUE);
+    environment = g_environ_unsetenv(environment, "GNUTERM"); /* a wrong one is an error */
     GPid child;
     int status = 0, pipe;
     bool fine = g_spawn_async_with_pipes_and_fds(f->folder, words, (const char *const *)environment,
@@ -131,6 +132,10 @@ static bool run_gnuplot(const figure *f, const char *format, GString *image, FIL
     if (fine) {
         fine = read_all(pipe, image);
         fine &= waitpid(child, &status, 0) == child && status == 0;
+        if (WIFSIGNALED(status)) { /* then gnuplot itself says nothing */
+            g_set_error(error, G_SPAWN_ERROR, G_SPAWN_ERROR_FAILED, "it was ended by signal %d",
+                        WTERMSIG(status));
+        }
     }
     g_strfreev(environment);
     g_free(program);

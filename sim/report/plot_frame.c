@@ -119,13 +119,39 @@ static void add_axis(plot_frame *f, const char *name)
     g_ptr_array_add(f->axes, axis);
 }
 
+/* "2ms" is the same as "0.002s", and "0" as "0%". */
+static bool is_same_value(const char *a, const char *b)
+{
+    quantity x, y;
+    return strcmp(a, b) == 0 || (quantity_parse(a, &x, NULL) == UNITS_FINE &&
+                                 quantity_parse(b, &y, NULL) == UNITS_FINE && x.value == y.value &&
+                                 (x.dimension == y.dimension || x.value == 0));
+}
+
+/* The name in a NAME=VALUE of --where that no cell has, for g_free(); NULL: there is none. */
+static char *unknown_name(const analysis *a, const char *const *where)
+{
+    for (size_t i = 0; where && where[i]; i++) {
+        char *name = g_strndup(where[i], strcspn(where[i], "="));
+        bool is_known = false;
+        for (guint k = 0; k < a->cells->len; k++) {
+            is_known |= analysis_parameter(a->cells->pdata[k], name) != NULL;
+        }
+        if (!is_known) {
+            return name;
+        }
+        g_free(name);
+    }
+    return NULL;
+}
+
 static bool is_chosen(const analysis_cell *c, const char *const *where)
 {
     bool fits = true;
     for (size_t i = 0; where && where[i]; i++) {
         const char *equals = strchr(where[i], '=');
         char *name = g_strndup(where[i], (gsize)(equals - where[i]));
-        fits &= strcmp(parameter(c, name), equals + 1) == 0;
+        fits &= is_same_value(parameter(c, name), equals + 1);
         g_free(name);
     }
     return fits;
@@ -255,6 +281,14 @@ bool plot_frame_init(plot_frame *f, const analysis *a, const plot_choice *choice
         if (is_chosen(a->cells->pdata[i], choice->where)) {
             g_array_append_val(f->cells, i);
         }
+    }
+    char *unknown = f->cells->len == 0 ? unknown_name(a, choice->where) : NULL;
+    if (unknown) {
+        g_set_error(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
+                    "--where: '%s' is not a parameter that the sweep has set with --grid or --set",
+                    unknown);
+        g_free(unknown);
+        return false;
     }
     if (f->cells->len == 0) {
         g_set_error_literal(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
