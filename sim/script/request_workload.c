@@ -24,10 +24,6 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
                 "INSERT, ADD, WRITE, TXN or SEND, and with an answer to it, for example run = "
                 "broadcast.external { ... }");
     }
-    if (config->negative && !g_str_equal(found.name, "ADD")) {
-        fail_at(L, h->head.line, "negative is for the request ADD, but these clients send %s",
-                found.name);
-    }
 }
 
 static int make_request_clients(lua_State *L)
