@@ -5,6 +5,8 @@
 #include "observe/names.h"
 #include "text/escape.h"
 
+#include <string.h>
+
 csv *csv_new(FILE *file, const char *header)
 {
     csv *c = g_new0(csv, 1);
@@ -12,7 +14,22 @@ csv *csv_new(FILE *file, const char *header)
     c->scratch = g_string_new(NULL);
     g_string_append(c->out.text, header);
     g_string_append(c->out.text, "\r\n");
+    for (const char *comma = header; comma; comma = strchr(comma + 1, ',')) {
+        c->columns++;
+    }
     return c;
+}
+
+void csv_cut(csv *c, const char *reason)
+{
+    if (reason) {
+        csv_word(c, "# cut here");
+        csv_text(c, reason);
+        for (uint32_t i = 2; i < c->columns; i++) {
+            csv_word(c, NULL);
+        }
+        csv_row(c);
+    }
 }
 
 void csv_close(csv *c)

@@ -10,10 +10,15 @@
 typedef struct csv {
     lines out;
     GString *scratch; /* for a field that consists of several parts */
+    uint32_t columns;
 } csv;
 
 csv *csv_new(FILE *file, const char *header); /* "number,at_ns": writes the first line */
 void csv_close(csv *c);                       /* writes the rest and frees */
+
+/* The last row of a table whose run has ended early: "# cut here", the reason, and empty fields.
+ * `reason` NULL: no row. */
+void csv_cut(csv *c, const char *reason);
 
 /* Each of these appends one field. */
 void csv_word(csv *c, const char *word); /* a name that needs no quotes; NULL: empty */

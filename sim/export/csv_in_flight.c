@@ -37,6 +37,7 @@ static void end(void *self, const world *w, const export_end *how)
     (void)w;
     flight *f = self;
     in_flight_end(f->messages, how->ended_at);
+    csv_cut(f->csv, export_cut(how));
     csv_close(f->csv);
     g_free(f);
 }

@@ -66,6 +66,7 @@ static void end(void *self, const world *w, const export_end *how)
     table *t = self;
     intervals_end(t->intervals, how->ended_at);
     intervals_free(t->intervals);
+    csv_cut(t->csv, export_cut(how));
     csv_close(t->csv);
     g_free(t);
 }

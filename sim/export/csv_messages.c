@@ -137,6 +137,7 @@ static void end(void *self, const world *w, const export_end *how)
     g_array_free(numbers, TRUE);
     map_clear(&m->sent);
     g_free(m->ended);
+    csv_cut(m->csv, export_cut(how));
     csv_close(m->csv);
     g_free(m);
 }

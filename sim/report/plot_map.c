@@ -37,22 +37,37 @@ static char *other_parameters(const plot_frame *f, const plot_axis *y, guint cel
     return g_string_free(name, FALSE);
 }
 
-/* The mean of a metric at a column and row of the map; NaN if there is no value. */
-static double value_at(const plot_frame *f, const analysis_metric *m, const plot_axis *y,
-                       const char *others, guint column, guint row)
+/* The index of the cell's value on the axis; the number of values if it has none of them. */
+static guint index_on(const plot_frame *f, const plot_axis *axis, guint cell)
 {
-    for (guint i = 0; i < f->cells->len; i++) {
+    guint index;
+    return g_ptr_array_find_with_equal_func(axis->values, parameter(f, cell, axis), g_str_equal,
+                                            &index)
+               ? index
+               : axis->values->len;
+}
+
+/* The means of a metric, row by row; NaN where there is no value. To be freed. */
+static double *values_of(const plot_frame *f, const analysis_metric *m, const plot_axis *y,
+                         const char *others)
+{
+    gsize columns = f->x->values->len, count = columns * y->values->len;
+    double *values = g_new(double, count);
+    for (gsize i = 0; i < count; i++) {
+        values[i] = NAN;
+    }
+    for (guint i = f->cells->len; i-- > 0;) { /* of cells at the same place, the first counts */
         guint cell = g_array_index(f->cells, guint, i);
         char *name = other_parameters(f, y, cell);
-        bool fits = strcmp(name, others) == 0 &&
-                    strcmp(parameter(f, cell, f->x), f->x->values->pdata[column]) == 0 &&
-                    strcmp(parameter(f, cell, y), y->values->pdata[row]) == 0;
-        g_free(name);
-        if (fits && analysis_has_values(&m->cells[cell])) {
-            return analysis_mean(&m->cells[cell]).value;
+        if (g_str_equal(name, others) && analysis_has_values(&m->cells[cell])) {
+            guint column = index_on(f, f->x, cell), row = index_on(f, y, cell);
+            if (column < columns && row < y->values->len) {
+                values[row * columns + column] = analysis_mean(&m->cells[cell]).value;
+            }
         }
+        g_free(name);
     }
-    return NAN;
+    return values;
 }
 
 /* Column, row, value, and the value as it is printed. */
@@ -117,10 +132,10 @@ static void add_map(const plot_frame *f, const analysis_metric *m, const plot_ax
     char *metric = plot_title(m, unit);
     char *title = g_strdup_printf("%s%s%s", others, *others ? ": " : "", metric);
     plot *p = new_map(f, y, others, name->str);
-    double min = INFINITY, max = -INFINITY;
+    double min = INFINITY, max = -INFINITY, *values = values_of(f, m, y, others);
     for (guint row = 0; row < y->values->len; row++) {
         for (guint column = 0; column < f->x->values->len; column++) {
-            double value = value_at(f, m, y, others, column, row) / unit.divisor;
+            double value = values[(gsize)row * f->x->values->len + column] / unit.divisor;
             append_cell(p, column, row, value);
             min = fmin(min, value);
             max = fmax(max, value);
@@ -151,6 +166,7 @@ static void add_map(const plot_frame *f, const analysis_metric *m, const plot_ax
     } else {
         plot_free(p);
     }
+    g_free(values);
     g_free(title);
     g_free(metric);
     g_string_free(name, TRUE);
