@@ -272,7 +272,7 @@ static void crash(faults *f, world *w, const action *a, uint32_t node, fault_pro
         mark->down_for = a->lasts;
         mark->in_broadcast = (uint32_t)(p - all) + 1;
         had_effect(p, EFFECT_IS_PENDING);
-        world_crash_in_broadcast(w, node, a->sends, a->immediately);
+        world_crash_in_broadcast(w, node, a->sends, a->immediately, a->lose_stable);
         return;
     }
     if (up) {

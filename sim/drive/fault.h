@@ -63,7 +63,7 @@ typedef struct client_request {
 typedef struct action {
     action_kind kind;
     target who, whom;
-    stable_loss lose_stable; /* not with in_broadcast */
+    stable_loss lose_stable;
     disk_config disk;
     bool both, in_broadcast;
     uint32_t sends;

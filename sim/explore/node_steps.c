@@ -384,7 +384,8 @@ bool node_steps_run(node_steps *s, uint32_t input)
     }
     if (doom > 0) {
         s->client.doom = 0;
-        world_crash_in_broadcast(s->world, id, crash_sends(doom - 1), crash_is_immediate(doom - 1));
+        world_crash_in_broadcast(s->world, id, crash_sends(doom - 1), crash_is_immediate(doom - 1),
+                                 STABLE_KEPT);
     }
     s->hands = (token_hands){s->mark_fields.followed & FOLLOW_TOKENS
                                  ? marks_of(&s->mark_fields, s->world, id).tokens

@@ -23,7 +23,8 @@ typedef struct node_disk {
     disk_config config;
     int64_t busy_until;
     uint64_t draws;
-    uint64_t has_copy; /* a bit for each component that has called dasim_sync() */
+    uint64_t has_copy;     /* a bit for each component that has called dasim_sync() */
+    uint64_t planned_loss; /* stable_loss: see disk_plan_loss() */
 } node_disk;
 
 static size_t disk_stride(const world *w)
@@ -148,8 +149,30 @@ static void tear(world *w, uint32_t node, node_disk *d, unsigned char *stable,
     }
 }
 
+void disk_plan_loss(world *w, uint32_t node, stable_loss loss)
+{
+    if (w->disks || loss != STABLE_KEPT) {
+        disks_need(w);
+        disk_of(w, node)->planned_loss = loss;
+    }
+}
+
+stable_loss disk_planned_loss(const world *w, uint32_t node)
+{
+    return w->disks ? (stable_loss)disk_of(w, node)->planned_loss : STABLE_KEPT;
+}
+
+uint32_t world_kept_unsynced(const world *w)
+{
+    return w->kept_unsynced > 0 ? w->kept_unsynced - 1 : NOBODY;
+}
+
 void disk_crash(world *w, uint32_t node, stable_loss loss)
 {
+    if ((loss == STABLE_UNSYNCED_LOST || loss == STABLE_TORN) && w->stable_stride > 0 &&
+        (w->disks == NULL || disk_of(w, node)->has_copy == 0)) {
+        w->kept_unsynced = node + 1;
+    }
     if (w->disks == NULL) {
         return;
     }

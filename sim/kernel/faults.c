@@ -23,7 +23,7 @@ static void drop_waiting(world *w, core *c)
         slot = next;
     }
     c->wait_head = c->wait_tail = SLAB_NONE;
-    c->flags &= (uint8_t)~CORE_WAITING;
+    c->flags &= (uint8_t) ~(CORE_WAITING | CORE_ALARMS);
 }
 
 static void disarm_all(world *w, core *c)
@@ -84,7 +84,7 @@ void crash_after_indications(world *w, uint32_t node)
     if (has_indications(w, node)) {
         core_of(w, node)->flags |= CORE_CRASHING;
     } else {
-        world_crash(w, node, STABLE_KEPT);
+        world_crash(w, node, disk_planned_loss(w, node));
     }
 }
 
@@ -96,7 +96,7 @@ void handler_crash(world *w)
         memcpy(w->stable + (size_t)h->node * w->stable_stride, w->stable_copy, w->stable_stride);
     }
     if (h->function == ON_BOOT) { /* nobody hears it yet */
-        world_crash(w, h->node, STABLE_KEPT);
+        world_crash(w, h->node, disk_planned_loss(w, h->node));
     } else {
         crash_after_indications(w, h->node);
     }
@@ -159,12 +159,14 @@ void world_slow(world *w, uint32_t node, int64_t service_ns)
     }
 }
 
-void world_crash_in_broadcast(world *w, uint32_t node, uint32_t sends, bool immediately)
+void world_crash_in_broadcast(world *w, uint32_t node, uint32_t sends, bool immediately,
+                              stable_loss loss)
 {
     ALWAYS(node < w->node_count && sends < SENDS_MAX);
     core *c = core_of(w, node);
     if (c->flags & CORE_UP) {
         c->crash_after = (sends | (immediately ? CRASH_IMMEDIATELY : 0)) + 1;
+        disk_plan_loss(w, node, loss);
     }
 }
 

@@ -47,8 +47,9 @@ enum core_flag {
     CORE_PAUSED = 2,
     CORE_SLOW = 4,
     CORE_WAITING = 8,
-    CORE_LOST = 16,    /* only while it is down: it has lost its stable storage */
-    CORE_CRASHING = 32 /* it has crashed within a handler; its indications are still pending */
+    CORE_LOST = 16,     /* only while it is down: it has lost its stable storage */
+    CORE_CRASHING = 32, /* it has crashed within a handler; its indications are still pending */
+    CORE_ALARMS = 64    /* alarms may be among the events that wait */
 };
 
 enum { SENDS_MAX = 0x3FFFFFFF, CRASH_IMMEDIATELY = 0x40000000 }; /* in core.crash_after */
@@ -317,6 +318,7 @@ struct world {
     const volatile sig_atomic_t *interrupt;
     record duplicates[STACK_MAX]; /* see world_first_duplicate() */
     record damaged;               /* see world_last_damaged() */
+    uint32_t kept_unsynced;       /* 1 + world_kept_unsynced(); 0: none */
     bool has_synced;              /* see world_has_synced() */
 
     union {
@@ -454,7 +456,9 @@ void module_fail(world *w, module_error error, const char *text, uint32_t line, 
 void node_wake(world *w, uint32_t node, core *c); /* continue with waiting events */
 void wake_later(world *w, uint32_t node, core *c, int64_t at);
 void wait_add(world *w, core *c, uint32_t node, uint32_t slot); /* adds one, which wakes the node */
-void wait_put(world *w, core *c, uint32_t slot);                /* adds a message that must wait */
+/* Does an alarm wait? Alarms pass the messages that wait at a slow node, but not each other. */
+bool wait_has_alarm(const world *w, core *c);
+void wait_put(world *w, core *c, uint32_t slot); /* adds a message that must wait */
 /* Removes the first event that can be handled and returns its slot; SLAB_NONE: there is none. */
 uint32_t wait_take(world *w, core *c);
 /* Does the algorithm handle this message now? Only inside of modules_run(). */
@@ -482,6 +486,9 @@ void disks_need(world *w); /* creates them if there are none */
 size_t disks_bytes(const world *w);
 bool disk_sync(world *w, uint32_t node, uint32_t component); /* dasim_sync() */
 void disk_crash(world *w, uint32_t node, stable_loss loss);
+/* What the next crash of the node within a handler loses. */
+void disk_plan_loss(world *w, uint32_t node, stable_loss loss);
+stable_loss disk_planned_loss(const world *w, uint32_t node);
 int64_t disk_busy_until(const world *w, uint32_t node);
 
 /* ---------------------------------------------------------------------- foreign modules */

@@ -185,7 +185,8 @@ static void alarm(world *w, uint32_t slot)
     if (!(c->flags & CORE_UP) || c->incarnation != e->generation) {
         event_drop(w, slot);
     } else if ((c->flags & CORE_PAUSED) ||
-               (c->flags & (CORE_WAITING | CORE_SLOW)) == CORE_WAITING) {
+               (c->flags & (CORE_WAITING | CORE_SLOW)) == CORE_WAITING || wait_has_alarm(w, c)) {
+        c->flags |= CORE_ALARMS;
         wait_add(w, c, e->node, slot); /* after the events that already wait */
     } else {
         handle_alarm(w, slot);

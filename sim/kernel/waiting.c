@@ -51,6 +51,18 @@ static bool is_message(const event *e)
     return (e->kind & ~EVENT_FLAGS) == EVENT_MESSAGE;
 }
 
+bool wait_has_alarm(const world *w, core *c)
+{
+    uint32_t slot = c->flags & CORE_ALARMS ? c->wait_head : SLAB_NONE;
+    while (slot != SLAB_NONE && (event_at(w, slot)->kind & ~EVENT_FLAGS) != EVENT_ALARM) {
+        slot = event_at(w, slot)->next;
+    }
+    if (slot == SLAB_NONE) {
+        c->flags &= (uint8_t)~CORE_ALARMS;
+    }
+    return slot != SLAB_NONE;
+}
+
 /* Would this message overtake an earlier one on a link that keeps the order? */
 static bool overtakes(const world *w, const core *c, uint32_t slot)
 {
@@ -88,7 +100,7 @@ uint32_t wait_take(world *w, core *c)
         c->wait_tail = before;
     }
     if (c->wait_head == SLAB_NONE) {
-        c->flags &= (uint8_t)~CORE_WAITING;
+        c->flags &= (uint8_t) ~(CORE_WAITING | CORE_ALARMS);
     }
     return slot;
 }

@@ -282,6 +282,9 @@ const record *world_first_duplicate(const world *w, uint32_t component);
 /* The RECEIVE, without its body, of the last message that was corrupted or that a fault has
  * changed; its number is 0 if there is none. */
 const record *world_last_damaged(const world *w);
+/* The last node whose crash could not lose unsynced writes, because it had not called dasim_sync()
+ * before; NOBODY: none. */
+uint32_t world_kept_unsynced(const world *w);
 bool world_has_synced(const world *w);  /* has an algorithm called dasim_sync()? */
 uint64_t world_events(const world *w);  /* number of events that have been handled */
 uint64_t world_records(const world *w); /* number of the last record */
@@ -418,7 +421,8 @@ void world_slow(world *w, uint32_t node,
 /* The node crashes in the next handler that sends more than `sends` messages, before the next one.
  * `immediately`: in the next handler that sends so many, directly after the last one. Until then,
  * what the handler has stored and indicated has happened. What it does afterwards has no effect. */
-void world_crash_in_broadcast(world *w, uint32_t node, uint32_t sends, bool immediately);
+void world_crash_in_broadcast(world *w, uint32_t node, uint32_t sends, bool immediately,
+                              stable_loss loss);
 void world_clock_step(world *w, uint32_t node, int64_t by);  /* ns */
 void world_clock_rate(world *w, uint32_t node, int64_t ppb); /* new drift */
 

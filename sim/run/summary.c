@@ -393,6 +393,20 @@ static void put_unused_disk(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* Without this line, a forgotten sync would look like a correct algorithm. */
+static void put_kept_unsynced(page *p, const run_result *r)
+{
+    uint32_t node = world_kept_unsynced(r->world);
+    if (node != NOBODY) {
+        put_label(p, "stable storage");
+        put(p, YELLOW, "nothing was lost");
+        g_string_append_printf(p->text,
+                               " in a crash of node %" PRIu32
+                               ": it had not called me:sync() or dasim_sync() before\n",
+                               node);
+    }
+}
+
 static void put_end(page *p, const scenario *s, const run_result *r)
 {
     char words[33];
@@ -407,6 +421,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
     g_string_append(p->text, r->no_events_left ? "; no events are left\n" : "\n");
     put_missed_faults(p, r);
     put_unused_disk(p, s, r);
+    put_kept_unsynced(p, r);
     put_assumptions(p, s, r);
     if (expects_nothing(r->verdicts)) {
         put_label(p, "exit status 0");

@@ -225,7 +225,7 @@ static void begin(plain *p, const plain_state *from, uint32_t node)
     load(p, node, from);
     if (p->doom > 0) {
         world_crash_in_broadcast(p->world, node, crash_sends(p->doom - 1),
-                                 crash_is_immediate(p->doom - 1));
+                                 crash_is_immediate(p->doom - 1), STABLE_KEPT);
     }
 }
 

@@ -279,7 +279,7 @@ static void play(world *w, int64_t unit)
     use_services(w);
     world_request(w, 2, ECHOES, DASIM_ACQUIRE, &(dasim_lock){1, 0, 0}, sizeof(dasim_lock));
     world_run(w, 5 * unit, UINT64_MAX);
-    world_crash_in_broadcast(w, 0, 1, false);
+    world_crash_in_broadcast(w, 0, 1, false, STABLE_KEPT);
     world_run(w, 6 * unit, UINT64_MAX);
 }
 

@@ -65,7 +65,7 @@ static void expect_crash(uint32_t sends, bool immediately, const char *indicatio
 {
     world_config c = two_components();
     world *w = begin(&c);
-    world_crash_in_broadcast(w, 0, sends, immediately);
+    world_crash_in_broadcast(w, 0, sends, immediately, STABLE_KEPT);
     run_all(w);
     cr_expect_str_eq(heard, indications, "%u: %s", sends, heard);
     cr_expect_eq(seen_count(RECORD_CRASH, 0), 1);
@@ -92,7 +92,7 @@ Test (crash, waits_for_a_handler_that_sends_more) {
     at(5, ask);
     world_config c = two_components();
     world *w = begin(&c);
-    world_crash_in_broadcast(w, 0, 3, false);
+    world_crash_in_broadcast(w, 0, 3, false, STABLE_KEPT);
     run_all(w);
     cr_expect_eq(seen_count(RECORD_CRASH, 0), 0);
     cr_expect_not_null(strstr(heard, "client14"), "%s", heard);

@@ -68,6 +68,31 @@ Test (disk, a_crash_can_lose_what_was_written_since_the_last_sync) {
     world_free(w);
 }
 
+static void write_and_send(dasim_node *self, uint32_t op, const void *arg, size_t size)
+{
+    (void)op, (void)size;
+    stable_of(self)->value[0] = *(const uint64_t *)arg;
+    if (stable_of(self)->value[0] == 3) {
+        dasim_sync(self);
+    }
+    send_number(self, 1, 0);
+}
+
+Test (disk, a_crash_within_a_handler_loses_the_same) {
+    const uint64_t left[] = {[STABLE_KEPT] = 4, [STABLE_LOST] = 0, [STABLE_UNSYNCED_LOST] = 3};
+    for (stable_loss loss = STABLE_KEPT; loss <= STABLE_UNSYNCED_LOST; loss++) {
+        world_config c = plain(2);
+        algorithms[0].on_request = write_and_send;
+        world *w = begin(&c);
+        write(w, 3);
+        world_crash_in_broadcast(w, 0, 0, false, loss);
+        write(w, 4);
+        cr_expect_not(world_is_up(w, 0));
+        cr_expect_eq(stored(w), left[loss], "%s", stable_loss_names[loss]);
+        world_free(w);
+    }
+}
+
 Test (disk, a_torn_write_is_there_or_not) {
     int kept = 0;
     for (uint64_t seed = 0; seed < 64; seed++) {
