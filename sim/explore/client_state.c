@@ -108,5 +108,13 @@ void client_hear_leader(client *c, const dasim_leader *named)
 {
     c->has_called = 0;
     c->leader = named->leader + 1;
-    c->led = named->leader == c->id ? (uint32_t)named->term : c->led;
+    uint32_t *terms = c->led.terms;
+    if (named->leader == c->id && (uint32_t)named->term != terms[0]) {
+        uint32_t i = 0; /* the index that becomes free: of this term, an empty one, or the last */
+        while (i + 1 < LED_TERMS && terms[i] != 0 && terms[i] != (uint32_t)named->term) {
+            i++;
+        }
+        memmove(terms + 1, terms, i * sizeof *terms);
+        terms[0] = (uint32_t)named->term;
+    }
 }

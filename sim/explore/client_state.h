@@ -5,22 +5,24 @@
 #ifndef DASIM_EXPLORE_CLIENT_STATE_H
 #define DASIM_EXPLORE_CLIENT_STATE_H
 
+#include "explore/led_terms.h"
 #include "explore/client_program.h"
 #include "explore/marks.h"
 
 #include <dasim.h>
 
 typedef struct client {
-    uint32_t id;     /* of its node */
-    uint32_t next;   /* index of its next action, or of the one for which it waits */
-    uint32_t rounds; /* that are left, see client_program; 0: it does nothing more */
-    uint32_t held;   /* a bit for each resource */
-    uint32_t reads;  /* the same for those that it holds or requests as a reader */
-    uint32_t waits;  /* 1: for the answer to its request */
-    interval wait;   /* until it acts */
-    uint32_t has_called, leader, led; /* see node_view */
-    uint32_t is_paused;               /* 1: its node is */
-    interval resumes;                 /* until then; 0 if it is not paused */
+    uint32_t id;                 /* of its node */
+    uint32_t next;               /* index of its next action, or of the one for which it waits */
+    uint32_t rounds;             /* that are left, see client_program; 0: it does nothing more */
+    uint32_t held;               /* a bit for each resource */
+    uint32_t reads;              /* the same for those that it holds or requests as a reader */
+    uint32_t waits;              /* 1: for the answer to its request */
+    interval wait;               /* until it acts */
+    uint32_t has_called, leader; /* see node_view */
+    led_terms led;
+    uint32_t is_paused; /* 1: its node is */
+    interval resumes;   /* until then; 0 if it is not paused */
     uint32_t doom;      /* 1 + the moment of the next handler at which its node crashes; 0: none */
     uint32_t lets_wait; /* 1: its node lets the next messages to itself wait */
     uint32_t takes_own; /* 1: some of those that waited have arrived, see INPUT_OWN */

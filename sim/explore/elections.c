@@ -11,13 +11,25 @@ static bool leads(const electorate *e, uint32_t node)
     return e->nodes[node]->is_up && e->nodes[node]->leader == node + 1;
 }
 
+static bool share_term(const led_terms *a, const led_terms *b)
+{
+    bool share = false;
+    for (uint32_t i = 0; i < LED_TERMS; i++) {
+        for (uint32_t k = 0; k < LED_TERMS && a->terms[i] != 0; k++) {
+            share |= a->terms[i] == b->terms[k];
+        }
+    }
+    return share;
+}
+
 bool election_has_two_leaders(const electorate *e)
 {
     bool has = false;
     for (uint32_t i = 0; i < e->count; i++) {
         for (uint32_t k = 0; k < i; k++) {
-            uint32_t term = e->nodes[i]->led;
-            has |= term == e->nodes[k]->led && (term != 0 || (leads(e, i) && leads(e, k)));
+            const led_terms *a = &e->nodes[i]->led, *b = &e->nodes[k]->led;
+            has |= share_term(a, b) ||
+                   (a->terms[0] == 0 && b->terms[0] == 0 && leads(e, i) && leads(e, k));
         }
     }
     return has;

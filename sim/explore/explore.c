@@ -302,6 +302,12 @@ static bool adapt_times(exploration *x, GError **error)
         break;
     case STEP_NEEDS_START:
         return refuse(x->scenario, error, "run", depends_on_start);
+    case STEP_NEEDS_FIXED:
+        g_snprintf(text, sizeof text,
+                   "a node compares its clock with %s after the start of the run; if a stored time "
+                   "of 0 means never, test that first",
+                   duration_format(r->need).text);
+        return refuse(x->scenario, error, "run", text);
     case STEP_LOSES:
         return refuse(x->scenario, error, "processes",
                       "a process can lose a resource that it holds, and what it does depends on "

@@ -1,5 +1,7 @@
 #include "explore/instants.h"
 
+#include <string.h>
+
 static bool is_over(const successors *s)
 {
     return s->block->end != SEARCH_COMPLETE;
@@ -18,7 +20,8 @@ static bool shows_more(const successors *s, uint32_t before, uint32_t after)
         }
     }
     const node_view *a = node_steps_view(s->nodes, before), *b = node_steps_view(s->nodes, after);
-    return (b->held & ~a->held) != 0 || a->leader != b->leader || a->led != b->led;
+    return (b->held & ~a->held) != 0 || a->leader != b->leader ||
+           memcmp(&a->led, &b->led, sizeof a->led) != 0;
 }
 
 /* `node`: what the node is after the first of two steps. If it shows more than before while its

@@ -16,6 +16,9 @@ enum {
                     RECORDS(RECORD_INDICATION) | RECORDS(RECORD_NOTE)
 };
 
+/* The search lets these happen, but no step of a node writes their records. */
+enum { UNSEEN_RECORDS = RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_RESUME) };
+
 /* What is known of a property and a past, whatever the nodes are. */
 enum { HOLDS_SO_FAR = 1, HOLDS_AT_END = 2 };
 
@@ -90,6 +93,10 @@ static property_judge *judge_those(scenario *s, const GPtrArray *properties,
     for (guint i = 0; i < properties->len; i++) {
         judged new = {.property = properties->pdata[i]};
         if (can(new.property)) {
+            if (scenario_owns(new.property) && (new.property->records &UNSEEN_RECORDS)) {
+                new.reason = g_strdup("its `at` selects losses or pauses, at which a search "
+                                      "through all runs cannot call it");
+            }
             g_array_append_val(j->all, new);
             j->commutes &=
                 !scenario_owns(new.property) && g_strcmp0(new.property->service, DASIM_MUTEX) != 0;

@@ -12,6 +12,7 @@
 #ifndef DASIM_EXPLORE_NODE_STEPS_H
 #define DASIM_EXPLORE_NODE_STEPS_H
 
+#include "explore/led_terms.h"
 #include "explore/client_program.h"
 #include "explore/marks.h"
 #include "kernel/steps.h"
@@ -45,7 +46,7 @@ typedef struct node_view {
     bool is_outside;  /* a field exceeds its bound */
     bool has_called;  /* the client has called an election, and learned of no leader since */
     uint8_t leader;   /* that the node names: its ID + 1; 0: none */
-    uint32_t led;     /* the last term in which this node was the leader; 0: none */
+    led_terms led;
 } node_view;
 
 /* A declared field of which no value may be higher. */
@@ -229,6 +230,7 @@ typedef enum step_problem {
     STEP_COMPARES,     /* a handler compares durations that differ by `need` ns: no whole ticks */
     STEP_NEEDS_MEMORY, /* it matters how long ago a time is that is older than `memory` */
     STEP_NEEDS_START,  /* it matters when the run has begun: the clock modulo a period */
+    STEP_NEEDS_FIXED,  /* a handler compares its clock with `need`, a time since the start */
     STEP_ENDLESS,      /* the node sends messages to itself without end */
     STEP_LOSES,        /* a process loses a resource, and would react to that */
     STEP_READS_TOKEN,  /* a process receives a fencing token, and would use it */

@@ -9,7 +9,7 @@
 
 /* What remains of a record. */
 typedef struct fact_head {
-    uint32_t node, kind, component, type, reason, size;
+    uint32_t node, peer, kind, component, type, reason, size;
 } fact_head;
 
 typedef struct link {
@@ -46,7 +46,11 @@ void past_free(past *p)
 
 uint32_t past_fact(past *p, const world *w, const record *r)
 {
-    const fact_head head = {r->node, r->kind, r->component, r->type, r->reason, r->size};
+    bool is_message = r->kind == RECORD_SEND || r->kind == RECORD_RECEIVE;
+    const fact_head head = {r->node, is_message ? r->peer : NOBODY,
+                            r->kind, r->component,
+                            r->type, r->reason,
+                            r->size};
     g_byte_array_set_size(p->buffer, 0);
     g_byte_array_append(p->buffer, (const guint8 *)&head, sizeof head);
     if (r->size > 0) {
@@ -88,7 +92,7 @@ record past_record(const past *p, uint32_t fact)
     fact_head head;
     memcpy(&head, bytes, sizeof head);
     return (record){.node = head.node,
-                    .peer = NOBODY,
+                    .peer = head.peer,
                     .kind = (uint8_t)head.kind,
                     .component = (uint8_t)head.component,
                     .type = (uint16_t)head.type,

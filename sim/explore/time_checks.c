@@ -225,7 +225,13 @@ static bool has_short_ticks(node_steps *s, int64_t uneven)
 bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                             bool has_read_clock)
 {
-    const int64_t need = s->need, uneven = node_steps_watch_comparisons(s, 0).uneven;
+    const compared_durations compared = node_steps_watch_comparisons(s, 0);
+    const int64_t need = s->need, uneven = compared.uneven;
+    if (compared.fixed > 0) { /* the clocks of a search are always later */
+        s->need = compared.fixed;
+        s->problem = STEP_NEEDS_FIXED;
+        return false;
+    }
     if (s->problem == STEP_NEEDS_TICK) { /* a better reason is that no tick is right */
         has_declared_times(s, node, input, r, has_read_clock);
         s->need = need;

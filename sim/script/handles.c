@@ -3,6 +3,8 @@
  * */
 #include "script/script.h"
 
+#include "kernel/steps.h"
+
 #include <lauxlib.h>
 #include <string.h>
 
@@ -192,10 +194,14 @@ static int compare(lua_State *L)
 {
     quantity a, b;
     compared_durations *c = &script_of(L)->compared;
-    if (operands(L, &a, &b) == DIMENSION_DURATION && c->tick > 0) {
-        int64_t gap =
-            (int64_t)MIN((uint64_t)MAX(a.value, b.value) - (uint64_t)MIN(a.value, b.value),
-                         INT64_MAX);
+    bool are_durations = operands(L, &a, &b) == DIMENSION_DURATION;
+    int64_t low = MIN(a.value, b.value), high = MAX(a.value, b.value);
+    if (are_durations && high >= STEPS_NOW / 2 && high <= STEPS_NOW * 2 && low > 0 &&
+        low < STEPS_NOW / 4) {
+        c->fixed = low;
+    }
+    if (are_durations && c->tick > 0) {
+        int64_t gap = (int64_t)MIN((uint64_t)high - (uint64_t)low, INT64_MAX);
         c->smallest = MAX(c->smallest > 0 ? MIN(c->smallest, gap) : gap, 1);
         if (gap % c->tick != 0) {
             c->uneven = c->uneven > 0 ? MIN(c->uneven, gap) : gap;

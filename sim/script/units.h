@@ -29,6 +29,7 @@ typedef struct compared_durations {
     int64_t tick;     /* 0: nothing is noted */
     int64_t smallest; /* the smallest difference, but at least 1; 0: there was no comparison */
     int64_t uneven;   /* the smallest one that is not a multiple of `tick`; 0: none */
+    int64_t fixed; /* a time since the start with which a clock was compared, whatever `tick` is */
 } compared_durations;
 
 typedef enum units_error {

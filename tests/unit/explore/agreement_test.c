@@ -206,3 +206,35 @@ Test (agreement, a_violation_that_no_run_repeats_is_none) {
     explore_clear(&x);
     scenario_free(s);
 }
+
+#define LEASE(condition)                                                                           \
+    "return scenario { nodes = 2, duration = '1s', links = { latency = '1ms' },\n"                 \
+    "run = algorithm { name = 'lease', messages = { M = 'm' }, state = { since = 0 * ms },\n"      \
+    "  on_boot = function(me) me:broadcast('M') end,\n"                                            \
+    "  on_message = { M = function(me) me:check(" condition ") end } } {} }"
+
+/* The clocks of a search are much later than those of a run. */
+Test (agreement, nothing_is_said_of_algorithms_that_compare_their_clock_with_a_fixed_time) {
+    search_end end = SEARCH_PROBLEM;
+    char *reason = explored(LEASE("me:clock() - me.since > 5 * ms"), NULL, &end);
+    cr_assert_not_null(reason);
+    cr_expect(g_str_has_prefix(reason, "a node compares its clock with 5.00 ms after the start"));
+    g_free(reason);
+    expect_end(LEASE("me.since == 0 * ms or me:clock() - me.since > 5 * ms"), SEARCH_COMPLETE);
+}
+
+/* Node 0 leads in terms 1 and 2. Only then does node 1 claim a term. */
+#define STALE(term)                                                                                \
+    "return scenario { nodes = 2, duration = '1s', expect = { one_leader_per_term = 'holds' },\n"  \
+    "run = algorithm { name = 'stale', provides = 'election', messages = { M = 'm' },\n"           \
+    "  on_request = { ELECT = function(me) me:send(1, 'M')\n"                                      \
+    "    for t = 1, 2 do me:indicate('LEADER', { leader = 0, term = t }) end end },\n"             \
+    "  on_message = { M = function(me) me:indicate('LEADER', { leader = 1, term = " term           \
+    " }) end "                                                                                     \
+    "} } {},\n"                                                                                    \
+    "faults = { at('1ms', elect(0)) } }"
+
+Test (agreement, an_earlier_term_of_a_leader_is_not_forgotten) {
+    expect_end(STALE("1"), SEARCH_TWO_LEADERS);
+    expect_end(STALE("3"), SEARCH_COMPLETE);
+}

@@ -256,6 +256,9 @@ Test (judge, checks_a_property_at_its_records) {
         {DECIDE_AT("if run.nodes[1].done then return \"done\" end",
                    ", { at = { received = \"SAY\" } }"),
          2},
+        {DECIDE_AT("if run.nodes[1].done then return \"done\" end",
+                   ", { at = { received = \"SAY\", from = 1 } }"),
+         2},
         {DECIDE_AT("if not run.nodes[run.DECIDE[#run.DECIDE].node].done then return \"\" end",
                    ", { at = \"DECIDE\" }"),
          0},
@@ -275,6 +278,21 @@ Test (judge, checks_a_property_at_its_records) {
         explore_clear(&x);
         scenario_free(s);
     }
+}
+
+Test (judge, says_that_it_cannot_call_a_property_at_a_loss) {
+    scenario *s = load_text(DECIDE_AT("", ", { at = \"lost\" }"), 1);
+    exploration x = {.options.times.is_free = true};
+    bool is_left_out = false;
+    cr_assert(explore_prepare(&x, s, NULL) && explore_run(&x, NULL));
+    for (uint32_t i = 0; i < judge_count(x.options.judge); i++) {
+        const char *reason;
+        is_left_out |=
+            g_str_equal(judge_property(x.options.judge, i, &reason)->name, "own") && reason;
+    }
+    cr_expect(is_left_out);
+    explore_clear(&x);
+    scenario_free(s);
 }
 
 /* A node hears of a value once, and each node also has a timer that repeats, as every heartbeat. */

@@ -1,0 +1,13 @@
+/* The terms in which a node was the leader. Another node can claim one of them at any later time. */
+#ifndef DASIM_EXPLORE_LED_TERMS_H
+#define DASIM_EXPLORE_LED_TERMS_H
+
+#include <stdint.h>
+
+enum { LED_TERMS = 8 }; /* older ones are forgotten */
+
+typedef struct led_terms {
+    uint32_t terms[LED_TERMS]; /* the last one first; 0: none */
+} led_terms;
+
+#endif
