@@ -220,7 +220,9 @@ char *draft_set_param(const char *text, const char *name, const char *value)
         return NULL;
     }
     char *in_lua = lua_value(value, strchr("\"'[", text[begin]) != NULL);
-    char *all = replaced(text, begin, end, in_lua);
+    char *rest = draft_set_param(text + end, name, value); /* the file can call it again */
+    char *all = g_strdup_printf("%.*s%s%s", (int)begin, text, in_lua, rest ? rest : text + end);
+    g_free(rest);
     g_free(in_lua);
     return all;
 }
@@ -253,12 +255,35 @@ static char *param_of(const char *text, const char *value)
     return name;
 }
 
+/* Changes `local VARIABLE = 4`. NULL: there is no such line. */
+static char *with_local(const char *text, const char *variable, const char *digits)
+{
+    char *name = g_regex_escape_string(variable, -1), *all = NULL;
+    char *pattern =
+        g_strdup_printf("^local\\s+%s\\s*(?:<const>\\s*)?=\\s*(\\d+)[ \\t\\r]*(?:$|--|;)", name);
+    GRegex *regex = g_regex_new(pattern, G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
+    GMatchInfo *match = NULL;
+    int begin, end;
+    if (regex && g_regex_match(regex, text, 0, &match) &&
+        g_match_info_fetch_pos(match, 1, &begin, &end)) {
+        all = replaced(text, (size_t)begin, (size_t)end, digits);
+    }
+    g_match_info_free(match);
+    g_clear_pointer(&regex, g_regex_unref);
+    g_free(pattern);
+    g_free(name);
+    return all;
+}
+
 char *draft_set_number(const char *text, const char *path, guint64 value)
 {
     char *before = draft_value(text, path), *digits = g_strdup_printf("%" PRIu64, value);
     char *name = before ? param_of(text, before) : NULL;
     char *all = name ? draft_set_param(text, name, digits) : NULL;
-    all = all ? all : draft_set(text, path, digits);
+    if (all == NULL) {
+        bool has_names = before && strpbrk(before, G_CSET_a_2_z G_CSET_A_2_Z "_");
+        all = has_names ? with_local(text, before, digits) : draft_set(text, path, digits);
+    }
     g_free(name);
     g_free(before);
     g_free(digits);

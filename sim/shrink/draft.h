@@ -20,8 +20,8 @@ char *draft_value(const char *text, const char *path);
 int draft_line(const char *text, const char *path);
 /* Gives the key another value; `value` is NULL: removes the key. */
 char *draft_set(const char *text, const char *path, const char *value);
-/* The same for a number that can come from a parameter: then its default changes, because other
- * values of the file can depend on it. */
+/* The same for a number that can come from a parameter or a local variable: then it changes there,
+ * because other values of the file can depend on it. NULL if the file computes it. */
 char *draft_set_number(const char *text, const char *path, guint64 value);
 /* The same for the default of param("name", default). `value`: as for --set. */
 char *draft_set_param(const char *text, const char *name, const char *value);

@@ -14,8 +14,9 @@ typedef struct first_run {
     scenario *scenario;
     run_result *result;
     witness *messages;
-    GArray *log;     /* fault: what the faults have done */
-    GArray *entries; /* draft_entry: `faults` as the user has written them */
+    GArray *log;       /* fault: what the faults have done */
+    GArray *entries;   /* draft_entry: `faults` as the user has written them */
+    bool keeps_random; /* random entries stay as they are */
 } first_run;
 
 static bool is_random(const fault *f)
@@ -38,7 +39,7 @@ static bool entry_is_random(const first_run *run, const draft_entry *e)
     bool is = false;
     for (guint i = 0; i < list->len && !is; i++) {
         const fault *f = &g_array_index(list, fault, i);
-        is = has_line(e, f->line) && is_random(f);
+        is = has_line(e, f->line) && is_random(f) && !run->keeps_random;
     }
     return is;
 }
@@ -344,6 +345,16 @@ static bool can_write(const shrink_options *o, const first_run *run, GError **er
     return wrong == NULL;
 }
 
+static bool is_valid(trial *t, const candidate *c)
+{
+    char *text = candidate_text(c);
+    scenario *s = text ? trial_load(t, text, NULL) : NULL;
+    bool is = s != NULL;
+    scenario_free(s);
+    g_free(text);
+    return is;
+}
+
 /* Why does the candidate not fail? A variable of the file can hide a function such as slow(). */
 static void explain_refusal(const shrink_options *o, trial *t, const candidate *c, GError **error)
 {
@@ -385,6 +396,15 @@ static bool find_candidate(const shrink_options *o, trial *t, const char *text, 
     if (fails_with_plan(run, true, t, pool, out) || fails_with_plan(run, false, t, pool, out)) {
         return true;
     }
+    /* A fault of when() happens directly after its record, which no fixed time can say. */
+    candidate written = candidate_copy(out);
+    run->keeps_random = true;
+    if (is_valid(t, out) && fails_with_plan(run, false, t, pool, &written)) {
+        candidate_clear(out);
+        *out = written;
+        return true;
+    }
+    candidate_clear(&written);
     explain_refusal(o, t, out, error);
     candidate_clear(out);
     return false;

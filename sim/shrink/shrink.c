@@ -79,11 +79,21 @@ static bool has_enough_requests(search *s, const candidate *c)
                        : count > 0 && (works_sometimes(s, c) || !works_sometimes(s, &s->best));
 }
 
+/* An algorithm or a property can be written for a fixed number of nodes. With fewer nodes, it then
+ * fails without any fault: that is another failure. */
+static bool has_enough_nodes(search *s, const candidate *c)
+{
+    bool can_differ =
+        c->nodes < s->best.nodes && c->clients == NULL && s->best.plan->len > requests_in(&s->best);
+    return !can_differ || !fails_without_faults(s, c) || fails_without_faults(s, &s->best);
+}
+
 bool search_try(search *s, candidate c)
 {
     char *text = candidate_text(&c);
     s->trial.seed = c.seed;
-    bool fails = text && trial_fails(&s->trial, text, NULL) && has_enough_requests(s, &c);
+    bool fails = text && trial_fails(&s->trial, text, NULL) && has_enough_requests(s, &c) &&
+                 has_enough_nodes(s, &c);
     g_free(text);
     if (fails) {
         candidate before = s->best;

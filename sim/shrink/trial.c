@@ -101,6 +101,7 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->events = EVENTS_TIMES * needed + EVENTS_MORE;
     t->is_any = !has_failed && v->expected == EXPECT_ANY;
     t->has_race = has_race(result);
+    t->has_error = result->status == RUN_CALLBACK;
     take(t, result, has_failed ? NULL : v);
     return true;
 }
@@ -124,6 +125,9 @@ static bool fails_again(trial *t, const run_result *result)
 {
     if (t->is_of_function) {
         return result->status == RUN_CALLBACK;
+    }
+    if (result->status == RUN_CALLBACK && !t->has_error) { /* it can name a node that was removed */
+        return false;
     }
     if (t->property == NULL) {
         const module_failure *failure = world_failure(result->world);

@@ -22,6 +22,7 @@ typedef struct trial {
     char *reason;          /* what happened, in words */
     bool is_any;           /* the scenario does not expect that the property holds */
     bool same_words;       /* drafts must fail with the same first sentence of the reason */
+    bool has_error;        /* a function of the scenario fails in the first run, too */
     bool has_race;         /* the first run has a data race */
     int64_t at;            /* simulated time of the violation; -1: it has none */
     bool is_long;          /* the run goes on for more than `events` after the violation */

@@ -53,6 +53,15 @@ Test (draft, a_number_that_comes_from_a_parameter_changes_there) {
     cr_expect_null(draft_set_param(text, "node", "4"));
 }
 
+Test (draft, a_number_changes_wherever_other_values_depend_on_it) {
+    changes(draft_set_number("local N = 4 -- all\nscenario { nodes = N }", "nodes", 2),
+            "local N = 2 -- all\nscenario { nodes = N }");
+    changes(draft_set_number("f(param('n', 4)) scenario { nodes = param('n', 4) }", "nodes", 2),
+            "f(param('n', 2)) scenario { nodes = param('n', 2) }");
+    cr_expect_null(draft_set_number("local F = 1\nscenario { nodes = 2 * F + 1 }", "nodes", 2));
+    cr_expect_null(draft_set_number("local N = 4 + 1\nscenario { nodes = N }", "nodes", 2));
+}
+
 Test (draft, a_value_with_a_unit_is_a_product_if_the_default_is_no_string) {
     changes(draft_set_param("param('t', 1 * ms)", "t", "2ms"), "param('t', 2 * ms)");
     changes(draft_set_param("param('t', 1 * ms)", "t", "1.5s"), "param('t', 1500 * ms)");
