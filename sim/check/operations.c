@@ -241,6 +241,7 @@ static int64_t read_value(const operation_reader *reader, const dasim_field *fie
     int64_t number =
         value.is_list ? hash_of_list(reader, fields, value.parts, r) : entry_value(&first, 0);
     bool is_nobody = first.field->type == DASIM_NODE && number == NOBODY;
+    number = is_nobody ? -1 : number; /* "none", which a register can be at first */
     if (texts &&
         (value.is_list || first.has_names || is_nobody || first.field->type == DASIM_TIME)) {
         if (texts->by_value == NULL) {

@@ -11,6 +11,7 @@
 #include "base/plural.h"
 #include "plugin/plugin.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static const char *const requests[] = {"SEND", NULL};
@@ -37,6 +38,7 @@ typedef struct streams {
     bool *waits;    /* by node: its last request is a SEND or POLL without an answer */
     record overlap; /* see operations_doubt() */
     GArray *messages, *polls;
+    GArray *sent;    /* message: the stream and the value of each SEND */
     GArray *highest; /* int64_t, by stream: the highest offset that a client has committed */
     finding wrong;
 } streams;
@@ -58,6 +60,7 @@ static void *make(const property *p, const world *w)
     self->commit = operation_find(a, true, "COMMIT");
     self->committed = operation_find(a, false, "COMMITTED_OK");
     self->messages = g_array_new(FALSE, FALSE, sizeof(message));
+    self->sent = g_array_new(FALSE, FALSE, sizeof(message));
     self->polls = g_array_new(FALSE, FALSE, sizeof(poll));
     g_array_set_clear_func(self->polls, clear_poll);
     self->highest = g_array_new(FALSE, TRUE, sizeof(int64_t));
@@ -78,6 +81,7 @@ static void destroy(void *state)
     g_free(self->open);
     g_free(self->waits);
     g_array_free(self->messages, TRUE);
+    g_array_free(self->sent, TRUE);
     g_array_free(self->polls, TRUE);
     g_array_free(self->highest, TRUE);
     finding_clear(&self->wrong);
@@ -176,7 +180,9 @@ static void on_record(void *state, const world *w, const record *r)
         if (r->type == reader->request_op) {
             const int64_t sent[] = {operations_field(reader, r, "stream", NULL),
                                     operations_field(reader, r, "value", NULL)};
+            const message m = {.stream = sent[0], .value = sent[1]};
             g_array_append_vals(open, sent, 2);
+            g_array_append_val(self->sent, m);
         } else {
             operations_list(w, r, open);
         }
@@ -305,6 +311,37 @@ static void check_omissions(streams *self, const GArray *all, const poll *p)
     }
 }
 
+static int by_value_alone(const void *a, const void *b)
+{
+    return compare(((const message *)a)->value, ((const message *)b)->value);
+}
+
+static int by_value_and_stream(const void *a, const void *b)
+{
+    int value = by_value_alone(a, b);
+    return value ? value : compare(((const message *)a)->stream, ((const message *)b)->stream);
+}
+
+/* A message stays in the stream to which it was sent. */
+static void check_streams(streams *self)
+{
+    GArray *sent = self->sent;
+    g_array_sort(sent, by_value_and_stream);
+    for (guint i = 0; i < self->messages->len && sent->len > 0 && self->wrong.record == 0; i++) {
+        const message *m = MESSAGE(self, i);
+        const message *other = bsearch(m, sent->data, sent->len, sizeof *m, by_value_alone);
+        if (other && !bsearch(m, sent->data, sent->len, sizeof *m, by_value_and_stream)) {
+            while (other > (const message *)(void *)sent->data && other[-1].value == m->value) {
+                other--; /* bsearch() can return any of them */
+            }
+            report(self, m,
+                   g_strdup_printf("wrong stream: node %" PRIu32 " returns message %" PRId64
+                                   " in stream %" PRId64 ", but it was sent to stream %" PRId64,
+                                   m->node, m->value, m->stream, other->stream));
+        }
+    }
+}
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     streams *self = state;
@@ -316,6 +353,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         check_order(self, &g_array_index(self->polls, poll, i));
         check_omissions(self, all, &g_array_index(self->polls, poll, i));
     }
+    check_streams(self);
     g_array_free(all, TRUE);
     *result = self->wrong;
     self->wrong.reason = NULL;

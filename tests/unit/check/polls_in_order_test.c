@@ -86,6 +86,12 @@ Test (polls_in_order, a_poll_returns_each_message_once_and_in_order) {
     judge("1p0 1=015025", "duplicate: message 5 has the offsets 1 and 2 of stream 0");
 }
 
+Test (polls_in_order, a_message_stays_in_its_stream) {
+    judge("0s15 0o1 1p00 1=015",
+          "wrong stream: node 1 returns message 5 in stream 0, but it was sent to stream 1");
+    judge("0s15 0o1 0s05 0o1 1p00 1=015115", NULL);
+}
+
 Test (polls_in_order, a_poll_returns_whole_messages) {
     judge("1p0 1=0151",
           "node 1 returns 4 numbers for a poll, but each message needs three: stream, "
