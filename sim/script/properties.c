@@ -181,6 +181,7 @@ static bool is_selected(const own_property *of, const world *w, const record *r)
 {
     if (of->operation[0]) {
         return (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) &&
+               world_is_heard(w, r->component) &&
                strcmp(record_type_name(w, r), of->operation) == 0;
     }
     return of->has_at && pattern_matches(&of->at, w, r);

@@ -49,8 +49,8 @@ void field_push(lua_State *L, const dasim_field *field, int64_t value)
     }
 }
 
-/* Sets a field of a message: a value, or a list if the field is an array. Elements after the end of
- * the message, and those that are not in use, are left out. */
+/* Sets a field of a message: a value, or a table if the field is an array; nodes and resources are
+ * numbered from 0, as for property(). Elements after the end of the message, and those that are not in use, are left out. */
 static void set_field(lua_State *L, const world *w, const record *r, const dasim_field *fields,
                       uint32_t which)
 {
@@ -67,7 +67,7 @@ static void set_field(lua_State *L, const world *w, const record *r, const dasim
         sandbox_charge(L, 5);
         field_push(L, field, field_value(r->body, field, offset, i));
         if (is_list) {
-            lua_rawseti(L, -2, (lua_Integer)i + 1);
+            lua_rawseti(L, -2, (lua_Integer)i + (field->count < DASIM_PER_NODE));
         } else {
             lua_setfield(L, -2, field->name);
         }

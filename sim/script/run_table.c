@@ -76,6 +76,23 @@ G_GNUC_NORETURN static void fail_name(lua_State *L, const char *where, const cha
     fail_at(L, line_of_caller(L), "%s %s%s", where, describe(L, 2, found), hint);
 }
 
+/* The fields of records are declared one by one: `log` with { term = 0 } is log_term. */
+G_GNUC_NORETURN static void fail_field(lua_State *L, const char *where, const char *const *names)
+{
+    const char *name = lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "";
+    size_t length = strlen(name);
+    for (const char *const *each = names; *each && length > 0; each++) {
+        if (strncmp(*each, name, length) == 0 && (*each)[length] == '_' &&
+            strcmp(*each + length, "_count") != 0) {
+            fail_at(L, line_of_caller(L),
+                    "there is no field \"%s\" here; if it has records, read each of their fields "
+                    "by itself, for example %s",
+                    name, *each);
+        }
+    }
+    fail_name(L, where, names);
+}
+
 /* -------------------------------------------------------------------------------------- parts */
 
 static int run_get(lua_State *L, const script *s)
@@ -164,7 +181,7 @@ static int record_get(lua_State *L, const script *s, const operation_entry *entr
         const char *names[NAMES_MAX + 1] = {NULL};
         add_names(names, own);
         add_names(names, history_fields(s->history));
-        fail_name(L, "no operation has a field", names);
+        fail_field(L, "no operation has a field", names);
     }
     return 1;
 }
@@ -261,7 +278,7 @@ static int node_get(lua_State *L, uint32_t node)
             }
         }
     }
-    fail_name(L, "no algorithm of this scenario has in its state a field", names);
+    fail_field(L, "no algorithm of this scenario has in its state a field", names);
 }
 
 static int get(lua_State *L)

@@ -202,6 +202,11 @@ static int row_count(lua_State *L)
     }
     const unsigned char *bytes = view_bytes(L, v);
     bool has_test = !lua_isnoneornil(L, 2);
+    if (has_test && !lua_isfunction(L, 2)) {
+        fail_at(L, line_of_caller(L),
+                "count() takes nothing or a function, for example count(function(n) return n == 1 "
+                "end)");
+    }
     lua_Integer count = 0;
     sandbox_charge(L, v->shape->count / 4);
     for (uint32_t i = 0; i < v->shape->count; i++) {

@@ -323,6 +323,20 @@ void value_replace(lua_State *L, int index, const char *name, const shape *s, un
 
 /* ------------------------------------------------------------------------------- several nodes */
 
+/* A table such as { [0] = true, [2] = true } would be a list without entries. */
+static void refuse_other_keys(lua_State *L, int index, const char *name, uint32_t length)
+{
+    uint32_t keys = 0;
+    for (lua_pushnil(L); lua_next(L, index); lua_pop(L, 1)) {
+        if (++keys > length) {
+            fail_at(L, line_of_caller(L),
+                    "%s has other keys than 1, 2, ..., but must be a list of nodes, for example "
+                    "{ 0, 2 }",
+                    name);
+        }
+    }
+}
+
 const uint32_t *nodes_of_value(lua_State *L, int index, const char *name, const blocks *current,
                                uint32_t *count)
 {
@@ -364,6 +378,7 @@ const uint32_t *nodes_of_value(lua_State *L, int index, const char *name, const 
             list[*count] = *count;
         }
     } else if (lua_type(L, index) == LUA_TTABLE) {
+        refuse_other_keys(L, index, name, room);
         for (; *count < room; (*count)++) {
             lua_rawgeti(L, index, (lua_Integer)*count + 1);
             list[*count] = (uint32_t)leaf_take(L, -1, name, &node, current->nodes);
