@@ -140,6 +140,11 @@ bool world_has_states(const world *w)
     return w->replays != WORLD_REPLAYS_STATELESS;
 }
 
+bool world_is_replay(const world *w)
+{
+    return w->replays == WORLD_REPLAYS || w->replays == WORLD_REPLAYS_STATELESS;
+}
+
 bool world_keeps_clocks(const world *w)
 {
     return w->clocks != NULL || (!w->g.started && clocks_are_needed(&w->config.clocks));

@@ -330,6 +330,7 @@ const uint32_t *world_neighbours(const world *w, uint32_t node, uint32_t *count)
 bool world_keeps_clocks(const world *w);
 /* False if the world replays a trace that does not contain states: they are all zero. */
 bool world_has_states(const world *w);
+bool world_is_replay(const world *w); /* it follows the records of a trace */
 
 /* Declared fields of a message body, a state or a stable storage. field_value() returns value
  * number `index` of the field that begins at `offset`. */

@@ -17,6 +17,7 @@
 #include "script/script.h"
 
 #include "check/property.h"
+#include "observe/changed_words.h"
 #include "observe/metric_table.h"
 #include "observe/names.h"
 
@@ -191,13 +192,16 @@ static void own_record(void *self, const world *w, const record *r)
 {
     own_check *c = self;
     answer_of_check a;
-    history_add(c->of->script->history, r);
-    if (c->violation.verdict != VERDICT_VIOLATED && !searched_is_replaying(c->of->script) &&
+    script *s = c->of->script;
+    history_add(s->history, r);
+    s->hides_states = world_is_replay(w) && !follows_handler(r->kind);
+    if (c->violation.verdict != VERDICT_VIOLATED && !searched_is_replaying(s) &&
         is_selected(c->of, w, r) && ask(c, w, &a) && a.reason) {
         int64_t at = a.shown ? a.shown->at : r->at;
         c->violation = (finding){VERDICT_VIOLATED, a.shown ? a.shown->number : r->number, at,
                                  g_string_free(sentence_at(&a, at), FALSE)};
     }
+    s->hides_states = false;
 }
 
 /* At the end of the run. */

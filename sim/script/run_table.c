@@ -212,7 +212,7 @@ static bool state_get(lua_State *L, script *s, uint32_t node, uint32_t component
         if (strcmp(fields[i].name, lua_tostring(L, 2)) != 0) {
             continue;
         }
-        if (!world_has_states(s->world)) {
+        if (!world_has_states(s->world) || s->hides_states) {
             s->lacks_states = true;
             fail_at(L, line_of_caller(L), "the trace does not contain the states of the nodes");
         }

@@ -212,6 +212,7 @@ struct script {
     bool checks_during_run;                 /* a property has the option `at` */
     bool is_judging;                        /* such a function runs, or one of `reach` */
     struct script_case *asked;              /* whose function runs; NULL: none */
+    bool hides_states;                      /* a trace does not contain them at this record */
     bool lacks_states;                      /* it needs states that the trace does not contain */
     int shared_data;       /* reference in Lua's registry, see shared_data.c; 0: there is none */
     int64_t shared_credit; /* entries of tables that its checksums may still visit */
