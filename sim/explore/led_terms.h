@@ -1,4 +1,4 @@
-/* The terms in which a node was the leader. Another node can claim one of them at any later time. */
+/* The terms in which a node was the leader. Another node can claim one of them later. */
 #ifndef DASIM_EXPLORE_LED_TERMS_H
 #define DASIM_EXPLORE_LED_TERMS_H
 

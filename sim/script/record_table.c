@@ -50,7 +50,8 @@ void field_push(lua_State *L, const dasim_field *field, int64_t value)
 }
 
 /* Sets a field of a message: a value, or a table if the field is an array; nodes and resources are
- * numbered from 0, as for property(). Elements after the end of the message, and those that are not in use, are left out. */
+ * numbered from 0, as for property(). Elements after the end of the message, and those that are not
+ * in use, are left out. */
 static void set_field(lua_State *L, const world *w, const record *r, const dasim_field *fields,
                       uint32_t which)
 {
