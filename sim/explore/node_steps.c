@@ -81,7 +81,9 @@ uint32_t node_steps_save(node_steps *s)
 {
     g_byte_array_set_size(s->buffer, (guint)s->size);
     memcpy(s->buffer->data, &s->client, sizeof s->client);
-    memcpy(s->buffer->data + sizeof s->client, s->desks, s->desks_size);
+    if (s->desks) {
+        memcpy(s->buffer->data + sizeof s->client, s->desks, s->desks_size);
+    }
     if (s->times.tick > 0) {
         steps_shift_node(s->world, s->client.id, s->after);
     }
@@ -119,7 +121,9 @@ void node_steps_load(node_steps *s, uint32_t node)
 {
     const char *bytes = node_steps_bytes(s, node, 0);
     memcpy(&s->client, bytes, sizeof s->client);
-    memcpy(s->desks, bytes + sizeof s->client, s->desks_size);
+    if (s->desks) {
+        memcpy(s->desks, bytes + sizeof s->client, s->desks_size);
+    }
     steps_load_node(s->world, s->client.id, bytes + node_steps_head(s));
 }
 

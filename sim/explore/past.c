@@ -10,6 +10,7 @@
 /* What remains of a record. */
 typedef struct fact_head {
     uint32_t node, peer, kind, component, type, reason, size;
+    uint32_t unused; /* the body follows, and must be aligned to 8 bytes */
 } fact_head;
 
 typedef struct link {
@@ -46,11 +47,8 @@ void past_free(past *p)
 
 uint32_t past_fact(past *p, const world *w, const record *r)
 {
-    bool is_message = r->kind == RECORD_SEND || r->kind == RECORD_RECEIVE;
-    const fact_head head = {r->node, is_message ? r->peer : NOBODY,
-                            r->kind, r->component,
-                            r->type, r->reason,
-                            r->size};
+    uint32_t peer = r->kind == RECORD_SEND || r->kind == RECORD_RECEIVE ? r->peer : NOBODY;
+    const fact_head head = {r->node, peer, r->kind, r->component, r->type, r->reason, r->size};
     g_byte_array_set_size(p->buffer, 0);
     g_byte_array_append(p->buffer, (const guint8 *)&head, sizeof head);
     if (r->size > 0) {

@@ -88,6 +88,12 @@ static uintptr_t page_of(const void *address)
     return (uintptr_t)address / PAGE * PAGE;
 }
 
+#ifdef DASIM_INSTRUMENTED /* the search for leaks reads all variables */
+enum { PROT_AFTER_VARIABLES = PROT_READ };
+#else
+enum { PROT_AFTER_VARIABLES = PROT_NONE };
+#endif
+
 /* Takes away the pages after the variables of a module, and returns their address. */
 static uintptr_t protect_end(uintptr_t end)
 {
@@ -96,7 +102,7 @@ static uintptr_t protect_end(uintptr_t end)
         ALWAYS(size < FOREIGN_AFTER_VARIABLES);
         from = (end - FOREIGN_AFTER_VARIABLES + size - 1) / size * size;
         size *= 2;
-    } while (mprotect((void *)from, end - from, PROT_NONE) != 0);
+    } while (mprotect((void *)from, end - from, PROT_AFTER_VARIABLES) != 0);
     return from;
 }
 

@@ -111,13 +111,13 @@ bool message_is_accepted(world *w, const event *e, const void *body)
     if (a->accepts == NULL || e->node == e->peer) {
         return true;
     }
-    const void *input = input_set(w, body, e->size, 0);
+    const void *input = e->size > 0 ? input_set(w, body, e->size, 0) : NULL;
     w->cause = e->cause;
     w->view->message = (dasim_envelope){.from = e->peer,
                                         .type = e->type,
                                         .size = e->size,
                                         .corrupted = (e->kind & EVENT_CORRUPTED) != 0,
-                                        .body = e->size > 0 ? input : NULL};
+                                        .body = input};
     handler_begin(w, core_of(w, e->node), e->node, e->component, ACCEPTS, input, e->size);
     w->handler.calls_left = 1; /* it may not call any function of dasim.h */
     bool accepts = a->accepts(&w->view->self, &w->view->message);

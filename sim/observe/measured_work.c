@@ -38,7 +38,9 @@ static void keep_counts(metrics *m)
     struct work_counts *kept = g_malloc(sizeof *kept + size);
     *kept = (struct work_counts){.received = m->received, .lost = m->lost, .leaders = m->leaders};
     memcpy(kept->lost_by, m->lost_by, sizeof m->lost_by);
-    memcpy(kept->messages, m->messages, size);
+    if (size > 0) {
+        memcpy(kept->messages, m->messages, size);
+    }
     for (int i = 0; i < TIMES; i++) {
         kept->times[i] = *times_of(m, i);
     }

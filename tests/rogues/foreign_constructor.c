@@ -3,6 +3,7 @@
  * refused: the module runs code when it is loaded or unloaded; link it with the flags of
  *   `pkg-config --libs dasim-foreign`, and remove constructors
  * foreign: yes
+ * instrumented: sanitizers and coverage do the same
  */
 #include <dasim.h>
 #include <stdlib.h>

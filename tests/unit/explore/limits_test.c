@@ -22,10 +22,27 @@ static exploration explored_scenario(scenario *s, search_options options)
     return x;
 }
 
-/* Refers to the scenario, which stays until the end of the test. */
+static GSList *loaded; /* explorations refer to these scenarios until the end of the test */
+
+static void free_loaded(void)
+{
+    while (loaded) {
+        scenario_free(loaded->data);
+        loaded = g_slist_delete_link(loaded, loaded);
+    }
+}
+
+TestSuite(limits, .fini = free_loaded);
+
+static scenario *load(const char *text)
+{
+    loaded = g_slist_prepend(loaded, load_text(text, 1));
+    return loaded->data;
+}
+
 static exploration explored(const char *text, search_options options)
 {
-    return explored_scenario(load_text(text, 1), options);
+    return explored_scenario(load(text), options);
 }
 
 static void expect_same(const char *text, search_options options)
@@ -69,7 +86,7 @@ Test (limits, are_those_of_states_memory_and_time) {
     cr_expect(x.result.states > 10000 && x.result.states < 200000, "%" PRIu64, x.result.states);
     explore_clear(&x);
     x = (exploration){.time = 1};
-    cr_assert(explore_prepare(&x, load_text(SAFE, 1), NULL) && explore_run(&x, NULL));
+    cr_assert(explore_prepare(&x, load(SAFE), NULL) && explore_run(&x, NULL));
     cr_expect_eq(x.result.end, SEARCH_TIMEOUT);
     explore_clear(&x);
 }

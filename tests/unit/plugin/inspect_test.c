@@ -2,6 +2,7 @@
  * module. tests/rogues contains such modules in C. */
 #include "crafted.h"
 #include "plugin/elf_file.h"
+#include "plugin/loading.h"
 #include "plugin/plugin.h"
 
 #include <criterion/criterion.h>
@@ -49,10 +50,11 @@ static void check(const damage_case *cases, size_t count)
         cases[i].damage(m);
         g_snprintf(name, sizeof name, "damaged_%zu.so", i);
         char *file = crafted_write(m, CRAFTED_SIZE, folder, name);
-        const dasim_algorithm *a = plugin_load_as(file, NULL, &error);
-        if (INSTRUMENTED && cases[i].fits_instrumented) {
-            cr_expect_not_null(a, "%s: %s", cases[i].claim, error ? error->message : "");
+        if (INSTRUMENTED && cases[i].fits_instrumented) { /* to load it would run the damage */
+            bool is_accepted = plugin_check_file(file, &error);
+            cr_expect(is_accepted, "%s: %s", cases[i].claim, error ? error->message : "");
         } else {
+            const dasim_algorithm *a = plugin_load_as(file, NULL, &error);
             char *expected = g_strdup_printf("%s: %s", file, cases[i].reason);
             cr_expect(a == NULL && g_error_matches(error, PLUGIN_ERROR, PLUGIN_ERROR_REFUSED));
             cr_expect(error && g_str_has_prefix(error->message, expected), "%s: %s", cases[i].claim,
