@@ -120,6 +120,7 @@ static void walk(world *w, cursor *c)
     part_clocks(c, w);
     part_disks(c, w);
     part_queue(c, w->pending);
+    bytes(c, &w->compact_at, sizeof w->compact_at); /* stale events count as events */
     part_slab(c, &w->events);
     part_slab(c, &w->long_bodies);
     part_map(c, &w->quality_index);
@@ -158,7 +159,6 @@ void world_restore(world *w, const void *image, size_t size)
     w->blocked = w->g.cuts > 0 || w->g.partitioned;
     rules_summarise(w);
     calls_forget(w);
-    w->compact_at = 0;
 }
 
 /* ---------------------------------------------------------------------------------- hash */

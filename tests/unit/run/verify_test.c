@@ -43,6 +43,17 @@ Test (verify, the_same_scenario_always_has_the_same_digest) {
     verify_clear(&v);
 }
 
+/* Timers that were replaced count as events until the kernel removes them. */
+Test (verify, a_restored_run_reaches_the_limit_of_events_at_the_same_record) {
+    const char *text = "return scenario { nodes = 3, run = log.raft {}, duration = '1min', "
+                       "events = 200 }";
+    const char *const texts[] = {text, text, text, text, text, text};
+    verify_result v;
+    cr_assert(verified(texts, &v));
+    cr_expect(v.same);
+    verify_clear(&v);
+}
+
 Test (verify, the_first_different_record_is_found) {
     const char *other = "return scenario { nodes = 3, run = mutex.coordinator {}, workload = "
                         "lock_clients { think = '1ms', hold = '3ms', entries = 5 } }";
