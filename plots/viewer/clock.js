@@ -84,7 +84,9 @@ function goTo(moment) {
 /* Selects the record that the clock has reached. */
 function settle() {
     const { index } = placeInRun(app.run, clock.moment), moment = clock.moment;
-    select(index, { quiet: true });
+    if (app.run.count > 0) { /* a window can be empty */
+        select(index, { quiet: true });
+    }
     clock.moment = moment;
     followClock();
     showMoment();

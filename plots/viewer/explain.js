@@ -112,8 +112,8 @@ function reasonInWords(run, violation) {
     const property = /^"(.*?)" is false/.exec(violation.reason ?? '');
     const reason = ownReason(violation)
         .replace(/^".*?" is false (?:at the end of the run|at [^:]*)(?:: |$)/, '')
-        .replace(/^at \d[\d.]* [nµum]?s /, '').replace(/ at \d[\d.]* [nµum]?s$/, '')
-        .replace(/; from \d[\d.]* [nµum]?s on, (?:none of them|it) can(?:not)? continue(?=;|$)/g, '');
+        .replace(/^at \d[\d.]* [nµum]?s /, '').replace(/(?<! last) at \d[\d.]* [nµum]?s$/, '')
+        .replace(/; from \d[\d.]*(?: [nµum]?s)? on, (?:none of them|it) can(?:not)? continue(?=;|$)/g, '');
     if (property && / (?:does|do) not$/.test(reason)) {
         return `${capitalised(property[1])}, but ${reason}`;
     }

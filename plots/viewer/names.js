@@ -54,7 +54,7 @@ const nameOfChild = (run, node, process, index) =>
 /* The name of the process that is the client of a lock. NULL: it is the only one of its node, and the scenario gives it no name. */
 function nameOfClient(run, { node, client, since }) {
     const given = givenNames(run, node);
-    return client >= 0 ? nameOfProcess(run, node, client, since) : given.length === 1 ? given[0] : null;
+    return client >= 0 ? nameOfProcess(run, node, client, since) : given.length === 1 && namesOnNode(run, node).length === 1 ? given[0] : null;
 }
 
 /* The reason of a violation names processes as "left (line 3)", or at the beginning of a clause. */

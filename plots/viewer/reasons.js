@@ -33,7 +33,7 @@ const LATE = 1.5; /* a message is late if it takes at least so many times the us
  * isWaiting   does the property say that something never happens? Then a crash does not undo an earlier loss, for example
  *             that of a token */
 function sceneOf(run, violation, { nodes, anchors }) {
-    const named = namedRecord(run, violation), isLasting = !isSafety(violation), isOpen = isLasting && violation.property !== 'agreement_on_leader' && !STOPS.includes(run.kind[named]);
+    const named = namedRecord(run, violation), isLasting = !isSafety(violation), isOpen = isLasting && !DATED.includes(violation.property) && !STOPS.includes(run.kind[named]);
     const index = isOpen ? run.count - 1 : Math.max(violation.index, named);
     const lastEvents = nodes.filter((node) => run.eventStart[node + 1] > run.eventStart[node]).map((node) => run.events[run.eventStart[node + 1] - 1]);
     const reachOf = (event) => pastOf(run, event).reach, pasts = anchors.map(reachOf);
@@ -51,6 +51,9 @@ function sceneOf(run, violation, { nodes, anchors }) {
         lastTimer: run.kind.findLastIndex((kind, i) => isTimer(i) && i <= reach[run.node[i]]),
     };
 }
+
+/* The record of these violations is the moment after which nothing has changed. */
+const DATED = ['agreement_on_leader', 'every_process_ends'];
 
 const STOPS = [KIND.LOST, KIND.CRASH, KIND.PAUSE];
 

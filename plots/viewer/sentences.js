@@ -132,7 +132,7 @@ function clientInWords(run, index, other) {
         : { who, text: `${CLIENT_STEPS[step]} resource ${fieldOf(run, index, 'resource')}`, tone: 'quiet' };
 }
 
-const nameIn = (run, index) => (fieldOf(run, index, 'name') ?? '').replaceAll('"', '') || 'A process';
+const nameIn = (run, index) => readable(fieldOf(run, index, 'name')?.slice(1, -1) ?? '') || 'A process';
 
 function processInWords(run, index) {
     const name = nameIn(run, index), call = readable(fieldOf(run, index, 'call')?.slice(1, -1) ?? '');
@@ -141,6 +141,7 @@ function processInWords(run, index) {
     if (condition) {
         return { who: name, text: `still waits for ${nameOfObject(run, condition)} at the end of the run`, tone: 'lost' };
     }
+    const step = fieldOf(run, index, 'line') === '0' ? 'has not started' : call ? `still waits in ${call}` : 'has not ended';
     return run.what[run.whatOf[index]].label === 'ENDED' ? { who: name, text: 'has ended', tone: 'quiet' }
-        : { who: name, text: `${call ? `still waits in ${call}` : 'has not ended'} at the end of the run`, tone: 'lost' };
+        : { who: name, text: `${step} at the end of the run`, tone: 'lost' };
 }

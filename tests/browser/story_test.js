@@ -261,5 +261,23 @@ function partsAreToldTruly() {
     equal(viewer.flightsAt(earlier, viewer.momentOf(earlier, earlier.count - 1)), [], 'no message stays in flight after the selected time');
 }
 
-module.exports = { sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, errorsAreToldTruly, partsAreToldTruly,
+/* Scenarios with several services, whose clients have nothing to do with each other. */
+function clientsAreNotConfused() {
+    const sentence = (run, property) => viewer.explanationInWords(viewer.explain(run, run.violations.find((v) => v.property === property)));
+    const mixed = runOfText('mixed', `return scenario { nodes = 2, run = { mutex.coordinator {}, channel.mailbox {} }, preempt = false,
+        workload = lock_clients { clients = { 1 }, think = "5ms", entries = 1 }, faults = { drop("REQUEST", nth(1)) },
+        processes = { process(1, function(p) p:fork(function() end) p:receive() end) } }`);
+    const waits = sentence(mixed, 'every_request_granted'), stuck = sentence(mixed, 'every_process_ends');
+    claim(waits.startsWith('Node 1 waits'), 'a child is not taken for the client of the workload', waits);
+    claim(!stuck.includes('Before that'), 'nothing that came after a wait without end explains it', stuck);
+    const late = runOfText('not_started', `return scenario { nodes = 2, run = channel.mailbox {}, faults = { at("0ms", pause(1)) },
+        processes = { process(1, { name = 'a "b"' }, function(p) end) } }`);
+    const { who, text } = viewer.tellRecords(late, [late.count - 1]);
+    equal([who, text], ['a "b"', 'has not started at the end of the run'], 'a process that has not started waits in no call');
+    const reason = 'the leader does not last: node 0 changes 3 times, first at 5.00 ms and last at 9.00 s';
+    const { what } = viewer.explain(late, { ...late.violations[0], property: 'agreement_on_leader', reason });
+    claim(what.endsWith('last at 9.00 s'), 'a sentence keeps a time that it needs', what);
+}
+
+module.exports = { clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, errorsAreToldTruly, partsAreToldTruly,
     violationsAreExplained, surprisesComeFirst, storyIsComplete, operationsAreToldTruly, callsAreToldTruly, processesHaveTheirNames, effectsAreToldTruly, locksAreFollowed, objectsAreFollowed, lateMessagesAreShown };
