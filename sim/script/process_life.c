@@ -19,11 +19,11 @@ static int forked(lua_State *L, int status, lua_KContext unused)
     const script *s = script_of(L);
     uint64_t value = s->answer.value;
     if (value == NOBODY) {
-        fail_at(
-            L, line_of_caller(L),
-            "p:fork(): there are already %u children; call p:wait() for those that have ended, or "
-            "set children = %u in scenario { ... }",
-            s->out->child_count, s->out->child_count + 1);
+        fail_at(L, line_of_caller(L),
+                "p:fork(): there %s already %u %s; call p:wait() for those that have ended, or "
+                "set children = %u in scenario { ... }",
+                s->out->child_count == 1 ? "is" : "are", s->out->child_count,
+                s->out->child_count == 1 ? "child" : "children", s->out->child_count + 1);
     }
     if ((int64_t)value < 0) {
         return call_push_error(L, (int64_t)value);
