@@ -64,12 +64,13 @@ static uint64_t key_of(uint32_t node, uint32_t index)
 }
 
 /* A component does not answer, and it is not known which node should have done so. */
-static void date_silence(const process_graph *g, process *p)
+static void date_silence(const process_graph *g, const world *w, process *p)
 {
+    uint32_t component = p->body.awaits == AWAITS_ANSWER ? p->body.object : STACK_MAX;
     if (p->body.awaits == AWAITS_RESOURCE) {
         take_later(&p->hopeless, wait_graph_last_end(g->locks, p->body.object).at);
     }
-    setbacks_date(g->setbacks, p->node, &p->hopeless);
+    setbacks_date(g->setbacks, p->node, setbacks_components(w, component), &p->hopeless);
 }
 
 void process_graph_record(process_graph *g, const world *w, const record *r)
@@ -114,7 +115,7 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
     bool awaits_message = p.body.awaits == AWAITS_ANSWER && p.blocked.is_of_server;
     if (p.body.awaits == AWAITS_SERVICE || p.body.awaits == AWAITS_REPLY || awaits_message ||
         (p.body.awaits == AWAITS_RESOURCE && p.body.holder == NOBODY)) {
-        date_silence(g, &p);
+        date_silence(g, w, &p);
     }
     g_array_append_val(g->processes, p);
     *(uint64_t *)map_at(&g->by_number, p.body.process) = g->processes->len;

@@ -27,6 +27,24 @@ struct setbacks {
     followups *followups;
 };
 
+uint32_t setbacks_components(const world *w, uint32_t top)
+{
+    const world_config *config = world_config_of(w);
+    if (top >= config->stack_size) {
+        return UINT32_MAX;
+    }
+    uint32_t bits = 1u << top;
+    for (uint32_t user = top; user > 0; user--) {
+        const dasim_use *use = bits >> user & 1 ? config->stack[user].algorithm->uses : NULL;
+        for (; use && use->service; use++) {
+            for (uint32_t i = 0; i < user; i++) {
+                bits |= (uint32_t)algorithm_provides(config->stack[i].algorithm, use->service) << i;
+            }
+        }
+    }
+    return bits;
+}
+
 setbacks *setbacks_new(const world *w, const char *service)
 {
     const world_config *config = world_config_of(w);
@@ -34,6 +52,9 @@ setbacks *setbacks_new(const world *w, const char *service)
     for (uint32_t i = 0; i < config->stack_size; i++) {
         bool counts = !service || algorithm_provides(config->stack[i].algorithm, service);
         s->components |= (uint32_t)counts << i;
+    }
+    if (service) { /* raft provides an election, too, but perhaps not the one that is judged */
+        s->components &= setbacks_components(w, world_component(w, service));
     }
     s->is_paused = g_new0(bool, world_nodes(w));
     map_init(&s->lost, sizeof(losses));
@@ -172,8 +193,8 @@ void setbacks_served(setbacks *s, uint64_t issued)
 
 typedef struct search {
     const setbacks *of;
-    uint32_t node;      /* that waits */
-    uint32_t component; /* only for consider_received() */
+    uint32_t node;    /* that waits */
+    uint32_t ignored; /* bits: components whose messages do not count */
     uint64_t since;
     record first; /* number 0: none yet */
 } search;
@@ -195,14 +216,17 @@ static void consider_lost(void *context, uint64_t way, int64_t unused)
     const lost_message *lost = is_old ? &all->last : &all->first;
     const record *r = &lost->record;
     bool was_for_node = lost->request.node == s->node && lost->request.record >= s->since;
+    if (s->ignored >> r->component & 1) {
+        return;
+    }
     if (r->number > s->of->served || r->node == s->node || r->peer == s->node || was_for_node) {
         consider(s, r);
     }
 }
 
-static record first_after(const setbacks *s, uint32_t node, uint64_t since)
+static record first_after(const setbacks *s, uint32_t node, uint32_t ignored, uint64_t since)
 {
-    search found = {.of = s, .node = node, .since = since};
+    search found = {.of = s, .node = node, .ignored = ignored, .since = since};
     map_each(&s->lost, consider_lost, &found);
     for (guint i = 0; i < s->stops->len; i++) {
         const record *r = &g_array_index(s->stops, record, i);
@@ -214,22 +238,30 @@ static record first_after(const setbacks *s, uint32_t node, uint64_t since)
 }
 
 /* *is_earlier: the fault came before the request. */
-static record find(const setbacks *s, uint32_t node, uint64_t since, bool *is_earlier)
+static record find(const setbacks *s, uint32_t node, uint32_t ignored, uint64_t since,
+                   bool *is_earlier)
 {
-    record r = first_after(s, node, since);
+    record r = first_after(s, node, ignored, since);
     *is_earlier = false;
     if (r.number == 0) {
-        r = first_after(s, node, s->served);
+        r = first_after(s, node, ignored, s->served);
         *is_earlier = r.number > 0;
     }
     return r.number > 0 ? r : followups_last_arrival(s->followups, node, since);
 }
 
-void setbacks_date(setbacks *s, uint32_t node, moment_of_run *since)
+void setbacks_date(setbacks *s, uint32_t node, uint32_t components, moment_of_run *since)
 {
     bool is_earlier;
-    record r = find(s, node, since->record, &is_earlier);
-    take_later(since, (moment_of_run){r.number, r.at});
+    record r = find(s, node, ~components, since->record, &is_earlier);
+    bool is_of_component = r.kind == RECORD_RECEIVE || r.kind == RECORD_TIMER;
+    /* If nothing has arrived on this way since before the wait, the last loss decides nothing. */
+    const losses *all =
+        r.kind == RECORD_LOST ? map_find(&s->lost, way_of(s, &r, r.node, r.peer)) : NULL;
+    if ((!is_of_component || components >> r.component & 1) &&
+        (all == NULL || all->first.record.number > since->record)) {
+        take_later(since, (moment_of_run){r.number, r.at});
+    }
 }
 
 /* "node 3 crashed" */
@@ -274,7 +306,7 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, 
                    GString *text)
 {
     bool is_earlier;
-    record r = find(s, node, *since, &is_earlier);
+    record r = find(s, node, 0, *since, &is_earlier);
     if (r.number == 0) {
         return;
     }
@@ -339,7 +371,7 @@ static void consider_received(void *context, uint64_t way, int64_t unused)
     (void)unused;
     search *s = context;
     const record *r = &((const losses *)map_find(&s->of->lost, way))->first.record;
-    if (r->peer == s->node && r->component <= s->component) {
+    if (r->peer == s->node && !(s->ignored >> r->component & 1)) {
         s->first = s->first.number == 0 || r->number < s->first.number ? *r : s->first;
     }
 }
@@ -347,7 +379,7 @@ static void consider_received(void *context, uint64_t way, int64_t unused)
 bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,
                         GString *text)
 {
-    search found = {.of = s, .node = node, .component = component};
+    search found = {.of = s, .node = node, .ignored = ~setbacks_components(w, component)};
     map_each(&s->lost, consider_received, &found);
     if (found.first.number > 0) {
         prepend(w, &found.first, text);

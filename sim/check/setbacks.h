@@ -27,6 +27,10 @@ typedef struct setbacks setbacks;
      RECORDS(RECORD_REQUEST) | RECORDS(RECORD_SEND) | RECORDS(RECORD_LOST) |                       \
      RECORDS(RECORD_RECEIVE) | RECORDS(RECORD_TIMER))
 
+/* One bit for this component, and for each that it uses, directly or not. All bits if there is no
+ * such component. */
+uint32_t setbacks_components(const world *w, uint32_t top);
+
 /* The messages that count are those of components that provide the service; NULL: of all. */
 setbacks *setbacks_new(const world *w, const char *service);
 void setbacks_free(setbacks *s);
@@ -38,8 +42,8 @@ void setbacks_observe_messages(setbacks *s, world *w);
 void setbacks_served(setbacks *s, uint64_t issued);
 
 /* Replaces *since, from which on the node has waited, by the first fault that counts, if there is
- * one. */
-void setbacks_date(setbacks *s, uint32_t node, moment_of_run *since);
+ * one. Only the messages of these components count. */
+void setbacks_date(setbacks *s, uint32_t node, uint32_t components, moment_of_run *since);
 
 /* Messages that follow from different requests do not replace each other: if one of them is lost, a
  * later one of the same type does not help. To be called before the first record. */
@@ -60,8 +64,9 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
 void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, int64_t *at,
                    GString *text);
 
-/* If a message to this node, of this component or one below it, was lost, and no other one of its
- * type has arrived on its way since then: puts the first one before the text, and returns true. */
+/* If a message to this node, of this component or one that it uses, was lost, and no other one of
+ * its type has arrived on its way since then: puts the first one before the text, and returns true.
+ * */
 bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,
                         GString *text);
 
