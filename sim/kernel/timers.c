@@ -140,6 +140,10 @@ static void look_at(void *context, const queue_entry *entry)
         result->oldest = cause < result->oldest ? cause : result->oldest;
     }
     result->has_timers |= kind == EVENT_TIMER;
+    if (kind == EVENT_WAKE) {
+        const core *c = core_of(l->w, e->node);
+        result->has_busy_node |= c->wait_head != SLAB_NONE && c->wait_head != c->wait_tail;
+    }
     bool is_message = kind == EVENT_MESSAGE || kind == EVENT_DOWNLINK || kind == EVENT_RELAY;
     if (is_message && entry->at > result->last_message) {
         result->last_message = entry->at;
@@ -148,7 +152,7 @@ static void look_at(void *context, const queue_entry *entry)
 
 world_outlook world_look_ahead(const world *w)
 {
-    looking l = {w, {-1, -1, INT64_MAX, -1, false, UINT64_MAX}};
+    looking l = {w, {-1, -1, INT64_MAX, -1, false, false, UINT64_MAX}};
     queue_each(w->pending, look_at, &l);
     return l.result;
 }

@@ -268,6 +268,7 @@ uint32_t world_end_of_time(const world *w, int64_t *end);
 typedef struct world_outlook {
     int64_t last, last_message, next, last_step;
     bool has_timers;
+    bool has_busy_node; /* several events wait at a node; the times cover only the first one */
     uint64_t oldest;
 } world_outlook;
 world_outlook world_look_ahead(const world *w);

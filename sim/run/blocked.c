@@ -8,7 +8,7 @@
 
 enum {
     ROUNDS_MAX = 30,
-    ROUNDS_WITH_CHANGES_MAX = 1000, /* if faults happened or clients lost what they had acquired */
+    ROUNDS_WITH_CHANGES_MAX = 1000, /* see rounds_needed() */
     EVENTS_MAX = 1000000,           /* for which the watch waits because of `settle` */
     EVENTS_OF_LOOPS_MAX = 20000,    /* if processes repeat the same steps: see process_repeat.c */
     NODES_NAMED_MAX = 5
@@ -60,7 +60,9 @@ static uint64_t rounds_needed(const progress_watch *p, const session *s)
         unsigned __int128 more = (unsigned __int128)rounds * (sent + 1) / (sent - lost + 1);
         rounds = (uint64_t)MIN(more, UINT32_MAX);
     }
-    return MAX(rounds, has_changes(p, s) ? ROUNDS_WITH_CHANGES_MAX : ROUNDS_MAX);
+    /* A busy node handles only one of its waiting events in a round. */
+    return MAX(rounds,
+               has_changes(p, s) || p->has_busy_node ? ROUNDS_WITH_CHANGES_MAX : ROUNDS_MAX);
 }
 
 bool progress_watch_sees_loop(const session *s)
@@ -136,10 +138,12 @@ static void begin_round(progress_watch *p, const session *s)
                                    : round_until(s, &next, last);
     p->repeat = s->processes && processes_repeat(s->processes, s->world)
                     ? "endless loops of processes"
-                : next.has_timers                      ? "timers"
-                : next.last_message > now              ? "messages"
-                : faults_done(s->faults, s->world) > 0 ? "faults"
-                                                       : "events"; /* they wait for a busy node */
+                : next.has_timers                              ? "timers"
+                : next.last_message > now                      ? "messages"
+                : next.last_step >= now                        ? "events" /* they wait at a node */
+                : faults_done(s->faults, s->world) > p->faults ? "faults"
+                                                               : NULL;
+    p->has_busy_node |= next.has_busy_node;
 }
 
 progress_watch progress_watch_begin(const session *s, bool goes_on)
@@ -183,6 +187,7 @@ bool progress_watch_round(progress_watch *p, const session *s)
         p->since = world_now(s->world);
         p->awaited = awaited;
         p->rounds = p->ends = 0;
+        p->has_busy_node = false;
         p->luck = world_luck(s->world);
         p->faults = faults_done(s->faults, s->world);
         p->setbacks = setbacks(s);
@@ -283,7 +288,7 @@ char *progress_watch_words(const progress_watch *p, const session *s)
                                "; since then clients have acquired a resource and lost it "
                                "at least %" PRIu64 " time%s",
                                setbacks(s) - p->setbacks, plural_s(setbacks(s) - p->setbacks));
-    } else {
+    } else if (p->repeat) {
         g_string_append_printf(text, "; only %s repeat", p->repeat);
     }
     return g_string_free(text, FALSE);

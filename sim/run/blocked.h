@@ -6,7 +6,8 @@
  * pending at its beginning: each timer expires, each thinking client sends its request, each
  * process that sleeps continues. It also lasts long enough for a message to visit all nodes.
  * Clients are blocked if none of them has made progress for ROUNDS_MAX rounds and no fault is
- * planned. With timeouts that double each time, these are as many repetitions.
+ * planned. With timeouts that double each time, these are as many repetitions. A node at which
+ * several events wait handles only one of them in a round, so it gets more rounds.
  *
  * Timers can repeat until a time that only a component knows, such as the end of a lease: it looks
  * at its clock each time. So the clients must also have waited for as long as `settle`, unless too
@@ -33,7 +34,8 @@ typedef struct progress_watch {
     uint64_t faults, setbacks, events;
     bool has_waited;    /* for as long as `settle` */
     bool goes_on;       /* the run goes on when all clients have ended */
-    const char *repeat; /* "timers": what is pending */
+    const char *repeat; /* "timers": what is pending; NULL: nothing that repeats */
+    bool has_busy_node; /* at the beginning of a round after `since` */
 } progress_watch;
 
 /* After the start of the world. `goes_on`: when all clients have ended, the run goes on until only

@@ -322,6 +322,15 @@ static int64_t last_work(const execution *x)
     return x->outlives_clients ? INT64_MAX : faults_last_work(x->session->faults);
 }
 
+/* Metrics count nothing after the end of all clients, unless the work goes on. */
+static void note_end_of_clients(execution *x)
+{
+    if (session_is_complete(x->session)) {
+        int64_t last = MAX(x->completed_at, faults_last_request(x->session->faults));
+        world_set_worked_until(x->session->world, last);
+    }
+}
+
 /* The world was stopped: clients have ended, crashed or cannot continue. */
 static void on_stop(execution *x)
 {
@@ -329,10 +338,7 @@ static void on_stop(execution *x)
     if (!x->outlives_clients || progress >= x->completed_at) {
         x->completed_at = world_now(x->session->world);
     }
-    if (session_is_complete(x->session)) {
-        int64_t last = MAX(x->completed_at, faults_last_request(x->session->faults));
-        world_set_worked_until(x->session->world, last);
-    }
+    note_end_of_clients(x);
     progress_watch_stopped(&x->progress, x->session);
 }
 
@@ -343,6 +349,7 @@ static bool run_experiment(execution *x)
     int64_t end = longest;
     world_status status;
     x->progress = progress_watch_begin(x->session, x->outlives_clients);
+    note_end_of_clients(x); /* all of them can be on late nodes */
     for (;;) {
         int64_t round_end = x->progress.round_end;
         if (!run_until(x, MIN(end, round_end), &status) ||
@@ -400,7 +407,7 @@ static bool has_election(const scenario *s)
     return false;
 }
 
-/* Rounds (see blocked.h) of the second phase. After ROUNDS_MIN of them, a client that still waits
+/* Rounds (see blocked.h) of the second phase. After ROUNDS_MIN quiet ones, a client that waits
  * will do so for ever. With properties that are about more than clients, the phase lasts for
  * `settle` if the scenario gives it. Otherwise it is cut after ROUNDS_MAX, so that heartbeats do
  * not make each run long; from ROUNDS_WATCHED on, dasim finds out whether that hides anything. */
@@ -476,60 +483,77 @@ static int64_t end_of_settling(const execution *x)
     return duration_after(world_now(s->world), is_certain ? 0 : x->scenario->settle);
 }
 
-/* Runs until `end`, or until nothing is left to wait for. Returns the number of complete rounds, or
- * UINT32_MAX if no events are left. */
-static bool settle(execution *x, int64_t end, uint32_t *rounds)
+static bool has_busy_node(const execution *x)
+{
+    return world_look_ahead(x->session->world).has_busy_node;
+}
+
+/* Runs until `end`, or until nothing is left to wait for. Counts the complete rounds, and the quiet
+ * ones: those since the last progress of a client at whose end no node is busy. Both are UINT32_MAX
+ * if no events are left. Returns false if the run must end now. */
+static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
 {
     world_status status = WORLD_STOPPED;
     int64_t round_end = settling_round_end(x->session);
+    int64_t progress = session_last_progress(x->session);
+    bool counts = true; /* false: the rest of the phase is not divided into rounds */
     for (*rounds = 0; !is_idle(x, *rounds) && world_now(x->session->world) < end;) {
         if (!run_until(x, MIN(end, round_end), &status) ||
             (status == WORLD_STOPPED && has_failed(x))) {
             return false;
         }
         if (status == WORLD_IDLE) {
-            *rounds = UINT32_MAX;
+            *rounds = *quiet = UINT32_MAX;
             return true;
         }
+        bool has_progress = counts && session_last_progress(x->session) > progress;
+        *quiet = has_progress ? 0 : *quiet;
         if (status == WORLD_LIMIT && world_now(x->session->world) >= round_end) {
-            round_end = ++*rounds < ROUNDS_MAX ? settling_round_end(x->session) : end;
+            *quiet += !has_progress && !has_busy_node(x);
+            progress = session_last_progress(x->session);
+            counts = ++*rounds < ROUNDS_MAX || *quiet < ROUNDS_MIN;
+            round_end = counts ? settling_round_end(x->session) : end;
             look_for_repetition(x, *rounds);
         }
     }
     return true;
 }
 
-/* Nothing has changed for so long before the second phase that this one can be short. */
+/* Nothing has changed for so long that the second phase can be short. */
 static bool has_been_quiet(const execution *x)
 {
     const session *s = x->session;
     int64_t now = world_now(s->world), round = settling_round_end(s) - now;
     int64_t since = MAX(session_last_progress(s), faults_last(s->faults));
-    return (now - since) / ROUNDS_MAX >= round;
+    return (now - since) / ROUNDS_MAX >= round && !has_busy_node(x);
 }
 
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers. */
 static void run_settling(execution *x)
 {
-    uint32_t rounds = 0;
+    uint32_t rounds = 0, quiet = 0;
     /* No client says when a request of a fault is complete, or one that a process has left. */
     const session *s = x->session;
     x->outlives_clients |= faults_request_waits(s->faults, s->world) ||
                            (s->processes && processes_have_left_request(s->processes, s->world));
     /* Processes on paused nodes count as idle, but some of these pauses end now. */
     bool takes_place = !is_idle(x, rounds) || x->unseen.paused->len > 0;
-    bool was_quiet = x->is_blocked;
     int64_t end = takes_place ? end_of_settling(x) : 0;
     if (takes_place) {
-        was_quiet |= has_been_quiet(x);
+        bool was_quiet = has_been_quiet(x);
         faults_stop(x->session->faults, x->session->world);
         session_drain(x->session);
-        if (!settle(x, end, &rounds)) {
+        if (!settle(x, end, &rounds, &quiet)) {
             return;
         }
+        /* A round is also short just before the end of a long delay, for which a client can wait.
+         * So one round must have passed if clients wait. */
+        bool is_quiet = session_is_idle(x->session) || (rounds > 0 && has_been_quiet(x));
+        quiet = was_quiet && is_quiet ? ROUNDS_MIN : quiet;
     }
     x->is_at_rest = true;
-    if (rounds < ROUNDS_MIN && !was_quiet && !is_idle(x, rounds) && x->result->status == RUN_DONE) {
+    if (quiet < ROUNDS_MIN && !x->is_blocked && !is_idle(x, rounds) &&
+        x->result->status == RUN_DONE) {
         end_early(x, RUN_SHORT,
                   g_strdup_printf("`settle` = %s is too short for what is still pending",
                                   duration_format(x->scenario->settle).text));

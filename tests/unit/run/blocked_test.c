@@ -37,6 +37,51 @@ static void expect_complete(const char *text, uint64_t seed)
     outcome_clear(&o);
 }
 
+Test (blocked, a_node_with_many_waiting_messages_is_not_blocked) {
+    outcome o = perform("return scenario { nodes = 30, run = mutex.ricart_agrawala {}, "
+                        "service_time = '1ms', links = { latency = 0 }, settle = '1ms', "
+                        "workload = lock_clients { hold = '1ms', entries = 1 } }",
+                        1, NULL);
+    cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
+    outcome_clear(&o);
+}
+
+Test (blocked, a_fault_that_happened_once_does_not_repeat) {
+    outcome o =
+        perform("return scenario { nodes = 1, run = channel.pipe {}, settle = '1ms', faults = { "
+                "at('1ns', pause(0, { lasts = '1ms' })), at('5ms', heal()) }, processes = { "
+                "process(0, function(p) local r, w = p:pipe() "
+                "p:fork(function(c) c:sleep('2ms') c:write(w, 'a') end) "
+                "p:read(r, 1, { timeout = '50ms' }) p:read(r, 1) end) } }",
+                1, NULL);
+    cr_expect_str_eq(o.result->explanation,
+                     "no client has made progress since 3.02 ms; a client of node 0 waits");
+    outcome_clear(&o);
+}
+
+static void expect_wait(const char *text, const char *beginning)
+{
+    outcome o = perform(text, 1, NULL);
+    const char *reason = verdict_of(&o, "every_process_ends")->finding.reason;
+    cr_expect(g_str_has_prefix(reason, beginning), "%s", reason);
+    outcome_clear(&o);
+}
+
+Test (blocked, a_lost_message_of_a_lock_does_not_explain_a_wait_for_mail) {
+    expect_wait("return scenario { nodes = 2, run = { mutex.coordinator {}, channel.mailbox {} }, "
+                "workload = lock_clients { clients = { 1 }, entries = 1 }, preempt = false, "
+                "faults = { drop('GRANT', nth(1)) }, "
+                "processes = { process(1, function(p) p:receive() end) } }",
+                "p1 (line 1) waits in p:receive(); from 0 on,");
+}
+
+Test (blocked, a_wait_is_not_dated_by_the_last_of_many_equal_losses) {
+    expect_wait("return scenario { nodes = 2, late = { 0 }, preempt = false, duration = '1s', "
+                "run = mutex.coordinator { request_timeout = '100ms' }, processes = { "
+                "process(1, function(p) p:lock(0, { timeout = '5ms' }) p:lock(0) end) } }",
+                "p1 (line 1) waits for resource 0, which no process holds; from 5.00 ms on,");
+}
+
 Test (blocked, a_run_ends_if_only_timeouts_repeat) {
     expect_blocked(CRASHED_HOLDER("20ms"), "no client has made progress since 7.00 ms; a client of "
                                            "node 1 waits; only timers repeat");

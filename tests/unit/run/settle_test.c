@@ -31,6 +31,43 @@ Test (settle, a_run_waits_for_an_election_in_progress) {
     outcome_clear(&o);
 }
 
+/* In each of these runs, a longer `settle` shows that all requests are granted. */
+Test (settle, a_short_one_violates_nothing_that_would_still_happen) {
+    static const char *const cases[] = {
+        /* A client begins to hold the resource after some rounds. */
+        "nodes = 4, run = mutex.coordinator {}, duration = '10ms', settle = '%s', "
+        "workload = lock_clients { clients = { 1, 2, 3 }, hold = '20ms' }",
+        /* The release is only a moment away. */
+        "nodes = 2, run = mutex.coordinator {}, duration = '50ms', settle = '%s', "
+        "workload = lock_clients { hold = '50100us' }, links = { latency = '10us' }",
+        /* Requests wait at a busy node. */
+        "nodes = 30, run = mutex.ricart_agrawala {}, duration = '1ms', settle = '%s', "
+        "workload = lock_clients { hold = '1ms' }, service_time = '1ms', links = { latency = 0 }"};
+    static const char *const short_ones[] = {"30ms", "0ms", "10ms"};
+    for (size_t i = 0; i < 2 * G_N_ELEMENTS(cases); i++) {
+        bool is_short = i % 2;
+        char **parts = g_strsplit(cases[i / 2], "%s", 2);
+        char *text = g_strconcat("return scenario { ", parts[0],
+                                 is_short ? short_ones[i / 2] : "9s", parts[1], " }", NULL);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict,
+                     is_short ? VERDICT_INCONCLUSIVE : VERDICT_HOLDS, "%s", text);
+        outcome_clear(&o);
+        g_free(text);
+        g_strfreev(parts);
+    }
+}
+
+Test (settle, the_messages_of_another_election_explain_nothing) {
+    outcome o = perform("return scenario { nodes = 3, duration = '1s', run = { "
+                        "election.chang_roberts {}, memory.replicated { log = log.raft {} } }, "
+                        "faults = { at('0ms', cut(1, 0), cut(0, 1)) } }",
+                        1, NULL);
+    const char *reason = verdict_of(&o, "agreement_on_leader")->finding.reason;
+    cr_expect(g_str_has_prefix(reason, "no node names a leader"), "%s", reason);
+    outcome_clear(&o);
+}
+
 Test (settle, faults_end_and_the_network_heals) {
     outcome o = perform(WATCHED("duration = '2s', faults = { at('1s', partition({ 0, 1, 2 }, "
                                 "{ 3 })), every('700ms', crash(0, { lasts = '1ms' })) }, "
