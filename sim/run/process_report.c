@@ -64,7 +64,7 @@ static bool was_paused(const unseen *u, uint32_t node)
 static uint32_t common_future(const session *s, const unseen *u)
 {
     return (faults_follow(s->faults, u->from) ? FUTURE_FAULT : 0) |
-           (processes_await_event(s->processes, s->world) ? FUTURE_EVENT : 0);
+           (u->is_short || processes_await_event(s->processes, s->world) ? FUTURE_EVENT : 0);
 }
 
 static uint32_t future_of(const session *s, const unseen *u, uint32_t process, process_step step,

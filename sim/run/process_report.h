@@ -10,6 +10,7 @@ typedef struct unseen {
     int64_t from;   /* the end of the first phase */
     bool event;     /* see processes_await_event() */
     GArray *paused; /* uint32_t: nodes */
+    bool is_short;  /* `settle` has ended before something that was pending */
 } unseen;
 
 unseen unseen_now(const session *s);

@@ -554,6 +554,7 @@ static void run_settling(execution *x)
     x->is_at_rest = true;
     if (quiet < ROUNDS_MIN && !x->is_blocked && !is_idle(x, rounds) &&
         x->result->status == RUN_DONE) {
+        x->unseen.is_short = true;
         end_early(x, RUN_SHORT,
                   g_strdup_printf("`settle` = %s is too short for what is still pending",
                                   duration_format(x->scenario->settle).text));

@@ -58,6 +58,15 @@ Test (settle, a_short_one_violates_nothing_that_would_still_happen) {
     }
 }
 
+Test (settle, a_short_one_does_not_call_a_process_stuck_whose_answer_is_near) {
+    outcome o = perform("return scenario { nodes = 4, run = election.chang_roberts {}, "
+                        "duration = '20ms', settle = '0ms', links = { latency = '5ms' }, "
+                        "processes = { process(1, function(p) p:sleep('1us') p:elect() end) } }",
+                        1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.verdict, VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
+}
+
 Test (settle, the_messages_of_another_election_explain_nothing) {
     outcome o = perform("return scenario { nodes = 3, duration = '1s', run = { "
                         "election.chang_roberts {}, memory.replicated { log = log.raft {} } }, "
