@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { SHORT_PAIRS = 101, LONG_PAIRS = 31 };
+enum { SHORT_PAIRS = 101, LONG_PAIRS = 61 };
 
 /* Elapsed seconds of `dasim run` with these arguments. */
 static double run_once(const char *const *arguments, bool is_protected)
@@ -49,8 +49,10 @@ static void measure_long(const char *name, const char *const *arguments)
 {
     double added[LONG_PAIRS];
     for (int i = 0; i < LONG_PAIRS; i++) {
-        double bare = run_once(arguments, false);
-        added[i] = (run_once(arguments, true) / bare - 1) * 100;
+        double seconds[2]; /* without and with protection; each is first in half of the pairs */
+        seconds[i % 2] = run_once(arguments, i % 2);
+        seconds[1 - i % 2] = run_once(arguments, 1 - i % 2);
+        added[i] = (seconds[1] / seconds[0] - 1) * 100;
     }
     figure_add(name, median(added, LONG_PAIRS), "%", AT_MOST, 3);
 }
@@ -59,7 +61,7 @@ void measure_confinement(void)
 {
     char *trace = in_build("bench.dtrace"), *modules = in_build("bench-modules");
     figure_group("Confinement and guards of `dasim run` (elapsed time)");
-    /* A trace with states reads the guard bytes, so it needs them. */
+    /* A trace with states reads past each state, so it needs the room of the guard bytes. */
     measure_short((const char *[]){"tests/bench/sweep.lua", "--trace", trace, "--no-state", NULL});
     measure_long("a long run of a coordinator takes longer by",
                  (const char *[]){"tests/bench/sweep.lua", "--set", "entries=100000", NULL});
