@@ -534,7 +534,7 @@ static void api_agree(dasim_node *self, uint64_t value, const char *format, ...)
 static bool api_sync(dasim_node *self)
 {
     handler *h = enter(self);
-    if (h->crashes || h->stable_end == NULL) {
+    if (h->crashes || h->info->stable_size == 0) {
         return true;
     }
     h->in_module = false;

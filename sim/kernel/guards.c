@@ -3,13 +3,13 @@
  *
  * - The blocks of all nodes lie between pages that cannot be used (blocks.c): a write far outside
  *   crashes.
- * - Before each handler, the bytes next to the state and to the stable storage of the component get
- *   a pattern. If it has changed afterwards, the handler has written there. These bytes are next to
- *   data that the handler uses anyway, so this costs little.
+ * - Before each handler, the bytes after the state of the component get a pattern. If it has
+ *   changed afterwards, the handler has written there. These bytes are next to data that the
+ *   handler uses anyway, so this costs little.
  * - A full check copies the memory of the neighbours and the input of the handler before it, and
- *   compares them afterwards. The first handlers of a run have it, then fewer and fewer, down to
- *   one of SKIPPED_MAX: a handler that makes a mistake often makes it soon. With
- *   world_check_all_writes(), all have it.
+ *   compares them afterwards; it also looks at a pattern after the stable storage. The first
+ *   handlers of a run have it, then fewer and fewer, down to one of SKIPPED_MAX: a handler that
+ *   makes a mistake often makes it soon. With world_check_all_writes(), all have it.
  * - To read the flags of the processor (base/processor.h) costs 5 % of a short handler. So this is
  *   a part of the full check. Only C libraries under test have it after each handler: they can call
  *   fesetround(). A last check follows when the kernel returns to its caller.
@@ -19,7 +19,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { CHECKED_FIRST = 32, SKIPPED_MAX = 4092 };
+enum { CHECKED_FIRST = 32, CHECKED_OFTEN = 64, SKIPPED_MAX = 65520 };
 enum { BELOW_MAX = 65536 /* checked bytes of the components below; they can have large heaps */ };
 enum { INPUT_USUAL = 4096 };
 
@@ -142,6 +142,14 @@ static void remember_near(guarded_bytes *before, const unsigned char *block, siz
     remember(before + 1, end, left < NEAR_BYTES ? left : NEAR_BYTES);
 }
 
+/* The number of handlers without a full check that follow so many checks. */
+static uint32_t skipped_after(uint32_t checks)
+{
+    uint64_t later = checks > CHECKED_FIRST ? checks - CHECKED_FIRST : 0;
+    uint64_t skipped = later <= CHECKED_OFTEN ? later : later * later / CHECKED_OFTEN;
+    return skipped < SKIPPED_MAX ? (uint32_t)skipped : SKIPPED_MAX;
+}
+
 /* The timers and counters of the node itself may change: the kernel does it for the handler. */
 void guard_remember(world *w, const void *input, size_t size)
 {
@@ -149,9 +157,8 @@ void guard_remember(world *w, const void *input, size_t size)
     const component_info *l = &w->stack[h->component];
     const unsigned char *node = (const unsigned char *)h->core;
     const uint32_t first = w->stack[0].state_offset - GUARD_BEFORE;
-    uint32_t skipped = w->g.fully_checked > CHECKED_FIRST ? w->g.fully_checked - CHECKED_FIRST : 0;
+    w->g.unchecked = w->checks_all ? 0 : skipped_after(w->g.fully_checked);
     w->g.fully_checked++;
-    w->g.unchecked = w->checks_all ? 0 : skipped < SKIPPED_MAX ? skipped : SKIPPED_MAX;
     remember_near(&w->guarded[GUARDED_BEFORE_NODE], w->nodes, nodes_bytes(w), node,
                   h->state_end + GUARD_AFTER);
     const uint32_t below = l->state_offset - first;
@@ -165,6 +172,9 @@ void guard_remember(world *w, const void *input, size_t size)
             w->stable + (size_t)h->node * w->stable_stride + l->stable_offset;
         remember_near(&w->guarded[GUARDED_BEFORE_STABLE], w->stable, stable_bytes(w), stable,
                       stable + l->stable_size + (l->stable_size > 0 ? GUARD_AFTER : 0));
+    }
+    if (l->stable_size > 0) {
+        guard_set(stable_end_of(w, h->node, l));
     }
     w->handler.checks = CHECKS_FULL;
 }
@@ -199,9 +209,10 @@ static const unsigned char *find_write(const world *w, guarded_part *part)
     memset(pattern, GUARD_PATTERN, sizeof pattern);
     *part = GUARDED_AFTER_STATE;
     const unsigned char *at = changed_byte(h->state_end, pattern, GUARD_AFTER);
-    if (at == NULL && h->stable_end) {
+    const unsigned char *stable_end = stable_end_of(w, h->node, h->info);
+    if (at == NULL && stable_end && h->checks == CHECKS_FULL) {
         *part = GUARDED_AFTER_STABLE;
-        at = changed_byte(h->stable_end, pattern, GUARD_AFTER);
+        at = changed_byte(stable_end, pattern, GUARD_AFTER);
     }
     for (int i = 0; i < GUARDED && at == NULL && h->checks == CHECKS_FULL; i++) {
         *part = (guarded_part)i;
@@ -238,7 +249,7 @@ void guard_check(world *w)
 {
     guarded_part part;
     module_check_processor(w);
-    const unsigned char *at = w->handler.checks == CHECKS_FULL || !guard_bytes_hold(&w->handler)
+    const unsigned char *at = w->handler.checks == CHECKS_FULL || !guard_holds(w->handler.state_end)
                                   ? find_write(w, &part)
                                   : NULL;
     if (at) {

@@ -38,9 +38,11 @@ static inline bool guard_holds(const unsigned char *end)
     return (changed[0] | changed[1]) == 0;
 }
 
-static inline bool guard_bytes_hold(const handler *h)
+/* The guard bytes after the stable storage of a component; NULL: it has none. */
+static inline unsigned char *stable_end_of(const world *w, uint32_t node, const component_info *l)
 {
-    return guard_holds(h->state_end) && (h->stable_end == NULL || guard_holds(h->stable_end));
+    size_t end = (size_t)node * w->stable_stride + l->stable_offset + l->stable_size;
+    return l->stable_size > 0 ? w->stable + end : NULL;
 }
 
 /* Of the handlers that have no full check. */
@@ -129,7 +131,7 @@ static ALWAYS_INLINE void handler_begin(world *w, core *c, uint32_t node, uint32
     handler *h = &w->handler;
     const component_info *l = h->info = &w->stack[component];
     unsigned char *state = (unsigned char *)c + l->state_offset;
-    unsigned char *state_end = state + l->state_size, *stable_end = NULL;
+    unsigned char *state_end = state + l->state_size;
     dasim_node *self = memcpy(&w->view->self, &l->self, sizeof *self);
     set_for_module(&self->id, node);
     if (LIKELY(state_end != state)) {
@@ -137,13 +139,8 @@ static ALWAYS_INLINE void handler_begin(world *w, core *c, uint32_t node, uint32
     }
     if (l->stable_size > 0) {
         self->stable = w->stable + (size_t)node * w->stable_stride + l->stable_offset;
-        stable_end = (unsigned char *)self->stable + l->stable_size;
-        if (HAS_GUARDS) {
-            guard_set(stable_end);
-        }
     }
     h->state_end = state_end;
-    h->stable_end = stable_end;
     h->core = c;
     h->node = node;
     h->component = component;
@@ -165,7 +162,7 @@ static ALWAYS_INLINE void handler_end(world *w)
 {
     handler *h = &w->handler;
     h->in_module = false;
-    if (HAS_GUARDS && UNLIKELY(h->checks != CHECKS_NONE || !guard_bytes_hold(h))) {
+    if (HAS_GUARDS && UNLIKELY(h->checks != CHECKS_NONE || !guard_holds(h->state_end))) {
         guard_check(w);
     }
     if (UNLIKELY(h->crashes)) {

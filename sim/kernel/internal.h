@@ -195,9 +195,9 @@ typedef struct handler {
     world *world;
     core *core;
     uint32_t node, component;
-    const component_info *info;            /* of the component */
-    size_t input_size;                     /* of the body or argument; 0: the module has NULL */
-    unsigned char *state_end, *stable_end; /* GUARD_AFTER begins here; stable_end NULL: none */
+    const component_info *info; /* of the component */
+    size_t input_size;          /* of the body or argument; 0: the module has NULL */
+    unsigned char *state_end;   /* GUARD_AFTER begins here */
     /* Before the node crashes; with CRASH_IMMEDIATELY if it does so directly after the last one.
      * UINT32_MAX: it does not crash. */
     uint32_t sends_left;

@@ -559,6 +559,9 @@ void node_boot(world *w, uint32_t node, bool recovering)
     uint32_t incarnation = ++c->incarnation;
     w->cause = emit(w, RECORD_BOOT, 0, node, NOBODY, recovering, cause, NULL, 0, REASON_NONE);
     for (uint32_t i = 0; i < w->config.stack_size && is_running(c, incarnation); i++) {
+        if (w->stack[i].stable_size > 0) { /* so that a full check does not change world_hash() */
+            guard_set(stable_end_of(w, node, &w->stack[i]));
+        }
         if (w->stack[i].algorithm->on_boot) {
             handler_begin(w, c, node, i, ON_BOOT, NULL, 0);
             w->stack[i].algorithm->on_boot(&w->view->self, recovering);
