@@ -29,20 +29,7 @@ struct setbacks {
 
 uint32_t setbacks_components(const world *w, uint32_t top)
 {
-    const world_config *config = world_config_of(w);
-    if (top >= config->stack_size) {
-        return UINT32_MAX;
-    }
-    uint32_t bits = 1u << top;
-    for (uint32_t user = top; user > 0; user--) {
-        const dasim_use *use = bits >> user & 1 ? config->stack[user].algorithm->uses : NULL;
-        for (; use && use->service; use++) {
-            for (uint32_t i = 0; i < user; i++) {
-                bits |= (uint32_t)algorithm_provides(config->stack[i].algorithm, use->service) << i;
-            }
-        }
-    }
-    return bits;
+    return top < world_config_of(w)->stack_size ? world_below(w, top) : UINT32_MAX;
 }
 
 setbacks *setbacks_new(const world *w, const char *service)
