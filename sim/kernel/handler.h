@@ -9,8 +9,9 @@
 
 /* ----------------------------------------------------------------------------- guards */
 
-/* Bytes after each state and stable storage, which have the pattern; bytes before the first. */
-enum { GUARD_AFTER = READABLE_AFTER_STATE, GUARD_BEFORE = 16, GUARD_PATTERN = 0xA5 };
+/* Bytes after each state and stable storage, which have the pattern; bytes before the first.
+ * With 64 bytes after a state, a run of short handlers took 4 % longer; the aim is 3 %. */
+enum { GUARD_AFTER = 32, GUARD_BEFORE = 16, GUARD_PATTERN = 0xA5 };
 /* `make bench` also builds the kernel without guards, to measure what they cost. */
 #ifdef DASIM_UNGUARDED
 enum { HAS_GUARDS = false };
@@ -26,15 +27,14 @@ static inline void guard_set(unsigned char *end)
 {
     const uint64_t pattern = UINT64_C(0x0101010101010101) * GUARD_PATTERN;
     guard_words *words = (guard_words *)(void *)end;
-    words[0] = words[1] = words[2] = words[3] = (guard_words){pattern, pattern};
+    words[0] = words[1] = (guard_words){pattern, pattern};
 }
 
 static inline bool guard_holds(const unsigned char *end)
 {
     const uint64_t pattern = UINT64_C(0x0101010101010101) * GUARD_PATTERN;
     const guard_words *found = (const guard_words *)(const void *)end;
-    guard_words changed =
-        (found[0] ^ pattern) | (found[1] ^ pattern) | (found[2] ^ pattern) | (found[3] ^ pattern);
+    guard_words changed = (found[0] ^ pattern) | (found[1] ^ pattern);
     return (changed[0] | changed[1]) == 0;
 }
 

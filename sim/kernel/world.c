@@ -304,11 +304,11 @@ static const char *compute_layout(world *w)
     node_size = align16(node_size + w->timer_count * sizeof(timer_slot)) + GUARD_BEFORE;
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
         w->stack[i].state_offset = (uint32_t)node_size;
-        node_size = align16(node_size + w->stack[i].state_size + HAS_GUARDS * GUARD_AFTER);
+        node_size = align16(node_size + w->stack[i].state_size + HAS_GUARDS * READABLE_AFTER_STATE);
         if (w->stack[i].stable_size > 0) {
             stable += stable == 0 ? GUARD_BEFORE : 0;
             w->stack[i].stable_offset = (uint32_t)stable;
-            stable = align16(stable + w->stack[i].stable_size + GUARD_AFTER);
+            stable = align16(stable + w->stack[i].stable_size + READABLE_AFTER_STATE);
         }
     }
     node_size = (node_size + LINE - 1) & ~(uint64_t)(LINE - 1);
