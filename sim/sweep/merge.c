@@ -32,8 +32,8 @@ static const char names[] =
     "JOIN other.sweeps f ON f.id = c.sweep "
     "JOIN main.sweeps i ON i.digest = f.digest AND i.version = f.version ORDER BY c.id;"
     "INSERT OR IGNORE INTO main.properties (name) SELECT name FROM other.properties ORDER BY id;"
-    "INSERT OR IGNORE INTO main.metrics (name, title, help, unit, less_is_better) "
-    "SELECT name, title, help, unit, less_is_better FROM other.metrics ORDER BY id;";
+    "INSERT OR IGNORE INTO main.metrics (name, title, help, unit, less_is_better, hash) "
+    "SELECT name, title, help, unit, less_is_better, hash FROM other.metrics ORDER BY id;";
 
 /* %s: the columns of a run. */
 static const char rows[] =

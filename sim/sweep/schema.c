@@ -53,7 +53,8 @@ static const char tables[] =
     "  title    TEXT NOT NULL,\n"
     "  help     TEXT NOT NULL, -- the definition\n"
     "  unit     TEXT NOT NULL, -- ns, ppm, per_second, or ''\n"
-    "  less_is_better INTEGER NOT NULL\n"
+    "  less_is_better INTEGER NOT NULL,\n"
+    "  hash     BLOB NOT NULL -- of this row\n"
     ") STRICT;\n";
 
 static const char tables_of_runs[] =
@@ -108,7 +109,7 @@ static const char views[] =
     "  FROM measurements m JOIN cells c ON c.id = m.cell JOIN metrics k ON k.id = m.metric;\n"
     "CREATE VIEW means AS -- of each cell: ratio of the sums, and the range of single runs\n"
     "  SELECT sweep, cell, label, metric, unit, count(*) AS runs,\n"
-    "         sum(numerator * 1.0) / nullif(sum(denominator), 0) AS mean, min(value) AS min,\n"
+    "         sum(numerator * 1.0) / nullif(total(denominator), 0) AS mean, min(value) AS min,\n"
     "         max(value) AS max\n"
     "  FROM observations GROUP BY cell, metric;\n"
     "CREATE VIEW verdict_counts AS -- of each cell and property\n"
@@ -186,6 +187,8 @@ const schema_hash schema_hashes[HASHED_TABLES] = {
     [HASHED_FAILURES] = {"failures",
                          "row_hash((SELECT key FROM cells WHERE id = cell), seed, kind, reason)",
                          "'the failure of seed ' || seed", "cell = ?1 AND seed = ?2"},
+    [HASHED_METRICS] = {"metrics", "row_hash(name, title, help, unit, less_is_better)",
+                        "'the metric ' || name", NULL},
 };
 
 /* The columns of a run are those of run_field_all(). */

@@ -8,7 +8,7 @@
 
 enum {
     SCHEMA_APPLICATION = 0x64617369, /* "dasi"; the command `file` shows it */
-    SCHEMA_VERSION = 6               /* increase it after every change of the tables */
+    SCHEMA_VERSION = 7               /* increase it after every change of the tables */
 };
 
 /* Appends the statements that create everything. */
@@ -21,12 +21,13 @@ char *schema_find_difference(sqlite3 *db);
  * rows keep their checksum. That of `runs` is computed by result_hash(). */
 typedef struct schema_hash {
     const char *table, *hash, *label; /* label: how messages name a row */
-    const char *key;                  /* condition with ?1 and ?2 that selects a row */
+    const char *key;                  /* condition with ?1 and ?2 that selects a row; NULL: none */
 } schema_hash;
 typedef enum hashed_table {
     HASHED_SWEEPS,
     HASHED_CELLS,
     HASHED_FAILURES,
+    HASHED_METRICS,
     HASHED_TABLES
 } hashed_table;
 extern const schema_hash schema_hashes[HASHED_TABLES];

@@ -218,28 +218,33 @@ static bool read_names(store *s, const char *sql, GHashTable *names, GError **er
     return code == SQLITE_DONE;
 }
 
+bool store_add_metric(store *s, const metric_kind *kind, GError **error)
+{
+    static const char sql[] =
+        "INSERT OR IGNORE INTO metrics (name, title, help, unit, less_is_better, hash) "
+        "VALUES (?1, ?2, ?3, ?4, ?5, row_hash(?1, ?2, ?3, ?4, ?5))";
+    sqlite3_stmt *add = store_statement(s, sql);
+    sqlite3_bind_text(add, 1, kind->name, -1, SQLITE_STATIC);
+    sqlite3_bind_text(add, 2, kind->title, -1, SQLITE_STATIC);
+    sqlite3_bind_text(add, 3, kind->help, -1, SQLITE_STATIC);
+    sqlite3_bind_text(add, 4, kind->unit, -1, SQLITE_STATIC);
+    sqlite3_bind_int(add, 5, kind->less_is_better);
+    return store_execute(s, add, error);
+}
+
 /* Properties and metrics that this version of dasim knows and the database does not. */
 static bool add_names(store *s, GError **error)
 {
     static const char add_property[] = "INSERT OR IGNORE INTO properties (name) VALUES (?1)";
-    static const char add_metric[] =
-        "INSERT OR IGNORE INTO metrics (name, title, help, unit, less_is_better) "
-        "VALUES (?1, ?2, ?3, ?4, ?5)";
     bool fine = store_begin(s, error);
     sqlite3_stmt *add = store_statement(s, add_property);
     for (const property *const *p = property_all(); fine && *p; p++) {
         sqlite3_bind_text(add, 1, (*p)->name, -1, SQLITE_STATIC);
         fine = store_execute(s, add, error);
     }
-    add = store_statement(s, add_metric);
     for (const metric_kind *kind = metric_all(); fine && kind->name && !metric_is_own(kind);
          kind++) {
-        sqlite3_bind_text(add, 1, kind->name, -1, SQLITE_STATIC);
-        sqlite3_bind_text(add, 2, kind->title, -1, SQLITE_STATIC);
-        sqlite3_bind_text(add, 3, kind->help, -1, SQLITE_STATIC);
-        sqlite3_bind_text(add, 4, kind->unit, -1, SQLITE_STATIC);
-        sqlite3_bind_int(add, 5, kind->less_is_better);
-        fine = store_execute(s, add, error);
+        fine = store_add_metric(s, kind, error);
     }
     return fine && store_commit(s, error);
 }

@@ -25,5 +25,7 @@ bool store_begin(store *s, GError **error);
 sqlite3_stmt *store_statement(store *s, const char *sql);
 /* Executes a statement that returns no rows, and resets it. */
 bool store_execute(store *s, sqlite3_stmt *statement, GError **error);
+/* Does nothing if the database has a metric with this name. */
+bool store_add_metric(store *s, const metric_kind *kind, GError **error);
 
 #endif

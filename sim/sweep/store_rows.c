@@ -306,8 +306,6 @@ static bool has_known_units(store *s, const result *r, GError **error)
 /* The first value of a metric of the scenario shows its unit. */
 static void add_own_metrics(store *s, const result *r)
 {
-    static const char add_sql[] = "INSERT OR IGNORE INTO metrics (name, title, help, unit, "
-                                  "less_is_better) VALUES (?1, ?2, ?3, ?4, ?5)";
     static const char find_sql[] = "SELECT id FROM metrics WHERE name = ?1";
     for (guint i = 0; i < r->metrics->len; i++) {
         const char *name = g_array_index(r->metrics, result_metric, i).name;
@@ -317,14 +315,14 @@ static void add_own_metrics(store *s, const result *r)
         const char *unit = own_unit(r, name);
         const metric_kind *kind = metric_find(name);
         kind = metric_learn(name, kind ? kind->help : "", unit, true);
-        sqlite3_stmt *add = store_statement(s, add_sql), *find = store_statement(s, find_sql);
-        bind_text(add, 1, name);
-        bind_text(add, 2, kind ? kind->title : name);
-        bind_text(add, 3, kind ? kind->help : "");
-        bind_text(add, 4, unit);
-        sqlite3_bind_int(add, 5, 1);
+        const metric_kind row = {.name = name,
+                                 .title = kind ? kind->title : name,
+                                 .help = kind ? kind->help : "",
+                                 .unit = unit,
+                                 .less_is_better = true};
+        sqlite3_stmt *find = store_statement(s, find_sql);
         bind_text(find, 1, name);
-        int64_t id = store_execute(s, add, NULL) ? find_id(s, find, NULL) : 0;
+        int64_t id = store_add_metric(s, &row, NULL) ? find_id(s, find, NULL) : 0;
         g_hash_table_insert(s->metrics, g_strdup(name), GSIZE_TO_POINTER((gsize)MAX(id, 0)));
     }
 }
