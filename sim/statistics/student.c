@@ -8,7 +8,7 @@
 #include <assert.h>
 #include <math.h>
 
-enum { DEGREES_MAX = 100000, HALVINGS = 200, ARC_HALVINGS = 4 };
+enum { DEGREES_MAX = 100000, HALVINGS = 200, ARC_HALVINGS = 4, KNOWN_QUANTILES = 64 };
 
 static const double pi = 3.14159265358979323846;
 
@@ -59,10 +59,8 @@ double student_tail(double t, uint64_t degrees)
     return tail > 0 ? tail : 0;
 }
 
-double student_quantile(double confidence, uint64_t degrees)
+static double find_quantile(double confidence, uint64_t degrees)
 {
-    assert(confidence >= 0.5 && confidence <= 0.9999);
-    degrees = limited(degrees);
     double low = 0, high = 1;
     while (within(high, degrees) < confidence) {
         low = high;
@@ -80,4 +78,21 @@ double student_quantile(double confidence, uint64_t degrees)
         }
     }
     return high;
+}
+
+/* A report asks for the same few quantiles in each cell, so the last ones are kept. */
+double student_quantile(double confidence, uint64_t degrees)
+{
+    typedef struct known_quantile {
+        double confidence, t;
+        uint64_t degrees;
+    } known_quantile;
+    static _Thread_local known_quantile known[KNOWN_QUANTILES];
+    assert(confidence >= 0.5 && confidence <= 0.9999);
+    degrees = limited(degrees);
+    known_quantile *k = &known[degrees % KNOWN_QUANTILES];
+    if (k->degrees != degrees || k->confidence < confidence || k->confidence > confidence) {
+        *k = (known_quantile){confidence, find_quantile(confidence, degrees), degrees};
+    }
+    return k->t;
 }
