@@ -38,6 +38,13 @@ static int refuse_change(lua_State *L)
         "share it. Declare a field in state = { ... }, and use me.field");
 }
 
+static int refuse_change_of_library(lua_State *L)
+{
+    fail_at(L, line_of_caller(L),
+            "the tables string, table and math cannot change during the run: all nodes and "
+            "properties would share the change. Use a table of your own");
+}
+
 static int content_length(lua_State *L)
 {
     lua_pushinteger(L, (lua_Integer)lua_rawlen(L, lua_upvalueindex(1)));
@@ -52,11 +59,12 @@ static int content_pairs(lua_State *L)
     return 3;
 }
 
-/* Moves the content of the table on top of the stack, and pops it. */
-static void make_constant(lua_State *L)
+/* Moves the content of the table on top of the stack, and pops it. An assignment calls `refuse`. A
+ * table with a metatable stays as it is, because the functions of that expect its content there. */
+static void make_constant(lua_State *L, lua_CFunction refuse)
 {
     int table = lua_gettop(L);
-    if (lua_getmetatable(L, table)) { /* of the scenario: its functions see the table as it was */
+    if (!lua_istable(L, table) || lua_getmetatable(L, table)) {
         lua_settop(L, table - 1);
         return;
     }
@@ -78,7 +86,7 @@ static void make_constant(lua_State *L)
     lua_rawsetp(L, -2, &content_key);
     lua_pushvalue(L, content);
     lua_setfield(L, -2, "__index");
-    lua_pushcfunction(L, refuse_change);
+    lua_pushcfunction(L, refuse);
     lua_setfield(L, -2, "__newindex");
     lua_pushvalue(L, content);
     lua_pushcclosure(L, content_length, 1);
@@ -353,43 +361,35 @@ static void search_observers(search *s, const script *of)
     }
 }
 
-/* string.count = ... would be a variable that all nodes share. */
+/* string.count = ... would be a variable that all nodes share, and with math.pi = 3 a property
+ * could change the run. */
 static void protect_libraries(lua_State *L)
 {
     static const char *const libraries[] = {"string", "table", "math"};
-    lua_newtable(L);
-    lua_pushcfunction(L, refuse_change);
-    lua_setfield(L, -2, "__newindex");
-    lua_pushboolean(L, 0);
-    lua_setfield(L, -2, "__metatable");
     for (size_t i = 0; i < G_N_ELEMENTS(libraries); i++) {
         lua_getglobal(L, libraries[i]);
-        lua_pushvalue(L, -2);
-        lua_setmetatable(L, -2);
-        lua_pop(L, 1);
+        make_constant(L, refuse_change_of_library);
     }
-    lua_pop(L, 1);
 }
 
 void constants_protect(lua_State *L)
 {
     script *of = script_of(L);
-    if (of->components->len == 0) {
-        return;
-    }
     luaL_checkstack(L, 20, "algorithms");
-    protect_libraries(L);
     lua_newtable(L);
     lua_newtable(L);
     search s = {.L = L, .seen = lua_gettop(L) - 1, .tables = lua_gettop(L)};
     for (guint i = 0; i < of->components->len; i++) {
         search_algorithm(&s, of->components->pdata[i]);
     }
-    search_observers(&s, of);
+    if (of->components->len > 0) {
+        search_observers(&s, of);
+    }
+    protect_libraries(L);
     lua_Integer count = (lua_Integer)lua_rawlen(L, s.tables);
     for (lua_Integer i = 1; i <= count; i++) {
         lua_rawgeti(L, s.tables, i);
-        make_constant(L);
+        make_constant(L, refuse_change);
     }
     lua_pop(L, 2);
 }

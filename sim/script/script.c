@@ -386,11 +386,12 @@ static bool run_file(script *s, GError **error)
         lua_pushvalue(s->L, -3);
         ran = sandbox_call(s->box, 1, 0, SANDBOX_LOAD_INSTRUCTIONS, &cause);
     }
-    if (ran && s->components->len > 0) {
+    bool is_watched = s->own_properties > 0 || s->out->cases->len > 0;
+    if (ran && (s->components->len > 0 || is_watched)) {
         lua_pushcfunction(s->L, protect);
         ran = sandbox_call(s->box, 0, 0, SANDBOX_LOAD_INSTRUCTIONS, &cause);
     }
-    if (ran && (s->own_properties > 0 || s->out->cases->len > 0)) {
+    if (ran && is_watched) {
         lua_pushcfunction(s->L, check_read_only);
         ran = sandbox_call(s->box, 0, 0, SANDBOX_LOAD_INSTRUCTIONS, &cause);
     }
