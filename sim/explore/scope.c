@@ -2,6 +2,7 @@
 #include "explore/explore.h"
 
 #include "base/duration.h"
+#include "explore/client_state.h"
 #include "explore/field_bounds.h"
 #include "explore/process_steps.h"
 #include "plugin/plugin.h"
@@ -132,6 +133,19 @@ static void append_broken(const exploration *x, GString *text)
     }
 }
 
+/* With `shuffle_ties`, a run can make such requests in any order. */
+static bool has_tied_requests(const exploration *x)
+{
+    bool has = false;
+    for (uint32_t i = 0; x->scenario->world.shuffle_ties && i < x->config.nodes; i++) {
+        const client_program *p = &x->clients[i];
+        for (uint32_t k = 1; client_acts_apart(p) && k < p->count; k++) {
+            has |= p->actions[k].time.max == 0;
+        }
+    }
+    return has;
+}
+
 void explore_append_bounds(const exploration *x, GString *text)
 {
     const char *separator = ", with at most ";
@@ -175,6 +189,9 @@ void explore_append_bounds(const exploration *x, GString *text)
     if (x->options.in_flight > 0) {
         g_string_append_printf(text, "; at most %" PRIu32 " messages in flight on each link",
                                x->options.in_flight);
+    }
+    if (has_tied_requests(x)) {
+        g_string_append(text, "; requests of a node at the same time keep their order");
     }
     if (x->result.reaches_senders) {
         g_string_append(text, "; a node handles its messages to itself at once");

@@ -526,7 +526,10 @@ static void api_agree(dasim_node *self, uint64_t value, const char *format, ...)
     int size = format_note(self, text, format, arguments);
     va_end(arguments);
     if (size >= 0) {
-        size += snprintf(text + size, sizeof text - (size_t)size, " = %" PRIu64, value);
+        /* A hash is practically never so close to 2^64: this value was negative. */
+        bool is_negative = value >= -(UINT64_C(1) << 48);
+        size += snprintf(text + size, sizeof text - (size_t)size, " = %s%" PRIu64,
+                         is_negative ? "-" : "", is_negative ? -value : value);
     }
     emit_note(h, text, size, REASON_AGREE);
 }

@@ -7,7 +7,8 @@
  * copies, see world_keep_unsynced().
  *
  * A slow disk makes the node wait: messages that the handler sends after dasim_sync() leave later,
- * and so does everything that the node does next.
+ * and so does everything that the node does next. The handler has ended by then, so a crash during
+ * this time cannot undo the sync or these messages.
  */
 #include "kernel/internal.h"
 
@@ -167,6 +168,11 @@ uint32_t world_kept_unsynced(const world *w)
     return w->kept_unsynced > 0 ? w->kept_unsynced - 1 : NOBODY;
 }
 
+uint32_t world_crashed_in_sync(const world *w)
+{
+    return w->crashed_in_sync > 0 ? w->crashed_in_sync - 1 : NOBODY;
+}
+
 void disk_crash(world *w, uint32_t node, stable_loss loss)
 {
     if ((loss == STABLE_UNSYNCED_LOST || loss == STABLE_TORN) && w->stable_stride > 0 &&
@@ -178,6 +184,7 @@ void disk_crash(world *w, uint32_t node, stable_loss loss)
     }
     node_disk *d = disk_of(w, node);
     unsigned char *all = (unsigned char *)(d + 1);
+    w->crashed_in_sync = d->busy_until > w->g.now ? node + 1 : w->crashed_in_sync;
     d->busy_until = 0;
     if (w->keeps_unsynced) {
         ALWAYS(loss == STABLE_KEPT || loss == STABLE_LOST);

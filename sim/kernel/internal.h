@@ -319,6 +319,7 @@ struct world {
     record duplicates[STACK_MAX]; /* see world_first_duplicate() */
     record damaged;               /* see world_last_damaged() */
     uint32_t kept_unsynced;       /* 1 + world_kept_unsynced(); 0: none */
+    uint32_t crashed_in_sync;     /* 1 + world_crashed_in_sync(); 0: none */
     bool has_synced;              /* see world_has_synced() */
 
     union {

@@ -286,6 +286,8 @@ const record *world_last_damaged(const world *w);
 /* The last node whose crash could not lose unsynced writes, because it had not called dasim_sync()
  * before; NOBODY: none. */
 uint32_t world_kept_unsynced(const world *w);
+/* The last node that crashed while its slow disk was busy; NOBODY: none. */
+uint32_t world_crashed_in_sync(const world *w);
 bool world_has_synced(const world *w);  /* has an algorithm called dasim_sync()? */
 uint64_t world_events(const world *w);  /* number of events that have been handled */
 uint64_t world_records(const world *w); /* number of the last record */

@@ -284,6 +284,7 @@ metric_value metric_read(const metric_kind *kind, const metrics *m)
 
 void metric_append_value(GString *text, const metric_kind *kind, metric_value value)
 {
+    enum { DECIMALS_MAX = 18 };
     uint64_t scale = 1;
     if (value.denominator <= 0) {
         return;
@@ -300,6 +301,11 @@ void metric_append_value(GString *text, const metric_kind *kind, metric_value va
     unsigned __int128 bottom = (unsigned __int128)value.denominator;
     if (g_str_equal(kind->unit, "ppm")) {
         bottom *= 1000000;
+    }
+    bool is_tiny = decimals > 0 && top > 0 && top < bottom; /* it gets two digits, not 0.000 */
+    for (; is_tiny && decimals < DECIMALS_MAX && top < 10 * bottom; decimals++) {
+        top *= 10;
+        scale *= 10;
     }
     uint64_t rounded = (uint64_t)((top + bottom / 2) / bottom);
     g_string_append_printf(text, "%" PRIu64, rounded / scale);

@@ -6,8 +6,9 @@
 #include <string.h>
 
 enum {
-    DECIMALS_MAX = 6,
-    ASYMMETRY_MAX = 2 /* of an interval that "±" can describe: longer side / shorter side */
+    DECIMALS_MAX = 12,
+    DECIMALS_USUAL = 6, /* more only for a value that would have less than two digits */
+    ASYMMETRY_MAX = 2   /* of an interval that "±" can describe: longer side / shorter side */
 };
 
 number_unit number_unit_for(const char *unit, double largest)
@@ -39,10 +40,12 @@ static int decimals_of(double size, double digits)
 
 static int decimals_for(double value, double half_width, number_unit unit)
 {
-    if (isinf(half_width) || half_width == 0) {
-        return decimals_of(fabs(value) / unit.divisor, 1000);
-    }
-    return decimals_of(half_width / unit.divisor, 10);
+    double size = fabs(value) / unit.divisor;
+    int decimals = isinf(half_width) || half_width == 0
+                       ? decimals_of(size, 1000)
+                       : decimals_of(half_width / unit.divisor, 10);
+    int most = MAX(DECIMALS_USUAL, decimals_of(size, 10));
+    return MIN(decimals, most);
 }
 
 /* Never "-0.00". */

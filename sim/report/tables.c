@@ -1,6 +1,8 @@
 /* Tables of cells and metrics. failures.c and chaos.c have the others. */
 #include "report/tables.h"
 
+#include "base/plural.h"
+
 #include <inttypes.h>
 #include <math.h>
 #include <string.h>
@@ -211,6 +213,27 @@ static void explain_stalled(const analysis *a, GString *out)
     }
 }
 
+/* Only a run that ended before the warm-up has no number of messages. */
+static void explain_unmeasured(const analysis *a, GString *out)
+{
+    uint64_t runs = 0, measured = 0;
+    for (guint i = 0; i < a->cells->len; i++) {
+        runs += ((const analysis_cell *)a->cells->pdata[i])->seeds->len;
+        for (guint k = 0; k < a->metrics->len; k++) {
+            const analysis_metric *m = a->metrics->pdata[k];
+            if (g_str_equal(m->kind->name, "messages_sent")) {
+                measured += analysis_mean(&m->cells[i]).runs;
+            }
+        }
+    }
+    if (measured < runs) {
+        g_string_append_printf(out,
+                               "\n%" PRIu64 " of %" PRIu64 " run%s ended before `warm_up`. Such "
+                               "runs have no metrics, except those of measure().\n",
+                               runs - measured, runs, plural_s(runs));
+    }
+}
+
 void report_append_cells(const analysis *a, const char *const *names, text_table_style style,
                          GString *out)
 {
@@ -235,6 +258,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
     text_table_free(t);
     g_array_free(columns, TRUE);
     explain_stalled(a, out);
+    explain_unmeasured(a, out);
 }
 
 /* ----------------------------------------------------------------------------------- a metric */

@@ -393,8 +393,8 @@ static void put_unused_disk(page *p, const scenario *s, const run_result *r)
     }
 }
 
-/* Without this line, a forgotten sync would look like a correct algorithm. */
-static void put_kept_unsynced(page *p, const run_result *r)
+/* Without these lines, a crash that could lose nothing would look like a test that was passed. */
+static void put_harmless_crashes(page *p, const run_result *r)
 {
     uint32_t node = world_kept_unsynced(r->world);
     if (node != NOBODY) {
@@ -403,6 +403,15 @@ static void put_kept_unsynced(page *p, const run_result *r)
         g_string_append_printf(p->text,
                                " in a crash of node %" PRIu32
                                ": it had not called me:sync() or dasim_sync() before\n",
+                               node);
+    }
+    node = world_crashed_in_sync(r->world);
+    if (node != NOBODY) {
+        put_label(p, "stable storage");
+        put(p, YELLOW, "a slow sync was completed");
+        g_string_append_printf(p->text,
+                               ", and its messages were sent, although node %" PRIu32
+                               " crashed during it\n",
                                node);
     }
 }
@@ -421,7 +430,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
     g_string_append(p->text, r->no_events_left ? "; no events are left\n" : "\n");
     put_missed_faults(p, r);
     put_unused_disk(p, s, r);
-    put_kept_unsynced(p, r);
+    put_harmless_crashes(p, r);
     put_assumptions(p, s, r);
     if (expects_nothing(r->verdicts)) {
         put_label(p, "exit status 0");
