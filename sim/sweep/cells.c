@@ -309,12 +309,31 @@ bool loader_facts(loader *l, uint32_t cell, cell_facts *facts, GError **error)
     return fine;
 }
 
+/* Algorithms in Lua have no file: they are a part of the text. */
+static bool uses_modules_of(const scenario *s, const scenario *first)
+{
+    bool all = true;
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        bool is_known = s->stack[i].file[0] == '\0';
+        for (uint32_t k = 0; k < first->world.stack_size; k++) {
+            is_known |= g_str_equal(s->stack[i].file, first->stack[k].file);
+        }
+        all &= is_known;
+    }
+    return all;
+}
+
 char *cell_key_problem(const scenario *first, const scenario *other)
 {
     if (!is_same(first->digest, other->digest)) {
         return g_strdup_printf(
             "%s: with --out, all seeds must read the same files; read them all, then choose",
             other->file);
+    }
+    if (!uses_modules_of(other, first)) {
+        return g_strdup_printf("%s: with --out, all seeds must run the same modules; choose the "
+                               "algorithm with a parameter and --grid",
+                               other->file);
     }
     for (guint i = 0; i < MIN(first->params->len, other->params->len); i++) {
         const scenario_param *a = &g_array_index(first->params, scenario_param, i),
