@@ -58,6 +58,7 @@ typedef struct client_request {
     uint32_t component, op, size;
     const void *argument; /* identifies the request, also if it has no bytes. Lives as long as the
                            * faults */
+    const struct shape *shape; /* of the argument, to write it as Lua; needed if it has bytes */
 } client_request;
 
 typedef struct action {

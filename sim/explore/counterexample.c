@@ -298,7 +298,9 @@ static void append_request(const exploration *x, const schedule *t, guint i, GSt
         const fault f = {.at = t->at[i],
                          .action = {.kind = ACTION_REQUEST,
                                     .who = {.kind = TARGET_NODE, .number = step_at(x, i)->node},
-                                    .request = {a->component, a->op, a->size, a->argument}}};
+                                    .request = {a->component, a->op, a->size, a->argument,
+                                                scenario_request_shape(x->scenario, a->component,
+                                                                       a->op)}}};
         append_fault(x, &f, out);
     }
 }

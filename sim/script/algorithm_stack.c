@@ -337,6 +337,11 @@ const shape *argument_shape(lua_State *L, uint32_t component, bool is_request, u
     return *known;
 }
 
+const shape *scenario_request_shape(const scenario *s, uint32_t component, uint32_t op)
+{
+    return argument_shape(s->script->L, component, true, op);
+}
+
 const shape *message_shape(lua_State *L, uint32_t component, uint32_t type)
 {
     const dasim_algorithm *a = script_of(L)->out->world.stack[component].algorithm;

@@ -132,6 +132,9 @@ void scenario_files_add(scenario_files *f, const char *path, const char *text, s
  * does not contain it". */
 void scenario_files_close(scenario_files *f, const char *missing);
 
+/* For a client_request of this operation. The shape belongs to the scenario. */
+const struct shape *scenario_request_shape(const scenario *s, uint32_t component, uint32_t op);
+
 /* Returns true if the scenario uses on(). */
 bool scenario_calls_back(const scenario *s);
 int scenario_callback_line(const scenario *s); /* of the first on(); there must be one */

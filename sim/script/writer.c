@@ -2,6 +2,7 @@
 #include "script/writer.h"
 
 #include "plugin/plugin.h"
+#include "script/shape.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -145,41 +146,53 @@ static void write_groups(GString *out, const uint16_t *groups, uint32_t nodes)
     }
 }
 
-static void write_field(GString *out, const dasim_field *field, int64_t value)
+static void write_leaf(GString *out, const shape *s, int64_t value)
 {
-    const char *name = field_value_name(field, value);
+    const char *name =
+        field_value_name(&(dasim_field){.type = s->type, .values = s->values}, value);
     if (name) {
         g_string_append_printf(out, "\"%s\"", name);
-    } else if (field->type == DASIM_BOOL) {
+    } else if (s->type == DASIM_BOOL) {
         g_string_append(out, value ? "true" : "false");
-    } else if (field->type == DASIM_TIME) {
+    } else if (s->type == DASIM_TIME) {
         write_quantity(out, DIMENSION_DURATION, value);
-    } else if (field->type == DASIM_NODE && (uint32_t)value == NOBODY) {
+    } else if (s->type == DASIM_NODE && (uint32_t)value == NOBODY) {
         g_string_append(out, "nobody");
     } else {
         g_string_append_printf(out, "%" PRId64, value);
     }
 }
 
-/* Returns false if a field is a list. */
-static bool write_argument(options *o, const client_request *r, const world_config *config)
+/* The inverse of value_store(). A row leaves out the default values of single numbers, so that it
+ * also fits a scenario with fewer nodes. */
+static void write_value(GString *out, const shape *s, const unsigned char *bytes, uint32_t at)
 {
-    const dasim_message *declared =
-        operation_of(config->stack[r->component].algorithm, true, r->op);
-    const dasim_field *fields = declared->fields;
-    bool fine = true;
-    for (uint32_t i = 0; fields && fields[i].name && fine; i++) {
-        uint32_t offset = field_offset(fields, i, config->nodes, config->resources);
-        fine = fields[i].count <= 1;
-        if (fine) {
-            write_field(key(o, fields[i].name), &fields[i],
-                        field_value(r->argument, &fields[i], offset, 0));
-        }
+    if (shape_is_leaf(s)) {
+        write_leaf(out, s, leaf_get(s, bytes, at));
+        return;
     }
-    return fine;
+    bool is_record = s->kind == SHAPE_RECORD, is_empty = true;
+    uint32_t count = s->kind == SHAPE_LIST ? (uint32_t)leaf_get(s->used, bytes, at) : s->count;
+    for (uint32_t i = 0; i < count; i++) {
+        const shape *part = &s->parts[is_record ? i : 0];
+        uint32_t part_at = is_record ? at : at * s->count + i;
+        if (s->kind == SHAPE_ROW && shape_is_leaf(part) &&
+            leaf_get(part, bytes, part_at) == part->initial) {
+            continue;
+        }
+        g_string_append(out, is_empty ? "{ " : ", ");
+        is_empty = false;
+        if (is_record) {
+            g_string_append_printf(out, "%s = ", part->name);
+        } else if (s->kind == SHAPE_ROW) {
+            g_string_append_printf(out, "[%" PRIu32 "] = ", i);
+        }
+        write_value(out, part, bytes, part_at);
+    }
+    g_string_append(out, is_empty ? "{}" : " }");
 }
 
-static bool write_request(GString *out, const action *a, const world_config *config)
+static void write_request(GString *out, const action *a, const world_config *config)
 {
     const dasim_algorithm *algorithm = config->stack[a->request.component].algorithm;
     const char *name = operation_name(algorithm, true, a->request.op);
@@ -189,10 +202,11 @@ static bool write_request(GString *out, const action *a, const world_config *con
     if (!elects) {
         g_string_append_printf(out, ", \"%s\"", name);
     }
-    options o = {out, false};
-    bool fine = a->request.size == 0 || write_argument(&o, &a->request, config);
-    options_end(&o);
-    return fine;
+    if (a->request.size > 0 && a->request.shape->count > 0) {
+        g_string_append(out, ", ");
+        write_value(out, a->request.shape, a->request.argument, 0);
+    }
+    g_string_append_c(out, ')');
 }
 
 static void write_options(GString *out, const action *a)
@@ -231,7 +245,8 @@ static bool write_action(GString *out, const action *a, const world_config *conf
     case ACTION_CALL:
         return false;
     case ACTION_REQUEST:
-        return write_request(out, a, config);
+        write_request(out, a, config);
+        return true;
     case ACTION_QUALITY:
         return write_set_links(out, a);
     case ACTION_KILL:

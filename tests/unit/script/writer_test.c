@@ -70,6 +70,23 @@ Test (writer, faults_are_written_as_they_were_read) {
     }
 }
 
+Test (writer, requests_keep_their_lists_records_and_rows) {
+    static const char fault_text[] =
+        "at(0, request(1, \"SET\", { entries = { { term = 3 }, { term = 0 } }, none = {}, "
+        "place = { x = -2 }, votes = { [0] = true, [2] = true } }))";
+    char *parts = g_strdup_printf(
+        "run = algorithm { name = 'a', requests = { SET = { entries = list(3, { term = 0 }), "
+        "none = list(1, 0), place = { x = 0 }, votes = per_node(false) } }, "
+        "on_request = { SET = function() end } } {}, faults = { %s }",
+        fault_text);
+    scenario *s = load_parts(parts);
+    char *text = written(s);
+    cr_expect_str_eq(text, fault_text);
+    g_free(text);
+    g_free(parts);
+    scenario_free(s);
+}
+
 Test (writer, elections_are_written_too) {
     scenario *s = load_parts("run = election.bully {}, faults = { at(\"1s\", elect(3)) }");
     char *text = written(s);
