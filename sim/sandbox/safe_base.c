@@ -211,15 +211,17 @@ static void explain_absent(lua_State *lua)
     lua_setmetatable(lua, -2);
 }
 
-/* rawset cannot change a table whose metatable is hidden: the host has protected it. */
 static int set_raw(lua_State *lua)
 {
-    if (lua_getmetatable(lua, 1)) {
-        lua_getfield(lua, -1, "__metatable");
-        if (lua_isboolean(lua, -1) && !lua_toboolean(lua, -1))
-            return luaL_error(lua, "rawset cannot change this table");
-        lua_settop(lua, 3);
-    }
+    if (sandbox_is_protected(lua, 1))
+        return luaL_error(lua, "rawset cannot change this table");
+    return safe_call_wrapped(lua);
+}
+
+/* rawget and rawlen */
+static int read_raw(lua_State *lua)
+{
+    sandbox_open_constant(lua, 1);
     return safe_call_wrapped(lua);
 }
 
@@ -235,10 +237,9 @@ void safe_base_open(lua_State *lua)
                                    {"print", print},
                                    {"tostring", to_string},
                                    {NULL, NULL}};
-    static const luaL_Reg wrappers[] = {{"rawset", set_raw},
-                                        {"setmetatable", set_metatable},
-                                        {"tonumber", to_number},
-                                        {NULL, NULL}};
+    static const luaL_Reg wrappers[] = {{"rawset", set_raw},     {"rawget", read_raw},
+                                        {"rawlen", read_raw},    {"setmetatable", set_metatable},
+                                        {"tonumber", to_number}, {NULL, NULL}};
     /* luaopen_base() fills the table of globals, so this function replaces that table at its end.
      * */
     lua_newtable(lua);

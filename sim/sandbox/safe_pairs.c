@@ -205,7 +205,8 @@ static int pairs(lua_State *lua)
     luaL_checktype(lua, 1, LUA_TTABLE);
     lua_settop(lua, 1);
     lua_pushvalue(lua, 1);
-    sandbox_keys(lua, 1);
+    sandbox_open_constant(lua, 2);
+    sandbox_keys(lua, 2);
     lua_pushinteger(lua, 0);
     lua_pushcclosure(lua, next_pair, 3);
     lua_pushvalue(lua, 1);
@@ -246,6 +247,7 @@ static int next(lua_State *lua)
     if (lua_isuserdata(lua, 1) && luaL_getmetafield(lua, 1, "__pairs") != LUA_TNIL)
         return next_by_pairs(lua);
     luaL_checktype(lua, 1, LUA_TTABLE);
+    sandbox_open_constant(lua, 1);
     bool has_last = !lua_isnil(lua, 2), found = false;
     key last = {.rank = RANK_NUMBER}, best = last;
     if (has_last)

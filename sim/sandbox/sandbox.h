@@ -93,6 +93,17 @@ void sandbox_charge(lua_State *lua, uint64_t units);
  * */
 size_t sandbox_keys(lua_State *lua, int index);
 
+/* Pops a value. If it is a table, scripts can no longer change it: an assignment calls `refuse`,
+ * which raises the error. Scripts read it as before, but lua_next() and lua_rawget() find no content:
+ * C code must call sandbox_open_constant() first. */
+void sandbox_make_constant(lua_State *lua, lua_CFunction refuse);
+/* If the value at `index` is a constant table, replaces it by a table with its content and returns
+ * true. That table must not be changed, or given to a script. */
+bool sandbox_open_constant(lua_State *lua, int index);
+void sandbox_open_constants(lua_State *lua); /* the same for all arguments of a C function */
+/* Is the table constant, or has the host protected it with `__metatable = false`? */
+bool sandbox_is_protected(lua_State *lua, int index);
+
 /* Like luaL_tolstring(), but never shows an address. Pushes the string. */
 const char *sandbox_tostring(lua_State *lua, int index, size_t *size);
 

@@ -106,8 +106,6 @@ extern const luaL_Reg me_methods[];
 /* Checks, when the file has been read, that handlers change nothing outside of the state of their
  * node, and makes the tables that they use constant. */
 void constants_protect(lua_State *L);
-/* If the table at `index` has become constant, pushes its content and returns true. */
-bool constant_push(lua_State *L, int index);
 
 extern const language_function algorithm_functions[];
 

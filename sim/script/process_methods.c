@@ -35,6 +35,7 @@ script *method_script(lua_State *L, const char *method)
     if (s->running == NULL || lua_touserdata(L, 1) != s->running) {
         fail_self(L, method);
     }
+    sandbox_open_constants(L);
     return s;
 }
 

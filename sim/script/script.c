@@ -33,6 +33,18 @@ void only_in_file(lua_State *L, const char *function)
 
 /* --------------------------------------------------------------------------------- the pool */
 
+static void free_set(void *set)
+{
+    g_hash_table_destroy(set);
+}
+
+GHashTable *script_new_set(lua_State *L)
+{
+    GHashTable *set = g_hash_table_new(NULL, NULL);
+    g_ptr_array_add(script_of(L)->sets, set);
+    return set;
+}
+
 static void pool_pay(lua_State *L, size_t size)
 {
     script *s = script_of(L);
@@ -234,6 +246,7 @@ static int call_language(lua_State *L)
     if (f->example && (given < f->min || given > f->max)) {
         fail_count(L, f->example);
     }
+    sandbox_open_constants(L);
     return f->make(L);
 }
 
@@ -415,6 +428,7 @@ static script *script_new(scenario *out)
     s->folder = g_path_get_dirname(out->file);
     s->pool = g_ptr_array_new_with_free_func(g_free);
     s->names = g_ptr_array_new_with_free_func(g_free);
+    s->sets = g_ptr_array_new_with_free_func(free_set);
     s->partitions = g_ptr_array_new();
     s->settings = g_array_new(FALSE, FALSE, sizeof(scenario_setting));
     s->record_callbacks = g_array_new(FALSE, FALSE, sizeof(record_callback));
@@ -438,6 +452,7 @@ static void script_free(script *s)
     digest_free(s->inputs);
     g_free(s->folder);
     g_ptr_array_free(s->names, TRUE);
+    g_ptr_array_free(s->sets, TRUE);
     g_ptr_array_free(s->partitions, TRUE);
     g_array_free(s->settings, TRUE);
     g_array_free(s->record_callbacks, TRUE);

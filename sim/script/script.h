@@ -189,6 +189,7 @@ struct script {
     GPtrArray *pool;
     size_t kept_bytes; /* of the texts of script_keep() */
     size_t pool_bytes;
+    GPtrArray *sets;          /* of script_new_set() */
     GArray *settings;         /* scenario_setting, from --set; used until the file has run */
     int scenario_line;        /* of scenario{}; 0: not called yet */
     int line;                 /* to which the present checks belong; 0: the one that is executed */
@@ -457,6 +458,9 @@ void field_push(lua_State *L, const dasim_field *field, int64_t value);
  * node is `nobody`. Pushes nil for a value after the end of the block. */
 void field_push_all(lua_State *L, const world_config *config, const dasim_field *fields,
                     uint32_t which, const void *block, size_t size);
+
+/* A set of addresses that belongs to the script, so that an error of Lua does not lose it. */
+GHashTable *script_new_set(lua_State *L);
 
 /* Frees the memory of processes that is not in the pool. */
 void processes_clear(script *s);

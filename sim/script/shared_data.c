@@ -6,7 +6,7 @@
  * before the run, and its checksums are compared before and after each call of a watching function.
  * Most scenarios share nothing, and then this costs nothing.
  */
-#include "script/bytecode.h"
+#include "script/data_search.h"
 #include "script/script.h"
 
 #include "base/rng.h"
@@ -23,20 +23,14 @@ enum { ENTRIES_AT_FIRST = 1 << 22, ENTRIES_PER_CALL = 1000 };
 enum { PART_NAME = 1, PART_HOLDER, PART_NUMBER, PART_SIZE = PART_NUMBER };
 enum { IS_GLOBAL = 0, IS_TABLE = -1 };
 
-static bool leads_on(lua_State *L, int index)
-{
-    return lua_istable(L, index) || (lua_isfunction(L, index) && !lua_iscfunction(L, index));
-}
-
 /* ------------------------------------------------------------------------------------- finding */
 
-/* Tables on the Lua stack. `watched`: the key of each variable (name of a global, address of
- * another) and table that watching functions reach, with the name by which they do. */
+/* `watched` and `shared` are tables on the Lua stack. The first has the key of each variable that
+ * watching functions use: the name of a global, or the address of another. */
 typedef struct search {
-    lua_State *L;
-    int watched, shared, seen, queue; /* queue: a value, then the name of its variable, ... */
-    lua_Integer queued;
-    bool is_acting; /* false: the watching functions are searched */
+    data_search data;
+    int watched, shared;
+    GHashTable *watched_tables; /* NULL: the watching functions are searched */
 } search;
 
 static void append(lua_State *L, int list)
@@ -44,130 +38,84 @@ static void append(lua_State *L, int list)
     lua_rawseti(L, list, (lua_Integer)lua_rawlen(L, list) + 1);
 }
 
-/* Pops a value, which will be visited if it can lead to others. */
-static void enqueue(search *s, const char *name)
+static void add_part(const search *s, const char *name, int number)
 {
-    lua_State *L = s->L;
-    int top = lua_gettop(L);
-    if (leads_on(L, top) && lua_rawgetp(L, s->seen, lua_topointer(L, top)) == LUA_TNIL) {
-        lua_pushboolean(L, true);
-        lua_rawsetp(L, s->seen, lua_topointer(L, top));
-        lua_pushvalue(L, top);
-        lua_rawseti(L, s->queue, ++s->queued);
-        lua_pushstring(L, name);
-        lua_rawseti(L, s->queue, ++s->queued);
-    }
-    lua_settop(L, top - 1);
-}
-
-/* Pops the key of a variable or table that the search has reached. */
-static void meet(const search *s, const char *name, int holder, int number)
-{
-    lua_State *L = s->L;
-    int key = lua_gettop(L);
-    lua_pushvalue(L, key);
-    if (!s->is_acting) {
-        lua_pushstring(L, name);
-        lua_rawset(L, s->watched);
-    } else if (lua_rawget(L, s->watched) != LUA_TNIL) {
-        append(L, s->shared);
-        lua_pushvalue(L, holder);
-        append(L, s->shared);
-        lua_pushinteger(L, number);
-        append(L, s->shared);
-        lua_pushnil(L);
-        lua_rawset(L, s->watched); /* each part only once */
-    }
-    lua_settop(L, key - 1);
-}
-
-static void push_global(lua_State *L, const char *name)
-{
-    lua_pushglobaltable(L);
+    lua_State *L = s->data.L;
     lua_pushstring(L, name);
-    lua_rawget(L, -2);
-    lua_remove(L, -2);
+    append(L, s->shared);
+    lua_pushvalue(L, s->data.object);
+    append(L, s->shared);
+    lua_pushinteger(L, number);
+    append(L, s->shared);
 }
 
-static void on_fact(void *context, const fact *f)
+/* Pops the key of a variable that the search has reached. */
+static void meet(const search *s, const char *name, int number)
 {
-    search *s = context;
-    static const char *const libraries[] = {"string", "table", "math", NULL};
+    lua_State *L = s->data.L;
+    lua_pushvalue(L, -1);
+    if (lua_rawget(L, s->watched) != LUA_TNIL && s->watched_tables) {
+        add_part(s, name, number);
+    }
+    lua_pop(L, 1);
+    if (s->watched_tables) {
+        lua_pushnil(L); /* each part only once */
+    } else {
+        lua_pushboolean(L, true);
+    }
+    lua_rawset(L, s->watched);
+}
+
+static void on_fact(data_search *data, const fact *f)
+{
+    lua_State *L = data->L;
     if ((f->kind != FACT_READS_GLOBAL && f->kind != FACT_SETS_GLOBAL) ||
-        g_strv_contains(libraries, f->name)) {
+        g_strv_contains(lua_library_names, f->name)) {
         return;
     }
-    push_global(s->L, f->name);
-    if (lua_iscfunction(s->L, -1) || lua_isuserdata(s->L, -1)) { /* such as pairs and ms */
-        lua_pop(s->L, 1);
-        return;
-    }
-    enqueue(s, f->name);
-    lua_pushstring(s->L, f->name);
-    meet(s, f->name, lua_gettop(s->L), IS_GLOBAL);
-}
-
-static void visit_function(search *s, int function)
-{
-    const char *name;
-    bytecode_read(s->L, on_fact, s);
-    for (int i = 1; (name = lua_getupvalue(s->L, function, i)) != NULL; i++) {
-        if (strcmp(name, "_ENV") == 0) {
-            lua_pop(s->L, 1);
-            continue;
-        }
-        enqueue(s, name);
-        lua_pushlightuserdata(s->L, lua_upvalueid(s->L, function, i));
-        meet(s, name, function, i);
+    global_push(L, f->name);
+    bool is_fixed = lua_iscfunction(L, -1) || lua_isuserdata(L, -1); /* such as pairs and ms */
+    lua_pop(L, 1);
+    if (!is_fixed) {
+        lua_pushstring(L, f->name);
+        meet((search *)data, f->name, IS_GLOBAL);
     }
 }
 
-static void visit_table(search *s, int table, const char *name)
+static void on_variable(data_search *data, const char *name, int upvalue)
 {
-    lua_pushvalue(s->L, table);
-    meet(s, name, table, IS_TABLE);
-    for (lua_pushnil(s->L); lua_next(s->L, table);) {
-        enqueue(s, name);
-    }
-    if (lua_getmetatable(s->L, table)) {
-        enqueue(s, name);
+    lua_pushlightuserdata(data->L, lua_upvalueid(data->L, data->object, upvalue));
+    meet((search *)data, name, upvalue);
+}
+
+static void on_table(data_search *data, const char *name)
+{
+    const search *s = (search *)data;
+    if (s->watched_tables && !sandbox_is_protected(data->L, data->object) &&
+        g_hash_table_contains(s->watched_tables, lua_topointer(data->L, data->object))) {
+        add_part(s, name, IS_TABLE);
     }
 }
 
 /* Visits all that the functions with these references can reach. */
 static void visit_all(search *s, const int *references)
 {
-    lua_State *L = s->L;
-    lua_newtable(L);
-    lua_replace(L, s->seen);
+    data_search_begin(&s->data);
     for (; *references != LUA_NOREF; references++) {
-        lua_rawgeti(L, LUA_REGISTRYINDEX, *references);
-        enqueue(s, "");
-    }
-    while (s->queued > 0) {
-        lua_rawgeti(L, s->queue, s->queued--);
-        const char *name = lua_tostring(L, -1);
-        if (lua_rawgeti(L, s->queue, s->queued--) == LUA_TTABLE) {
-            visit_table(s, lua_gettop(L), name);
-        } else {
-            visit_function(s, lua_gettop(L));
-        }
-        lua_pop(L, 2);
+        data_search_visit(&s->data, *references);
     }
 }
 
 void shared_data_find(lua_State *L, const int *watching, const int *acting)
 {
     int top = lua_gettop(L);
-    search s = {L, top + 1, top + 2, top + 3, top + 4};
-    luaL_checkstack(L, 24, "shared data");
-    while (lua_gettop(L) < s.queue) {
-        lua_newtable(L);
-    }
+    search s = {{L, on_fact, on_variable, on_table}, .watched = top + 1, .shared = top + 2};
+    lua_newtable(L);
+    lua_newtable(L);
     visit_all(&s, watching);
     lua_pushnil(L);
     if (lua_next(L, s.watched)) {
-        s.is_acting = true;
+        s.watched_tables = s.data.seen;
         visit_all(&s, acting);
     }
     if (lua_rawlen(L, s.shared) > 0) {
@@ -204,7 +152,7 @@ static uint64_t sum_part(lua_State *L, const void *address, uint64_t key)
 {
     uint64_t sum = mix(mix((uintptr_t)address, key), mix(identity(L, -1), 0));
     script_of(L)->shared_credit--;
-    if (!leads_on(L, -1) || !lua_checkstack(L, 4)) {
+    if (!value_leads_on(L, -1) || !lua_checkstack(L, 4)) {
         lua_pop(L, 1);
     }
     return sum;
@@ -239,7 +187,7 @@ static uint64_t take_sum(lua_State *L, GHashTable *seen)
 {
     uint64_t sum = identity(L, -1);
     for (int bottom = lua_gettop(L), object = bottom; object >= bottom; object = lua_gettop(L)) {
-        if (leads_on(L, object) && lua_checkstack(L, 4) &&
+        if (value_leads_on(L, object) && lua_checkstack(L, 4) &&
             g_hash_table_add(seen, (void *)(uintptr_t)lua_topointer(L, object))) {
             sum += sum_parts(L, object);
         }
@@ -256,7 +204,7 @@ static void push_part(lua_State *L, int list, lua_Integer first)
     int number = (int)lua_tointeger(L, -1);
     lua_pop(L, 2);
     if (number == IS_GLOBAL) {
-        push_global(L, name);
+        global_push(L, name);
         return;
     }
     lua_rawgeti(L, list, first + PART_HOLDER);

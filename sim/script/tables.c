@@ -177,6 +177,7 @@ bool reader_get(const reader *r, const char *key, location *p)
         lua_pop(r->L, 1);
         return false;
     }
+    sandbox_open_constant(r->L, -1);
     return true;
 }
 
@@ -194,6 +195,7 @@ bool reader_entry(const reader *r, size_t number, location *p)
         lua_pop(r->L, 1);
         return false;
     }
+    sandbox_open_constant(r->L, -1);
     return true;
 }
 

@@ -145,6 +145,7 @@ int list_find(lua_State *L)
     const shape *entry = v->shape->parts;
     uint32_t used = list_used(v, bytes);
     lua_settop(L, 2);
+    sandbox_open_constant(L, 2);
     for (uint32_t i = 0; i < used; i++) {
         uint32_t at = v->at * v->shape->count + i;
         bool same = true;

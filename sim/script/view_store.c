@@ -226,12 +226,9 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
                                              : "a list of entries");
     }
     luaL_checkstack(L, 8, "nested tables");
-    if (constant_push(L, index)) {
-        index = lua_gettop(L);
-    } else {
-        index = lua_absindex(L, index);
-        lua_pushnil(L); /* for the pop below */
-    }
+    lua_pushvalue(L, index);
+    index = lua_gettop(L);
+    sandbox_open_constant(L, index);
     (s->kind == SHAPE_RECORD ? store_record
      : s->kind == SHAPE_ROW  ? store_row
                              : store_list)(L, index, name, s, bytes, at, nodes);
@@ -343,6 +340,7 @@ const uint32_t *nodes_of_value(lua_State *L, int index, const char *name, const 
     const view *v = view_at(L, index);
     const target_handle *all = handle_at(L, index, HANDLE_TARGET);
     index = lua_absindex(L, index);
+    sandbox_open_constant(L, index);
     uint32_t room = 1;
     if (lua_type(L, index) == LUA_TTABLE) {
         room = (uint32_t)MIN(lua_rawlen(L, index), (lua_Unsigned)UINT32_MAX / 8);

@@ -6,10 +6,15 @@
 
 /* An algorithm with fields of each kind. Its function on_boot has the body in line 4, and runs only
  * on node 1. */
-static const char *const before = "local function helper(me) me.n = me.n + 1 end\n"
-                                  "local limits = { 3, 4, name = 'x' }\n"
-                                  "local a = algorithm { name = 'x', on_boot = function(me, "
-                                  "recovering) if me.id ~= 1 then return end\n";
+static const char *const before =
+    "local function helper(me) me.n = me.n + 1 end\n"
+    "local limits = { 3, 4, name = 'x' } local peers, wanted = { 0, 9 }, { term = 2 } "
+    "local Counter = {} function Counter:new() self.__index = self return setmetatable({ n = 0 }, "
+    "self) end "
+    "function Counter:add() self.n = self.n + 1 return self.n end "
+    "local shared = setmetatable({ n = 0 }, { __index = Counter }) math.box = { n = 0 }\n"
+    "local a = algorithm { name = 'x', on_boot = function(me, "
+    "recovering) if me.id ~= 1 then return end\n";
 static const char *const after =
     "\nend, requests = { ASK = { value = 0 } }, indications = { TOLD = { value = 0, who = nobody } "
     "},\n"
@@ -66,6 +71,23 @@ Test (lua_algorithm, fields_begin_with_their_defaults) {
           "5true3msnobodyidle");
     gives(VALUE("#me.votes .. me.votes:count() .. me.seen[3] .. #me.log .. me.term"), "40001");
     gives(VALUE("me.id .. me.nodes .. me.majority .. #me.neighbours .. me.resources"), "14331");
+}
+
+Test (lua_algorithm, constant_tables_are_read_like_others) {
+    fails("me:send(peers, 'BYE')", "argument 1 of me:send() is 9, but must be a node from 0 to 3");
+    gives("me.log = { { term = 1 }, { term = 2 } } " VALUE("'' .. select(2, me.log:find(wanted))"),
+          "2");
+    gives(VALUE("next(limits) .. rawlen(limits) .. rawget(limits, 'name')"), "12x");
+    gives("local c = Counter:new() c:add() " VALUE("'' .. c:add()"), "2");
+}
+
+Test (lua_algorithm, nodes_share_no_object_and_no_table_in_a_library) {
+    static const char *const bodies[] = {"shared:add()", "math.box.n = 1"};
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        char *found = explanation_of(bodies[i]);
+        cr_expect_not_null(strstr(found, "this table is used by an algorithm"), "%s", found);
+        g_free(found);
+    }
 }
 
 Test (lua_algorithm, fields_can_be_changed) {

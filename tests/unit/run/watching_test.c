@@ -17,7 +17,7 @@ static void expect_end(const char *text, const char *explanation)
 /* The process uses the table t, and the variable n through a function in t. */
 #define SHARING(body, rest)                                                                        \
     "local n, own = 0, {} local t = { count = 0, inner = {}, get = function() return n end }\n"    \
-    "local alias, tools = t.inner, { add = function() n = n + 1 end } t.inner.outer = t\n"         \
+    "local alias, tools = t.inner, { add = function() t.inner.n = 1 end } t.inner.outer = t\n"     \
     "local function watch() " body " end\n" rest
 #define PROCESS(more)                                                                              \
     "return scenario { nodes = 1, run = mutex.coordinator {}, " more " processes = { "             \

@@ -1,0 +1,117 @@
+/*
+ * Tables that scripts can read, but not change. Lua calls __newindex only for keys that a table
+ * lacks. So the content moves to a hidden table, which __index reads.
+ *
+ * If the table had a metatable, the hidden table gets it, and the new metatable has the same
+ * metamethods: an object keeps its class. A class keeps its own metamethods, because Lua reads them
+ * without __index.
+ */
+#include "sandbox/sandbox_internal.h"
+
+#include <lauxlib.h>
+#include <string.h>
+
+static const char content_key; /* its address is a key of the metatables */
+
+bool sandbox_open_constant(lua_State *lua, int index)
+{
+    if (lua_type(lua, index) != LUA_TTABLE || !lua_getmetatable(lua, index))
+        return false;
+    bool is_constant = lua_rawgetp(lua, -1, &content_key) == LUA_TTABLE;
+    if (is_constant)
+        lua_copy(lua, -1, index < 0 ? index - 2 : index);
+    lua_pop(lua, 2);
+    return is_constant;
+}
+
+void sandbox_open_constants(lua_State *lua)
+{
+    for (int i = lua_gettop(lua); i > 0; i--)
+        sandbox_open_constant(lua, i);
+}
+
+bool sandbox_is_protected(lua_State *lua, int index)
+{
+    int top = lua_gettop(lua);
+    bool is =
+        lua_getmetatable(lua, index) &&
+        (lua_rawgetp(lua, top + 1, &content_key) != LUA_TNIL ||
+         (luaL_getmetafield(lua, index < 0 ? index - 2 : index, "__metatable") == LUA_TBOOLEAN &&
+          !lua_toboolean(lua, -1)));
+    lua_settop(lua, top);
+    return is;
+}
+
+static bool is_metamethod(lua_State *lua, int key)
+{
+    return lua_type(lua, key) == LUA_TSTRING && strncmp(lua_tostring(lua, key), "__", 2) == 0;
+}
+
+/* `self.__index = self` is usual in a constructor, and carries no information. */
+static int assign(lua_State *lua)
+{
+    if (is_metamethod(lua, 2) && strcmp(lua_tostring(lua, 2), "__index") == 0 &&
+        lua_rawequal(lua, 1, 3)) {
+        lua_rawset(lua, 1);
+        return 0;
+    }
+    return safe_call_wrapped(lua);
+}
+
+static int content_length(lua_State *lua)
+{
+    sandbox_open_constant(lua, 1);
+    lua_pushinteger(lua, (lua_Integer)lua_rawlen(lua, 1));
+    return 1;
+}
+
+static void copy_entries(lua_State *lua, int from, int to, bool only_metamethods)
+{
+    for (lua_pushnil(lua); lua_next(lua, from); lua_pop(lua, 1)) {
+        sandbox_charge(lua, 4);
+        if (!only_metamethods || is_metamethod(lua, -2)) {
+            lua_pushvalue(lua, -2);
+            lua_pushvalue(lua, -2);
+            lua_rawset(lua, to);
+        }
+    }
+}
+
+void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
+{
+    const int table = lua_gettop(lua), content = table + 1, meta = table + 2, before = table + 3;
+    if (!lua_istable(lua, table) || sandbox_is_protected(lua, table)) {
+        lua_pop(lua, 1);
+        return;
+    }
+    lua_newtable(lua);
+    copy_entries(lua, table, content, false);
+    for (lua_pushnil(lua); lua_next(lua, content); lua_pop(lua, 1)) {
+        if (!is_metamethod(lua, -2)) {
+            lua_pushvalue(lua, -2);
+            lua_pushnil(lua);
+            lua_rawset(lua, table);
+        }
+    }
+    lua_newtable(lua);
+    lua_pushcfunction(lua, content_length);
+    lua_setfield(lua, meta, "__len");
+    if (!lua_getmetatable(lua, table))
+        lua_pushboolean(lua, false);
+    lua_pushvalue(lua, before);
+    lua_setfield(lua, meta, "__metatable"); /* what getmetatable() returns */
+    if (lua_istable(lua, before)) {
+        copy_entries(lua, before, meta, true);
+        lua_setmetatable(lua, content);
+    }
+    lua_pushvalue(lua, content);
+    lua_rawsetp(lua, meta, &content_key);
+    lua_pushvalue(lua, content);
+    lua_setfield(lua, meta, "__index");
+    lua_pushcfunction(lua, refuse);
+    lua_pushcclosure(lua, assign, 1);
+    lua_setfield(lua, meta, "__newindex");
+    lua_settop(lua, meta);
+    lua_setmetatable(lua, table);
+    lua_settop(lua, table - 1);
+}
