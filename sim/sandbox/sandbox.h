@@ -94,8 +94,8 @@ void sandbox_charge(lua_State *lua, uint64_t units);
 size_t sandbox_keys(lua_State *lua, int index);
 
 /* Pops a value. If it is a table, scripts can no longer change it: an assignment calls `refuse`,
- * which raises the error. Scripts read it as before, but lua_next() and lua_rawget() find no content:
- * C code must call sandbox_open_constant() first. */
+ * which raises the error. Scripts read it as before, but lua_next() and lua_rawget() find no
+ * content: C code must call sandbox_open_constant() first. */
 void sandbox_make_constant(lua_State *lua, lua_CFunction refuse);
 /* If the value at `index` is a constant table, replaces it by a table with its content and returns
  * true. That table must not be changed, or given to a script. */

@@ -246,6 +246,15 @@ int refuse_to_join(lua_State *L)
             describe(L, which, found));
 }
 
+/* m.id > me.leader, while there is no leader */
+static int refuse_to_calculate(lua_State *L)
+{
+    char found[128];
+    int which = lua_type(L, 1) == LUA_TUSERDATA ? 1 : 2;
+    fail_at(L, line_of_caller(L), "%s is no number%s", describe(L, which, found),
+            handle_at(L, which, HANDLE_NOBODY) ? "; first test the node with `~= nobody`" : "");
+}
+
 void handles_open(lua_State *L)
 {
     static const luaL_Reg arithmetic[] = {
@@ -263,6 +272,13 @@ void handles_open(lua_State *L)
         lua_setfield(L, -2, "__metatable");
         if (kind == HANDLE_QUANTITY) {
             luaL_setfuncs(L, arithmetic, 0);
+        }
+        bool is_mistaken_for_number = kind == HANDLE_NOBODY || kind == HANDLE_DISTRIBUTION;
+        for (const luaL_Reg *each = arithmetic; is_mistaken_for_number && each->name; each++) {
+            if (each->func != is_equal) {
+                lua_pushcfunction(L, refuse_to_calculate);
+                lua_setfield(L, -2, each->name);
+            }
         }
         lua_rawsetp(L, LUA_REGISTRYINDEX, &keys[kind]);
     }

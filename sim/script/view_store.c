@@ -173,6 +173,19 @@ void list_fail_full(lua_State *L, const char *name, const shape *s)
             plural_of(s->count, "entry", "entries"));
 }
 
+/* A table such as { [0] = true, [2] = true } would be a list without entries. */
+static void refuse_other_keys(lua_State *L, int index, const char *name, uint32_t length,
+                              const char *expected)
+{
+    uint32_t keys = 0;
+    for (lua_pushnil(L); lua_next(L, index); lua_pop(L, 1)) {
+        if (++keys > length) {
+            fail_at(L, line_of_caller(L), "%s has other keys than 1, 2, ..., but must be %s", name,
+                    expected);
+        }
+    }
+}
+
 static void store_list(lua_State *L, int index, const char *name, const shape *s,
                        unsigned char *bytes, uint32_t at, uint32_t nodes)
 {
@@ -180,6 +193,7 @@ static void store_list(lua_State *L, int index, const char *name, const shape *s
     if (count > s->count) {
         list_fail_full(L, name, s);
     }
+    refuse_other_keys(L, index, name, (uint32_t)count, "a list of entries");
     for (uint32_t i = 0; i < s->count; i++) {
         uint32_t entry = at * s->count + i;
         if (i < count) {
@@ -320,20 +334,6 @@ void value_replace(lua_State *L, int index, const char *name, const shape *s, un
 
 /* ------------------------------------------------------------------------------- several nodes */
 
-/* A table such as { [0] = true, [2] = true } would be a list without entries. */
-static void refuse_other_keys(lua_State *L, int index, const char *name, uint32_t length)
-{
-    uint32_t keys = 0;
-    for (lua_pushnil(L); lua_next(L, index); lua_pop(L, 1)) {
-        if (++keys > length) {
-            fail_at(L, line_of_caller(L),
-                    "%s has other keys than 1, 2, ..., but must be a list of nodes, for example "
-                    "{ 0, 2 }",
-                    name);
-        }
-    }
-}
-
 const uint32_t *nodes_of_value(lua_State *L, int index, const char *name, const blocks *current,
                                uint32_t *count)
 {
@@ -376,7 +376,7 @@ const uint32_t *nodes_of_value(lua_State *L, int index, const char *name, const 
             list[*count] = *count;
         }
     } else if (lua_type(L, index) == LUA_TTABLE) {
-        refuse_other_keys(L, index, name, room);
+        refuse_other_keys(L, index, name, room, "a list of nodes, for example { 0, 2 }");
         for (; *count < room; (*count)++) {
             lua_rawgeti(L, index, (lua_Integer)*count + 1);
             list[*count] = (uint32_t)leaf_take(L, -1, name, &node, current->nodes);

@@ -218,6 +218,11 @@ Test (lua_algorithm, mistakes_have_their_line) {
          "this entry of log was removed, replaced or has moved; use what remove() returns, or look "
          "it up "
          "again"},
+        {"me.queue = { [0] = 1 }",
+         "queue has other keys than 1, 2, ..., but must be a list of entries"},
+        {"me.on = 2 > me.who", "nobody is no number; first test the node with `~= nobody`"},
+        {"me.n = me.who + 1", "nobody is no number; first test the node with `~= nobody`"},
+        {"me.t = uniform('1ms', '2ms') * 2", "a distribution is no number"},
         {"me:send(2, 'HO')",
          "there is no message \"HO\"; the names are BYE, HI; did you mean 'HI'?"},
         {"me:send(nobody, 'HI')",
