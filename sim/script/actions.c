@@ -151,8 +151,7 @@ static int make_request(lua_State *L)
     if (script_of(L)->loaded) { /* the scenario is known, and the table can change */
         request_resolve(L, &h->plan, 3, &h->plan.action.request);
     } else if (!lua_isnil(L, 3)) {
-        lua_pushvalue(L, 3);
-        h->plan.argument = luaL_ref(L, LUA_REGISTRYINDEX);
+        h->plan.argument = table_keep_copy(L, 3);
     }
     return 1;
 }

@@ -210,8 +210,7 @@ static int make_change(lua_State *L)
     if (rule->pattern.type[0] == '\0') {
         fail_at(L, p.line, "change() needs the name of a message");
     }
-    lua_pushvalue(L, 3);
-    rule->changes = luaL_ref(L, LUA_REGISTRYINDEX);
+    rule->changes = table_keep_copy(L, 3);
     return 1;
 }
 

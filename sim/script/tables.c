@@ -100,9 +100,49 @@ static void fail_key(const reader *r, const wrong_key *wrong, const char *const 
             is_option ? "options" : "keys", list);
 }
 
+void table_refuse_inherited(lua_State *L, int index, int line, const char *name)
+{
+    if (luaL_getmetafield(L, index, "__index") != LUA_TNIL) {
+        fail_at(L, line,
+                "the table for %.60s inherits values through __index, which dasim does not read; "
+                "copy them into the table",
+                name);
+    }
+}
+
+static void copy_deeply(lua_State *L, int depth)
+{
+    int from = lua_gettop(L);
+    if (!lua_istable(L, from) || depth == 0) {
+        return;
+    }
+    luaL_checkstack(L, 8, "nested tables");
+    lua_newtable(L);
+    for (lua_pushnil(L); lua_next(L, from);) {
+        sandbox_charge(L, 4);
+        copy_deeply(L, depth - 1);
+        lua_pushvalue(L, -2);
+        lua_insert(L, -2);
+        lua_rawset(L, from + 1);
+    }
+    if (lua_getmetatable(L, from)) {
+        lua_setmetatable(L, -2);
+    }
+    lua_remove(L, from);
+}
+
+int table_keep_copy(lua_State *L, int index)
+{
+    enum { DEPTH_MAX = 8 }; /* a table can contain itself */
+    lua_pushvalue(L, index);
+    copy_deeply(L, DEPTH_MAX);
+    return luaL_ref(L, LUA_REGISTRYINDEX);
+}
+
 static void check_keys(const reader *r, const char *const *keys, bool lists)
 {
     lua_State *L = r->L;
+    table_refuse_inherited(L, r->table, r->line, r->name);
     lua_Integer length = 0;
     while (lists && lua_rawgeti(L, r->table, length + 1) != LUA_TNIL) {
         length++;

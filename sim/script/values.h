@@ -161,4 +161,10 @@ void read_switch(const reader *r, const char *key, bool *value);
 bool read_distribution(const reader *r, const char *key, dimension d, bool negative,
                        distribution *value);
 
+/* Raises an error if the table has __index: its values would be lost without a word. */
+void table_refuse_inherited(lua_State *L, int index, int line, const char *name);
+/* Returns a reference to a copy of a table that is read later: a loop can use the same table again
+ * with other values. */
+int table_keep_copy(lua_State *L, int index);
+
 #endif

@@ -143,6 +143,10 @@ static void store_record(lua_State *L, int index, const char *name, const shape 
     if (given > found) {
         record_refuse_unknown(L, index, name, s);
     }
+    if (found < s->count && lua_getmetatable(L, index)) {
+        table_refuse_inherited(L, index, line_of_caller(L), name);
+        lua_pop(L, 1);
+    }
 }
 
 static void store_row(lua_State *L, int index, const char *name, const shape *s,

@@ -90,6 +90,26 @@ Test (lua_algorithm, nodes_share_no_object_and_no_table_in_a_library) {
     }
 }
 
+Test (lua_algorithm, a_request_and_a_change_have_the_values_of_their_table_at_the_call) {
+    outcome o =
+        perform("local a = algorithm { name = 'a', requests = { ASK = { l = list(1, 0) } }, "
+                "  messages = { M = { n = 0 } }, state = { seen = 0 },"
+                "  on_request = { ASK = function(me, r) me.seen = me.seen * 10 + r.l[1] me:send(1, "
+                "'M') end },"
+                "  on_message = { M = function(me, m) me.seen = me.seen * 10 + m.n end } }"
+                "local faults, ask, body = {}, { l = {} }, {} "
+                "for i = 1, 2 do ask.l[1], body.n = i, i "
+                "  faults[i], faults[i + 2] = at(i * ms, request(0, 'ASK', ask)), change('M', "
+                "nth(i), body) "
+                "end "
+                "property('p', 'q', function(run) "
+                "  assert(run.nodes[0].seen == 12 and run.nodes[1].seen == 12) end) "
+                "return scenario { nodes = 2, run = a {}, faults = faults, duration = '1s' }",
+                1, NULL);
+    cr_expect_null(o.result->explanation, "%s", o.result->explanation);
+    outcome_clear(&o);
+}
+
 Test (lua_algorithm, fields_can_be_changed) {
     gives("helper(me); me.role, me.who, me.t = 'busy', 2, '5s' " VALUE("me.n .. me.role .. me.who"),
           "6busy2");
@@ -223,6 +243,9 @@ Test (lua_algorithm, mistakes_have_their_line) {
         {"me.on = 2 > me.who", "nobody is no number; first test the node with `~= nobody`"},
         {"me.n = me.who + 1", "nobody is no number; first test the node with `~= nobody`"},
         {"me.t = uniform('1ms', '2ms') * 2", "a distribution is no number"},
+        {"me:send(2, 'HI', setmetatable({}, { __index = { time = 1 } }))",
+         "the table for HI inherits values through __index, which dasim does not read; copy them "
+         "into the table"},
         {"me:send(2, 'HO')",
          "there is no message \"HO\"; the names are BYE, HI; did you mean 'HI'?"},
         {"me:send(nobody, 'HI')",

@@ -43,9 +43,9 @@ Test (tables, the_first_of_several_wrong_keys_is_reported) {
 }
 
 Test (tables, metatables_do_not_make_keys) {
-    scenario *s = load_parts("links = setmetatable({}, { __index = { loss = \"100%\" } })");
-    cr_expect_eq(s->world.network.usual.loss, 0);
-    scenario_free(s);
+    refuses_parts("links = setmetatable({}, { __index = { loss = \"100%\" } })",
+                  "case.lua:2: the table for links inherits values through __index, which dasim "
+                  "does not read; copy them into the table");
 }
 
 Test (tables, entries_after_a_gap_in_a_list_are_errors) {
