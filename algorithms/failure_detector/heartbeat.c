@@ -154,7 +154,9 @@ DASIM_ALGORITHM(
         .description =
             "Once per interval, every node sends HEARTBEAT to all nodes to which it has a link. A\n"
             "node from which none has arrived for the timeout is suspected. When a heartbeat\n"
-            "arrives from it again, the suspicion ends, and the timeout for it can become longer.",
+            "arrives from it again, the suspicion ends, and the timeout for it can become longer.\n"
+            "A live node is suspected, too, if heartbeats are lost, if a clock jumps, or if\n"
+            "`timeout` is not longer than `interval` plus the largest difference of two delays.",
         .provides = DASIM_DETECTOR,
         .costs = (const dasim_cost[]){{"messages per interval", "n*(n-1)", "always"}, {0}},
         .messages = messages, .state = state_fields, .params = params,

@@ -28,8 +28,8 @@
  * Other parameters make it fault-tolerant. With `retransmit`, unanswered messages are repeated, and
  * numbers identify the repetitions: messages can be lost, duplicated and reordered. A crash loses
  * the pages that the node owns, and the data of the manager, unless they are `durable`. After
- * `give_up_after` repetitions, the manager assumes that a node with a copy has crashed. If the node
- * is only slow, it continues to read old values.
+ * `give_up_after` times `retransmit`, the manager assumes that a node with a copy has crashed. If
+ * the node is only slow, it continues to read old values.
  */
 #include <dasim.h>
 
@@ -106,10 +106,11 @@ static const dasim_param params[] = {
     [OBJECT_SIZE] = {"object_size", DASIM_BYTES, 1024, 8, PAGE_SIZE_MAX,
                      "size of an object; an object that is larger than a page has its own page"},
     [RETRANSMIT] = {"retransmit", DASIM_DURATION, 0, 0, INT64_C(3600000) * DASIM_MS,
-                    "repeat unanswered messages after this time; 0: never",
+                    "interval at which a node repeats all its unanswered messages; 0: never",
                     .tolerates = DASIM_RELIABLE | DASIM_NO_DUPLICATES},
     [GIVE_UP_AFTER] = {"give_up_after", DASIM_COUNT, 0, 0, UINT32_MAX,
-                       "repetitions of INVALIDATE before a node counts as crashed; 0: no limit",
+                       "a node counts as crashed if it answers no INVALIDATE for this number of "
+                       "`retransmit` intervals; 0: no limit",
                        .needs = "retransmit", .timely = true},
     [DURABLE] = {"durable", DASIM_SWITCH, 0, 0, 1,
                  "keep pages and the data of the manager in stable storage",
@@ -127,7 +128,8 @@ typedef struct page {
     bool faulting;   /* this node has a fault in progress */
     bool writes;     /* ... a write fault */
     bool hands_over; /* manager: the fault in progress is a write fault */
-    uint16_t unused;
+    bool is_recent;  /* manager: it began while the timer ran, so the next period is incomplete */
+    uint8_t unused;
     uint32_t id;        /* number of faults of this node so far */
     uint32_t seen;      /* the latest `turn` in which this node took part */
     uint32_t owner;     /* from here on: data of the manager */
@@ -135,7 +137,7 @@ typedef struct page {
     uint32_t served;    /* number of its request */
     uint32_t turn;      /* number of faults served so far */
     uint32_t missing;   /* number of missing acknowledgements */
-    uint32_t repeated;  /* number of repetitions of INVALIDATE */
+    uint32_t repeated;  /* complete periods of the timer in which an INVALIDATE had no answer */
     uint32_t first;     /* start of the ring of waiting nodes */
     uint32_t waiting;
 } page;
@@ -394,6 +396,7 @@ static void serve(dasim_node *self, uint32_t index, uint32_t requester)
     p->served = its->id;
     p->turn++;
     p->repeated = 0;
+    p->is_recent = self->params[GIVE_UP_AFTER] > 0 && ((state *)self->state)->retrying;
     its->copy = false; /* it receives the page itself */
     p->missing = 0;
     for (uint32_t node = 0; node < self->nodes; node++) {
@@ -559,7 +562,9 @@ static void repeat(dasim_node *self, uint32_t index)
     if (p->requester == DASIM_NO_NODE) {
         return;
     }
-    if (p->missing == 0 || (uint32_t)self->params[GIVE_UP_AFTER] == ++p->repeated) {
+    bool counts = !p->is_recent;
+    p->is_recent = false;
+    if (p->missing == 0 || (counts && (uint32_t)self->params[GIVE_UP_AFTER] == ++p->repeated)) {
         forward(self, index);
     } else {
         invalidate_copies(self, index);
@@ -614,7 +619,7 @@ DASIM_ALGORITHM(
             "invalidates all copies, and then the owner transfers the page. The requester\n"
             "confirms before the manager serves the next fault of this page.\n"
             "With `durable`, a crashed node must recover. `give_up_after` is wrong if so many\n"
-            "repetitions to a live node are lost.",
+            "INVALIDATE messages to a live node, or their answers, are lost.",
         .provides = DASIM_MEMORY, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
         .promises = (const char *const[]){"coherent", "every_access_completed", "linearizable",
                                           "sequentially_consistent", "single_writer_or_readers",

@@ -111,7 +111,8 @@ static const dasim_param params[] = {
               .tolerates = DASIM_NO_DUPLICATES},
     [REQUEST_TIMEOUT] =
         {"request_timeout", DASIM_DURATION, 0, 0, HOUR,
-         "repeat the REQUEST to nodes that have not replied for this time; 0: never",
+         "interval at which a node repeats each REQUEST without a REPLY, also a recent one; "
+         "0: never",
          .tolerates = DASIM_RELIABLE | DASIM_NO_DUPLICATES},
     [STABLE_CLOCK] = {"stable_clock", DASIM_SWITCH, 0, 0, 1, "the clock survives a crash",
                       .tolerates = DASIM_NO_CRASH},

@@ -298,3 +298,15 @@ Test (litmus, with_both_no_old_copies_are_read) {
         cr_expect_eq(t.in_order, 3);
     }
 }
+
+/* The read starts the timer of the manager at 41 ms, and the INVALIDATE leaves just before it
+ * expires. */
+Test (litmus, a_manager_gives_up_only_after_complete_intervals) {
+    outcome o = perform("return scenario { nodes = 2, "
+                        "run = memory.write_invalidate { retransmit = '30ms', give_up_after = 1 }, "
+                        "workload = programs { [0] = { wait('70500us'), write(0, 1) }, "
+                        "[1] = { wait('40ms'), read(0) } } }",
+                        1, NULL);
+    cr_expect_eq(verdict_of(&o, "single_writer_or_readers")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
