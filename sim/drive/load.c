@@ -97,8 +97,8 @@ int64_t load_patience(const world_config *config)
         const component_config *c = &config->stack[i];
         const dasim_param *all = c->algorithm->params;
         for (uint32_t k = 0; all && all[k].name; k++) {
-            bool is_longer = all[k].unit == DASIM_DURATION && c->params[k] > longest;
-            longest = is_longer ? c->params[k] : longest;
+            int64_t duration = param_duration(c, k);
+            longest = duration > longest ? duration : longest;
         }
     }
     return duration_after(longest, longest); /* clocks can be slow */

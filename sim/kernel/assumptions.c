@@ -3,8 +3,7 @@
 
 #include "base/service.h"
 
-/* The value of a `timely` parameter as a duration: a count is a number of other durations. */
-static int64_t timeout_of(const component_config *c, uint32_t param)
+int64_t param_duration(const component_config *c, uint32_t param)
 {
     const dasim_param *all = c->algorithm->params;
     int64_t value = c->params[param];
@@ -12,7 +11,11 @@ static int64_t timeout_of(const component_config *c, uint32_t param)
         return value;
     }
     const char *needs = all[param].needs;
-    int64_t unit = c->params[param_next_needed(all, &needs) - all];
+    const dasim_param *needed = needs && value > 0 ? param_next_needed(all, &needs) : NULL;
+    if (all[param].unit != DASIM_COUNT || needed == NULL || needed->unit != DASIM_DURATION) {
+        return 0;
+    }
+    int64_t unit = c->params[needed - all];
     return unit > INT64_MAX / value ? INT64_MAX : value * unit;
 }
 
@@ -21,7 +24,7 @@ int64_t component_timeout(const component_config *c)
     int64_t shortest = 0;
     const dasim_param *params = c->algorithm->params;
     for (uint32_t i = 0; params && c->params && params[i].name; i++) {
-        int64_t timeout = params[i].timely ? timeout_of(c, i) : 0;
+        int64_t timeout = params[i].timely ? param_duration(c, i) : 0;
         shortest = timeout != 0 && (shortest == 0 || timeout < shortest) ? timeout : shortest;
     }
     return shortest;

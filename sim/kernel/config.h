@@ -169,6 +169,9 @@ typedef struct component_config {
 /* The shortest timeout among its parameters that must be longer than a message and its answer, in
  * ns; 0: there is none. */
 int64_t component_timeout(const component_config *c);
+/* The time for which a parameter stands. A count that needs a duration, such as a number of
+ * repetitions, stands for so many of these durations. 0: it is no time. */
+int64_t param_duration(const component_config *c, uint32_t param);
 /* What it assumes with these parameters: DASIM_RELIABLE, ... */
 uint32_t component_assumes(const component_config *c);
 

@@ -296,3 +296,20 @@ Test (settle, a_leader_must_last) {
         outcome_clear(&o);
     }
 }
+
+/* Both components give up after 200 s, which is longer than the usual second phase. */
+Test (settle, the_usual_one_is_long_enough_for_all_repetitions_of_a_message) {
+    static const char *const cases[] = {
+        "return scenario { nodes = 3, run = mutex.token_ring { acknowledge = '1s', retries = 200 },"
+        "duration = '1s', workload = lock_clients { think = '5ms', entries = 1 }, "
+        "faults = { at('1ms', crash(2)) } }",
+        "return scenario { nodes = 3, "
+        "run = memory.write_invalidate { retransmit = '1s', give_up_after = 200 }, "
+        "workload = programs { [1] = { read(0) }, [2] = { wait('20ms'), write(0, 1) } }, "
+        "faults = { at('10ms', crash(1)) } }"};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i], 1, NULL);
+        cr_expect_eq(o.result->exit_status, 0, "%s", cases[i]);
+        outcome_clear(&o);
+    }
+}
