@@ -185,6 +185,11 @@ static uint32_t members_take(lua_State *L, int index, uint32_t group, uint32_t (
     location p;
     uint32_t count = 0;
     for (; reader_entry(&r, count + 1, &p); count++) {
+        if (handle_at(L, -1, HANDLE_TARGET)) {
+            fail_at(L, r.line,
+                    "the groups of partition() need numbers of nodes; to isolate a node that is "
+                    "chosen later, write cut(leader(), any(), { both = true })");
+        }
         int64_t max = script_of(L)->out->world.nodes;
         max = max > 0 ? max - 1 : (1 << 30) - 1;
         members[count][0] = (uint32_t)take_integer(L, -1, &p, 0, max);
