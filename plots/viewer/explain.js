@@ -69,14 +69,14 @@ function nodesNamed(run, text) {
 }
 
 /* The sentence for a read that no order of the accesses explains, or null. The reason lists accesses; the
- * last write to the object of the read is the value that was expected. */
+ * last write of another value to the object of the read is the value that was expected. */
 function oldValueInWords(reason) {
     const read = /^(node \d+) read (\S+) from object (\d+)/.exec(reason);
     if (!read || !reason.includes('no order of')) {
         return null;
     }
     const [, node, value, object] = read;
-    const writes = [...reason.matchAll(/(node \d+)'s write of (\S+) to object (\d+)/g)].filter((write) => write[3] === object);
+    const writes = [...reason.matchAll(/(node \d+)'s write of (\S+) to object (\d+)/g)].filter((write) => write[3] === object && write[2] !== value);
     const last = writes[writes.length - 1];
     return `${capitalised(node)} read ${value} from object ${object}${last ? `, although ${last[1]} had already written ${last[2]}` : ''}`;
 }

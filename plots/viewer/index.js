@@ -33,7 +33,8 @@ function indexRun(run) {
         .sort((a, b) => a.index - b.index || (a.property < b.property ? -1 : 1));
     for (let i = 0; i < run.count; i++) {
         if (run.kind[i] === KIND.CHECK) {
-            run.violations.push({ index: i, at: run.at[i], property: 'check failed', reason: bodyOf(run, i) });
+            const reason = run.peer[i] >= 0 ? `node ${run.node[i]} sends a message to node ${run.peer[i]}, but the topology has no link between them` : bodyOf(run, i);
+            run.violations.push({ index: i, at: run.at[i], property: 'check failed', reason });
         }
     }
     return run;

@@ -305,7 +305,8 @@ function reasonText(run, reason, violation) {
     }
     case 'violation': {
         const before = whatHappened(run, reason.violation).text;
-        return `${before.charAt(0).toLowerCase()}${before.slice(1).replace(' are ', ' have ').replace('have both leaders', 'have both been leaders').replace(' at the same time', '')} since ${formatDuration(reason.at)}`;
+        const since = before.includes(' since ') ? '' : ` since ${formatDuration(reason.at)}`;
+        return `${before.charAt(0).toLowerCase()}${before.slice(1).replace(' are ', ' have ').replace('have both leaders', 'have both been leaders').replace(' at the same time', '')}${since}`;
     }
     default: return messageReason(run, reason);
     }
