@@ -7,6 +7,8 @@
 #include "base/map.h"
 #include "observe/names.h"
 
+#include <string.h>
+
 typedef struct lost_message {
     record record;
     request_id request;
@@ -24,6 +26,8 @@ struct setbacks {
     map lost;            /* way of a message -> losses */
     GArray *stops;       /* record: crashes, and pauses that have not ended; after `served` */
     bool *is_paused;     /* by node */
+    uint64_t
+        *missed; /* by node: the last record of a message, of any component, that found it down */
     followups *followups;
 };
 
@@ -44,6 +48,7 @@ setbacks *setbacks_new(const world *w, const char *service)
         s->components &= setbacks_components(w, world_component(w, service));
     }
     s->is_paused = g_new0(bool, world_nodes(w));
+    s->missed = g_new0(uint64_t, world_nodes(w));
     map_init(&s->lost, sizeof(losses));
     s->stops = g_array_new(FALSE, FALSE, sizeof(record));
     s->followups = followups_new(world_nodes(w), s->components);
@@ -60,6 +65,7 @@ void setbacks_free(setbacks *s)
     map_clear(&s->lost);
     g_array_free(s->stops, TRUE);
     g_free(s->is_paused);
+    g_free(s->missed);
     followups_free(s->followups);
     g_free(s);
 }
@@ -107,6 +113,9 @@ static void on_stop(setbacks *s, const record *r)
 /* What is rare is not inlined, so that the functions below need no stack. */
 COLD static void on_fault(setbacks *s, const record *r)
 {
+    if (r->kind == RECORD_LOST && r->reason == REASON_DOWN && r->peer != NOBODY) {
+        s->missed[r->peer] = r->number;
+    }
     if (r->kind != RECORD_LOST) {
         on_stop(s, r);
     } else if (s->components >> r->component & 1) {
@@ -289,11 +298,70 @@ static void prepend(const world *w, const record *r, GString *text)
     g_free(what);
 }
 
+/* Is the record a fault that still lasts, or a loss because of such a fault? */
+static bool is_lasting(const world *w, const record *r)
+{
+    if (r->number == 0 || r->kind != RECORD_LOST) {
+        return r->number > 0 &&
+               (r->kind == RECORD_PAUSE || (r->kind == RECORD_CRASH && !world_is_up(w, r->node)));
+    }
+    return r->reason == REASON_DOWN        ? !world_is_up(w, r->peer)
+           : r->reason == REASON_PARTITION ? world_is_split(w)
+           : r->reason == REASON_CUT       ? !world_is_reachable(w, r->node, r->peer)
+                                           : r->reason == REASON_RELAY_DOWN;
+}
+
+typedef struct lasting_cuts {
+    uint32_t count, from, to; /* the nodes of one of them */
+} lasting_cuts;
+
+static void count_cut(void *context, uint32_t from, uint32_t to)
+{
+    lasting_cuts *c = context;
+    *c = (lasting_cuts){c->count + 1, from, to};
+}
+
+/* "node 1 is still down, the network is still split; ". A node counts only if it was sent a
+ * message after the record `since`. */
+static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, GString *text)
+{
+    enum { NODES_NAMED_MAX = 3 };
+    GString *all = g_string_new(NULL);
+    uint32_t stopped = 0;
+    lasting_cuts cuts = {0};
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        bool is_down = s->missed[node] > since && !world_is_up(w, node);
+        bool is_paused = s->is_paused[node] && followups_last_message(s->followups, node) > since;
+        if ((is_down || is_paused) && stopped++ < NODES_NAMED_MAX) {
+            g_string_append_printf(all, ", node %" PRIu32 " is still %s", node,
+                                   is_down ? "down" : "paused");
+        }
+    }
+    g_string_append(all, stopped > NODES_NAMED_MAX ? ", more nodes are down or paused" : "");
+    g_string_append(all, world_is_split(w) ? ", the network is still split" : "");
+    world_each_cut(w, count_cut, &cuts);
+    if (cuts.count == 1 && cuts.from != NOBODY && cuts.to != NOBODY) {
+        g_string_append_printf(all,
+                               ", the link from node %" PRIu32 " to node %" PRIu32 " is still cut",
+                               cuts.from, cuts.to);
+    } else if (cuts.count > 0) {
+        g_string_append(all, ", links are still cut");
+    }
+    if (all->len > 0) {
+        g_string_append(all, "; ");
+        g_string_prepend(text, all->str + strlen(", "));
+    }
+    g_string_free(all, TRUE);
+}
+
 void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, int64_t *at,
                    GString *text)
 {
     bool is_earlier;
     record r = find(s, node, 0, *since, &is_earlier);
+    if (!is_lasting(w, &r)) {
+        prepend_lasting(s, w, *since, text);
+    }
     if (r.number == 0) {
         return;
     }

@@ -60,7 +60,8 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
 
 /* Requests have waited since the record *since at the time *at, the oldest of them at `node`.
  * Replaces *since and *at by those of the fault if it came later, and puts the fault before the
- * text: "node 3 crashed at 12.0 ms; ". */
+ * text: "node 3 crashed at 12.0 ms; ". If that fault is over, or if there is none, the faults that
+ * still last follow it, because one of them can be the true reason. */
 void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, int64_t *at,
                    GString *text);
 

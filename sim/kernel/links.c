@@ -467,6 +467,16 @@ bool world_is_reachable(const world *w, uint32_t from, uint32_t to)
     return true;
 }
 
+bool world_is_split(const world *w)
+{
+    for (uint32_t node = 1; w->g.partitioned && node < w->node_count; node++) {
+        if (core_of(w, node)->group != core_of(w, 0)->group) {
+            return true;
+        }
+    }
+    return false;
+}
+
 uint64_t probability_of_ppb(int64_t ppb)
 {
     const uint64_t billion = 1000000000;

@@ -309,6 +309,8 @@ const void *world_stable(const world *w, uint32_t node, uint32_t component);
 /* True if there is a link that is neither cut nor between two groups of a partition. If nodes
  * forward messages: if this is true for each link on the way. */
 bool world_is_reachable(const world *w, uint32_t from, uint32_t to);
+/* True if a partition lasts that has more than one group. */
+bool world_is_split(const world *w);
 /* True if clients receive the indications of this component: no other component uses it, or the
  * scenario offers it to clients as well. */
 bool world_is_heard(const world *w, uint32_t component);

@@ -1,9 +1,11 @@
 #include "observe/breaches.h"
 
 #include "base/map.h"
+#include "base/service.h"
 #include "plugin/plugin.h"
 
 #include <glib.h>
+#include <string.h>
 
 /* More links need too much memory; then the order of messages is no longer followed. */
 enum { LINKS_MAX = 1 << 20 };
@@ -11,8 +13,9 @@ enum { LINKS_MAX = 1 << 20 };
 typedef struct component_breaches {
     uint64_t losses, crashes;
     record loss, crash, overtaken; /* number 0: there is none */
-    bool needs_order;
-    map links; /* from and to -> record of the last SEND that has arrived */
+    bool needs_order, is_detector;
+    bool needs_receiver; /* its parameters let it survive crashes, but not their lost messages */
+    map links;           /* from and to -> record of the last SEND that has arrived */
 } component_breaches;
 
 struct breaches {
@@ -21,6 +24,7 @@ struct breaches {
     uint32_t count, nodes;
     GArray *pauses; /* of node_pause: those that last */
     node_pause longest;
+    disturbances others;
 };
 
 breaches *breaches_new(const world *w)
@@ -34,6 +38,9 @@ breaches *breaches_new(const world *w)
     for (uint32_t i = 0; i < b->count; i++) {
         b->algorithms[i] = config->stack[i].algorithm;
         b->components[i].needs_order = b->algorithms[i]->assumes & DASIM_FIFO;
+        b->components[i].is_detector = algorithm_provides(b->algorithms[i], DASIM_DETECTOR);
+        b->components[i].needs_receiver =
+            b->algorithms[i]->assumes & ~component_assumes(&config->stack[i]) & DASIM_NO_CRASH;
         map_init(&b->components[i].links, sizeof(uint64_t));
     }
     return b;
@@ -68,11 +75,13 @@ static void on_crash(breaches *b, const record *r)
     }
 }
 
-/* A message to a node that is down is no loss of its own. */
+/* A message to a node that is down is no loss of its own, if the crash is a breach already or the
+ * algorithm is made for crashes. */
 static void on_lost(breaches *b, const record *r)
 {
     component_breaches *c = &b->components[r->component];
-    if (r->reason != REASON_DOWN && ++c->losses > b->algorithms[r->component]->losses_max) {
+    if ((r->reason != REASON_DOWN || c->needs_receiver) &&
+        ++c->losses > b->algorithms[r->component]->losses_max) {
         keep(&c->loss, r);
     }
 }
@@ -111,10 +120,44 @@ node_pause breaches_longest_pause(const breaches *b)
     return b->pauses->len > 0 ? g_array_index(b->pauses, node_pause, 0) : b->longest;
 }
 
+static void find_disturbance(breaches *b, const world *w, const record *r)
+{
+    disturbances *d = &b->others;
+    int64_t value = 0;
+    uint32_t node;
+    if ((r->kind == RECORD_SLOW || r->kind == RECORD_CLOCK) && r->size >= sizeof value) {
+        memcpy(&value, r->body, sizeof value);
+        value = value < 0 ? -MAX(value, -INT64_MAX) : value;
+    }
+    if (r->kind == RECORD_SLOW && value > 0) {
+        keep(&d->slow, r);
+    } else if (r->kind == RECORD_CLOCK && value > d->step) {
+        d->step = value;
+        d->jump.number = 0;
+        keep(&d->jump, r);
+    } else if (r->kind == RECORD_CRASH && r->type == STABLE_LOST) {
+        keep(&d->lost_stable, r);
+    } else if (r->kind == RECORD_INDICATION && b->components[r->component].is_detector &&
+               r->type == DASIM_SUSPECT && r->size == sizeof node && d->suspicion.number == 0) {
+        memcpy(&node, r->body, sizeof node);
+        if (node < b->nodes && world_is_up(w, node) && !world_is_paused(w, node)) {
+            d->suspected = node;
+            keep(&d->suspicion, r);
+        }
+    }
+}
+
+const disturbances *breaches_disturbances(const breaches *b)
+{
+    return &b->others;
+}
+
 static void on_record(void *self, const world *w, const record *r)
 {
-    (void)w;
     breaches *b = self;
+    if (!(RECORDS(r->kind) & MESSAGE_RECORDS)) {
+        find_disturbance(b, w, r);
+    }
     if (r->kind == RECORD_PAUSE) {
         node_pause begins = {r->node, r->at, INT64_MAX};
         g_array_append_val(b->pauses, begins);
@@ -133,9 +176,10 @@ static void on_record(void *self, const world *w, const record *r)
 observer breaches_observer(breaches *b)
 {
     uint32_t records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) |
-                       RECORDS(RECORD_RESUME);
+                       RECORDS(RECORD_RESUME) | RECORDS(RECORD_SLOW) | RECORDS(RECORD_CLOCK);
     for (uint32_t i = 0; i < b->count; i++) {
         records |= b->components[i].needs_order ? RECORDS(RECORD_RECEIVE) : 0;
+        records |= b->components[i].is_detector ? RECORDS(RECORD_INDICATION) : 0;
     }
     return (observer){b, on_record, records};
 }

@@ -27,4 +27,16 @@ typedef struct node_pause {
 
 node_pause breaches_longest_pause(const breaches *b);
 
+/* Events that no flag of `assumes` describes. Records with the number 0: there is no such event. */
+typedef struct disturbances {
+    record slow;        /* the first SLOW that makes a node slow */
+    record jump;        /* the CLOCK with the largest step */
+    int64_t step;       /* its size, in either direction */
+    record lost_stable; /* the first CRASH that loses the stable storage */
+    record suspicion;   /* the first SUSPECT of a node that is up and not paused */
+    uint32_t suspected; /* this node */
+} disturbances;
+
+const disturbances *breaches_disturbances(const breaches *b);
+
 #endif

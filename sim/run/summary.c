@@ -317,8 +317,9 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, int
     }
 }
 
-static void append_missed_reason(GString *text, const missed_fault *missed, int64_t worked_until)
+void append_missed_reason(GString *text, const missed_fault *missed, const run_result *r)
 {
+    int64_t worked_until = r->status == RUN_DONE ? r->worked_until : -1;
     uint32_t sends;
     switch (missed->effect) {
     case EFFECT_NO_TARGET:
@@ -372,7 +373,7 @@ static void put_missed_faults(page *p, const run_result *r)
         }
         put_fault_label(p, missed.line);
         put(p, YELLOW, "did not happen");
-        append_missed_reason(p->text, &missed, r->status == RUN_DONE ? r->worked_until : -1);
+        append_missed_reason(p->text, &missed, r);
         g_string_append_c(p->text, '\n');
     }
 }

@@ -74,16 +74,26 @@ static char *slow_words(const component_config *c, const run_result *r)
     if (pause.node != NOBODY && pause.until - pause.from > timeout) {
         return pause_words(&pause, timeout);
     }
+    const disturbances *d = breaches_disturbances(r->breaches);
+    if (timeout > 0 && d->step >= timeout / 2 && d->step > slowest) {
+        return g_strdup_printf("the clock of node %" PRIu32
+                               " jumped by %s at %s, and a timeout is %s",
+                               d->jump.node, duration_format(d->step).text,
+                               duration_format(d->jump.at).text, duration_format(timeout).text);
+    }
     if (slowest == 0 || (timeout > 0 && slowest < timeout / 2)) {
         return NULL;
     }
     GString *text = g_string_new(NULL);
     g_string_append_printf(text, "the slowest message took %s", duration_format(slowest).text);
     if (timeout > 0) {
-        g_string_append_printf(text,
-                               ", and a timeout is %s: choose a longer one, or shorter delays "
-                               "in `links`",
-                               duration_format(timeout).text);
+        g_string_append_printf(text, ", and a timeout is %s", duration_format(timeout).text);
+    }
+    if (d->slow.number > 0) {
+        g_string_append_printf(text, "; node %" PRIu32 " became slow at %s", d->slow.node,
+                               duration_format(d->slow.at).text);
+    } else if (timeout > 0) {
+        g_string_append(text, ": choose a longer one, or shorter delays in `links`");
     }
     return g_string_free(text, FALSE);
 }
@@ -153,17 +163,23 @@ char *likely_cause(const scenario *s, const run_result *r)
     return NULL;
 }
 
+/* Frees the words. */
+static void put_remark(page *p, const char *label, char *words)
+{
+    put_label(p, label);
+    put_wrapped_as(p, YELLOW, words, LABEL_WIDTH + 2);
+    g_string_append_c(p->text, '\n');
+    g_free(words);
+}
+
 static void put_assumption(page *p, const dasim_algorithm *a, const assumption *kind,
                            const char *breach)
 {
     char *assumed = assumption_words(a, kind);
     char *words = g_strdup_printf("%s; %s", assumed, breach);
     char *label = g_strdup_printf("%s assumes that", a->name);
-    put_label(p, label);
-    put_wrapped_as(p, YELLOW, words, LABEL_WIDTH + 2);
-    g_string_append_c(p->text, '\n');
+    put_remark(p, label, words);
     g_free(label);
-    g_free(words);
     g_free(assumed);
 }
 
@@ -181,10 +197,31 @@ static void put_refused(page *p, const run_result *r)
             g_strdup_printf("the %s from node %" PRIu32 " (record %" PRIu64 ") has arrived at node "
                             "%" PRIu32 ", but `accepts` of %s still returns false for it",
                             record_type_name(r->world, &m), m.node, m.number, m.peer, name);
-        put_label(p, "not accepted");
-        put_wrapped_as(p, YELLOW, words, LABEL_WIDTH + 2);
-        g_string_append_c(p->text, '\n');
-        g_free(words);
+        put_remark(p, "not accepted", words);
+    }
+}
+
+/* Algorithms also rely on their failure detector and on their stable storage. */
+static void put_disturbances(page *p, const scenario *s, const run_result *r, uint32_t component)
+{
+    if (r->breaches == NULL || !breaks_promise(&s->world, component, r->verdicts)) {
+        return;
+    }
+    const component_config *c = &s->world.stack[component];
+    const disturbances *d = breaches_disturbances(r->breaches);
+    if (d->suspicion.number > 0 && d->suspicion.component == component) {
+        put_remark(p, "wrong suspicion",
+                   g_strdup_printf("%s on node %" PRIu32 " suspected node %" PRIu32
+                                   " at %s, although that node was up",
+                                   c->algorithm->name, d->suspicion.node, d->suspected,
+                                   duration_format(d->suspicion.at).text));
+    }
+    if (d->lost_stable.number > 0 && c->algorithm->stable_size &&
+        !(component_assumes(c) & DASIM_NO_CRASH)) {
+        put_remark(p, "stable storage",
+                   g_strdup_printf("node %" PRIu32 " lost it at %s, and %s can need it",
+                                   d->lost_stable.node, duration_format(d->lost_stable.at).text,
+                                   c->algorithm->name));
     }
 }
 
@@ -200,5 +237,6 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
             }
             g_free(breach);
         }
+        put_disturbances(p, s, r, i);
     }
 }

@@ -5,6 +5,7 @@
 #define DASIM_RUN_SUMMARY_INTERNAL_H
 
 #include "run/run.h"
+#include "drive/fault.h"
 
 enum { LABEL_WIDTH = 24 }; /* including the blank after the label */
 
@@ -30,6 +31,9 @@ void put_assumptions(page *p, const scenario *s, const run_result *r);
 /* If a module has failed: what the run has done that the module need not survive. NULL: nothing. To
  * be freed. */
 char *likely_cause(const scenario *s, const run_result *r);
+
+/* Why the fault did not happen, after ": ". */
+void append_missed_reason(GString *text, const missed_fault *missed, const run_result *r);
 
 /* All metrics of the run. */
 void put_metrics(page *p, const scenario *s, const run_result *r);

@@ -1,0 +1,69 @@
+/* What the summary and the JSON object say about the faults of a run. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+#define LOCK(algorithm, faults)                                                                    \
+    "return scenario { nodes = 3, run = mutex." algorithm ", duration = '400ms', settle = '1s', "  \
+    "workload = lock_clients { think = '5ms', hold = '50ms' }, faults = { " faults " } }"
+#define REPEATING "ricart_agrawala { request_timeout = '100ms', stable_clock = true }"
+#define WATCHED(params)                                                                            \
+    "ricart_agrawala { failure_detector = failure_detector.heartbeat { " params " } }"
+#define MEMORY(algorithm, faults)                                                                  \
+    "return scenario { nodes = 3, run = memory." algorithm ", duration = '600ms', settle = '3s', " \
+    "workload = memory_clients { think = '10ms', writes = '50%' }, faults = { " faults " } }"
+#define RAFT "replicated { log = log.raft {} }"
+
+/* The summary without its line breaks, followed by the JSON object. */
+static void expect_words(const char *scenario_text, const char *words, bool present)
+{
+    outcome o = perform(scenario_text, 1, NULL);
+    GString *summary = g_string_new(NULL), *all = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, summary);
+    for (const char *c = summary->str; *c; c++) {
+        if (!g_ascii_isspace(*c) || !g_ascii_isspace(c[1])) {
+            g_string_append_c(all, *c);
+        }
+    }
+    result_append_json(o.scenario, o.result, all);
+    cr_expect_eq(strstr(all->str, words) != NULL, present, "%s\n%s", words, summary->str);
+    g_string_free(summary, TRUE);
+    g_string_free(all, TRUE);
+    outcome_clear(&o);
+}
+
+Test (explanations, a_fault_that_lasts_is_named_even_if_another_one_came_first) {
+    expect_words(LOCK(REPEATING, "at('1ms', pause(2)), at('6ms', crash(1, { lasts = '1ms' }))"),
+                 "node 1 crashed at 6.00 ms; node 2 is still paused; ", true);
+    expect_words(LOCK(REPEATING,
+                      "at('1ms', cut(0, 1)), at('2ms', partition({ 0 }, { lasts = '9ms' }))"),
+                 "; the link from node 0 to node 1 is still cut; ", true);
+    expect_words(MEMORY(RAFT, "at('400ms', crash(1)), at('410ms', crash(2))"),
+                 "node 1 is still down, node 2 is still down; ", true);
+    expect_words(MEMORY(RAFT, "at('400ms', partition({ 0 }))"), "the network is still split; ",
+                 true);
+    expect_words(LOCK(REPEATING, "at('1ms', pause(2))"), "is still", false);
+}
+
+Test (explanations, a_broken_promise_names_what_the_algorithm_relied_on) {
+    expect_words(LOCK(WATCHED("interval = '300ms'"), ""), "wrong suspicion heartbeat on node ",
+                 true);
+    expect_words(LOCK(WATCHED(""), "at('310ms', step_clock(0, '1s'))"),
+                 "the clock of node 0 jumped by 1.00 s at 310 ms, and a timeout is 200 ms", true);
+    expect_words(LOCK(REPEATING, "at('7ms', crash(1, { stable = 'lost', lasts = '3ms' }))"),
+                 "stable storage node 1 lost it at 7.00 ms", true);
+    expect_words(LOCK("token_ring { regenerate = '160ms' }", "at('30ms', slow(1, '190ms'))"),
+                 "; node 1 became slow at 30.0 ms", true);
+    expect_words(MEMORY("write_invalidate { durable = true }",
+                        "at('101ms', crash(0, { lasts = '20ms' }))"),
+                 "write_invalidate assumes that every message arrives; ", true);
+}
+
+Test (explanations, json_names_the_faults_that_did_not_happen) {
+    expect_words(LOCK(REPEATING, "at('1ms', resume(1))"),
+                 "\"missed_faults\":[{\"line\":1,\"text\":\"did not happen: the node was not "
+                 "paused\"}]",
+                 true);
+    expect_words(LOCK(REPEATING, ""), "\"missed_faults\":[]", true);
+}
