@@ -227,11 +227,13 @@ static FILE *open_unfinished(const output *o)
     if (replaces && access(o->name, W_OK) != 0) {
         return NULL;
     }
-    FILE *file = o->unfinished ? fopen(o->unfinished, "w") : open_special(o->name);
-    if (file && replaces) {
-        fchmod(fileno(file), old.st_mode & 0777);
+    if (!replaces) {
+        return o->unfinished ? fopen(o->unfinished, "w") : open_special(o->name);
     }
-    return file;
+    mode_t mask = umask(0); /* a confined process cannot change the mode later */
+    int fd = open(o->unfinished, O_WRONLY | O_CREAT | O_TRUNC, old.st_mode & 0777);
+    umask(mask);
+    return fd >= 0 ? fdopen(fd, "w") : NULL;
 }
 
 /* The name of the file until it is complete. The end of a long name is left out: it has no room for
@@ -494,13 +496,15 @@ void cli_raise_again(void)
     }
 }
 
-/* Is there a file of this name that has another text? */
+/* Is there a file of this name that has another text? A named pipe would block its reader. */
 static bool has_other_text(const char *name, const char *text)
 {
     char *old = NULL;
-    bool is_same = g_file_get_contents(name, &old, NULL, NULL) && g_str_equal(old, text);
+    bool is_same = g_file_test(name, G_FILE_TEST_IS_REGULAR) &&
+                   g_file_get_contents(name, &old, NULL, NULL) && g_str_equal(old, text);
     g_free(old);
-    return g_file_test(name, G_FILE_TEST_EXISTS) && !is_same;
+    return (g_file_test(name, G_FILE_TEST_EXISTS) || g_file_test(name, G_FILE_TEST_IS_SYMLINK)) &&
+           !is_same;
 }
 
 char *output_unused_name(const char *name, const char *text)

@@ -8,7 +8,9 @@
  * it; a C library then uses older calls.
  *
  * truncate() and opening for reading with O_TRUNC are never allowed: they change a file without
- * opening it for writing, which Landlock cannot see before version 3.
+ * opening it for writing, which Landlock cannot see before version 3. No version sees fchmod() and
+ * fchown(), which work on a file that is open for reading. So only a process that leaves its runs to
+ * workers has them.
  */
 #define _GNU_SOURCE
 #include "confine/internal.h"
@@ -52,6 +54,7 @@ typedef enum condition {
     IN_RANGE,  /* the argument is from `low` to `high` */
     NO_BIT_OF, /* no bit of `low` is set in the argument */
     A_BIT_OF,  /* one of them is */
+    IS_NULL,   /* the argument is a null pointer: all 64 bits count */
 } condition;
 
 typedef struct rule {
@@ -136,7 +139,7 @@ static const rule rules[] = {
     {SYS_sysinfo},
     {SYS_sched_getaffinity},
     {SYS_uname},
-    {SYS_prlimit64, .condition = IN_RANGE, .argument = 2}, /* without new limits */
+    {SYS_prlimit64, .condition = IS_NULL, .argument = 2}, /* without new limits */
     {SYS_getcwd, READS | WRITES},
     /* files by name; Landlock says which */
     {SYS_openat, READS, NO_BIT_OF, 2, CHANGES_FILE},
@@ -150,8 +153,9 @@ static const rule rules[] = {
     {SYS_unlinkat, WRITES},
     {SYS_renameat2, WRITES},
     {SYS_ftruncate, WRITES},
-    {SYS_fchmod, WRITES},
-    {SYS_fchown, WRITES}, /* SQLite: a journal belongs to the owner of the database */
+    {SYS_umask, WRITES},
+    {SYS_fchmod, HAS_WORKERS}, /* SQLite: a journal has the mode and the owner of the database */
+    {SYS_fchown, HAS_WORKERS},
 #ifdef SYS_faccessat2
     {SYS_faccessat2, READS | WRITES},
 #endif
@@ -173,7 +177,7 @@ static const rule rules[] = {
     {SYS_clone, READS},
     {SYS_pipe2, READS},
     {SYS_dup3, READS},
-    {SYS_prlimit64, READS},
+    {SYS_prlimit64, READS, IN_RANGE, 0}, /* only its own limits: a limit can end a process */
     {SYS_wait4, READS | HAS_WORKERS},
 #ifdef SYS_dup2
     {SYS_pipe, READS},
@@ -329,9 +333,14 @@ static void add_plain_rules(filter *f, unsigned needs)
 static void add_rule(filter *f, const rule *r)
 {
     bool is_range = r->condition == IN_RANGE, is_set = r->condition == A_BIT_OF;
-    add_jump(f, BPF_JEQ, (uint32_t)r->call, 0, is_range ? 5 : 4);
-    add_load(f, offsetof(struct seccomp_data, args) + 8 * r->argument);
-    if (is_range) {
+    const size_t argument = offsetof(struct seccomp_data, args) + 8 * r->argument;
+    add_jump(f, BPF_JEQ, (uint32_t)r->call, 0, r->condition == IS_NULL ? 6 : is_range ? 5 : 4);
+    add_load(f, argument);
+    if (r->condition == IS_NULL) {
+        add_jump(f, BPF_JEQ, 0, 0, 3);
+        add_load(f, argument + 4);
+        add_jump(f, BPF_JEQ, 0, 0, 1);
+    } else if (is_range) {
         add_jump(f, BPF_JGE, r->low, 0, 2);
         add_jump(f, BPF_JGT, r->high, 1, 0);
     } else {

@@ -9,6 +9,7 @@
 #include <glib/gstdio.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -105,6 +106,35 @@ static int signal_parent(void)
 {
     return kill(getppid(), 0) == 0 ? 0 : errno;
 }
+/* Sets the limits that the parent already has. */
+static int limit_parent_with(struct rlimit *limits)
+{
+    prlimit(getppid(), RLIMIT_CORE, NULL, limits);
+    return prlimit(getppid(), RLIMIT_CORE, limits, NULL) == 0 ? 0 : errno;
+}
+static int limit_parent(void)
+{
+    return limit_parent_with(&(struct rlimit){0});
+}
+/* The lower 32 bits of the address are 0. */
+static int limit_parent_from_round_address(void)
+{
+    void *wanted = (void *)(uintptr_t)(UINT64_C(7) << 32);
+    void *page = mmap(wanted, 4096, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    return page == wanted ? limit_parent_with(page) : UNGUARDED;
+}
+static int limit_itself(void)
+{
+    return setrlimit(RLIMIT_CORE, &(struct rlimit){0}) == 0 ? 0 : errno;
+}
+static int change_mode(void)
+{
+    return fchmod(open(in(allowed, "f"), O_RDONLY), 0777) == 0 ? 0 : errno;
+}
+static int change_owner(void)
+{
+    return fchown(open(in(allowed, "f"), O_RDONLY), getuid(), getgid()) == 0 ? 0 : errno;
+}
 static int open_socket(void)
 {
     return syscall(SYS_socket, 2, 1, 0) >= 0 ? 0 : errno;
@@ -143,6 +173,11 @@ Test (confine, a_process_can_use_only_what_it_needs, .init = make_folders, .fini
         {"... but no other one", &writes, create_forbidden, EACCES},
         {"opening for reading still cannot empty a file", &writes, empty_by_reading, ENOSYS},
         {"nor can truncate()", &writes, empty_by_name, ENOSYS},
+        {"the mode of a file stays", &writes, change_mode, ENOSYS},
+        {"... and its owner", &writes, change_owner, ENOSYS},
+        {"a process can limit itself", &reads, limit_itself, 0},
+        {"... but no other process", &reads, limit_parent, ENOSYS},
+        {"... with limits at any address", &nothing, limit_parent_from_round_address, ENOSYS},
         {"a second confinement takes more away", &reads, confine_further, ENOSYS},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
