@@ -95,10 +95,27 @@ void client_hear_lock(client *c, const client_program *p, uint32_t op, uint32_t 
     }
 }
 
+void client_note_stray_grant(client *c, uint32_t op, uint32_t resource, uint32_t held_before)
+{
+    uint32_t bit = resource < CLIENT_RESOURCES_MAX ? UINT32_C(1) << resource : 0;
+    if (op == DASIM_GRANTED) {
+        c->is_granted_twice |= ((held_before | c->stray) & bit) != 0;
+        c->stray |= bit & ~c->held;
+    } else if (op == DASIM_LOST) {
+        c->stray &= ~bit;
+    }
+}
+
+/* A client also continues after it has given up a write. */
+static bool is_answer(const client_action *a, uint32_t op)
+{
+    return op == a->answer || (a->answer == DASIM_WRITE_DONE && op == DASIM_WRITE_UNCERTAIN);
+}
+
 void client_hear(client *c, const client_program *p, const client_indication *i)
 {
     const client_action *a = c->rounds > 0 && c->waits ? &p->actions[c->next] : NULL;
-    if (a && !a->acquires && a->component == i->component && a->answer == i->op &&
+    if (a && !a->acquires && a->component == i->component && is_answer(a, i->op) &&
         i->size >= a->same && memcmp(a->argument, i->argument, a->same) == 0) {
         go_on(c, p);
     }

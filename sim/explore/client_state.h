@@ -17,6 +17,8 @@ typedef struct client {
     uint32_t rounds;             /* that are left, see client_program; 0: it does nothing more */
     uint32_t held;               /* a bit for each resource */
     uint32_t reads;              /* the same for those that it holds or requests as a reader */
+    uint32_t stray;              /* the same for those that it was granted without a request */
+    uint32_t is_granted_twice;   /* 1: it was granted a resource that it already had */
     uint32_t waits;              /* 1: for the answer to its request */
     interval wait;               /* until it acts */
     uint32_t has_called, leader; /* see node_view */
@@ -50,6 +52,9 @@ bool client_acts_apart(const client_program *p);
 bool client_act(client *c, const client_program *p, uint32_t action);
 /* DASIM_GRANTED or DASIM_LOST of the lock. */
 void client_hear_lock(client *c, const client_program *p, uint32_t op, uint32_t resource);
+/* After an indication of the lock. For mutual_exclusion, each GRANTED makes a holder, also if the
+ * client ignores it. `held_before`: c->held before the indication. */
+void client_note_stray_grant(client *c, uint32_t op, uint32_t resource, uint32_t held_before);
 /* Any other indication. */
 void client_hear(client *c, const client_program *p, const client_indication *i);
 void client_hear_leader(client *c, const dasim_leader *named);

@@ -20,7 +20,8 @@ static bool shows_more(const successors *s, uint32_t before, uint32_t after)
         }
     }
     const node_view *a = node_steps_view(s->nodes, before), *b = node_steps_view(s->nodes, after);
-    return (b->held & ~a->held) != 0 || a->leader != b->leader ||
+    return (b->held & ~a->held) != 0 || (b->stray & ~a->stray) != 0 ||
+           b->is_granted_twice > a->is_granted_twice || a->leader != b->leader ||
            memcmp(&a->led, &b->led, sizeof a->led) != 0;
 }
 

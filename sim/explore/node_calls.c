@@ -70,7 +70,9 @@ void node_steps_take_answer(node_steps *s, world *w, uint32_t component, uint32_
         give(s, process, process_steps_answer(s->processes, op, reply, size));
     } else if (component == s->component && size >= sizeof *lock &&
                lock->resource < s->desks_size / sizeof *s->desks) {
+        uint32_t held = s->client.held;
         hear_lock(s, w, op, lock);
+        client_note_stray_grant(&s->client, op, lock->resource, held);
     } else if (algorithm_provides(a, DASIM_MEMORY) && size >= sizeof(dasim_access)) {
         hear_memory(s, op, arg);
     }

@@ -2,6 +2,8 @@
 
 #include "explore/packed_bytes.h"
 
+#include "plugin/plugin.h"
+
 #include <dasim.h>
 #include <string.h>
 
@@ -31,6 +33,7 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
     if (component == s->component && size >= sizeof *lock) {
         uint32_t held = s->client.held;
         client_hear_lock(&s->client, node_steps_program(s), op, lock->resource);
+        client_note_stray_grant(&s->client, op, lock->resource, held);
         if (op == DASIM_LOST && s->client.held != held && node_steps_program(s)->reacts_to_loss) {
             node_steps_refuse(s, STEP_LOSES);
         }
@@ -170,6 +173,7 @@ node_steps *node_steps_new(world *w, uint32_t component, const client_program *c
     world_drive(w, &(driver){.self = s,
                              .on_indication = on_indication,
                              .on_record = judge ? on_record : NULL});
+    world_check_calls(w, operation_check);
     world_set_chooser(w, choices_draw, &s->choices);
     steps_begin(w, times->tick > 0);
     return s;

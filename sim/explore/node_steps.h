@@ -35,10 +35,12 @@ typedef struct node_view {
     interval client;  /* time until the client acts */
     uint32_t held;    /* a bit for each resource that the client holds */
     uint32_t reads;   /* the same for those that it holds or requests as a reader */
+    uint32_t stray;   /* the same for those that it was granted without a request */
     uint32_t action;  /* node_input: what the client does next; 0: nothing, or it waits */
     uint32_t actions; /* it does one of so many inputs, from `action` on */
     uint32_t current; /* index in its program: what it does next, or for which answer it waits */
     bool waits;       /* for an answer */
+    bool is_granted_twice; /* it was granted a resource that it already had */
     bool is_up, is_paused;
     interval resumes; /* time until it resumes, if it is paused */
     bool has_own;     /* messages to itself wait until it has handled other things */

@@ -50,6 +50,8 @@ static void view_client(const node_steps *s, node_view *view)
     }
     view->held = view->is_up ? c->held : 0;
     view->reads = c->reads;
+    view->stray = c->stray;
+    view->is_granted_twice = c->is_granted_twice;
 }
 
 node_view node_steps_look(node_steps *s)

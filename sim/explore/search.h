@@ -66,6 +66,7 @@ typedef struct search_options {
 typedef enum search_end {
     SEARCH_COMPLETE,     /* there is no other state */
     SEARCH_OVERLAP,      /* violated: two clients hold a resource at the same time */
+    SEARCH_GRANTS_TWICE, /* violated: a client is granted a resource that it already holds */
     SEARCH_WAITS,        /* violated: nothing can happen any more, but a client waits */
     SEARCH_STARVES,      /* violated: some steps can repeat for ever while a client waits */
     SEARCH_SHARES,       /* violated: a node may write a page that another may read */

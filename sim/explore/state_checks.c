@@ -101,11 +101,20 @@ static bool has_overlap(const node_steps *s, const uint32_t *row, uint32_t n)
     uint32_t held = 0, twice = 0, written = 0;
     for (uint32_t i = 0; i < n; i++) {
         const node_view *v = node_steps_view(s, row[i]);
-        twice |= held & v->held;
-        held |= v->held;
-        written |= v->held & ~v->reads;
+        twice |= held & (v->held | v->stray);
+        held |= v->held | v->stray;
+        written |= (v->held & ~v->reads) | v->stray;
     }
     return (twice & written) != 0;
+}
+
+static bool has_second_grant(const node_steps *s, const uint32_t *row, uint32_t n)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < n; i++) {
+        has |= node_steps_view(s, row[i])->is_granted_twice;
+    }
+    return has;
 }
 
 static bool has_two_leaders(const node_steps *s, const uint32_t *row, uint32_t n)
@@ -189,6 +198,9 @@ search_end state_violation(const search_options *o, const node_steps *s, const c
     }
     if ((o->elects & ONE_LEADER_PER_TERM) && has_two_leaders(s, row, n)) {
         return SEARCH_TWO_LEADERS;
+    }
+    if (!o->may_overlap && has_second_grant(s, row, n)) {
+        return SEARCH_GRANTS_TWICE;
     }
     return !o->may_overlap && has_overlap(s, row, n)                      ? SEARCH_OVERLAP
            : (o->follows & FOLLOW_PAGES) && shares_page(s, row, n)        ? SEARCH_SHARES

@@ -8,6 +8,8 @@ static const struct {
 } words[] = {
     [SEARCH_OVERLAP] = {"mutual_exclusion", "two clients hold a resource at the same time",
                         "has two clients in the lock"},
+    [SEARCH_GRANTS_TWICE] = {"mutual_exclusion", "a client be granted a resource that it holds",
+                             "grants a resource to the client that holds it"},
     [SEARCH_WAITS] = {NULL, "a client wait forever", "ends while a client waits"},
     [SEARCH_STARVES] = {NULL, "a client wait forever", "lets a client wait for ever"},
     [SEARCH_SHARES] = {"single_writer_or_readers",

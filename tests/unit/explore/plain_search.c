@@ -17,8 +17,9 @@ typedef struct window {
 
 typedef struct plain_node {
     uint32_t action, rounds_left, is_waiting, is_holding, is_reading, is_up, is_paused;
-    window acts;    /* the client */
-    window resumes; /* the node, if it is paused */
+    uint32_t has_stray_grant; /* the client has not requested it, so it never releases it */
+    window acts;              /* the client */
+    window resumes;           /* the node, if it is paused */
 } plain_node;
 
 typedef struct plain_message {
@@ -184,6 +185,11 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
     }
     plain_node *n = &p->now->nodes[node];
     const client_action *a = n->is_waiting ? &program_of(p, n)->actions[n->action] : NULL;
+    if (component == p->component && op == DASIM_GRANTED) {
+        p->result.overlaps |= n->is_holding || n->has_stray_grant;
+        n->has_stray_grant |= a == NULL && !n->is_holding;
+    }
+    n->has_stray_grant &= component != p->component || op != DASIM_LOST;
     if (a && component == a->component && op == a->answer &&
         memcmp(arg, a->argument, a->same) == 0) {
         n->is_holding |= a->acquires;
@@ -316,6 +322,7 @@ static void end_client(plain *p, plain_node *n)
 {
     uint32_t left = p->options->restarts > 0 ? n->rounds_left : 0;
     n->is_up = n->rounds_left = n->is_holding = n->is_reading = n->is_paused = 0;
+    n->has_stray_grant = 0;
     n->resumes = (window){0, 0};
     go_to(p, n, 0);
     n->rounds_left = left;
@@ -695,7 +702,7 @@ static void judge(plain *p, const plain_state *s)
 {
     uint32_t holding = 0, reading = 0, waiting = 0;
     for (uint32_t i = 0; i < p->n; i++) {
-        holding += s->nodes[i].is_holding;
+        holding += s->nodes[i].is_holding | s->nodes[i].has_stray_grant;
         reading += s->nodes[i].is_reading;
         waiting += s->nodes[i].is_waiting;
     }
