@@ -7,9 +7,10 @@
  *   changed afterwards, the handler has written there. These bytes are next to data that the
  *   handler uses anyway, so this costs little.
  * - A full check copies the memory of the neighbours and the input of the handler before it, and
- *   compares them afterwards; it also looks at a pattern after the stable storage. The first
- *   handlers of a run have it, then fewer and fewer, down to one of SKIPPED_MAX: a handler that
- *   makes a mistake often makes it soon. With world_check_all_writes(), all have it.
+ *   compares them afterwards; it also looks at a pattern after the stable storage, and at the state
+ *   after `accepts`. The first handlers of a run have it, then fewer and fewer, down to one of
+ *   SKIPPED_MAX: a handler that makes a mistake often makes it soon. With world_check_all_writes(),
+ *   all have it.
  * - To read the flags of the processor (base/processor.h) costs 5 % of a short handler. So this is
  *   a part of the full check. Only C libraries under test have it after each handler: they can call
  *   fesetround(). A last check follows when the kernel returns to its caller.
@@ -176,6 +177,12 @@ void guard_remember(world *w, const void *input, size_t size)
     if (l->stable_size > 0) {
         guard_set(stable_end_of(w, h->node, l));
     }
+    /* The state of a foreign module contains its heap, which can change in any call. */
+    const bool only_looks = h->function == ACCEPTS && !l->algorithm->foreign;
+    remember(&w->guarded[GUARDED_STATE], node + l->state_offset, only_looks ? l->state_size : 0);
+    const size_t stable_size = only_looks ? l->stable_size : 0;
+    remember(&w->guarded[GUARDED_STABLE],
+             stable_size > 0 ? stable_end_of(w, h->node, l) - stable_size : NULL, stable_size);
     w->handler.checks = CHECKS_FULL;
 }
 
@@ -229,6 +236,9 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
     if (part == GUARDED_INPUT && at >= (const unsigned char *)&w->view->self) {
         snprintf(text, sizeof text,
                  "it changed `self`, which it may only read; did it mean self->state?");
+    } else if (part == GUARDED_STATE || part == GUARDED_STABLE) {
+        snprintf(text, sizeof text, "it changed its %s, but may only look at it",
+                 part == GUARDED_STATE ? "state" : "stable storage");
     } else if (part == GUARDED_INPUT) {
         snprintf(text, sizeof text,
                  "it changed the body of a message or an argument, which it may only read");

@@ -219,6 +219,8 @@ typedef enum guarded_part {
     GUARDED_AFTER_STABLE,
     GUARDED_COMPONENTS_BELOW,
     GUARDED_INPUT, /* and the module_view */
+    GUARDED_STATE, /* these two only in `accepts` */
+    GUARDED_STABLE,
     GUARDED
 } guarded_part;
 typedef struct guarded_bytes {
