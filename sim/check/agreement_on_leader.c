@@ -31,7 +31,7 @@ typedef struct leader_agreement {
     uint32_t crashed;   /* its node */
     bool is_noticed;    /* a client has called an election after it */
     GArray *relapses;   /* relapse, since the last fault or call of an election */
-    bool has_begun;     /* an election has sent messages, or named a leader */
+    bool has_begun;     /* an election was called, has sent messages, or named a leader */
 } leader_agreement;
 
 static void *make(const property *p, const world *w)
@@ -73,6 +73,7 @@ static void on_record(void *state, const world *w, const record *r)
         step == LEADER_NAMED || (r->kind == RECORD_SEND && is_election(w, r->component));
     bool is_call = r->kind == RECORD_REQUEST && r->type == DASIM_ELECT;
     self->is_noticed |= is_call;
+    self->has_begun |= is_call;
     if (self->relapses->len > 0 &&
         (RECORDS(r->kind) & DISTURBANCES || (is_call && r->cause == 0))) {
         g_array_set_size(self->relapses, 0);

@@ -14,8 +14,9 @@ enum { ACCESSES_NAMED_MAX = 5 };
 
 typedef struct pending_access {
     uint32_t node, tag, object, op;
-    uint32_t answered;   /* 1 + the object of a wrong answer; 0: there was none */
-    bool has_other_kind; /* a read was answered as a write, or a write as a read */
+    uint32_t answered; /* 1 + the object of a wrong answer; 0: there was none */
+    uint32_t
+        other_kind; /* the indication, if a read was answered as a write, or a write as a read */
     uint64_t record;
     int64_t since;
 } pending_access;
@@ -47,7 +48,9 @@ static void on_done(completion *self, const record *r, const dasim_access *acces
             return;
         }
         a->answered = is_its ? access->object + 1 : a->answered;
-        a->has_other_kind |= a->node == r->node && a->tag == access->tag && !is_its;
+        if (a->node == r->node && a->tag == access->tag && !is_its) {
+            a->other_kind = r->type;
+        }
     }
 }
 
@@ -93,9 +96,11 @@ static GString *sentence(const GArray *pending)
                                duration_format(a->since).text);
         if (a->answered > 0) {
             g_string_append_printf(text, ", but was answered for object %" PRIu32, a->answered - 1);
-        } else if (a->has_other_kind) {
+        } else if (a->other_kind != 0) {
             g_string_append_printf(text, ", but was answered by %s",
-                                   a->op == DASIM_WRITE ? "READ_DONE" : "WRITE_DONE");
+                                   a->other_kind == DASIM_WRITE_UNCERTAIN ? "WRITE_UNCERTAIN"
+                                   : a->op == DASIM_WRITE                 ? "READ_DONE"
+                                                                          : "WRITE_DONE");
         }
     }
     if (pending->len > ACCESSES_NAMED_MAX) {

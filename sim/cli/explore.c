@@ -4,6 +4,7 @@
 #include "explore/confirm.h"
 #include "plugin/plugin.h"
 #include "sandbox/self_test.h"
+#include "text/escape.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -63,6 +64,17 @@ static char *default_name(const char *file)
 
 /* -------------------------------------------------------------------------- the counterexample */
 
+/* "dasim run FILE", with the folders of the modules. */
+static void append_command(GString *text, const char *verb, const char *file, const arguments *a)
+{
+    g_string_append_printf(text, "dasim %s ", verb);
+    append_shell_file(text, file);
+    for (guint i = 0; i < a->path->len; i++) {
+        append_shell_option(text, "plugin-path", a->path->pdata[i]);
+    }
+    g_string_append_c(text, '\n');
+}
+
 /* Writes the run that was found as a scenario. Returns the exit status. */
 static int write_counterexample(const exploration *x, const arguments *a, const char *scenario_text,
                                 GString *text)
@@ -77,9 +89,10 @@ static int write_counterexample(const exploration *x, const arguments *a, const 
         status = output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;
     }
     if (status == EXIT_AS_EXPECTED) {
-        g_string_append_printf(
-            text, "\nThe same as a scenario: dasim run %s\nIn the browser:         dasim view %s\n",
-            name, name);
+        g_string_append(text, "\nThe same as a scenario: ");
+        append_command(text, "run", name, a);
+        g_string_append(text, "In the browser:         ");
+        append_command(text, "view", name, a);
     }
     g_free(name);
     g_free(usual);

@@ -33,6 +33,7 @@ struct accesses {
     recent in_flight;        /* number of a SEND of these components -> its kind */
     map *open[ACCESS_KINDS]; /* open_key() -> time of the request */
     uint64_t asked[ACCESS_KINDS], messages[ACCESS_KINDS];
+    uint64_t given_up, stray_answers;
     histogram *time[ACCESS_KINDS];
 };
 
@@ -104,8 +105,13 @@ static access_event on_done(accesses *a, const record *r)
 {
     access_kind kind = r->type == DASIM_READ_DONE ? ACCESS_READ : ACCESS_WRITE;
     int64_t since;
-    if (!map_take(a->open[kind], open_key(r), &since) || r->at < a->warm_up ||
-        r->type == DASIM_WRITE_UNCERTAIN) {
+    bool was_open = map_take(a->open[kind], open_key(r), &since);
+    if (r->at < a->warm_up) {
+        return ACCESS_OTHER;
+    }
+    if (!was_open || r->type == DASIM_WRITE_UNCERTAIN) {
+        a->stray_answers += !was_open;
+        a->given_up += was_open;
         return ACCESS_OTHER;
     }
     if (since < a->warm_up) {
@@ -211,6 +217,16 @@ uint64_t accesses_asked(const accesses *a, access_kind kind)
 uint64_t accesses_completed(const accesses *a, access_kind kind)
 {
     return histogram_count(a->time[kind]);
+}
+
+uint64_t accesses_given_up(const accesses *a)
+{
+    return a->given_up;
+}
+
+uint64_t accesses_stray_answers(const accesses *a)
+{
+    return a->stray_answers;
 }
 
 bool accesses_messages(const accesses *a, access_kind kind, uint64_t *count)

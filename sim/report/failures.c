@@ -270,10 +270,12 @@ static int by_count(const void *first, const void *second)
 
 /* ----------------------------------------------------------------------------------- printing */
 
-/* The reason why a module has failed is at the end of its text, and so are the functions. */
+/* The reason why a module has failed is at the end of its text, and so are the functions. An
+ * error in a handler in Lua ends with the node and the time. */
 static char *short_reason(const failure_group *g)
 {
-    glong max = is_module_failure(g) ? MODULE_REASON_MAX : REASON_MAX;
+    glong max =
+        is_module_failure(g) || g_str_equal(g->what, "scenario") ? MODULE_REASON_MAX : REASON_MAX;
     if (g_utf8_strlen(g->reason, -1) <= max) {
         return g_strdup(g->reason);
     }

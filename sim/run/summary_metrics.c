@@ -83,6 +83,16 @@ static void put_accesses(page *p, const metrics *m)
         put_rate(p, m, "accesses_per_second");
     }
     g_string_append_c(p->text, '\n');
+    if (accesses_given_up(a) > 0) {
+        put_label(p, "given up");
+        append_count(p->text, accesses_given_up(a), "write", "writes");
+        g_string_append(p->text, ": the memory has answered with WRITE_UNCERTAIN\n");
+    }
+    if (accesses_stray_answers(a) > 0) {
+        put_label(p, "ignored");
+        append_count(p->text, accesses_stray_answers(a), "answer", "answers");
+        g_string_append(p->text, " of the memory for which no client waited\n");
+    }
 }
 
 /* ----------------------------------------------------------------------------------- messages */

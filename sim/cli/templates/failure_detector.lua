@@ -45,6 +45,24 @@ property("finds_crashes", "at the end, all live nodes suspect exactly the nodes 
     end
   end)
 
+-- The states are not enough: the component above knows only the indications.
+property("reports_crashes", "at the end, all live nodes have reported the nodes that are down",
+  function(run)
+    local reported = {}
+    for i in pairs(run.nodes) do reported[i] = {} end
+    for _, e in ipairs(run.history) do
+      if e.peer == e.node then return "node " .. e.node .. " reports itself", e end
+      reported[e.node][e.peer] = e.name == "SUSPECT"
+    end
+    for i, node in pairs(run.nodes) do
+      for j, other in pairs(run.nodes) do
+        if node.up and not other.up and not reported[i][j] then
+          return "node " .. i .. " has not reported node " .. j
+        end
+      end
+    end
+  end)
+
 return scenario {
   nodes = 5,
   run = new_name {},

@@ -11,7 +11,7 @@ local new_name = algorithm {
   state = { wants = false, inside = false }, -- what a node remembers, with the first values
 
   -- Every node starts here. Node 0 creates the token.
-  on_boot = function(me) if me.id == 0 then pass_on(me) end end,
+  on_boot = function(me, recovering) if me.id == 0 and not recovering then pass_on(me) end end,
 
   -- The client of this node requests the resource, or releases it.
   on_request = {

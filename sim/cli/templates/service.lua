@@ -40,6 +40,14 @@ property("one_value", "no two nodes decide on different values", function(run)
   end
 end)
 
+property("was_proposed", "nodes decide only on a value that was proposed", function(run)
+  local proposed = {}
+  for _, e in ipairs(run.PROPOSE) do proposed[e.value] = true end
+  for _, e in ipairs(run.DECIDE) do
+    if not proposed[e.value] then return "nobody has proposed " .. tostring(e.value), e end
+  end
+end)
+
 property("all_decide", "every live node decides", function(run)
   local decided = {}
   for _, e in ipairs(run.DECIDE) do decided[e.node] = true end
