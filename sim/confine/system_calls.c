@@ -9,8 +9,8 @@
  *
  * truncate() and opening for reading with O_TRUNC are never allowed: they change a file without
  * opening it for writing, which Landlock cannot see before version 3. No version sees fchmod() and
- * fchown(), which work on a file that is open for reading. So only a process that leaves its runs to
- * workers has them.
+ * fchown(), which work on a file that is open for reading. So only a process that leaves its runs
+ * to workers has them.
  */
 #define _GNU_SOURCE
 #include "confine/internal.h"
