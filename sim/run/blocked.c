@@ -65,6 +65,11 @@ static uint64_t rounds_needed(const progress_watch *p, const session *s)
                has_changes(p, s) || p->has_busy_node ? ROUNDS_WITH_CHANGES_MAX : ROUNDS_MAX);
 }
 
+bool progress_watch_sees_work(const progress_watch *p, const session *s)
+{
+    return !session_is_complete(s) || p->fresh_starts == ROUNDS_WITH_CHANGES_MAX;
+}
+
 bool progress_watch_sees_loop(const session *s)
 {
     bool is_endless = false;
@@ -183,7 +188,11 @@ bool progress_watch_round(progress_watch *p, const session *s)
 {
     uint64_t awaited = faults_awaited(s->faults);
     bool has_ended = session_is_complete(s);
-    if (last_hope(s) > p->since || awaited != p->awaited || (has_ended && !p->goes_on)) {
+    bool has_hope = last_hope(s) > p->since || awaited != p->awaited;
+    bool awaits_work = has_ended && !p->goes_on; /* a request, or the recovery of a client */
+    p->fresh_starts = has_hope ? 0 : p->fresh_starts;
+    if (has_hope || (awaits_work && p->fresh_starts < ROUNDS_WITH_CHANGES_MAX)) {
+        p->fresh_starts += !has_hope && faults_done(s->faults, s->world) > p->faults;
         p->since = world_now(s->world);
         p->awaited = awaited;
         p->rounds = p->ends = 0;

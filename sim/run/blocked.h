@@ -25,12 +25,14 @@
 #include "run/session.h"
 
 typedef struct progress_watch {
-    int64_t round_end; /* simulated time; INT64_MAX: the run is not watched now */
-    int64_t since;     /* the beginning of the first round without progress */
-    uint32_t rounds;   /* without progress */
-    uint32_t ends;     /* of faults that were awaited since then: some faults repeat for ever */
-    uint64_t awaited;  /* see faults_awaited() */
-    message_luck luck; /* the next four: until `since` */
+    int64_t round_end;     /* simulated time; INT64_MAX: the run is not watched now */
+    int64_t since;         /* the beginning of the first round without progress */
+    uint32_t rounds;       /* without progress */
+    uint32_t ends;         /* of faults that were awaited since then: some faults repeat for ever */
+    uint32_t fresh_starts; /* of the watch since the last progress, because faults had ended all
+ * clients: a client can crash again and again before it makes any */
+    uint64_t awaited;      /* see faults_awaited() */
+    message_luck luck;     /* the next four: until `since` */
     uint64_t faults, setbacks, events;
     bool has_waited;    /* for as long as `settle` */
     bool goes_on;       /* the run goes on when all clients have ended */
@@ -48,6 +50,8 @@ void progress_watch_stopped(progress_watch *p, const session *s);
 /* To be called at the end of a round; begins the next one. True: the clients are blocked, or they
  * have ended and nothing new happens. */
 bool progress_watch_round(progress_watch *p, const session *s);
+/* After such a round: have clients not finished? They can also crash each time they recover. */
+bool progress_watch_sees_work(const progress_watch *p, const session *s);
 /* The clients are blocked, but some of them could continue: processes that sleep, read or try again
  * in a loop. Whether it ends is not certain. */
 bool progress_watch_sees_loop(const session *s);

@@ -360,7 +360,7 @@ static bool run_experiment(execution *x)
             if (!progress_watch_round(&x->progress, x->session)) {
                 continue;
             }
-            if (!session_is_complete(x->session)) {
+            if (progress_watch_sees_work(&x->progress, x->session)) {
                 x->result->explanation = progress_watch_words(&x->progress, x->session);
                 x->is_blocked = !progress_watch_leaves_servers(&x->progress, x->session);
                 bool is_unclear = x->is_blocked && progress_watch_sees_loop(x->session);

@@ -46,6 +46,17 @@ Test (blocked, a_node_with_many_waiting_messages_is_not_blocked) {
     outcome_clear(&o);
 }
 
+Test (blocked, a_run_ends_if_a_client_always_crashes_before_its_request) {
+    outcome o =
+        perform("return scenario { nodes = 2, run = mutex.coordinator {}, events = 1000000, "
+                "faults = { every('3ms', crash(1, { lasts = '2ms' })) }, "
+                "workload = lock_clients { think = '5ms', entries = 1 } }",
+                1, NULL);
+    cr_expect_str_eq(o.result->explanation,
+                     "no client has made progress since 5.00 ms; only faults repeat");
+    outcome_clear(&o);
+}
+
 Test (blocked, a_fault_that_happened_once_does_not_repeat) {
     outcome o =
         perform("return scenario { nodes = 1, run = channel.pipe {}, settle = '1ms', faults = { "
