@@ -35,7 +35,8 @@ enum {
     CHANGES_FILES = 1,   /* also writes to files that are arguments: databases */
     HAS_WORKERS = 2,     /* starts other processes of dasim, and stops them */
     CONFINES_ITSELF = 4, /* needs a helper first; calls cli_confine_reading() */
-    WRITES_PAGE = 8      /* an HTML page, whatever its options are */
+    WRITES_PAGE = 8,     /* an HTML page, whatever its options are */
+    WRITES_LATE = 16     /* a helper writes its output; late_output_begin() adds this */
 };
 
 typedef struct command {
@@ -150,9 +151,6 @@ typedef struct output {
 int output_open(output *o, const char *name);
 /* The same for a scenario. Only this output can replace a scenario, and none a database. */
 int output_open_scenario(output *o, const char *name);
-/* A name for a scenario with this text, so that no file is lost: `name` ("a.lua"), or if there is a
- * file of this name with another text, "a.2.lua", "a.3.lua", ... To be freed. */
-char *output_unused_name(const char *name, const char *text);
 bool output_close(output *o); /* false: an error was printed, and there is no file */
 void output_drop(output *o);  /* removes the unfinished file */
 

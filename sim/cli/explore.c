@@ -1,6 +1,7 @@
 /* dasim explore: looks at all runs of a scenario. */
 #include "cli/explore.h"
 
+#include "cli/late_output.h"
 #include "explore/confirm.h"
 #include "plugin/plugin.h"
 #include "sandbox/self_test.h"
@@ -50,9 +51,10 @@ static bool read_number(const arguments *a, const char *name, uint64_t max, uint
 }
 
 /* "my_lock.counterexample.lua", in the current folder. */
-static char *default_name(const char *file)
+static char *default_name(const arguments *a, uint64_t seed)
 {
-    char *base = g_path_get_basename(file);
+    (void)seed;
+    char *base = g_path_get_basename(a->words->pdata[0]);
     char *end = g_str_has_suffix(base, ".lua") ? strrchr(base, '.') : NULL;
     if (end) {
         *end = '\0';
@@ -76,18 +78,10 @@ static void append_command(GString *text, const char *verb, const char *file, co
 }
 
 /* Writes the run that was found as a scenario. Returns the exit status. */
-static int write_counterexample(const exploration *x, const arguments *a, const char *scenario_text,
-                                GString *text)
+static int write_counterexample(const arguments *a, const char *scenario_text, GString *text)
 {
-    char *usual = default_name(x->scenario->file);
-    const char *out = arguments_value(a, "out");
-    char *name = out ? g_strdup(out) : output_unused_name(usual, scenario_text);
-    output o;
-    int status = output_open_scenario(&o, name);
-    if (status == EXIT_AS_EXPECTED) {
-        fputs(scenario_text, o.file);
-        status = output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;
-    }
+    char *name;
+    int status = late_output_write(scenario_text, strlen(scenario_text), 0, &name);
     if (status == EXIT_AS_EXPECTED) {
         g_string_append(text, "\nThe same as a scenario: ");
         append_command(text, "run", name, a);
@@ -95,7 +89,6 @@ static int write_counterexample(const exploration *x, const arguments *a, const 
         append_command(text, "view", name, a);
     }
     g_free(name);
-    g_free(usual);
     return status;
 }
 
@@ -166,7 +159,7 @@ static int explore(exploration *x, const arguments *a, const scenario *s, catalo
     if (run == NULL && explore_verdict_of(x) == EXPLORE_VIOLATED && x->witness[0] == '\0') {
         g_string_append(text, "\nNo scenario can show this run, because it never ends.\n");
     }
-    int status = run ? write_counterexample(x, a, run, text) : EXIT_AS_EXPECTED;
+    int status = run ? write_counterexample(a, run, text) : EXIT_AS_EXPECTED;
     g_free(run);
     bool written = arguments_value(a, "quiet") || cli_print(text);
     g_string_free(text, TRUE);
@@ -259,8 +252,7 @@ static int run(int count, char **words)
     int status = EXIT_USAGE;
     if (arguments_parse(&command_explore, count, words, 1, 1, &a)) {
         if (!a.help) {
-            cli_confine_reading(&a, command_explore.access,
-                                arguments_value(&a, "out") ? NULL : ".");
+            late_output_begin(&a, command_explore.access, default_name);
             cli_catch_signals();
             sandbox_self_test();
         }
@@ -306,6 +298,6 @@ const command command_explore = {
         "Exit status: 0 if the properties hold in all runs, 1 if one is violated, 3 if the result "
         "is\n"
         "inconclusive. With --for: 0 if a border was found, 3 if not.",
-    .access = CONFINES_ITSELF, /* it can write in the current folder */
+    .access = CONFINES_ITSELF,
     .run = run,
 };

@@ -173,7 +173,7 @@ void cli_confine_reading(const arguments *a, unsigned access, const char *folder
     catalogue *modules = arguments_catalogue(a);
     char **readable = scenario_folders((char *const *)a->words->pdata, a->words->len, modules);
     GPtrArray *writable = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < a->names->len; i++) {
+    for (guint i = 0; !(access & WRITES_LATE) && i < a->names->len; i++) {
         static const char *const outputs[] = {"trace", "json", "out", NULL};
         if (g_strv_contains(outputs, a->names->pdata[i])) {
             g_ptr_array_add(writable, folder_of(a->values->pdata[i]));
@@ -494,26 +494,4 @@ void cli_raise_again(void)
         signal(number, SIG_DFL);
         raise(number);
     }
-}
-
-/* Is there a file of this name that has another text? A named pipe would block its reader. */
-static bool has_other_text(const char *name, const char *text)
-{
-    char *old = NULL;
-    bool is_same = g_file_test(name, G_FILE_TEST_IS_REGULAR) &&
-                   g_file_get_contents(name, &old, NULL, NULL) && g_str_equal(old, text);
-    g_free(old);
-    return (g_file_test(name, G_FILE_TEST_EXISTS) || g_file_test(name, G_FILE_TEST_IS_SYMLINK)) &&
-           !is_same;
-}
-
-char *output_unused_name(const char *name, const char *text)
-{
-    char *unused = g_strdup(name);
-    size_t stem = strlen(name) - (g_str_has_suffix(name, ".lua") ? strlen(".lua") : 0);
-    for (int i = 2; has_other_text(unused, text); i++) {
-        g_free(unused);
-        unused = g_strdup_printf("%.*s.%d.lua", (int)stem, name, i);
-    }
-    return unused;
 }

@@ -1,5 +1,6 @@
 #include "cli/page.h"
 
+#include "cli/late_output.h"
 #include "export/html.h"
 #include "run/about.h"
 #include "script/source.h"
@@ -160,6 +161,34 @@ static bool read_trace(const char *file, collection *c, int *status)
     return c->run != NULL;
 }
 
+/* Returns the exit status. */
+static int write_page(html_run **runs, size_t count, const GString *lessons, const char *out)
+{
+    output o;
+    char *text = NULL, *name = NULL;
+    size_t size = 0;
+    int status = out ? output_open(&o, out) : EXIT_AS_EXPECTED;
+    if (status != EXIT_AS_EXPECTED) {
+        return status;
+    }
+    FILE *file = out ? o.file : open_memstream(&text, &size);
+    g_assert(file != NULL);
+    html_write(file, runs, count, lessons);
+    if (out) {
+        return output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;
+    }
+    bool is_whole = !ferror(file);
+    if (fclose(file) == 0 && is_whole) {
+        status = late_output_write(text, size, 0, &name);
+    } else {
+        complain("the page cannot be written: there is not enough memory");
+        status = EXIT_FILE;
+    }
+    free(text);
+    g_free(name);
+    return status;
+}
+
 int cli_page(const arguments *a, const window *seen, const char *out, bool *written)
 {
     if (arguments_value(a, "lessons") && a->words->len > 1 && !has_simulator) {
@@ -184,15 +213,10 @@ int cli_page(const arguments *a, const window *seen, const char *out, bool *writ
             runs[count++] = c.run;
         }
     }
-    output o;
-    int opened = *written ? output_open(&o, out) : status;
-    *written = *written && opened == EXIT_AS_EXPECTED;
     if (*written) {
-        html_write(o.file, runs, count, lessons);
-        *written = output_close(&o);
-        status = *written ? status : EXIT_FILE;
-    } else {
-        status = opened;
+        int result = write_page(runs, count, lessons, out);
+        *written = result == EXIT_AS_EXPECTED;
+        status = *written ? status : result;
     }
     html_run_free(runs[0]);
     html_run_free(runs[1]);

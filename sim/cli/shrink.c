@@ -1,5 +1,6 @@
 /* dasim shrink: makes a failing run small, and writes it as a scenario. */
 #include "cli/cli.h"
+#include "cli/late_output.h"
 #include "cli/launcher.h"
 
 #include "base/plural.h"
@@ -86,19 +87,18 @@ static char *size_words(const shrink_size *size)
     return g_string_free(text, FALSE);
 }
 
-static int write_scenario(const shrink_result *r, const char *name)
+static char *default_name(const arguments *a, uint64_t seed)
 {
-    output o;
-    int status = output_open_scenario(&o, name);
-    if (status != EXIT_AS_EXPECTED) {
+    return report_small_file(a->words->pdata[0], seed, arguments_value(a, "property"));
+}
+
+static int write_scenario(const shrink_result *r, uint64_t seed)
+{
+    char *name;
+    int status = late_output_write(r->text, strlen(r->text), seed, &name);
+    if (status != EXIT_AS_EXPECTED || cli_is_stdout(name)) {
+        g_free(name);
         return status;
-    }
-    fputs(r->text, o.file);
-    if (!output_close(&o)) {
-        return EXIT_FILE;
-    }
-    if (cli_is_stdout(name)) {
-        return EXIT_AS_EXPECTED;
     }
     char *before = size_words(&r->before), *after = size_words(&r->after);
     GString *text = g_string_new(NULL);
@@ -107,6 +107,7 @@ static int write_scenario(const shrink_result *r, const char *name)
     g_string_append_c(text, '\n');
     bool fine = cli_print(text);
     g_string_free(text, TRUE);
+    g_free(name);
     g_free(before);
     g_free(after);
     return fine ? EXIT_AS_EXPECTED : EXIT_FILE;
@@ -139,8 +140,7 @@ static bool knows_property(const scenario *s, const char *wanted)
     return known;
 }
 
-/* `out`: the file; NULL: `usual`, or a similar name if this is another file. */
-static int shrink_loaded(const shrink_options *o, const char *out, const char *usual)
+static int shrink_loaded(const shrink_options *o)
 {
     GError *error = NULL;
     shrink_result r = {0};
@@ -151,9 +151,7 @@ static int shrink_loaded(const shrink_options *o, const char *out, const char *u
         g_error_free(error);
         return status;
     }
-    char *name = out ? g_strdup(out) : output_unused_name(usual, r.text);
-    int status = write_scenario(&r, name);
-    g_free(name);
+    int status = write_scenario(&r, o->seed);
     if (!r.is_minimal && status == EXIT_AS_EXPECTED) {
         complain("stopped after %" PRIu64 " run%s; %s, it can become smaller", r.runs,
                  plural_s(r.runs), cli_signal ? "without the interruption" : "with more --runs");
@@ -169,7 +167,7 @@ static int shrink_file(const arguments *a, uint64_t seed, uint64_t runs)
     const char *violated = arguments_value(a, "property");
     catalogue *modules = arguments_catalogue(a);
     scenario *s = cli_load_for_run(file, a, modules, &seed, &status);
-    char *name = out ? g_strdup(out) : report_small_file(file, seed, violated);
+    char *name = out ? g_strdup(out) : default_name(a, seed);
     if (s && fits_data(s, name) && knows_property(s, violated)) {
         const source_file *source = &g_array_index(s->sources, source_file, 0);
         char *text = g_strndup(source->bytes ? source->bytes : "", source->size);
@@ -183,7 +181,7 @@ static int shrink_file(const arguments *a, uint64_t seed, uint64_t runs)
                             .modules = modules,
                             .runs_max = runs,
                             .interrupted = &cli_signal};
-        status = shrink_loaded(&o, out, name);
+        status = shrink_loaded(&o);
         g_free(text);
     } else if (s) {
         status = EXIT_USAGE;
@@ -202,6 +200,7 @@ static int run(int count, char **words)
     if (arguments_parse(&command_shrink, count, words, 1, 1, &a) && !a.help &&
         arguments_seed(&a, &seed) && take_runs(&a, &runs) &&
         cli_chaos_fits(arguments_value(&a, "chaos"))) {
+        late_output_begin(&a, command_shrink.access, default_name);
         cli_catch_signals();
         sandbox_self_test();
         status = shrink_file(&a, seed, runs);
@@ -227,6 +226,6 @@ const command command_shrink = {
         "Exit status: 0 the new scenario was written; 1 the run does not fail; 2 wrong usage, or\n"
         "a scenario that cannot be changed; 3 the run is inconclusive; 4 a file cannot be read or\n"
         "written. After SIGINT, the smallest scenario so far is written.",
-    .access = CHANGES_FILES,
+    .access = CONFINES_ITSELF,
     .run = run,
 };

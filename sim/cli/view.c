@@ -1,5 +1,6 @@
 /* dasim view: shows a trace or a scenario as an HTML page in the browser. */
 #include "cli/helper.h"
+#include "cli/late_output.h"
 #include "cli/launcher.h"
 #include "cli/page.h"
 
@@ -98,12 +99,12 @@ static void announce(const char *file, int *status)
     g_string_free(line, TRUE);
 }
 
-static int write_to(const arguments *a, const window *seen, const char *out)
+static int write_to_out(const arguments *a, const window *seen)
 {
     bool written;
-    cli_confine_reading(a, command_view.access, NULL);
+    late_output_begin(a, command_view.access, NULL);
     sandbox_self_test();
-    return cli_page(a, seen, out, &written);
+    return cli_page(a, seen, NULL, &written);
 }
 
 /* Returns the exit status. */
@@ -160,7 +161,7 @@ static int view(const arguments *a)
     window seen;
     const char *out = arguments_value(a, "out");
     int status = !cli_window(a, &seen) || !fits(a) ? EXIT_USAGE
-                 : out                             ? write_to(a, &seen, out)
+                 : out                             ? write_to_out(a, &seen)
                                                    : write_and_open(a, &seen);
     window_clear(&seen);
     return status;

@@ -1,0 +1,123 @@
+#include "cli/late_output.h"
+
+#include "cli/helper.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
+
+enum { TEXT_MAX = 1 << 30 };
+
+/* To the helper; the text follows. It answers with the exit status, and with the number of the name
+ * that it has chosen. */
+typedef struct request {
+    uint64_t size, seed;
+} request;
+
+static const arguments *given;
+static late_name *usual_name;
+static int helper = -1; /* its socket; -1: this process writes the output itself */
+
+/* "a.lua" for 1, "a.2.lua" for 2; always that of --out if there is one. */
+static char *name_of(uint64_t seed, int number)
+{
+    const char *out = arguments_value(given, "out");
+    char *first = out ? g_strdup(out) : usual_name(given, seed);
+    if (number == 1) {
+        return first;
+    }
+    size_t stem = strlen(first) - (g_str_has_suffix(first, ".lua") ? strlen(".lua") : 0);
+    char *name = g_strdup_printf("%.*s.%d.lua", (int)stem, first, number);
+    g_free(first);
+    return name;
+}
+
+/* Is there a file of this name that has another text? A named pipe would block its reader. */
+static bool has_other_text(const char *name, const char *text)
+{
+    char *old = NULL;
+    bool is_same = g_file_test(name, G_FILE_TEST_IS_REGULAR) &&
+                   g_file_get_contents(name, &old, NULL, NULL) && g_str_equal(old, text);
+    g_free(old);
+    return (g_file_test(name, G_FILE_TEST_EXISTS) || g_file_test(name, G_FILE_TEST_IS_SYMLINK)) &&
+           !is_same;
+}
+
+static int write_here(const char *text, request r, int *number)
+{
+    char *name = name_of(r.seed, *number = 1);
+    while (arguments_value(given, "out") == NULL && has_other_text(name, text)) {
+        g_free(name);
+        name = name_of(r.seed, ++*number);
+    }
+    output o;
+    int status = usual_name ? output_open_scenario(&o, name) : output_open(&o, name);
+    if (status == EXIT_AS_EXPECTED) {
+        fwrite(text, 1, r.size, o.file);
+        status = output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;
+    }
+    g_free(name);
+    return status;
+}
+
+static void serve(int socket)
+{
+    request r;
+    char *text =
+        helper_next(socket, &r, sizeof r) && r.size < TEXT_MAX ? g_try_malloc0(r.size + 1) : NULL;
+    if (text && helper_next(socket, text, r.size)) {
+        int reply[2];
+        reply[0] = write_here(text, r, &reply[1]);
+        helper_send(socket, reply, sizeof reply);
+    }
+    g_free(text);
+}
+
+/* Standard output, a device or a pipe: nothing has to be created. */
+static bool is_written_in_place(const char *out)
+{
+    struct stat status;
+    return out && (cli_is_stdout(out) || (stat(out, &status) == 0 && !S_ISREG(status.st_mode) &&
+                                          !S_ISDIR(status.st_mode)));
+}
+
+void late_output_begin(const arguments *a, unsigned access, late_name *usual)
+{
+    const char *out = arguments_value(a, "out");
+    given = a;
+    usual_name = usual;
+    if (!is_written_in_place(out) && (helper = helper_start(serve)) < 0) {
+        complain("no process can be started: %s", g_strerror(errno));
+        exit(EXIT_FILE);
+    }
+    cli_confine_reading(a, access | WRITES_LATE, helper < 0 && !cli_is_stdout(out) ? out : NULL);
+}
+
+/* Only this process knows which files the command has read. */
+static int ask_helper(const char *text, request r, int *number)
+{
+    const char *out = arguments_value(given, "out");
+    char *path = out ? cli_writes(out) : NULL;
+    bool is_refused = out && path == NULL;
+    int reply[2];
+    g_free(path);
+    if (is_refused) {
+        return EXIT_USAGE;
+    }
+    if (r.size >= TEXT_MAX || !helper_send(helper, &r, sizeof r) ||
+        !helper_send(helper, text, r.size) || !helper_next(helper, reply, sizeof reply)) {
+        complain("the output cannot be written: it is too large for the process that writes it");
+        return EXIT_FILE;
+    }
+    *number = reply[1];
+    return reply[0];
+}
+
+int late_output_write(const char *text, size_t size, uint64_t seed, char **name)
+{
+    int number = 1;
+    const request r = {size, seed};
+    int status = helper < 0 ? write_here(text, r, &number) : ask_helper(text, r, &number);
+    *name = status == EXIT_AS_EXPECTED ? name_of(seed, number) : NULL;
+    return status;
+}
