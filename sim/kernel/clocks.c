@@ -154,12 +154,18 @@ int64_t clock_simulated(const world *w, uint32_t node, int64_t local)
     return at;
 }
 
-void clock_wander(world *w, uint32_t node)
+/* The correction of the last synchronisation continues. */
+static void set_drift(world *w, uint32_t node, int64_t ppb)
 {
     node_clock *c = &w->clocks[node];
     int64_t correction = c->rate - c->drift;
-    c->drift = clamp(c->drift + clock_draw(w, node, &w->config.clocks.wander), -RATE_MAX, RATE_MAX);
+    c->drift = clamp(ppb, -RATE_MAX, RATE_MAX);
     set_clock(w, node, 0, c->drift + correction);
+}
+
+void clock_wander(world *w, uint32_t node)
+{
+    set_drift(w, node, w->clocks[node].drift + clock_draw(w, node, &w->config.clocks.wander));
     schedule(w, node, EVENT_WANDER, w->config.clocks.wander_every);
 }
 
@@ -194,8 +200,7 @@ void world_clock_rate(world *w, uint32_t node, int64_t ppb)
 {
     ALWAYS(node < w->node_count);
     clocks_need(w);
-    w->clocks[node].drift = clamp(ppb, -RATE_MAX, RATE_MAX);
-    set_clock(w, node, 0, w->clocks[node].drift);
+    set_drift(w, node, ppb);
 }
 
 int64_t world_local_time(const world *w, uint32_t node)

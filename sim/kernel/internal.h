@@ -246,7 +246,8 @@ typedef struct transmitter {
     int64_t busy_until; /* time at which all messages have left */
     uint64_t waiting_bytes;
     uint32_t id; /* 1, 2, ... */
-    uint32_t first, end, unused;
+    uint32_t first, end;
+    uint32_t spare; /* 2^-32 ns by which busy_until was rounded up */
 } transmitter;
 
 /* All single values that can change. */

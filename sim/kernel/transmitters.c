@@ -41,6 +41,17 @@ static void forget_begun(world *w, transmitter *t, int64_t at)
     }
 }
 
+/* Whole ns, rounded up. A message that waits uses the rest of the last ns of the message before it;
+ * otherwise short messages would never reach a high rate. */
+static int64_t transmission_time(transmitter *t, uint64_t bytes, uint64_t rate)
+{
+    const __int128 ns = (__int128)1 << 32;
+    __int128 exact = (__int128)bytes * second * ns / rate - t->spare;
+    __int128 whole = (exact + ns - 1) / ns;
+    t->spare = (uint32_t)(whole * ns - exact);
+    return (int64_t)whole;
+}
+
 int64_t transmit(world *w, uint64_t key, uint64_t rate, const link_quality *quality, int64_t at,
                  uint32_t size)
 {
@@ -57,6 +68,7 @@ int64_t transmit(world *w, uint64_t key, uint64_t rate, const link_quality *qual
             (waiting_message){begins, bytes};
         t->waiting_bytes += bytes;
     }
-    t->busy_until = duration_after(begins, (int64_t)(((__int128)bytes * second + rate - 1) / rate));
+    t->spare = begins > at ? t->spare : 0;
+    t->busy_until = duration_after(begins, transmission_time(t, bytes, rate));
     return t->busy_until;
 }

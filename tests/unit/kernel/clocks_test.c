@@ -110,6 +110,19 @@ Test (clocks, discipline_does_not_exceed_its_slew_rate) {
     world_free(w);
 }
 
+Test (clocks, discipline_continues_after_a_change_of_the_drift) {
+    world_config c = plain(1);
+    c.clocks.offset = fixed(-second);
+    c.clocks.sync_every = 10 * second;
+    c.clocks.sync_slew = 100 * ppm;
+    world *w = begin_with_ticks(&c);
+    run_until(w, 11 * second);
+    world_clock_rate(w, 0, 0);
+    run_until(w, 20 * second);
+    cr_expect_eq(world_local_time(w, 0) - world_now(w), -second + ms);
+    world_free(w);
+}
+
 Test (clocks, discipline_removes_a_large_offset_with_a_step) {
     world_config c = plain(1);
     c.clocks.offset = fixed(3 * second);

@@ -63,6 +63,24 @@ Test (links, what_is_being_sent_does_not_wait) {
     }
 }
 
+static void send_many_short(world *w)
+{
+    for (int i = 0; i < 100; i++) {
+        request_top(w, 0, 1, 8);
+    }
+}
+
+Test (links, short_messages_reach_a_high_rate) {
+    world_config c = limited(2, 0);
+    c.network.usual.bytes_per_second = UINT64_C(12500000000); /* a message takes 0.64 ns */
+    at(0, send_many_short);
+    world *w = begin(&c);
+    run_all(w);
+    cr_expect_eq(arrival(0), ms + 1);
+    cr_expect_eq(arrival(99), ms + 64);
+    world_free(w);
+}
+
 Test (links, a_message_leaves_the_queue_when_its_transmission_begins) {
     world_config c = limited(2, 1001);
     at(0, send_three_thousand);    /* until 3 ms */
