@@ -1,6 +1,7 @@
 /*
  * The last fault is latent until a client needs the service; then it is open. All open faults close
- * when the service works again.
+ * when the service works again. A closed fault is unconfirmed until a later request is answered,
+ * or until the next fault.
  *
  * To find the message that caused an indication: the cause of the indication is the RECEIVE that
  * the node handles, or an indication of a component below, which has the same cause. Only the last
@@ -21,6 +22,11 @@ typedef struct fault {
     int64_t since;
     uint64_t record; /* of the fault */
 } fault;
+
+typedef struct closed_fault {
+    int64_t took;
+    uint64_t record;
+} closed_fault;
 
 typedef struct sent_before {
     uint64_t number; /* of a RECEIVE, or of an indication or a message to itself that it caused */
@@ -47,7 +53,9 @@ struct recovery {
     GArray *open;       /* fault */
     sent_before origins[ORIGINS_REMEMBERED];
     uint32_t origin_count;
-    histogram *time;
+    GArray *unconfirmed;         /* closed_fault */
+    uint64_t *last_request;      /* by node: number of the record; known only after a fault */
+    histogram *time, *confirmed; /* of all closed faults, and of the confirmed ones */
 };
 
 /* ------------------------------------------------------------------------------- what is needed */
@@ -117,12 +125,34 @@ static void close_faults(recovery *y, int64_t at, uint64_t origin)
     for (guint i = 0; i < y->open->len; i++) {
         fault next = g_array_index(y->open, fault, i);
         if (next.record < origin) {
-            histogram_add(y->time, at - next.since);
+            closed_fault closed = {at - next.since, next.record};
+            histogram_add(y->time, closed.took);
+            g_array_append_val(y->unconfirmed, closed);
         } else {
             g_array_index(y->open, fault, kept++) = next;
         }
     }
     g_array_set_size(y->open, kept);
+}
+
+/* Confirms the closed faults before record `number`. */
+static void confirm_faults(recovery *y, uint64_t number)
+{
+    guint kept = 0;
+    for (guint i = 0; i < y->unconfirmed->len; i++) {
+        closed_fault next = g_array_index(y->unconfirmed, closed_fault, i);
+        if (next.record < number) {
+            histogram_add(y->confirmed, next.took);
+        } else {
+            g_array_index(y->unconfirmed, closed_fault, kept++) = next;
+        }
+    }
+    g_array_set_size(y->unconfirmed, kept);
+}
+
+static bool is_watching(const recovery *y)
+{
+    return y->has_latent || y->open->len > 0 || y->unconfirmed->len > 0;
 }
 
 static void on_election(recovery *y, const record *r)
@@ -134,6 +164,7 @@ static void on_election(recovery *y, const record *r)
     }
     if (leadership_record(y->election, r, &named) != LEADER_OTHER && !is_needed(y)) {
         close_faults(y, r->at, r->number);
+        confirm_faults(y, r->number);
     }
 }
 
@@ -148,15 +179,18 @@ bool recovery_on_record(recovery *y, const record *r, uint64_t waiting)
     if (y->service == SERVICE_NONE) {
         return false;
     }
-    bool is_watching = y->has_latent || y->open->len > 0;
-    uint64_t origin = is_watching ? origin_of(y, r) : r->number;
+    uint64_t origin = is_watching(y) ? origin_of(y, r) : r->number;
     if (y->service == SERVICE_ELECTION) {
         on_election(y, r);
     } else if (waiting < y->waiting && is_answer(y, r)) {
         close_faults(y, r->at, origin);
+        confirm_faults(y, y->last_request[r->node]);
+    } else if (waiting > y->waiting && r->kind == RECORD_REQUEST) {
+        y->last_request[r->node] = r->number;
     }
     y->waiting = waiting;
     if (is_fault(r)) {
+        confirm_faults(y, r->number); /* if the service stops now, this fault can be the reason */
         on_fault(y, r);
     }
     if (y->has_latent && is_needed(y)) {
@@ -164,7 +198,7 @@ bool recovery_on_record(recovery *y, const record *r, uint64_t waiting)
         g_array_append_val(y->open, y->latent);
         y->has_latent = false;
     }
-    return y->has_latent || y->open->len > 0;
+    return is_watching(y);
 }
 
 /* --------------------------------------------------------------------------------- new, free */
@@ -180,7 +214,10 @@ recovery *recovery_new(const world *w, int64_t warm_up)
     y->warm_up = warm_up;
     y->last_fault = -1;
     y->open = g_array_new(FALSE, FALSE, sizeof(fault));
+    y->unconfirmed = g_array_new(FALSE, FALSE, sizeof(closed_fault));
+    y->last_request = g_new0(uint64_t, world_config_of(w)->nodes);
     y->time = histogram_new();
+    y->confirmed = histogram_new();
     for (service_kind i = SERVICE_LOCK; y->service == SERVICE_NONE && i <= SERVICE_ELECTION; i++) {
         uint32_t component = world_component(w, services[i]);
         if (component < STACK_MAX && world_is_heard(w, component)) {
@@ -195,17 +232,20 @@ recovery *recovery_new(const world *w, int64_t warm_up)
 void recovery_free(recovery *y)
 {
     g_array_free(y->open, TRUE);
+    g_array_free(y->unconfirmed, TRUE);
+    g_free(y->last_request);
     histogram_free(y->time);
+    histogram_free(y->confirmed);
     leadership_free(y->election);
     g_free(y);
 }
 
 const histogram *recovery_time(const recovery *y)
 {
-    return y->time;
+    return y->waiting > 0 ? y->confirmed : y->time;
 }
 
 uint64_t recovery_missing(const recovery *y)
 {
-    return y->open->len;
+    return y->open->len + (y->waiting > 0 ? y->unconfirmed->len : 0);
 }

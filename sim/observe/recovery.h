@@ -14,7 +14,8 @@
  *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the
- * fault is counted as missing.
+ * fault is counted as missing. So is the last fault if clients still wait at the end, and only
+ * requests from before the fault were answered: these can have passed the failed node already.
  *
  * The service is the lock that clients use; without a lock, the shared memory; otherwise the
  * election.

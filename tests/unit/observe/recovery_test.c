@@ -195,6 +195,16 @@ Test (recovery, does_not_end_with_a_message_that_was_in_flight_at_the_fault) {
     }
 }
 
+Test (recovery, is_missing_if_only_earlier_requests_are_answered_and_clients_still_wait) {
+    static const expected all[] = {
+        {"another earlier request waits forever", "1A1 1A2 5X0 7G1", 0, 1, 0, 0},
+        {"a later request waits forever", "1A1 5X0 7G1 8R1 9A1", 0, 1, 0, 0},
+        {"a later request is granted", "1A1 1A2 5X0 7G1 8R1 9A1 11G1", 1, 0, 2, 2},
+        {"a second fault can be the reason", "1A1 1A2 5X0 7G1 8X4", 1, 1, 2, 2},
+    };
+    EXPECT_ALL(&stub_lock, all);
+}
+
 Test (recovery, of_a_memory_ends_with_the_next_completed_access) {
     static const expected all[] = {
         {"a read", "1r1 5X0 12d1", 1, 0, 7, 7},
