@@ -11,6 +11,7 @@
 
 #include <dasim.h>
 #include <glib.h>
+#include <string.h>
 
 enum {
     CAUSES_REMEMBERED = 16,
@@ -23,6 +24,12 @@ typedef struct cause {
     int64_t kind;    /* access_kind, NEITHER or UNKNOWN */
 } cause;
 
+/* The accesses that a node has in progress. */
+typedef struct node_accesses {
+    int64_t count;
+    int64_t kinds; /* the sum: of a single access, its access_kind or NEITHER */
+} node_accesses;
+
 struct accesses {
     int64_t warm_up;
     uint32_t component;              /* the memory that clients use */
@@ -32,6 +39,9 @@ struct accesses {
     uint64_t cause_count;
     recent in_flight;        /* number of a SEND of these components -> its kind */
     map *open[ACCESS_KINDS]; /* open_key() -> time of the request */
+    node_accesses *of_node;
+    uint32_t nodes, message_types;
+    uint32_t *requester_at; /* by type of message: offset of this field; UINT32_MAX: none */
     uint64_t asked[ACCESS_KINDS], messages[ACCESS_KINDS];
     histogram *time[ACCESS_KINDS];
 };
@@ -56,12 +66,31 @@ static bool is_of_memory(const accesses *a, const record *r)
     return a->components >> r->component & 1;
 }
 
+/* The kind of the access for which the message is sent, if it names the node; otherwise `kind`. */
+static int64_t kind_of_requester(const accesses *a, const record *r, int64_t kind)
+{
+    uint32_t node;
+    if (r->component != a->component || r->type >= a->message_types || r->body == NULL ||
+        (uint64_t)a->requester_at[r->type] + sizeof node > r->size) {
+        return kind;
+    }
+    memcpy(&node, (const char *)r->body + a->requester_at[r->type], sizeof node);
+    return node < a->nodes && a->of_node[node].count == 1 ? a->of_node[node].kinds : kind;
+}
+
+static void count_open(accesses *a, uint32_t node, access_kind kind, int64_t since, int64_t change)
+{
+    a->of_node[node].count += change;
+    a->of_node[node].kinds += change * (since >= a->warm_up ? kind : NEITHER);
+}
+
 static void on_send(accesses *a, const record *r)
 {
     int64_t kind = kind_of(a, r->cause);
     if (!is_of_memory(a, r)) {
         return;
     }
+    kind = kind == UNKNOWN ? UNKNOWN : kind_of_requester(a, r, kind);
     recent_put(&a->in_flight, r->number, kind);
     a->has_unknown |= kind == UNKNOWN;
     if (r->node != r->peer && kind < ACCESS_KINDS) {
@@ -96,7 +125,12 @@ static access_event on_request(accesses *a, const record *r)
     bool counts = r->at >= a->warm_up;
     remember(a, r->number, counts ? kind : NEITHER);
     a->asked[kind] += counts;
+    int64_t since;
+    if (map_take(a->open[kind], open_key(r), &since)) {
+        count_open(a, r->node, kind, since, -1);
+    }
     map_put(a->open[kind], open_key(r), r->at);
+    count_open(a, r->node, kind, r->at, 1);
     return counts ? ACCESS_REQUESTED : ACCESS_OTHER;
 }
 
@@ -104,8 +138,11 @@ static access_event on_done(accesses *a, const record *r)
 {
     access_kind kind = r->type == DASIM_READ_DONE ? ACCESS_READ : ACCESS_WRITE;
     int64_t since;
-    if (!map_take(a->open[kind], open_key(r), &since) || r->at < a->warm_up ||
-        r->type == DASIM_WRITE_UNCERTAIN) {
+    if (!map_take(a->open[kind], open_key(r), &since)) {
+        return ACCESS_OTHER;
+    }
+    count_open(a, r->node, kind, since, -1);
+    if (r->at < a->warm_up || r->type == DASIM_WRITE_UNCERTAIN) {
         return ACCESS_OTHER;
     }
     if (since < a->warm_up) {
@@ -127,6 +164,7 @@ static void on_crash(accesses *a, uint32_t node)
     for (int kind = 0; kind < ACCESS_KINDS; kind++) {
         map_remove_if(a->open[kind], is_of_node, &node);
     }
+    a->of_node[node] = (node_accesses){0};
 }
 
 access_event accesses_on_record(accesses *a, const record *r, uint64_t *access)
@@ -167,6 +205,28 @@ access_event accesses_on_record(accesses *a, const record *r, uint64_t *access)
 
 /* ---------------------------------------------------------------------------------- new, free */
 
+static uint32_t requester_offset(const dasim_field *fields, const world_config *config)
+{
+    for (uint32_t i = 0; fields && fields[i].name; i++) {
+        if (fields[i].type == DASIM_NODE && strcmp(fields[i].name, "requester") == 0) {
+            return field_offset(fields, i, config->nodes, config->resources);
+        }
+    }
+    return UINT32_MAX;
+}
+
+static void find_requesters(accesses *a, const world_config *config)
+{
+    const dasim_message *messages = config->stack[a->component].algorithm->messages;
+    while (messages && messages[a->message_types].name) {
+        a->message_types++;
+    }
+    a->requester_at = g_new(uint32_t, a->message_types);
+    for (uint32_t i = 0; i < a->message_types; i++) {
+        a->requester_at[i] = requester_offset(messages[i].fields, config);
+    }
+}
+
 accesses *accesses_new(const world *w, int64_t warm_up)
 {
     uint32_t component = world_component(w, DASIM_MEMORY);
@@ -177,6 +237,9 @@ accesses *accesses_new(const world *w, int64_t warm_up)
     a->warm_up = warm_up;
     a->component = component;
     a->components = world_below(w, component);
+    a->nodes = world_config_of(w)->nodes;
+    a->of_node = g_new0(node_accesses, a->nodes);
+    find_requesters(a, world_config_of(w));
     recent_init(&a->in_flight);
     for (int kind = 0; kind < ACCESS_KINDS; kind++) {
         a->open[kind] = map_new();
@@ -190,6 +253,8 @@ void accesses_free(accesses *a)
     if (a == NULL) {
         return;
     }
+    g_free(a->of_node);
+    g_free(a->requester_at);
     recent_clear(&a->in_flight);
     for (int kind = 0; kind < ACCESS_KINDS; kind++) {
         map_free(a->open[kind]);

@@ -2,8 +2,9 @@
  * The cost of accesses to shared memory, counted from records alone.
  *
  * A message belongs to a read or a write if the causes of its SEND lead back to the request of that
- * access. If the end of one access lets another continue, the messages that follow belong to the
- * first one. Messages from a node to itself are not counted.
+ * access. If the end of one access lets another continue, causes lead to the wrong one. So a
+ * message with a field `requester` belongs to the access of this node, if it has exactly one in
+ * progress. Messages from a node to itself are not counted.
  */
 #ifndef DASIM_OBSERVE_ACCESSES_H
 #define DASIM_OBSERVE_ACCESSES_H

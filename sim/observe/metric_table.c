@@ -121,7 +121,8 @@ static metric_kind kinds[64 + OWN_METRICS_MAX] = {
      PER_SECOND, .line = LINE_WITH_OTHERS, .read = entries_per_second},
     {"fairness", "Jain's fairness", "1 if all nodes that request have the same number of entries",
      SHARE, .line = LINE_WITH_OTHERS, .read = fairness},
-    {"waiting_ns", "waiting time", "from the request of an entry to its grant", DURATION, LESS,
+    {"waiting_ns", "waiting time",
+     "from the request of an entry to its grant, if the entry is completed", DURATION, LESS,
      .read = waiting},
     {"synchronisation_delay_ns", "synchronisation delay",
      "from a release to the next grant, if a client is waiting at the release", DURATION, LESS,
@@ -135,7 +136,8 @@ static metric_kind kinds[64 + OWN_METRICS_MAX] = {
     {"messages_lost", "messages lost", "messages that were lost in flight or at a crashed node",
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_lost},
     {"message_delay_ns", "message delay",
-     "from sending a message to handling it, without messages that are in flight at the end: the "
+     "from sending a message to handling its first copy, without messages that are in flight at "
+     "the end: the "
      "mean of a short run is too small",
      DURATION, LESS, .read = message_delay},
     {"read_requests", "requested reads", "reads that clients requested", COUNT,

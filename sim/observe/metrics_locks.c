@@ -340,7 +340,8 @@ int64_t metrics_fairness(const metrics *m)
     for (uint32_t node = 0; node < m->nodes; node++) {
         unsigned __int128 entries = metrics_entries_of(m, node);
         squares += entries * entries;
-        askers += m->entries_of[node] > 0;
+        /* A node can wait since the warm-up. */
+        askers += m->entries_of[node] > 0 || m->requests_of[node].open > 0;
     }
     unsigned __int128 top = (unsigned __int128)m->entries * m->entries * 1000000;
     unsigned __int128 bottom = askers * squares;
