@@ -187,7 +187,7 @@ static char *series_name(const plot_frame *f, const analysis_cell *c)
         const char *value = parameter(c, axis->name);
         if (axis != f->x && *value) {
             g_string_append(name, name->len > 0 ? " " : "");
-            if (axis->is_number) {
+            if (axis->is_number || strcmp(value, "true") == 0 || strcmp(value, "false") == 0) {
                 g_string_append_printf(name, "%s=", axis->name);
             }
             g_string_append(name, value);
