@@ -62,6 +62,12 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
                                ": these are the times of a system that fails\n",
                                r->unexpected, plural_s(r->unexpected), r->unexpected_seed);
     }
+    if (r->inconclusive > 0) {
+        g_string_append_printf(text,
+                               "  %zu run%s had an inconclusive verdict: a limit can have ended "
+                               "the clients too early\n",
+                               r->inconclusive, plural_s(r->inconclusive));
+    }
     if (r->requests < r->most / 2) {
         g_string_append_printf(
             text,
@@ -169,7 +175,8 @@ const command command_warmup = {
         "dasim averages the waiting times of a lock, the times of accesses to a memory, or the\n"
         "response times of a service with `answers` over the runs, in the order of the requests.\n"
         "MSER-5 (White 1997) finds the end of the warm-up. Write the result into the scenario as\n"
-        "`warm_up`.\n"
+        "`warm_up`. Each request of a node for a resource counts by itself, so the means can\n"
+        "differ from `waiting_ns`, for example if an entry needs several resources.\n"
         "\n"
         "Exit status: 0 found; 3 the runs are too short, or the times do not become stable.",
     .run = run,

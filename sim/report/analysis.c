@@ -155,6 +155,23 @@ static void take_metric(void *into, guint cell, sqlite3_stmt *row)
     m->is_nonzero |= value.numerator != 0;
 }
 
+/* A section is one run, or several runs if they have few values. */
+static void add_to_section(analysis_values *v, int index, const histogram *run)
+{
+    uint32_t ppm = analysis_quantiles[index];
+    histogram **open = &v->sections[index];
+    const histogram *section = run;
+    if (*open || !quantile_section_is_full(histogram_count(run), ppm)) {
+        section = *open = *open ? *open : histogram_new();
+        histogram_merge(*open, run);
+    }
+    if (quantile_section_is_full(histogram_count(section), ppm)) {
+        int64_t value = histogram_quantile(section, ppm);
+        g_array_append_val(v->run_quantiles[index], value);
+        g_clear_pointer(open, histogram_free);
+    }
+}
+
 static void take_histogram(void *into, guint cell, sqlite3_stmt *row)
 {
     analysis *a = into;
@@ -164,11 +181,10 @@ static void take_histogram(void *into, guint cell, sqlite3_stmt *row)
     if (m && histogram_merge_packed(run, bytes, (size_t)sqlite3_column_bytes(row, 1))) {
         analysis_values *v = &m->cells[cell];
         for (int i = 0; i < ANALYSIS_QUANTILES; i++) {
-            int64_t value = histogram_quantile(run, analysis_quantiles[i]);
             if (v->merged == NULL) {
                 v->run_quantiles[i] = g_array_new(FALSE, FALSE, sizeof(int64_t));
             }
-            g_array_append_val(v->run_quantiles[i], value);
+            add_to_section(v, i, run);
         }
         v->merged = v->merged ? v->merged : histogram_new();
         histogram_merge(v->merged, run);
@@ -182,6 +198,7 @@ static void values_clear(analysis_values *v)
     histogram_free(v->merged);
     for (int i = 0; i < ANALYSIS_QUANTILES; i++) {
         g_clear_pointer(&v->run_quantiles[i], g_array_unref);
+        g_clear_pointer(&v->sections[i], histogram_free);
     }
 }
 

@@ -41,8 +41,9 @@ extern const uint32_t analysis_quantiles[ANALYSIS_QUANTILES]; /* ppm: 50, 90 and
 typedef struct analysis_values {
     GArray *runs;      /* observation, one for each seed, 0 / 0 if the run has no value; or NULL */
     histogram *merged; /* the values of all runs; NULL if no run has a histogram */
-    GArray *run_quantiles[ANALYSIS_QUANTILES]; /* int64_t, one for each of these runs */
-    double max;                                /* no value can be larger; INFINITY: no limit */
+    GArray *run_quantiles[ANALYSIS_QUANTILES]; /* int64_t, one for each section of these runs */
+    histogram *sections[ANALYSIS_QUANTILES]; /* short runs of a section that is not full; or NULL */
+    double max;                              /* no value can be larger; INFINITY: no limit */
 } analysis_values;
 
 typedef struct analysis_metric {

@@ -93,7 +93,7 @@ static void add_property(text_table *t, const analysis *a, sqlite3_stmt *row)
     uint64_t runs = (uint64_t)sqlite3_column_int64(row, 2);
     uint64_t undecided = (uint64_t)sqlite3_column_int64(row, 5);
     add_share(t, (uint64_t)sqlite3_column_int64(row, 1), runs, undecided,
-              is_one_cell ? runs + undecided : count_seeds(a));
+              is_one_cell ? runs + undecided : (uint64_t)sqlite3_column_int64(row, 6));
 }
 
 static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
@@ -117,7 +117,8 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
 {
     static const query_table table = {
         "WITH counts AS ("
-        "  SELECT p.name, l.key AS cell, sum(v.verdict = 1) AS violated, sum(v.verdict <> 2) AS "
+        "  SELECT p.name, p.id AS property, l.value AS id, l.key AS cell, "
+        "sum(v.verdict = 1) AS violated, sum(v.verdict <> 2) AS "
         "runs, sum(v.verdict = 2) AS undecided "
         "  FROM json_each(?1) l JOIN verdicts v ON v.cell = l.value "
         "       JOIN properties p ON p.id = v.property "
@@ -125,7 +126,10 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
         "parts AS ("
         "  SELECT name, violated, runs, iif(runs > 0, undecided, 0) AS undecided, "
         "         iif(sum(violated) OVER (PARTITION BY name) > 0, cell, NULL) AS cell FROM counts) "
-        "SELECT name, sum(violated), sum(runs), cell, sum(runs > 0), sum(undecided) FROM parts "
+        "SELECT name, sum(violated), sum(runs), cell, sum(runs > 0), sum(undecided), "
+        "       iif(cell IS NULL, (SELECT count(DISTINCT v.seed) FROM counts c "
+        "           CROSS JOIN verdicts v ON v.cell = c.id AND v.property = c.property "
+        "           WHERE c.name = parts.name AND c.runs > 0), 0) FROM parts "
         "GROUP BY name, cell ORDER BY name, cell",
         "llrl",
         {"property", "cell", "violated in runs", "share (95 % interval)", NULL},

@@ -15,7 +15,7 @@ typedef struct request {
 
 struct warm_up {
     GPtrArray *runs; /* GArray of request, in the order of the requests */
-    size_t unexpected;
+    size_t unexpected, inconclusive;
     uint64_t unexpected_seed;
 };
 
@@ -120,6 +120,7 @@ bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
         g_ptr_array_add(w->runs, c.requests);
         w->unexpected_seed = w->unexpected == 0 ? seed : w->unexpected_seed;
         w->unexpected += r->exit_status == 1;
+        w->inconclusive += r->exit_status == 3;
     } else {
         g_array_free(c.requests, TRUE);
     }
@@ -139,19 +140,30 @@ static int64_t rounded_up(int64_t ns)
     return (ns + step - 1) / step * step;
 }
 
+/* The mean of `count` times. If their sum is too large, fewer times with the same mean. */
+static observation mean_of(__int128 sum, int64_t count)
+{
+    int64_t kept = count;
+    while (kept > 1 && sum / count * kept > INT64_MAX / 2) {
+        kept /= 2;
+    }
+    return (observation){(int64_t)(kept == count ? sum : sum / count * kept), kept};
+}
+
 /* The mean time of all requests from `start` on. */
 static estimate mean_from(const warm_up *w, int64_t start)
 {
     moments m = {0};
     for (guint i = 0; i < w->runs->len; i++) {
         const GArray *requests = w->runs->pdata[i];
-        observation run = {0};
+        __int128 sum = 0;
+        int64_t count = 0;
         for (guint k = 0; k < requests->len; k++) {
             const request *r = &g_array_index(requests, request, k);
-            run.numerator += r->at >= start ? r->took : 0;
-            run.denominator += r->at >= start;
+            sum += r->at >= start ? r->took : 0;
+            count += r->at >= start;
         }
-        moments_add(&m, run);
+        moments_add(&m, mean_of(sum, count));
     }
     return moments_estimate(&m);
 }
@@ -175,27 +187,38 @@ static estimate mean_between(const warm_up *w, size_t first, size_t end)
 {
     moments m = {0};
     for (guint i = 0; i < w->runs->len; i++) {
-        observation run = {0, (int64_t)(end - first)};
+        __int128 sum = 0;
         for (size_t k = first; k < end; k++) {
-            run.numerator += g_array_index((const GArray *)w->runs->pdata[i], request, k).took;
+            sum += g_array_index((const GArray *)w->runs->pdata[i], request, k).took;
         }
-        moments_add(&m, run);
+        moments_add(&m, mean_of(sum, (int64_t)(end - first)));
     }
     return moments_estimate(&m);
 }
 
-/* Do the later of the remaining requests take at least half as long again as the earlier ones? */
-static bool still_grows(const warm_up *w, size_t cut, size_t count)
+/* At least half as long again, and not by chance. */
+static bool is_much_longer(estimate a, estimate b)
 {
-    estimate early = mean_between(w, cut, (cut + count) / 2);
-    estimate late = mean_between(w, (cut + count) / 2, count);
-    return late.value > 1.5 * early.value && (w->runs->len == 1 || late.low > early.high);
+    return a.value > 1.5 * b.value && (a.runs == 1 || a.low > b.high);
+}
+
+/* The time by which every run has made its first `cut` requests. Later requests can be at the same
+ * time as these, but `warm_up` must be after them. */
+static int64_t time_after(const warm_up *w, size_t cut)
+{
+    int64_t until = 0;
+    for (guint i = 0; cut > 0 && i < w->runs->len; i++) {
+        const request *first_kept = &g_array_index((const GArray *)w->runs->pdata[i], request, cut);
+        until = MAX(until, MAX(first_kept[0].at, first_kept[-1].at + 1));
+    }
+    return rounded_up(until);
 }
 
 void warm_up_find(const warm_up *w, warm_up_result *result)
 {
     *result = (warm_up_result){.runs = w->runs->len,
                                .unexpected = w->unexpected,
+                               .inconclusive = w->inconclusive,
                                .unexpected_seed = w->unexpected_seed};
     for (guint i = 0; i < w->runs->len; i++) {
         size_t requests = ((const GArray *)w->runs->pdata[i])->len;
@@ -207,13 +230,18 @@ void warm_up_find(const warm_up *w, warm_up_result *result)
     }
     int64_t *means = average(w, result->requests);
     result->cut = warm_up_length(means, result->requests);
-    for (guint i = 0; result->cut > 0 && result->cut < result->requests && i < w->runs->len; i++) {
-        const GArray *requests = w->runs->pdata[i];
-        result->until = MAX(result->until, g_array_index(requests, request, result->cut).at);
-    }
-    result->grows = result->cut < result->requests && still_grows(w, result->cut, result->requests);
-    result->until = rounded_up(result->until);
     result->all = mean_from(w, INT64_MIN);
-    result->rest = mean_from(w, result->until);
+    if (result->cut < result->requests) {
+        size_t middle = (result->cut + result->requests) / 2;
+        estimate early = mean_between(w, result->cut, middle);
+        estimate late = mean_between(w, middle, result->requests);
+        result->grows = is_much_longer(late, early);
+        result->until = time_after(w, result->cut);
+        result->rest = mean_from(w, result->until);
+        /* MSER-5 does not notice a warm-up that ends in the second half. */
+        if (is_much_longer(early, late) || result->rest.runs < result->runs) {
+            result->cut = result->requests;
+        }
+    }
     g_free(means);
 }

@@ -27,10 +27,11 @@ typedef struct warm_up_result {
     size_t requests; /* in the run with the fewest */
     size_t shortest; /* index of that run */
     size_t most;     /* requests in the run with the most */
-    size_t cut;      /* number of requests to exclude; == requests: the runs are too short */
+    size_t cut;      /* number of requests to exclude; == requests: too short, or not stable */
     int64_t until;   /* ns: every run has made these requests by then; rounded up to two digits */
     estimate all, rest;       /* mean times, ns: of all requests, and of those from `until` on */
     bool grows;               /* the times still grow after `cut`, which MSER-5 does not notice */
+    size_t inconclusive;      /* runs with such a verdict, for example because a limit ended them */
     size_t unexpected;        /* runs with a verdict that is not as expected */
     uint64_t unexpected_seed; /* of the first of them */
 } warm_up_result;

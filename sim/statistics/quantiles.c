@@ -7,7 +7,8 @@
 enum {
     PPM = 1000000,
     BEYOND_MIN = 10, /* values that are larger than a quantile */
-    GROUP = 5,       /* values that MSER-5 averages */
+    BEYOND_IN_SECTION = 2,
+    GROUP = 5, /* values that MSER-5 averages */
     GROUPS_MIN = 10
 };
 
@@ -31,6 +32,12 @@ estimate quantile_estimate(int64_t merged, const int64_t *per_run, size_t runs)
 bool quantile_is_known(uint64_t count, uint32_t ppm)
 {
     return (unsigned __int128)count * (PPM - ppm) >= (unsigned __int128)BEYOND_MIN * PPM;
+}
+
+bool quantile_section_is_full(uint64_t count, uint32_t ppm)
+{
+    return ppm <= PPM / 2 ||
+           (unsigned __int128)count * (PPM - ppm) >= (unsigned __int128)BEYOND_IN_SECTION * PPM;
 }
 
 /* Goes backwards, so that each cut adds one group to mean and squares (Welford's recurrence). */
