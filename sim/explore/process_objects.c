@@ -1,4 +1,5 @@
-/* The objects that a process has open: which word it accesses, and how its calls are described. */
+/* The objects that a process has open: which word it accesses, which locks it holds, and how its
+ * calls are described. */
 #include "explore/process_steps_internal.h"
 
 #include "text/escape.h"
@@ -11,7 +12,10 @@ typedef struct open_object {
     int32_t descriptor;
     uint32_t name;  /* its number */
     uint32_t flags; /* of its ATTACH */
+    uint32_t depth; /* how often the process has locked it */
 } open_object;
+
+#define DETACHED INT32_MIN /* the descriptor of a mutex that is closed, but still locked */
 
 /* A segment, mutex, ... of a node, followed by its name. */
 typedef struct object_name {
@@ -63,6 +67,37 @@ static const open_object *find(const process_steps *p, uint32_t objects, const p
     return NULL;
 }
 
+static uint32_t kind_of(const open_object *o)
+{
+    return o->flags & DASIM_ATTACH_KIND;
+}
+
+/* The mutex or file that the call locks or unlocks; NULL: it is another call. */
+static const open_object *lock_of(const process_steps *p, uint32_t objects, const process_call *c)
+{
+    bool locks = c->kind == PROCESS_MAKES_CALL && (c->op == DASIM_WAIT || c->op == DASIM_POST) &&
+                 c->call.size == 0;
+    const open_object *o = locks ? find(p, objects, c) : NULL;
+    return o && (kind_of(o) == DASIM_ATTACH_MUTEX || kind_of(o) == DASIM_ATTACH_FILE) ? o : NULL;
+}
+
+/* The lock of a file belongs to its descriptor. A mutex belongs to the process, so the first entry
+ * with its name counts. */
+static void count_lock(GArray *all, const open_object *lock, const process_call *c, int64_t result)
+{
+    bool is_file = kind_of(lock) == DASIM_ATTACH_FILE,
+         is_done = result >= 0 || result == -DASIM_EOWNERDEAD;
+    open_object *o = &g_array_index(all, open_object, 0);
+    while (o->name != lock->name || (is_file && o->descriptor != lock->descriptor)) {
+        o++;
+    }
+    if (is_file) {
+        o->depth = c->op == DASIM_WAIT && is_done;
+    } else if (is_done) {
+        o->depth = c->op == DASIM_WAIT ? o->depth + 1 : o->depth - 1;
+    }
+}
+
 uint32_t process_objects_after(process_steps *p, uint32_t before, uint32_t given)
 {
     if (before == 0) {
@@ -72,26 +107,86 @@ uint32_t process_objects_after(process_steps *p, uint32_t before, uint32_t given
     const process_call *c =
         process_steps_call(p, g_array_index(p->positions, position, before).view.call, &size);
     const process_answer *a = numbers_bytes(p->answers, given, &bytes);
-    bool opens = c->op == DASIM_ATTACH && a->call.value >= 0,
-         closes = (c->op == DASIM_DETACH || c->op == DASIM_CLOSE) && find(p, objects, c);
-    if (!opens && !closes) {
+    bool opens = c->op == DASIM_ATTACH && a->call.value >= 0;
+    const open_object *lock = lock_of(p, objects, c),
+                      *closed = c->op == DASIM_DETACH || c->op == DASIM_CLOSE ? find(p, objects, c)
+                                                                              : NULL;
+    if (!opens && !closed && !lock) {
         return objects;
     }
-    GByteArray *all = g_byte_array_new();
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(open_object));
     const open_object *old = objects ? numbers_bytes(p->objects, objects, &bytes) : NULL;
     for (uint32_t i = 0; old && i < bytes / sizeof *old; i++) {
-        if (!closes || &old[i] != find(p, objects, c)) {
-            g_byte_array_append(all, (const guint8 *)&old[i], sizeof *old);
+        open_object o = old[i];
+        o.descriptor = &old[i] == closed ? DETACHED : o.descriptor;
+        if (o.descriptor != DETACHED || (kind_of(&o) == DASIM_ATTACH_MUTEX && o.depth > 0)) {
+            g_array_append_val(all, o);
         }
+    }
+    if (lock) {
+        count_lock(all, lock, c, a->call.value);
     }
     if (opens) {
         const open_object new = {component_of(c), a->call.descriptor, name_of(p, c, size),
-                                 c->call.flags};
-        g_byte_array_append(all, (const guint8 *)&new, sizeof new);
+                                 c->call.flags, 0};
+        g_array_append_val(all, new);
     }
-    objects = all->len > 0 ? numbers_of(p->objects, all->data, all->len) : 0;
-    g_byte_array_free(all, TRUE);
+    objects = all->len > 0 ? numbers_of(p->objects, all->data, all->len * sizeof(open_object)) : 0;
+    g_array_free(all, TRUE);
     return objects;
+}
+
+uint32_t process_held_after(const process_steps *p, uint32_t before)
+{
+    if (before == 0) {
+        return 0;
+    }
+    uint32_t size;
+    const process_view *v = &g_array_index(p->positions, position, before).view;
+    const process_call *c = process_steps_call(p, v->call, &size);
+    return c->kind == PROCESS_LOCKS     ? v->held | UINT32_C(1) << c->call.flags
+           : c->kind == PROCESS_UNLOCKS ? v->held & ~(UINT32_C(1) << c->call.flags)
+                                        : v->held;
+}
+
+bool process_steps_waits_for_lock(const process_steps *p, uint32_t number)
+{
+    uint32_t size;
+    const process_view *v = process_steps_view(p, number);
+    const process_call *c = process_waits(number) ? process_steps_call(p, v->call, &size) : NULL;
+    return c && (c->kind == PROCESS_LOCKS || (c->op == DASIM_WAIT && lock_of(p, v->objects, c) &&
+                                              !(c->call.flags & DASIM_WAIT_TRY)));
+}
+
+/* The monitor or file that the process has released with the call in which it waits; NULL: none. */
+static const open_object *released_by_wait(const process_steps *p, uint32_t number)
+{
+    uint32_t size;
+    const process_view *v = process_steps_view(p, number);
+    const process_call *c = process_steps_call(p, v->call, &size);
+    bool waits = process_waits(number) && c->kind == PROCESS_MAKES_CALL && c->op == DASIM_WAIT;
+    const open_object *o = waits ? find(p, v->objects, c) : NULL;
+    return o && (v->awaits || kind_of(o) == DASIM_ATTACH_FILE) ? o : NULL;
+}
+
+bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32_t other)
+{
+    uint32_t size = 0;
+    const process_view *v = process_steps_view(p, number), *owner = process_steps_view(p, other);
+    const process_call *c = process_steps_call(p, v->call, &size);
+    if (c->kind == PROCESS_LOCKS) {
+        return owner->held >> c->call.flags & 1;
+    }
+    const open_object *wanted = lock_of(p, v->objects, c), *released = released_by_wait(p, other);
+    const open_object *all =
+        owner->objects ? numbers_bytes(p->objects, owner->objects, &size) : NULL;
+    bool holds = false;
+    for (uint32_t i = 0; all && i < size / sizeof *all; i++) {
+        bool is_released =
+            released && (owner->awaits ? all[i].name == released->name : &all[i] == released);
+        holds |= all[i].name == wanted->name && all[i].depth > 0 && !is_released;
+    }
+    return holds;
 }
 
 /* Does the end of the process concern others? It can unlock something. */
@@ -219,16 +314,10 @@ static void append_name(const process_steps *p, const open_object *o, GString *t
     append_quoted(name + 1, size - sizeof *name, kinds[name->kind], text);
 }
 
-static uint32_t kind_of(const process_steps *p, const open_object *o)
-{
-    uint32_t size;
-    return ((const object_name *)numbers_bytes(p->names, o->name, &size))->kind;
-}
-
 /* The verb of a WAIT or a POST. */
-static const char *verb_of(const process_steps *p, const process_call *c, const open_object *o)
+static const char *verb_of(const process_call *c, const open_object *o)
 {
-    bool is_semaphore = kind_of(p, o) == DASIM_ATTACH_SEMAPHORE;
+    bool is_semaphore = kind_of(o) == DASIM_ATTACH_SEMAPHORE;
     if (c->op == DASIM_WAIT) {
         return c->call.size > 0 ? "waits for " : is_semaphore ? "decreases " : "locks ";
     }
@@ -240,14 +329,14 @@ static void append_use(const process_steps *p, const process_call *c, uint32_t s
                        const open_object *o, const process_answer *a, GString *text)
 {
     int64_t value = a ? a->call.value : 0;
-    bool is_semaphore = kind_of(p, o) == DASIM_ATTACH_SEMAPHORE;
+    bool is_semaphore = kind_of(o) == DASIM_ATTACH_SEMAPHORE;
     if (c->op == DASIM_WAIT && value == -DASIM_EAGAIN) {
         g_string_append(text, is_semaphore ? "tries to decrease " : "tries to lock ");
         append_name(p, o, text);
         g_string_append(text, is_semaphore ? ", which is 0" : ", which is locked");
         return;
     }
-    g_string_append(text, verb_of(p, c, o));
+    g_string_append(text, verb_of(c, o));
     if (c->call.size > 0) {
         append_quoted(c + 1, size - sizeof c->call, "", text);
         g_string_append(text, " of ");

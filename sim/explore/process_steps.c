@@ -50,6 +50,17 @@ static bool is_known(const operation *o)
                   : o->kind == OPERATION_CALL || kind_of(o->kind) != PROCESS_MAKES_CALL);
 }
 
+static const char *unknown_words(const operation *o)
+{
+    return o->timeout >= 0              ? "uses a timeout"
+           : o->kind == OPERATION_FORK  ? "calls p:fork()"
+           : o->kind == OPERATION_AWAIT ? "waits for a child"
+           : o->kind == OPERATION_KILL  ? "calls p:kill()"
+           : o->kind == OPERATION_LOCK && o->value != 0
+               ? "locks a resource as a reader"
+               : "does something that a search does not know";
+}
+
 /* Gives the process an answer, 0 to start it, and continues it until its next call. */
 static operation resume(process_steps *p, uint32_t process, uint32_t given)
 {
@@ -73,9 +84,7 @@ static operation resume(process_steps *p, uint32_t process, uint32_t given)
     } else if (rests == RESTS_MAX) {
         process_steps_refuse(p, process, "does nothing but sleep, for ever");
     } else if (next.kind < OPERATION_END && !is_known(&next)) {
-        process_steps_refuse(p, process,
-                             next.timeout >= 0 ? "uses a timeout"
-                                               : "does something that a search does not know");
+        process_steps_refuse(p, process, unknown_words(&next));
     }
     return next;
 }
@@ -142,6 +151,7 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
 {
     position new = {.process = process, .before = before, .answer = given};
     new.view.objects = process_objects_after(p, before, given);
+    new.view.held = process_held_after(p, before);
     new.known = before ? position_at(p, before)->known : 0;
     new.known |= o->kind == OPERATION_CALL ? 1u << o->object : 0;
     new.view.next = o->kind == OPERATION_FAIL  ? PROCESS_FAILS

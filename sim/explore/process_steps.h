@@ -47,6 +47,7 @@ typedef struct process_view {
     bool serves;      /* it is meant to wait or go on for ever */
     uint32_t line;    /* of the scenario */
     uint32_t objects; /* that it has open: a number, for process_steps_describe() */
+    uint32_t held;    /* a bit for each resource of a lock service that it holds */
 } process_view;
 
 /* A call, followed by its text. */
@@ -83,6 +84,11 @@ uint32_t process_steps_value(process_steps *p, process_call_kind kind, uint64_t 
 /* What the process becomes when it receives this answer; it has no effect if the process does not
  * wait for it. */
 uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t answer);
+
+/* Does the process wait for a mutex, the lock of a file, or a resource? */
+bool process_steps_waits_for_lock(const process_steps *p, uint32_t number);
+/* Does process `other` hold this lock? It can be the same process. */
+bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32_t other);
 
 /* Does no other process notice what this one does next? */
 bool process_steps_are_private(const process_steps *p, uint32_t number);

@@ -65,17 +65,44 @@ static bool has_failed(const search_options *o, const uint32_t *row, uint32_t n)
     return has;
 }
 
+/* A bit for each process that waits for a lock that it cannot receive, even if further requests
+ * reach the servers: its holders have ended, or wait in the same way. */
+static uint32_t locked_out(const process_steps *p, const uint32_t *numbers)
+{
+    uint32_t count = process_steps_count(p), out = 0, before;
+    for (uint32_t i = 0; i < count; i++) {
+        out |= (uint32_t)(numbers[i] != 0 && process_steps_waits_for_lock(p, numbers[i])) << i;
+    }
+    do {
+        before = out;
+        for (uint32_t i = 0; i < count; i++) {
+            uint32_t holders = 0;
+            for (uint32_t k = 0; (out >> i & 1) && k < count; k++) {
+                bool holds =
+                    numbers[k] != 0 && process_steps_is_blocked_by(p, numbers[i], numbers[k]);
+                holders |= (uint32_t)holds << k;
+            }
+            out &= ~((uint32_t)(holders != 0 && (holders & out) == 0) << i);
+        }
+    } while (out != before);
+    return out;
+}
+
+/* A server is meant to wait for requests, but not in a deadlock. */
 static uint16_t processes_left(const search_options *o, const uint32_t *row, uint32_t n)
 {
     uint32_t left = 0;
+    bool server_waits = false;
     if (!(o->promises & EVERY_PROCESS_ENDS)) {
         return 0;
     }
     for (uint32_t i = 0; i < process_steps_count(o->processes); i++) {
         uint32_t number = process_in(row, n, i);
-        left |= (uint32_t)(number != 0 && !process_steps_view(o->processes, number)->serves) << i;
+        bool serves = number != 0 && process_steps_view(o->processes, number)->serves;
+        left |= (uint32_t)(number != 0 && !serves) << i;
+        server_waits |= serves && process_waits(number);
     }
-    return (uint16_t)left;
+    return (uint16_t)(server_waits ? left | locked_out(o->processes, &row[n * (n + 1)]) : left);
 }
 
 uint16_t state_waiting(const search_options *o, const node_steps *s, const uint32_t *row,

@@ -281,6 +281,40 @@ Test (processes, differ_in_their_settings) {
     }
 }
 
+/* A server may wait for requests, and for a lock of a server that waits for requests. */
+Test (processes, that_serve_may_not_wait_in_a_deadlock) {
+    static const struct {
+        const char *first, *second;
+        search_end end;
+    } cases[] = {
+        {"p:lock(m) p:lock(n) p:unlock(n) p:unlock(m)",
+         "p:lock(n) p:lock(m) p:unlock(m) p:unlock(n)", SEARCH_STOPS},
+        {"p:lock(0) p:lock(1) p:unlock(1) p:unlock(0)",
+         "p:lock(1) p:lock(0) p:unlock(0) p:unlock(1)", SEARCH_STOPS},
+        {"p:lock(m) p:lock(m)", "p:wait(s)", SEARCH_STOPS},
+        {"p:lock(m)", "p:lock(m)", SEARCH_STOPS},
+        {"p:flock(f, 'shared') p:lock(m) p:unlock(m)",
+         "p:lock(m) p:flock(f, 'exclusive') p:unlock(m)", SEARCH_STOPS},
+        {"p:lock(m) p:wait(s)", "p:lock(m) p:unlock(m)", SEARCH_COMPLETE},
+        {"p:lock(0) p:wait(s)", "p:lock(0) p:unlock(0)", SEARCH_COMPLETE},
+        {"p:lock(m) p:detach(m) p:wait(s)", "p:lock(m) p:unlock(m)", SEARCH_COMPLETE},
+        {"p:flock(f, 'shared') p:flock(f, 'exclusive')", "p:flock(f, 'shared') p:wait(s)",
+         SEARCH_COMPLETE},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "local function server(body) return process(0, function(p) p:serve()\n"
+            "  body(p, p:mutex('m'), p:mutex('n'), p:semaphore('s', 0),\n"
+            "       p:attach('f', 'rw', { file = true })) end) end\n"
+            "return scenario { nodes = 1, resources = 2,\n"
+            "run = { channel.shared_memory {}, mutex.coordinator {} }, processes = {\n"
+            "server(function(p, m, n, s, f) %s end), server(function(p, m, n, s, f) %s end) } }",
+            cases[i].first, cases[i].second);
+        expect_end(text, cases[i].end, 0);
+        g_free(text);
+    }
+}
+
 Test (processes, race_if_only_one_access_is_atomic) {
     expect_end("local function f(atomic) return function(p)\n"
                "  p:write(p:attach('m', 'rw', { atomic = atomic }), 0, 1)\n"
