@@ -392,8 +392,8 @@ static int64_t wait(dasim_node *self, process_state *t, opened *its)
     if (o->kind == DASIM_ATTACH_SEGMENT || (waits && !owns)) {
         return o->kind == DASIM_ATTACH_MUTEX ? DASIM_EPERM : DASIM_EINVAL;
     }
-    if (waits) {
-        queue_up(self, t, CONDITION, index);
+    if (waits) { /* with a result, its timeout has already passed */
+        queue_up(self, t, t->result ? QUEUEING : CONDITION, index);
         unlock_mutex(o);
         serve(self, index);
         return 0;
@@ -533,7 +533,7 @@ static void on_timer(dasim_node *self, uint32_t process)
 }
 
 /* A process that waits for a condition must receive the mutex first, also if it has already been
- * signalled. */
+ * signalled. As in POSIX, it releases the mutex even if the timeout is shorter than the call. */
 static void cancel(dasim_node *self, process_state *t)
 {
     bool is_signalled = t->phase == QUEUEING && t->call.size > 0;
@@ -541,6 +541,8 @@ static void cancel(dasim_node *self, process_state *t)
         t->result = -DASIM_ETIMEDOUT;
         queue_up(self, t, QUEUEING, t->object);
         serve(self, t->object);
+    } else if (t->phase == STEPPING && t->op == DASIM_WAIT && t->call.size > 0) {
+        t->result = -DASIM_ETIMEDOUT;
     } else if (t->phase != AT_REST && t->result == 0 && !is_signalled) {
         dasim_disarm(self, t->call.process);
         refuse(self, t, DASIM_ETIMEDOUT);
