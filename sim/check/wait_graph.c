@@ -18,6 +18,7 @@ typedef struct client {
     bool is_shared;    /* a node whose processes are the clients */
     set held, wanted;  /* resources */
     set read;          /* resources that the last request of a node only reads */
+    set to_write;      /* that a node has requested for writing, even if its client has given up */
     uint64_t search;   /* the last search that reached this client ... */
     wait_edge reached; /* ... and the edge on which it did */
 } client;
@@ -121,6 +122,8 @@ static void keep_request(wait_graph *self, uint32_t node, uint32_t resource, boo
     take_out(&c->read, resource);
     if (only_reads) {
         add(&c->read, resource, self->now);
+    } else if (!find(&c->to_write, resource)) {
+        add(&c->to_write, resource, self->now);
     }
 }
 
@@ -133,7 +136,9 @@ static bool has_writer(const wait_graph *self, uint32_t resource)
 {
     bool has = false;
     for (uint32_t id = 0; id < self->clients->len && !has; id++) {
-        has = find(&client_at(self, id)->wanted, resource) && !only_reads(self, id, resource);
+        const client *c = client_at(self, id);
+        has = find(&c->to_write, resource) ||
+              (find(&c->wanted, resource) && !only_reads(self, id, resource));
     }
     return has;
 }
@@ -205,10 +210,24 @@ static void remove_edges(wait_graph *self, uint32_t id)
 static void on_crash(wait_graph *self, uint32_t node)
 {
     remove_edges(self, node);
+    client_at(self, node)->to_write.count = 0;
     for (uint32_t id = self->nodes; id < self->clients->len; id++) {
         if (client_at(self, id)->node == node) {
             remove_edges(self, id);
         }
+    }
+}
+
+/* The only process of a node becomes a client of its own when it forks. It keeps its resources. */
+static void take_over(wait_graph *self, uint32_t id, uint32_t node, uint32_t resource)
+{
+    const member *held = id == node ? NULL : find(&client_at(self, node)->held, resource);
+    if (held) {
+        const moment_of_run since = held->since;
+        take_out(&client_at(self, node)->held, resource);
+        take_out(&self->holders[resource], node);
+        add(&client_at(self, id)->held, resource, since);
+        add(&self->holders[resource], id, since);
     }
 }
 
@@ -224,11 +243,28 @@ static uint32_t on_client(wait_graph *self, const record *r)
     case CLIENT_WAITS:
         return on_wait(self, id, body->resource);
     case CLIENT_HOLDS:
+        take_over(self, id, r->node, body->resource);
         return on_hold(self, id, body->resource);
     default:
         take_out(&client_at(self, id)->wanted, body->resource);
         return NOBODY;
     }
+}
+
+/* A process that waits behind a reader of its node waits for the readers of other nodes only when
+ * its node requests the resource for writing. Returns such a process that is now in a cycle. */
+static uint32_t on_turn_of_writer(wait_graph *self, uint32_t node, uint32_t resource)
+{
+    for (uint32_t id = self->nodes; id < self->clients->len; id++) {
+        const client *c = client_at(self, id);
+        GArray *cycle =
+            c->node == node && find(&c->wanted, resource) ? wait_graph_cycle(self, id) : NULL;
+        if (cycle) {
+            g_array_free(cycle, TRUE);
+            return id;
+        }
+    }
+    return NOBODY;
 }
 
 uint32_t wait_graph_record(wait_graph *self, const record *r)
@@ -241,7 +277,14 @@ uint32_t wait_graph_record(wait_graph *self, const record *r)
     lock_step step = lock_step_of(self->component, self->resources, r, &resource);
     bool is_client = step != LOCK_OTHER && !client_at(self, r->node)->is_shared;
     if (step == LOCK_ACQUIRE) {
+        bool has_read = only_reads(self, r->node, resource);
         keep_request(self, r->node, resource, r->type == DASIM_ACQUIRE_SHARED);
+        if (!is_client && has_read && r->type != DASIM_ACQUIRE_SHARED) {
+            return on_turn_of_writer(self, r->node, resource);
+        }
+    }
+    if (step == LOCK_GRANTED) {
+        take_out(&client_at(self, r->node)->to_write, resource);
     }
     if (step == LOCK_ACQUIRE && is_client) {
         return on_wait(self, r->node, resource);
@@ -522,6 +565,7 @@ void wait_graph_free(wait_graph *self)
         g_free(client_at(self, i)->held.members);
         g_free(client_at(self, i)->wanted.members);
         g_free(client_at(self, i)->read.members);
+        g_free(client_at(self, i)->to_write.members);
     }
     for (uint32_t i = 0; i < self->resources; i++) {
         g_free(self->holders[i].members);
