@@ -5,8 +5,10 @@
 #include "observe/local_locks.h"
 #include "observe/why.h"
 #include "plugin/plugin.h"
+#include "text/escape.h"
 
 #include <dasim_channel.h>
+#include <string.h>
 
 static const option options[] = {
     {"why", "RECORD",
@@ -125,7 +127,9 @@ static int show_chain(native_trace *t, const char *file, const world *w, const w
     why_append_waits(y, waits);
     const export_end *end = native_end(t);
     char *named = export_name_processes(waits->str, end->names, end->name_count, UINT64_MAX);
-    fputs(waits->len > 1 ? named : "", out->out.file);
+    g_string_truncate(waits, 0);
+    append_visible_lines(waits, named, strlen(named));
+    fputs(waits->len > 1 ? waits->str : "", out->out.file);
     g_free(named);
     g_string_free(waits, TRUE);
     g_array_free(chain, TRUE);

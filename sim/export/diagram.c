@@ -68,16 +68,20 @@ static void on_local_lock(void *self, const interval *found, const char *name)
     diagram *d = self;
     picture *p = &d->picture;
     interval lock = *found;
-    if (found->from == found->to || !has_bars(d, found->node) ||
-        !window_overlaps(d->window, found->from, found->to)) {
-        return;
-    }
     for (guint i = p->intervals->len; found->kind == INTERVAL_WAITING && i-- > 0;) {
         const interval *call = &g_array_index(p->intervals, interval, i);
-        if (call->kind == INTERVAL_CALLING && call->first == found->first) {
+        if (call->to < found->to) {
+            break; /* they are in the order of their ends */
+        }
+        if (call->kind == INTERVAL_CALLING && call->node == found->node &&
+            call->client == found->client && call->last == found->last) {
             g_array_remove_index(p->intervals, i);
             break;
         }
+    }
+    if (found->from == found->to || !has_bars(d, found->node) ||
+        !window_overlaps(d->window, found->from, found->to)) {
+        return;
     }
     lock.resource = p->resources + index_of_lock(d, found, name);
     g_array_append_val(p->intervals, lock);

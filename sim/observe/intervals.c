@@ -240,6 +240,9 @@ static void on_client(intervals *x, const record *r)
         open(x, of_lock(INTERVAL_WAITING, r->node, body->client, body->resource), r);
         break;
     case CLIENT_HOLDS:
+        if (body->client >= 0) { /* it has forked; until now, its node was the holder */
+            close_one(x, of_lock(INTERVAL_HOLDING, r->node, -1, body->resource), r);
+        }
         hold(x, r, body->client, body->resource);
         break;
     case CLIENT_REFUSES: { /* the grant is no entry */

@@ -10,6 +10,7 @@ typedef struct local_lock {
     interval interval;
     const caller *caller;
     uint64_t object;
+    uint64_t call;   /* record of the request in which the process waits */
     char *condition; /* of a monitor, for which the process waits; NULL: it waits for the lock */
 } local_lock;
 
@@ -61,12 +62,16 @@ static const held_lock *find_held(const local_locks *l, const local_lock *lock)
     return NULL;
 }
 
+static bool is_in_call(const local_lock *lock)
+{
+    return lock->caller->op == DASIM_WAIT && lock->caller->since.record == lock->call;
+}
+
 static bool lasts(const local_locks *l, const local_lock *lock)
 {
     return lock->interval.kind == INTERVAL_HOLDING
                ? find_held(l, lock) != NULL
-               : lock->caller->op == DASIM_WAIT &&
-                     lock->caller->since.record == lock->interval.first;
+               : is_in_call(lock) && !(lock->condition && lock->caller->is_woken);
 }
 
 static void report(const local_locks *l, const local_lock *lock, int64_t at, uint64_t last)
@@ -75,6 +80,8 @@ static void report(const local_locks *l, const local_lock *lock, int64_t at, uin
     char *name = descriptors_name(l->calls, lock->object);
     char *condition =
         lock->condition ? g_strdup_printf("condition %s of %s", lock->condition, name) : NULL;
+    const held_lock *held = ended.kind == INTERVAL_HOLDING ? find_held(l, lock) : NULL;
+    ended.is_abandoned = held && held->owner == NULL;
     ended.to = at;
     ended.last = last;
     l->on_lock(l->self, &ended, condition ? condition : name);
@@ -100,7 +107,8 @@ static uint32_t condition_id(local_locks *l, uint64_t object, const char *condit
 static void begin(local_locks *l, interval_kind kind, const caller *c, uint64_t object,
                   const record *r)
 {
-    bool waits = kind == INTERVAL_WAITING, has_condition = waits && c->call.size > 0;
+    bool waits = kind == INTERVAL_WAITING,
+         has_condition = waits && c->call.size > 0 && !c->is_woken;
     local_lock new = {.interval = {.kind = kind,
                                    .node = c->node,
                                    .peer = NOBODY,
@@ -111,6 +119,7 @@ static void begin(local_locks *l, interval_kind kind, const caller *c, uint64_t 
                                    .first = r->number},
                       .caller = c,
                       .object = object,
+                      .call = c->since.record,
                       .condition = has_condition ? g_strdup(c->text) : NULL};
     g_array_append_val(l->open, new);
 }
@@ -138,8 +147,13 @@ void local_locks_record(local_locks *l, const world *w, const record *r)
         if (lasts(l, lock)) {
             i++;
         } else {
+            const local_lock ended = *lock;
             report(l, lock, r->at, r->number);
             g_array_remove_index(l->open, i);
+            if (ended.interval.kind == INTERVAL_WAITING && is_in_call(&ended)) {
+                /* after its condition, the process waits for the monitor */
+                begin(l, INTERVAL_WAITING, ended.caller, ended.object, r);
+            }
         }
     }
     for (guint i = 0; i < l->calls->locks->len; i++) {

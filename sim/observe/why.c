@@ -22,6 +22,7 @@ typedef struct lock_span {
     interval_kind kind;
     uint32_t node, resource;
     int32_t client;
+    bool is_abandoned;
 } lock_span;
 
 struct why {
@@ -56,8 +57,8 @@ static void add_lock(why *y, const interval *lock, uint32_t resource)
         y->capacity = MAX(2 * y->capacity, 64);
         y->locks = g_renew(lock_span, y->locks, y->capacity);
     }
-    y->locks[y->count++] =
-        (lock_span){lock->first, lock->last, lock->kind, lock->node, resource, lock->client};
+    y->locks[y->count++] = (lock_span){lock->first, lock->last,   lock->kind,        lock->node,
+                                       resource,    lock->client, lock->is_abandoned};
 }
 
 void why_interval(why *y, const interval *ended)
@@ -156,6 +157,9 @@ static void append_client(GString *text, const lock_span *lock)
     if (lock->client >= 0) {
         g_string_append_printf(text, "process %" PRId32 " of node %" PRIu32, lock->client,
                                lock->node);
+        if (lock->resource & LOCAL_BIT) { /* several children can have had this index */
+            g_string_append_printf(text, " in record %" PRIu64, lock->first);
+        }
     } else {
         g_string_append_printf(text, "n%" PRIu32, lock->node);
     }
@@ -311,17 +315,36 @@ static const lock_span *wait_of_blocker(const why *y, const lock_span *wait,
     if (blocker->kind == INTERVAL_WAITING) {
         return blocker;
     }
+    if (blocker->is_abandoned) { /* a process that waits with its index is a later child */
+        return NULL;
+    }
     uint64_t end = wait->last > 0 ? wait->last - 1 : UINT64_MAX;
     const lock_span *now = waiting_at(y, blocker->node, blocker->client, false, y->number);
     return now ? now : waiting_at(y, blocker->node, blocker->client, false, end);
+}
+
+/* Several processes of the node can wait. That of the record has begun to wait with it, with its
+ * cause, or directly before its request. */
+static const lock_span *wait_of_record(const why *y, const record *r)
+{
+    uint64_t begins =
+        r->kind == RECORD_REQUEST && request_acquires(r->type) ? r->number - 1 : r->cause;
+    const lock_span *found = NULL;
+    for (guint i = first_after(y, r->number - 1); i < y->count; i++) {
+        const lock_span *lock = lock_at(y, i);
+        if (lock->kind == INTERVAL_WAITING && lock->node == r->node &&
+            (lock->first == r->number || (found == NULL && lock->first == begins))) {
+            found = lock;
+        }
+    }
+    return found ? found : waiting_at(y, r->node, 0, true, r->number);
 }
 
 void why_append_waits(const why *y, GString *text)
 {
     const lock_span *seen[WAITS_FOLLOWED];
     record r;
-    const lock_span *wait =
-        y->find(y->context, y->number, &r) ? waiting_at(y, r.node, 0, true, y->number) : NULL;
+    const lock_span *wait = y->find(y->context, y->number, &r) ? wait_of_record(y, &r) : NULL;
     for (int count = 0; wait && count < WAITS_FOLLOWED; count++) {
         for (int i = 0; i < count; i++) {
             if (seen[i] == wait) {
