@@ -71,6 +71,42 @@ void check_family(lua_State *L, const descriptor_handle *d, const char *method)
     }
 }
 
+/* s:wait() and pipe[1], as in other languages. */
+static int refuse_member(lua_State *L)
+{
+    char words[128], key[128];
+    const descriptor_handle *d = handle_at(L, 1, HANDLE_DESCRIPTOR);
+    descriptor_words(script_of(L), d, words);
+    bool has_words = d->kind == DESCRIPTOR_SEGMENT || d->kind == DESCRIPTOR_FILE;
+    bool assigns = lua_gettop(L) == 3;
+    if (has_words && (assigns || lua_type(L, 2) != LUA_TSTRING)) {
+        fail_at(L, line_of_caller(L), "%s is not a table; write p:read(m, 0) or p:write(m, 0, 42)",
+                words);
+    }
+    if (assigns) {
+        fail_at(L, line_of_caller(L), "%s is not a table; use a local variable", words);
+    }
+    if (lua_type(L, 2) == LUA_TSTRING) {
+        fail_at(L, line_of_caller(L),
+                "%s has no method %s; the process has: write p:%.30s(...) with it as an argument",
+                words, describe(L, 2, key), lua_tostring(L, 2));
+    }
+    fail_at(L, line_of_caller(L),
+            "%s is not a table; a call that returns two values needs two variables: "
+            "local r, w = p:pipe()",
+            words);
+}
+
+void descriptors_open(lua_State *L)
+{
+    handle_metatable(L, HANDLE_DESCRIPTOR);
+    lua_pushcfunction(L, refuse_member);
+    lua_setfield(L, -2, "__index");
+    lua_pushcfunction(L, refuse_member);
+    lua_setfield(L, -2, "__newindex");
+    lua_pop(L, 1);
+}
+
 #define KIND(name) (1u << DESCRIPTOR_##name)
 
 /* The kinds of descriptors that are allowed, and their names for the message. */
@@ -86,7 +122,7 @@ static const struct {
     [FIRST_SEMAPHORE] = {KIND(SEMAPHORE), "a semaphore from p:semaphore()"},
     [FIRST_MONITOR] = {KIND(MONITOR), "a monitor from p:monitor()"},
     [FIRST_WAITABLE] = {KIND(SEMAPHORE) | KIND(MONITOR),
-                        "a semaphore, or a monitor and a condition"},
+                        "a semaphore, or a monitor from p:monitor() and a condition"},
 };
 
 static const descriptor_handle *take_first(lua_State *L, const call_form *form)
@@ -180,6 +216,12 @@ static bool is_wrong_call(uint32_t call, int64_t error)
     return error == -DASIM_EPERM || error == -DASIM_EBADF || error == -DASIM_EFAULT;
 }
 
+/* A table or the memory of the module is full. A real system has far more room. */
+static bool is_full(int64_t error)
+{
+    return error == -DASIM_ENFILE || error == -DASIM_ENOMEM || error == -DASIM_ENOSPC;
+}
+
 /* ": it has no word 64" */
 static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
 {
@@ -189,7 +231,10 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
         return buffer;
     }
     if (error == -DASIM_EMFILE) {
-        return ": the process has too many open descriptors";
+        return a->form->call == DASIM_ATTACH
+                   ? ": the process has too many open descriptors; set `descriptors` of "
+                     "channel.shared_memory"
+                   : ": the process has too many open descriptors";
     }
     if (a->form->call == DASIM_ATTACH && error == -DASIM_ENOMEM) {
         return ": the node has too many processes; set `processes` of channel.shared_memory";
@@ -197,15 +242,16 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
     if (a->form->call == DASIM_ATTACH && error == -DASIM_ENOSPC) {
         return ": the node has too many objects; set `objects` of channel.shared_memory";
     }
-    bool is_full = error == -DASIM_ENFILE || error == -DASIM_ENOMEM || error == -DASIM_ENOSPC;
-    return is_full ? ": a table of the module is full; see its parameters with dasim doc" : "";
+    return is_full(error) ? ": a table of the module is full; see its parameters with dasim doc"
+                          : "";
 }
 
 /* EPIPE often follows from a call that failed before. */
 static void remember_failure(lua_State *L, process_handle *h)
 {
     const script *s = script_of(L);
-    bool is_mistake = is_wrong_call(h->call->asked.form->call, h->call->answer.value);
+    bool is_mistake = is_wrong_call(h->call->asked.form->call, h->call->answer.value) ||
+                      is_full(h->call->answer.value);
     if ((h->call->answer.value == -DASIM_EPIPE && h->failure) || (h->is_mistake && !is_mistake)) {
         return;
     }
@@ -345,6 +391,9 @@ static void move_options(lua_State *L, const call_form *form)
 int call_ask(lua_State *L, const call_form *form)
 {
     call_asked a = {.form = form, .flags = form->flags, .timeout = -1};
+    if (form->first != FIRST_OTHER && descriptor_at(L, 2)) {
+        take_first(L, form); /* with the wrong kind, the number of arguments is not the mistake */
+    }
     method_check_count(L, form->min, form->max, form->example);
     if (form->first != FIRST_OTHER) {
         a.descriptor = take_first(L, form);

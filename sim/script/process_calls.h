@@ -90,6 +90,8 @@ size_t call_bytes_written(const process_handle *h);
 /* Adds the methods of a table, which ends with an empty row, to the Lua table on top of the stack.
  * */
 void call_forms_open(lua_State *L, const call_form *forms);
+/* Makes descriptors explain that they have no methods and no fields. */
+void descriptors_open(lua_State *L);
 /* Pushes nil and a name such as "EAGAIN" for a negative value. */
 int call_push_error(lua_State *L, int64_t value);
 /* Pushes a descriptor of the component that answered. */

@@ -25,6 +25,14 @@ static int forked(lua_State *L, int status, lua_KContext unused)
                 s->out->child_count == 1 ? "is" : "are", s->out->child_count,
                 s->out->child_count == 1 ? "child" : "children", s->out->child_count + 1);
     }
+    if ((int64_t)value == -DASIM_EAGAIN) {
+        process_handle *h = s->running;
+        g_free(h->failure);
+        h->failure = g_strdup_printf("%s (line %d): p:fork() failed with EAGAIN: the node has too "
+                                     "many processes; set `processes` of each channel",
+                                     h->name, line_of_caller(L));
+        h->is_mistake = true;
+    }
     if ((int64_t)value < 0) {
         return call_push_error(L, (int64_t)value);
     }
@@ -97,6 +105,9 @@ static int ask_wait(lua_State *L)
     location p = method_argument("p:wait", 1);
     operation o = {OPERATION_AWAIT, .value = NOBODY, .timeout = -1};
     method_script(L, "wait");
+    if (lua_type(L, 2) == LUA_TSTRING) {
+        fail_value(L, 2, &p, "", "a semaphore, a monitor or a child; p:sleep() waits for a time");
+    }
     if (is_memory(L, 2, "p:wait")) {
         bool is_monitor = descriptor_at(L, 2)->kind == DESCRIPTOR_MONITOR;
         return call_ask(L, &memory_forms[is_monitor ? MEMORY_WAIT_CONDITION : MEMORY_WAIT]);
@@ -186,6 +197,9 @@ static int ask_signal(lua_State *L)
     location which = method_argument("p:signal", 1), how = method_argument("p:signal", 2);
     process_handle *h = method_script(L, "signal")->running;
     if (lua_type(L, 2) != LUA_TSTRING && is_memory(L, 2, "p:signal")) {
+        if (descriptor_at(L, 2)->kind == DESCRIPTOR_SEMAPHORE) {
+            fail_value(L, 2, &which, "", "a monitor; p:post() increases a semaphore");
+        }
         return call_ask(L, &memory_forms[MEMORY_SIGNAL]);
     }
     method_check_count(L, 2, 2, example);

@@ -564,29 +564,9 @@ static int refuse_change(lua_State *L)
             describe(L, 2, found));
 }
 
-/* s:wait() and pipe[1], as in other languages. */
-static int refuse_member(lua_State *L)
-{
-    char words[128], key[128];
-    const descriptor_handle *d = handle_at(L, 1, HANDLE_DESCRIPTOR);
-    descriptor_words(script_of(L), d, words);
-    if (lua_type(L, 2) == LUA_TSTRING) {
-        fail_at(L, line_of_caller(L),
-                "%s has no method %s; the process has: write p:%.30s(...) with it as an argument",
-                words, describe(L, 2, key), lua_tostring(L, 2));
-    }
-    fail_at(L, line_of_caller(L),
-            "%s is not a table; a call that returns two values needs two variables: "
-            "local r, w = p:pipe()",
-            words);
-}
-
 void process_methods_open(lua_State *L)
 {
-    handle_metatable(L, HANDLE_DESCRIPTOR);
-    lua_pushcfunction(L, refuse_member);
-    lua_setfield(L, -2, "__index");
-    lua_pop(L, 1);
+    descriptors_open(L);
     handle_metatable(L, HANDLE_PROCESS);
     lua_newtable(L);
     for (size_t i = 0; i < G_N_ELEMENTS(tables); i++) {

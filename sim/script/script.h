@@ -150,7 +150,7 @@ typedef struct process_handle {
     int child;            /* during p:fork(): reference of the handle of the child */
     char name[NAME_SIZE];
     char *failure;   /* its last system call that failed, in words; NULL: none */
-    bool is_mistake; /* a correct program would not have made this call */
+    bool is_mistake; /* the call was wrong, or has reached a limit of a module */
     char *global;    /* the first global variable that it has created; NULL: none */
 } process_handle;
 
