@@ -63,9 +63,9 @@ uint32_t process_number(process_steps *p, numbers *n, const void *head, size_t h
 void process_go_to(process_steps *p, uint32_t index);
 /* What the process has open after an answer at this position. */
 uint32_t process_objects_after(process_steps *p, uint32_t before, uint32_t answer);
-/* Sets `word`, `writes` and `is_private` of a position, from its call and what is open. */
 /* The same for the resources that it holds. */
 uint32_t process_held_after(const process_steps *p, uint32_t before);
+/* Sets `word`, `writes` and `is_private` of a position, from its call and what is open. */
 void process_find_access(process_steps *p, process_view *v);
 
 #endif
