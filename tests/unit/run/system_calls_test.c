@@ -298,7 +298,7 @@ static const struct {
     {BOTH, "local r = p:pipe() p:write(r[1], 'x')",
      "pipe 3 is not a table; a call that returns two values needs two variables: local r, w = "
      "p:pipe()"},
-    {BOTH, "local r = p:pipe() r.x = 1", "attempt to index a userdata value (local 'r')"},
+    {BOTH, "local r = p:pipe() r.x = 1", "pipe 3 is not a table; use a local variable"},
 };
 
 Test (system_calls, errors_are_reported_with_their_line) {
