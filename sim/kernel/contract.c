@@ -8,7 +8,7 @@
 #include <stdio.h>
 
 /* A handler that calls functions of dasim may use this part of the stack. The rest is for them. */
-enum { COMPONENT_NONE = 0xFF, STACK_BYTES = 4 << 20, PAGE_BYTES = 4096 };
+enum { STACK_BYTES = 4 << 20, PAGE_BYTES = 4096 };
 
 COLD static _Noreturn void abandon_wrong_self(void)
 {

@@ -138,6 +138,8 @@ typedef struct body_form {
 
 enum { FORMS_OF_MESSAGES, FORMS_OF_REQUESTS, FORMS_OF_INDICATIONS, FORM_LISTS };
 
+enum { COMPONENT_NONE = 0xFF }; /* in `lower`: no component has this service */
+
 /* The properties of a component, the same on all nodes. */
 typedef struct component_info {
     const dasim_algorithm *algorithm;
@@ -150,7 +152,7 @@ typedef struct component_info {
     uint32_t message_count;
     body_form *forms[FORM_LISTS]; /* of messages, own requests, own indications */
     uint32_t below;               /* one bit for each service of its `uses` that is there */
-    uint8_t lower[USES_MAX];      /* the component that provides each of them; 0xFF: none */
+    uint8_t lower[USES_MAX];      /* the component that provides each of them, or COMPONENT_NONE */
     component_user upper[STACK_MAX * USES_MAX]; /* the components that use it, bottom first */
     uint8_t upper_count;
     bool is_heard; /* clients receive its indications */
@@ -436,6 +438,7 @@ static inline uint64_t choose(world *w, uint32_t purpose, uint64_t subject, uint
 
 void *kernel_allocate(size_t size); /* set to zero; aborts if there is no memory */
 world *world_build(const world_config *config, world_mode mode, const char **error);
+const char *layout_build(world *w); /* returns NULL, or why there can be no such world */
 /* The first field that ends after `size` bytes, and its end; NULL: there is none. */
 const dasim_field *fields_outside(const dasim_field *fields, uint64_t size, uint32_t nodes,
                                   uint32_t resources, uint64_t *end);
