@@ -15,8 +15,8 @@ typedef char *late_name(const arguments *a, uint64_t seed);
 /* Confines this process, as cli_confine_reading() does. `usual`: NULL if the output is not a
  * scenario; then there must be an --out. */
 void late_output_begin(const arguments *a, unsigned access, late_name *usual);
-/* Writes the output; only once. Returns the exit status, after an error was printed if there is one.
- * On success, *name is the name of the file, for g_free(). */
+/* Writes the output; only once. Returns the exit status, after an error was printed if there is
+ * one. On success, *name is the name of the file, for g_free(). */
 int late_output_write(const char *text, size_t size, uint64_t seed, char **name);
 
 #endif

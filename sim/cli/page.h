@@ -14,10 +14,11 @@ bool cli_is_scenario(const char *file);
 /* The same, or a text file with another name that contains scenario { ... }. */
 bool cli_runs_as_scenario(const char *file);
 
-/* Writes the page of a->words to the file `out` (NULL: see late_output.h): of one native trace or scenario, of two to compare
- * them, or with --lessons of many scenarios. A scenario runs with --seed and --set. Returns the
- * exit status; if it is not EXIT_AS_EXPECTED, the error has been reported. *written is true if
- * there is a page: that of a damaged trace shows the records before the damage. */
+/* Writes the page of a->words: of one native trace or scenario, of two to compare them, or with
+ * --lessons of many scenarios. `out`: the file; NULL: the one of late_output_begin(). A scenario
+ * runs with --seed and --set. Returns the exit status; if it is not EXIT_AS_EXPECTED, the error has
+ * been reported. *written is true if there is a page: that of a damaged trace shows the records
+ * before the damage. */
 int cli_page(const arguments *a, const window *seen, const char *out, bool *written);
 
 #endif
