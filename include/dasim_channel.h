@@ -41,7 +41,7 @@ typedef struct dasim_call {
 /* Calls that several modules know, and what they do:
  *   FORK    `value` is the index of the child, which receives a copy of all descriptors
  *   EXIT    the process has ended; `value` is its status. No answer
- *   CLOSE   close the descriptor. Sockets: without a descriptor, remove the name in the text
+ *   CLOSE   close the descriptor. Without one: remove the name of a socket or pipe, in the text
  *   DUP     duplicate the descriptor; the answer has the new one in `descriptor`
  *   OPTION  read or set a property of the descriptor: `flags` is one of DASIM_OPTION_...
  *   SELECT  wait until a descriptor is ready; the text is an array of dasim_poll */

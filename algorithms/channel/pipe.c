@@ -20,13 +20,10 @@
  * Assumes:  nothing.
  * Promises: nothing. tests/channel compares the module with the kernel of the machine.
  */
-#include <dasim_channel.h>
+#include "pipe_state.h"
 
 enum { TEAR }; /* the timer: with posix, a part of a long write can continue */
 enum param { POSIX, PIPE_BUF, POOL, PROCESSES };
-enum { PAGE = 4096, SLOTS = 16, PIPES = 64, FILES = 256, DESCRIPTORS = 32, FIRST_DESCRIPTOR = 3 };
-enum { READS = 1, WRITES = 2, NAME_SIZE = 40 };              /* files */
-enum { NOT_BLOCKED, IN_READ, IN_WRITE, IN_OPEN, IN_SELECT }; /* processes */
 #define LATER INT64_MIN /* the result of a call that is answered elsewhere */
 
 static const dasim_param params[] = {
@@ -40,46 +37,6 @@ static const dasim_param params[] = {
                    "largest number of processes of a node, with their children"},
     {0},
 };
-
-/* A page or a file is stored as its index + 1; 0: none. */
-typedef struct page {
-    uint32_t next, unused;
-    uint8_t bytes[PAGE];
-} page;
-typedef struct slot {
-    uint32_t page;
-    uint16_t offset, size; /* of the bytes that are not read yet */
-} slot;
-typedef struct pipe {
-    uint32_t is_used, name_size;      /* name_size > 0: a named pipe */
-    uint32_t readers, writers;        /* files */
-    uint32_t read_opens, write_opens; /* number of opens so far */
-    uint32_t first, count, bytes;     /* ring of used slots; number of bytes in them */
-    uint8_t name[NAME_SIZE];
-    slot slots[SLOTS];
-} pipe;
-typedef struct file {
-    uint32_t references, pipe, mode, nonblock;
-    uint32_t seen; /* no end is reported before the next writer; write_opens + 1 of the open */
-} file;
-typedef struct process_state {
-    uint32_t blocked, pipe;
-    uint64_t since;        /* order of the waiting processes */
-    uint32_t page, offset; /* first page and offset of the bytes to write, or of the dasim_polls */
-    uint32_t left, size;   /* IN_READ: bytes to read. Else: bytes left, of so many */
-    uint32_t seen, reads;  /* IN_OPEN: opens of the other direction so far; opens for reading */
-    int32_t descriptor;    /* IN_OPEN: the new descriptor */
-    uint32_t unused;
-    uint32_t files[DESCRIPTORS];
-} process_state;
-typedef struct state {
-    uint32_t blocked;                      /* number of waiting processes */
-    uint32_t pages, pages_used, free_page; /* pages in use; pages ever used; list of free pages */
-    uint64_t turns;                        /* the latest `since` */
-    file files[FILES];
-    pipe pipes[PIPES];
-    process_state processes[]; /* followed by the pages */
-} state;
 
 static const dasim_field state_fields[] = {
     {"blocked", DASIM_U32, offsetof(state, blocked), .help = "number of waiting processes"},
@@ -444,7 +401,7 @@ static int64_t call_read(dasim_node *self, const dasim_call *call, const file *f
 static pipe *find_pipe(dasim_node *self, const void *name, uint32_t size)
 {
     for (pipe *p = MY->pipes; p < MY->pipes + PIPES; p++) {
-        if (name ? p->is_used && p->name_size == size && __builtin_memcmp(p->name, name, size) == 0
+        if (name ? size > 0 && p->name_size == size && __builtin_memcmp(p->name, name, size) == 0
                  : !p->is_used) {
             return p;
         }
@@ -475,6 +432,17 @@ static int64_t call_mkfifo(dasim_node *self, const dasim_call *call)
     *p = (pipe){.is_used = 1, .name_size = call->size};
     __builtin_memcpy(p->name, call + 1, call->size);
     return 0;
+}
+
+/* The pipe exists until its last file is closed. */
+static int64_t call_unlink(dasim_node *self, const dasim_call *call)
+{
+    pipe *p = find_pipe(self, call + 1, call->size);
+    if (p) {
+        p->name_size = 0;
+        p->is_used = p->readers + p->writers > 0;
+    }
+    return p ? 0 : -DASIM_ENOENT;
 }
 
 static int64_t call_open(dasim_node *self, const dasim_call *call, int32_t *opened)
@@ -593,6 +561,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
                     : op == DASIM_PIPE                ? call_pipe(self, call, &other)
                     : op == DASIM_MKFIFO              ? call_mkfifo(self, call)
                     : op == DASIM_OPEN                ? call_open(self, call, &other)
+                    : op == DASIM_CLOSE && call->size ? call_unlink(self, call)
                     : op == DASIM_SELECT              ? call_select(self, call)
                     : op < DASIM_SOCKET               ? on_file(self, op, call, &other)
                                                       : -DASIM_ENOSYS;

@@ -15,10 +15,10 @@
  * mutex, and must check its condition again. All queues are first come, first served.
  *
  * A file is a segment that survives a crash of the node; its accesses take `file_step`. The lock of
- * a file is advisory: a process that does not lock the file can still change it.
+ * a file is advisory: a process that does not lock the file can still change it. As in Linux, a
+ * reader passes a writer that waits.
  *
  * As in POSIX, a process that locks a mutex twice waits forever, unless the mutex has another type.
- *
  * When a process ends, its file locks are released. Its mutexes stay locked forever, unless they
  * are robust: then the next owner receives the mutex together with the error EOWNERDEAD. The units
  * that the process has taken from a semaphore are lost.
@@ -27,7 +27,7 @@
  * Assumes:  nothing about other nodes. Processes of a node do not slow each other down.
  * Promises: a linearizable memory. The property race_free checks the processes that use it.
  */
-#include <dasim_channel.h>
+#include "shared_memory_state.h"
 
 enum param { STEP, FILE_STEP, LOCK, OBJECTS, WORDS, PROCESSES, DESCRIPTORS };
 
@@ -45,56 +45,6 @@ static const dasim_param params[] = {
                      "largest number of descriptors of a process"},
     {0},
 };
-
-/* The name of an object or a condition, or the text of another call; the rest is 0. */
-typedef struct text {
-    char bytes[48];
-} text;
-
-/* In stable storage, because files survive a crash. The words of all objects follow the array. */
-typedef struct object {
-    text name; /* zero: the element is free */
-    uint32_t kind, others;
-    uint32_t creator; /* process + 1; 0: it has no more rights than others */
-    uint32_t robust;  /* a mutex: enum robustness */
-    uint64_t owner;   /* of a mutex: process + 1; 0: free; DEAD: its owner has ended */
-    int64_t count;    /* of a semaphore; of a mutex: how often its owner has locked it again */
-    uint32_t type;    /* of a mutex: DASIM_ATTACH_ERRORCHECK, DASIM_ATTACH_RECURSIVE, 0 */
-    uint32_t unused;
-} object;
-
-#define DEAD UINT64_MAX
-
-enum robustness { STALLED, SOUND, OWNER_DIED, LOST };
-enum locked { UNLOCKED, LOCKED_SHARED, LOCKED };
-enum phase { AT_REST, STEPPING, QUEUEING, CONDITION };
-
-/* An open object. After FORK, several descriptors refer to it. */
-typedef struct opened {
-    uint32_t object; /* index of the object + 1; 0: free */
-    uint32_t rights; /* DASIM_ATTACH_READ | DASIM_ATTACH_WRITE */
-    uint32_t references;
-    uint32_t locked; /* of a file: enum locked */
-} opened;
-
-/* A process and its call; all zero at rest. Those that wait have the tickets 1, 2, ... in the order
- * of their queues. */
-typedef struct process_state {
-    uint32_t phase, op;
-    uint64_t ticket; /* 0: it does not wait */
-    int64_t result;  /* QUEUEING: the answer if the process receives the object */
-    uint32_t object; /* QUEUEING, CONDITION: the object for which it waits */
-    uint32_t opened; /* QUEUEING for a file: the open file that will have the lock */
-    dasim_call call;
-    text text; /* directly after the call */
-} process_state;
-
-/* After it follow process_state processes[], opened opened[processes * descriptors], and uint64_t
- * descriptors[process][]. */
-typedef struct state {
-    uint64_t waiting; /* processes */
-    uint64_t seen;    /* processes with this index or a higher one have never made a call */
-} state;
 
 static size_t table_size(const int64_t *p)
 {
@@ -270,6 +220,12 @@ static void serve(dasim_node *self, uint32_t index)
     do {
         t = first_in_queue(self, index, NULL);
     } while (t && take(self, t));
+    for (uint32_t i = 0; t && i < ((state *)self->state)->seen; i++) { /* readers behind a writer */
+        process_state *other = &processes_of(self)[i];
+        if (other->phase == QUEUEING && other->object == index) {
+            take(self, other);
+        }
+    }
 }
 
 static void unlock_mutex(object *o)
@@ -410,10 +366,9 @@ static int64_t wait(dasim_node *self, process_state *t, opened *its)
         its->locked = UNLOCKED;
         serve(self, index);
     }
-    bool others_wait = first_in_queue(self, index, NULL) != NULL;
     t->opened = (uint32_t)(its - opened_of(self));
     queue_up(self, t, QUEUEING, index);
-    return (others_wait || !take(self, t)) && tries ? DASIM_EAGAIN : 0;
+    return !take(self, t) && tries ? DASIM_EAGAIN : 0;
 }
 
 /* Processes that are signalled join the end of the queue for the mutex. */
@@ -431,12 +386,11 @@ static int64_t post(dasim_node *self, process_state *t, opened *its)
     object *o = object_of(self, its);
     uint32_t index = its->object - 1;
     bool signals = t->call.size > 0, is_owner = o->owner == t->call.process + 1u;
-    int64_t error = o->kind == DASIM_ATTACH_SEGMENT || (signals && o->kind != DASIM_ATTACH_MUTEX)
-                        ? DASIM_EINVAL
-                    : o->kind == DASIM_ATTACH_MUTEX && !signals && !is_owner ? DASIM_EPERM
-                                                                             : 0;
-    if (error) {
-        return error;
+    if (o->kind == DASIM_ATTACH_SEGMENT || (signals && o->kind != DASIM_ATTACH_MUTEX)) {
+        return DASIM_EINVAL;
+    }
+    if (o->kind == DASIM_ATTACH_MUTEX ? !signals && !is_owner : o->count >= INT32_MAX) {
+        return o->kind == DASIM_ATTACH_MUTEX ? DASIM_EPERM : DASIM_EOVERFLOW;
     }
     if (signals) {
         signal(self, t, index);
@@ -607,7 +561,7 @@ DASIM_ALGORITHM(
             "Processes attach segments by name. A load and a store are two steps that take time,\n"
             "so an update can be lost between them, unless a mutex, a semaphore or a monitor\n"
             "excludes the other processes. Files are slower and survive a crash; their locks are\n"
-            "advisory. All queues are first come, first served.",
+            "advisory. Queues are first come, first served, but readers of a file pass writers.",
         .provides = DASIM_CHANNEL, .params = params, .timers = (const char *const[]){"step", NULL},
         .state_size = state_size, .stable_size = stable_size, .timer_count = timer_count,
         .on_boot = on_boot, .on_request = on_request, .on_timer = on_timer);

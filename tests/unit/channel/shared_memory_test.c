@@ -431,14 +431,27 @@ Test (shared_memory, a_file_lock_is_shared_or_exclusive) {
     wait_on(0, 0, DASIM_WAIT_SHARED, NULL);
     wait_on(1, 0, DASIM_WAIT_SHARED, NULL);
     wait_on(2, 0, 0, NULL);
-    wait_on(3, 0, DASIM_WAIT_SHARED, NULL); /* waits after the writer */
-    EXPECT_ANSWERS(&m, "0:p0 WAIT=0 0:p1 WAIT=0 ");
+    wait_on(3, 0, DASIM_WAIT_SHARED, NULL); /* as in Linux, it passes the writer */
+    EXPECT_ANSWERS(&m, "0:p0 WAIT=0 0:p1 WAIT=0 0:p3 WAIT=0 ");
     post(0, 0, 0, NULL);
-    wait_on(0, 0, DASIM_WAIT_SHARED | DASIM_WAIT_TRY, NULL);
+    post(3, 0, 0, NULL);
     post(1, 0, 0, NULL);
-    EXPECT_ANSWERS(&m, "0:p0 POST=0 0:p0 WAIT=!-11 0:p1 POST=0 0:p2 WAIT=0 ");
+    wait_on(0, 0, DASIM_WAIT_SHARED | DASIM_WAIT_TRY, NULL);
+    wait_on(3, 0, DASIM_WAIT_SHARED, NULL);
+    EXPECT_ANSWERS(&m, "0:p0 POST=0 0:p3 POST=0 0:p1 POST=0 0:p2 WAIT=0 0:p0 WAIT=!-11 ");
     wait_on(2, 0, DASIM_WAIT_SHARED, NULL); /* after the other reader, and at the same time */
     EXPECT_ANSWERS(&m, "0:p3 WAIT=0 0:p2 WAIT=0 ");
+}
+
+Test (shared_memory, all_waiting_readers_receive_a_file_lock_together) {
+    begin("lock=0");
+    all_attach(4, DASIM_ATTACH_FILE | PUBLIC, 0, "ledger");
+    wait_on(0, 0, 0, NULL);
+    wait_on(1, 0, DASIM_WAIT_SHARED, NULL);
+    wait_on(2, 0, 0, NULL);
+    wait_on(3, 0, DASIM_WAIT_SHARED, NULL);
+    post(0, 0, 0, NULL);
+    EXPECT_ANSWERS(&m, "0:p0 WAIT=0 0:p0 POST=0 0:p1 WAIT=0 0:p3 WAIT=0 ");
 }
 
 Test (shared_memory, a_file_lock_ends_when_the_last_descriptor_is_closed) {
