@@ -249,6 +249,7 @@ void scenario_forked(scenario *of, uint32_t parent, uint32_t child, uint64_t sin
     if (s->processes[child]) {
         luaL_unref(s->L, LUA_REGISTRYINDEX, s->processes[child]->function);
         luaL_unref(s->L, LUA_REGISTRYINDEX, s->processes[child]->self);
+        process_forget_serials(s->processes[child]);
     }
     lua_checkstack(s->L, 2);
     lua_rawgeti(s->L, LUA_REGISTRYINDEX, from->child);
@@ -257,6 +258,7 @@ void scenario_forked(scenario *of, uint32_t parent, uint32_t child, uint64_t sin
     h->self = from->child;
     h->number = child;
     from->child = LUA_NOREF;
+    process_inherit_serials(h, from);
     s->processes[child] = h;
     keep_name(s->child_names, h, since);
 }
@@ -307,6 +309,7 @@ void processes_clear(script *s)
         if (s->processes[i]) {
             g_free(s->processes[i]->held);
             process_forget_call(s->processes[i]);
+            process_forget_serials(s->processes[i]);
             process_forget_indications(s->processes[i]);
             g_clear_pointer(&s->processes[i]->failure, g_free);
             g_clear_pointer(&s->processes[i]->global, g_free);

@@ -178,12 +178,14 @@ static int go_on(lua_State *L, int status, lua_KContext unused);
 static int ask(lua_State *L, const call_state *c)
 {
     const call_asked *a = &c->asked;
+    /* The module answers EBADF if a call that needs a descriptor has none. */
+    bool has_number = a->descriptor && !descriptor_is_stale(script_of(L)->running, a->descriptor);
     operation o = {OPERATION_CALL,
                    .object = c->component,
                    .value = (uint64_t)a->value,
                    .call = a->form->call,
                    .flags = a->flags,
-                   .descriptor = a->descriptor ? a->descriptor->number : -1,
+                   .descriptor = has_number ? a->descriptor->number : -1,
                    .timeout = a->timeout,
                    .text = a->text,
                    .size = a->size};
@@ -194,9 +196,9 @@ static int ask(lua_State *L, const call_state *c)
 static bool is_unknown(const call_state *c)
 {
     int64_t value = c->answer.value;
+    bool has_name = c->asked.form->call == DASIM_OPEN || c->asked.form->call == DASIM_CLOSE;
     return c->asked.descriptor == NULL &&
-           (value == -DASIM_ENOSYS ||
-            (value == -DASIM_ENOENT && c->asked.form->call == DASIM_OPEN));
+           (value == -DASIM_ENOSYS || (value == -DASIM_ENOENT && has_name));
 }
 
 /* Programs expect some errors: the call has only not happened yet. */

@@ -20,6 +20,51 @@ bool is_memory(lua_State *L, int index, const char *method)
     return d && d->kind != DESCRIPTOR_BYTES;
 }
 
+/* ------------------------------------------------------------------------- stale descriptors */
+
+/* A module uses the number of a closed descriptor again, and a parent and its child use the same
+ * numbers for what they open after the fork. A real program refers to a mutex or a segment by its
+ * address, so it would not reach another object in this way. */
+static guint serial_index(const descriptor_handle *d)
+{
+    return (guint)d->number * STACK_MAX + d->component;
+}
+
+static void give_serial(script *s, descriptor_handle *d)
+{
+    enum { NUMBERS_MAX = 1 << 16 };
+    process_handle *h = s->running;
+    if (d->number < 0 || d->number >= NUMBERS_MAX) {
+        return;
+    }
+    h->serials = h->serials ? h->serials : g_array_new(FALSE, TRUE, sizeof d->serial);
+    g_array_set_size(h->serials, MAX(h->serials->len, serial_index(d) + 1));
+    g_array_index(h->serials, uint64_t, serial_index(d)) = d->serial = ++s->last_serial;
+}
+
+bool descriptor_is_stale(const process_handle *h, const descriptor_handle *d)
+{
+    bool is_known = d->serial > 0 && h->serials && serial_index(d) < h->serials->len;
+    uint64_t latest = is_known ? g_array_index(h->serials, uint64_t, serial_index(d)) : 0;
+    return latest > 0 && latest != d->serial;
+}
+
+void process_inherit_serials(process_handle *child, const process_handle *parent)
+{
+    if (parent->serials) {
+        child->serials = g_array_new(FALSE, TRUE, sizeof(uint64_t));
+        g_array_append_vals(child->serials, parent->serials->data, parent->serials->len);
+    }
+}
+
+void process_forget_serials(process_handle *h)
+{
+    if (h->serials) {
+        g_array_free(h->serials, TRUE);
+        h->serials = NULL;
+    }
+}
+
 /* -------------------------------------------------------------------------------- arguments */
 
 static uint32_t flag(bool is_set, uint32_t value)
@@ -158,6 +203,7 @@ static int push_attached(lua_State *L, const call_asked *asked, const dasim_call
     d->kind = is_monitor ? DESCRIPTOR_MONITOR : kind;
     g_strlcpy(d->name, name, sizeof d->name);
     g_free(name);
+    give_serial(script_of(L), d);
     return 1;
 }
 

@@ -19,11 +19,12 @@ typedef struct seen_object {
 
 typedef struct tour {
     lua_State *L;
-    GHashTable *seen; /* address of a table or function -> seen_object * */
-    int64_t left;     /* values; negative: there were too many */
-    uint64_t slots;   /* variables of calls so far */
-    uint64_t slot;    /* the variable or key of the value that is taken next */
-    bool is_exact;    /* with the next instruction of each call, not only its line */
+    GHashTable *seen;              /* address of a table or function -> seen_object * */
+    int64_t left;                  /* values; negative: there were too many */
+    uint64_t slots;                /* variables of calls so far */
+    uint64_t slot;                 /* the variable or key of the value that is taken next */
+    const process_handle *process; /* NULL: it has not started */
+    bool is_exact;                 /* with the next instruction of each call, not only its line */
 } tour;
 
 static uint64_t mix(uint64_t a, uint64_t b)
@@ -116,7 +117,7 @@ static uint64_t sum_references(const tour *t)
 }
 
 /* What the functions and methods of a process can see of a handle. */
-static uint64_t sum_handle(const handle *h)
+static uint64_t sum_handle(const tour *t, const handle *h)
 {
     if (h->kind == HANDLE_QUANTITY) {
         const quantity *q = &((const quantity_handle *)(const void *)h)->quantity;
@@ -129,7 +130,8 @@ static uint64_t sum_handle(const handle *h)
     }
     if (h->kind == HANDLE_DESCRIPTOR) {
         const descriptor_handle *d = (const descriptor_handle *)(const void *)h;
-        return mix(d->component, (uint64_t)d->number);
+        bool is_stale = t->process && descriptor_is_stale(t->process, d);
+        return mix(d->component, is_stale ? UINT64_MAX : (uint64_t)d->number);
     }
     return h->kind == HANDLE_PROCESS ? ((const process_handle *)(const void *)h)->number
                                      : (uint64_t)h->line;
@@ -157,7 +159,7 @@ static uint64_t sum_value(tour *t, int depth)
     case LUA_TLIGHTUSERDATA: /* an upvalue of a function of the language */
         return (uintptr_t)lua_touserdata(t->L, -1);
     case LUA_TUSERDATA:
-        return mix(HANDLE_KINDS, sum_handle(lua_touserdata(t->L, -1)));
+        return mix(HANDLE_KINDS, sum_handle(t, lua_touserdata(t->L, -1)));
     case LUA_TTABLE:
     case LUA_TFUNCTION:
         return sum_object(t, depth + 1);
@@ -236,7 +238,7 @@ static uint64_t position_of(const scenario *of, uint32_t process, bool is_exact)
 {
     const script *s = of->script;
     const process_handle *h = s->processes[process];
-    tour t = {.L = s->L, .left = VALUES_MAX, .is_exact = is_exact};
+    tour t = {.L = s->L, .left = VALUES_MAX, .process = h, .is_exact = is_exact};
     /* A function for on() can do anything after any record. */
     if (s->record_callbacks->len > 0 || h->thread.lua == NULL || !lua_checkstack(s->L, 8) ||
         !lua_checkstack(h->thread.lua, 2)) {

@@ -116,6 +116,8 @@ typedef struct descriptor_handle {
     int32_t number;
     uint32_t family; /* of the process that opened it */
     descriptor_kind kind;
+    uint64_t
+        serial; /* from 1, unique in the scenario; 0: a pipe or socket, which is only a number */
     char name[NAME_SIZE]; /* of shared memory, a mutex, ...; cut if it is long */
 } descriptor_handle;
 
@@ -140,6 +142,7 @@ typedef struct process_handle {
     bool locks;                 /* it has called p:lock */
     uint32_t held_count, held_room;
     call_state *call;     /* NULL: no call yet */
+    GArray *serials;      /* of its descriptors: see process_memory.c. NULL: none yet */
     GByteArray *argument; /* of its last p:ask(); NULL: none yet */
     GArray *mailboxes;    /* indications for p:await(): see process_asking.c. NULL: none yet */
     int on_broken_pipe;   /* SIGNAL_..., process_calls.h */
@@ -217,6 +220,7 @@ struct script {
     bool lacks_states;                      /* it needs states that the trace does not contain */
     int shared_data;       /* reference in Lua's registry, see shared_data.c; 0: there is none */
     int64_t shared_credit; /* entries of tables that its checksums may still visit */
+    uint64_t last_serial;  /* of a descriptor */
     compared_durations compared;
     struct searched *searched; /* NULL: this is no search through all runs */
     const struct shape
@@ -302,6 +306,10 @@ void process_name_take(lua_State *L, int index, const location *p, char out[NAME
 void process_take_name(const reader *r, process_handle *h);
 /* Frees the last system call of the process. */
 void process_forget_call(process_handle *h);
+/* In this process, the number of the descriptor now belongs to another one. */
+bool descriptor_is_stale(const process_handle *h, const descriptor_handle *d);
+void process_inherit_serials(process_handle *child, const process_handle *parent);
+void process_forget_serials(process_handle *h);
 /* The process makes a call whose answer does not depend on other processes. */
 void process_note_surprise(lua_State *L, process_handle *h);
 /* Frees the argument of its last request, and the indications that it has not awaited. */

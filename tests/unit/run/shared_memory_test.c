@@ -36,6 +36,21 @@ static const lesson programs_have_the_expected_results[] = {
     {"what is detached is not there any more",
      "function(p) local m = p:attach('a', 'rw') assert(p:detach(m)) "
      "assert(select(2, p:read(m, 0)) == 'EBADF') end"},
+    {"a closed descriptor does not reach the object that has its number now",
+     "function(p) local a = p:mutex('a') p:detach(a) local s = p:semaphore('s', 0) "
+     "assert(select(2, p:unlock(a)) == 'EBADF') assert(select(2, p:detach(a)) == 'EBADF') "
+     "assert(p:try_wait(s) == false) end"},
+    {"nor does a descriptor that the parent has opened after the fork",
+     "function(p) local old, m = p:mutex('old') p:fork(function(c) c:sleep('1ms') "
+     "local own = c:mutex('own') assert(select(2, c:lock(m)) == 'EBADF') "
+     "assert(c:try_lock(own) and c:lock(old)) end) m = p:mutex('m') p:wait() assert(p:lock(m)) "
+     "end"},
+    {"a child inherits which descriptors are closed",
+     "function(p) local a = p:attach('a', 'rw') p:detach(a) p:attach('b', 'rw') "
+     "p:fork(function(c) assert(select(2, c:write(a, 0, 1)) == 'EBADF') end) p:wait() end"},
+    {"a semaphore has a maximum",
+     "function(p) local s = p:semaphore('s', 2147483646) assert(p:post(s) == true) "
+     "assert(select(2, p:post(s)) == 'EOVERFLOW') assert(p:wait(s) and p:post(s)) end"},
     {"a word too far", "function(p) local m = p:attach('a', 'rw') "
                        "assert(select(2, p:read(m, 64)) == 'EFAULT') end"},
     {"a semaphore", "function(p) local s = p:semaphore('s', 1) assert(p:wait(s) == true) "

@@ -26,6 +26,13 @@ static void expect_notes(const char *keys, const char *list, const char *expecte
 
 #define PROCESS(body) "process(0, { name = \"a\" }, function(p) " body " end)"
 
+Test (system_calls, unlink_finds_the_channel_that_has_the_name) {
+    expect_notes("run = { channel.pipe {}, channel.socket {} }",
+                 PROCESS("p:bind(p:socket('unix', 'stream'), 's') p:mkfifo('f') "
+                         "p:note(p:unlink('s'), p:unlink('f'), p:unlink('s'))"),
+                 "a: true true nil ENOENT;");
+}
+
 /* The function of a single process, and its notes. */
 static const struct {
     const char *body, *notes;
@@ -57,6 +64,10 @@ static const struct {
     {"local r, w = p:pipe() p:close(w) local x, y = p:select({ r }, { r }) p:note(#x .. #y) r, w = "
      "p:pipe() p:close(r) x, y = p:select({ w }, { w }) p:note(#x .. #y)",
      "a: 10;a: 11;"},
+    {"p:mkfifo('f') local f = p:open('f', 'rw') p:note(p:unlink('f')) p:note(p:unlink('f')) "
+     "p:note(p:open('', 'rw')) p:mkfifo('f') p:write(f, 'old') "
+     "p:note(p:available(p:open('f', 'rw')), p:read(f))",
+     "a: true;a: nil ENOENT;a: nil ENOENT;a: 0 old;"},
     {"p:send(0, \"hello\") p:note(p:receive()) p:note(nil, 2, true)", "a: hello 0;a: nil 2 true;"},
     {"p:note(p:mkfifo(\"f\")) local x, e = p:mkfifo(\"f\") p:note(e) x, e = p:open(\"g\", \"r\") "
      "p:note(e) x, e = p:open(\"f\", \"w\", { nonblock = true }) p:note(e) x, e = p:open(\"f\", "
