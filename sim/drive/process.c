@@ -242,14 +242,27 @@ static uint64_t answer_immediately(const processes *self, world *w, uint32_t id,
 /* More steps of processes that cycle than a pipe has room for bytes. */
 enum { CYCLE_STEPS_MAX = 100000 };
 
-/* The last step of the process was progress, unless it repeats others or was one of too many idle
- * ones. A process that cycles makes idle steps, but perhaps it fills a pipe. */
+/* A system call of a server, while no other kind of process is left. The loop of a server can be
+ * too long or too irregular for process_cycles(), for example if it counts its turns. */
+static bool serves_nobody(const processes *self, const world *w, uint32_t id)
+{
+    const process *all = process_state_of(self, w)->processes;
+    const processes_config *c = &self->config;
+    bool is_so = c->serves && all[id].kind == OPERATION_CALL && c->serves(c->context, id);
+    for (uint32_t i = 0; is_so && i < self->count; i++) {
+        is_so = !process_is_alive(&all[i]) || c->serves(c->context, i);
+    }
+    return is_so;
+}
+
+/* The last step of the process was progress, unless it repeats others, serves nobody, or was one of
+ * too many idle ones. A process that cycles makes idle steps, but perhaps it fills a pipe. */
 static void end_step(const processes *self, world *w, uint32_t id, answer last)
 {
     load_counts *counts = &process_state_of(self, w)->counts;
     bool is_idle =
         process_state_of(self, w)->processes[id].is_idle || last.kind == ANSWER_TIMED_OUT;
-    bool cycles = process_cycles(self, w, id);
+    bool cycles = process_cycles(self, w, id) || serves_nobody(self, w, id);
     if (!is_idle && !cycles) {
         load_progress(&self->load, w);
         return;

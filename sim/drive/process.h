@@ -155,6 +155,8 @@ typedef struct processes_config {
      * process does the same after the second one, as long as the answers are the same. 0: not
      * known. NULL: never known. */
     uint64_t (*position)(void *context, uint32_t process);
+    /* Is the process meant to go on for ever? NULL: the run has an end in any case. */
+    bool (*serves)(void *context, uint32_t process);
 } processes_config;
 
 typedef struct processes processes;

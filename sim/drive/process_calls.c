@@ -4,6 +4,8 @@
  */
 #include "drive/process_internal.h"
 
+#include <string.h>
+
 /* ID of the process with this index on the node; NOBODY: there is none. */
 static uint32_t find_process(const processes *self, const process_state *s, uint32_t node,
                              uint32_t index)
@@ -60,6 +62,14 @@ void process_give_up(const processes *self, world *w, uint32_t id)
     process_send(self, w, process_node(self, s, id), p->object, p->call, call, NULL);
 }
 
+/* The read has found the end of a pipe. In other channels it can have taken an empty message. */
+static bool has_read_nothing(const world *w, uint32_t component, uint32_t op,
+                             const dasim_call *reply)
+{
+    return op == DASIM_INPUT && reply->value == 0 &&
+           strcmp(world_config_of(w)->stack[component].algorithm->name, "pipe") == 0;
+}
+
 void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t component,
                        uint32_t op, const dasim_call *reply, size_t size)
 {
@@ -72,8 +82,9 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
     if (p->phase != PHASE_WAITING) {
         return;
     }
-    /* A call that fails changes nothing for others. */
-    p->is_idle |= reply->value < 0 && reply->value != -DASIM_EOWNERDEAD;
+    /* A call that fails or reads nothing changes nothing for others. */
+    p->is_idle |= (reply->value < 0 && reply->value != -DASIM_EOWNERDEAD) ||
+                  has_read_nothing(w, component, op, reply);
     if (p->kind == OPERATION_CALL && p->object == component && p->call == op) {
         take_answer(self, w, id, reply);
     } else if (p->kind == OPERATION_FORK && op == DASIM_FORK) {

@@ -121,6 +121,11 @@ static uint64_t position_of(void *context, uint32_t process)
     return scenario_process_position(((session *)context)->scenario, process);
 }
 
+static bool serves(void *context, uint32_t process)
+{
+    return scenario_process_serves(((session *)context)->scenario, process);
+}
+
 static const char *name_of(void *context, uint32_t process)
 {
     return scenario_process_name(((session *)context)->scenario, process);
@@ -145,6 +150,7 @@ static void add_clients(session *s)
                                    .forked = on_forked,
                                    .name = name_of,
                                    .position = position_of,
+                                   .serves = of->duration < 0 ? serves : NULL,
                                    .preempt = of->preempt,
                                    .context = s};
         s->processes = processes_new(s->world, &config);

@@ -343,3 +343,14 @@ Test (blocked, clients_that_never_pause_end_a_run_soon) {
         g_free(text);
     }
 }
+
+Test (blocked, a_run_ends_if_only_a_server_is_left_whose_steps_never_repeat) {
+    outcome o =
+        perform("return scenario { nodes = 1, run = channel.shared_memory {}, events = 1000000, "
+                "settle = '1ms', processes = { process(0, function(p) p:serve() "
+                "local m = p:attach('m', 'rw') for i = 1, 1e9 do p:write(m, 0, i) end end) } }",
+                1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    cr_expect_not_null(strstr(o.result->explanation, "only processes that have called p:serve()"));
+    outcome_clear(&o);
+}

@@ -121,6 +121,9 @@ static const struct ending {
        "c:close(w) end) p:read(r)"),
      VERDICT_VIOLATED,
      "a (line 2) waits in p:read(pipe 3), whose other end only it has open; from 1.00 ms on, it "},
+    {"a loop that does not notice the end of a pipe", PIPES ", preempt = true",
+     A("local r, w = p:pipe() p:close(w) while p:read(r) do end"), VERDICT_VIOLATED,
+     "a (line 2) is in an endless loop with p:read(pipe 3)"},
     {"two full pipes", PIPES,
      A("local r1, w1 = p:pipe() local r2, w2 = p:pipe() p:fork({ name = \"b\" }, function(c) "
        "c:close(r2) c:close(w1) c:write(w2, string.rep(\"x\", 70000)) end) p:close(w2) "
