@@ -23,7 +23,9 @@ static uint32_t take_process(lua_State *L, const location *p, const scenario *ou
         }
     }
     if (found == out->process_count) {
-        fail_value(L, -1, p, "", "the name of a process");
+        fail_value(
+            L, -1, p, "",
+            "the name of a process in `processes`; the list cannot name a child of p:fork()");
     }
     return found;
 }
