@@ -450,6 +450,19 @@ uint64_t faults_awaited(const faults *f)
     return counted;
 }
 
+uint64_t faults_series_hits(const faults *f)
+{
+    const fault_progress *p = &fault_state_of(f, f->world)->progress[f->config.fault_count];
+    uint64_t hits = 0;
+    for (uint32_t i = 0; i < f->config.rule_count; i++) {
+        const event_pattern *e = &f->config.rules[i].event;
+        if (e->times > 1 && e->times < UINT64_MAX && p[i].count >= e->nth) {
+            hits += MIN(p[i].count - e->nth + 1, e->times);
+        }
+    }
+    return hits;
+}
+
 uint64_t faults_done(const faults *f, const world *w)
 {
     return fault_state_of(f, w)->done;

@@ -173,6 +173,9 @@ bool faults_end_process(const faults *f, int64_t from, uint32_t node, const char
 /* Number of records that faults have counted while they wait for a later one, as in nth(1000). It
  * rises as long as such a fault comes nearer. */
 uint64_t faults_awaited(const faults *f);
+/* Number of messages so far that rules for a limited series of them have hit, as in nth(1, 1000).
+ * While it rises, a later repetition can have another result. */
+uint64_t faults_series_hits(const faults *f);
 
 /* One of the faults that trigger each other without end at the same time. This has stopped the
  * world. NULL: there is none. */

@@ -37,7 +37,8 @@ static uint64_t setbacks(const session *s)
 
 static bool has_changes(const progress_watch *p, const session *s)
 {
-    return faults_done(s->faults, s->world) > p->faults || setbacks(s) > p->setbacks;
+    return faults_done(s->faults, s->world) > p->faults || setbacks(s) > p->setbacks ||
+           faults_series_hits(s->faults) > p->series_hits;
 }
 
 bool progress_watch_is_guess(const progress_watch *p, const session *s)
@@ -130,6 +131,27 @@ int64_t settling_round_end(const session *s)
     return round_until(s, &next, last);
 }
 
+int64_t settling_last_change(const session *s)
+{
+    int64_t now = world_now(s->world);
+    int64_t last = MAX(session_last_progress(s), MIN(faults_last(s->faults), now));
+    return world_luck(s->world).lost > 0 || faults_series_hits(s->faults) > 0 ? now : last;
+}
+
+bool settling_misses_timeout(const session *s, int64_t last_change)
+{
+    int64_t waited = world_now(s->world) - MAX(last_change, session_last_progress(s));
+    return s->scenario->has_settle && !session_is_idle(s) &&
+           waited < load_patience(&s->scenario->world) && world_look_ahead(s->world).has_timers;
+}
+
+bool settling_has_been_quiet(const session *s)
+{
+    int64_t now = world_now(s->world), round = settling_round_end(s) - now;
+    int64_t since = MAX(session_last_progress(s), faults_last(s->faults));
+    return (now - since) / ROUNDS_MAX >= round && !world_look_ahead(s->world).has_busy_node;
+}
+
 static void begin_round(progress_watch *p, const session *s)
 {
     int64_t now = world_now(s->world);
@@ -199,6 +221,7 @@ bool progress_watch_round(progress_watch *p, const session *s)
         p->has_busy_node = false;
         p->luck = world_luck(s->world);
         p->faults = faults_done(s->faults, s->world);
+        p->series_hits = faults_series_hits(s->faults);
         p->setbacks = setbacks(s);
         p->events = world_events(s->world);
     }

@@ -14,8 +14,9 @@
  * many events happen in this time.
  *
  * This is certain only if a further repetition cannot have another result. If messages were lost by
- * chance, faults happened, or clients lost what they had acquired, the watch waits for many more
- * rounds, and the end is still a guess: see progress_watch_is_guess().
+ * chance or by a rule for a limited number of them, faults happened, or clients lost what they had
+ * acquired, the watch waits for many more rounds, and the end is still a guess: see
+ * progress_watch_is_guess().
  *
  * All of this depends on the world alone, so it is the same in every repetition of the run.
  */
@@ -32,8 +33,8 @@ typedef struct progress_watch {
     uint32_t fresh_starts; /* of the watch since the last progress, because faults had ended all
  * clients: a client can crash again and again before it makes any */
     uint64_t awaited;      /* see faults_awaited() */
-    message_luck luck;     /* the next four: until `since` */
-    uint64_t faults, setbacks, events;
+    message_luck luck;     /* the next five: until `since` */
+    uint64_t faults, series_hits, setbacks, events;
     bool has_waited;    /* for as long as `settle` */
     bool goes_on;       /* the run goes on when all clients have ended */
     const char *repeat; /* "timers": what is pending; NULL: nothing that repeats */
@@ -65,5 +66,12 @@ char *progress_watch_words(const progress_watch *p, const session *s);
 /* After the first phase: the end of a round that begins now. Clients that neither wait nor hold
  * anything do not matter any more. */
 int64_t settling_round_end(const session *s);
+/* The time of the last progress or disturbance, if faults stop now. */
+int64_t settling_last_change(const session *s);
+/* Clients wait, and a component can still wait for a time that follows from its parameters, such as
+ * the end of a lease. Only a `settle` of the scenario can be so short. `last_change`: see above. */
+bool settling_misses_timeout(const session *s, int64_t last_change);
+/* Nothing has changed for so long that the second phase can be short. */
+bool settling_has_been_quiet(const session *s);
 
 #endif

@@ -519,15 +519,6 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
     return true;
 }
 
-/* Nothing has changed for so long that the second phase can be short. */
-static bool has_been_quiet(const execution *x)
-{
-    const session *s = x->session;
-    int64_t now = world_now(s->world), round = settling_round_end(s) - now;
-    int64_t since = MAX(session_last_progress(s), faults_last(s->faults));
-    return (now - since) / ROUNDS_MAX >= round && !has_busy_node(x);
-}
-
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers. */
 static void run_settling(execution *x)
 {
@@ -538,9 +529,9 @@ static void run_settling(execution *x)
                            (s->processes && processes_have_left_request(s->processes, s->world));
     /* Processes on paused nodes count as idle, but some of these pauses end now. */
     bool takes_place = !is_idle(x, rounds) || x->unseen.paused->len > 0;
-    int64_t end = takes_place ? end_of_settling(x) : 0;
+    int64_t end = takes_place ? end_of_settling(x) : 0, last_change = settling_last_change(s);
     if (takes_place) {
-        bool was_quiet = has_been_quiet(x);
+        bool was_quiet = settling_has_been_quiet(x->session);
         faults_stop(x->session->faults, x->session->world);
         session_drain(x->session);
         if (!settle(x, end, &rounds, &quiet)) {
@@ -548,11 +539,13 @@ static void run_settling(execution *x)
         }
         /* A round is also short just before the end of a long delay, for which a client can wait.
          * So one round must have passed if clients wait. */
-        bool is_quiet = session_is_idle(x->session) || (rounds > 0 && has_been_quiet(x));
+        bool is_quiet =
+            session_is_idle(x->session) || (rounds > 0 && settling_has_been_quiet(x->session));
         quiet = was_quiet && is_quiet ? ROUNDS_MIN : quiet;
     }
     x->is_at_rest = true;
-    if (quiet < ROUNDS_MIN && !x->is_blocked && !is_idle(x, rounds) &&
+    bool is_short = quiet < ROUNDS_MIN && !x->is_blocked && !is_idle(x, rounds);
+    if ((is_short || settling_misses_timeout(x->session, last_change)) &&
         x->result->status == RUN_DONE) {
         x->unseen.is_short = true;
         end_early(x, RUN_SHORT,

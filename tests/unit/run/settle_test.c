@@ -210,6 +210,36 @@ Test (settle, a_run_that_is_too_short_for_its_delays_is_inconclusive) {
     outcome_clear(&o);
 }
 
+#define LOST_TOKEN(settle)                                                                         \
+    "return scenario { nodes = 2, duration = '100ms', settle = '" settle                           \
+    "', links = { latency = '1ms' }, "                                                             \
+    "run = mutex.token_ring { acknowledge = '10ms', regenerate = '200ms', recall = true, "         \
+    "silence = '300ms', fencing = true }, faults = { at('44ms', partition({ 1 })) }, "             \
+    "workload = lock_clients { think = '8ms', hold = '3ms', entries = 6 } }"
+#define LOST_GRANTS(which)                                                                         \
+    "return scenario { nodes = 2, run = mutex.coordinator { request_timeout = '100ms' }, "         \
+    "workload = lock_clients { clients = { 1 }, entries = 1 }, faults = { drop('GRANT', " which    \
+    ") } }"
+
+Test (settle, a_wait_that_a_longer_run_would_end_is_no_violation) {
+    static const struct {
+        const char *text;
+        bool is_violated;
+        int status;
+    } cases[] = {
+        {LOST_TOKEN("100ms"), false, 3},
+        {LOST_GRANTS("nth(1, 100000)"), false, 3},
+        {LOST_GRANTS("each()"), true, 1},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        verdict found = verdict_of(&o, "every_request_granted")->finding.verdict;
+        cr_expect_eq(found == VERDICT_VIOLATED, cases[i].is_violated, "%s", cases[i].text);
+        cr_expect_eq(o.result->exit_status, cases[i].status, "%s", cases[i].text);
+        outcome_clear(&o);
+    }
+}
+
 Test (settle, a_permanent_fault_that_blocks_clients_is_a_violation) {
     static const char *const actions[] = {"crash(0)", "pause(0)", "cut(any(), 0)",
                                           "partition({ 0 }, { 1, 2 })",
