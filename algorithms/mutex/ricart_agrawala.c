@@ -180,7 +180,8 @@ static const dasim_field state_fields[] = {
 };
 
 static const dasim_field stable_fields[] = {
-    {"clock", DASIM_U64, offsetof(stable_state, clock), .help = "the clock, with stable_clock"},
+    {"saved_clock", DASIM_U64, offsetof(stable_state, clock),
+     .help = "the clock, with stable_clock"},
     {"kept", DASIM_U64, offsetof(stable_state, kept), .help = "0: the stable storage was lost"},
     {0},
 };

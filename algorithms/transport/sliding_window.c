@@ -139,7 +139,8 @@ static const dasim_field state_fields[] = {
 };
 
 static const dasim_field stable_fields[] = {
-    {"session", DASIM_STAMP, offsetof(stable, session), .help = "the latest number that was used"},
+    {"last_session", DASIM_STAMP, offsetof(stable, session),
+     .help = "the latest number that was used"},
     {0},
 };
 

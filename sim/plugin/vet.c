@@ -342,6 +342,38 @@ static bool vet_fields(const report *r, const char *owner, const dasim_field *fi
     return true;
 }
 
+/* "may I enter? ({time})": each name in braces must be a field. */
+static bool vet_braces(const report *r, const dasim_message *m)
+{
+    for (const char *at = m->help; at && (at = strchr(at, '{')) != NULL;) {
+        int size = (int)strspn(++at, "abcdefghijklmnopqrstuvwxyz0123456789_");
+        bool is_fine = size == 0 || at[size] != '}';
+        for (const dasim_field *f = m->fields; !is_fine && f && f->name; f++) {
+            /* A list of records in Lua has the fields NAME_MEMBER. */
+            is_fine = strncmp(f->name, at, (size_t)size) == 0 && strchr("_", f->name[size]);
+        }
+        if (!is_fine) {
+            return refuse(r, "the text of %s contains {%.*s}, but %s has no field %.*s", m->name,
+                          MIN(size, 60), at, m->name, MIN(size, 60), at);
+        }
+    }
+    return true;
+}
+
+/* Properties and pages name a field without saying where it is stored. */
+static bool vet_stable_names(const report *r, const dasim_algorithm *a)
+{
+    for (const dasim_field *f = a->state; f && f->name; f++) {
+        for (const dasim_field *other = a->stable; other && other->name; other++) {
+            if (strcmp(f->name, other->name) == 0) {
+                return refuse(r, "both .state and .stable have a field %s; rename one of them",
+                              f->name);
+            }
+        }
+    }
+    return true;
+}
+
 /* `kind`: "message", "request" or "indication". */
 static bool vet_messages(const report *r, const char *kind, const dasim_message *m)
 {
@@ -358,7 +390,7 @@ static bool vet_messages(const report *r, const char *kind, const dasim_message 
                           BODY_MAX);
         }
         if (!vet_fields(r, m->name, m->fields, m->size) ||
-            !vet_text(r, "help", m->name, m->help, false)) {
+            !vet_text(r, "help", m->name, m->help, false) || !vet_braces(r, m)) {
             return false;
         }
     }
@@ -584,6 +616,7 @@ bool vet_algorithm(const char *file, const dasim_algorithm *a, const char *name,
            vet_names(&r, "promise", a->promises) && vet_costs(&r, a->costs) &&
            vet_messages(&r, "message", a->messages) &&
            vet_fields(&r, "state", a->state, UINT32_MAX) &&
-           vet_fields(&r, "stable", a->stable, UINT32_MAX) && vet_params(&r, a) &&
-           vet_names(&r, "timer", a->timers) && vet_handlers(&r, a) && vet_heap(&r, a);
+           vet_fields(&r, "stable", a->stable, UINT32_MAX) && vet_stable_names(&r, a) &&
+           vet_params(&r, a) && vet_names(&r, "timer", a->timers) && vet_handlers(&r, a) &&
+           vet_heap(&r, a);
 }

@@ -138,6 +138,19 @@ Test (vet, a_good_description_is_accepted) {
     ACCEPTED(p.messages[0].size = 65536);
 }
 
+Test (vet, a_name_in_braces_is_a_field) {
+    ACCEPTED(p.messages[0].help = "let me in at {clock}, {} {A} {open");
+    REFUSED("the text of REQUEST contains {cloc}, but REQUEST has no field cloc",
+            p.messages[0].help = "{pair} at {cloc}");
+    REFUSED("the text of REPLY_2 contains {clock}, but REPLY_2 has no field clock",
+            p.messages[1].help = "{clock}");
+}
+
+Test (vet, state_and_stable_storage_have_different_names) {
+    REFUSED("both .state and .stable have a field seen; rename one of them",
+            p.stable[0].name = "seen");
+}
+
 Test (vet, a_minimal_description_is_accepted) {
     const dasim_algorithm minimal = {.magic = DASIM_MAGIC,
                                      .abi = DASIM_ABI,
