@@ -135,6 +135,7 @@ static const rule rules[] = {
     {SYS_getegid},
     {SYS_getrandom},
     {SYS_getrusage},
+    {SYS_clock_getres, HAS_WORKERS}, /* clock_getcpuclockid() */
     {SYS_gettimeofday},
     {SYS_sysinfo},
     {SYS_sched_getaffinity},

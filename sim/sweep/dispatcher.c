@@ -6,6 +6,8 @@
  */
 #include "sweep/dispatcher.h"
 
+#include "sweep/run_watch.h"
+
 #include <signal.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -203,6 +205,11 @@ static char *reason_of(const dispatcher *d, int status, failure_kind *kind)
     if (WTERMSIG(status) == SIGPROF) {
         *kind = FAILURE_HANGS;
         return g_strdup_printf("more than %g s of processor time", (double)d->limits.cpu_ms / 1000);
+    }
+    if (WTERMSIG(status) == RUN_WATCH_STATUS) {
+        *kind = FAILURE_HANGS;
+        return g_strdup_printf("more than %g s; the run sleeps, waits or blocks signals",
+                               (double)d->limits.cpu_ms / 1000);
     }
     for (size_t i = 0; i < G_N_ELEMENTS(program_errors); i++) {
         if (program_errors[i].signal == WTERMSIG(status)) {

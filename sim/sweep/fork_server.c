@@ -4,6 +4,7 @@
 
 #include "script/external.h"
 #include "sweep/passing.h"
+#include "sweep/run_watch.h"
 #include "sweep/worker.h"
 
 #include <errno.h>
@@ -21,6 +22,8 @@
 typedef struct child {
     pid_t pid;
     uint32_t slot;
+    run_watch watch;
+    bool is_overdue; /* the server has killed it */
 } child;
 
 typedef struct server {
@@ -30,6 +33,7 @@ typedef struct server {
     GArray *children;     /* child */
     int null;             /* /dev/null, open for reading and writing */
     char **folders;       /* of the files that a worker can load */
+    gint64 watched_at;    /* us; the last look at the time of the runs */
     sigset_t signal_mask; /* blocked signals, without SIGCHLD */
 } server;
 
@@ -120,9 +124,13 @@ static bool plan(server *s)
 
 /* ------------------------------------------------------------------------------------ workers */
 
-G_GNUC_NORETURN static void become_worker(server *s, int socket, pid_t server_pid)
+G_GNUC_NORETURN static void become_worker(server *s, int socket, pid_t server_pid,
+                                          volatile uint32_t *marks)
 {
     end_with_parent(server_pid);
+    for (guint i = 0; i < s->children->len; i++) {
+        run_watch_clear(&g_array_index(s->children, child, i).watch);
+    }
     signal(SIGCHLD, SIG_DFL);
     signal(SIGPIPE, SIG_IGN);
     sigprocmask(SIG_SETMASK, &s->signal_mask, NULL);
@@ -135,7 +143,7 @@ G_GNUC_NORETURN static void become_worker(server *s, int socket, pid_t server_pi
     }
     confine_memory(s->config->limits.memory, NULL);
     confine_process(&(confinement){.readable = (const char *const *)s->folders});
-    worker_run(&s->loader, socket, &s->config->limits);
+    worker_run(&s->loader, socket, &s->config->limits, marks);
     leave();
 }
 
@@ -152,15 +160,17 @@ static void report_exit(server *s, uint32_t slot, int status)
 
 static void fork_worker(server *s, uint32_t slot, int socket)
 {
-    pid_t self = getpid(), pid = fork();
-    if (pid == 0) {
-        become_worker(s, socket, self);
+    pid_t self = getpid();
+    child new = {.slot = slot};
+    new.pid = run_watch_init(&new.watch) ? fork() : -1;
+    if (new.pid == 0) {
+        become_worker(s, socket, self, new.watch.marks);
     }
     close(socket);
-    child new = {pid, slot};
-    if (pid > 0) {
+    if (new.pid > 0) {
         g_array_append_val(s->children, new);
     } else {
+        run_watch_clear(&new.watch);
         report_exit(s, slot, SIGKILL); /* the sweep will request another one */
     }
 }
@@ -173,7 +183,8 @@ static void collect_exited(server *s, int options)
             child each = g_array_index(s->children, child, i);
             if (each.pid == pid) {
                 g_array_remove_index_fast(s->children, i);
-                report_exit(s, each.slot, status);
+                run_watch_clear(&each.watch);
+                report_exit(s, each.slot, each.is_overdue ? RUN_WATCH_STATUS : status);
                 break;
             }
         }
@@ -209,14 +220,33 @@ static bool handle_request(server *s)
     return true;
 }
 
+static void end_overdue_runs(server *s)
+{
+    int64_t limit_ms = s->config->limits.cpu_ms;
+    gint64 now = g_get_monotonic_time();
+    if (limit_ms == 0 || now - s->watched_at < RUN_WATCH_INTERVAL_US) {
+        return;
+    }
+    s->watched_at = now;
+    for (guint i = 0; i < s->children->len; i++) {
+        child *each = &g_array_index(s->children, child, i);
+        if (run_watch_is_overdue(&each->watch, each->pid, limit_ms)) {
+            each->is_overdue = true;
+            kill(each->pid, SIGKILL);
+        }
+    }
+}
+
 static void serve(server *s)
 {
+    const struct timespec interval = {.tv_nsec = 1000L * RUN_WATCH_INTERVAL_US};
     for (;;) {
         fd_set set;
         FD_ZERO(&set);
         FD_SET(s->socket, &set);
-        int ready = pselect(s->socket + 1, &set, NULL, NULL, NULL, &s->signal_mask);
+        int ready = pselect(s->socket + 1, &set, NULL, NULL, &interval, &s->signal_mask);
         collect_exited(s, WNOHANG);
+        end_overdue_runs(s);
         if (ready > 0 && !handle_request(s)) {
             break;
         }

@@ -15,6 +15,7 @@ typedef struct worker {
     loader *loader;
     int socket;
     const run_limits *limits;
+    volatile uint32_t *marks;
     GByteArray *out;
     int64_t sent_at;    /* ns of the monotonic clock */
     scenario *scenario; /* of the last run; NULL: none */
@@ -120,7 +121,9 @@ static bool run_batch(worker *w, frame *f)
     for (; count > 0 && !f->bad; count--) {
         seed += frame_take_number(f);
         confine_time(w->limits->cpu_ms);
+        ++*w->marks;
         run_seed(w, cell, seed);
+        ++*w->marks;
         confine_time(0);
         bool is_time = w->out->len >= SEND_BYTES || now() - w->sent_at >= HOLD_NS || count == 1;
         if (is_time && !send_all(w)) {
@@ -130,9 +133,13 @@ static bool run_batch(worker *w, frame *f)
     return !f->bad;
 }
 
-void worker_run(loader *l, int socket, const run_limits *limits)
+void worker_run(loader *l, int socket, const run_limits *limits, volatile uint32_t *marks)
 {
-    worker w = {.loader = l, .socket = socket, .limits = limits, .out = g_byte_array_new()};
+    worker w = {.loader = l,
+                .socket = socket,
+                .limits = limits,
+                .marks = marks,
+                .out = g_byte_array_new()};
     inbox in;
     frame f;
     ssize_t got;

@@ -23,7 +23,7 @@ const char *failure_name(failure_kind kind); /* "crashed": databases contain it 
 
 /* A FRAME_BATCH contains the cell, the number of seeds, the first seed, and the distance from each
  * seed to the next. The worker answers with a FRAME_RESULT (cell, packed result) or a FRAME_FAILED
- * for each seed, in the same order. */
-void worker_run(loader *l, int socket, const run_limits *limits);
+ * for each seed, in the same order. It increases *marks before and after each run. */
+void worker_run(loader *l, int socket, const run_limits *limits, volatile uint32_t *marks);
 
 #endif
