@@ -119,6 +119,18 @@ static void print_record(const world *w, const record *r, bool has_handler)
     text_trace_close(line, NULL);
 }
 
+/* 0: the record is no BOOT, or the stack has no such handler. */
+static uintptr_t boot_handler(const world *w, const record *r, const char *algorithm)
+{
+    const world_config *config = world_config_of(w);
+    for (uint32_t i = 0; r->kind == RECORD_BOOT && i < config->stack_size; i++) {
+        if (strcmp(config->stack[i].algorithm->name, algorithm) == 0) {
+            return (uintptr_t)config->stack[i].algorithm->on_boot;
+        }
+    }
+    return 0;
+}
+
 static void on_record(void *self, const world *w, const record *r)
 {
     static stop_place place;
@@ -126,11 +138,16 @@ static void on_record(void *self, const world *w, const record *r)
     if (r->number != s->record) {
         return;
     }
-    bool is_running;
-    place.handler = world_handler(w, r, &is_running);
+    bool is_running = false;
+    place.handler =
+        s->algorithm ? boot_handler(w, r, s->algorithm) : world_handler(w, r, &is_running);
+    if (s->algorithm && place.handler == 0) {
+        complain("--stop-at: record %" PRIu64 " does not start on_boot of '%s'", s->record,
+                 s->algorithm);
+    }
     place.is_running = is_running;
     s->is_reached = true;
-    print_record(w, r, place.handler != 0);
+    print_record(w, r, place.handler != 0 || s->algorithm);
     sigqueue(getpid(), SIGTRAP, (union sigval){.sival_ptr = &place});
 }
 

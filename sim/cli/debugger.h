@@ -5,7 +5,8 @@
 #include "run/run.h"
 
 typedef struct stop {
-    uint64_t record; /* its number; 0: none */
+    uint64_t record;       /* its number; 0: none */
+    const char *algorithm; /* whose on_boot is meant; NULL: the first handler of the record */
     bool is_reached;
 } stop;
 

@@ -239,6 +239,9 @@ static int explore_as_asked(const arguments *a)
     if (!read_options(a, &x)) {
         return EXIT_USAGE;
     }
+    if (x.time > 0) {
+        cli_limit_modules(x.time);
+    }
     catalogue *modules = arguments_catalogue(a);
     int status =
         arguments_value(a, "for") ? explore_border(&x, a, modules) : explore_file(&x, a, modules);

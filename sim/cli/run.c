@@ -26,7 +26,8 @@ static const option options[] = {
     WINDOW_OPTIONS,
     CHAOS_OPTION,
     {"stop-at", "RECORD",
-     "start the run in gdb, and stop before the handler of the record with this number"},
+     "start the run in gdb, and stop before the handler of the record with this number; "
+     "1:NAME for on_boot of the algorithm NAME"},
     {"json", "FILE", "write the result as JSON, - for standard output instead of the summary"},
     {"quiet", NULL, "print errors only; the exit status has the result"},
     {0},
@@ -66,11 +67,15 @@ static bool has_trace_for_options(const arguments *a)
 static bool read_stop(const arguments *a, stop *s)
 {
     const char *value = arguments_value(a, "stop-at");
-    if (value && !g_ascii_string_to_unsigned(value, 10, 1, UINT64_MAX, &s->record, NULL)) {
+    const char *colon = value ? strchr(value, ':') : NULL;
+    char *number = colon ? g_strndup(value, (size_t)(colon - value)) : g_strdup(value);
+    bool fine = !value || g_ascii_string_to_unsigned(number, 10, 1, UINT64_MAX, &s->record, NULL);
+    if (!fine) {
         complain("--stop-at '%s' is not the number of a record, such as 42", value);
-        return false;
     }
-    return true;
+    s->algorithm = colon ? colon + 1 : NULL;
+    g_free(number);
+    return fine;
 }
 
 static bool open_outputs(const arguments *a, const scenario *s, outputs *o, int *status)

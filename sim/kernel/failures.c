@@ -24,6 +24,7 @@ enum { STACK_UNUSED = 1 << 20 };
 enum { STATUS_FAILED = 1 };
 
 world *running;
+static uint32_t current_job; /* see modules_job() */
 void (*module_name_calls)(char *text, size_t size);
 
 const char *module_function_name(module_function f)
@@ -72,6 +73,7 @@ static bool note_failure(world *w, module_error error, const char *text, uint32_
                                     .line = line,
                                     .peer = peer,
                                     .record = error == MODULE_WRITE ? w->cause : w->g.records,
+                                    .cause = w->cause,
                                     .at = w->g.now};
     snprintf(w->g.failure.text, sizeof w->g.failure.text, "%s", text);
     if (w->config.stack[h->component].algorithm->foreign && module_name_calls) {
@@ -268,6 +270,17 @@ static void finish_calls(world *w, void *context)
     calls_drain(w);
 }
 
+static void set_job(bool exists)
+{
+    static uint32_t count;
+    __atomic_store_n(&current_job, exists ? ++count : 0, __ATOMIC_RELAXED);
+}
+
+uint32_t modules_job(void)
+{
+    return __atomic_load_n(&current_job, __ATOMIC_RELAXED);
+}
+
 bool modules_run(world *w, void (*work)(world *w, void *context), void *context)
 {
     char here;
@@ -278,6 +291,7 @@ bool modules_run(world *w, void (*work)(world *w, void *context), void *context)
     w->handler.in_module = false;
     w->handler.checks = usual_checks(w);
     running = w;
+    set_job(true);
     if (UNLIKELY(w->has_foreign)) {
         foreign_take_place(w);
     }
@@ -297,6 +311,7 @@ bool modules_run(world *w, void (*work)(world *w, void *context), void *context)
         }
     }
     running = outer;
+    set_job(outer != NULL);
     if (UNLIKELY(outer && outer->has_foreign)) {
         foreign_take_place(outer);
     }

@@ -153,6 +153,7 @@ typedef struct module_failure {
     uint32_t line;   /* MODULE_CHECK: in the source of the module; 0: the text says where */
     uint32_t peer;   /* MODULE_NO_LINK: the node at the other end; otherwise NOBODY */
     uint64_t record; /* the last before the failure; MODULE_WRITE: the one that was handled */
+    uint64_t cause;  /* the record that was handled */
     int64_t at;
     char text[168]; /* MODULE_CHECK: the condition; otherwise an explanation */
 
@@ -184,6 +185,9 @@ module_context module_context_of(const dasim_node *self);
 /* For handlers of signals. If a function of a module is running, but no function of dasim that it
  * has called, then returns true. `step` changes whenever the kernel calls another function. */
 bool module_is_running(uint64_t *step);
+/* For other threads: a number that changes each time the kernel begins to run modules, for some
+ * events or one step of a search. 0: it runs none now. */
+uint32_t modules_job(void);
 /* Ends the function of the module that is running, and the run. Only if module_is_running(). */
 _Noreturn void module_abandon(module_error error, const char *text);
 /* Writes module_failure.calls, from the stack of the process; NULL: nobody does. */

@@ -417,6 +417,18 @@ static void put_harmless_crashes(page *p, const run_result *r)
     }
 }
 
+/* One record starts on_boot of all components, so it needs a name for any but the first of them. */
+static void append_stop(const scenario *s, const module_failure *f, GString *text)
+{
+    bool needs_name = false;
+    for (uint32_t i = 0; f->function == ON_BOOT && i < f->component; i++) {
+        needs_name |= s->world.stack[i].algorithm->on_boot != NULL;
+    }
+    g_string_append_printf(text, "add --stop-at %" PRIu64 "%s%s to this command\n",
+                           needs_name ? f->cause : f->record, needs_name ? ":" : "",
+                           needs_name ? s->world.stack[f->component].algorithm->name : "");
+}
+
 static void put_end(page *p, const scenario *s, const run_result *r)
 {
     char words[33];
@@ -454,8 +466,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
         if (failure && failure->record > 0 && *s->stack[failure->component].file &&
             !external_is_used(s)) {
             put_label(p, "to see it in gdb");
-            g_string_append_printf(p->text, "add --stop-at %" PRIu64 " to this command\n",
-                                   failure->record);
+            append_stop(s, failure, p->text);
         }
     }
 }

@@ -1,0 +1,31 @@
+/* For LD_PRELOAD: does what a module could do if it found the functions of the C library. It blocks
+ * all signals, and then sleeps if HOW is "sleep", or else computes for ever. */
+#include "hangs.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+static int sleeps;
+
+static void hang(void)
+{
+    sigset_t all;
+    sigfillset(&all);
+    sigprocmask(SIG_BLOCK, &all, NULL);
+    for (;;) {
+        if (sleeps) {
+            sleep(1000);
+        }
+    }
+}
+
+__attribute__((constructor)) static void offer(void)
+{
+    sleeps = strcmp(getenv("HOW"), "sleep") == 0;
+    mmap(HANG_FUNCTION, sizeof *HANG_FUNCTION, PROT_READ | PROT_WRITE,
+         MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
+    *HANG_FUNCTION = hang;
+}
