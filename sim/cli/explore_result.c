@@ -14,10 +14,12 @@
 static void append_failure(const exploration *x, GString *text)
 {
     const module_failure *f = world_failure(x->world);
-    g_string_append_printf(text, "  %s %s %s of node %" PRIu32 ": %s\n",
+    g_string_append_printf(text, "  %s %s %s of node %" PRIu32 ": ",
                            x->config.stack[f->component].algorithm->name,
-                           module_error_words(f->error), module_function_name(f->function), f->node,
-                           f->text);
+                           module_error_words(f->error), module_function_name(f->function),
+                           f->node);
+    append_visible(text, f->text);
+    g_string_append_c(text, '\n');
     if (x->options.is_anonymous) {
         g_string_append(
             text, "  With --anonymous, no message has a sender. Does the algorithm need it?\n");
@@ -27,8 +29,9 @@ static void append_failure(const exploration *x, GString *text)
 /* The error with which a process fails. */
 static void append_error(const exploration *x, GString *text)
 {
-    g_string_append_printf(text, "  %s\n",
-                           process_steps_failure(x->options.processes, x->result.raised));
+    g_string_append(text, "  ");
+    append_visible(text, process_steps_failure(x->options.processes, x->result.raised));
+    g_string_append_c(text, '\n');
 }
 
 static void append_inconclusive(const search_extent *e, GString *text)

@@ -30,7 +30,9 @@ static void append_ways(const verify_result *v, GString *text)
         return;
     }
     if (v->failure) {
-        g_string_append_printf(text, "the run fails (%s): %s\n", v->failed_way, v->failure);
+        g_string_append_printf(text, "the run fails (%s): ", v->failed_way);
+        append_visible(text, v->failure);
+        g_string_append_c(text, '\n');
         g_string_append(text, v->same ? "all digests are equal\n" : "so the digests differ\n");
         return;
     }

@@ -34,6 +34,18 @@ static bool has_failed(const run_result *r)
     return r->status == RUN_CHECK || r->status == RUN_CRASH || r->status == RUN_CALLBACK;
 }
 
+/* The explanation of a run can recommend the command that is now running. */
+static char *without_advice(const char *explanation)
+{
+    char *words = g_strdup(explanation),
+         *advice = words ? strstr(words, "; `dasim verify` ") : NULL;
+    if (advice) {
+        const char *rest = advice + 1 + strcspn(advice + 1, ";");
+        memmove(advice, rest, strlen(rest) + 1);
+    }
+    return words;
+}
+
 /* The failure of the first way, unless the second one, which checks more, finds the mistake when it
  * happens. */
 static void take_failure(verification *v, int way, const run_result *r)
@@ -43,7 +55,7 @@ static void take_failure(verification *v, int way, const run_result *r)
     bool is_earlier = way == 1 && world_records(r->world) < v->result->ways[0].records;
     if (v->result->failure == NULL || is_write || is_earlier) {
         g_free(v->result->failure);
-        v->result->failure = g_strdup(r->explanation);
+        v->result->failure = without_advice(r->explanation);
         v->result->failed_way = names[way];
     }
     if (is_write) {
