@@ -17,6 +17,7 @@ struct responses {
     const dasim_algorithm *algorithms[STACK_MAX]; /* NULL: its service has no answers */
     bool differs[STACK_MAX]; /* an answer had other values than the request that led to it */
     uint32_t nodes, resources;
+    uint64_t stray_answers;
     origins *origins;
     GHashTable *open; /* node, component and request -> GArray of request *, the oldest first */
 };
@@ -172,6 +173,7 @@ static bool take_request(responses *x, const record *r, uint32_t answered, origi
 {
     int64_t key = key_of(r, answered);
     GArray *requests = g_hash_table_lookup(x->open, &key);
+    x->stray_answers += requests == NULL || requests->len == 0;
     guint found = requests ? find_request(x, requests, r, of) : 0;
     if (requests == NULL || found == requests->len) {
         return false;
@@ -205,4 +207,9 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
                take_request(x, r, operation_find(a, true, o->answers), of, since);
     }
     return false;
+}
+
+uint64_t responses_stray_answers(const responses *x)
+{
+    return x->stray_answers;
 }

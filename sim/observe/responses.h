@@ -18,5 +18,7 @@ responses *responses_new(const world *w); /* NULL: clients use no service with a
 void responses_free(responses *x);        /* NULL is allowed */
 /* Returns true if the record answers a request; *since is the time of the request. */
 bool responses_on_record(responses *x, const record *r, int64_t *since);
+/* Number of answers that came while their node had no request of this kind in progress. */
+uint64_t responses_stray_answers(const responses *x);
 
 #endif

@@ -67,6 +67,15 @@ static void put_entries(page *p, const metrics *m)
     g_string_append_c(p->text, '\n');
 }
 
+static void put_stray_answers(page *p, uint64_t count, const char *source)
+{
+    if (count > 0) {
+        put_label(p, "ignored");
+        append_count(p->text, count, "answer", "answers");
+        g_string_append_printf(p->text, " of the %s for which no client waited\n", source);
+    }
+}
+
 /* "3 completed, 2 reads and 1 write, 85.106 per second" */
 static void put_accesses(page *p, const metrics *m)
 {
@@ -88,11 +97,7 @@ static void put_accesses(page *p, const metrics *m)
         append_count(p->text, accesses_given_up(a), "write", "writes");
         g_string_append(p->text, ": the memory has answered with WRITE_UNCERTAIN\n");
     }
-    if (accesses_stray_answers(a) > 0) {
-        put_label(p, "ignored");
-        append_count(p->text, accesses_stray_answers(a), "answer", "answers");
-        g_string_append(p->text, " of the memory for which no client waited\n");
-    }
+    put_stray_answers(p, accesses_stray_answers(a), "memory");
 }
 
 /* ----------------------------------------------------------------------------------- messages */
@@ -341,6 +346,9 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
     }
     if (m->accesses) {
         put_accesses(p, m);
+    }
+    if (m->responses) {
+        put_stray_answers(p, responses_stray_answers(m->responses), "service");
     }
     put_messages(p, s, m);
     if (s->process_count > 0 && !m->has_lock && m->sent > 0) {
