@@ -48,7 +48,7 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
 
 DASIM_ALGORITHM(.name = "new_name", .title = "nodes that are silent are suspected",
                 .description = "Every node tells all others once per period that it is up.",
-                .provides = DASIM_DETECTOR,
+                .provides = DASIM_DETECTOR, .assumes = DASIM_EVENTUALLY_TIMELY,
                 .messages = (const dasim_message[]){[ALIVE] = {"ALIVE", .help = "I am up"}, {0}},
                 .timers = (const char *const[]){[PERIOD] = "period", NULL}, .state = state_fields,
                 .state_size = state_size, .on_boot = on_boot, .on_timer = on_timer,

@@ -4,6 +4,7 @@ local limit = 4 -- a node is suspected if nothing arrives from it for 4 periods
 
 local new_name = algorithm {
   name = "new_name", title = "nodes that are silent are suspected", provides = "failure_detector",
+  assumes = { "eventually_timely" }, -- otherwise a slow node looks like a crashed one
 
   messages = { ALIVE = "I am up" }, -- the text is for the HTML page
   state = { silent = per_node(0) }, -- for how many periods nothing has arrived from each node
