@@ -161,7 +161,9 @@ static metric_kind kinds[64 + OWN_METRICS_MAX] = {
      .read = read_time},
     {"write_ns", "time of a write", "from the request of a write to its end", DURATION, LESS,
      .read = write_time},
-    {"time_to_recover_ns", "time to recover", "from a fault until the service works again",
+    {"time_to_recover_ns", "time to recover",
+     "from a fault, or from the first request after it, until the service works again; of an "
+     "election: while the live nodes do not name the same live leader",
      DURATION, LESS, .read = time_to_recover},
     {"not_recovered", "faults without recovery",
      "faults after which the service never worked again", COUNT, LESS, .line = LINE_IF_NOT_ZERO,
