@@ -186,6 +186,19 @@ static void append_span(const why *y, GString *text, const lock_span *lock)
     }
 }
 
+/* The call for a lock of the node was answered in its own step, for example because the mutex was
+ * free. The HTML page has the same rule (plots/viewer/calls.js). */
+static bool is_immediate(const why *y, const lock_span *wait)
+{
+    record answer, step;
+    if (!(wait->resource & LOCAL_BIT) || wait->last == 0 ||
+        !y->find(y->context, wait->last, &answer) || answer.kind != RECORD_INDICATION) {
+        return false;
+    }
+    return answer.cause == wait->first || (y->find(y->context, answer.cause, &step) &&
+                                           step.kind == RECORD_TIMER && step.cause == wait->first);
+}
+
 /* The interval in which a client of the node waits when record `number` happens. If several clients
  * wait, the one that began first. */
 static const lock_span *waiting_at(const why *y, uint32_t node, int32_t client, bool any_client,
@@ -196,7 +209,7 @@ static const lock_span *waiting_at(const why *y, uint32_t node, int32_t client, 
         const lock_span *lock = lock_at(y, i);
         if (lock->kind == INTERVAL_WAITING && lock->node == node &&
             (any_client || lock->client == client) && lock->first <= number &&
-            (found == NULL || lock->first < found->first)) {
+            (found == NULL || lock->first < found->first) && !is_immediate(y, lock)) {
             found = lock;
         }
     }
@@ -272,14 +285,17 @@ static GPtrArray *blockers_during(const why *y, const lock_span *wait)
     return found;
 }
 
-/* Returns the last blocker before the end of `wait`. */
+/* Returns the last blocker before the end of `wait`, if the client had to wait for it. */
 static const lock_span *append_wait(const why *y, const lock_span *wait, GString *text)
 {
     GPtrArray *blockers = blockers_during(y, wait);
     append_client(text, wait);
     const char *name = g_hash_table_lookup(y->names, GUINT_TO_POINTER(wait->resource));
+    bool waits = !is_immediate(y, wait);
     if (name) {
-        g_string_append_printf(text, " waits for %s", name);
+        g_string_append_printf(text,
+                               waits ? " waits for %s" : " does not wait for %s: its call lasts",
+                               name);
     } else {
         g_string_append_printf(text, " waits for resource %" PRIu32, wait->resource);
     }
@@ -298,11 +314,11 @@ static const lock_span *append_wait(const why *y, const lock_span *wait, GString
     }
     bool has_holders =
         name == NULL || g_str_has_prefix(name, "mutex ") || g_str_has_prefix(name, "monitor ");
-    if (blockers->len == 0 && has_holders) {
+    if (blockers->len == 0 && has_holders && waits) {
         g_string_append_printf(text, "  no client %sholds it during this time\n",
                                wait_reads(y, wait) ? "that writes " : "");
     }
-    const lock_span *last = blockers->len > 0 ? blockers->pdata[blockers->len - 1] : NULL;
+    const lock_span *last = blockers->len > 0 && waits ? blockers->pdata[blockers->len - 1] : NULL;
     g_ptr_array_free(blockers, TRUE);
     return last;
 }
