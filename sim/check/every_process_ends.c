@@ -134,12 +134,27 @@ static void append_call(const process_graph *g, GString *text, const process *p)
     g_free(object);
 }
 
+/* Records name p:try_lock(0) like p:lock(0), so such a call must not be quoted. */
+static bool requests_resource(const process *p)
+{
+    return g_str_has_prefix(p->call, "p:lock(") && g_ascii_isdigit(p->call[7]);
+}
+
+/* "in p:sleep(...)" */
+static void append_place(GString *text, const process *p)
+{
+    if (requests_resource(p)) {
+        g_string_append_printf(text, "in a request for resource %" PRIu32, p->body.object);
+    } else {
+        g_string_append_printf(text, "in %s", p->call);
+    }
+}
+
 /* Each round of a loop can try to lock something, and then sleep. */
 static void append_loop(const process_graph *g, GString *text, const process *p)
 {
     process attempt = {.node = p->node, .body = {.awaits = AWAITS_ANSWER}};
-    /* Records name p:try_lock(0) like p:lock(0). */
-    bool requests = g_str_has_prefix(p->call, "p:lock(") && g_ascii_isdigit(p->call[7]);
+    bool requests = requests_resource(p);
     char *call =
         requests ? NULL : blockers_of_try(g->descriptors, p->node, p->body.index, &attempt.blocked);
     if (requests) {
@@ -166,8 +181,9 @@ static void append_wait(const process_graph *g, GString *text, const process *p)
     }
     g_string_append_printf(text, " (line %" PRIu32 ") ", p->body.line);
     if (is_frozen(g, p)) {
-        g_string_append_printf(text, "is in %s on node %" PRIu32 ", which stays paused", p->call,
-                               p->node);
+        g_string_append(text, "is ");
+        append_place(text, p);
+        g_string_append_printf(text, " on node %" PRIu32 ", which stays paused", p->node);
     } else if (p->step == PROCESS_REPEATS) {
         append_loop(g, text, p);
     } else if (p->body.awaits == AWAITS_RESOURCE) {
@@ -315,8 +331,9 @@ static guint append_others(const process_graph *g, GString *text, bool serving)
                 g_string_append(text, " (not started)");
                 continue;
             }
-            g_string_append_printf(text, " (line %" PRIu32 ") in %s%s", p->body.line, p->call,
-                                   is_paused(g, p) ? " on a paused node" : "");
+            g_string_append_printf(text, " (line %" PRIu32 ") ", p->body.line);
+            append_place(text, p);
+            g_string_append(text, is_paused(g, p) ? " on a paused node" : "");
         }
     }
     if (count > NAMED_MAX) {

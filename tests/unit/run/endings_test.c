@@ -386,6 +386,10 @@ static const struct ending {
      VERDICT_INCONCLUSIVE,
      "not ended: a (line 2) in p:lock(mutex m); serving: b (line 3) in p:sleep(...); the run "
      "ended before a planned fault"},
+    {"p:try_lock(), which records name like p:lock()",
+     "nodes = 1, run = mutex.coordinator {}, preempt = { 'b', 'a' }",
+     A("while not p:try_lock(0) do end") B("p:lock(0) p:sleep('1ms')"), VERDICT_INCONCLUSIVE,
+     "not ended: a (line 2) in a request for resource 0, b (line 3) in p:sleep(...)"},
     {"a deadlock that a planned fault does not end",
      "nodes = 2, run = channel.shared_memory {}, duration = '2s', faults = { at('5s', crash(1)) }",
      A("local m = p:mutex('m') p:lock(m) p:lock(m)"), VERDICT_VIOLATED,
