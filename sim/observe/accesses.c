@@ -1,5 +1,5 @@
 /*
- * A record belongs to the same access as its cause: a REQUEST passes its kind on to the messages
+ * A record belongs to the same access as its cause: a REQUEST passes its access on to the messages
  * that its handler sends, a SEND to its RECEIVE, and so on. It is enough to remember messages in
  * flight, accesses in progress, and the last few records that started a handler. So the access is
  * unknown after a timer, and after the second copy of a duplicated message.
@@ -19,15 +19,18 @@ enum {
     UNKNOWN
 };
 
+/* An origin is NEITHER, UNKNOWN, or an access: its kind + ORIGINS * the record of its request. */
+enum { ORIGINS = UNKNOWN + 1 };
+
 typedef struct cause {
     uint64_t number; /* of a record */
-    int64_t kind;    /* access_kind, NEITHER or UNKNOWN */
+    int64_t origin;
 } cause;
 
 /* The accesses that a node has in progress. */
 typedef struct node_accesses {
     int64_t count;
-    int64_t kinds; /* the sum: of a single access, its access_kind or NEITHER */
+    int64_t origins; /* the sum: of a single access, its origin */
 } node_accesses;
 
 struct accesses {
@@ -37,8 +40,10 @@ struct accesses {
     bool has_unknown;                /* it has sent a message that belongs to an unknown access */
     cause causes[CAUSES_REMEMBERED]; /* a ring buffer */
     uint64_t cause_count;
-    recent in_flight;        /* number of a SEND of these components -> its kind */
-    map *open[ACCESS_KINDS]; /* open_key() -> time of the request */
+    recent in_flight;           /* number of a SEND of these components -> its origin */
+    map *open[ACCESS_KINDS];    /* open_key() -> time of the request */
+    map *origins[ACCESS_KINDS]; /* open_key() -> origin */
+    map *unfinished; /* origin of an access that is not completed -> its messages until now */
     node_accesses *of_node;
     uint32_t nodes, message_types;
     uint32_t *requester_at; /* by type of message: offset of this field; UINT32_MAX: none */
@@ -47,16 +52,16 @@ struct accesses {
     histogram *time[ACCESS_KINDS];
 };
 
-static void remember(accesses *a, uint64_t number, int64_t kind)
+static void remember(accesses *a, uint64_t number, int64_t origin)
 {
-    a->causes[a->cause_count++ % CAUSES_REMEMBERED] = (cause){number, kind};
+    a->causes[a->cause_count++ % CAUSES_REMEMBERED] = (cause){number, origin};
 }
 
-static int64_t kind_of(const accesses *a, uint64_t number)
+static int64_t origin_of(const accesses *a, uint64_t number)
 {
     for (size_t i = 0; i < CAUSES_REMEMBERED; i++) {
         if (number > 0 && a->causes[i].number == number) {
-            return a->causes[i].kind;
+            return a->causes[i].origin;
         }
     }
     return UNKNOWN;
@@ -67,45 +72,46 @@ static bool is_of_memory(const accesses *a, const record *r)
     return a->components >> r->component & 1;
 }
 
-/* The kind of the access for which the message is sent, if it names the node; otherwise `kind`. */
-static int64_t kind_of_requester(const accesses *a, const record *r, int64_t kind)
+/* The access for which the message is sent, if it names the node; otherwise `origin`. */
+static int64_t origin_of_requester(const accesses *a, const record *r, int64_t origin)
 {
     uint32_t node;
     if (r->component != a->component || r->type >= a->message_types || r->body == NULL ||
         (uint64_t)a->requester_at[r->type] + sizeof node > r->size) {
-        return kind;
+        return origin;
     }
     memcpy(&node, (const char *)r->body + a->requester_at[r->type], sizeof node);
-    return node < a->nodes && a->of_node[node].count == 1 ? a->of_node[node].kinds : kind;
+    return node < a->nodes && a->of_node[node].count == 1 ? a->of_node[node].origins : origin;
 }
 
-static void count_open(accesses *a, uint32_t node, access_kind kind, int64_t since, int64_t change)
+static void count_open(accesses *a, uint32_t node, int64_t origin, int64_t change)
 {
     a->of_node[node].count += change;
-    a->of_node[node].kinds += change * (since >= a->warm_up ? kind : NEITHER);
+    a->of_node[node].origins += change * origin;
 }
 
 static void on_send(accesses *a, const record *r)
 {
-    int64_t kind = kind_of(a, r->cause);
+    int64_t origin = origin_of(a, r->cause);
     if (!is_of_memory(a, r)) {
         return;
     }
-    kind = kind == UNKNOWN ? UNKNOWN : kind_of_requester(a, r, kind);
-    recent_put(&a->in_flight, r->number, kind);
-    a->has_unknown |= kind == UNKNOWN;
-    if (r->node != r->peer && kind < ACCESS_KINDS) {
-        a->messages[kind]++;
+    origin = origin == UNKNOWN ? UNKNOWN : origin_of_requester(a, r, origin);
+    recent_put(&a->in_flight, r->number, origin);
+    a->has_unknown |= origin == UNKNOWN;
+    if (r->node != r->peer && origin >= ORIGINS) {
+        uint64_t *until_now = map_find(a->unfinished, (uint64_t)origin);
+        ++*(until_now ? until_now : &a->messages[origin % ORIGINS]);
     }
 }
 
 /* Only the first copy of a duplicated message is found. */
 static void on_arrival(accesses *a, const record *r)
 {
-    int64_t kind = UNKNOWN;
+    int64_t origin = UNKNOWN;
     if (is_of_memory(a, r)) {
-        recent_take(&a->in_flight, r->cause, &kind);
-        remember(a, r->number, kind);
+        recent_take(&a->in_flight, r->cause, &origin);
+        remember(a, r->number, origin);
     }
 }
 
@@ -120,29 +126,40 @@ static uint64_t open_key(const record *r)
     return access_of(r) ^ (uint32_t)(((const dasim_access *)r->body)->object * 0x9E3779B1u);
 }
 
+/* Returns false if the access of the record is not in progress. */
+static bool close_access(accesses *a, const record *r, access_kind kind, int64_t *since,
+                         int64_t *origin)
+{
+    bool was_open = map_take(a->open[kind], open_key(r), since) &&
+                    map_take(a->origins[kind], open_key(r), origin);
+    if (was_open) {
+        count_open(a, r->node, *origin, -1);
+    }
+    return was_open;
+}
+
 static access_event on_request(accesses *a, const record *r)
 {
     access_kind kind = r->type == DASIM_WRITE ? ACCESS_WRITE : ACCESS_READ;
     bool counts = r->at >= a->warm_up;
-    remember(a, r->number, counts ? kind : NEITHER);
+    int64_t origin = counts ? (int64_t)(r->number * ORIGINS + kind) : NEITHER, since, replaced;
+    remember(a, r->number, origin);
     a->asked[kind] += counts;
-    int64_t since;
-    if (map_take(a->open[kind], open_key(r), &since)) {
-        count_open(a, r->node, kind, since, -1);
-    }
+    close_access(a, r, kind, &since, &replaced);
     map_put(a->open[kind], open_key(r), r->at);
-    count_open(a, r->node, kind, r->at, 1);
+    map_put(a->origins[kind], open_key(r), origin);
+    count_open(a, r->node, origin, 1);
+    if (counts) {
+        map_put(a->unfinished, (uint64_t)origin, 0);
+    }
     return counts ? ACCESS_REQUESTED : ACCESS_OTHER;
 }
 
 static access_event on_done(accesses *a, const record *r)
 {
     access_kind kind = r->type == DASIM_READ_DONE ? ACCESS_READ : ACCESS_WRITE;
-    int64_t since;
-    bool was_open = map_take(a->open[kind], open_key(r), &since);
-    if (was_open) {
-        count_open(a, r->node, kind, since, -1);
-    }
+    int64_t since, origin = NEITHER, messages = 0;
+    bool was_open = close_access(a, r, kind, &since, &origin);
     if (r->at < a->warm_up) {
         return ACCESS_OTHER;
     }
@@ -155,6 +172,8 @@ static access_event on_done(accesses *a, const record *r)
         return ACCESS_EARLY_COMPLETED;
     }
     histogram_add(a->time[kind], r->at - since);
+    map_take(a->unfinished, (uint64_t)origin, &messages);
+    a->messages[kind] += (uint64_t)messages;
     return ACCESS_COMPLETED;
 }
 
@@ -169,6 +188,7 @@ static void on_crash(accesses *a, uint32_t node)
 {
     for (int kind = 0; kind < ACCESS_KINDS; kind++) {
         map_remove_if(a->open[kind], is_of_node, &node);
+        map_remove_if(a->origins[kind], is_of_node, &node);
     }
     a->of_node[node] = (node_accesses){0};
 }
@@ -191,11 +211,11 @@ access_event accesses_on_record(accesses *a, const record *r, uint64_t *access)
         if (is_access && (r->type == DASIM_READ || r->type == DASIM_WRITE)) {
             event = on_request(a, r);
         } else {
-            remember(a, r->number, is_of_memory(a, r) ? kind_of(a, r->cause) : NEITHER);
+            remember(a, r->number, is_of_memory(a, r) ? origin_of(a, r->cause) : NEITHER);
         }
         break;
     case RECORD_INDICATION:
-        remember(a, r->number, kind_of(a, r->cause));
+        remember(a, r->number, origin_of(a, r->cause));
         if (is_access && r->type <= DASIM_WRITE_UNCERTAIN) {
             event = on_done(a, r);
         }
@@ -247,8 +267,10 @@ accesses *accesses_new(const world *w, int64_t warm_up)
     a->of_node = g_new0(node_accesses, a->nodes);
     find_requesters(a, world_config_of(w));
     recent_init(&a->in_flight);
+    a->unfinished = map_new();
     for (int kind = 0; kind < ACCESS_KINDS; kind++) {
         a->open[kind] = map_new();
+        a->origins[kind] = map_new();
         a->time[kind] = histogram_new();
     }
     return a;
@@ -262,8 +284,10 @@ void accesses_free(accesses *a)
     g_free(a->of_node);
     g_free(a->requester_at);
     recent_clear(&a->in_flight);
+    map_free(a->unfinished);
     for (int kind = 0; kind < ACCESS_KINDS; kind++) {
         map_free(a->open[kind]);
+        map_free(a->origins[kind]);
         histogram_free(a->time[kind]);
     }
     g_free(a);

@@ -36,8 +36,8 @@ uint64_t accesses_asked(const accesses *a, access_kind kind);
 uint64_t accesses_completed(const accesses *a, access_kind kind);
 uint64_t accesses_given_up(const accesses *a);      /* writes that ended with WRITE_UNCERTAIN */
 uint64_t accesses_stray_answers(const accesses *a); /* for which no client waited */
-/* Counts the messages that belong to them. Returns false if this is not known, because the memory
- * has also sent messages after a timer, a start or a duplicate. */
+/* Counts the messages that belong to completed accesses. Returns false if this is not known,
+ * because the memory has also sent messages after a timer, a start or a duplicate. */
 bool accesses_messages(const accesses *a, access_kind kind, uint64_t *count);
 const histogram *accesses_time(const accesses *a, access_kind kind); /* of completed accesses, ns */
 

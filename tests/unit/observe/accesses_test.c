@@ -99,8 +99,19 @@ Test (accesses, messages_are_assigned_to_the_access_that_caused_them) {
 Test (accesses, a_message_to_the_sender_itself_is_free_but_keeps_the_cause) {
     begin(0, &stub_memory);
     uint64_t write = request(0, DASIM_WRITE, 1, 1);
-    message(2, 1, 0, message(0, 1, 1, write));
-    expect(ACCESS_WRITE, 1, 0, 1);
+    done(4, DASIM_WRITE_DONE, 1, 1, message(2, 1, 0, message(0, 1, 1, write)));
+    expect(ACCESS_WRITE, 1, 1, 1);
+    end();
+}
+
+Test (accesses, messages_of_an_access_that_is_not_completed_do_not_count) {
+    begin(0, &stub_memory);
+    uint64_t first = request(0, DASIM_READ, 0, 1), second = request(0, DASIM_READ, 1, 1);
+    message(2, 2, 3, message(0, 1, 2, second));
+    uint64_t answer = message(4, 2, 0, message(3, 0, 2, first));
+    done(5, DASIM_READ_DONE, 0, 1, answer);
+    message(5, 0, 2, answer); /* a confirmation after its end */
+    expect_metric(m, "messages_per_read", "3.000", "only those of the first read");
     end();
 }
 
@@ -146,9 +157,9 @@ Test (accesses, an_access_that_is_requested_in_an_answer_has_its_own_messages) {
     uint64_t answer = done(1, DASIM_WRITE_DONE, 1, 1, message(0, 1, 2, write));
     uint64_t read = access_record(1, RECORD_REQUEST, DASIM_READ, 1, 2, answer);
     message(1, 1, 2, read);
-    message(1, 1, 3, read);
+    done(2, DASIM_READ_DONE, 1, 2, message(1, 1, 3, read));
     expect(ACCESS_WRITE, 1, 1, 1);
-    expect(ACCESS_READ, 1, 0, 2);
+    expect(ACCESS_READ, 1, 1, 2);
     end();
 }
 
