@@ -143,15 +143,23 @@ static void evaluate(followups *f, const record *r)
     }
 }
 
+static record backlog_at(const followups *f, uint64_t index)
+{
+    record whole = {0};
+    memcpy(&whole, f->backlog.ring[index % BACKLOG_RECORDS], BRIEF_BYTES);
+    return whole;
+}
+
 void followups_evaluate(followups *f)
 {
     f->recent = f->recent ? f->recent : g_new0(recent_record, RECENT);
     const uint64_t added = f->backlog.added;
     f->done = added > BACKLOG_RECORDS ? MAX(f->done, added - BACKLOG_RECORDS) : f->done;
     for (; f->done < added; f->done++) {
-        record whole = {0};
-        memcpy(&whole, f->backlog.ring[f->done % BACKLOG_RECORDS], BRIEF_BYTES);
-        evaluate(f, &whole);
+        record whole = backlog_at(f, f->done);
+        if (whole.kind != RECORD_LOST) {
+            evaluate(f, &whole);
+        }
     }
 }
 
@@ -198,4 +206,26 @@ record followups_last_arrival(followups *f, uint32_t node, uint64_t request)
     map_each(&f->earlier, consider_silence, &s);
     take_silence(&s, &f->latest[node]);
     return s.found;
+}
+
+record followups_overdue(const followups *f, int64_t now, const bool *is_paused)
+{
+    const uint64_t added = f->backlog.added;
+    map *ends = map_new(); /* record of a SEND -> time of its arrival; -1: it was lost */
+    record oldest = {0};
+    int64_t longest = 0, end;
+    for (uint64_t i = added; i-- > added - MIN(added, (uint64_t)BACKLOG_RECORDS);) {
+        record r = backlog_at(f, i);
+        if ((r.kind == RECORD_RECEIVE || r.kind == RECORD_LOST) && r.cause > 0) {
+            map_put(ends, r.cause, r.kind == RECORD_LOST ? -1 : r.at);
+        } else if (r.kind == RECORD_SEND && f->components >> r.component & 1) {
+            if (map_take(ends, r.number, &end)) {
+                longest = MAX(longest, end - r.at);
+            } else if (!is_paused[r.peer]) {
+                oldest = r;
+            }
+        }
+    }
+    map_free(ends);
+    return (now - oldest.at) / 2 > longest ? oldest : (record){0};
 }

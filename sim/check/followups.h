@@ -22,7 +22,7 @@ typedef struct request_id {
     uint32_t object; /* such as a resource: the first number of its body */
 } request_id;
 
-/* The kinds that must be added, and no others. */
+/* The kinds that must be added. So must RECORD_LOST of the components that count, and no others. */
 #define FOLLOWUP_RECORDS                                                                           \
     (RECORDS(RECORD_REQUEST) | RECORDS(RECORD_SEND) | RECORDS(RECORD_RECEIVE) |                    \
      RECORDS(RECORD_TIMER))
@@ -58,5 +58,8 @@ uint64_t followups_last_message(followups *f, uint32_t node);
 /* The last message or timer because of the request, if its node then sent nothing. It has no body.
  * Number 0: none. */
 record followups_last_arrival(followups *f, uint32_t node, uint64_t request);
+/* The oldest message that is still in flight at the time `now`, if it has taken more than twice as
+ * long as any other. Messages to paused nodes do not count. It has no body. Number 0: none. */
+record followups_overdue(const followups *f, int64_t now, const bool *is_paused);
 
 #endif

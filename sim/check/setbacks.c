@@ -17,6 +17,8 @@ typedef struct lost_message {
 /* Of the messages on one way after which none arrived. */
 typedef struct losses {
     lost_message first, last;
+    uint64_t in_a_row; /* the last ones that the `loss` of the link has hit */
+    int64_t row_since;
 } losses;
 
 struct setbacks {
@@ -98,6 +100,9 @@ static void on_lost(setbacks *s, const record *r)
     if (lost->first.record.number == 0) {
         lost->first = lost->last;
     }
+    lost->in_a_row = r->reason == REASON_LOSS ? lost->in_a_row + 1 : 0;
+    lost->row_since = lost->in_a_row == 1 ? r->at : lost->row_since;
+    followups_add(s->followups, r);
 }
 
 static void on_stop(setbacks *s, const record *r)
@@ -266,9 +271,9 @@ static char *words_of(const world *w, const record *r)
     const char *name = record_type_name(w, r);
     return r->kind == RECORD_CRASH   ? g_strdup_printf("node %" PRIu32 " crashed", r->node)
            : r->kind == RECORD_PAUSE ? g_strdup_printf("node %" PRIu32 " was paused", r->node)
-           : r->kind == RECORD_LOST
-               ? g_strdup_printf("the %s from node %" PRIu32 " to node %" PRIu32 " was lost", name,
-                                 r->node, r->peer)
+           : r->kind == RECORD_LOST || r->kind == RECORD_SEND
+               ? g_strdup_printf("the %s from node %" PRIu32 " to node %" PRIu32 " was %s", name,
+                                 r->node, r->peer, r->kind == RECORD_LOST ? "lost" : "sent")
            : r->kind == RECORD_TIMER
                ? g_strdup_printf("nothing followed from the timer %s of node %" PRIu32, name,
                                  r->node)
@@ -277,10 +282,11 @@ static char *words_of(const world *w, const record *r)
                                  name, r->node, r->peer);
 }
 
-/* A fault that can be permanent, if it is the reason of a loss. */
+/* A fault that can be permanent, if it is the reason of a loss; or what became of a message. */
 static const char *fault_of(const record *r)
 {
-    return r->kind != RECORD_LOST           ? ""
+    return r->kind == RECORD_SEND           ? " and is still in flight"
+           : r->kind != RECORD_LOST         ? ""
            : r->reason == REASON_CUT        ? ", because the link was cut"
            : r->reason == REASON_PARTITION  ? ", because of a partition"
            : r->reason == REASON_DOWN       ? ", because its receiver was down"
@@ -321,6 +327,44 @@ static void count_cut(void *context, uint32_t from, uint32_t to)
     *c = (lasting_cuts){c->count + 1, from, to};
 }
 
+typedef struct row_search {
+    const map *lost;
+    uint64_t since;
+    const losses *longest; /* NULL: none yet */
+} row_search;
+
+static void consider_row(void *context, uint64_t way, int64_t unused)
+{
+    (void)unused;
+    enum { IN_A_ROW_MIN = 3 };
+    row_search *s = context;
+    const losses *each = map_find(s->lost, way), *best = s->longest;
+    bool is_longer =
+        best == NULL || each->in_a_row > best->in_a_row ||
+        (each->in_a_row == best->in_a_row && each->last.record.number < best->last.record.number);
+    if (each->in_a_row >= IN_A_ROW_MIN && each->last.record.number > s->since && is_longer) {
+        s->longest = each;
+    }
+}
+
+/* Records do not contain the `loss` of a link, and a verdict must be the same from a trace. So a
+ * loss of 100 % shows only in that no repetition of a message arrives. */
+static void append_lossy_link(const setbacks *s, const world *w, uint64_t since, GString *text)
+{
+    row_search found = {&s->lost, since, NULL};
+    map_each(&s->lost, consider_row, &found);
+    if (found.longest) {
+        const record *r = &found.longest->last.record;
+        g_string_append_printf(text,
+                               ", the link from node %" PRIu32 " to node %" PRIu32
+                               " has lost every %s since %s (",
+                               r->node, r->peer, record_type_name(w, r),
+                               duration_format(found.longest->row_since).text);
+        append_grouped(text, found.longest->in_a_row);
+        g_string_append(text, " in a row)");
+    }
+}
+
 /* "node 1 is still down, the network is still split; ". A node counts only if it was sent a
  * message after the record `since`. */
 static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, GString *text)
@@ -347,6 +391,7 @@ static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, G
     } else if (cuts.count > 0) {
         g_string_append(all, ", links are still cut");
     }
+    append_lossy_link(s, w, since, all);
     if (all->len > 0) {
         g_string_append(all, "; ");
         g_string_prepend(text, all->str + strlen(", "));
@@ -360,7 +405,15 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, 
     bool is_earlier;
     record r = find(s, node, 0, *since, &is_earlier);
     if (!is_lasting(w, &r)) {
+        record overdue = followups_overdue(s->followups, world_now(w), s->is_paused);
         prepend_lasting(s, w, *since, text);
+        bool is_fault = r.number > 0 && r.kind != RECORD_RECEIVE && r.kind != RECORD_TIMER;
+        if (overdue.number > 0 && is_fault) {
+            prepend(w, &overdue, text);
+        } else if (overdue.number > 0) { /* it explains more than a message without an effect */
+            r = overdue;
+            is_earlier = r.number < *since;
+        }
     }
     if (r.number == 0) {
         return;
@@ -415,6 +468,13 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
         }
     }
     const record *r = found.to_node.first.number > 0 ? &found.to_node.first : &found.any.first;
+    record overdue = {0};
+    if (r->number == 0 && !s->is_separate) {
+        overdue = followups_overdue(s->followups, world_now(w), s->is_paused);
+        r = &overdue;
+    } else if (r->kind == RECORD_LOST && r->reason == REASON_LOSS) {
+        prepend_lasting(s, w, since->record, text);
+    }
     if (r->number > 0) {
         take_later(since, (moment_of_run){r->number, r->at});
         prepend(w, r, text);

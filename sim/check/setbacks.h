@@ -52,16 +52,18 @@ void setbacks_separate(setbacks *s);
 /* For what happens at most once, such as a decision: `node` has not done it, and nothing has
  * changed since *since. A message to this node that was lost after the record `own` is the answer.
  * If there is none, it is the first crash, lasting pause or lost message after *since, of a node
- * that took part, or else the last earlier crash or pause of such a node that still lasts. Puts it
- * before the text, and replaces *since by it if it came later. After setbacks_separate(), only
- * messages that follow from the request with the record *since count. */
+ * that took part, or else the last earlier crash or pause of such a node that still lasts, or a
+ * message that has been in flight for much longer than all others. Puts it before the text, and
+ * replaces *since by it if it came later. After setbacks_separate(), only messages that follow from
+ * the request with the record *since count. */
 void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t own,
                       moment_of_run *since, GString *text);
 
 /* Requests have waited since the record *since at the time *at, the oldest of them at `node`.
  * Replaces *since and *at by those of the fault if it came later, and puts the fault before the
  * text: "node 3 crashed at 12.0 ms; ". If that fault is over, or if there is none, the faults that
- * still last follow it, because one of them can be the true reason. */
+ * still last follow it, because one of them can be the true reason. So do a link that loses every
+ * repetition of a message, and a message that has been in flight for much longer than all others. */
 void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, int64_t *at,
                    GString *text);
 

@@ -46,6 +46,20 @@ Test (explanations, a_fault_that_lasts_is_named_even_if_another_one_came_first) 
     expect_words(LOCK(REPEATING, "at('1ms', pause(2))"), "is still", false);
 }
 
+Test (explanations, a_link_that_loses_everything_is_named) {
+    expect_words(LOCK(REPEATING, "at('1ms', set_links({ loss = '100%' }, { from = 0, to = 1 }))"),
+                 "; the link from node 0 to node 1 has lost every REQUEST since 5.00 ms (", true);
+    expect_words(LOCK("coordinator {}", "drop('GRANT', nth(1))"), "has lost every", false);
+}
+
+Test (explanations, a_delayed_message_that_is_still_in_flight_is_named) {
+    expect_words(LOCK("coordinator {}", "delay('GRANT', nth(1), '100000h')"),
+                 "the GRANT from node 0 to node 1 was sent at 55.0 ms and is still in flight; ",
+                 true);
+    expect_words(LOCK("coordinator {}", "drop('GRANT', nth(1))"), "in flight", false);
+    expect_words(LOCK("coordinator {}", "at('1ms', pause(0))"), "in flight", false);
+}
+
 Test (explanations, a_broken_promise_names_what_the_algorithm_relied_on) {
     expect_words(LOCK(WATCHED("interval = '300ms'"), ""), "wrong suspicion heartbeat on node ",
                  true);
