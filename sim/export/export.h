@@ -52,6 +52,12 @@ typedef struct export_case {
     int64_t at;
 } export_case;
 
+/* A fault of the scenario that did not happen. */
+typedef struct export_missed_fault {
+    uint32_t line;
+    const char *text; /* "did not happen: the node was not paused" */
+} export_missed_fault;
+
 /* A name that the scenario gives to a process, or to the place of a node. */
 typedef struct export_name {
     uint32_t node;
@@ -88,6 +94,8 @@ typedef struct export_end {
     size_t case_count;
     const export_name *names;
     size_t name_count;
+    const export_missed_fault *missed_faults;
+    size_t missed_fault_count;
 } export_end;
 
 /* Why the output does not contain all that could have happened; NULL: the run was not ended early.

@@ -209,6 +209,18 @@ static void add_cases(GString *json, const export_end *how)
     g_string_append_c(json, ']');
 }
 
+static void add_missed_faults(GString *json, const export_end *how)
+{
+    g_string_append(json, ",\n\"missedFaults\":[");
+    for (size_t i = 0; i < how->missed_fault_count; i++) {
+        const export_missed_fault *missed = &how->missed_faults[i];
+        g_string_append_printf(json, "%s{\"line\":%" PRIu32 ",", i > 0 ? "," : "", missed->line);
+        add_key(json, "text", missed->text);
+        g_string_append_c(json, '}');
+    }
+    g_string_append_c(json, ']');
+}
+
 /* The names of processes, and of the places of nodes (process -1). */
 static void add_names(GString *json, const export_end *how)
 {
@@ -306,6 +318,7 @@ void html_describe(html_run *h, const world *w, const export_end *how)
     add_what(json, h);
     add_verdicts(json, how);
     add_cases(json, how);
+    add_missed_faults(json, how);
     add_names(json, how);
     add_columns(json, h);
     g_string_append_printf(json, ",\n%s}\n", h->files->str);

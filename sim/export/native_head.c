@@ -440,6 +440,13 @@ static void code_case(coder *c, void *item)
     reached->at = code_signed(c, reached->at);
 }
 
+static void code_missed_fault(coder *c, void *item)
+{
+    export_missed_fault *missed = item;
+    missed->line = (uint32_t)code_number(c, missed->line, UINT32_MAX);
+    missed->text = code_text(c, missed->text);
+}
+
 /* 32 hexadecimal digits, or "" if there is no digest. */
 static const char *code_digest(coder *c, const char *digits)
 {
@@ -467,6 +474,11 @@ static void code_end(coder *c, export_end *end)
         end->has_events = code_bool(c, end->has_events);
         end->case_count = MIN(end->case_count, (size_t)LIST_MAX);
         end->cases = code_list(c, end->cases, &end->case_count, sizeof(export_case), code_case);
+    }
+    if (c->out ? end->missed_fault_count > 0 : c->in.at != c->in.end) {
+        end->missed_fault_count = MIN(end->missed_fault_count, (size_t)LIST_MAX);
+        end->missed_faults = code_list(c, end->missed_faults, &end->missed_fault_count,
+                                       sizeof(export_missed_fault), code_missed_fault);
     }
 }
 

@@ -51,3 +51,17 @@ bool report_append_query(store *s, const analysis *a, const query_table *from,
     g_free(cells);
     return code == SQLITE_DONE;
 }
+
+bool report_append_cell_query(store *s, const char *sql, int64_t cell, GString *out, GError **error)
+{
+    sqlite3_stmt *row = NULL;
+    bool fine = sqlite3_prepare_v2(store_handle(s), sql, -1, &row, NULL) == SQLITE_OK &&
+                sqlite3_bind_int64(row, 1, cell) == SQLITE_OK && sqlite3_step(row) == SQLITE_ROW;
+    if (fine) {
+        g_string_append(out, (const char *)sqlite3_column_text(row, 0));
+    } else {
+        store_set_error(s, error);
+    }
+    sqlite3_finalize(row);
+    return fine;
+}

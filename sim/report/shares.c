@@ -161,14 +161,5 @@ bool report_append_cases_json(store *s, int64_t cell, GString *out, GError **err
         "SELECT json_group_object(name, json_object('runs', runs, 'reached', reached, 'seed', "
         "seed))"
         " FROM (SELECT name, runs, reached, seed FROM cases WHERE cell = ?1 ORDER BY name)";
-    sqlite3_stmt *row = NULL;
-    bool fine = sqlite3_prepare_v2(store_handle(s), sql, -1, &row, NULL) == SQLITE_OK &&
-                sqlite3_bind_int64(row, 1, cell) == SQLITE_OK && sqlite3_step(row) == SQLITE_ROW;
-    if (fine) {
-        g_string_append(out, (const char *)sqlite3_column_text(row, 0));
-    } else {
-        store_set_error(s, error);
-    }
-    sqlite3_finalize(row);
-    return fine;
+    return report_append_cell_query(s, sql, cell, out, error);
 }

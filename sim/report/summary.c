@@ -127,6 +127,10 @@ bool summary_text(const sweep *s, const sweep_options *options, GString *text, G
     bool fine =
         report_append_part(s->store, a, "\n", report_append_violations, TEXT_TABLE_PLAIN, text,
                            error) &&
+        report_append_part(
+            s->store, a,
+            "\nFaults that did not happen. The verdicts of these runs say nothing about them.\n",
+            report_append_missed_faults, TEXT_TABLE_PLAIN, text, error) &&
         report_append_part(s->store, a, "\n", report_append_cases, TEXT_TABLE_PLAIN, text, error);
     append_imprecise(a, options, text);
     append_comparisons(a, options, text);
@@ -203,8 +207,10 @@ static bool append_cell(store *s, const analysis *a, guint cell, GString *out, G
             separator = ",";
         }
     }
-    g_string_append(out, "},\"cases\":");
-    bool fine = report_append_cases_json(s, c->id, out, error);
+    g_string_append(out, "},\"missed_faults\":");
+    bool fine = report_append_missed_faults_json(s, c->id, out, error);
+    g_string_append(out, ",\"cases\":");
+    fine = fine && report_append_cases_json(s, c->id, out, error);
     g_string_append(out, "}\n");
     return fine;
 }

@@ -74,6 +74,15 @@ bool report_append_cases_json(store *s, int64_t cell, GString *out, GError **err
 bool report_append_cases(store *s, const analysis *a, text_table_style style, GString *out,
                          GError **error);
 
+/* In how many runs did a fault of the scenario not happen? Appends nothing if all happened. */
+bool report_append_missed_faults(store *s, const analysis *a, text_table_style style, GString *out,
+                                 GError **error);
+/* The same for one cell, as JSON: [{"line":7,"runs":3,"seed":17}]. */
+bool report_append_missed_faults_json(store *s, int64_t cell, GString *out, GError **error);
+/* Appends the text that a query returns. ?1 is the cell. */
+bool report_append_cell_query(store *s, const char *sql, int64_t cell, GString *out,
+                              GError **error);
+
 /* The kinds of faults that --chaos caused, and what the nodes did at that moment. Appends nothing
  * if no run had chaos. Returns false and an error if the database cannot be read. */
 bool report_append_chaos(store *s, const analysis *a, text_table_style style, GString *out,

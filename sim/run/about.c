@@ -1,5 +1,8 @@
 #include "run/about.h"
 
+#include "run/session.h"
+#include "run/summary_internal.h"
+
 #include <string.h>
 
 /* Frees the text. A trace contains only UTF-8, so all other outputs of a run get the same. */
@@ -46,6 +49,17 @@ void run_about_clear(export_about *about)
     g_free((char *)(uintptr_t)about->settings);
 }
 
+static GArray *missed_faults_of(const run_result *r)
+{
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(export_missed_fault));
+    missed_fault missed;
+    for (uint32_t next = 0; faults_missed(r->session->faults, r->world, &next, &missed);) {
+        export_missed_fault each = {(uint32_t)missed.line, as_utf8(missed_fault_words(&missed, r))};
+        g_array_append_val(all, each);
+    }
+    return all;
+}
+
 export_end run_end_of(const scenario *s, const run_result *r)
 {
     char *sum = g_malloc(33);
@@ -68,6 +82,8 @@ export_end run_end_of(const scenario *s, const run_result *r)
         export_name *each = &g_array_index(names, export_name, i);
         each->name = g_utf8_make_valid(each->name, -1);
     }
+    GArray *missed = missed_faults_of(r);
+    guint missed_count = missed->len;
     return (export_end){
         .ended_at = r->ended_at,
         .records = r->records,
@@ -84,6 +100,8 @@ export_end run_end_of(const scenario *s, const run_result *r)
         .case_count = case_count,
         .names = (const export_name *)(const void *)g_array_free(names, FALSE),
         .name_count = name_count,
+        .missed_faults = (const export_missed_fault *)(const void *)g_array_free(missed, FALSE),
+        .missed_fault_count = missed_count,
     };
 }
 
@@ -96,4 +114,8 @@ void run_end_clear(export_end *end)
         g_free((char *)(uintptr_t)end->names[i].name);
     }
     g_free((export_name *)(uintptr_t)end->names);
+    for (size_t i = 0; i < end->missed_fault_count; i++) {
+        g_free((char *)(uintptr_t)end->missed_faults[i].text);
+    }
+    g_free((export_missed_fault *)(uintptr_t)end->missed_faults);
 }

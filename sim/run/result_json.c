@@ -150,22 +150,20 @@ static void append_notes(GString *out, const run_result *r)
     g_string_append_c(out, ']');
 }
 
-/* A verdict says nothing about a fault that did not happen. */
-static void append_missed_faults(GString *out, const run_result *r)
+char *result_missed_faults(const run_result *r)
 {
     missed_fault missed;
-    GString *text = g_string_new(NULL);
-    begin_list(out, "missed_faults");
+    GString *out = g_string_new("[");
     for (uint32_t next = 0; faults_missed(r->session->faults, r->world, &next, &missed);) {
-        g_string_assign(text, "did not happen");
-        append_missed_reason(text, &missed, r);
+        char *text = missed_fault_words(&missed, r);
         begin_entry(out);
         append_number(out, "line", missed.line);
-        append_pair(out, "text", text->str);
+        append_pair(out, "text", text);
         g_string_append_c(out, '}');
+        g_free(text);
     }
     g_string_append_c(out, ']');
-    g_string_free(text, TRUE);
+    return g_string_free(out, FALSE);
 }
 
 /* The values that the programs of the scenario read, in the order of nodes and steps. */
@@ -268,7 +266,6 @@ void result_append_json(const scenario *s, const run_result *r, GString *out)
     }
     append_verdicts(out, r);
     append_notes(out, r);
-    append_missed_faults(out, r);
     append_values_read(out, r);
     if (r->metrics) {
         append_metrics(out, s, r->metrics);

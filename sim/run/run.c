@@ -5,6 +5,7 @@
 #include "run/crashes.h"
 #include "run/process_report.h"
 #include "run/reasons.h"
+#include "run/summary_internal.h"
 
 #include "base/plural.h"
 #include "base/duration.h"
@@ -667,6 +668,7 @@ static void finish(execution *x)
     digest_free(x->digest);
     r->session = x->session;
     r->world = x->session->world;
+    r->missed_faults = result_missed_faults(r);
 }
 
 run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options, GError **error)
@@ -720,5 +722,6 @@ void run_result_free(run_result *r)
     g_free(r->explanation);
     g_free(r->suffered);
     g_free(r->reached);
+    g_free(r->missed_faults);
     g_free(r);
 }

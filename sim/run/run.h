@@ -75,6 +75,7 @@ typedef struct run_result {
                      * NULL without chaos */
     char *reached;  /* {"two candidates":{"record":29,"at_ns":32000000},"three":null}, see reach.h;
                      * NULL if the scenario has no `reach` */
+    char *missed_faults; /* [{"line":7,"text":"did not happen: the node was not paused"}] */
 
     uint32_t chaos;     /* as in the options */
     bool is_untrusted;  /* set by the caller: the command that repeats the run has --untrusted */

@@ -20,6 +20,8 @@ static const run_field fields[] = {
     FIELD("explanation", explanation, FIELD_TEXT, "of a status that is not done"),
     FIELD("suffered", suffered, FIELD_JSON, "with --chaos: kinds of faults, and the nodes hit"),
     FIELD("reached", reached, FIELD_JSON, "cases of `reach`, where each was seen first, or null"),
+    FIELD("missed_faults", missed_faults, FIELD_JSON,
+          "of the scenario: line, and why it did not happen"),
     {0},
 };
 

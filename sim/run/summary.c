@@ -317,7 +317,7 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, int
     }
 }
 
-void append_missed_reason(GString *text, const missed_fault *missed, const run_result *r)
+static void append_missed_reason(GString *text, const missed_fault *missed, const run_result *r)
 {
     int64_t worked_until = r->status == RUN_DONE ? r->worked_until : -1;
     uint32_t sends;
@@ -351,6 +351,13 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
     default:
         append_missed_trigger(text, missed, worked_until);
     }
+}
+
+char *missed_fault_words(const missed_fault *missed, const run_result *r)
+{
+    GString *text = g_string_new("did not happen");
+    append_missed_reason(text, missed, r);
+    return g_string_free(text, FALSE);
 }
 
 static void put_fault_label(page *p, int line)

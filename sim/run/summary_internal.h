@@ -32,8 +32,10 @@ void put_assumptions(page *p, const scenario *s, const run_result *r);
  * be freed. */
 char *likely_cause(const scenario *s, const run_result *r);
 
-/* Why the fault did not happen, after ": ". */
-void append_missed_reason(GString *text, const missed_fault *missed, const run_result *r);
+/* "did not happen: " and the reason. To be freed. */
+char *missed_fault_words(const missed_fault *missed, const run_result *r);
+/* The value of run_result.missed_faults. To be freed. */
+char *result_missed_faults(const run_result *r);
 
 /* All metrics of the run. */
 void put_metrics(page *p, const scenario *s, const run_result *r);
