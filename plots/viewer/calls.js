@@ -103,7 +103,7 @@ const callOf = (run, index) => run.calls.get(index);
  *   segment    words: number -> value
  *   file       words; owners: the processes that have locked it
  *   semaphore  count
- *   mutex      owners: one process or none. Monitors are mutexes, too
+ *   mutex      owners: one process or none; endedOwner: the name of the owner if it has ended. Monitors are mutexes, too
  *   condition  monitor; waiting: processes, the first one first
  */
 function newSystem() {
@@ -192,7 +192,10 @@ function beginCall(run, system, call, index) {
         process.call = -1;
         leaveCondition(process);
         system.objects.filter(isShared).forEach((file) => { file.owners = file.owners.filter((owner) => owner !== process.process || file.node !== process.node); });
+        mutexesOf(system, process).forEach((mutex) => { mutex.endedOwner = nameOfProcess(run, call.node, call.process, index); });
         process.files.clear();
+    } else if (call.name === 'FORK') {
+        reuseIndex(system, processIn(system, call.node, call.value));
     } else if (call.name === 'OUTPUT' && file?.writes) {
         fill(file.writes, call.text ?? '', call.size);
     } else if ((call.name === 'LOAD' || call.name === 'STORE') && file?.object && !file.object.words.has(call.word)) {
@@ -203,6 +206,19 @@ function beginCall(run, system, call, index) {
         file.object.hasConditions = true;
     }
 }
+
+const mutexesOf = (system, { node, process }) => system.objects.filter((object) => object.kind === 'mutex' && object.node === node && object.owners.includes(process));
+
+/* A new child gets the index of one that has ended, but not its mutexes: they stay locked. */
+function reuseIndex(system, child) {
+    if (child.hasEnded) {
+        mutexesOf(system, child).forEach((mutex) => { mutex.owners = []; });
+        child.hasEnded = false;
+    }
+}
+
+/* The name of the process that has locked the mutex, or null if it is free. */
+const ownerOf = (run, mutex, index) => mutex.endedOwner ?? (mutex.owners.length > 0 ? nameOfProcess(run, mutex.node, mutex.owners[0], index) : null);
 
 /* The process unlocks the monitor and waits until another process signals the condition. */
 function waitForCondition(system, call) {
@@ -296,6 +312,7 @@ const ENDS = {
         leaveCondition(process);
         if (file?.object) {
             file.object.count--;
+            file.object.endedOwner = null;
             file.object.owners = isShared(file.object) ? [...new Set([...file.object.owners, process.process])] : [process.process];
         }
     },
@@ -336,10 +353,17 @@ function objectOf(run, index) {
     return file?.object ?? file?.writes ?? file?.reads ?? null;
 }
 
-/* An empty datagram is not the end of the data. */
-function isEnd(run, answer) {
+const asksForNothing = (request) => request.isRequest && request.value === 0;
+
+/* An empty datagram is not the end of the data, nor is the answer to a read of 0 bytes. `file` is that of the request. */
+const isEnd = (request, answer, file) => answer.value === 0 && !asksForNothing(request) && !(file?.keepsTexts || file?.reads?.keepsTexts);
+
+function readInWords(run, request, answer, object) {
+    if (answer.value === 0 && asksForNothing(request)) {
+        return `reads 0 bytes from ${object}`;
+    }
     const file = answer.value === 0 && answer.partner >= 0 ? fileOf(run, answer.partner) : null;
-    return answer.value === 0 && !(file?.keepsTexts || file?.reads?.keepsTexts);
+    return isEnd(request, answer, file) ? `reads the end of ${object}` : `reads ${quoted(answer)} from ${object}`;
 }
 
 function isQuietCall(run, index) {
@@ -401,7 +425,7 @@ function failureInWords(request, answer, object) {
     const error = ERRORS[-answer.value] ?? `error ${-answer.value}`, isMonitor = object.startsWith('monitor'), isLock = ['WAIT', 'POST'].includes(request.name);
     const does = isLock && request.text ? `${request.name === 'WAIT' ? 'wait for' : 'signal'} condition ${request.text}`
         : isLock ? `${lockVerb(request, object)} ${object}`
-        : request.name === 'CLOSE' && request.text ? `remove ${object}` : (FAILED_CALLS[request.name] ?? request.name.toLowerCase()).replace('{object}', object);
+        : request.name === 'CLOSE' && request.text ? `remove ${object}` : failedCall(request).replace('{object}', () => object);
     const why = !isLock ? '' : error === 'EPERM' ? (request.text ? `it is not in ${object}` : isMonitor ? 'it is not in it' : 'it has not locked it')
         : error === 'EAGAIN' ? (object.startsWith('semaphore') ? 'it is 0' : 'it is locked') : '';
     return `cannot ${does}: ${why ? `${why} (${error})` : error}`;
@@ -419,7 +443,23 @@ const FAILED_CALLS = {
     INPUT: 'read from {object}', OUTPUT: 'write to {object}', BIND: 'bind the port',
     OPEN: 'open {object}', ATTACH: 'open {object}', CLOSE: 'close {object}', MKFIFO: 'create the named pipe {object}', FORK: 'start a process',
     ACCEPT: 'accept a connection', LISTEN: 'listen for connections', SHUTDOWN: 'end its side of the connection',
+    PIPE: 'create a pipe', SOCKET: 'create a socket', DUP: 'duplicate a descriptor', DETACH: 'detach {object}',
+    STORE: 'write to {object}', SELECT: 'wait until it can read or write',
 };
+
+/* By DASIM_OPTION_... of dasim_channel.h. */
+const FAILED_OPTIONS = {
+    1: 'set whether calls wait for {object}', 2: 'count the bytes in {object}', 3: 'read the error of {object}',
+    4: 'read the address of {object}', 5: 'set whether {object} reuses an address',
+};
+const OPTION_CONSISTENT = 3; /* of shared memory */
+
+function failedCall({ name, module, flags }) {
+    if (name !== 'OPTION') {
+        return FAILED_CALLS[name] ?? name.toLowerCase();
+    }
+    return module === 'shared_memory' && flags === OPTION_CONSISTENT ? 'mark {object} as consistent' : FAILED_OPTIONS[flags] ?? 'use an option of {object}';
+}
 
 /* The receiver: a node, and 2^32 times the number of the process + 1 if it is a certain one. */
 function receiverOf(run, request, index) {
@@ -440,7 +480,7 @@ const CALL_WORDS = {
     EXIT: () => 'ends',
     CLOSE: (run, request, answer, object) => `${request.text ? 'removes' : 'closes'} ${object}`,
     OUTPUT: (run, request, answer, object) => `writes ${quoted(request)} to ${object}`,
-    INPUT: (run, request, answer, object) => (!answer ? `waits for data from ${object}` : isEnd(run, answer) ? `reads the end of ${object}` : `reads ${quoted(answer)} from ${object}`),
+    INPUT: (run, request, answer, object) => (!answer ? `waits for data from ${object}` : readInWords(run, request, answer, object)),
     LOAD: (run, request, answer, object) => `reads ${answer?.value} from word ${request.word} of ${object}`,
     STORE: (run, request, answer, object) => `writes ${request.value} to word ${request.word} of ${object}`,
     WAIT: (run, request, answer, object) => (request.text ? (answer ? `is in ${object} again, after condition ${request.text}` : `waits for condition ${request.text} of ${object}`)

@@ -100,8 +100,14 @@ const NAMED_STOP = /^(?:node (\d+) (?:crashed|was paused)|the (\S+) from node (\
 /* A holder that does not release its resource, with which the reason of every_request_granted can begin. */
 const NAMED_HOLDER = /^([^;]*? (?:was granted|has held) resource \d+ [^;]*); /;
 
-/* The reason without this beginning, which reasons.js tells. */
-const ownReason = (violation) => (violation.reason ?? '').replace(NAMED_STOP, '');
+/* Faults that last at the end of the run, and a message that is in flight then: a clause each (sim/check/setbacks.c). */
+const NAMED_LASTING = /(?<=^|; )((?:node \d+ is still (?:down|paused)|the network is still split|links are still cut|the link from node \d+ to node \d+ (?:is still cut|has lost every))[^;]*); /;
+const NAMED_IN_FLIGHT = /(?<=^|; )the \S+ from node \d+ to node \d+ was sent at [^;]* and is still in flight; /;
+
+const lastingFaults = (violation) => NAMED_LASTING.exec(violation.reason ?? '')?.[1] ?? '';
+
+/* The reason without these clauses, which are told as what was unusual. */
+const ownReason = (violation) => (violation.reason ?? '').replace(NAMED_STOP, '').replace(NAMED_LASTING, '').replace(NAMED_IN_FLIGHT, '');
 
 const nodesOfProcess = (run, name) => [...run.processNames].filter(([, names]) => names.some((own) => own.name === name)).map(([key]) => Number(key.split(',')[0]));
 
@@ -178,8 +184,8 @@ function whatHappened(run, violation) {
 }
 
 /* { what, because, before, nodes, reasons }: clauses without a full stop. because: what the violation
- * consists of, such as the waits of a deadlock, or ''. before: the most unusual event before it, or ''.
- * reasons: all of these events, the most unusual first. */
+ * consists of, such as the waits of a deadlock, or ''. before: the most unusual event before it, and the
+ * faults that still last, or ''. reasons: all of these events, the most unusual first. */
 function explain(run, violation) {
     run.explanations ??= new Map();
     if (!run.explanations.has(violation)) {
@@ -190,6 +196,8 @@ function explain(run, violation) {
 
 function makeExplanation(run, violation) {
     const happened = whatHappened(run, violation), reasons = violation.property === 'no_deadlock' && happened.because ? [] : reasonsOf(run, violation, happened);
-    const before = reasons.filter((reason) => reason.weight > WEIGHTS.inFlight - 20)[0]?.text ?? '';
+    const best = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = lastingFaults(violation);
+    const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
+    const before = [best?.text, !isTold && lasting].filter(Boolean).join('; ');
     return { violation, what: happened.text, because: happened.because ?? '', before, nodes: happened.nodes, reasons };
 }

@@ -206,10 +206,15 @@ function indexFaults(run) {
     run.faults = faults.sort((a, b) => a.from - b.from);
 }
 
+/* A partition can have all nodes in one group. It then only ends the one before. */
+const isSplit = (run, index) => new Set(JSON.parse(bodyOf(run, index)).group).size > 1;
+
 function indexLinks(run, i, begin, end, open) {
     const reason = run.what[run.whatOf[i]].reason, from = run.node[i], to = run.peer[i];
     const cut = `cut${from},${to}`;
-    if (reason === 'partition') {
+    if (reason === 'partition' && !isSplit(run, i)) {
+        end('partition', i);
+    } else if (reason === 'partition') {
         begin('partition', i, { what: 'partition', node: -1, groups: JSON.parse(bodyOf(run, i)).group });
     } else if (reason === 'cut') {
         begin(cut, i, { what: 'cut', node: from, peer: to });

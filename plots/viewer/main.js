@@ -191,6 +191,11 @@ function verdictsInWords(run) {
     if (open.length > 0) {
         parts.push(h('span.open', { title: open.map((v) => v.property).join(', ') }, `? ${open.length} inconclusive`));
     }
+    const missed = run.about.missedFaults;
+    if (missed.length > 0) {
+        parts.push(h('span.open', { title: missed.map(missedInWords).join('\n') },
+            `! ${missed.length === 1 ? `the fault in line ${missed[0].line}` : countOf(missed.length, 'fault')} did not happen`));
+    }
     return parts;
 }
 

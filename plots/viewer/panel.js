@@ -238,10 +238,15 @@ function renderRun() {
             h('h2', 'Verdicts'),
             about.explanation && h('p.warn', about.explanation),
             about.verdicts.map((v) => verdictLine(run, v)),
+            about.missedFaults.length > 0 && h('h2', 'Faults that did not happen'),
+            about.missedFaults.map((fault) => h('p.missed', missedInWords(fault))),
             about.cases.length > 0 && h('h2', 'Cases'),
             about.cases.map((c) => caseLine(run, c)));
     }));
 }
+
+/* A verdict says nothing about such a fault. */
+const missedInWords = ({ line, text }) => `The fault in line ${line} ${text}.`;
 
 /* A case of `reach` that was not seen is no mistake. */
 function caseLine(run, c) {

@@ -73,7 +73,7 @@ function drawObjects(pen, run, area, system) {
     objects.forEach((object, i) => {
         const box = { x: area.middle - area.objectWidth / 2, y: size + room * (i + 0.5) - high / 2, width: area.objectWidth, height: Math.max(high, size) };
         boxes.set(object, box);
-        (object.kind === 'pipe' ? drawPipe : ['segment', 'file'].includes(object.kind) ? drawMemory : drawLock)(pen, run, area, object, box);
+        (object.kind === 'pipe' ? drawPipe : ['segment', 'file'].includes(object.kind) ? drawMemory : drawLock)(pen, run, area, object, box, system.index);
     });
     return boxes;
 }
@@ -123,10 +123,10 @@ function drawMemory(pen, run, area, memory, box) {
     box.width = wide * count;
 }
 
-function drawLock(pen, run, area, lock, box) {
-    const { size } = area, isLocked = lock.kind === 'mutex' && lock.owners.length > 0;
+function drawLock(pen, run, area, lock, box, index) {
+    const { size } = area, owner = lock.kind === 'mutex' ? ownerOf(run, lock, index) : null, isLocked = owner !== null;
     const text = lock.kind === 'semaphore' ? `${lock.count}` : lock.kind === 'condition' ? `${lock.waiting.length} waiting`
-        : isLocked ? `locked by ${nameOfProcess(run, area.node, lock.owners[0])}` : 'free';
+        : isLocked ? `locked by ${owner}${lock.endedOwner && lock.owners.length === 0 ? ' (ended)' : ''}` : 'free';
     pen.font = font(1.05 * size, '650');
     const wide = Math.max(3 * size, pen.measureText(text).width + 1.6 * size);
     box.x = area.middle - wide / 2;
@@ -257,7 +257,7 @@ function currentCalls(run, system, moment, index) {
 }
 
 const CALL_LABELS = {
-    OUTPUT: (request) => quoted(request, 16), INPUT: (request, answer) => (!answer ? '' : answer.value > 0 ? quoted(answer, 16) : answer.value === 0 ? 'end' : ''),
+    OUTPUT: (request) => quoted(request, 16), INPUT: (request, answer, file) => (!answer ? '' : answer.value > 0 ? quoted(answer, 16) : isEnd(request, answer, file) ? 'end' : ''),
     LOAD: (request, answer) => (answer ? `reads ${answer.value}` : 'reads'), STORE: (request) => `writes ${request.value}`,
     WAIT: (request, answer) => (answer ? 'passes' : 'waits'), POST: (request) => (request.text ? `signals ${request.text}` : 'releases'),
 };
@@ -277,7 +277,7 @@ function drawCall(pen, run, area, system, boxes, index, taken) {
     const port = portOf(object, box, place, isReading), edge = edgeOf(place, port), isAcross = object.kind === 'pipe' && (place.x < area.middle) === isReading;
     const bend = isAcross ? box.height * 3.4 : isLock ? LOCK_BEND * area.size : 0, isWaiting = call.isRequest && (isReading || isLock);
     const middle = drawArrow(pen, isReading ? port : edge, isReading ? edge : port, isReading ? -bend : bend, isWaiting ? colours['wait-edge'] : colours.hold, 3, area.size);
-    const text = label(request, call.isRequest ? null : call);
+    const text = label(request, call.isRequest ? null : call, file);
     if (text) {
         placeText(pen, { taken, width: area.left + area.width, height: area.height, size: area.size }, text, middle.x, middle.y - area.size, isWaiting ? colours.muted : colours.hold, area.size, '650');
     }

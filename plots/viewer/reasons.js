@@ -6,6 +6,7 @@
  *   it had not arrived when a node in the causal past of the violation acted without it.
  * - A fault counts if it is in the causal past of the violation, or kept such a message away.
  * - A crash, pause or lost message that the property itself names comes first.
+ * - A fault counts if the property says that it still lasts, because it can be the true reason.
  * - What befell a message explains little if the node that it concerns has lost its state in a crash since, or, for a
  *   lost message, if a later one of the same kind has reached the node.
  *
@@ -151,6 +152,24 @@ function lateLatency(run) {
 /* The latency that the scenario gives to the link of the message; in large runs, that of half of all messages. */
 const usualOnLink = (run, m) => run.about.latencies[run.node[run.messageSend[m]] * run.nodes + run.peer[run.messageSend[m]]] ?? run.usualLatency;
 
+/* The record at which the receiver became slow, if that explains why the message is late: the node has been busy since the
+ * message could have arrived. -1: it does not. */
+function slowReceiver(run, m) {
+    const sent = run.messageSend[m], end = run.messageEnd[m], to = run.peer[sent];
+    const arrived = run.at[sent] + Math.max(usualOnLink(run, m) * LATE, lateLatency(run));
+    const events = run.events.subarray(run.eventStart[to], run.eventStart[to + 1]).filter((i) => end < 0 || i < end);
+    const slow = events.findLast((i) => run.kind[i] === KIND.SLOW && serviceTime(run, i) > 0);
+    if (slow === undefined) {
+        return -1;
+    }
+    const service = serviceTime(run, slow), fast = events.find((i) => i > slow && run.kind[i] === KIND.SLOW);
+    let busy = (end < 0 ? run.about.ended : run.at[end]) - service;
+    for (const i of events.filter((event) => event > slow && run.kind[event] === KIND.RECEIVE).reverse()) {
+        busy = run.at[i] >= busy ? run.at[i] - service : busy;
+    }
+    return busy <= arrived && run.at[slow] <= arrived && (fast === undefined || busy <= run.at[fast]) ? slow : -1;
+}
+
 /* The message that was sent later on the same link, but arrived earlier; -1: there is none. Only for algorithms that
  * assume that this does not happen. */
 function findOvertaking(run) {
@@ -225,13 +244,19 @@ function weightOf(run, scene, fault) {
     }
 }
 
+/* Does the reason of the violation say that this fault still lasts? */
+function isNamedAsLasting(violation, { what, node, lasts }) {
+    const words = { partition: 'is still split', cut: 'still cut' }[what] ?? `node ${node} is still ${what}`;
+    return lasts && lastingFaults(violation).includes(words);
+}
+
 function oddFaults(run, violation, scene) {
     const { index, reach } = scene, kinds = { down: 'crash', paused: 'pause' };
-    const found = run.faults.filter((fault) => fault.from <= index && matters(run, scene, fault))
+    const found = run.faults.filter((fault) => (fault.from <= index && matters(run, scene, fault)) || isNamedAsLasting(violation, fault))
         .map((fault) => ({ kind: kinds[fault.what] ?? fault.what, fault, index: fault.from, weight: weightOf(run, scene, fault), at: fault.fromAt }));
     for (let i = 0; i <= index; i++) {
         const last = reach[run.node[i]];
-        if (run.kind[i] === KIND.CLOCK && i <= last && Math.abs(run.skew?.[last] ?? 0) >= run.usualLatency) {
+        if (run.kind[i] === KIND.CLOCK && i <= last && Math.abs(run.skew?.[last] ?? 0) >= run.usualLatency && ['step', 'drift'].includes(clockChange(run, i))) {
             found.push({ kind: 'clock', index: i, weight: WEIGHTS.clock, at: run.at[i] });
         }
     }
@@ -273,6 +298,10 @@ function messageReason(run, { kind, m, by }) {
     switch (kind) {
     case 'late': {
         const to = receiver.replace(/,$/, ''), usual = usualOnLink(run, m), latency = run.at[end] - run.at[sent];
+        const slow = slowReceiver(run, m);
+        if (slow >= 0) {
+            return `${receiver} became slow ${timeInWords(run.at[slow])}, and ${end < 0 ? `has not handled ${message}` : `handled ${message} only after ${formatDuration(latency)}`}`;
+        }
         return end < 0 ? `${message} has not reached ${to}`
             : latency > usual * LATE ? `${message} was delayed by ${formatDuration(latency - usual)} on its way to ${to}` : `${message} needed ${formatDuration(latency)} to reach ${to}`;
     }

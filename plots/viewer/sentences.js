@@ -62,24 +62,50 @@ function operationInWords(run, index) {
 
 function linksInWords(run, index) {
     const reason = run.what[run.whatOf[index]].reason, from = run.node[index], to = run.peer[index];
-    if (reason === 'partition') {
+    if (reason === 'partition' && isSplit(run, index)) {
         return { who: 'The network', text: `is split into ${listWords(groupsInWords(run, JSON.parse(bodyOf(run, index)).group))}`, tone: 'lost' };
     }
-    if (reason === 'join') {
-        return { who: 'The network', text: 'is no longer split', tone: 'good' };
+    if (reason === 'partition' || reason === 'join') {
+        const wasSplit = run.faults.some((fault) => fault.what === 'partition' && fault.to === index);
+        const why = reason === 'partition' ? ': the partition has all nodes in one group' : '';
+        return { who: 'The network', text: `is ${wasSplit ? 'no longer' : 'not'} split${why}`, tone: wasSplit ? 'good' : 'quiet' };
     }
     const isNetwork = from < 0 && to < 0, isMany = !isNetwork && (from < 0 || to < 0);
     const text = agree(reason === 'heal' ? 'works again' : reason === 'cut' ? 'is cut' : 'changes', isMany);
     return { who: isNetwork ? 'The network' : capitalised(linkInWords(from, to, nameOfNode)), text, tone: reason === 'heal' ? 'good' : 'lost' };
 }
 
-function clockInWords(run, index) {
-    const step = Number(fieldOf(run, index, 'step') ?? 0);
-    return step === 0 ? 'runs at another speed' : `jumps ${step > 0 ? 'forward' : 'back'} by ${formatDuration(Math.abs(step))}`;
+/* The record before this one of the same kind and node; -1: there is none. */
+function previousOfKind(run, index) {
+    const first = run.eventStart[run.node[index]];
+    for (let i = first + run.ordinal[index] - 2; i >= first; i--) {
+        if (run.kind[run.events[i]] === run.kind[index]) {
+            return run.events[i];
+        }
+    }
+    return -1;
 }
 
+/* 'step', 'drift', 'exact' (its drift ends) or 'none'. */
+function clockChange(run, index) {
+    const rateAt = (i) => (i < 0 ? 0 : Number(fieldOf(run, i, 'rate')));
+    if (Number(fieldOf(run, index, 'step') ?? 0) !== 0) {
+        return 'step';
+    }
+    return rateAt(index) === rateAt(previousOfKind(run, index)) ? 'none' : rateAt(index) === 0 ? 'exact' : 'drift';
+}
+
+function clockInWords(run, index) {
+    const step = Number(fieldOf(run, index, 'step'));
+    return { none: 'does not change', exact: 'runs at the right speed again', drift: 'runs at another speed' }[clockChange(run, index)] ??
+        `jumps ${step > 0 ? 'forward' : 'back'} by ${formatDuration(Math.abs(step))}`;
+}
+
+/* The time that the node needs for each message from this record of the kind SLOW on, ns. */
+const serviceTime = (run, index) => Math.round(parseFloat(fieldOf(run, index, 'service') ?? '0') * 1e9);
+
 function speedInWords(run, index) {
-    const time = Math.round(parseFloat(fieldOf(run, index, 'service') ?? '0') * 1e9);
+    const time = serviceTime(run, index);
     return time > 0 ? `becomes slow: each message takes ${formatDuration(time)}` : 'is as fast as before';
 }
 
@@ -141,7 +167,8 @@ function processInWords(run, index) {
     if (condition) {
         return { who: name, text: `still waits for ${nameOfObject(run, condition)} at the end of the run`, tone: 'lost' };
     }
-    const step = fieldOf(run, index, 'line') === '0' ? 'has not started' : call ? `still waits in ${call}` : 'has not ended';
+    const [, resource] = /^p:lock\((\d+)\)$/.exec(call) ?? []; /* records name p:try_lock(0) like p:lock(0) */
+    const step = fieldOf(run, index, 'line') === '0' ? 'has not started' : resource ? `still requests resource ${resource}` : call ? `still waits in ${call}` : 'has not ended';
     return run.what[run.whatOf[index]].label === 'ENDED' ? { who: name, text: 'has ended', tone: 'quiet' }
         : { who: name, text: `${step} at the end of the run`, tone: 'lost' };
 }

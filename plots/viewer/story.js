@@ -30,6 +30,9 @@ function entryKey(run, index) {
     if (kind === KIND.SEND || kind === KIND.LOST) {
         return what * run.nodes + run.node[index];
     }
+    if (kind === KIND.CLOCK && !isLong) {
+        return `${what} ${bodyOf(run, index)} ${clockChange(run, index)}`;
+    }
     const isSingle = [KIND.NOTE, KIND.CLIENT, KIND.LINKS].includes(kind) || callOf(run, index);
     return isSingle || isLong ? null : `${what} ${bodyOf(run, index)}`;
 }

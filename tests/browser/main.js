@@ -18,6 +18,7 @@ const worker = require('./worker_test');
 const story = require('./story_test');
 const editor = require('./editor_test');
 const { differenceIsShown, partsAreCompared } = require('./difference_test');
+const { emptyRunLoads, missedFaultIsNamed } = require('./absence_test');
 const { damageIsSaid } = require('./damage_test');
 const { lessonsAreReadable, makeContactSheets } = require('./layout_test');
 const { hostileTextsAreTexts, hostileLinksAreHarmless } = require('./hostile_test');
@@ -113,6 +114,8 @@ const GROUPS = {
     keys: { test: (browser, words) => moving.keysStep(browser, words, runOf('partition')) },
     schemes: { test: (browser, words) => moving.schemesDiffer(browser, words, runOf('partition')), only: 'chromium' },
     plurals: { test: countsAgree, only: 'chromium' },
+    'absent records': { test: emptyRunLoads },
+    'absent fault': { test: missedFaultIsNamed },
     difference: { test: compareTwo },
     damage: { test: (browser, words) => damageIsSaid(browser, words, runOf('partition')) },
     policy: { test: (browser, words) => policyRefusesAll(browser, words, runOf('partition')) },

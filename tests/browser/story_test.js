@@ -10,7 +10,7 @@ const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('readRun', 'indexRun', 'mainViolation', 'explain', 'explanationInWords', 'placesOfViolations', 'entriesOf', 'tellRecords', 'momentOf',
     'placeInRun', 'systemAt', 'flightsAt', 'rowNames', 'situationInWords', 'nameOfObject', 'lastSteps', 'objectsShown', 'isDown', 'waitsAt', 'chainOf',
-    'indexOfRecord', 'messagesInWords');
+    'indexOfRecord', 'messagesInWords', 'ownerOf');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(`scenarios/${scenario}.lua`, path.join(work, `story-${path.basename(scenario)}.html`), ...options));
@@ -282,5 +282,55 @@ function clientsAreNotConfused() {
     claim(what.endsWith('last at 9.00 s'), 'a sentence keeps a time that it needs', what);
 }
 
-module.exports = { clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, errorsAreToldTruly, partsAreToldTruly,
+/* a.1 ends while it has locked the mutex, and a.2 gets its index. */
+function childrenAreNotConfused() {
+    const run = runOfText('children', `return scenario { nodes = 1, run = channel.shared_memory {}, processes = { process(0, { name = "a" },
+        function(p) local m = p:mutex("m") for i = 1, 2 do p:wait(p:fork(function(c) c:lock(m) end)) end end) } }`);
+    const end = run.count - 1, { objects: [mutex], processes } = viewer.systemAt(run, end);
+    equal([viewer.ownerOf(run, mutex, end), mutex.owners, processes.get('0,1').hasEnded], ['a.1', [], false], 'a child has neither the mutex nor the end of the one before');
+}
+
+function unusualCallsHaveWords() {
+    const told = sentencesOf(runOfText('unusual', `return scenario { nodes = 1, run = { channel.shared_memory {}, channel.pipe {} }, processes = {
+        process(0, { name = "a" }, function(p) p:consistent(p:mutex("m")) local r, w = p:pipe() p:write(w, "x") p:read(r, 0) p:close(r) p:available(r) end) } }`));
+    equal(told.filter((text) => /cannot|reads/.test(text)), ['a cannot mark mutex m as consistent: EINVAL', 'a reads 0 bytes from the pipe',
+        'a cannot count the bytes in the descriptor: EBADF'], 'options that fail, and a read of 0 bytes, are told in words');
+    const waits = sentencesOf(runOfText('requests', `return scenario { nodes = 1, run = mutex.coordinator {}, processes = {
+        process(0, function(p) p:lock(0) end), process(0, { name = "a" }, function(p) p:sleep("1ms") p:lock(0) end) } }`));
+    claim(waits.includes('a still requests resource 0 at the end of the run'), 'the story does not quote p:lock(), which could be p:try_lock()', waits);
+}
+
+const lockWith = (name, algorithm, faults) => runOfText(name, `return scenario { nodes = 3, run = mutex.${algorithm}, settle = "1s", duration = "400ms",
+    workload = lock_clients { think = "5ms", hold = "20ms", entries = 5 }, faults = { ${faults} } }`);
+
+function lastingFaultsAreNamed() {
+    const repeating = (faults) => lockWith('lasting', 'ricart_agrawala { request_timeout = "100ms", stable_clock = true }', faults);
+    const paused = repeating('at("1ms", pause(2)), at("6ms", crash(1, { lasts = "1ms" }))');
+    claim(/Before that, node 1 crashed at 6\.00 ms.*; node 2 is still paused\.$/.test(explanationOf(paused)), 'a fault that lasts is named after one that is over', explanationOf(paused));
+    const listed = viewer.explain(paused, viewer.mainViolation(paused)).reasons.map(({ text }) => text);
+    claim(listed.includes('node 2 was paused from 1.00 ms on'), '... and is in the list of what was unusual', listed);
+    const cut = explanationOf(repeating('at("1ms", cut(0, 1)), at("2ms", partition({ 0 }, { lasts = "10ms" }))'));
+    claim(cut.endsWith('; the link from node 0 to node 1 is still cut.'), 'so is a cut', cut);
+    const loss = explanationOf(repeating('at("1ms", set_links({ loss = "100%" }, { from = 0, to = 1 }))'));
+    claim(/; the link from node 0 to node 1 has lost every REQUEST since 5\.00 ms/.test(loss), 'and a link that loses everything', loss);
+}
+
+function slowNodesAreNamed() {
+    const ring = (faults) => explanationOf(lockWith('slow_node', 'token_ring { regenerate = "100ms" }', faults));
+    const slow = ring('at("30ms", slow(1, "200ms", { lasts = "100ms" }))');
+    claim(/Before that, node 1 became slow at 30\.0 ms, and handled TOKEN .* only after [\d.]+ ms\.$/.test(slow), 'a message that waits for a slow node was not delayed', slow);
+    const delayed = ring('at("30ms", slow(1, "1ms")), delay("TOKEN", nth(7), "200ms")');
+    claim(/Before that, TOKEN .* was delayed by /.test(delayed), 'a node that is a little slow does not explain a long delay', delayed);
+}
+
+function faultsWithoutEffectAreToldTruly() {
+    const run = runOfText('no_effect', `return scenario { nodes = 2, run = mutex.coordinator {}, duration = "1s", faults = { at("1ms", partition({ 0, 1 })),
+        at("2ms", step_clock(0, 0)), at("3ms", set_drift(0, "1%")), at("4ms", step_clock(0, 0)), at("5ms", set_drift(0, 0)) } }`);
+    equal(sentencesOf(run), ['The network is not split: the partition has all nodes in one group', 'The clock of n0 does not change',
+        'The clock of n0 runs at another speed', 'The clock of n0 does not change', 'The clock of n0 runs at the right speed again'], 'a fault that changes nothing is told so');
+    equal(run.faults, [], 'a partition with one group is not drawn');
+}
+
+module.exports = { childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
+    clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, errorsAreToldTruly, partsAreToldTruly,
     violationsAreExplained, surprisesComeFirst, storyIsComplete, operationsAreToldTruly, callsAreToldTruly, processesHaveTheirNames, effectsAreToldTruly, locksAreFollowed, objectsAreFollowed, lateMessagesAreShown };

@@ -88,4 +88,4 @@ function pair(a, b, ...options) {
     return file;
 }
 
-module.exports = { work, writePage, record, pair, isEvent, vectorClocks, pastCount };
+module.exports = { dasim, work, writePage, record, pair, isEvent, vectorClocks, pastCount };
