@@ -61,9 +61,10 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
 
 /* Requests have waited since the record *since at the time *at, the oldest of them at `node`.
  * Replaces *since and *at by those of the fault if it came later, and puts the fault before the
- * text: "node 3 crashed at 12.0 ms; ". If that fault is over, or if there is none, the faults that
- * still last follow it, because one of them can be the true reason. So do a link that loses every
- * repetition of a message, and a message that has been in flight for much longer than all others. */
+ * text: "node 3 crashed at 12.0 ms; ". If that fault is over, or if there is none, the faults
+ * that still last follow it, because one of them can be the true reason. So do a link that loses
+ * every repetition of a message, and a message that has been in flight for much longer than all
+ * others. */
 void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, int64_t *at,
                    GString *text);
 
