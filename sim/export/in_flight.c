@@ -121,9 +121,8 @@ void in_flight_record(in_flight *f, const world *w, const record *r)
     bool is_selected = window_concerns(f->seen, w, r);
     if (r->kind == RECORD_SEND) {
         *(sent_message *)map_at(&f->sent, r->number) = (sent_message){r->at, is_selected, false};
-        if (is_selected) {
-            now(f, r->at)->messages++;
-        }
+        /* Its RECEIVE or LOST can still select it; then add_copy() needs this time. */
+        now(f, r->at)->messages += is_selected;
     } else if (r->kind == RECORD_RECEIVE || r->kind == RECORD_LOST) {
         sent_message *m = map_find(&f->sent, r->cause);
         if (m && m->is_selected && !m->has_ended) {
