@@ -151,6 +151,9 @@ typedef struct output {
 int output_open(output *o, const char *name);
 /* The same for a scenario. Only this output can replace a scenario, and none a database. */
 int output_open_scenario(output *o, const char *name);
+/* For an output that is opened only after long work: finds the usual mistakes in its name, and
+ * changes nothing. Returns false after an error was printed. */
+bool output_can_be_written(const char *name);
 bool output_close(output *o); /* false: an error was printed, and there is no file */
 void output_drop(output *o);  /* removes the unfinished file */
 

@@ -160,8 +160,10 @@ static int explore(exploration *x, const arguments *a, const scenario *s, catalo
         g_string_append(text, "\nNo scenario can show this run, because it never ends.\n");
     }
     int status = run ? write_counterexample(a, run, text) : EXIT_AS_EXPECTED;
+    const char *out = arguments_value(a, "out");
+    bool prints_scenario = run && out && cli_is_stdout(out); /* its comment contains the steps */
     g_free(run);
-    bool written = arguments_value(a, "quiet") || cli_print(text);
+    bool written = arguments_value(a, "quiet") || prints_scenario || cli_print(text);
     g_string_free(text, TRUE);
     return !written ? EXIT_FILE : status != EXIT_AS_EXPECTED ? status : status_of(x);
 }

@@ -86,6 +86,9 @@ void late_output_begin(const arguments *a, unsigned access, late_name *usual)
     const char *out = arguments_value(a, "out");
     given = a;
     usual_name = usual;
+    if (out && !is_written_in_place(out) && !output_can_be_written(out)) {
+        exit(EXIT_FILE);
+    }
     if (!is_written_in_place(out) && (helper = helper_start(serve)) < 0) {
         complain("no process can be started: %s", g_strerror(errno));
         exit(EXIT_FILE);

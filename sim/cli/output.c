@@ -227,11 +227,13 @@ static FILE *open_unfinished(const output *o)
     if (replaces && access(o->name, W_OK) != 0) {
         return NULL;
     }
-    if (!replaces) {
-        return o->unfinished ? fopen(o->unfinished, "w") : open_special(o->name);
+    if (o->unfinished == NULL) {
+        return open_special(o->name);
     }
+    unlink(o->unfinished);  /* others can foresee this name, and make it a link to another file */
     mode_t mask = umask(0); /* a confined process cannot change the mode later */
-    int fd = open(o->unfinished, O_WRONLY | O_CREAT | O_TRUNC, old.st_mode & 0777);
+    int fd = open(o->unfinished, O_WRONLY | O_CREAT | O_EXCL,
+                  replaces ? old.st_mode & 0777 : 0666 & ~mask);
     umask(mask);
     return fd >= 0 ? fdopen(fd, "w") : NULL;
 }
@@ -314,6 +316,32 @@ static int open_output(output *o, const char *name, bool writes_scenario)
         unfinished_files[entry].unfinished = o->unfinished;
     }
     return EXIT_AS_EXPECTED;
+}
+
+/* Returns 0, or the errno with which writing this file would fail. */
+static int why_unwritable(const char *name)
+{
+    struct stat status;
+    if (stat(name, &status) == 0) {
+        if (S_ISDIR(status.st_mode)) {
+            return EISDIR;
+        }
+        if (access(name, W_OK) != 0) {
+            return errno;
+        }
+    } else if (errno != ENOENT) {
+        return errno;
+    }
+    char *folder = folder_of(name);
+    int code = is_special(name) || access(folder, W_OK) == 0 ? 0 : errno;
+    g_free(folder);
+    return code;
+}
+
+bool output_can_be_written(const char *name)
+{
+    int code = why_unwritable(name);
+    return code == 0 || complain_unwritable(name, code);
 }
 
 int output_open(output *o, const char *name)

@@ -188,6 +188,13 @@ static bool take_options(const arguments *a, grid *g, sweep_options *o)
     o->grid = g;
     o->database = arguments_value(a, "out");
     g->is_stored = o->database != NULL;
+    if (g->is_stored) { /* the summary must not go into the database */
+        char *path = cli_writes(o->database);
+        if (path == NULL) {
+            return false;
+        }
+        g_free(path);
+    }
     o->jobs = (uint32_t)jobs;
     o->limits = (run_limits){ms, memory << 20};
     o->retry = arguments_value(a, "retry") != NULL;
