@@ -72,6 +72,11 @@ static bool check_nodes(const exploration *x, GError **error)
     if (scenario_calls_back(s)) {
         return refuse_at(s, error, scenario_callback_line(s), "it uses on()");
     }
+    if (s->remembering_line) { /* the variable would keep its value from one run to another */
+        return refuse_at(s, error, s->remembering_line,
+                         "a function of property() or reach changes a variable outside of it, "
+                         "which a search cannot follow; compute the value from `run`");
+    }
     if (s->world.late_count > 0 || s->world.network.forwards) {
         return refuse(s, error, s->world.late_count > 0 ? "late" : "topology",
                       "nodes that start late and routing are not possible");

@@ -58,6 +58,50 @@ static int assign(lua_State *lua)
     return safe_call_wrapped(lua);
 }
 
+static int return_result(lua_State *lua, int status, lua_KContext context)
+{
+    (void)lua, (void)status, (void)context;
+    return 1;
+}
+
+/* __index of a table that had a function as __index. Lua itself would give the hidden table to this
+ * function, which could then change it. Upvalues: the hidden table and the function. */
+static int read_or_call(lua_State *lua)
+{
+    lua_pushvalue(lua, 2);
+    if (lua_rawget(lua, lua_upvalueindex(1)) == LUA_TNIL) {
+        lua_pushvalue(lua, lua_upvalueindex(2));
+        lua_pushvalue(lua, 1);
+        lua_pushvalue(lua, 2);
+        lua_callk(lua, 2, 1, 0, return_result);
+    }
+    return 1;
+}
+
+/* Pushes __index for the new metatable. */
+static void push_reader(lua_State *lua, int content)
+{
+    lua_pushvalue(lua, content);
+    int type = luaL_getmetafield(lua, content, "__index");
+    if (type == LUA_TFUNCTION)
+        lua_pushcclosure(lua, read_or_call, 2);
+    else if (type != LUA_TNIL)
+        lua_pop(lua, 1);
+}
+
+int constant_get_metatable(lua_State *lua)
+{
+    luaL_checkany(lua, 1);
+    lua_settop(lua, 1);
+    lua_pushvalue(lua, 1);
+    bool had_none = sandbox_open_constant(lua, 2) && !lua_getmetatable(lua, 2);
+    lua_settop(lua, 1);
+    if (!had_none)
+        return safe_call_wrapped(lua);
+    lua_pushnil(lua);
+    return 1;
+}
+
 static int content_length(lua_State *lua)
 {
     sandbox_open_constant(lua, 1);
@@ -106,7 +150,7 @@ void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
     }
     lua_pushvalue(lua, content);
     lua_rawsetp(lua, meta, &content_key);
-    lua_pushvalue(lua, content);
+    push_reader(lua, content);
     lua_setfield(lua, meta, "__index");
     lua_pushcfunction(lua, refuse);
     lua_pushcclosure(lua, assign, 1);

@@ -237,9 +237,13 @@ void safe_base_open(lua_State *lua)
                                    {"print", print},
                                    {"tostring", to_string},
                                    {NULL, NULL}};
-    static const luaL_Reg wrappers[] = {{"rawset", set_raw},     {"rawget", read_raw},
-                                        {"rawlen", read_raw},    {"setmetatable", set_metatable},
-                                        {"tonumber", to_number}, {NULL, NULL}};
+    static const luaL_Reg wrappers[] = {{"rawset", set_raw},
+                                        {"rawget", read_raw},
+                                        {"rawlen", read_raw},
+                                        {"setmetatable", set_metatable},
+                                        {"tonumber", to_number},
+                                        {"getmetatable", constant_get_metatable},
+                                        {NULL, NULL}};
     /* luaopen_base() fills the table of globals, so this function replaces that table at its end.
      * */
     lua_newtable(lua);

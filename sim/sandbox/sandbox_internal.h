@@ -130,5 +130,7 @@ void safe_copy(lua_State *lua, lua_CFunction open, const char *const *names);
  * with safe_call_wrapped(), which calls the original function. */
 void safe_wrap(lua_State *lua, const luaL_Reg *wrappers);
 int safe_call_wrapped(lua_State *lua);
+/* Wraps getmetatable(): nil for a constant table that had no metatable before. */
+int constant_get_metatable(lua_State *lua);
 
 #endif

@@ -357,6 +357,7 @@ static int read_handlers(const reader *r, const char *key)
         fail_value(r->L, -1, &p, "", "a table: %s = { NAME = function(me, m) ... end }", key);
     }
     int table = lua_gettop(r->L);
+    table_refuse_inherited(r->L, table, location_line(r->L, &p), key);
     size_t count = sandbox_keys(r->L, table);
     for (size_t i = 1; i <= count; i++) {
         char found[128];

@@ -17,7 +17,7 @@ typedef struct search {
     data_search data;
     const char *user; /* "a process"; NULL: watching functions are searched */
     int assigned;
-    bool has_assignment;
+    int first_line; /* of the first assignment that was found; 0: there is none */
 } search;
 
 /* Pops the key of a variable that the function uses. */
@@ -48,7 +48,7 @@ static void on_fact(data_search *data, const fact *f)
         }
         lua_pushinteger(L, f->line);
         lua_rawset(L, s->assigned);
-        s->has_assignment = true;
+        s->first_line = s->first_line ? s->first_line : f->line;
     }
 }
 
@@ -58,16 +58,17 @@ static void on_variable(data_search *data, const char *name, int upvalue)
     check_use((search *)data, name);
 }
 
-static void search_watchers(search *s, const scenario *of)
+static void search_watchers(search *s, scenario *of)
 {
     for (guint i = 0; i < of->properties->len; i++) {
         data_search_visit(&s->data, property_function(of->properties->pdata[i]));
     }
-    for (guint i = 0; i < of->measures->len; i++) {
-        data_search_visit(&s->data, property_function(of->measures->pdata[i]));
-    }
     for (guint i = 0; i < of->cases->len; i++) {
         data_search_visit(&s->data, case_function(of->cases->pdata[i]));
+    }
+    of->remembering_line = s->first_line; /* a search through all runs measures nothing */
+    for (guint i = 0; i < of->measures->len; i++) {
+        data_search_visit(&s->data, property_function(of->measures->pdata[i]));
     }
 }
 
@@ -127,7 +128,7 @@ int check_read_only(lua_State *L)
     search s = {{L, on_fact, on_variable}, .assigned = 1};
     data_search_begin(&s.data);
     search_watchers(&s, of->out);
-    if (s.has_assignment) {
+    if (s.first_line) {
         data_search_begin(&s.data); /* both kinds of functions can call the same function */
         search_users(&s, of, acting);
     }

@@ -61,6 +61,8 @@ typedef struct scenario {
     GArray *faults;        /* fault */
     GArray *rules;         /* message_rule */
     GArray *expectations;  /* expectation, in the order of their names */
+    int remembering_line;  /* a function of property() or `reach` assigns a variable outside of it
+                           * in this line; 0: none does */
     GPtrArray *cases;      /* const scenario_case *: the key `reach`, sorted by name */
     GPtrArray *properties; /* const property *: those of dasim and of property(), sorted by name;
                             * ends with NULL */
