@@ -82,15 +82,6 @@ static const property *const *properties_of(const checking *c)
     return c->scenario ? (const property *const *)c->scenario->properties->pdata : property_all();
 }
 
-static void judge(checking *c)
-{
-    const export_end *end = native_end(c->trace);
-    run_end how = end_of_status(end->status);
-    how.has_events = end->has_events;
-    checker_finish(c->checker, c->world, how, c->verdicts);
-    verdicts_name_processes(c->verdicts, end->names, end->name_count);
-}
-
 static const export_verdict *recorded(const checking *c, const char *name)
 {
     const export_end *end = native_end(c->trace);
@@ -100,6 +91,37 @@ static const export_verdict *recorded(const checking *c, const char *name)
         }
     }
     return NULL;
+}
+
+/* Processes and functions for on() or call() do not run here. If a property of the scenario reads
+ * their variables, its verdict says nothing about the run. */
+static void withdraw_contradictions(checking *c)
+{
+    for (guint i = 0; i < c->verdicts->len; i++) {
+        run_verdict *v = &g_array_index(c->verdicts, run_verdict, i);
+        const export_verdict *then = recorded(c, v->property->name);
+        if (scenario_owns(v->property) && then && then->verdict != v->finding.verdict &&
+            then->verdict != VERDICT_INCONCLUSIVE && v->finding.verdict != VERDICT_INCONCLUSIVE) {
+            finding_clear(&v->finding);
+            v->finding =
+                (finding){.verdict = VERDICT_INCONCLUSIVE,
+                          .reason = g_strdup(
+                              "the function gives another verdict than in the live run; does "
+                              "it read a variable that another function changes? A trace does "
+                              "not contain such variables")};
+            v->as_expected = verdict_is_expected(v->finding.verdict, v->expected);
+        }
+    }
+}
+
+static void judge(checking *c)
+{
+    const export_end *end = native_end(c->trace);
+    run_end how = end_of_status(end->status);
+    how.has_events = end->has_events;
+    checker_finish(c->checker, c->world, how, c->verdicts);
+    withdraw_contradictions(c);
+    verdicts_name_processes(c->verdicts, end->names, end->name_count);
 }
 
 /* Verdicts that differ from those of the live run: another version of dasim may have made them. */
