@@ -145,7 +145,9 @@ static void set_used_up(const sandbox *s, const char *place, const char *colon, 
 
 void sandbox_set_error(sandbox *s, int code, GError **error)
 {
-    char *place = with_file(s, s->where);
+    /* A host function can reach a limit while no function of the script runs. */
+    bool has_no_line = s->where[0] == '\0' && s->end != END_NONE && s->file;
+    char *place = has_no_line ? g_strdup(s->file) : with_file(s, s->where);
     const char *colon = *place ? ": " : "";
     switch (s->end) {
     case END_INSTRUCTIONS:

@@ -290,9 +290,12 @@ int safe_match(lua_State *lua)
 
 /* --------------------------------------------------------------------------------- gmatch */
 
-/* Upvalues: the subject, the pattern, the next offset, and the end of the last match or -1. */
+/* Upvalues: the subject, the pattern, the next offset, and the end of the last match or -1. An
+ * iterator that is constant has a function instead of the offset, which raises the error. */
 static int next_match(lua_State *lua)
 {
+    if (lua_iscfunction(lua, lua_upvalueindex(3)))
+        return lua_tocfunction(lua, lua_upvalueindex(3))(lua);
     size_t size;
     const char *s = lua_tolstring(lua, lua_upvalueindex(1), &size);
     matching m = {.lua = lua, .start = s, .end = s + size};
@@ -307,6 +310,18 @@ static int next_match(lua_State *lua)
     lua_copy(lua, -1, lua_upvalueindex(3));
     lua_replace(lua, lua_upvalueindex(4));
     return from ? pattern_push_all(&m, from, end) : 0;
+}
+
+bool sandbox_is_iterator(lua_State *lua, int index)
+{
+    return lua_tocfunction(lua, index) == next_match;
+}
+
+void sandbox_stop_iterator(lua_State *lua, int index, lua_CFunction refuse)
+{
+    index = lua_absindex(lua, index);
+    lua_pushcfunction(lua, refuse);
+    lua_setupvalue(lua, index, 3);
 }
 
 int safe_gmatch(lua_State *lua)

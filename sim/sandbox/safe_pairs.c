@@ -12,6 +12,8 @@
 #include <math.h>
 #include <string.h>
 
+enum { FEW_KEYS = 128 }; /* a loop with next() over so many is fast enough */
+
 typedef enum rank { RANK_NUMBER, RANK_FALSE, RANK_TRUE, RANK_STRING, RANK_IDENTITY } rank;
 
 /* A key to compare. The bytes of a string belong to Lua and stay valid while the table has the key.
@@ -177,10 +179,35 @@ size_t sandbox_keys(lua_State *lua, int index)
 
 /* ---------------------------------------------------------------------------------- pairs */
 
-/* Upvalues: the table, its keys, and the current index. The arguments are ignored. */
+/* The number of keys of the iterator that are not after the key in argument 2. */
+static lua_Integer keys_until(lua_State *lua)
+{
+    if (lua_isnil(lua, 2))
+        return 0;
+    lua_Integer low = lua_tointeger(lua, lua_upvalueindex(3));
+    lua_rawgeti(lua, lua_upvalueindex(2), low);
+    if (lua_rawequal(lua, 2, -1))
+        return low;
+    key last = read_key(lua, 2);
+    lua_Integer high = (lua_Integer)lua_rawlen(lua, lua_upvalueindex(2));
+    for (low = 0; low < high; lua_pop(lua, 1)) {
+        lua_Integer middle = (low + high + 1) / 2;
+        sandbox_charge(lua, 2);
+        lua_rawgeti(lua, lua_upvalueindex(2), middle);
+        key k = read_key(lua, -1);
+        if (before(&last, &k))
+            high = middle - 1;
+        else
+            low = middle;
+    }
+    return low;
+}
+
+/* Upvalues: the table, its keys, and the index of the last result, which only saves a search. */
 static int next_pair(lua_State *lua)
 {
-    lua_Integer i = lua_tointeger(lua, lua_upvalueindex(3));
+    lua_settop(lua, 2);
+    lua_Integer i = keys_until(lua);
     for (;;) {
         if (lua_rawgeti(lua, lua_upvalueindex(2), ++i) == LUA_TNIL)
             return 1;
@@ -188,10 +215,20 @@ static int next_pair(lua_State *lua)
         if (lua_rawget(lua, lua_upvalueindex(1)) != LUA_TNIL)
             break;
         lua_pop(lua, 2);
+        sandbox_charge(lua, 1);
     }
     lua_pushinteger(lua, i);
     lua_replace(lua, lua_upvalueindex(3));
     return 2;
+}
+
+static void push_iterator(lua_State *lua, int table)
+{
+    lua_pushvalue(lua, table);
+    sandbox_open_constant(lua, -1);
+    sandbox_keys(lua, -1);
+    lua_pushinteger(lua, 0);
+    lua_pushcclosure(lua, next_pair, 3);
 }
 
 static int pairs(lua_State *lua)
@@ -204,11 +241,7 @@ static int pairs(lua_State *lua)
     }
     luaL_checktype(lua, 1, LUA_TTABLE);
     lua_settop(lua, 1);
-    lua_pushvalue(lua, 1);
-    sandbox_open_constant(lua, 2);
-    sandbox_keys(lua, 2);
-    lua_pushinteger(lua, 0);
-    lua_pushcclosure(lua, next_pair, 3);
+    push_iterator(lua, 1);
     lua_pushvalue(lua, 1);
     lua_pushnil(lua);
     return 3;
@@ -220,22 +253,31 @@ static int pairs(lua_State *lua)
  * key in argument 2. */
 static int next_by_pairs(lua_State *lua)
 {
-    enum { LAST = 2, ITERATOR, STATE, KEY };
     lua_pushvalue(lua, 1);
-    lua_call(lua, 1, 3);
-    for (bool is_next = lua_isnil(lua, LAST);; lua_settop(lua, KEY)) {
-        sandbox_charge(lua, 4);
-        for (int i = ITERATOR; i <= KEY; i++)
-            lua_pushvalue(lua, i);
-        lua_call(lua, 2, 2);
-        if (lua_isnil(lua, KEY + 1)) {
-            lua_pushnil(lua);
-            return 1;
-        }
-        if (is_next)
-            return 2;
-        is_next = lua_rawequal(lua, KEY + 1, LAST);
-        lua_copy(lua, KEY + 1, KEY);
+    lua_call(lua, 1, 2);
+    lua_pushvalue(lua, 2);
+    lua_call(lua, 2, 2);
+    return lua_isnil(lua, -2) ? 1 : 2;
+}
+
+/* `for k, v in next, t` would take quadratic time. If such a loop has called next(), its hidden
+ * variable gets the iterator of pairs() for the other steps. */
+static void speed_up_loop(lua_State *lua)
+{
+    enum { HIDDEN_VARIABLES = 4 }; /* of each loop; the iterator is the first */
+    lua_Debug call, loop;
+    if (!lua_getstack(lua, 0, &call) || !lua_getstack(lua, 1, &loop) ||
+        !lua_getinfo(lua, "n", &call) || strcmp(call.namewhat, "for iterator") != 0)
+        return;
+    int last = 0;
+    const char *name;
+    for (int i = 1; (name = lua_getlocal(lua, &loop, i)) != NULL; i++) {
+        last = strcmp(name, "(for state)") == 0 ? i : last;
+        lua_pop(lua, 1);
+    }
+    if (last >= HIDDEN_VARIABLES) {
+        push_iterator(lua, 1);
+        lua_setlocal(lua, &loop, last - HIDDEN_VARIABLES + 1);
     }
 }
 
@@ -273,6 +315,8 @@ static int next(lua_State *lua)
     refuse_identities(lua, identities, type);
     if (!found)
         return 1;
+    if (n > FEW_KEYS)
+        speed_up_loop(lua);
     lua_pushvalue(lua, 3);
     lua_rawget(lua, 1);
     return 2;

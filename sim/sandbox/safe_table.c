@@ -8,14 +8,19 @@
 #include <lauxlib.h>
 #include <lualib.h>
 
-/* Length of the first argument, which must be a table or have an __index. */
-static lua_Integer length_of(lua_State *lua)
+/* The argument must be a table or have an __index. */
+static void check_list(lua_State *lua, int argument)
 {
-    if (lua_type(lua, 1) != LUA_TTABLE) {
-        if (luaL_getmetafield(lua, 1, "__index") == LUA_TNIL)
-            luaL_checktype(lua, 1, LUA_TTABLE);
+    if (lua_type(lua, argument) != LUA_TTABLE) {
+        if (luaL_getmetafield(lua, argument, "__index") == LUA_TNIL)
+            luaL_checktype(lua, argument, LUA_TTABLE);
         lua_pop(lua, 1); /* the functions count their arguments */
     }
+}
+
+static lua_Integer length_of(lua_State *lua)
+{
+    check_list(lua, 1);
     return luaL_len(lua, 1);
 }
 
@@ -27,6 +32,18 @@ static uint64_t pay_range(lua_State *lua, lua_Integer first, lua_Integer last, u
     uint64_t n = (uint64_t)last - (uint64_t)first;
     sandbox_charge(lua, n < UINT64_MAX / 64 ? (n + 1) * each : UINT64_MAX);
     return n + 1;
+}
+
+/* An object whose elements refer to it has a function __copy, because an element that is removed or
+ * inserted would change when the others move. If so, pushes a copy of the element. */
+static bool push_copy(lua_State *lua, lua_Integer position)
+{
+    if (!lua_isuserdata(lua, 1) || luaL_getmetafield(lua, 1, "__copy") == LUA_TNIL)
+        return false;
+    lua_pushvalue(lua, 1);
+    lua_pushinteger(lua, position);
+    lua_call(lua, 2, 1);
+    return true;
 }
 
 static int insert(lua_State *lua)
@@ -42,6 +59,11 @@ static int insert(lua_State *lua)
         luaL_argcheck(lua, (lua_Unsigned)position - 1 < (lua_Unsigned)end, 2,
                       "position out of bounds");
         pay_range(lua, position, size, 4);
+        if (lua_isuserdata(lua, 1)) { /* the value can refer to an element that will move */
+            lua_pushvalue(lua, 3);
+            lua_seti(lua, 1, end);
+            push_copy(lua, end);
+        }
         for (lua_Integer i = end; i > position; i--) {
             sandbox_charge(lua, 0);
             lua_geti(lua, 1, i - 1);
@@ -55,19 +77,6 @@ static int insert(lua_State *lua)
     return 0;
 }
 
-/* An object whose elements refer to it has a function __copy, because the element that is removed
- * would change when the others move. */
-static void push_removed(lua_State *lua, lua_Integer position)
-{
-    if (lua_isuserdata(lua, 1) && luaL_getmetafield(lua, 1, "__copy") != LUA_TNIL) {
-        lua_pushvalue(lua, 1);
-        lua_pushinteger(lua, position);
-        lua_call(lua, 2, 1);
-    } else {
-        lua_geti(lua, 1, position);
-    }
-}
-
 static int remove_at(lua_State *lua)
 {
     lua_Integer size = length_of(lua);
@@ -78,7 +87,8 @@ static int remove_at(lua_State *lua)
                       (lua_Unsigned)size + 1 - (lua_Unsigned)position <= (lua_Unsigned)size ||
                           position == size || size + 1 == position,
                       2, "position out of bounds");
-    push_removed(lua, position);
+    if (!push_copy(lua, position))
+        lua_geti(lua, 1, position);
     pay_range(lua, position, size, 4);
     for (; position < size; position++) {
         sandbox_charge(lua, 0);
@@ -95,8 +105,8 @@ static int move(lua_State *lua)
     lua_Integer first = luaL_checkinteger(lua, 2), last = luaL_checkinteger(lua, 3);
     lua_Integer to = luaL_checkinteger(lua, 4);
     int target = lua_isnoneornil(lua, 5) ? 1 : 5;
-    luaL_checktype(lua, 1, LUA_TTABLE);
-    luaL_checktype(lua, target, LUA_TTABLE);
+    check_list(lua, 1);
+    check_list(lua, target);
     if (first <= last) {
         luaL_argcheck(lua, first > 0 || last < LUA_MAXINTEGER + first, 3,
                       "too many elements to move");

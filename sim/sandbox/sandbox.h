@@ -103,6 +103,10 @@ bool sandbox_open_constant(lua_State *lua, int index);
 void sandbox_open_constants(lua_State *lua); /* the same for all arguments of a C function */
 /* Is the table constant, or has the host protected it with `__metatable = false`? */
 bool sandbox_is_protected(lua_State *lua, int index);
+/* Is it a result of gmatch()? No other function of the libraries changes when it is called. */
+bool sandbox_is_iterator(lua_State *lua, int index);
+/* Each later call of this iterator calls `refuse`, which raises an error. */
+void sandbox_stop_iterator(lua_State *lua, int index, lua_CFunction refuse);
 
 /* Like luaL_tolstring(), but never shows an address. Pushes the string. */
 const char *sandbox_tostring(lua_State *lua, int index, size_t *size);

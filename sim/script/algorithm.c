@@ -364,14 +364,19 @@ static int read_handlers(const reader *r, const char *key)
         lua_rawgeti(r->L, table + 1, (lua_Integer)i);
         lua_pushvalue(r->L, -1);
         lua_rawget(r->L, table);
-        if (lua_type(r->L, -2) != LUA_TSTRING || lua_type(r->L, -1) != LUA_TFUNCTION) {
+        if (lua_type(r->L, -2) != LUA_TSTRING) {
             fail_at(r->L, location_line(r->L, &p), "%s: %s must be the name of a function", key,
                     describe(r->L, -2, found));
         }
+        if (lua_type(r->L, -1) != LUA_TFUNCTION) {
+            fail_at(r->L, location_line(r->L, &p), "%s.%.60s is %s, but must be a function", key,
+                    lua_tostring(r->L, -2), describe(r->L, -1, found));
+        }
         lua_pop(r->L, 2);
     }
-    lua_pop(r->L, 1);
-    return luaL_ref(r->L, LUA_REGISTRYINDEX);
+    int copy = table_keep_copy(r->L, table);
+    lua_pop(r->L, 2);
+    return copy;
 }
 
 static const char *const *read_timers(lua_State *L, const algorithm_declaration *d)

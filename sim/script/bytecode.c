@@ -13,6 +13,7 @@ enum opcode {
     OP_GETUPVAL = 9,
     OP_SETUPVAL = 10,
     OP_GETTABUP = 11,
+    OP_GETTABLE = 12,
     OP_GETFIELD = 14,
     OP_SETTABUP = 15,
     OP_NEWTABLE = 19,
@@ -352,6 +353,48 @@ static void read_comparison(const input *in, const body *b, size_t n, uint32_t v
     }
 }
 
+/* The field that the next instruction reads from the result of instruction n, if nothing else can
+ * use that result. */
+static text only_field(const body *b, size_t n)
+{
+    uint32_t value = instruction(b, n) >> 7 & 0xFF;
+    uint32_t next = n + 1 < b->count ? instruction(b, n + 1) : 0;
+    bool is = (next & 0x7F) == OP_GETFIELD && (next >> 16 & 0xFF) == value &&
+              next >> 24 < b->constant_count && !find_local(b, value, n + 1);
+    return is ? b->constants[next >> 24] : (text){.size = 0};
+}
+
+/* Instruction n loads _ENV. Lua reads a global in this way if its name is long, or if the function
+ * has more than 256 constants. Returns the name of that global; otherwise "_ENV". */
+static text global_after(const body *b, size_t n)
+{
+    uint32_t table = instruction(b, n) >> 7 & 0xFF;
+    uint32_t key = n + 2 < b->count ? instruction(b, n + 1) : 0;
+    bool is = (key & 0x7FFF) == ((table + 1) << 7 | OP_LOADK) && key >> 15 < b->constant_count &&
+              b->constants[key >> 15].bytes && b->constants[key >> 15].size < NAME_MAX_SIZE &&
+              (instruction(b, n + 2) & ~UINT32_C(0xFF80)) ==
+                  ((table + 1) << 24 | table << 16 | OP_GETTABLE) &&
+              !find_local(b, table, n + 2);
+    return is ? b->constants[key >> 15] : (text){.bytes = "_ENV", .size = 4};
+}
+
+/* Instruction n uses the value of a variable of an enclosing function, or only `field` of it. */
+static void read_use(const input *in, const body *b, size_t n, const variable *used, text field)
+{
+    const text none = {.size = 0};
+    char name[NAME_MAX_SIZE];
+    fact f = {.kind = FACT_READS_GLOBAL, .line = b->lines[n], .upvalue = used->outer + 1};
+    if (used->is_environment && field.bytes) {
+        report_name(in, f, field, only_field(b, n), none);
+    } else if (used->is_environment) {
+        report_name(in, f, global_after(b, n), none, none);
+    } else if (f.upvalue > 0) {
+        f.kind = FACT_READS_UPVALUE;
+        f.name = terminated(field, name);
+        in->report(in->context, &f);
+    }
+}
+
 /* An instruction has 7 bits of operation, then A (8 bits), k (1), B (8), C (8). */
 static void read_code(const input *in, const body *code, const variable *variables)
 {
@@ -375,14 +418,18 @@ static void read_code(const input *in, const body *code, const variable *variabl
             if (variables[a].is_environment && b < code->constant_count) {
                 f.kind = FACT_SETS_GLOBAL;
                 report_name(in, f, code->constants[b], none, none);
+            } else if (b < code->constant_count) {
+                read_use(in, code, n, &variables[a], code->constants[b]);
             }
             break;
         case OP_GETTABUP:
-            if (variables[b].is_environment && c < code->constant_count) {
-                f.kind = FACT_READS_GLOBAL;
-                called[a] = code->constants[c];
-                report_name(in, f, called[a], none, none);
+            if (c < code->constant_count) {
+                called[a] = variables[b].is_environment ? code->constants[c] : none;
+                read_use(in, code, n, &variables[b], code->constants[c]);
             }
+            break;
+        case OP_GETUPVAL:
+            read_use(in, code, n, &variables[b], none);
             break;
         case OP_CALL:
             if (c == 1) { /* 1 + the number of results */

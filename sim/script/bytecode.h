@@ -11,7 +11,11 @@
 typedef enum fact_kind {
     FACT_SETS_UPVALUE, /* assigns the variable number `upvalue` of the function (from 1) */
     FACT_SETS_GLOBAL,  /* assigns the global variable `name` */
-    FACT_READS_GLOBAL, /* reads it */
+    /* Reads it; if `text` is not NULL, only to read this field of it. `upvalue` is the variable
+     * _ENV, or 0. If the function uses _ENV itself as a value, that is the name. */
+    FACT_READS_GLOBAL,
+    /* Uses the value of the variable `upvalue`; if `name` is not NULL, only this field of it. */
+    FACT_READS_UPVALUE,
     FACT_COMPARES, /* compares a field called `name` with a constant, or uses it as a condition */
     FACT_COMPARES_RESULT, /* the same for the result of `name`, a global function or a method that
                            * is called without arguments */

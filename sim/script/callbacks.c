@@ -134,7 +134,9 @@ static void push_state(lua_State *L, const world *w, const void *block, const da
     const world_config *config = world_config_of(w);
     location p = argument_of(L, "state", 3);
     uint32_t count = field_count(&fields[which], config->nodes, config->resources);
-    int64_t index = lua_isnoneornil(L, 3) ? 0 : take_integer(L, 3, &p, 0, (int64_t)count - 1);
+    int64_t first = field_first_index(&fields[which]);
+    int64_t index =
+        lua_isnoneornil(L, 3) ? 0 : take_integer(L, 3, &p, first, first + count - 1) - first;
     uint32_t offset = field_offset(fields, which, config->nodes, config->resources);
     uint32_t present =
         field_present(block, SIZE_MAX, fields, which, config->nodes, config->resources);
@@ -143,20 +145,6 @@ static void push_state(lua_State *L, const world *w, const void *block, const da
     } else {
         lua_pushnil(L); /* the entry is not in use */
     }
-}
-
-/* Pushes the value of the field if the list contains it. */
-static bool find_state(lua_State *L, const world *w, const void *block, const dasim_field *fields,
-                       const char *wanted)
-{
-    for (uint32_t i = 0; fields && fields[i].name; i++) {
-        sandbox_charge(L, 1);
-        if (strcmp(fields[i].name, wanted) == 0) {
-            push_state(L, w, block, fields, i);
-            return true;
-        }
-    }
-    return false;
 }
 
 G_GNUC_NORETURN static void fail_field(lua_State *L, const world *w, const location *p)
@@ -178,8 +166,8 @@ G_GNUC_NORETURN static void fail_field(lua_State *L, const world *w, const locat
                "a field of the state of an algorithm that runs (see dasim doc)");
 }
 
-/* state(node, "holder"[, index]): a field of the state of an algorithm on this node; the component
- * at the top is searched first. nil if the field contains no node, or if the node is down. */
+/* state(node, "holder"[, index]): a field of the state of an algorithm on this node; nil if
+ * the node is down and the field is not in stable storage. */
 static int make_state(lua_State *L)
 {
     const world *w = running(L, "state")->world;
@@ -187,20 +175,18 @@ static int make_state(lua_State *L)
     location node = argument_of(L, "state", 1), field = argument_of(L, "state", 2);
     lua_settop(L, 3);
     uint32_t who = (uint32_t)take_integer(L, 1, &node, 0, (int64_t)config->nodes - 1);
-    const char *wanted = take_text(L, 2, &field);
-    for (uint32_t c = config->stack_size; c-- > 0;) {
-        const dasim_algorithm *a = config->stack[c].algorithm;
-        if (find_state(L, w, world_state(w, who, c), a->state, wanted)) {
-            if (!world_is_up(w, who)) {
-                lua_pushnil(L);
-            }
-            return 1;
-        }
-        if (find_state(L, w, world_stable(w, who, c), a->stable, wanted)) {
-            return 1;
-        }
+    state_field found = state_field_find(L, config, take_text(L, 2, &field));
+    if (found.fields == NULL) {
+        fail_field(L, w, &field);
     }
-    fail_field(L, w, &field);
+    const void *block = found.is_stable ? world_stable(w, who, found.component)
+                                        : world_state(w, who, found.component);
+    sandbox_charge(L, 1 + found.index);
+    push_state(L, w, block, found.fields, found.index);
+    if (!found.is_stable && !world_is_up(w, who)) {
+        lua_pushnil(L);
+    }
+    return 1;
 }
 
 /* now(): simulated time. */

@@ -21,6 +21,13 @@ static int refuse_change(lua_State *L)
         "share it. Declare a field in state = { ... }, and use me.field");
 }
 
+static int refuse_iterator(lua_State *L)
+{
+    fail_at(L, line_of_caller(L),
+            "this iterator of gmatch() is used by an algorithm, so it cannot advance during the "
+            "run: all nodes would share its position. Call gmatch() in the handler");
+}
+
 static int refuse_change_of_library(lua_State *L)
 {
     fail_at(L, line_of_caller(L),
@@ -37,6 +44,7 @@ typedef struct search {
     const char *reader;     /* name of the algorithm whose handlers are searched; NULL: observers */
     const shape *fields[2]; /* of `me` */
     int read, tables;
+    const char *global; /* the first global variable of the scenario that a handler reads */
 } search;
 
 static const shape *field_of_me(const search *s, const char *name)
@@ -126,12 +134,34 @@ static void check_assignment(const search *s, const fact *f)
     lua_pop(L, 1);
 }
 
+static void note_global(search *s, const char *name)
+{
+    lua_State *L = s->data.L;
+    lua_pushboolean(L, true);
+    lua_setfield(L, s->read, name);
+    global_push(L, name);
+    if (s->global == NULL && !lua_isnil(L, -1) && !g_strv_contains(lua_library_names, name)) {
+        s->global = script_keep(L, name);
+    }
+    lua_pop(L, 1);
+}
+
 static void on_fact(data_search *data, const fact *f)
 {
-    const search *s = (search *)data;
+    search *s = (search *)data;
     lua_State *L = data->L;
     if (f->kind == FACT_SETS_GLOBAL || f->kind == FACT_SETS_UPVALUE) {
         check_assignment(s, f);
+    } else if (fact_uses_all_globals(f) && s->reader) {
+        fail_at(L, f->line,
+                "%s uses %s, through which all nodes could share variables; use a table of your "
+                "own",
+                s->reader, f->name);
+    } else if (fact_uses_all_globals(f) && s->global) {
+        fail_at(L, f->line,
+                "this function uses %s, through which it could change the variable %s, which an "
+                "algorithm reads; write `local %s`",
+                f->name, s->global, s->global);
     } else if (s->reader == NULL) {
         return;
     } else if (f->kind == FACT_COMPARES) {
@@ -142,14 +172,8 @@ static void on_fact(data_search *data, const fact *f)
                 "the state has a field %s, which hides the method me:%s(); choose another name "
                 "for the field",
                 f->name, f->name);
-    } else if (f->kind == FACT_READS_GLOBAL && strcmp(f->name, "_G") == 0) {
-        fail_at(L, f->line,
-                "%s uses _G, through which all nodes could share variables; use a table of your "
-                "own",
-                s->reader);
     } else if (f->kind == FACT_READS_GLOBAL) {
-        lua_pushboolean(L, true);
-        lua_setfield(L, s->read, f->name);
+        note_global(s, f->name);
     }
 }
 
@@ -243,7 +267,9 @@ void constants_protect(lua_State *L)
     int top = lua_gettop(L);
     lua_newtable(L);
     lua_newtable(L);
-    search s = {{L, on_fact, on_variable, on_table}, .read = top + 1, .tables = top + 2};
+    search s = {{L, on_fact, on_variable, on_table, .follows_fields = true},
+                .read = top + 1,
+                .tables = top + 2};
     data_search_begin(&s.data);
     for (guint i = 0; i < of->components->len; i++) {
         search_algorithm(&s, of->components->pdata[i]);
@@ -255,6 +281,9 @@ void constants_protect(lua_State *L)
     lua_Integer count = (lua_Integer)lua_rawlen(L, s.tables);
     for (lua_Integer i = 1; i <= count; i++) {
         lua_rawgeti(L, s.tables, i);
+        if (sandbox_is_iterator(L, -1)) {
+            sandbox_stop_iterator(L, -1, refuse_iterator);
+        }
         sandbox_make_constant(L, refuse_change);
     }
     lua_settop(L, top);

@@ -21,10 +21,14 @@ struct data_search {
     lua_State *L;
     void (*on_fact)(data_search *s, const fact *f);
     void (*on_variable)(data_search *s, const char *name, int upvalue);
-    void (*on_table)(data_search *s, const char *name); /* of the variable that leads to it */
+    /* Also for an iterator of gmatch(). `name`: of the variable that leads to it. */
+    void (*on_table)(data_search *s, const char *name);
+    /* A function that only writes helpers.double does not reach the other fields of `helpers`. Then
+     * on_table can be called more than once for a table. */
+    bool follows_fields;
     int object;
     GHashTable *seen; /* addresses of the functions and tables so far; it belongs to the script */
-    int queue;        /* private */
+    int queue, line;  /* private */
     lua_Integer queued;
 };
 
@@ -35,7 +39,9 @@ void data_search_visit_top(data_search *s);
 /* The same for a reference to the registry. LUA_NOREF, LUA_REFNIL and 0 are ignored. */
 void data_search_visit(data_search *s, int reference);
 
-/* Is it a table, or a function that is written in Lua? */
+/* Does the function use _G or _ENV, so that no search can know its globals? */
+bool fact_uses_all_globals(const fact *f);
+/* Is it a table, a function that is written in Lua, or an iterator of gmatch()? */
 bool value_leads_on(lua_State *L, int index);
 /* Pushes a global variable of the scenario, or one of Lua's libraries; nil for any other name. */
 void global_push(lua_State *L, const char *name);

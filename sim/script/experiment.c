@@ -3,6 +3,7 @@
 #include "sandbox/sandbox.h"
 #include "script/script.h"
 
+#include <lauxlib.h>
 #include <string.h>
 
 #define SECOND INT64_C(1000000000)
@@ -170,6 +171,10 @@ static int make_scenario(lua_State *L)
     reach_read(&r, out);
     callbacks_resolve(L);
     properties_resolve(L);
+    lua_pushvalue(L, 1);
+    s->argument = luaL_ref(L, LUA_REGISTRYINDEX);
+    lua_pushvalue(L, 1);
+    s->argument_sum = tables_checksum(L);
     handle_new(L, HANDLE_SCENARIO, sizeof(handle));
     return 1;
 }

@@ -1,15 +1,53 @@
-/* Declared fields as the functions of property() see them. */
+/* Declared fields as the functions for property(), on() and call() see them. */
 #include "sandbox/sandbox.h"
 #include "script/script.h"
-#include "script/shape.h"
 
-static void value_push(lua_State *L, const dasim_field *field, int64_t value)
+#include <string.h>
+
+/* "holder" and "coordinator.holder" are both names of that field. */
+static bool is_called(const dasim_algorithm *a, const dasim_field *field, const char *name)
 {
-    if (field->type == DASIM_NODE && (uint32_t)value == NOBODY) {
-        push_nobody(L);
-    } else {
-        field_push(L, field, value);
+    size_t size = strlen(a->name);
+    bool is_full = strncmp(name, a->name, size) == 0 && name[size] == '.';
+    return strcmp(field->name, is_full ? name + size + 1 : name) == 0;
+}
+
+static state_field find_in(const dasim_algorithm *a, uint32_t component, const char *name)
+{
+    const dasim_field *const lists[] = {a->state, a->stable};
+    for (int k = 0; k < 2; k++) {
+        for (uint32_t i = 0; lists[k] && lists[k][i].name; i++) {
+            if (is_called(a, &lists[k][i], name)) {
+                return (state_field){lists[k], i, component, .is_stable = k == 1};
+            }
+        }
     }
+    return (state_field){NULL};
+}
+
+state_field state_field_find(lua_State *L, const world_config *config, const char *name)
+{
+    state_field found = {NULL};
+    const char *owner = NULL;
+    for (uint32_t c = config->stack_size; c-- > 0;) {
+        const dasim_algorithm *a = config->stack[c].algorithm;
+        state_field here = find_in(a, c, name);
+        if (here.fields && owner == NULL) {
+            found = here;
+            owner = a->name;
+        } else if (here.fields && strcmp(owner, a->name) != 0) {
+            fail_at(L, line_of_caller(L),
+                    "`%s` is ambiguous: %s and %s both have a field with this name; write "
+                    "\"%s.%s\" or \"%s.%s\", for example run.nodes[0][\"%s.%s\"]",
+                    name, owner, a->name, owner, name, a->name, name, owner, name);
+        }
+    }
+    return found;
+}
+
+int field_first_index(const dasim_field *field)
+{
+    return field->count > 1 && field->count < DASIM_PER_NODE;
 }
 
 /* Pushes `count` values from number `first` on as a table whose first index is `base`. */
@@ -19,7 +57,7 @@ static void values_push(lua_State *L, const dasim_field *field, const void *bloc
     sandbox_charge(L, 2 * (uint64_t)count);
     lua_createtable(L, (int)MIN(count, INT32_MAX), 0);
     for (uint32_t i = 0; i < count; i++) {
-        value_push(L, field, field_value(block, field, offset, first + i));
+        field_push(L, field, field_value(block, field, offset, first + i));
         lua_rawseti(L, -2, (lua_Integer)i + base);
     }
 }
@@ -38,9 +76,9 @@ void field_push_all(lua_State *L, const world_config *config, const dasim_field 
             lua_rawseti(L, -2, i);
         }
     } else if (field->count > 1) {
-        values_push(L, field, block, offset, 0, count, field->count < DASIM_PER_NODE);
+        values_push(L, field, block, offset, 0, count, field_first_index(field));
     } else if (count > 0) {
-        value_push(L, field, field_value(block, field, offset, 0));
+        field_push(L, field, field_value(block, field, offset, 0));
     } else {
         lua_pushnil(L);
     }

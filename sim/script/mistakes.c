@@ -6,6 +6,7 @@
  *   if p:now() == 0 then    the same
  *   if delay == 0 then      the same, after local delay = param("delay", "5ms")
  *   { a = 1, a = 2 }        the first value is lost
+ *   scenario(t) t.seed = 2  the change is too late
  */
 #include "script/bytecode.h"
 #include "script/script.h"
@@ -37,7 +38,7 @@ static bool is_time(const source *text, const fact *f)
         return g_strv_contains(functions, f->name) && !source_defines(text, f->name);
     }
     return f->kind == FACT_COMPARES && g_strv_contains(fields, f->name) &&
-           (f->with == COMPARED_TEXT || !source_assigns(text, f->name));
+           !(f->with == COMPARED_TEXT ? source_assigns_quantity : source_assigns)(text, f->name);
 }
 
 static void check_time_comparison(lua_State *L, const fact *f)
@@ -114,8 +115,23 @@ static void refuse_repeated_key(lua_State *L)
     }
 }
 
+static void refuse_late_change(lua_State *L)
+{
+    const script *s = script_of(L);
+    if (s->argument == 0) {
+        return;
+    }
+    lua_rawgeti(L, LUA_REGISTRYINDEX, s->argument);
+    if (tables_checksum(L) != s->argument_sum) {
+        fail_at(L, s->scenario_line,
+                "the table for scenario { ... } is changed after this call, which has no effect; "
+                "call scenario() when the table is complete");
+    }
+}
+
 int find_mistakes(lua_State *L)
 {
+    refuse_late_change(L);
     refuse_repeated_key(L);
     bytecode_read(L, on_fact, L);
     return 0;

@@ -17,7 +17,8 @@ typedef struct search {
     data_search data;
     const char *user; /* "a process"; NULL: watching functions are searched */
     int assigned;
-    int first_line; /* of the first assignment that was found; 0: there is none */
+    int first_line;     /* of the first assignment that was found; 0: there is none */
+    const char *global; /* the first global variable that they assign */
 } search;
 
 /* Pops the key of a variable that the function uses. */
@@ -37,11 +38,20 @@ static void on_fact(data_search *data, const fact *f)
 {
     search *s = (search *)data;
     lua_State *L = data->L;
-    if (f->kind == FACT_READS_GLOBAL) {
+    if (s->user == NULL && fact_uses_all_globals(f)) {
+        fail_at(L, f->line,
+                "a function of property(), measure() or reach uses %s, through which it could "
+                "change the run; use a table of your own",
+                f->name);
+    } else if (fact_uses_all_globals(f) && s->global) {
+        lua_pushstring(L, s->global);
+        check_use(s, s->global);
+    } else if (f->kind == FACT_READS_GLOBAL) {
         lua_pushstring(L, f->name);
         check_use(s, f->name);
     } else if (s->user == NULL && (f->kind == FACT_SETS_GLOBAL || f->kind == FACT_SETS_UPVALUE)) {
         if (f->kind == FACT_SETS_GLOBAL) {
+            s->global = s->global ? s->global : script_keep(L, f->name);
             lua_pushstring(L, f->name);
         } else {
             lua_pushlightuserdata(L, lua_upvalueid(L, data->object, f->upvalue));
@@ -125,7 +135,8 @@ int check_read_only(lua_State *L)
     const int *acting = list_acting(L, of);
     lua_settop(L, 0);
     lua_newtable(L);
-    search s = {{L, on_fact, on_variable}, .assigned = 1};
+    /* If a function is replaced during the run, shared_data.c finds its changes. */
+    search s = {{L, on_fact, on_variable, .follows_fields = true}, .assigned = 1};
     data_search_begin(&s.data);
     search_watchers(&s, of->out);
     if (s.first_line) {

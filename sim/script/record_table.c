@@ -1,6 +1,7 @@
 /* The table `e` that a function for on() receives: a record with names instead of numbers. */
 #include "sandbox/sandbox.h"
 #include "script/script.h"
+#include "script/shape.h"
 
 #include "observe/names.h"
 
@@ -43,7 +44,7 @@ void field_push(lua_State *L, const dasim_field *field, int64_t value)
     } else if (type == DASIM_TIME) {
         push_duration(L, value);
     } else if (type == DASIM_NODE && (uint32_t)value == NOBODY) {
-        lua_pushnil(L);
+        push_nobody(L);
     } else {
         lua_pushinteger(L, value);
     }
@@ -68,7 +69,7 @@ static void set_field(lua_State *L, const world *w, const record *r, const dasim
         sandbox_charge(L, 5);
         field_push(L, field, field_value(r->body, field, offset, i));
         if (is_list) {
-            lua_rawseti(L, -2, (lua_Integer)i + (field->count < DASIM_PER_NODE));
+            lua_rawseti(L, -2, (lua_Integer)i + field_first_index(field));
         } else {
             lua_setfield(L, -2, field->name);
         }

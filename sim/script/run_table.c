@@ -202,36 +202,26 @@ static int nodes_get(lua_State *L, const script *s)
     return 1;
 }
 
-/* Pushes the field if the list contains it. */
-static bool state_get(lua_State *L, script *s, uint32_t node, uint32_t component, bool stable)
+static int state_get(lua_State *L, script *s, uint32_t node, state_field f)
 {
-    const world_config *config = world_config_of(s->world);
-    const dasim_algorithm *a = config->stack[component].algorithm;
-    const dasim_field *fields = stable ? a->stable : a->state;
-    for (uint32_t i = 0; fields && fields[i].name; i++) {
-        if (strcmp(fields[i].name, lua_tostring(L, 2)) != 0) {
-            continue;
-        }
-        if (!world_has_states(s->world) || s->hides_states) {
-            s->lacks_states = true;
-            fail_at(L, line_of_caller(L), "the trace does not contain the states of the nodes");
-        }
-        case_reads_field(s, node, component, stable, fields, i);
-        searched_reads_nodes(s);
-        if (fields[i].type == DASIM_TIME && s->asked == NULL) {
-            searched_reads_time(L, "a time of a node");
-        }
-        if (stable || world_is_up(s->world, node)) {
-            field_push_all(L, config, fields, i,
-                           stable ? world_stable(s->world, node, component)
-                                  : world_state(s->world, node, component),
-                           SIZE_MAX);
-        } else {
-            lua_pushnil(L);
-        }
-        return true;
+    if (!world_has_states(s->world) || s->hides_states) {
+        s->lacks_states = true;
+        fail_at(L, line_of_caller(L), "the trace does not contain the states of the nodes");
     }
-    return false;
+    case_reads_field(s, node, f.component, f.is_stable, f.fields, f.index);
+    searched_reads_nodes(s);
+    if (f.fields[f.index].type == DASIM_TIME && s->asked == NULL) {
+        searched_reads_time(L, "a time of a node");
+    }
+    if (f.is_stable || world_is_up(s->world, node)) {
+        field_push_all(L, world_config_of(s->world), f.fields, f.index,
+                       f.is_stable ? world_stable(s->world, node, f.component)
+                                   : world_state(s->world, node, f.component),
+                       SIZE_MAX);
+    } else {
+        lua_pushnil(L);
+    }
+    return 1;
 }
 
 static void refuse_field_up(lua_State *L, const dasim_algorithm *a, const dasim_field *fields)
@@ -246,8 +236,7 @@ static void refuse_field_up(lua_State *L, const dasim_algorithm *a, const dasim_
     }
 }
 
-/* A field of the highest component that has it. Without its stable storage, the state of a node
- * that is down is nil. */
+/* Without its stable storage, the state of a node that is down is nil. */
 static int node_get(lua_State *L, uint32_t node)
 {
     script *s = script_of(L);
@@ -264,10 +253,10 @@ static int node_get(lua_State *L, uint32_t node)
         lua_pushboolean(L, world_is_up(s->world, node));
         return 1;
     }
-    for (uint32_t i = config->stack_size; i-- > 0 && lua_type(L, 2) == LUA_TSTRING;) {
-        if (state_get(L, s, node, i, false) || state_get(L, s, node, i, true)) {
-            return 1;
-        }
+    state_field found =
+        state_field_find(L, config, lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "");
+    if (found.fields) {
+        return state_get(L, s, node, found);
     }
     for (uint32_t i = config->stack_size, count = 1; i-- > 0;) {
         const dasim_algorithm *a = config->stack[i].algorithm;
@@ -316,18 +305,18 @@ static int length(lua_State *L)
     return 1;
 }
 
-/* Upvalue: the index before the next one. */
+/* Upvalue: the list. Argument 2 is the last index, or nil. */
 static int next_entry(lua_State *L)
 {
     const script *s = judging(L);
     part p = part_at(L, lua_upvalueindex(1));
-    lua_Integer index = lua_tointeger(L, lua_upvalueindex(2)) + 1;
     bool is_list = p.kind == PART_LIST;
-    if (index > (is_list ? history_count(s->history, p.index) : world_nodes(s->world) - 1)) {
+    lua_Integer first = is_list ? 1 : 0, last = luaL_optinteger(L, 2, first - 1);
+    if (last >= (is_list ? history_count(s->history, p.index) : world_nodes(s->world) - 1)) {
         return 0;
     }
+    lua_Integer index = MAX(last + 1, first);
     lua_pushinteger(L, index);
-    lua_copy(L, -1, lua_upvalueindex(2));
     if (is_list) {
         part_push(L, PART_RECORD, history_entry(s->history, p.index, (uint32_t)index - 1));
     } else {
@@ -346,8 +335,7 @@ static int entries(lua_State *L)
                 "pairs() works with a list of `run`, for example run.history");
     }
     lua_pushvalue(L, 1);
-    lua_pushinteger(L, p.kind == PART_LIST ? 0 : -1);
-    lua_pushcclosure(L, next_entry, 2);
+    lua_pushcclosure(L, next_entry, 1);
     lua_pushnil(L);
     lua_pushnil(L);
     return 3;

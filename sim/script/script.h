@@ -195,6 +195,8 @@ struct script {
     GPtrArray *sets;          /* of script_new_set() */
     GArray *settings;         /* scenario_setting, from --set; used until the file has run */
     int scenario_line;        /* of scenario{}; 0: not called yet */
+    int argument;             /* of scenario{}: reference in Lua's registry; 0: none yet */
+    uint64_t argument_sum;    /* its tables_checksum() after the call */
     int line;                 /* to which the present checks belong; 0: the one that is executed */
     bool unreadable;          /* the current error is about a file that cannot be read */
     bool loaded;              /* the file has run; now only its functions run */
@@ -434,6 +436,8 @@ void shared_data_find(lua_State *L, const int *watching, const int *acting);
 /* As lua_call() for a watching function with one argument, but fails at `line` if it changes such
  * data. Other values can stay on the stack below the results. */
 void shared_data_call(lua_State *L, int results, int line);
+/* Pops a table. The result changes if the table changes, or a table one or two levels below it. */
+uint64_t tables_checksum(lua_State *L);
 
 /* The names of all properties that the scenario can expect; ends with NULL. */
 const char *const *property_names(lua_State *L);
@@ -459,6 +463,17 @@ const struct operation_entry *run_record(lua_State *L, int index);
 
 /* Pushes a record as a table, for functions of on(). */
 void record_push(lua_State *L, const world *w, const record *r);
+/* A field of the state or the stable storage of a component: fields[index]. */
+typedef struct state_field {
+    const dasim_field *fields; /* NULL: there is no such field */
+    uint32_t index, component;
+    bool is_stable;
+} state_field;
+/* `name` is "FIELD" or "ALGORITHM.FIELD". Fails if two algorithms have the field. If the stack has
+ * one algorithm twice, the higher component counts. */
+state_field state_field_find(lua_State *L, const world_config *config, const char *name);
+/* 0 for values of nodes or resources and for a single value, 1 for a list. */
+int field_first_index(const dasim_field *field);
 /* Pushes the value of a field of a message or a state. */
 void field_push(lua_State *L, const dasim_field *field, int64_t value);
 /* Pushes a declared field of a block with `size` bytes: a value, or a table of its values. Values

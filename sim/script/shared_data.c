@@ -6,6 +6,7 @@
  * before the run, and its checksums are compared before and after each call of a watching function.
  * Most scenarios share nothing, and then this costs nothing.
  */
+#include "sandbox/sandbox.h"
 #include "script/data_search.h"
 #include "script/script.h"
 
@@ -193,6 +194,27 @@ static uint64_t take_sum(lua_State *L, GHashTable *seen)
         }
         lua_remove(L, object);
     }
+    return sum;
+}
+
+/* Of the value on top of the stack, and of `depth` levels of entries in it. */
+static uint64_t sum_tables(lua_State *L, int depth)
+{
+    uint64_t sum = identity(L, -1);
+    if (depth > 0 && lua_istable(L, -1)) {
+        for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) {
+            sandbox_charge(L, 1);
+            sum += mix(mix(identity(L, -2), sum_tables(L, depth - 1)), 0);
+        }
+    }
+    return sum;
+}
+
+uint64_t tables_checksum(lua_State *L)
+{
+    luaL_checkstack(L, 8, "nested tables");
+    uint64_t sum = sum_tables(L, 3);
+    lua_pop(L, 1);
     return sum;
 }
 

@@ -256,6 +256,19 @@ bool source_assigns(const source *s, const char *name)
     return false;
 }
 
+bool source_assigns_quantity(const source *s, const char *name)
+{
+    token t, equals, value;
+    for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
+        if (is(s, &t, name) && next(s, t.at + t.size, &equals) && is(s, &equals, "=") &&
+            next(s, equals.at + equals.size, &value) && value.is_string && value.size > 1 &&
+            g_ascii_isdigit(s->text[value.at + 1])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool source_defines(const source *s, const char *name)
 {
     token t, last = {0}, second_last = {0};

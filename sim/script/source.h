@@ -48,6 +48,8 @@ bool source_next_entry(const source *s, size_t *at, size_t *begin, size_t *end);
 size_t source_repeated_key(const source *s, size_t *first, size_t *second);
 /* Returns true if the source contains `name =`: as a key, a field or a variable. */
 bool source_assigns(const source *s, const char *name);
+/* The same if the value is a string that begins with a digit: name = "5ms". */
+bool source_assigns_quantity(const source *s, const char *name);
 /* Returns true if it contains `name = function`, `function name(` or `function object:name(`. */
 bool source_defines(const source *s, const char *name);
 

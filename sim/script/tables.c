@@ -100,6 +100,35 @@ static void fail_key(const reader *r, const wrong_key *wrong, const char *const 
             is_option ? "options" : "keys", list);
 }
 
+/* Does the table on top of the stack have only functions, with other names than `keys`? */
+static bool has_only_methods(lua_State *L, const char *const *keys)
+{
+    for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) {
+        sandbox_charge(L, 2);
+        const char *name = lua_type(L, -2) == LUA_TSTRING ? lua_tostring(L, -2) : NULL;
+        if (name == NULL || is_known(name, keys) ||
+            (!lua_isfunction(L, -1) && !g_str_has_prefix(name, "__"))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool table_inherits_values(lua_State *L, int index, const char *const *keys)
+{
+    enum { CLASSES_MAX = 16 }; /* a class can inherit from itself */
+    int top = lua_gettop(L);
+    bool inherits = false;
+    luaL_checkstack(L, CLASSES_MAX + 8, "classes");
+    lua_pushvalue(L, index);
+    for (int n = 1; !inherits && luaL_getmetafield(L, -1, "__index") != LUA_TNIL; n++) {
+        sandbox_open_constant(L, -1);
+        inherits = n == CLASSES_MAX || !lua_istable(L, -1) || !has_only_methods(L, keys);
+    }
+    lua_settop(L, top);
+    return inherits;
+}
+
 void table_refuse_inherited(lua_State *L, int index, int line, const char *name)
 {
     if (luaL_getmetafield(L, index, "__index") != LUA_TNIL) {
@@ -142,7 +171,9 @@ int table_keep_copy(lua_State *L, int index)
 static void check_keys(const reader *r, const char *const *keys, bool lists)
 {
     lua_State *L = r->L;
-    table_refuse_inherited(L, r->table, r->line, r->name);
+    if (!lists || table_inherits_values(L, r->table, keys)) {
+        table_refuse_inherited(L, r->table, r->line, r->name);
+    }
     lua_Integer length = 0;
     while (lists && lua_rawgeti(L, r->table, length + 1) != LUA_TNIL) {
         length++;

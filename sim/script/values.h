@@ -161,6 +161,9 @@ void read_switch(const reader *r, const char *key, bool *value);
 bool read_distribution(const reader *r, const char *key, dimension d, bool negative,
                        distribution *value);
 
+/* Can __index of the table give anything but methods? A function with one of the names in `keys`
+ * (NULL: there are none) is a value, too. */
+bool table_inherits_values(lua_State *L, int index, const char *const *keys);
 /* Raises an error if the table has __index: its values would be lost without a word. */
 void table_refuse_inherited(lua_State *L, int index, int line, const char *name);
 /* Returns a reference to a copy of a table that is read later: a loop can use the same table again

@@ -294,13 +294,30 @@ static int is_equal(lua_State *L)
 
 /* ------------------------------------------------------------------------------------- pairs() */
 
-/* Upvalue: the last key. Rows begin with 0, lists with 1, records are in the order of names. */
+/* The index, from 0, of the entry after the key in argument 2. */
+static lua_Integer index_after(lua_State *L, const shape *s)
+{
+    if (lua_isnoneornil(L, 2)) {
+        return 0;
+    }
+    if (s->kind != SHAPE_RECORD) {
+        lua_Integer key = luaL_checkinteger(L, 2);
+        return CLAMP(key, s->kind == SHAPE_LIST ? 0 : -1, (lua_Integer)s->count) +
+               (s->kind == SHAPE_ROW);
+    }
+    const shape *member = shape_member(s, luaL_checkstring(L, 2));
+    if (member == NULL) {
+        record_fail(L, s, 2, NULL);
+    }
+    return member - s->parts + 1;
+}
+
+/* Rows begin with 0, lists with 1, records are in the order of names. */
 static int next_entry(lua_State *L)
 {
     const view *v = view_at(L, 1);
-    lua_Integer i = lua_tointeger(L, lua_upvalueindex(1)) + 1;
-    lua_pushinteger(L, i);
-    lua_replace(L, lua_upvalueindex(1));
+    luaL_argcheck(L, v != NULL, 1, "it must be the second result of pairs()");
+    lua_Integer i = index_after(L, v->shape);
     lua_settop(L, 1);
     const unsigned char *bytes = view_bytes(L, v);
     uint32_t count = v->shape->kind == SHAPE_LIST ? list_used(v, bytes) : v->shape->count;
@@ -319,8 +336,7 @@ static int next_entry(lua_State *L)
 
 static int all_entries(lua_State *L)
 {
-    lua_pushinteger(L, -1);
-    lua_pushcclosure(L, next_entry, 1);
+    lua_pushcfunction(L, next_entry);
     lua_pushvalue(L, 1);
     lua_pushnil(L);
     return 3;

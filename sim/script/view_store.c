@@ -122,6 +122,14 @@ void record_refuse_unknown(lua_State *L, int index, const char *name, const shap
     lua_pop(L, 1);
 }
 
+/* For a table that lacks entries: they could be behind __index. */
+static void refuse_hidden_values(lua_State *L, int index, const char *name)
+{
+    if (table_inherits_values(L, index, NULL)) {
+        table_refuse_inherited(L, index, line_of_caller(L), name);
+    }
+}
+
 static void store_record(lua_State *L, int index, const char *name, const shape *s,
                          unsigned char *bytes, uint32_t at, uint32_t nodes)
 {
@@ -143,9 +151,8 @@ static void store_record(lua_State *L, int index, const char *name, const shape 
     if (given > found) {
         record_refuse_unknown(L, index, name, s);
     }
-    if (found < s->count && lua_getmetatable(L, index)) {
-        table_refuse_inherited(L, index, line_of_caller(L), name);
-        lua_pop(L, 1);
+    if (found < s->count) {
+        refuse_hidden_values(L, index, name);
     }
 }
 
@@ -169,6 +176,9 @@ static void store_row(lua_State *L, int index, const char *name, const shape *s,
         fail_at(L, line_of_caller(L), "%s has a key that is not a node from 0 to %u", name,
                 s->count - 1);
     }
+    if (found < s->count) {
+        refuse_hidden_values(L, index, name);
+    }
 }
 
 void list_fail_full(lua_State *L, const char *name, const shape *s)
@@ -182,6 +192,11 @@ static void refuse_other_keys(lua_State *L, int index, const char *name, uint32_
                               const char *expected)
 {
     uint32_t keys = 0;
+    bool has_own_length = luaL_getmetafield(L, index, "__len") != LUA_TNIL;
+    lua_pop(L, has_own_length ? 1 : 0);
+    if (length == 0 || has_own_length) {
+        refuse_hidden_values(L, index, name);
+    }
     for (lua_pushnil(L); lua_next(L, index); lua_pop(L, 1)) {
         if (++keys > length) {
             fail_at(L, line_of_caller(L), "%s has other keys than 1, 2, ..., but must be %s", name,

@@ -50,6 +50,81 @@ Test (own_algorithms, a_callback_sees_nodes_from_0_and_lists_from_1) {
                  "1;2;");
 }
 
+#define ONE_NODE "\nreturn scenario { nodes = 1, run = a {}, duration = '1s' }"
+
+Test (own_algorithms, handlers_are_those_at_the_call_of_algorithm) {
+    expect_notes("local timers = { t = function(me) me:note('first') end }\n"
+                 "local a = algorithm { name = 'a', on_timer = timers,\n"
+                 "  on_boot = function(me) me:arm('t', '1ms') end }\n"
+                 "timers.t = function(me) me:note('second') end" ONE_NODE,
+                 "first;");
+}
+
+Test (own_algorithms, a_function_in_a_table_of_helpers_counts_only_if_it_is_used) {
+    expect_notes(
+        "local n, own = 0, {} shared = {}\n"
+        "for _, t in ipairs { own, shared } do\n"
+        "  function t.double(x) return 2 * x end function t.count() n = n + 1 end\n"
+        "  function t.global(name) return _G[name] end end\n"
+        "on('any', function() n = n + 1 end)\n"
+        "property('p', 'x', function() own.double(1) end)\n"
+        "local a = algorithm { name = 'a',\n"
+        "  on_boot = function(me) me:note('' .. own.double(shared.double(1))) end }" ONE_NODE,
+        "4;");
+}
+
+Test (own_algorithms, an_entry_of_a_list_can_be_inserted_into_it) {
+    expect_notes("local a = algorithm { name = 'a', state = { l = list(3, { v = 0 }) },\n"
+                 "  on_boot = function(me) me.l = { { v = 1 }, { v = 2 } }\n"
+                 "    table.insert(me.l, 1, me.l[2])\n"
+                 "    me:note(me.l[1].v .. me.l[2].v .. me.l[3].v) end }" ONE_NODE,
+                 "212;");
+}
+
+Test (own_algorithms, table_move_works_with_a_list) {
+    expect_notes("local a = algorithm { name = 'a', state = { l = list(3, 0) },\n"
+                 "  on_boot = function(me) me.l = { 1, 2, 3 } table.move(me.l, 1, 2, 2)\n"
+                 "    me:note(table.concat(me.l)) end }" ONE_NODE,
+                 "112;");
+}
+
+Test (own_algorithms, the_iterator_of_a_field_continues_after_its_argument) {
+    expect_notes(
+        "local a = algorithm { name = 'a', state = { l = list(3, 0), r = { x = 1, y = 2 } },\n"
+        "  on_boot = function(me) me.l = { 5, 6 }\n"
+        "    local f, l = pairs(me.l) me:note(select(2, f(l, 1)) .. select(2, f(l)))\n"
+        "    local g, r = pairs(me.r) me:note(g(r, 'x') .. tostring(pcall(g))) end }" ONE_NODE,
+        "65;yfalse;");
+}
+
+Test (own_algorithms, a_list_and_a_record_can_have_methods) {
+    expect_notes(NOTER
+                 "local Class = { push = table.insert } Class.__index = Class\n"
+                 "local faults = setmetatable({}, Class) faults:push(at('1ms', go(1)))\n"
+                 "return scenario { nodes = 2, run = a {}, duration = '1s', faults = faults }",
+                 "1;");
+}
+
+Test (own_algorithms, a_key_called_at_can_have_a_text) {
+    expect_notes("local plan = { at = '5ms' }\n"
+                 "local a = algorithm { name = 'a',\n"
+                 "  on_boot = function(me) me:note(tostring(plan.at == '5ms')) end }" ONE_NODE,
+                 "true;");
+}
+
+Test (own_algorithms, state_gives_the_same_values_as_run_nodes) {
+    expect_holds(
+        "local function make(name, n) return algorithm { name = name, provides = name,\n"
+        "  state = { l = list(2, 0), w = nobody },\n"
+        "  on_boot = function(me) me.l = { n, 9 } end } {} end\n"
+        "property('same', 'x', function(run)\n"
+        "  assert(state(0, 'a.l', 1) == 1 and state(0, 'b.l', 1) == 2)\n"
+        "  assert(run.nodes[0]['a.l'][1] == 1 and state(0, 'a.l', 2) == 9)\n"
+        "  assert(state(0, 'a.w') == nobody) end)\n"
+        "return scenario { nodes = 1, run = { make('a', 1), make('b', 2) }, duration = '1s' }",
+        "same");
+}
+
 Test (own_algorithms, a_property_is_not_called_at_operations_between_components) {
     expect_holds("local function layer(name, uses, go) return algorithm { name = name,\n"
                  "  provides = name, uses = uses, requests = { GO = {} },\n"

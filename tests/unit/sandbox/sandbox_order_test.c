@@ -53,6 +53,11 @@ static const golden ORDERS[] = {
      "= next(t, k) end return s",
      "a2b1c3"},
     {"return tostring(next({}))", "nil"},
+    {"local f, t = pairs({a = 1, b = 2, c = 3}) return f(t, 'b') .. f(t) .. f(t) .. f(t, 'aa')",
+     "caab"},
+    {"local t, n = {}, 0 for i = 1, 3000 do t['k' .. i] = i end for _ = 1, 2 do for k, v in next, "
+     "t do n = n + v t[k] = nil end end return n .. ''",
+     "4501500"},
     {"local t, s = {}, '' for i = 200, 1, -1 do t['k' .. i % 100] = i end local last = '' for k in "
      "pairs(t) do if k <= last then return 'disorder' end last = k end return last",
      "k99"},
@@ -79,6 +84,23 @@ static const golden ORDERS[] = {
 
 Test (sandbox_order, traversals_and_sorts_have_one_order) {
     check(ORDERS, G_N_ELEMENTS(ORDERS));
+}
+
+static int use_much_memory(lua_State *lua)
+{
+    lua_newuserdatauv(lua, SANDBOX_MEMORY_MAX, 0);
+    return 0;
+}
+
+Test (sandbox_order, a_limit_outside_of_all_lines_names_the_file) {
+    sandbox *s = sandbox_new(1);
+    GError *error = NULL;
+    cr_assert(sandbox_load(s, "a.lua", "return 1", 8, &error));
+    lua_pushcfunction(sandbox_lua(s), use_much_memory);
+    cr_assert_not(sandbox_call(s, 0, 0, SANDBOX_CALLBACK_INSTRUCTIONS, &error));
+    cr_expect_str_eq(error->message, "a.lua: out of memory: more than 64 MiB");
+    g_error_free(error);
+    sandbox_free(s);
 }
 
 static const golden TEXTS[] = {
