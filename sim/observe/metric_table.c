@@ -162,8 +162,9 @@ static metric_kind kinds[64 + OWN_METRICS_MAX] = {
     {"write_ns", "time of a write", "from the request of a write to its end", DURATION, LESS,
      .read = write_time},
     {"time_to_recover_ns", "time to recover",
-     "from a fault, or from the first request after it, until the service works again; of an "
-     "election: while the live nodes do not name the same live leader",
+     "from a fault, or from the first request after it, until the service works again, or a "
+     "longer stop soon after that; of an election: while the live nodes do not name the same live "
+     "leader",
      DURATION, LESS, .read = time_to_recover},
     {"not_recovered", "faults without recovery",
      "faults after which the service never worked again", COUNT, LESS, .line = LINE_IF_NOT_ZERO,

@@ -1,7 +1,7 @@
 /*
  * The last fault is latent until a client needs the service; then it is open. All open faults close
- * when the service works again. A closed fault is unconfirmed until a later request is answered,
- * or until the next fault.
+ * when the service works again. A closed fault is unconfirmed until as many later requests are
+ * answered as there are nodes, or until the next fault. Until then, its time can still grow.
  *
  * To find the message that caused an indication: the cause of the indication is the RECEIVE that
  * the node handles, or an indication of a component below, which has the same cause. Only the last
@@ -26,6 +26,7 @@ typedef struct fault {
 typedef struct closed_fault {
     int64_t took;
     uint64_t record;
+    uint32_t answers; /* to requests from after the fault */
 } closed_fault;
 
 typedef struct sent_before {
@@ -44,8 +45,9 @@ typedef enum service_kind {
 struct recovery {
     int64_t warm_up;
     service_kind service;
-    uint32_t component;
-    uint64_t waiting; /* after the last record */
+    uint32_t component, nodes;
+    uint64_t waiting;      /* after the last record */
+    int64_t stalled_since; /* the last answer, release or first request; known only after a fault */
     leadership *election;
     bool has_latent;
     fault latent;
@@ -53,9 +55,10 @@ struct recovery {
     GArray *open;       /* fault */
     sent_before origins[ORIGINS_REMEMBERED];
     uint32_t origin_count;
-    GArray *unconfirmed;         /* closed_fault */
-    uint64_t *last_request;      /* by node: number of the record; known only after a fault */
-    histogram *time, *confirmed; /* of all closed faults, and of the confirmed ones */
+    GArray *unconfirmed;    /* closed_fault */
+    uint64_t *last_request; /* by node: number of the record; known only after a fault */
+    histogram *confirmed;
+    histogram *all; /* room for recovery_time() */
 };
 
 /* ------------------------------------------------------------------------------- what is needed */
@@ -65,6 +68,12 @@ static bool is_answer(const recovery *y, const record *r)
     return r->kind == RECORD_INDICATION && r->component == y->component &&
            (y->service == SERVICE_LOCK ? r->type == DASIM_GRANTED
                                        : r->type <= DASIM_WRITE_UNCERTAIN);
+}
+
+static bool is_release(const recovery *y, const record *r)
+{
+    return y->service == SERVICE_LOCK && r->kind == RECORD_REQUEST &&
+           r->component == y->component && r->type == DASIM_RELEASE;
 }
 
 static bool is_needed(const recovery *y)
@@ -125,8 +134,7 @@ static void close_faults(recovery *y, int64_t at, uint64_t origin)
     for (guint i = 0; i < y->open->len; i++) {
         fault next = g_array_index(y->open, fault, i);
         if (next.record < origin) {
-            closed_fault closed = {at - next.since, next.record};
-            histogram_add(y->time, closed.took);
+            closed_fault closed = {at - next.since, next.record, 0};
             g_array_append_val(y->unconfirmed, closed);
         } else {
             g_array_index(y->open, fault, kept++) = next;
@@ -135,19 +143,35 @@ static void close_faults(recovery *y, int64_t at, uint64_t origin)
     g_array_set_size(y->open, kept);
 }
 
-/* Confirms the closed faults before record `number`. */
-static void confirm_faults(recovery *y, uint64_t number)
+/* Confirms the closed faults that have at least so many answers. */
+static void confirm_faults(recovery *y, uint32_t answers)
 {
     guint kept = 0;
     for (guint i = 0; i < y->unconfirmed->len; i++) {
         closed_fault next = g_array_index(y->unconfirmed, closed_fault, i);
-        if (next.record < number) {
+        if (next.answers >= answers) {
             histogram_add(y->confirmed, next.took);
         } else {
             g_array_index(y->unconfirmed, closed_fault, kept++) = next;
         }
     }
     g_array_set_size(y->unconfirmed, kept);
+}
+
+static void on_answer(recovery *y, const record *r, uint64_t origin)
+{
+    closed_fault *closed;
+    for (guint i = 0; i < y->unconfirmed->len; i++) {
+        closed = &g_array_index(y->unconfirmed, closed_fault, i);
+        closed->took = MAX(closed->took, r->at - y->stalled_since);
+    }
+    close_faults(y, r->at, origin);
+    for (guint i = 0; i < y->unconfirmed->len; i++) {
+        closed = &g_array_index(y->unconfirmed, closed_fault, i);
+        closed->answers += closed->record < y->last_request[r->node];
+    }
+    confirm_faults(y, y->nodes);
+    y->stalled_since = r->at;
 }
 
 static bool is_watching(const recovery *y)
@@ -164,7 +188,7 @@ static void on_election(recovery *y, const record *r)
     }
     if (leadership_record(y->election, r, &named) != LEADER_OTHER && !is_needed(y)) {
         close_faults(y, r->at, r->number);
-        confirm_faults(y, r->number);
+        confirm_faults(y, 0);
     }
 }
 
@@ -183,14 +207,16 @@ bool recovery_on_record(recovery *y, const record *r, uint64_t waiting)
     if (y->service == SERVICE_ELECTION) {
         on_election(y, r);
     } else if (waiting < y->waiting && is_answer(y, r)) {
-        close_faults(y, r->at, origin);
-        confirm_faults(y, y->last_request[r->node]);
+        on_answer(y, r, origin);
     } else if (waiting > y->waiting && r->kind == RECORD_REQUEST) {
         y->last_request[r->node] = r->number;
+        y->stalled_since = y->waiting == 0 ? r->at : y->stalled_since;
+    } else if (waiting == y->waiting && is_release(y, r)) {
+        y->stalled_since = r->at;
     }
     y->waiting = waiting;
     if (is_fault(r)) {
-        confirm_faults(y, r->number); /* if the service stops now, this fault can be the reason */
+        confirm_faults(y, 0); /* if the service stops now, this fault can be the reason */
         on_fault(y, r);
     }
     if (y->has_latent && is_needed(y)) {
@@ -215,8 +241,9 @@ recovery *recovery_new(const world *w, int64_t warm_up)
     y->last_fault = -1;
     y->open = g_array_new(FALSE, FALSE, sizeof(fault));
     y->unconfirmed = g_array_new(FALSE, FALSE, sizeof(closed_fault));
-    y->last_request = g_new0(uint64_t, world_config_of(w)->nodes);
-    y->time = histogram_new();
+    y->nodes = world_config_of(w)->nodes;
+    y->last_request = g_new0(uint64_t, y->nodes);
+    y->all = histogram_new();
     y->confirmed = histogram_new();
     for (service_kind i = SERVICE_LOCK; y->service == SERVICE_NONE && i <= SERVICE_ELECTION; i++) {
         uint32_t component = world_component(w, services[i]);
@@ -234,7 +261,7 @@ void recovery_free(recovery *y)
     g_array_free(y->open, TRUE);
     g_array_free(y->unconfirmed, TRUE);
     g_free(y->last_request);
-    histogram_free(y->time);
+    histogram_free(y->all);
     histogram_free(y->confirmed);
     leadership_free(y->election);
     g_free(y);
@@ -242,7 +269,12 @@ void recovery_free(recovery *y)
 
 const histogram *recovery_time(const recovery *y)
 {
-    return y->waiting > 0 ? y->confirmed : y->time;
+    histogram_reset(y->all);
+    histogram_merge(y->all, y->confirmed);
+    for (guint i = 0; y->waiting == 0 && i < y->unconfirmed->len; i++) {
+        histogram_add(y->all, g_array_index(y->unconfirmed, closed_fault, i).took);
+    }
+    return y->all;
 }
 
 uint64_t recovery_missing(const recovery *y)

@@ -12,10 +12,15 @@
  * A grant or a completed access counts only if the message that caused it was sent after the fault.
  * A message of a node to itself is none: what caused that message counts.
  *
+ * A fault can also stop the service later: a token is used once more before it reaches the failed
+ * node. So the watch goes on until as many requests from after the fault are answered as there are
+ * nodes, or until the next fault. If clients wait longer in this period, without any answer or
+ * release, then that is the time to recover.
+ *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the
- * fault is counted as missing. So is the last fault if clients still wait at the end, and only
- * requests from before the fault were answered: these can have passed the failed node already.
+ * fault is counted as missing. So is the last fault if clients still wait at the end, and its watch
+ * has not ended.
  *
  * The service is the lock that clients use; without a lock, the shared memory; otherwise the
  * election.
@@ -39,7 +44,7 @@ uint32_t recovery_records(const recovery *y);
  * requests for the lock, or the accesses, that are not answered after this record. */
 bool recovery_on_record(recovery *y, const record *r, uint64_t waiting);
 
-const histogram *recovery_time(const recovery *y); /* ns */
+const histogram *recovery_time(const recovery *y); /* ns; valid until the next call */
 uint64_t recovery_missing(const recovery *y);      /* up to now */
 
 #endif

@@ -149,7 +149,7 @@ Test (recovery, of_a_lock_ends_with_the_next_grant) {
         {"a client waits when a link is cut", "1A1 5C0>1 12G1", 1, 0, 7, 7},
         {"a client waits when a partition begins", "1A1 5Q0 12G1", 1, 0, 7, 7},
         {"the end of a fault is not a fault", "1A1 5U0 5H0 5B0 12G1", 0, 0, 0, 0},
-        {"a grant to any client counts", "1A1 2A2.1 5X0 12G2.1 20G1", 1, 0, 7, 7},
+        {"a grant to any client counts", "1A1 2A2.1 5X0 12G2.1 18G1", 1, 0, 7, 7},
         {"a grant without a request does not count", "1A1 5X0 9G2 12G1", 1, 0, 7, 7},
         {"a grant of another resource does not count", "1A1 5X0 9G1.2 12G1", 1, 0, 7, 7},
         {"a holder does not wait", "1A1 2G1 5X0 9R1", 0, 0, 0, 0},
@@ -184,8 +184,8 @@ Test (recovery, is_measured_for_each_of_several_faults) {
 Test (recovery, does_not_end_with_a_message_that_was_in_flight_at_the_fault) {
     static const expected all[] = {
         {"sent before", "1A1 1A2 4Sa0>1 5X0 6Ta 6Ga1 30G2", 1, 0, 25, 25},
-        {"sent after", "1A1 1A2 5X3 5Sa0>1 6Ta 6Ga1 30G2", 1, 0, 1, 1},
-        {"sent between two faults", "1A1 1A2 5X3 7Sa0>1 8P4 9Ta 9Ga1 30G2", 2, 0, 4, 22},
+        {"sent after", "1A1 1A2 5X3 5Sa0>1 6Ta 6Ga1 29R1 30G2", 1, 0, 1, 1},
+        {"sent between two faults", "1A1 1A2 5X3 7Sa0>1 8P4 9Ta 9Ga1 29R1 30G2", 2, 0, 4, 22},
         {"after it, the node sends itself a message", "1A1 1A2 4Sa0>1 5X0 6Ta 6Sb1>1 6Tb 6Gb1 30G2",
          1, 0, 25, 25},
         {"received by the component below", "1A1 1A2 4S0>1 5X0 6T 6I1 6O1 30G2", 1, 0, 25, 25},
@@ -195,11 +195,27 @@ Test (recovery, does_not_end_with_a_message_that_was_in_flight_at_the_fault) {
     }
 }
 
-Test (recovery, is_missing_if_only_earlier_requests_are_answered_and_clients_still_wait) {
+#define FIVE_ENTRIES "6A1 7G1 7R1 7A1 8G1 8R1 8A1 9G1 9R1 9A1 10G1 10R1 10A1 11G1 11R1 "
+
+Test (recovery, is_the_longest_stop_soon_after_the_fault) {
+    static const expected all[] = {
+        {"an earlier request is granted first", "1A1 1A2 5P0 7G1 9R1 100G2", 1, 0, 91, 91},
+        {"a later request is granted first", "5P0 6A1 7G1 9R1 20A1 100G1", 1, 0, 80, 80},
+        {"a second request does not end a stop", "5P0 6A1 7G1 9R1 20A1 50A2 100G1 100R1 100G2", 1,
+         0, 80, 80},
+        {"a client holds the lock for long", "1A1 1A2 5P0 7G1 99R1 100G2", 1, 0, 2, 2},
+        {"a stop long after the fault", "5P0 " FIVE_ENTRIES "20A1 100G1", 1, 0, 1, 1},
+        {"a stop after the next fault", "1A1 1A2 5P0 7G1 9R1 10P3 100G2", 2, 0, 2, 90},
+    };
+    EXPECT_ALL(&stub_lock, all);
+}
+
+Test (recovery, is_missing_if_few_later_requests_are_answered_and_clients_still_wait) {
     static const expected all[] = {
         {"another earlier request waits forever", "1A1 1A2 5X0 7G1", 0, 1, 0, 0},
         {"a later request waits forever", "1A1 5X0 7G1 8R1 9A1", 0, 1, 0, 0},
-        {"a later request is granted", "1A1 1A2 5X0 7G1 8R1 9A1 11G1", 1, 0, 2, 2},
+        {"one later request is granted", "1A1 1A2 5X0 7G1 8R1 9A1 10G1", 0, 1, 0, 0},
+        {"as many are granted as there are nodes", "1A2 5X0 " FIVE_ENTRIES, 1, 0, 2, 2},
         {"a second fault can be the reason", "1A1 1A2 5X0 7G1 8X4", 1, 1, 2, 2},
     };
     EXPECT_ALL(&stub_lock, all);
