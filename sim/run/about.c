@@ -1,5 +1,6 @@
 #include "run/about.h"
 
+#include "run/missed_faults.h"
 #include "run/session.h"
 #include "run/summary_internal.h"
 

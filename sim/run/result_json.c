@@ -150,22 +150,6 @@ static void append_notes(GString *out, const run_result *r)
     g_string_append_c(out, ']');
 }
 
-char *result_missed_faults(const run_result *r)
-{
-    missed_fault missed;
-    GString *out = g_string_new("[");
-    for (uint32_t next = 0; faults_missed(r->session->faults, r->world, &next, &missed);) {
-        char *text = missed_fault_words(&missed, r);
-        begin_entry(out);
-        append_number(out, "line", missed.line);
-        append_pair(out, "text", text);
-        g_string_append_c(out, '}');
-        g_free(text);
-    }
-    g_string_append_c(out, ']');
-    return g_string_free(out, FALSE);
-}
-
 /* The values that the programs of the scenario read, in the order of nodes and steps. */
 static void append_values_read(GString *out, const run_result *r)
 {

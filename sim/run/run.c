@@ -1,44 +1,21 @@
-/* The phases of a run, and its verdicts. */
+/* A run: its observers, its first phase and its results. The second phase is in settling.c. */
 #include "run/run.h"
 
-#include "run/blocked.h"
 #include "run/crashes.h"
-#include "run/process_report.h"
+#include "run/execution.h"
+#include "run/missed_faults.h"
 #include "run/reasons.h"
-#include "run/summary_internal.h"
 
 #include "base/plural.h"
 #include "base/duration.h"
 #include "confine/limits.h"
 #include "drive/chaos.h"
-#include "observe/fault_hits.h"
 #include "observe/metric_table.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 
 enum { SLICE = 1 << 12 }; /* events between two checks of what else can end the run */
-
-typedef struct execution {
-    scenario *scenario;
-    const run_options *options;
-    run_result *result;
-    session *session;
-    checker *checker;        /* NULL if the options exclude results */
-    checker *measures;       /* the same for measure() in the scenario */
-    const property **needed; /* NULL: all properties are judged */
-    digest *digest;
-    fault_hits *hits;       /* NULL without chaos */
-    uint64_t restore_after; /* 0: never, or it is done */
-    progress_watch progress;
-    bool outlives_clients; /* a property is about more than the clients, see check/property.h */
-    int64_t completed_at;  /* when the workload became complete, the last time */
-    bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
-    unseen unseen;         /* when the first phase ended */
-    bool is_at_rest;       /* clients have sent no new requests for a while */
-    uint64_t hash;         /* of the world without times, after ROUNDS_WATCHED */
-    bool only_repeats;     /* it was the same again later */
-} execution;
 
 /* ------------------------------------------------------------------------------- observers */
 
@@ -203,8 +180,7 @@ static void end_observers(const execution *x)
 
 /* ---------------------------------------------------------------------------------- phases */
 
-/* Always returns false. */
-static bool end_early(execution *x, run_status status, char *explanation)
+bool execution_end_early(execution *x, run_status status, char *explanation)
 {
     x->result->status = status;
     g_free(x->result->explanation);
@@ -244,13 +220,12 @@ static bool has_events_left(execution *x, uint64_t done, uint64_t *left)
                          : x->scenario->duration < 0
                              ? ": set `duration`, or a higher limit `events`"
                              : ": set a higher limit `events`";
-    return *left > 0 || end_early(x, RUN_LIMIT,
-                                  g_strdup_printf("stopped after %" PRIu64 " event%s%s", done,
-                                                  plural_s(done), advice));
+    return *left > 0 || execution_end_early(x, RUN_LIMIT,
+                                            g_strdup_printf("stopped after %" PRIu64 " event%s%s",
+                                                            done, plural_s(done), advice));
 }
 
-/* Runs until the simulated time `limit`. Returns false if the run must end now. */
-static bool run_until(execution *x, int64_t limit, world_status *status)
+bool execution_run_until(execution *x, int64_t limit, world_status *status)
 {
     for (;;) {
         const volatile sig_atomic_t *interrupted = x->options->interrupted;
@@ -259,7 +234,7 @@ static bool run_until(execution *x, int64_t limit, world_status *status)
             move_to_restored_world(x);
         }
         if (interrupted && *interrupted) {
-            return end_early(x, RUN_INTERRUPTED, interrupted_words(x->session));
+            return execution_end_early(x, RUN_INTERRUPTED, interrupted_words(x->session));
         }
         if (!has_events_left(x, done, &left)) {
             return false;
@@ -271,20 +246,20 @@ static bool run_until(execution *x, int64_t limit, world_status *status)
         *status = world_run(x->session->world, limit, events);
         x->result->no_events_left = *status == WORLD_IDLE;
         if (*status == WORLD_STUCK) {
-            return end_early(x, RUN_LIMIT, stuck_words(x->session));
+            return execution_end_early(x, RUN_LIMIT, stuck_words(x->session));
         }
         if (*status == WORLD_OVER) {
-            return end_early(x, RUN_LIMIT, end_of_time_words(x->session));
+            return execution_end_early(x, RUN_LIMIT, end_of_time_words(x->session));
         }
         if (*status == WORLD_FLOODED) {
-            return end_early(x, RUN_LIMIT, flood_words(x->session));
+            return execution_end_early(x, RUN_LIMIT, flood_words(x->session));
         }
         if (interrupted && *interrupted) {
             continue;
         }
         char *full = why_full(x);
         if (full) {
-            return end_early(x, RUN_LIMIT, full);
+            return execution_end_early(x, RUN_LIMIT, full);
         }
         if (*status != WORLD_EVENTS) {
             return true;
@@ -296,22 +271,21 @@ static bool run_until(execution *x, int64_t limit, world_status *status)
 static void end_by_scenario(execution *x, const GError *error)
 {
     bool is_limit = g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_LIMIT);
-    end_early(x, is_limit ? RUN_LIMIT : RUN_CALLBACK, g_strdup(error->message));
+    execution_end_early(x, is_limit ? RUN_LIMIT : RUN_CALLBACK, g_strdup(error->message));
 }
 
-/* The world was stopped: by a failure, or only because the workload is complete. */
-static bool has_failed(execution *x)
+bool execution_has_failed(execution *x)
 {
     const module_failure *failure = world_failure(x->session->world);
     const GError *error = scenario_callback_error(x->scenario);
     char *standstill = failure || error ? NULL : standstill_words(x->session);
     if (failure) {
         bool crashed = failure->error == MODULE_CRASH || failure->error == MODULE_LOOP;
-        end_early(x, crashed ? RUN_CRASH : RUN_CHECK, failure_words(x->session, failure));
+        execution_end_early(x, crashed ? RUN_CRASH : RUN_CHECK, failure_words(x->session, failure));
     } else if (error) {
         end_by_scenario(x, error);
     } else if (standstill) {
-        end_early(x, RUN_LIMIT, standstill);
+        execution_end_early(x, RUN_LIMIT, standstill);
     }
     return failure || error || standstill;
 }
@@ -353,8 +327,8 @@ static bool run_experiment(execution *x)
     note_end_of_clients(x); /* all of them can be on late nodes */
     for (;;) {
         int64_t round_end = x->progress.round_end;
-        if (!run_until(x, MIN(end, round_end), &status) ||
-            (status == WORLD_STOPPED && has_failed(x))) {
+        if (!execution_run_until(x, MIN(end, round_end), &status) ||
+            (status == WORLD_STOPPED && execution_has_failed(x))) {
             return false;
         }
         if (status == WORLD_LIMIT && round_end < end) {
@@ -396,189 +370,6 @@ static int64_t end_of_work(const execution *x, bool ended_early)
         return MAX(x->completed_at, MIN(now, faults_last_request(x->session->faults)));
     }
     return duration >= 0 && ended_early ? now : duration;
-}
-
-static bool has_election(const scenario *s)
-{
-    for (uint32_t i = 0; i < s->world.stack_size; i++) {
-        if (algorithm_provides(s->world.stack[i].algorithm, DASIM_ELECTION)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Rounds (see blocked.h) of the second phase. After ROUNDS_MIN quiet ones, a client that waits
- * will do so for ever. With properties that are about more than clients, the phase lasts for
- * `settle` if the scenario gives it. Otherwise it is cut after ROUNDS_MAX, so that heartbeats do
- * not make each run long; from ROUNDS_WATCHED on, dasim finds out whether that hides anything. */
-enum { ROUNDS_MIN = 2, ROUNDS_WATCHED = 20, ROUNDS_MAX = 30 };
-
-static bool is_cut(const execution *x, uint32_t rounds)
-{
-    return rounds >= ROUNDS_MAX && !x->scenario->has_settle;
-}
-
-/* An election cannot be asked whether it is finished, so the second phase with an election lasts
- * until no events are left or `settle` has passed. */
-static bool is_idle(const execution *x, uint32_t rounds)
-{
-    return !has_election(x->scenario) && session_is_idle(x->session) &&
-           (!x->outlives_clients || x->result->no_events_left || is_cut(x, rounds));
-}
-
-/* At the end of a round. */
-static void look_for_repetition(execution *x, uint32_t rounds)
-{
-    world *w = x->session->world;
-    if (!x->outlives_clients || x->scenario->has_settle || has_election(x->scenario) ||
-        x->only_repeats || rounds < ROUNDS_WATCHED || rounds > ROUNDS_MAX) {
-        return;
-    }
-    bool begins = world_take_clock_read(w) || rounds == ROUNDS_WATCHED;
-    uint64_t hash = world_hash_without_times(w);
-    x->only_repeats = !begins && hash == x->hash;
-    x->hash = begins ? hash : x->hash;
-}
-
-/* What does an entry or an access cost? If the algorithm does not declare it, the run shows it. */
-static bool measures_costs(const execution *x)
-{
-    static const char *const services[] = {DASIM_MUTEX, DASIM_MEMORY};
-    const world *w = x->session->world;
-    bool measures = false;
-    for (size_t i = 0; i < G_N_ELEMENTS(services); i++) {
-        uint32_t component = world_component(w, services[i]);
-        measures |= component < STACK_MAX && world_is_heard(w, component) &&
-                    x->scenario->world.stack[component].algorithm->costs == NULL;
-    }
-    return measures;
-}
-
-/* After the last release, the run goes on until the messages in flight have arrived, and those that
- * follow from them: they belong to the costs. Returns false if the run must end now. */
-static bool run_aftermath(execution *x)
-{
-    enum { HOPS_MAX = 100 }; /* a token circulates for ever */
-    world_status status = WORLD_LIMIT;
-    bool goes_on = session_is_complete(x->session) && is_idle(x, 0) && measures_costs(x);
-    for (uint32_t hops = 0; goes_on && hops < HOPS_MAX; hops++) {
-        int64_t last = world_look_ahead(x->session->world).last_message;
-        goes_on = last >= world_now(x->session->world);
-        if (goes_on &&
-            (!run_until(x, last, &status) || (status == WORLD_STOPPED && has_failed(x)))) {
-            return false;
-        }
-    }
-    return true;
-}
-
-/* Clients that were blocked without any fault or loss are still so if nothing is lost. But a
- * process in an endless loop needs time to stop at the step that it repeats. */
-static int64_t end_of_settling(const execution *x)
-{
-    const session *s = x->session;
-    bool is_certain = x->is_blocked && x->progress.has_waited &&
-                      !progress_watch_is_guess(&x->progress, s) &&
-                      !(s->processes && processes_repeat(s->processes, s->world));
-    return duration_after(world_now(s->world), is_certain ? 0 : x->scenario->settle);
-}
-
-static bool has_busy_node(const execution *x)
-{
-    return world_look_ahead(x->session->world).has_busy_node;
-}
-
-/* Runs until `end`, or until nothing is left to wait for. Counts the complete rounds, and the quiet
- * ones: those since the last progress of a client at whose end no node is busy. Both are UINT32_MAX
- * if no events are left. Returns false if the run must end now. */
-static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
-{
-    world_status status = WORLD_STOPPED;
-    int64_t round_end = settling_round_end(x->session);
-    int64_t progress = session_last_progress(x->session);
-    bool counts = true; /* false: the rest of the phase is not divided into rounds */
-    for (*rounds = 0; !is_idle(x, *rounds) && world_now(x->session->world) < end;) {
-        if (!run_until(x, MIN(end, round_end), &status) ||
-            (status == WORLD_STOPPED && has_failed(x))) {
-            return false;
-        }
-        if (status == WORLD_IDLE) {
-            *rounds = *quiet = UINT32_MAX;
-            return true;
-        }
-        bool has_progress = counts && session_last_progress(x->session) > progress;
-        *quiet = has_progress ? 0 : *quiet;
-        if (status == WORLD_LIMIT && world_now(x->session->world) >= round_end) {
-            *quiet += !has_progress && !has_busy_node(x);
-            progress = session_last_progress(x->session);
-            counts = ++*rounds < ROUNDS_MAX || *quiet < ROUNDS_MIN;
-            round_end = counts ? settling_round_end(x->session) : end;
-            look_for_repetition(x, *rounds);
-        }
-    }
-    return true;
-}
-
-/* The second phase. Whether it takes place depends on the scenario alone, not on the observers. */
-static void run_settling(execution *x)
-{
-    uint32_t rounds = 0, quiet = 0;
-    /* No client says when a request of a fault is complete, or one that a process has left. */
-    const session *s = x->session;
-    x->outlives_clients |= faults_request_waits(s->faults, s->world) ||
-                           (s->processes && processes_have_left_request(s->processes, s->world));
-    /* Processes on paused nodes count as idle, but some of these pauses end now. */
-    bool takes_place = !is_idle(x, rounds) || x->unseen.paused->len > 0;
-    int64_t end = takes_place ? end_of_settling(x) : 0, last_change = settling_last_change(s);
-    if (takes_place) {
-        bool was_quiet = settling_has_been_quiet(x->session);
-        faults_stop(x->session->faults, x->session->world);
-        session_drain(x->session);
-        if (!settle(x, end, &rounds, &quiet)) {
-            return;
-        }
-        /* A round is also short just before the end of a long delay, for which a client can wait.
-         * So one round must have passed if clients wait. */
-        bool is_quiet =
-            session_is_idle(x->session) || (rounds > 0 && settling_has_been_quiet(x->session));
-        quiet = was_quiet && is_quiet ? ROUNDS_MIN : quiet;
-    }
-    x->is_at_rest = true;
-    bool is_short = quiet < ROUNDS_MIN && !x->is_blocked && !is_idle(x, rounds);
-    if ((is_short || settling_misses_timeout(x->session, last_change)) &&
-        x->result->status == RUN_DONE) {
-        x->unseen.is_short = true;
-        end_early(x, RUN_SHORT,
-                  g_strdup_printf("`settle` = %s is too short for what is still pending",
-                                  duration_format(x->scenario->settle).text));
-    }
-    if (x->outlives_clients && is_cut(x, rounds) && !x->result->no_events_left &&
-        !x->only_repeats && world_now(x->session->world) < end && x->result->status == RUN_DONE) {
-        end_early(x, RUN_SHORT,
-                  g_strdup_printf("stopped after %d rounds of timers, but the nodes can still "
-                                  "change: set `settle` to the time that they may take",
-                                  ROUNDS_MAX));
-    }
-    x->result->settled = takes_place;
-}
-
-/* Were the clients blocked? If they have made progress after all, or if they have finished and more
- * faults or losses could have led to the same end, nothing is known about the missing entries. */
-static void judge_guess(execution *x)
-{
-    const session *s = x->session;
-    if (x->is_blocked && x->result->status == RUN_DONE && session_is_idle(s) &&
-        (progress_watch_is_guess(&x->progress, s) || session_last_progress(s) > x->unseen.from)) {
-        x->result->status = RUN_LIMIT;
-        x->result->settled = false;
-        if (session_last_progress(s) > x->unseen.from) {
-            end_early(x, RUN_LIMIT,
-                      g_strdup_printf("%s; clients continued after faults had stopped at %s",
-                                      x->result->explanation,
-                                      duration_format(x->unseen.from).text));
-        }
-    }
 }
 
 /* --------------------------------------------------------------------------------- results */
@@ -661,7 +452,7 @@ static void finish(execution *x)
     digest_free(x->digest);
     r->session = x->session;
     r->world = x->session->world;
-    r->missed_faults = result_missed_faults(r);
+    r->missed_faults = missed_faults_json(r);
 }
 
 run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options, GError **error)
@@ -692,9 +483,8 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.unseen = unseen_now(x.session);
     int64_t end = x.result->worked_until = end_of_work(&x, x.result->status != RUN_DONE);
     world_set_worked_until(x.session->world, end < 0 ? INT64_MAX : end);
-    if (can_settle && run_aftermath(&x)) {
-        run_settling(&x);
-        judge_guess(&x);
+    if (can_settle) {
+        execution_settle(&x);
     }
     finish(&x);
     end_observers(&x);

@@ -5,7 +5,6 @@
 #define DASIM_RUN_SUMMARY_INTERNAL_H
 
 #include "run/run.h"
-#include "drive/fault.h"
 
 enum { LABEL_WIDTH = 24 }; /* including the blank after the label */
 
@@ -31,11 +30,6 @@ void put_assumptions(page *p, const scenario *s, const run_result *r);
 /* If a module has failed: what the run has done that the module need not survive. NULL: nothing. To
  * be freed. */
 char *likely_cause(const scenario *s, const run_result *r);
-
-/* "did not happen: " and the reason. To be freed. */
-char *missed_fault_words(const missed_fault *missed, const run_result *r);
-/* The value of run_result.missed_faults. To be freed. */
-char *result_missed_faults(const run_result *r);
 
 /* All metrics of the run. */
 void put_metrics(page *p, const scenario *s, const run_result *r);

@@ -1,0 +1,42 @@
+/* A run while it is in progress. Private to run.c and settling.c. */
+#ifndef DASIM_RUN_EXECUTION_H
+#define DASIM_RUN_EXECUTION_H
+
+#include "run/blocked.h"
+#include "run/process_report.h"
+#include "run/run.h"
+
+#include "observe/fault_hits.h"
+
+typedef struct execution {
+    scenario *scenario;
+    const run_options *options;
+    run_result *result;
+    session *session;
+    checker *checker;        /* NULL if the options exclude results */
+    checker *measures;       /* the same for measure() in the scenario */
+    const property **needed; /* NULL: all properties are judged */
+    digest *digest;
+    fault_hits *hits;       /* NULL without chaos */
+    uint64_t restore_after; /* 0: never, or it is done */
+    progress_watch progress;
+    bool outlives_clients; /* a property is about more than the clients, see check/property.h */
+    int64_t completed_at;  /* when the workload became complete, the last time */
+    bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
+    unseen unseen;         /* when the first phase ended */
+    bool is_at_rest;       /* clients have sent no new requests for a while */
+    uint64_t hash;         /* of the world without times, after ROUNDS_WATCHED */
+    bool only_repeats;     /* it was the same again later */
+} execution;
+
+/* Takes `explanation`. Always returns false. */
+bool execution_end_early(execution *x, run_status status, char *explanation);
+/* Runs until the simulated time `limit` (ns). Returns false if the run must end now. */
+bool execution_run_until(execution *x, int64_t limit, world_status *status);
+/* After WORLD_STOPPED: was it a failure, and not only the end of the workload? A failure ends the
+ * run. */
+bool execution_has_failed(execution *x);
+/* All that follows the first phase, if that has not ended the run. */
+void execution_settle(execution *x);
+
+#endif

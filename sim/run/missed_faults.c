@@ -1,0 +1,122 @@
+#include "run/missed_faults.h"
+
+#include "run/session.h"
+
+#include "base/plural.h"
+#include "observe/names.h"
+#include "text/escape.h"
+
+#include <inttypes.h>
+
+/* ": it found no node with the role leader" */
+static void append_missing_target(GString *text, const missed_fault *missed)
+{
+    static const char *const names[] = {
+        [TARGET_RANDOM] = "random_node()", [TARGET_SENDER] = "sender()",
+        [TARGET_RECEIVER] = "receiver()",  [TARGET_SELF] = "self()",
+        [TARGET_LAST] = "last()",
+    };
+    const target *wanted = missed->target;
+    if (wanted == NULL) {
+        g_string_append_printf(text, ": it found no process %s", missed->action->process);
+    } else if (wanted->kind == TARGET_ROLE) {
+        g_string_append_printf(text, ": it found no node with the role %s", wanted->role);
+    } else {
+        g_string_append_printf(text, ": it found no node for %s", names[wanted->kind]);
+    }
+}
+
+/* Why did an action change nothing that needs a node in another state? */
+static const char *wrong_state(action_kind kind)
+{
+    return kind == ACTION_RECOVER   ? ": the node was up already"
+           : kind == ACTION_RESUME  ? ": the node was not paused"
+           : kind == ACTION_REQUEST ? ": the node was down"
+           : kind == ACTION_MEND    ? ": the link was not cut"
+           : kind == ACTION_PAUSE   ? ": the node was down, or paused already"
+                                    : ": the node was down already";
+}
+
+/* The run can go on after its workload has ended, but then there are no new faults. */
+static void append_missed_trigger(GString *text, const missed_fault *missed, int64_t worked_until)
+{
+    if (missed->event) {
+        const char *type =
+            missed->event->type ? missed->event->type : record_kind_name(missed->event->kind);
+        g_string_append_printf(text, ": it waited for %s number ", type);
+        append_grouped(text, missed->event->nth);
+        g_string_append(text, missed->seen > 0 ? ", but saw only " : ", but saw none");
+        if (missed->seen > 0) {
+            append_grouped(text, missed->seen);
+        }
+    } else if (missed->at > 0) {
+        g_string_append(text, ": it was planned for ");
+        append_duration(text, missed->at);
+        if (worked_until >= 0 && worked_until < missed->at) {
+            g_string_append(text, ", but the workload ended at ");
+            append_duration(text, worked_until);
+        }
+    } else if (worked_until >= 0) { /* its first period had not ended */
+        g_string_append(text, ": the workload ended before it, at ");
+        append_duration(text, worked_until);
+    }
+}
+
+void append_missed_reason(GString *text, const missed_fault *missed, const run_result *r)
+{
+    int64_t worked_until = r->status == RUN_DONE ? r->worked_until : -1;
+    uint32_t sends;
+    switch (missed->effect) {
+    case EFFECT_NO_TARGET:
+    case EFFECT_NO_PEER:
+        append_missing_target(text, missed);
+        break;
+    case EFFECT_NO_LINK:
+        g_string_append_printf(text,
+                               ": the topology has no link from node %" PRIu32 " to node %" PRIu32,
+                               missed->action->who.number, missed->action->whom.number);
+        break;
+    case EFFECT_NO_CHANGE:
+        g_string_append(text, wrong_state(missed->action->kind));
+        break;
+    case EFFECT_REPLACED:
+        g_string_append(text, ": another crash() of the node replaced it while it waited");
+        break;
+    case EFFECT_IS_PENDING:
+        if (missed->action->kind == ACTION_REQUEST) {
+            g_string_append(text, ": the node stayed paused or crashed, or the run ended before");
+            break;
+        }
+        sends = missed->action->sends;
+        g_string_append_printf(text,
+                               ": it waited for a handler that sends more than %" PRIu32
+                               " message%s",
+                               sends, plural_s(sends));
+        break;
+    default:
+        append_missed_trigger(text, missed, worked_until);
+    }
+}
+
+char *missed_fault_words(const missed_fault *missed, const run_result *r)
+{
+    GString *text = g_string_new("did not happen");
+    append_missed_reason(text, missed, r);
+    return g_string_free(text, FALSE);
+}
+
+char *missed_faults_json(const run_result *r)
+{
+    missed_fault missed;
+    GString *out = g_string_new("[");
+    for (uint32_t next = 0; faults_missed(r->session->faults, r->world, &next, &missed);) {
+        char *text = missed_fault_words(&missed, r);
+        g_string_append_printf(out, "%s{\"line\":%d,\"text\":", out->len > 1 ? "," : "",
+                               missed.line);
+        append_json_string(out, text);
+        g_string_append_c(out, '}');
+        g_free(text);
+    }
+    g_string_append_c(out, ']');
+    return g_string_free(out, FALSE);
+}

@@ -1,0 +1,17 @@
+/* Why a fault of the scenario did not happen (faults_missed() in drive/fault.h), in words. Private
+ * to sim/run. */
+#ifndef DASIM_RUN_MISSED_FAULTS_H
+#define DASIM_RUN_MISSED_FAULTS_H
+
+#include "run/run.h"
+
+#include "drive/fault.h"
+
+/* ": it found no node with the role leader", or nothing if there is no more to say. */
+void append_missed_reason(GString *text, const missed_fault *missed, const run_result *r);
+/* "did not happen" and the reason. To be freed. */
+char *missed_fault_words(const missed_fault *missed, const run_result *r);
+/* The value of run_result.missed_faults. To be freed. */
+char *missed_faults_json(const run_result *r);
+
+#endif
