@@ -290,7 +290,8 @@ int safe_match(lua_State *lua)
 
 /* --------------------------------------------------------------------------------- gmatch */
 
-/* Upvalues: the subject, the pattern, the next offset, and the end of the last match or -1. */
+/* Upvalues: the subject, the pattern, the next offset, and the end of the last match or -1. The
+ * last one is the text of the pattern, for code that compares two iterators. */
 static int next_match(lua_State *lua)
 {
     size_t size;
@@ -317,9 +318,9 @@ int safe_gmatch(lua_State *lua)
     size_t start = start_argument(lua, 3, size);
     lua_settop(lua, 2);
     pattern_read(lua, text, n, false);
-    lua_replace(lua, 2);
     lua_pushinteger(lua, (lua_Integer)MIN(start, size + 1));
     lua_pushinteger(lua, -1);
-    lua_pushcclosure(lua, next_match, 4);
+    lua_rotate(lua, 2, -1);
+    lua_pushcclosure(lua, next_match, 5);
     return 1;
 }

@@ -1,5 +1,11 @@
-/* Where is a process in its function? A checksum of everything on which its next steps depend: the
- * line and the variables of each function that it is in, and all that they refer to. */
+/*
+ * Where is a process in its function? A checksum of everything on which its next steps depend: the
+ * line and the variables of each function that it is in, and all that they refer to.
+ *
+ * Tables, functions and variables of closures get numbers in the order in which a tour meets them,
+ * and this order does not depend on addresses. The sum has the content of each of them once, and
+ * otherwise its number. So it also says which of them are the same.
+ */
 #include "script/process_calls.h"
 
 #include "base/rng.h"
@@ -7,22 +13,26 @@
 #include <lauxlib.h>
 #include <string.h>
 
-/* A process with more values, deeper tables or deeper calls has no checksum. CALLS_MAX is lower
- * because lua_getstack() needs a step for each level above the one that it finds. */
-enum { VALUES_MAX = 20000, DEPTH_MAX = 50, CALLS_MAX = 1000 };
+/* A process with more values or deeper calls has no checksum. CALLS_MAX is lower because
+ * lua_getstack() needs a step for each level above the one that it finds. */
+enum { VALUES_MAX = 20000, CALLS_MAX = 1000 };
 
-/* A table or function that a tour has seen. */
-typedef struct seen_object {
-    uint64_t sum;
-    uint64_t references; /* a sum over the variables and keys that have it as their value */
-} seen_object;
+/* An entry of a table that has an object (a table or a closure) as its value or its key. */
+typedef struct entry {
+    uint64_t order;        /* the sum of the key */
+    int table, key, value; /* indexes on the Lua stack; the key only if it is an object */
+} entry;
 
+/* The objects stay on the Lua stack until the tour ends. */
 typedef struct tour {
     lua_State *L;
-    GHashTable *seen;              /* address of a table or function -> seen_object * */
+    int bottom;                    /* the top of the Lua stack before the tour */
+    GHashTable *numbers;           /* address of an object or a variable -> its number, from 1 */
+    GArray *objects;               /* int: their indexes on the stack, in the order of numbers */
+    GArray *entries;               /* entry: those of one table, to be sorted */
+    GArray *postponed;             /* entry: those whose key is an object, table after table */
     int64_t left;                  /* values; negative: there were too many */
-    uint64_t slots;                /* variables of calls so far */
-    uint64_t slot;                 /* the variable or key of the value that is taken next */
+    uintptr_t frames[2];           /* the first and the last call on the stack of the process */
     const process_handle *process; /* NULL: it has not started */
     bool is_exact;                 /* with the next instruction of each call, not only its line */
 } tour;
@@ -44,76 +54,37 @@ static uint64_t mix_bytes(tour *t, const void *bytes, size_t size)
     return sum;
 }
 
-static uint64_t take_value(tour *t, int depth);
-
-/* The address of the code of the function in Lua on top of the stack. No function of Lua returns
- * it, but in all versions of Lua 5.4 it follows after three words (lobject.h, LClosure). */
-static uint64_t code_of(lua_State *L)
+static bool is_object(lua_State *L, int index)
 {
-    enum { AFTER_WORDS = 3 };
-    return (uintptr_t)((const void *const *)lua_topointer(L, -1))[AFTER_WORDS];
+    if (!lua_iscfunction(L, index)) {
+        return lua_istable(L, index) || lua_isfunction(L, index);
+    }
+    bool has_upvalues = lua_getupvalue(L, index, 1) != NULL;
+    lua_pop(L, has_upvalues);
+    return has_upvalues;
 }
 
-/* The upvalues of the function on top of the stack, and its line or address. */
-static uint64_t sum_function(tour *t, int depth)
+/* 0: the tour has not met it. */
+static uint64_t known_number(const tour *t, const void *address)
 {
-    lua_Debug info;
-    uint64_t sum = (uintptr_t)lua_tocfunction(t->L, -1) - (uintptr_t)mix_bytes;
-    lua_pushvalue(t->L, -1);
-    lua_getinfo(t->L, ">S", &info);
-    sum = mix(sum, (uint64_t)info.linedefined);
-    if (t->is_exact && !lua_iscfunction(t->L, -1)) { /* a line can have several functions */
-        sum = mix(sum, code_of(t->L));
-    }
-    for (int i = 1; lua_getupvalue(t->L, -1, i); i++) {
-        t->slot = sum;
-        sum = mix(sum, take_value(t, depth));
-    }
-    return sum;
+    return (uintptr_t)g_hash_table_lookup(t->numbers, address);
 }
 
-/* The order of the entries does not matter. mix() only adds a part for each of its arguments, so a
- * second mix() ties the value to its key: otherwise { 0, 1 } and { 1, 0 } had the same sum. */
-static uint64_t sum_table(tour *t, int depth)
+static uint64_t new_number(tour *t, const void *address)
 {
-    uint64_t sum = 0;
-    for (lua_pushnil(t->L); lua_next(t->L, -2);) {
-        lua_pushvalue(t->L, -2);
-        t->slot = 0;
-        uint64_t key = take_value(t, depth);
-        t->slot = key;
-        sum += mix(mix(key, take_value(t, depth)), 0);
-    }
-    t->slot = sum;
-    return lua_getmetatable(t->L, -1) ? mix(sum, take_value(t, depth)) : sum;
+    uintptr_t number = g_hash_table_size(t->numbers) + 1;
+    g_hash_table_insert(t->numbers, (void *)(uintptr_t)address, (void *)number);
+    return number;
 }
 
-static uint64_t sum_object(tour *t, int depth)
+static uint64_t number_of_object(tour *t, int index)
 {
-    const void *address = lua_topointer(t->L, -1);
-    uint64_t reference = mix(t->slot, 0);
-    seen_object *object = g_hash_table_lookup(t->seen, address);
-    if (object == NULL) {
-        object = g_new0(seen_object, 1);
-        g_hash_table_insert(t->seen, (void *)(uintptr_t)address, object);
-        object->sum = lua_istable(t->L, -1) ? sum_table(t, depth) : sum_function(t, depth);
+    const void *address = lua_topointer(t->L, index);
+    uint64_t number = known_number(t, address);
+    if (number == 0) {
+        g_array_append_val(t->objects, index);
     }
-    object->references += reference;
-    return object->sum;
-}
-
-/* Two variables with the same table are not the same as two variables with equal tables. The order
- * in which the tour has seen the objects does not matter: it depends on addresses. */
-static uint64_t sum_references(const tour *t)
-{
-    GHashTableIter each;
-    void *object;
-    uint64_t sum = 0;
-    g_hash_table_iter_init(&each, t->seen);
-    while (g_hash_table_iter_next(&each, NULL, &object)) {
-        sum += mix(((const seen_object *)object)->references, 0);
-    }
-    return sum;
+    return number ? number : new_number(t, address);
 }
 
 /* What the functions and methods of a process can see of a handle. */
@@ -137,12 +108,11 @@ static uint64_t sum_handle(const tour *t, const handle *h)
                                      : (uint64_t)h->line;
 }
 
-static uint64_t sum_value(tour *t, int depth)
+static uint64_t sum_plain(tour *t)
 {
-    int type = lua_type(t->L, -1);
     lua_Number number;
     size_t size;
-    switch (type) {
+    switch (lua_type(t->L, -1)) {
     case LUA_TNIL:
         return 0;
     case LUA_TBOOLEAN:
@@ -159,43 +129,192 @@ static uint64_t sum_value(tour *t, int depth)
     case LUA_TLIGHTUSERDATA: /* an upvalue of a function of the language */
         return (uintptr_t)lua_touserdata(t->L, -1);
     case LUA_TUSERDATA:
+        if (!lua_getmetatable(t->L, -1)) { /* memory that a function in C fills from other values */
+            return 0;
+        }
+        lua_pop(t->L, 1);
         return mix(HANDLE_KINDS, sum_handle(t, lua_touserdata(t->L, -1)));
-    case LUA_TTABLE:
     case LUA_TFUNCTION:
-        return sum_object(t, depth + 1);
+        return (uintptr_t)lua_tocfunction(t->L, -1) - (uintptr_t)mix_bytes;
     default:
         t->left = -1;
         return 0;
     }
 }
 
-/* Pops the value. */
-static uint64_t take_value(tour *t, int depth)
+/* Counts a value. Returns false if the tour must end. */
+static bool has_room(tour *t)
 {
-    uint64_t sum = 0;
-    if (--t->left < 0 || depth > DEPTH_MAX || !lua_checkstack(t->L, 8)) {
-        t->left = -1;
-    } else {
-        sum = mix((uint64_t)lua_type(t->L, -1), sum_value(t, depth));
+    t->left = lua_checkstack(t->L, 8) ? t->left - 1 : -1;
+    return t->left >= 0;
+}
+
+/* Pops the value, unless it is an object. */
+static uint64_t take_value(tour *t)
+{
+    uint64_t type = (uint64_t)lua_type(t->L, -1), sum = 0;
+    if (has_room(t)) {
+        if (is_object(t->L, -1)) {
+            return mix(LUA_NUMTYPES, number_of_object(t, lua_gettop(t->L)));
+        }
+        sum = mix(type, sum_plain(t));
     }
     lua_pop(t->L, 1);
     return sum;
 }
 
+static uint64_t sum_at(tour *t, int index)
+{
+    lua_pushvalue(t->L, index);
+    return take_value(t);
+}
+
+/* ----------------------------------------------------------------------- the content of objects */
+
+/* No function of Lua returns these words of its structures, but they have the same place in all
+ * versions of Lua 5.4 (lobject.h and lstate.h). */
+enum {
+    CODE_OF_CLOSURE = 3,     /* LClosure.p */
+    VALUE_OF_VARIABLE = 2,   /* UpVal.v */
+    FRAME_OF_CALL = 0,       /* CallInfo.func */
+    INSTRUCTION_OF_CALL = 4, /* CallInfo.u.l.savedpc */
+};
+
+static uintptr_t word_of(const void *structure, int word)
+{
+    return (uintptr_t)((const void *const *)structure)[word];
+}
+
+/* Other closures can have the same variable, and so can a call that the process is in. */
+static uint64_t sum_variable(tour *t, const void *variable)
+{
+    uint64_t number = known_number(t, variable);
+    uintptr_t at = word_of(variable, VALUE_OF_VARIABLE);
+    return mix(number ? number : new_number(t, variable),
+               at > t->frames[0] && at < t->frames[1] ? at - t->frames[0] : 0);
+}
+
+/* The upvalues of a function, and its line or address. */
+static uint64_t sum_function(tour *t, int function)
+{
+    lua_Debug info;
+    bool is_lua = !lua_iscfunction(t->L, function);
+    uint64_t sum = (uintptr_t)lua_tocfunction(t->L, function) - (uintptr_t)mix_bytes;
+    lua_pushvalue(t->L, function);
+    lua_getinfo(t->L, ">S", &info);
+    sum = mix(sum, (uint64_t)info.linedefined);
+    if (t->is_exact && is_lua) { /* a line can have several functions */
+        sum = mix(sum, word_of(lua_topointer(t->L, function), CODE_OF_CLOSURE));
+    }
+    for (int i = 1; t->left >= 0 && lua_getupvalue(t->L, function, i); i++) {
+        sum = mix(sum, take_value(t));
+        sum = is_lua ? mix(sum, sum_variable(t, lua_upvalueid(t->L, function, i))) : sum;
+    }
+    return sum;
+}
+
+static int by_order(const void *a, const void *b)
+{
+    const entry *x = a, *y = b;
+    return (x->order > y->order) - (x->order < y->order);
+}
+
+/* Empties `entries`. */
+static uint64_t sum_entries(tour *t)
+{
+    uint64_t sum = 0;
+    g_array_sort(t->entries, by_order);
+    for (guint i = 0; i < t->entries->len && t->left >= 0; i++) {
+        const entry *e = &g_array_index(t->entries, entry, i);
+        sum = mix(mix(sum, e->order), sum_at(t, e->value));
+    }
+    g_array_set_size(t->entries, 0);
+    return sum;
+}
+
+/* The order of the entries does not matter. mix() only adds a part for each of its arguments, so a
+ * second mix() ties the value to its key: otherwise { 0, 1 } and { 1, 0 } had the same sum. */
+static uint64_t sum_table(tour *t, int table)
+{
+    uint64_t sum = 0;
+    for (lua_pushnil(t->L); has_room(t) && lua_next(t->L, table);) {
+        entry e = {.table = table, .key = lua_gettop(t->L) - 1, .value = lua_gettop(t->L)};
+        if (is_object(t->L, e.key)) {
+            g_array_append_val(t->postponed, e);
+            lua_pushvalue(t->L, e.key);
+            continue;
+        }
+        e.order = sum_at(t, e.key);
+        if (is_object(t->L, e.value)) {
+            lua_rotate(t->L, e.key, 1); /* the key is on top again */
+            e.value = e.key;
+            g_array_append_val(t->entries, e);
+        } else {
+            sum += mix(mix(e.order, take_value(t)), 0);
+        }
+    }
+    sum = mix(sum, sum_entries(t));
+    return t->left >= 0 && lua_getmetatable(t->L, table) ? mix(sum, take_value(t)) : sum;
+}
+
+/* Takes the postponed entries of one table, from `*first` on, whose key has a number. A single key
+ * without one gets it here. Two such keys stay: pairs() refuses them, so the process can reach
+ * their entries only if it finds one of the keys elsewhere. */
+static uint64_t sum_postponed(tour *t, guint *first)
+{
+    entry *all = (entry *)(void *)t->postponed->data;
+    const int table = all[*first].table;
+    guint begin = *first, unknown = 0;
+    for (; *first < t->postponed->len && all[*first].table == table; ++*first, t->left--) {
+        unknown += all[*first].key && !known_number(t, lua_topointer(t->L, all[*first].key));
+    }
+    for (entry *e = &all[begin]; e < &all[*first]; e++) {
+        if (e->key && (unknown == 1 || known_number(t, lua_topointer(t->L, e->key)))) {
+            e->order = number_of_object(t, e->key);
+            e->key = 0;
+            g_array_append_val(t->entries, *e);
+        }
+    }
+    return mix(mix(known_number(t, lua_topointer(t->L, table)), unknown), sum_entries(t));
+}
+
+static tour tour_begin(lua_State *L)
+{
+    return (tour){.L = L,
+                  .bottom = lua_gettop(L),
+                  .numbers = g_hash_table_new(NULL, NULL),
+                  .objects = g_array_new(FALSE, FALSE, sizeof(int)),
+                  .entries = g_array_new(FALSE, FALSE, sizeof(entry)),
+                  .postponed = g_array_new(FALSE, FALSE, sizeof(entry)),
+                  .left = VALUES_MAX};
+}
+
+/* Adds the content of all objects to the sum. Returns 0 if there were too many values. */
+static uint64_t tour_end(tour *t, uint64_t sum)
+{
+    for (guint next = 0; next < t->objects->len && t->left >= 0;) {
+        int object = g_array_index(t->objects, int, next++);
+        sum = mix(sum, lua_istable(t->L, object) ? sum_table(t, object) : sum_function(t, object));
+        bool is_last = next == t->objects->len;
+        for (guint first = 0; is_last && first < t->postponed->len && t->left >= 0;) {
+            sum = mix(sum, sum_postponed(t, &first));
+        }
+    }
+    lua_settop(t->L, t->bottom);
+    g_hash_table_destroy(t->numbers);
+    g_array_free(t->objects, TRUE);
+    g_array_free(t->entries, TRUE);
+    g_array_free(t->postponed, TRUE);
+    return t->left < 0 ? 0 : sum | 1;
+}
+
+/* ---------------------------------------------------------------------------------- the process */
+
 /* A value on the stack of the process. */
 static uint64_t take_from(tour *t, lua_State *thread)
 {
     lua_xmove(thread, t->L, 1);
-    t->slot = ++t->slots;
-    return take_value(t, 0);
-}
-
-/* The address of the next instruction of a function in Lua. No function of Lua returns it, but in
- * all versions of Lua 5.4 it follows after four pointers (lstate.h, CallInfo). */
-static uint64_t next_instruction(const lua_Debug *call)
-{
-    enum { AFTER_POINTERS = 4 };
-    return (uintptr_t)((const void *const *)(const void *)call->i_ci)[AFTER_POINTERS];
+    return take_value(t);
 }
 
 static uint64_t sum_calls(tour *t, lua_State *thread)
@@ -208,7 +327,9 @@ static uint64_t sum_calls(tour *t, lua_State *thread)
     for (int level = 0; t->left >= 0 && lua_getstack(thread, level, &call); level++) {
         lua_getinfo(thread, "lf", &call);
         sum = mix(mix(sum, (uint64_t)call.currentline), take_from(t, thread));
-        sum = t->is_exact ? mix(sum, next_instruction(&call)) : sum;
+        sum = t->is_exact ? mix(sum, word_of(call.i_ci, INSTRUCTION_OF_CALL)) : sum;
+        t->frames[0] = word_of(call.i_ci, FRAME_OF_CALL);
+        t->frames[1] = level == 0 ? t->frames[0] : t->frames[1];
         for (int i = 1; lua_getlocal(thread, &call, i); i++) {
             sum = mix(sum, take_from(t, thread));
         }
@@ -225,8 +346,7 @@ static uint64_t sum_settings(tour *t, const process_handle *h)
     uint64_t sum = mix(h->serves, (uint64_t)MIN(h->on_broken_pipe, SIGNAL_HANDLERS));
     if (h->on_broken_pipe > SIGNAL_IGNORE) {
         lua_rawgeti(t->L, LUA_REGISTRYINDEX, h->on_broken_pipe - SIGNAL_HANDLERS);
-        t->slot = 0;
-        sum = mix(sum, take_value(t, 0));
+        sum = mix(sum, take_value(t));
     }
     for (uint32_t i = 0; i < h->held_count; i++) { /* their order does not matter */
         sum += mix(mix(mix(h->held[i].resource, h->held[i].times), h->held[i].expired), 0);
@@ -238,18 +358,16 @@ static uint64_t position_of(const scenario *of, uint32_t process, bool is_exact)
 {
     const script *s = of->script;
     const process_handle *h = s->processes[process];
-    tour t = {.L = s->L, .left = VALUES_MAX, .process = h, .is_exact = is_exact};
     /* A function for on() can do anything after any record. */
     if (s->record_callbacks->len > 0 || h->thread.lua == NULL || !lua_checkstack(s->L, 8) ||
         !lua_checkstack(h->thread.lua, 2)) {
         return 0;
     }
-    t.seen = g_hash_table_new_full(NULL, NULL, NULL, g_free);
+    tour t = tour_begin(s->L);
+    t.process = h;
+    t.is_exact = is_exact;
     uint64_t sum = mix(mix(h->surprises, sandbox_draws(s->box)), sum_calls(&t, h->thread.lua));
-    sum = mix(mix(sum, call_bytes_written(h)), sum_settings(&t, h));
-    sum = mix(sum, sum_references(&t));
-    g_hash_table_destroy(t.seen);
-    return t.left < 0 ? 0 : sum | 1;
+    return tour_end(&t, mix(mix(sum, call_bytes_written(h)), sum_settings(&t, h)));
 }
 
 uint64_t scenario_process_position(const scenario *of, uint32_t process)
@@ -265,13 +383,9 @@ uint64_t scenario_process_exact_position(const scenario *of, uint32_t process)
 uint64_t scenario_process_variables(const scenario *of, uint32_t process)
 {
     const script *s = of->script;
-    tour t = {.L = s->L,
-              .seen = g_hash_table_new_full(NULL, NULL, NULL, g_free),
-              .left = VALUES_MAX};
+    tour t = tour_begin(s->L);
     lua_rawgeti(s->L, LUA_REGISTRYINDEX, s->processes[process]->function);
-    uint64_t sum = take_value(&t, 0);
-    g_hash_table_destroy(t.seen);
-    return t.left < 0 ? 0 : sum | 1;
+    return tour_end(&t, take_value(&t));
 }
 
 void scenario_process_numbers(const scenario *of, uint32_t process,
