@@ -10,12 +10,13 @@
  *   compares them afterwards; it also looks at a pattern after the stable storage, and at the state
  *   after `accepts`. The first handlers of a run have it, then fewer and fewer, down to one of
  *   SKIPPED_MAX: a handler that makes a mistake often makes it soon. With world_check_all_writes(),
- *   all have it.
+ *   and in a search through all runs, all have it.
  * - To read the flags of the processor (base/processor.h) costs 5 % of a short handler. So this is
  *   a part of the full check. Only C libraries under test have it after each handler: they can call
  *   fesetround(). A last check follows when the kernel returns to its caller.
  */
 #include "kernel/handler.h"
+#include "kernel/steps.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -158,7 +159,7 @@ void guard_remember(world *w, const void *input, size_t size)
     const component_info *l = &w->stack[h->component];
     const unsigned char *node = (const unsigned char *)h->core;
     const uint32_t first = w->stack[0].state_offset - GUARD_BEFORE;
-    w->g.unchecked = w->checks_all ? 0 : skipped_after(w->g.fully_checked);
+    w->g.unchecked = w->checks_all || steps_have_begun(w) ? 0 : skipped_after(w->g.fully_checked);
     w->g.fully_checked++;
     remember_near(&w->guarded[GUARDED_BEFORE_NODE], w->nodes, nodes_bytes(w), node,
                   h->state_end + GUARD_AFTER);
@@ -202,7 +203,7 @@ static const unsigned char *changed_byte(const unsigned char *now, const unsigne
 
 bool guard_has_checked_processor(const world *w)
 {
-    return w->has_foreign || w->checks_all ||
+    return w->has_foreign || w->checks_all || steps_have_begun(w) ||
            (w->g.fully_checked <= CHECKED_FIRST && w->g.unchecked == 0);
 }
 

@@ -120,7 +120,6 @@ static void nothing(world *w, const step *s)
 static bool run_step(world *w, const step *s, message_taker take, void *context)
 {
     w->clock_was_read &= s->begin == nothing; /* its handler has already run */
-    w->g.unchecked = UINT32_MAX; /* a search repeats handlers: no full checks of what they write */
     w->g.stale = w->g.at_instant = 0;
     modules_run(w, begin_step, (void *)(uintptr_t)s);
     take_sent(w, take, context);
@@ -168,7 +167,6 @@ static bool handle_event_of(world *w, const event *e, const void *body, message_
                             void *context)
 {
     event_new(w, w->g.now, e, body, 0);
-    w->g.unchecked = UINT32_MAX;
     w->clock_was_read = false;
     world_run(w, w->g.now, 1);
     return run_step(w, &(step){.begin = nothing}, take, context);
