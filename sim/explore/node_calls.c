@@ -6,11 +6,12 @@
 void node_steps_serve(node_steps *s, process_steps *served)
 {
     uint32_t resources = MIN(world_config_of(s->world)->resources, CLIENT_RESOURCES_MAX);
-    if (served && s->component < STACK_MAX) {
-        s->desks = g_new0(node_desk, resources);
-        s->desks_size = (resources * sizeof(node_desk) + 7) / 8 * 8;
-        s->desks = g_realloc(s->desks, s->desks_size);
-        memset(s->desks, 0, s->desks_size);
+    if (served) {
+        s->desk_count = s->component < STACK_MAX ? resources : 0;
+        size_t size = (s->desk_count * sizeof(node_desk) + 7) / 8 * 8;
+        s->desks_size = size + SEARCH_PROCESSES_MAX * sizeof(node_waiter);
+        s->desks = g_malloc0(s->desks_size);
+        s->waiters = (node_waiter *)(void *)((char *)s->desks + size);
     }
     s->size += s->desks_size;
     s->processes = served;
@@ -23,6 +24,7 @@ static void give(node_steps *s, uint32_t process, uint32_t answer)
     const node_answer a = {process, answer};
     if (process != UINT32_MAX) {
         g_array_append_val(s->answers, a);
+        s->waiters[process] = (node_waiter){0};
     }
 }
 
@@ -69,7 +71,7 @@ void node_steps_take_answer(node_steps *s, world *w, uint32_t component, uint32_
         uint32_t process = process_steps_find(s->processes, s->client.id, reply->process);
         give(s, process, process_steps_answer(s->processes, op, reply, size));
     } else if (component == s->component && size >= sizeof *lock &&
-               lock->resource < s->desks_size / sizeof *s->desks) {
+               lock->resource < s->desk_count) {
         uint32_t held = s->client.held;
         hear_lock(s, w, op, lock);
         client_note_stray_grant(&s->client, op, lock->resource, held);
@@ -104,15 +106,20 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
 {
     enum { EXPIRATIONS_MAX = 1000 };
     uint32_t expirations = 0;
+    uint32_t process = process_steps_find(s->processes, s->client.id, c->call.process);
     uint64_t before = armed_timers(s), armed;
     bool fine = true;
+    if (c->condition != 0 && c->op == DASIM_WAIT) {
+        node_waiters_add(s->waiters, process, (uint32_t)c->condition);
+    } else if (c->condition != 0) {
+        node_waiters_signal(s->waiters, (uint32_t)c->condition, c->call.flags & DASIM_POST_ALL);
+    }
     for (uint32_t left = c->components; left != 0 && fine; left &= left - 1) {
         fine = request(s, (uint32_t)__builtin_ctz(left), c->op, &c->call, size);
     }
     while (fine && (armed = armed_timers(s) & ~before) != 0) {
         if (++expirations > EXPIRATIONS_MAX) {
-            process_steps_refuse(s->processes,
-                                 process_steps_find(s->processes, s->client.id, c->call.process),
+            process_steps_refuse(s->processes, process,
                                  "makes a call after which a timer expires again and again");
             break;
         }

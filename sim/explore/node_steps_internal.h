@@ -31,23 +31,25 @@ struct node_steps {
     numbers *nodes, *messages;
     GArray *marks; /* node_marks, by number of a node; empty if it follows none */
     mark_fields mark_fields;
-    token_hands hands;         /* of the node that makes a step */
-    GArray *own;               /* uint32_t: messages of this node to itself */
-    GArray *sent;              /* node_output: other messages since the first one that waits, */
-    bool sees_nodes;           /* which are only noted if this is true */
-    bool has_own;              /* the step has sent some */
-    numbers *waiting;          /* lists of them */
-    GArray *results;           /* node_result; the first is unused */
-    GArray *outputs;           /* node_output */
-    GArray *answers;           /* node_answer */
-    GArray *facts;             /* uint32_t, see past.h */
-    GArray *moments;           /* step_moment */
-    numbers *then;             /* what nodes are at these moments, without their clients */
-    uint32_t first_fact;       /* of the present step */
-    property_judge *judge;     /* NULL: the search remembers nothing */
-    process_steps *processes;  /* NULL: none makes calls */
-    node_desk *desks;          /* of the node that makes a step, by resource; after its client */
-    size_t desks_size;         /* bytes */
+    token_hands hands;        /* of the node that makes a step */
+    GArray *own;              /* uint32_t: messages of this node to itself */
+    GArray *sent;             /* node_output: other messages since the first one that waits, */
+    bool sees_nodes;          /* which are only noted if this is true */
+    bool has_own;             /* the step has sent some */
+    numbers *waiting;         /* lists of them */
+    GArray *results;          /* node_result; the first is unused */
+    GArray *outputs;          /* node_output */
+    GArray *answers;          /* node_answer */
+    GArray *facts;            /* uint32_t, see past.h */
+    GArray *moments;          /* step_moment */
+    numbers *then;            /* what nodes are at these moments, without their clients */
+    uint32_t first_fact;      /* of the present step */
+    property_judge *judge;    /* NULL: the search remembers nothing */
+    process_steps *processes; /* NULL: none makes calls */
+    node_desk *desks;         /* of the node that makes a step, by resource; after its client */
+    node_waiter *waiters;     /* of that node; in the block of `desks`, at its end */
+    size_t desks_size;        /* bytes of this block */
+    uint32_t desk_count;
     uint64_t tried_numbers;    /* how often handlers have run with other large random numbers */
     uint64_t aged_steps;       /* that were tried with other ages of their times */
     bool has_read_clock;       /* a handler of the step, before the last one */

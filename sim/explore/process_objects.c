@@ -21,6 +21,7 @@ typedef struct open_object {
 typedef struct object_name {
     uint32_t node, kind;
 } object_name;
+#define OF_CONDITION UINT32_MAX /* a kind: then `node` is the number of the name of its monitor */
 
 /* A request to a lock service or a distributed memory. */
 static void append_request(const process_call *c, const process_answer *a, GString *text)
@@ -79,6 +80,16 @@ static const open_object *lock_of(const process_steps *p, uint32_t objects, cons
                  c->call.size == 0;
     const open_object *o = locks ? find(p, objects, c) : NULL;
     return o && (kind_of(o) == DASIM_ATTACH_MUTEX || kind_of(o) == DASIM_ATTACH_FILE) ? o : NULL;
+}
+
+uint32_t process_condition(process_steps *p, uint32_t objects, const process_call *c,
+                           const void *text)
+{
+    bool has_one = c->kind == PROCESS_MAKES_CALL && (c->op == DASIM_WAIT || c->op == DASIM_POST) &&
+                   c->call.size > 0;
+    const open_object *o = has_one ? find(p, objects, c) : NULL;
+    const object_name head = {o ? o->name : 0, OF_CONDITION};
+    return o ? process_number(p, p->names, &head, sizeof head, text, c->call.size) : 0;
 }
 
 /* The lock of a file belongs to its descriptor. A mutex belongs to the process, so the first entry
@@ -177,7 +188,7 @@ bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32
     if (c->kind == PROCESS_LOCKS) {
         return owner->held >> c->call.flags & 1;
     }
-    const open_object *wanted = lock_of(p, v->objects, c), *released = released_by_wait(p, other);
+    const open_object *wanted = find(p, v->objects, c), *released = released_by_wait(p, other);
     const open_object *all =
         owner->objects ? numbers_bytes(p->objects, owner->objects, &size) : NULL;
     bool holds = false;

@@ -123,18 +123,19 @@ uint32_t process_number(process_steps *p, numbers *n, const void *head, size_t h
 }
 
 static uint32_t number_call(process_steps *p, uint32_t process, const operation *o,
-                            uint32_t components)
+                            uint32_t components, uint32_t objects)
 {
     bool ends = o->kind >= OPERATION_END, is_channel = o->kind == OPERATION_CALL;
-    const process_call call = {.node = p->nodes[process],
-                               .op = ends ? DASIM_EXIT : o->call,
-                               .components = components,
-                               .kind = kind_of(o->kind),
-                               .call = {.process = p->indexes[process],
-                                        .descriptor = ends ? -1 : o->descriptor,
-                                        .value = (int64_t)o->value,
-                                        .flags = is_channel || ends ? o->flags : o->object,
-                                        .size = (uint32_t)o->size}};
+    process_call call = {.node = p->nodes[process],
+                         .op = ends ? DASIM_EXIT : o->call,
+                         .components = components,
+                         .kind = kind_of(o->kind),
+                         .call = {.process = p->indexes[process],
+                                  .descriptor = ends ? -1 : o->descriptor,
+                                  .value = (int64_t)o->value,
+                                  .flags = is_channel || ends ? o->flags : o->object,
+                                  .size = (uint32_t)o->size}};
+    call.condition = process_condition(p, objects, &call, o->text);
     return process_number(p, p->calls, &call, sizeof call, o->text, o->size);
 }
 
@@ -158,7 +159,8 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
                     : o->kind == OPERATION_END ? PROCESS_ENDS
                                                : PROCESS_CALLS;
     new.view.call =
-        number_call(p, process, o, o->kind == OPERATION_CALL ? 1u << o->object : new.known);
+        number_call(p, process, o, o->kind == OPERATION_CALL ? 1u << o->object : new.known,
+                    new.view.objects);
     new.view.serves = scenario_process_serves(p->scenario, process);
     identity id = {process, new.view.call, new.view.objects, new.view.next, 0, 0};
     id.position = o->kind < OPERATION_END ? scenario_process_exact_position(p->scenario, process)

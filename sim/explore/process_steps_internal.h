@@ -68,4 +68,8 @@ uint32_t process_held_after(const process_steps *p, uint32_t before);
 /* Sets `word`, `writes` and `is_private` of a position, from its call and what is open. */
 void process_find_access(process_steps *p, process_view *v);
 
+/* The number of the condition that the call waits for or signals; 0: it is another call. */
+uint32_t process_condition(process_steps *p, uint32_t objects, const process_call *c,
+                           const void *text);
+
 #endif

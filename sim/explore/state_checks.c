@@ -66,10 +66,11 @@ static bool has_failed(const search_options *o, const uint32_t *row, uint32_t n)
 }
 
 /* A bit for each process that waits for a lock that it cannot receive, even if further requests
- * reach the servers: its holders have ended, or wait in the same way. */
-static uint32_t locked_out(const process_steps *p, const uint32_t *numbers)
+ * reach the servers: its holders have ended, or wait in the same way. `out`: the processes that
+ * wait for a monitor after a signal. */
+static uint32_t locked_out(const process_steps *p, const uint32_t *numbers, uint32_t out)
 {
-    uint32_t count = process_steps_count(p), out = 0, before;
+    uint32_t count = process_steps_count(p), before;
     for (uint32_t i = 0; i < count; i++) {
         out |= (uint32_t)(numbers[i] != 0 && process_steps_waits_for_lock(p, numbers[i])) << i;
     }
@@ -89,9 +90,10 @@ static uint32_t locked_out(const process_steps *p, const uint32_t *numbers)
 }
 
 /* A server is meant to wait for requests, but not in a deadlock. */
-static uint16_t processes_left(const search_options *o, const uint32_t *row, uint32_t n)
+static uint16_t processes_left(const search_options *o, const node_steps *s, const uint32_t *row,
+                               uint32_t n)
 {
-    uint32_t left = 0;
+    uint32_t left = 0, signalled = 0;
     bool server_waits = false;
     if (!(o->promises & EVERY_PROCESS_ENDS)) {
         return 0;
@@ -101,8 +103,11 @@ static uint16_t processes_left(const search_options *o, const uint32_t *row, uin
         bool serves = number != 0 && process_steps_view(o->processes, number)->serves;
         left |= (uint32_t)(number != 0 && !serves) << i;
         server_waits |= serves && process_waits(number);
+        uint32_t node = row[process_steps_node(o->processes, i)];
+        signalled |= process_waits(number) ? node_steps_view(s, node)->signalled & 1u << i : 0;
     }
-    return (uint16_t)(server_waits ? left | locked_out(o->processes, &row[n * (n + 1)]) : left);
+    return (uint16_t)(server_waits ? left | locked_out(o->processes, &row[n * (n + 1)], signalled)
+                                   : left);
 }
 
 uint16_t state_waiting(const search_options *o, const node_steps *s, const uint32_t *row,
@@ -110,7 +115,7 @@ uint16_t state_waiting(const search_options *o, const node_steps *s, const uint3
 {
     uint32_t nodes = 0;
     if (o->processes) {
-        return processes_left(o, row, n);
+        return processes_left(o, s, row, n);
     }
     if (o->elects & AGREEMENT_ON_LEADER) {
         const electorate e = electorate_of(s, row, n);

@@ -282,6 +282,49 @@ Test (processes, differ_in_their_settings) {
 }
 
 /* A server may wait for requests, and for a lock of a server that waits for requests. */
+/* The first server holds `m` while it waits; the second one holds the monitor and needs `m`. */
+Test (processes, that_serve_may_not_wait_for_their_monitor_after_a_signal) {
+    static const char *const signals[] = {"p:signal(o, 'c')", "p:signal(o, 'other')", ""};
+    for (size_t i = 0; i < G_N_ELEMENTS(signals); i++) {
+        char *text = g_strdup_printf(
+            "local function server(body) return process(0, function(p) p:serve()\n"
+            "  body(p, p:mutex('m'), p:monitor('o'), p:semaphore('s', 0)) end) end\n"
+            "return scenario { nodes = 1, run = channel.shared_memory {}, processes = {\n"
+            "server(function(p, m, o, s) p:lock(m) p:enter(o) p:post(s) p:wait(o, 'c') end),\n"
+            "server(function(p, m, o, s) p:wait(s) p:enter(o) %s p:lock(m) end) } }",
+            signals[i]);
+        expect_end(text, i == 0 ? SEARCH_STOPS : SEARCH_COMPLETE, 0);
+        g_free(text);
+    }
+}
+
+/* Only one of the two values of `v` leads to the failure, and afterwards only `saw` knows it. */
+Test (processes, differ_in_which_tables_and_variables_are_the_same) {
+    static const char *const ways[] =
+        {"local o = ('01'):gmatch(tostring(v)) saw = function() return o() == '1' end",
+         "local a, b = {}, {} local o = { [a] = v, [b] = 1 - v }\n"
+         "saw = function() return b and o[a] == 1 end",
+         "local t = { x = { {} }, y = { {} } } local o = { [t.x[1]] = v, [t.y[1]] = 1 - v }\n"
+         "saw = function() return o[t.x[1]] == 1 end",
+         "local function make() local n = 0 return function() n = 1 end, function() return n end\n"
+         "end local set, get = make() if v == 0 then get = select(2, make()) end\n"
+         "saw = function() set() return get() == 1 end"};
+    for (size_t i = 0; i < G_N_ELEMENTS(ways); i++) {
+        char *text = g_strdup_printf(
+            "local function open(p) return p:attach('f', 'rw', { atomic = true }) end\n"
+            "local function remember(v) local saw %s return saw end\n"
+            "local function reader(p) local f = open(p) local saw = remember(p:read(f, 0))\n"
+            "  p:read(f, 1) p:read(f, 1) assert(not (p:read(f, 2) == 1 and saw())) end\n"
+            "local function writer(p) local f = open(p)\n"
+            "  p:write(f, 0, 1) p:write(f, 0, 0) p:write(f, 2, 1) end\n"
+            "return scenario { nodes = 1, run = channel.shared_memory {},\n"
+            "  processes = { process(0, reader), process(0, writer) } }",
+            ways[i]);
+        expect_end(text, SEARCH_RAISES, 0);
+        g_free(text);
+    }
+}
+
 Test (processes, that_serve_may_not_wait_in_a_deadlock) {
     static const struct {
         const char *first, *second;
