@@ -72,16 +72,26 @@ static bool check_nodes(const exploration *x, GError **error)
     if (scenario_calls_back(s)) {
         return refuse_at(s, error, scenario_callback_line(s), "it uses on()");
     }
-    if (s->remembering_line) { /* the variable would keep its value from one run to another */
-        return refuse_at(s, error, s->remembering_line,
-                         "a function of property() or reach changes a variable outside of it, "
-                         "which a search cannot follow; compute the value from `run`");
-    }
     if (s->world.late_count > 0 || s->world.network.forwards) {
         return refuse(s, error, s->world.late_count > 0 ? "late" : "topology",
                       "nodes that start late and routing are not possible");
     }
     return true;
+}
+
+/* Returns false and an error if a function of property() or `reach` depends on more than the run
+ * that it sees. A variable would keep its value from one run of the search to another. */
+static bool check_functions(const scenario *s, GError **error)
+{
+    if (s->remembering_line) {
+        return refuse_at(s, error, s->remembering_line,
+                         "a function of property() or reach changes a variable outside of it, "
+                         "which a search cannot follow; compute the value from `run`");
+    }
+    return s->drawing_line == 0 ||
+           refuse_at(s, error, s->drawing_line,
+                     "a function of property() or reach draws a random number, of which a search "
+                     "would try only some values; use a loop over all of them");
 }
 
 /* What the clients use: that is the same for all of them. */
@@ -181,8 +191,11 @@ static void note_left_out(exploration *x)
 bool explore_prepare(exploration *x, scenario *s, GError **error)
 {
     x->scenario = s;
-    if (!check_nodes(x, error)) {
+    if (!check_nodes(x, error) || !check_functions(s, error)) {
         return false;
+    }
+    if (!scenario_watch_memory(s)) {
+        return refuse_at(s, error, 0, "the functions of property() or reach use too much data");
     }
     x->config = s->world;
     x->options.times.compared = scenario_compared_durations(s);
@@ -474,7 +487,9 @@ bool explore_run(exploration *x, GError **error)
     }
     const char *reason = process_error(x);
     explain_limit(x);
-    return reason == NULL || refuse(x->scenario, error, "processes", reason);
+    scenario_check_memory(x->scenario);
+    return reason ? refuse(x->scenario, error, "processes", reason)
+                  : check_functions(x->scenario, error);
 }
 
 void explore_clear(exploration *x)

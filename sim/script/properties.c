@@ -135,6 +135,7 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
         call_during_run(s, w, NULL, 1, &c->random,
                         SANDBOX_LOAD_INSTRUCTIONS + operations * INSTRUCTIONS_PER_OPERATION);
     s->is_judging = false;
+    read_only_note_call(s, of->line, &c->random);
     c->lacks_states = s->lacks_states; /* the function can have ignored the error */
     bool is_undecided = s->lacks_states || searched_is_undecided(s);
     if (is_undecided) {

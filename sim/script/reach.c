@@ -197,5 +197,6 @@ bool scenario_reaches(scenario *of, const world *w, const scenario_case *which)
     bool fine = call_during_run(s, w, NULL, 1, &c->random, SANDBOX_CALLBACK_INSTRUCTIONS);
     s->is_judging = false;
     s->asked = NULL;
+    read_only_note_call(s, c->line, &c->random);
     return fine && c->was_true;
 }

@@ -84,14 +84,15 @@ static void search_users(search *s, const script *of, const int *acting)
     }
 }
 
-/* The functions that are called before the end of the run. */
-static const int *list_watching(lua_State *L, const scenario *of)
+/* The functions that are called before the end of the run; `with_last`: also those at its end. */
+static const int *list_watching(lua_State *L, const scenario *of, bool with_last)
 {
     int *all = script_allocate(L, (of->properties->len + of->cases->len) * sizeof *all),
         *next = all;
     for (guint i = 0; of->properties->pdata[i]; i++) {
-        if (scenario_has_moments(of->properties->pdata[i])) {
-            *next++ = property_function(of->properties->pdata[i]);
+        const struct property *p = of->properties->pdata[i];
+        if (with_last ? scenario_owns(p) : scenario_has_moments(p)) {
+            *next++ = property_function(p);
         }
     }
     for (guint i = 0; i < of->cases->len; i++) {
@@ -132,6 +133,41 @@ int check_read_only(lua_State *L)
         data_search_begin(&s.data); /* both kinds of functions can call the same function */
         search_users(&s, of, acting);
     }
-    shared_data_find(L, list_watching(L, of->out), acting);
+    shared_data_find(L, list_watching(L, of->out, false), acting);
     return 0;
+}
+
+/* ------------------------------------------------------------------ a search through all runs */
+
+static int find_outer_data(lua_State *L)
+{
+    outer_data_find(L, list_watching(L, script_of(L)->out, true));
+    return 0;
+}
+
+bool scenario_watch_memory(scenario *of)
+{
+    script *s = of->script;
+    lua_checkstack(s->L, 1);
+    lua_pushcfunction(s->L, find_outer_data);
+    return sandbox_call(s->box, 0, 0, SANDBOX_LOAD_INSTRUCTIONS, NULL);
+}
+
+static void check_memory(script *s, bool is_last)
+{
+    if (s->out->remembering_line == 0 && outer_data_has_changed(s, is_last)) {
+        s->out->remembering_line = s->watching_line;
+    }
+}
+
+void read_only_note_call(script *s, int line, const sandbox_stream *random)
+{
+    s->watching_line = line;
+    s->out->drawing_line = random->draws > 0 ? line : s->out->drawing_line;
+    check_memory(s, false);
+}
+
+void scenario_check_memory(scenario *of)
+{
+    check_memory(of->script, true);
 }

@@ -58,11 +58,11 @@ typedef struct scenario {
     process_config *processes;           /* NULL: none */
     uint32_t process_count, child_count; /* child_count: maximum of forked processes */
     preempt_config preempt;
-    GArray *faults;        /* fault */
-    GArray *rules;         /* message_rule */
-    GArray *expectations;  /* expectation, in the order of their names */
-    int remembering_line;  /* a function of property() or `reach` assigns a variable outside of it
-                           * in this line; 0: none does */
+    GArray *faults;       /* fault */
+    GArray *rules;        /* message_rule */
+    GArray *expectations; /* expectation, in the order of their names */
+    int drawing_line; /* of a function of property() or `reach` that has drawn a random number */
+    int remembering_line;  /* such a function changes something outside of it; 0: none does */
     GPtrArray *cases;      /* const scenario_case *: the key `reach`, sorted by name */
     GPtrArray *properties; /* const property *: those of dasim and of property(), sorted by name;
                             * ends with NULL */
@@ -223,6 +223,11 @@ void scenario_process_numbers(const scenario *s, uint32_t process,
                               void *context);
 /* A checksum of the variables outside of its function that the process can use; 0: unknown. */
 uint64_t scenario_process_variables(const scenario *s, uint32_t process);
+/* Before and after a search through all runs. Between these calls, a change that a function of
+ * property() or `reach` makes to a table sets `remembering_line`. The first one returns false if the
+ * functions reach more data than can be followed. */
+bool scenario_watch_memory(scenario *s);
+void scenario_check_memory(scenario *s);
 /* The line at which the process waits; 0: it is not running. */
 int scenario_process_line(const scenario *s, uint32_t process);
 /* It has called p:serve(): it is meant to wait forever. */

@@ -216,11 +216,14 @@ struct script {
     bool checks_during_run;                 /* a property has the option `at` */
     bool is_judging;                        /* such a function runs, or one of `reach` */
     struct script_case *asked;              /* whose function runs; NULL: none */
+    int watching_line;                      /* of the last such function that was called */
     bool hides_states;                      /* a trace does not contain them at this record */
     bool lacks_states;                      /* it needs states that the trace does not contain */
-    int shared_data;       /* reference in Lua's registry, see shared_data.c; 0: there is none */
-    int64_t shared_credit; /* entries of tables that its checksums may still visit */
-    uint64_t last_serial;  /* of a descriptor */
+    int shared_data;        /* reference in Lua's registry, see shared_data.c; 0: there is none */
+    int64_t shared_credit;  /* entries of tables that its checksums may still visit */
+    int outer_data;         /* as `shared_data`: all that these functions reach, in a search */
+    uint64_t outer_sums[2]; /* its checksum at the start, without and with all globals */
+    uint64_t last_serial;   /* of a descriptor */
     compared_durations compared;
     struct searched *searched; /* NULL: this is no search through all runs */
     const struct shape
@@ -434,6 +437,12 @@ void shared_data_find(lua_State *L, const int *watching, const int *acting);
 /* As lua_call() for a watching function with one argument, but fails at `line` if it changes such
  * data. Other values can stay on the stack below the results. */
 void shared_data_call(lua_State *L, int results, int line);
+/* The same for a search through all runs, and for all data outside of these functions. Large data
+ * is compared only after some calls, and if `is_last`. */
+void outer_data_find(lua_State *L, const int *watching);
+bool outer_data_has_changed(script *s, bool is_last);
+/* After a call of the watching function in `line`, which had this stream (read_only.c). */
+void read_only_note_call(script *s, int line, const sandbox_stream *random);
 
 /* The names of all properties that the scenario can expect; ends with NULL. */
 const char *const *property_names(lua_State *L);

@@ -5,6 +5,9 @@
  * The bytecode does not show which table an assignment changes. So the shared data is found once,
  * before the run, and its checksums are compared before and after each call of a watching function.
  * Most scenarios share nothing, and then this costs nothing.
+ *
+ * A search through all runs calls the same functions for one run after the other. So there, they
+ * must not change any data outside of themselves, and the same checksums cover all that they reach.
  */
 #include "script/data_search.h"
 #include "script/script.h"
@@ -22,6 +25,7 @@ enum { ENTRIES_AT_FIRST = 1 << 22, ENTRIES_PER_CALL = 1000 };
  * positive number is that of an upvalue of the holder. */
 enum { PART_NAME = 1, PART_HOLDER, PART_NUMBER, PART_SIZE = PART_NUMBER };
 enum { IS_GLOBAL = 0, IS_TABLE = -1 };
+enum { ITERATOR_UPVALUES = 3 }; /* at least; the functions of the language have fewer */
 
 /* ------------------------------------------------------------------------------------- finding */
 
@@ -74,7 +78,8 @@ static void on_fact(data_search *data, const fact *f)
         return;
     }
     global_push(L, f->name);
-    bool is_fixed = lua_iscfunction(L, -1) || lua_isuserdata(L, -1); /* such as pairs and ms */
+    bool is_fixed = lua_isuserdata(L, -1) || /* such as ms; and pairs, but not its iterator */
+                    (lua_iscfunction(L, -1) && lua_upvalueid(L, -1, ITERATOR_UPVALUES) == NULL);
     lua_pop(L, 1);
     if (!is_fixed) {
         lua_pushstring(L, f->name);
@@ -106,9 +111,10 @@ static void visit_all(search *s, const int *references)
     }
 }
 
-void shared_data_find(lua_State *L, const int *watching, const int *acting)
+/* Returns the reference of the list; 0: nothing is shared. */
+static int find_parts(lua_State *L, const int *watching, const int *acting)
 {
-    int top = lua_gettop(L);
+    int top = lua_gettop(L), reference = 0;
     search s = {{L, on_fact, on_variable, on_table}, .watched = top + 1, .shared = top + 2};
     lua_newtable(L);
     lua_newtable(L);
@@ -120,10 +126,16 @@ void shared_data_find(lua_State *L, const int *watching, const int *acting)
     }
     if (lua_rawlen(L, s.shared) > 0) {
         lua_pushvalue(L, s.shared);
-        script_of(L)->shared_data = luaL_ref(L, LUA_REGISTRYINDEX);
+        reference = luaL_ref(L, LUA_REGISTRYINDEX);
         script_of(L)->shared_credit = ENTRIES_AT_FIRST;
     }
     lua_settop(L, top);
+    return reference;
+}
+
+void shared_data_find(lua_State *L, const int *watching, const int *acting)
+{
+    script_of(L)->shared_data = find_parts(L, watching, acting);
 }
 
 /* ----------------------------------------------------------------------------------- comparing */
@@ -142,6 +154,11 @@ static uint64_t identity(lua_State *L, int index)
     } else if (lua_type(L, index) == LUA_TNUMBER) {
         lua_Number number = lua_tonumber(L, index);
         memcpy(&bits, &number, sizeof bits);
+    }
+    /* An iterator of pairs() or gmatch() remembers its position as an integer. */
+    for (int i = 1; lua_iscfunction(L, index) && lua_getupvalue(L, index, i); i++) {
+        bits = mix(bits, lua_isinteger(L, -1) ? (uint64_t)lua_tointeger(L, -1) : 0);
+        lua_pop(L, 1);
     }
     return mix((uint64_t)lua_type(L, index), bits);
 }
@@ -255,4 +272,55 @@ void shared_data_call(lua_State *L, int results, int line)
                 "data of its own",
                 lua_tostring(L, -1));
     }
+}
+
+/* ------------------------------------------------------------------ a search through all runs */
+
+/* Of all parts of `outer_data`. `with_globals`: also of all globals, which _ENV[name] can reach. */
+static uint64_t sum_outer(lua_State *L, bool with_globals)
+{
+    luaL_checkstack(L, 8, "shared data");
+    lua_rawgeti(L, LUA_REGISTRYINDEX, script_of(L)->outer_data);
+    GHashTable *seen = g_hash_table_new(NULL, NULL);
+    int list = lua_gettop(L);
+    uint64_t sum = 0;
+    for (size_t first = 0; script_of(L)->outer_data && first < lua_rawlen(L, list);
+         first += PART_SIZE) {
+        push_part(L, list, (lua_Integer)first);
+        sum = mix(sum, take_sum(L, seen));
+    }
+    if (with_globals) {
+        lua_pushglobaltable(L);
+        sum = mix(sum, take_sum(L, seen));
+    }
+    g_hash_table_destroy(seen);
+    lua_pop(L, 1);
+    return sum;
+}
+
+void outer_data_find(lua_State *L, const int *watching)
+{
+    script *s = script_of(L);
+    s->outer_data = find_parts(L, watching, watching);
+    s->outer_sums[false] = sum_outer(L, false);
+    s->outer_sums[true] = sum_outer(L, true);
+}
+
+/* Argument 1: with all globals? */
+static int compare_outer(lua_State *L)
+{
+    bool with_globals = lua_toboolean(L, 1);
+    bool is_same = sum_outer(L, with_globals) == script_of(L)->outer_sums[with_globals];
+    return is_same ? 0 : luaL_error(L, "it has changed");
+}
+
+bool outer_data_has_changed(script *s, bool is_last)
+{
+    if (!is_last && (s->outer_data == 0 || (s->shared_credit += ENTRIES_PER_CALL) <= 0)) {
+        return false;
+    }
+    lua_checkstack(s->L, 2);
+    lua_pushcfunction(s->L, compare_outer);
+    lua_pushboolean(s->L, is_last);
+    return !sandbox_call(s->box, 1, 0, SANDBOX_CALLBACK_INSTRUCTIONS, NULL);
 }
