@@ -178,6 +178,10 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
     for (guint i = from; i < to; i++) {
         const search_step *s = step_at(x, i);
         const client_action *a = s->node == node ? action_at(x, s) : NULL;
+        if (a && a->acquires && (held >> a->resource & 1)) { /* it has lost the resource */
+            append_call(out, &now, t->at[i], "unlock", a->resource, false);
+            held &= ~(UINT32_C(1) << a->resource);
+        }
         if (a && (a->acquires || a->releases)) {
             append_call(out, &now, t->at[i], a->releases ? "unlock" : "lock", a->resource,
                         client_action_reads(a));
@@ -424,13 +428,15 @@ static void add_change(GArray *changes, const char *key, char *value)
     g_array_append_val(changes, c);
 }
 
-/* NULL: the file does not contain the table itself. */
+/* NULL: the file does not contain the table itself, or has several. */
 static char *edited(const char *text, const GArray *changes)
 {
-    char *now = g_strdup(text);
+    char *now = draft_has_several(text) ? NULL : g_strdup(text);
     for (guint i = 0; now && i < changes->len; i++) {
         const change *c = &g_array_index(changes, change, i);
-        char *next = draft_set(now, c->key, c->value);
+        char *value = c->value ? draft_calls(text, c->value) : NULL;
+        char *next = draft_set(now, c->key, value);
+        g_free(value);
         g_free(now);
         now = next;
     }
@@ -446,16 +452,10 @@ static char *wrapped(const char *text, const GArray *changes)
         const change *c = &g_array_index(changes, change, i);
         g_string_append_printf(out, "  t.%s = %s\n", c->key, c->value ? c->value : "nil");
     }
-    g_string_append_printf(out, "  return usual_scenario(t)\nend\n\n%s", text);
-    return g_string_free(out, FALSE);
-}
-
-/* The same with --set in the file. Takes `text`. */
-static char *with_param(char *text, const scenario_param *p)
-{
-    char *result = draft_set_param(text, p->name, p->value);
-    g_free(text);
-    return result;
+    g_string_append(out, "  return usual_scenario(t)\nend\n");
+    char *all = draft_prepend(text, out->str);
+    g_string_free(out, TRUE);
+    return all;
 }
 
 /* Do clients go on while another one waits for ever? A scenario can only show a wait in which
@@ -540,11 +540,9 @@ static char *text_with_params(const scenario *s)
 {
     const source_file *file = &g_array_index(s->sources, source_file, 0);
     char *text = g_strndup(file->bytes, file->size);
-    for (guint i = 0; text && i < s->params->len; i++) {
-        const scenario_param *p = &g_array_index(s->params, scenario_param, i);
-        text = p->is_set ? with_param(text, p) : text;
-    }
-    return text;
+    char *changed = draft_with_settings(text, s->params);
+    g_free(text);
+    return changed;
 }
 
 char *counterexample_text(const exploration *x, const scenario *s, uint32_t attempt)

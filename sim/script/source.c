@@ -272,6 +272,40 @@ bool source_defines(const source *s, const char *name)
     return false;
 }
 
+bool source_has_local(const source *s, size_t offset, const char *name)
+{
+    token t, last = {0};
+    int depth = 0, visible = -1; /* the depth of the block that has the variable; -1: none has */
+    bool in_names = false;       /* after `local` */
+    bool in_head = false;        /* between `function` and the end of its parameters */
+    for (size_t at = 0; next(s, at, &t) && t.at < offset; at = t.at + t.size, last = t) {
+        bool is_listed = is(s, &last, ",") || is(s, &last, "(") || is(s, &last, "local");
+        in_names &= t.is_name ? is_listed || is(s, &last, "<") || is(s, &last, "function")
+                              : strchr(",<>", s->text[t.at]) != NULL;
+        if (visible < 0 && is(s, &t, name) && (in_names || (in_head && is_listed))) {
+            visible = depth - in_head;
+        }
+        in_names |= is(s, &t, "local");
+        in_head = is(s, &t, "function") || (in_head && !is(s, &t, ")"));
+        depth += depth_change(s, &t);
+        visible = depth < visible ? -1 : visible;
+    }
+    return visible >= 0;
+}
+
+size_t source_next_call(const source *s, size_t *at)
+{
+    token t, last = {0}, open;
+    for (; next(s, *at, &t); *at = t.at + t.size, last = t) {
+        if (t.is_name && !is(s, &last, ".") && !is(s, &last, ":") &&
+            next(s, t.at + t.size, &open) && is(s, &open, "(")) {
+            *at = t.at;
+            return t.size;
+        }
+    }
+    return 0;
+}
+
 /* One pass, so that deep tables need no more time than flat ones. */
 size_t source_repeated_key(const source *s, size_t *first, size_t *second)
 {

@@ -50,6 +50,11 @@ size_t source_repeated_key(const source *s, size_t *first, size_t *second);
 bool source_assigns(const source *s, const char *name);
 /* Returns true if it contains `name = function`, `function name(` or `function object:name(`. */
 bool source_defines(const source *s, const char *name);
+/* Returns true if a local variable or a parameter of this name is visible at `offset`. */
+bool source_has_local(const source *s, size_t offset, const char *name);
+/* Moves `*at` to the next `name(` that is no method or field. Returns the size of the name; 0: there
+ * is none. */
+size_t source_next_call(const source *s, size_t *at);
 
 /* Offset of the default in `param("name", default)`; SOURCE_NOWHERE if there is no such call. */
 size_t source_param(const source *s, const char *name);

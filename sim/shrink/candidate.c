@@ -153,7 +153,7 @@ char *candidate_text(const candidate *c)
     if (c->parts && (c->parts->len != c->written_parts || c->nodes != c->written_nodes)) {
         text = set(text, c->parts_path, parts_text(c));
     }
-    text = set(text, "faults", plan_text(c->plan, c->nodes));
+    text = set(text, "faults", plan_text(c->plan, c->nodes, c->text));
     return set(text, "seed", c->seed == 1 ? NULL : g_strdup_printf("%" PRIu64, c->seed));
 }
 

@@ -1,5 +1,6 @@
 #include "shrink/draft.h"
 
+#include "script/scenario.h"
 #include "script/source.h"
 #include "script/units.h"
 
@@ -186,6 +187,10 @@ static char *lua_product(const char *setting)
             factor = value.value / unit.value;
         }
     }
+    if (best == NULL && value.dimension == DIMENSION_BYTES) { /* one byte has no name in Lua */
+        best = "(KiB / 1024)";
+        factor = value.value;
+    }
     return best ? g_strdup_printf("%" PRIi64 " * %s", factor, best) : NULL;
 }
 
@@ -212,19 +217,67 @@ static char *lua_value(const char *setting, bool is_string)
     return g_string_free(text, FALSE);
 }
 
-char *draft_set_param(const char *text, const char *name, const char *value)
+/* `is_string`: NULL if only the text can show it. */
+static char *set_param(const char *text, const char *name, const char *value, const bool *is_string)
 {
     source s = source_of(text);
     size_t at = source_param(&s, name), begin, end;
     if (at == SOURCE_NOWHERE || !source_next_entry(&s, &at, &begin, &end)) {
         return NULL;
     }
-    char *in_lua = lua_value(value, strchr("\"'[", text[begin]) != NULL);
-    char *rest = draft_set_param(text + end, name, value); /* the file can call it again */
+    char *in_lua = lua_value(value, is_string ? *is_string : strchr("\"'[", text[begin]) != NULL);
+    char *rest = set_param(text + end, name, value, is_string); /* the file can call it again */
     char *all = g_strdup_printf("%.*s%s%s", (int)begin, text, in_lua, rest ? rest : text + end);
     g_free(rest);
     g_free(in_lua);
     return all;
+}
+
+char *draft_set_param(const char *text, const char *name, const char *value)
+{
+    return set_param(text, name, value, NULL);
+}
+
+/* For a file that computes the name of the parameter. */
+static char *with_own_param(const char *text, const scenario_param *p)
+{
+    char *value = lua_value(p->value, p->is_string);
+    char *lines = g_strdup_printf("local param = function(name, default, ...)\n"
+                                  "  if name == \"%s\" then default = %s end\n"
+                                  "  return param(name, default, ...)\n"
+                                  "end\n",
+                                  p->name, value);
+    char *all = draft_prepend(text, lines);
+    g_free(lines);
+    g_free(value);
+    return all;
+}
+
+/* --set preempt needs no param(). The scenario has accepted the value, so it is a plain word. */
+static char *with_preempt(const char *text, const char *value)
+{
+    bool is_switch = g_str_equal(value, "true") || g_str_equal(value, "false");
+    char *written = g_strdup_printf(is_switch ? "%s" : "\"%s\"", value);
+    char *changed = draft_set(text, "preempt", written);
+    g_free(written);
+    return changed;
+}
+
+char *draft_with_settings(const char *text, const GArray *params)
+{
+    char *now = g_strdup(text);
+    for (guint i = 0; i < params->len; i++) {
+        const scenario_param *p = &g_array_index(params, scenario_param, i);
+        if (!p->is_set) {
+            continue;
+        }
+        char *next = set_param(now, p->name, p->value, &p->is_string);
+        next = next || !g_str_equal(p->name, "preempt") ? next : with_preempt(now, p->value);
+        next = next ? next : with_own_param(now, p);
+        g_free(now);
+        now = next;
+    }
+    return now;
 }
 
 /* The name in `param("name", ...)`, or in `local VARIABLE = param("name", ...)`. */
@@ -327,18 +380,43 @@ GArray *draft_entries(const char *text, const char *path)
     return entries;
 }
 
+/* Sets `begin` to the offset of the comment at the start of the file, and returns that of its end. */
+static size_t find_comment(const char *text, size_t *begin)
+{
+    size_t end = *begin = source_start(&(source){text, strlen(text)});
+    while (strncmp(text + end, "--", 2) == 0 && strncmp(text + end, "--[", 3) != 0) {
+        end += strcspn(text + end, "\n");
+        end += text[end] == '\n';
+    }
+    return end;
+}
+
 char *draft_set_comment(const char *text, const char *comment)
 {
-    const char *begin = text + source_start(&(source){text, strlen(text)});
-    const char *rest = begin;
-    while (strncmp(rest, "--", 2) == 0 && strncmp(rest, "--[", 3) != 0) {
-        rest += strcspn(rest, "\n");
-        rest += *rest == '\n';
+    size_t begin, end = find_comment(text, &begin);
+    return replaced(text, begin, end, comment);
+}
+
+char *draft_prepend(const char *text, const char *lines)
+{
+    size_t begin, end = find_comment(text, &begin);
+    return g_strdup_printf("%.*s%s\n%s", (int)end, text, lines, text + end);
+}
+
+char *draft_calls(const char *text, const char *code)
+{
+    source file = source_of(text), s = source_of(code);
+    size_t table = source_table(&file, 1, "scenario"), copied = 0, size;
+    GString *out = g_string_new(NULL);
+    for (size_t at = 0; (size = source_next_call(&s, &at)) > 0; at += size) {
+        char *name = g_strndup(code + at, size);
+        if (!g_str_equal(name, "function") && source_has_local(&file, table, name)) {
+            g_string_append_printf(out, "%.*s_G.", (int)(at - copied), code + copied);
+            copied = at;
+        }
+        g_free(name);
     }
-    char *head = g_strndup(text, (gsize)(begin - text));
-    char *all = g_strconcat(head, comment, rest, NULL);
-    g_free(head);
-    return all;
+    return g_string_free(g_string_append(out, code + copied), FALSE);
 }
 
 /* The number of IDs that follow `text`, which begins with a word of the file. */

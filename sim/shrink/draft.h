@@ -25,6 +25,14 @@ char *draft_set(const char *text, const char *path, const char *value);
 char *draft_set_number(const char *text, const char *path, guint64 value);
 /* The same for the default of param("name", default). `value`: as for --set. */
 char *draft_set_param(const char *text, const char *name, const char *value);
+/* Makes the values of --set the defaults. `params`: scenario_param, of the scenario that was loaded
+ * with them. Never NULL. */
+char *draft_with_settings(const char *text, const GArray *params);
+/* Inserts lines of code after the comment at the start of the file. */
+char *draft_prepend(const char *text, const char *lines);
+/* Returns `code`, which calls functions of dasim, as it must be written in `scenario { ... }` of this
+ * text: with `_G.delay(` if a variable of the file hides delay(). */
+char *draft_calls(const char *text, const char *code);
 
 /* Returns true if the text has several `scenario { ... }`; other functions see the first. */
 bool draft_has_several(const char *text);

@@ -11,6 +11,7 @@
 
 /* The run that fails. */
 typedef struct first_run {
+    const char *text; /* of the file */
     scenario *scenario;
     run_result *result;
     witness *messages;
@@ -62,6 +63,14 @@ static bool is_about_fate(const fault *f)
     return f->action.kind == ACTION_QUALITY && (f->action.quality_mask & ~fate) == 0;
 }
 
+/* Takes `code`, which dasim has written, and returns it as it must stand in the file. */
+static char *for_file(const first_run *run, GString *code)
+{
+    char *text = draft_calls(run->text, code->str);
+    g_string_free(code, TRUE);
+    return text;
+}
+
 static void add_text(GArray *plan, const char *text)
 {
     planned p = {.kind = PLANNED_TEXT, .at = -1, .text = g_intern_string(text)};
@@ -85,7 +94,7 @@ static GPtrArray *parts_of(const first_run *run, const draft_entry *e)
         if (has_line(e, f->line)) {
             GString *text = g_string_new(NULL);
             can_split = write_fault(text, f, &run->scenario->world);
-            g_ptr_array_add(texts, g_string_free(text, FALSE));
+            g_ptr_array_add(texts, for_file(run, text));
         }
     }
     if (!can_split) {
@@ -126,10 +135,11 @@ static planned plan_of(const first_run *run, const fault *f, GPtrArray *pool)
     planned p = {.kind = PLANNED_FAULT, .at = f->at, .fault = *f};
     uint32_t nodes = run->scenario->world.nodes;
     if (f->action.kind == ACTION_REQUEST) { /* its name belongs to the scenario */
-        GString *text = g_string_new(NULL);
-        write_fault(text, f, &run->scenario->world);
-        p = (planned){.kind = PLANNED_TEXT, .at = f->at, .text = g_intern_string(text->str)};
-        g_string_free(text, TRUE);
+        GString *code = g_string_new(NULL);
+        write_fault(code, f, &run->scenario->world);
+        char *text = for_file(run, code);
+        p = (planned){.kind = PLANNED_TEXT, .at = f->at, .text = g_intern_string(text)};
+        g_free(text);
     } else if (f->action.kind == ACTION_PARTITION) {
         uint16_t *groups = g_memdup2(f->action.groups, nodes * sizeof *groups);
         p.fault.action.groups = groups;
@@ -184,33 +194,14 @@ static bool fails_with_plan(const first_run *run, bool with_messages, trial *t, 
 
 /* ------------------------------------------------------------------------------------- settings */
 
-/* --set preempt needs no param(). The scenario has accepted the value, so it is a plain word. */
-static char *with_preempt(const char *text, const char *value)
-{
-    bool is_switch = g_str_equal(value, "true") || g_str_equal(value, "false");
-    char *written = g_strdup_printf(is_switch ? "%s" : "\"%s\"", value);
-    char *changed = draft_set(text, "preempt", written);
-    g_free(written);
-    return changed;
-}
-
 /* The file with the values of --set as defaults. */
-static char *text_with_settings(const shrink_options *o, GError **error)
+static char *text_with_settings(const shrink_options *o, trial *t, GError **error)
 {
-    char *text = g_strdup(o->text);
-    for (size_t i = 0; text && i < o->setting_count; i++) {
-        char *changed = draft_set_param(text, o->settings[i].name, o->settings[i].value);
-        if (changed == NULL && g_str_equal(o->settings[i].name, "preempt")) {
-            changed = with_preempt(text, o->settings[i].value);
-        }
-        g_free(text);
-        text = changed;
-        if (text == NULL) {
-            g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD,
-                        "%s has no param(\"%s\", ...) whose default could be changed", o->file,
-                        o->settings[i].name);
-        }
-    }
+    scenario_files_add(t->files, o->file, o->text, strlen(o->text));
+    scenario *wanted = scenario_load_from(t->files, o->file, o->settings, o->setting_count, o->seed,
+                                          o->modules, error);
+    char *text = wanted ? draft_with_settings(o->text, wanted->params) : NULL;
+    scenario_free(wanted);
     return text;
 }
 
@@ -274,7 +265,7 @@ static bool run_first(const shrink_options *o, trial *t, first_run *run, GError 
 /* Adds the text of a fault that the file does not contain as an entry of `faults`. Takes `text`. */
 static void add_entry(first_run *run, GString *text, int line)
 {
-    draft_entry e = {g_string_free(text, FALSE), line, line};
+    draft_entry e = {for_file(run, text), line, line};
     g_array_append_val(run->entries, e);
 }
 
@@ -355,7 +346,7 @@ static bool is_valid(trial *t, const candidate *c)
     return is;
 }
 
-/* Why does the candidate not fail? A variable of the file can hide a function such as slow(). */
+/* Why does the candidate not fail? The file can have replaced a function such as slow(). */
 static void explain_refusal(const shrink_options *o, trial *t, const candidate *c, GError **error)
 {
     GError *invalid = NULL;
@@ -413,8 +404,8 @@ static bool find_candidate(const shrink_options *o, trial *t, const char *text, 
 bool first_candidate(const shrink_options *o, trial *t, GPtrArray *pool, candidate *out,
                      GError **error)
 {
-    char *text = text_with_settings(o, error);
-    first_run run = {.log = g_array_new(FALSE, FALSE, sizeof(fault))};
+    char *text = text_with_settings(o, t, error);
+    first_run run = {.text = text, .log = g_array_new(FALSE, FALSE, sizeof(fault))};
     bool found = text && find_candidate(o, t, text, &run, pool, out, error);
     if (run.entries) {
         g_array_unref(run.entries);

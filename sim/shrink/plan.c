@@ -21,26 +21,33 @@ bool plan_is_request(const planned *p)
     return p->kind == PLANNED_TEXT && (strstr(p->text, "elect(") || strstr(p->text, "request("));
 }
 
-static void write_planned(GString *out, const planned *p, uint32_t nodes)
+static void write_planned(GString *out, const planned *p, uint32_t nodes, const char *file)
 {
     const world_config config = {.nodes = nodes};
     if (p->kind == PLANNED_TEXT) {
         g_string_append(out, p->text);
-    } else if (p->kind == PLANNED_FAULT) {
-        write_fault(out, &p->fault, &config);
-    } else {
-        write_rule(out, &p->rule);
+        return;
     }
+    GString *code = g_string_new(NULL);
+    if (p->kind == PLANNED_FAULT) {
+        write_fault(code, &p->fault, &config);
+    } else {
+        write_rule(code, &p->rule);
+    }
+    char *text = draft_calls(file, code->str);
+    g_string_append(out, text);
+    g_string_free(code, TRUE);
+    g_free(text);
 }
 
-char *plan_text(const GArray *plan, uint32_t nodes)
+char *plan_text(const GArray *plan, uint32_t nodes, const char *file)
 {
     enum { LINE_MAX_WIDTH = 80 };
     if (plan->len == 0) {
         return NULL;
     }
     GString *text = g_string_new("{ ");
-    write_planned(text, &g_array_index(plan, planned, 0), nodes);
+    write_planned(text, &g_array_index(plan, planned, 0), nodes, file);
     if (plan->len == 1 && text->len < LINE_MAX_WIDTH && !strchr(text->str, '\n')) {
         g_string_append(text, " }");
         return g_string_free(text, FALSE);
@@ -48,7 +55,7 @@ char *plan_text(const GArray *plan, uint32_t nodes)
     g_string_assign(text, "{\n");
     for (guint i = 0; i < plan->len; i++) {
         g_string_append(text, "    ");
-        write_planned(text, &g_array_index(plan, planned, i), nodes);
+        write_planned(text, &g_array_index(plan, planned, i), nodes, file);
         g_string_append(text, ",\n");
     }
     g_string_append(text, "  }");

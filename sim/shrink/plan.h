@@ -23,7 +23,7 @@ typedef struct planned {
 void plan_sort(GArray *plan);
 
 /* The value of `faults` in a scenario with so many nodes; NULL: there are no faults. */
-char *plan_text(const GArray *plan, uint32_t nodes);
+char *plan_text(const GArray *plan, uint32_t nodes, const char *file); /* the text of the file */
 
 /* elect() and request() are no faults, but work for the nodes. */
 bool plan_is_request(const planned *p);

@@ -407,18 +407,26 @@ static void shrink_all(search *s)
     reduce_all(s);
 }
 
-static shrink_size size_of(const candidate *c)
+/* One entry of a list in the text can be several faults or processes, so this loads the text. */
+static shrink_size size_of(search *s)
 {
+    const candidate *c = &s->best;
+    char *text = candidate_text(c);
+    s->trial.seed = c->seed;
+    scenario *of = trial_load(&s->trial, text, NULL); /* it has failed in a run, so it is valid */
     bool has_programs = g_strcmp0(c->parts_path, "workload") == 0;
-    uint64_t parts = c->parts ? c->parts->len : 0;
-    const guint requests = requests_in(c);
-    return (shrink_size){.faults = c->plan->len - requests,
-                         .requests = requests,
-                         .processes = has_programs ? 0 : parts,
-                         .programs = has_programs ? parts : 0,
-                         .nodes = c->nodes,
-                         .entries = candidate_entries(c),
-                         .has_accesses = g_strcmp0(c->entries_path, "workload.accesses") == 0};
+    shrink_size size = {.processes = of->process_count,
+                        .programs = has_programs && c->parts ? c->parts->len : 0,
+                        .nodes = c->nodes,
+                        .entries = candidate_entries(c),
+                        .has_accesses = g_strcmp0(c->entries_path, "workload.accesses") == 0};
+    for (guint i = 0; i < of->faults->len; i++) {
+        size.requests += g_array_index(of->faults, fault, i).action.kind == ACTION_REQUEST;
+    }
+    size.faults = of->faults->len + of->rules->len - size.requests;
+    scenario_free(of);
+    g_free(text);
+    return size;
 }
 
 bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **error)
@@ -433,9 +441,9 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
     trial_begin(&s.trial);
     bool found = first_candidate(o, &s.trial, s.pool, &s.best, error);
     if (found) {
-        result->before = size_of(&s.best);
+        result->before = size_of(&s);
         shrink_all(&s);
-        result->after = size_of(&s.best);
+        result->after = size_of(&s);
         result->is_minimal = !is_over(&s);
         result->text = finished_text(&s);
         candidate_clear(&s.best);

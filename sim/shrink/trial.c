@@ -123,8 +123,8 @@ static bool is_same_reason(const char *a, const char *b)
 
 static bool fails_again(trial *t, const run_result *result)
 {
-    if (t->is_of_function) {
-        return result->status == RUN_CALLBACK;
+    if (t->is_of_function && result->status == RUN_CALLBACK) {
+        return true;
     }
     if (result->status == RUN_CALLBACK && !t->has_error) { /* it can name a node that was removed */
         return false;

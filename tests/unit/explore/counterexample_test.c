@@ -50,6 +50,34 @@ Test (counterexample, shows_a_token_that_was_duplicated) {
                           "duplicate 1"));
 }
 
+Test (counterexample, is_written_into_any_file) {
+    static const char *const starts[] = {"local delay, process = 1, 2 return",
+                                         "if false then return scenario { nodes = 1 } end\nreturn",
+                                         "local function make(delay) return"};
+    for (size_t i = 0; i < G_N_ELEMENTS(starts); i++) {
+        char *text = g_strdup_printf(
+            "property('p', 'node 2 is not first', function(run) local e = run.GRANTED[1]\n"
+            "  if e and e.node == 2 then return 'it is', e end end)\n"
+            "%s scenario { nodes = 3, run = mutex.coordinator {},\n"
+            "  workload = lock_clients { entries = 1 } } %s",
+            starts[i], i == 2 ? "end return make(1)" : "");
+        cr_expect(is_repeated(text, NULL), "%s", text);
+        g_free(text);
+    }
+}
+
+Test (counterexample, shows_a_client_that_requests_again_after_it_has_lost_the_resource) {
+    cr_expect(is_repeated(
+        "local once = algorithm { name = 'once', provides = 'mutex', state = { used = false },\n"
+        "  promises = { 'every_request_granted' },\n"
+        "  on_timer = { t = function(me) me:indicate('LOST') end },\n"
+        "  on_request = { RELEASE = function() end, ACQUIRE = function(me) if not me.used then\n"
+        "    me.used = true me:indicate('GRANTED') me:arm('t', '1ms') end end } }\n"
+        "return scenario { nodes = 1, run = once {},\n"
+        "  workload = lock_clients { entries = 1, hold = '2ms' } }",
+        NULL));
+}
+
 /* One of 36 runs. */
 Test (counterexample, finds_a_seed_that_draws_the_random_numbers) {
     cr_expect(is_repeated(

@@ -67,6 +67,7 @@ Test (draft, a_value_with_a_unit_is_a_product_if_the_default_is_no_string) {
     changes(draft_set_param("param('t', 1 * ms)", "t", "1.5s"), "param('t', 1500 * ms)");
     changes(draft_set_param("param('t', 1 * s)", "t", "0ms"), "param('t', 0 * ");
     changes(draft_set_param("param('p', 50 * percent)", "p", "2.5%"), "param('p', 25000 * ppm)");
+    changes(draft_set_param("param('z', 1 * KiB)", "z", "1.5KiB"), "1536 * (KiB / 1024))");
     changes(draft_set_param("param('t', \"1ms\")", "t", "2ms"), "param('t', \"2ms\")");
     changes(draft_set_param("param('t', [[1ms]])", "t", "2ms"), "param('t', \"2ms\")");
     changes(draft_set_param("param('rate', fast)", "rate", "1MB/s"), "param('rate', \"1MB/s\")");
