@@ -88,8 +88,8 @@ uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t answer);
 
 /* Does the process wait for a mutex, the lock of a file, or a resource? */
 bool process_steps_waits_for_lock(const process_steps *p, uint32_t number);
-/* Does process `other` hold this lock, or the monitor in which the process waits? It can be the same
- * process. */
+/* Does process `other` hold this lock, or the monitor in which the process waits? It can be the
+ * same process. */
 bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32_t other);
 
 /* Does no other process notice what this one does next? */

@@ -224,8 +224,8 @@ void scenario_process_numbers(const scenario *s, uint32_t process,
 /* A checksum of the variables outside of its function that the process can use; 0: unknown. */
 uint64_t scenario_process_variables(const scenario *s, uint32_t process);
 /* Before and after a search through all runs. Between these calls, a change that a function of
- * property() or `reach` makes to a table sets `remembering_line`. The first one returns false if the
- * functions reach more data than can be followed. */
+ * property() or `reach` makes to a table sets `remembering_line`. The first one returns false if
+ * the functions reach more data than can be followed. */
 bool scenario_watch_memory(scenario *s);
 void scenario_check_memory(scenario *s);
 /* The line at which the process waits; 0: it is not running. */

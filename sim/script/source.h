@@ -52,8 +52,8 @@ bool source_assigns(const source *s, const char *name);
 bool source_defines(const source *s, const char *name);
 /* Returns true if a local variable or a parameter of this name is visible at `offset`. */
 bool source_has_local(const source *s, size_t offset, const char *name);
-/* Moves `*at` to the next `name(` that is no method or field. Returns the size of the name; 0: there
- * is none. */
+/* Moves `*at` to the next `name(` that is no method or field. Returns the size of the name; 0:
+ * there is none. */
 size_t source_next_call(const source *s, size_t *at);
 
 /* Offset of the default in `param("name", default)`; SOURCE_NOWHERE if there is no such call. */

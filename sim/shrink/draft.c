@@ -380,7 +380,8 @@ GArray *draft_entries(const char *text, const char *path)
     return entries;
 }
 
-/* Sets `begin` to the offset of the comment at the start of the file, and returns that of its end. */
+/* Sets `begin` to the offset of the comment at the start of the file, and returns that of its
+ * end. */
 static size_t find_comment(const char *text, size_t *begin)
 {
     size_t end = *begin = source_start(&(source){text, strlen(text)});

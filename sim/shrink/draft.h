@@ -30,8 +30,8 @@ char *draft_set_param(const char *text, const char *name, const char *value);
 char *draft_with_settings(const char *text, const GArray *params);
 /* Inserts lines of code after the comment at the start of the file. */
 char *draft_prepend(const char *text, const char *lines);
-/* Returns `code`, which calls functions of dasim, as it must be written in `scenario { ... }` of this
- * text: with `_G.delay(` if a variable of the file hides delay(). */
+/* Returns `code`, which calls functions of dasim, as it must be written in `scenario { ... }` of
+ * this text: with `_G.delay(` if a variable of the file hides delay(). */
 char *draft_calls(const char *text, const char *code);
 
 /* Returns true if the text has several `scenario { ... }`; other functions see the first. */
