@@ -273,11 +273,31 @@ void links_read(const reader *r, scenario *out)
     lua_pop(r->L, 1);
 }
 
+/* Other faults have the option `lasts`, so users try it here, too. */
+static void refuse_lasts(lua_State *L, int index)
+{
+    if (lua_type(L, index) != LUA_TTABLE) {
+        return;
+    }
+    lua_pushstring(L, "lasts");
+    if (lua_rawget(L, index) != LUA_TNIL) {
+        fail_at(
+            L, line_of_caller(L),
+            "set_links() has no option lasts; end the change with a second set_links() that "
+            "has the old values, for example %s",
+            "at(\"1s\", set_links({ loss = \"5%\" })), at(\"2s\", set_links({ loss = \"0%\" }))");
+    }
+    lua_pop(L, 1);
+}
+
 /* set_links({ loss = "5%" }, { from = 0, to = 1 }) */
 static int make_quality(lua_State *L)
 {
     static const char *const ends[] = {"from", "to", NULL};
     int given = lua_gettop(L);
+    for (int i = 1; i <= given; i++) {
+        refuse_lasts(L, i);
+    }
     action_plan *plan = action_new(L, "set_links", ACTION_QUALITY);
     plan->who.target.kind = plan->whom.target.kind = TARGET_ANY;
     key_list keys = keys_and(NULL);
