@@ -10,8 +10,8 @@
  *  - A process has at most one call in progress, and each call has exactly one answer. Only
  *    DASIM_EXIT has none.
  *  - A successful answer has a `value` of 0 or more. An error is a negative number: -DASIM_EBADF.
- *    (DASIM_LOAD can return any value; an error of LOAD or STORE is marked by a `descriptor` of
- *    -1.)
+ *    (A word of shared memory can have any value, so an error of an access to a word is marked by
+ *    a `descriptor` of -1.)
  *  - A module answers -DASIM_ENOSYS to a call that it does not know. This includes a call without a
  *    descriptor if the module needs one. dasim then asks the next channel module of the node.
  *  - If a call exceeds its timeout, dasim repeats the request with nothing set but `process` and
@@ -79,6 +79,40 @@ enum { DASIM_SOCKET_STREAM = 1, DASIM_SOCKET_DATAGRAM, DASIM_SOCKET_RAW }; /* ty
  *           mutex locked. With a text: signal the condition of that name */
 enum { DASIM_ATTACH = 48, DASIM_DETACH, DASIM_LOAD, DASIM_STORE, DASIM_WAIT, DASIM_POST };
 
+/* Updates: calls that read and write word number `flags` in one step. The answer has the old value
+ * of the word in `value`. They need both rights (EACCES) and DASIM_ATTACH_ATOMIC (EOPNOTSUPP).
+ *   TEST_AND_SET      write `value`, which is 1
+ *   COMPARE_AND_SWAP  write `value` if the word is as expected; otherwise only read
+ *   FETCH_AND_ADD     add `value`; the sum wraps around
+ * The text of the request and of the answer is a dasim_update. */
+enum { DASIM_TEST_AND_SET = 54, DASIM_COMPARE_AND_SWAP, DASIM_FETCH_AND_ADD };
+
+typedef struct __attribute__((packed)) dasim_update {
+    int64_t word;  /* request: the expected value, or 0; answer: the value after the call */
+    uint32_t line; /* of the scenario */
+} dasim_update;
+
+static inline bool dasim_is_update(uint32_t op)
+{
+    return op >= DASIM_TEST_AND_SET && op <= DASIM_FETCH_AND_ADD;
+}
+
+/* Returns true if the call reads or writes a word. */
+static inline bool dasim_is_access(uint32_t op)
+{
+    return op == DASIM_LOAD || op == DASIM_STORE || dasim_is_update(op);
+}
+
+/* The text of an update or of its answer; zero if it is too short. */
+static inline dasim_update dasim_update_of(const dasim_call *call)
+{
+    dasim_update update = {0, 0};
+    if (call->size >= sizeof update) {
+        __builtin_memcpy(&update, call + 1, sizeof update);
+    }
+    return update;
+}
+
 /* --------------------------------------------------------------------------------------- flags */
 
 /* `flags` of a request. NONBLOCK: answer EAGAIN instead of waiting; for OPEN and SOCKET, this is a
@@ -128,6 +162,14 @@ enum {
     DASIM_ATTACH_ERRORCHECK = 4096, /* error EDEADLK */
     DASIM_ATTACH_RECURSIVE = 8192   /* succeeds, and needs as many POSTs */
 };
+
+/* The flags of DASIM_ATTACH that an access needs. */
+static inline uint32_t dasim_access_needs(uint32_t op)
+{
+    return op == DASIM_LOAD    ? DASIM_ATTACH_READ
+           : op == DASIM_STORE ? DASIM_ATTACH_WRITE
+                               : DASIM_ATTACH_READ | DASIM_ATTACH_WRITE | DASIM_ATTACH_ATOMIC;
+}
 
 enum { DASIM_WAIT_SHARED = 1, DASIM_WAIT_TRY = 2 }; /* a lock for readers of a file; do not wait */
 enum { DASIM_POST_ALL = 1 }; /* signal all processes that wait for the condition, not only one */

@@ -8,11 +8,12 @@
  *
  * Idea: processes attach segments of words by name. A load or a store takes the time `step`, and
  * has its effect at one instant, at the end of that time. Between the load and the store of
- * "balance + 1" another process can change the balance; its update is then lost.
+ * "balance + 1" another process can change the balance; its update is then lost. Test-and-set,
+ * compare-and-swap and fetch-and-add read and write a word in one such step.
  *
- * Three kinds of objects prevent this: a mutex, a semaphore, and a monitor. A monitor is a mutex
- * with named conditions, as in Mesa: a process that is signalled joins the end of the queue for the
- * mutex, and must check its condition again. All queues are first come, first served.
+ * Three kinds of objects exclude other processes: a mutex, a semaphore, and a monitor. A monitor is
+ * a mutex with named conditions, as in Mesa: a process that is signalled joins the end of the queue
+ * for the mutex, and must check its condition again. All queues are first come, first served.
  *
  * A file is a segment that survives a crash of the node; its accesses take `file_step`. The lock of
  * a file is advisory: a process that does not lock the file can still change it. As in Linux, a
@@ -127,7 +128,7 @@ static void answer(dasim_node *self, process_state *t, int64_t value)
         text text;
     } a = {t->call, t->text};
     a.call.value = value;
-    a.call.size = op == DASIM_LOAD || op == DASIM_STORE ? a.call.size : 0;
+    a.call.size = dasim_is_access(op) ? a.call.size : 0;
     leave_queue(self, t);
     *t = (process_state){.phase = AT_REST};
     dasim_indicate(self, op, &a, sizeof a.call + a.call.size);
@@ -300,8 +301,9 @@ static int64_t attach(dasim_node *self, process_state *t)
     while (all[which].references) { /* there is one for each descriptor */
         which = (which + 1) % (uint32_t)table_size(self->params);
     }
-    all[which] = (opened){(uint32_t)index + 1,
-                          t->call.flags & (DASIM_ATTACH_READ | DASIM_ATTACH_WRITE), 1, UNLOCKED};
+    uint32_t rights =
+        t->call.flags & (DASIM_ATTACH_READ | DASIM_ATTACH_WRITE | DASIM_ATTACH_ATOMIC);
+    all[which] = (opened){(uint32_t)index + 1, rights, 1, UNLOCKED};
     mine[descriptor] = which + 1;
     t->call.descriptor = descriptor;
     answer(self, t, descriptor);
@@ -321,20 +323,37 @@ static void drop_reference(dasim_node *self, uint32_t process, int32_t descripto
     }
 }
 
+static void update_word(dasim_node *self, process_state *t, int64_t *word)
+{
+    dasim_update update = dasim_update_of(&t->call);
+    int64_t old = *word;
+    if (t->op == DASIM_FETCH_AND_ADD) {
+        *word = (int64_t)((uint64_t)old + (uint64_t)t->call.value);
+    } else if (t->op == DASIM_TEST_AND_SET || old == update.word) {
+        *word = t->call.value;
+    }
+    update.word = *word;
+    __builtin_memcpy(&t->text, &update, sizeof update);
+    t->call.size = sizeof update;
+    answer(self, t, old);
+}
+
 static int64_t access_word(dasim_node *self, process_state *t, const opened *its)
 {
-    uint32_t right = t->op == DASIM_LOAD ? DASIM_ATTACH_READ : DASIM_ATTACH_WRITE,
-             which = t->call.flags;
+    uint32_t missing = dasim_access_needs(t->op) & ~its->rights, which = t->call.flags;
     int64_t *word = words_of(self, its->object - 1) + which;
     int64_t error = object_of(self, its)->kind > DASIM_ATTACH_FILE ? DASIM_EINVAL
                     : which >= self->params[WORDS]                 ? DASIM_EFAULT
-                    : !(its->rights & right)                       ? DASIM_EACCES
+                    : missing & DASIM_ATTACH_ATOMIC                ? DASIM_EOPNOTSUPP
+                    : missing                                      ? DASIM_EACCES
                                                                    : 0;
     if (error == 0 && t->op == DASIM_STORE) {
         *word = t->call.value;
         answer(self, t, 0);
-    } else if (error == 0) {
+    } else if (error == 0 && t->op == DASIM_LOAD) {
         answer(self, t, *word);
+    } else if (error == 0) {
+        update_word(self, t, word);
     }
     return error;
 }
@@ -474,7 +493,7 @@ static void on_timer(dasim_node *self, uint32_t process)
         error = post(self, t, its);
     } else if (its && t->op == DASIM_OPTION) {
         error = make_consistent(self, t, object_of(self, its));
-    } else if (its && (t->op == DASIM_LOAD || t->op == DASIM_STORE)) {
+    } else if (its && dasim_is_access(t->op)) {
         error = access_word(self, t, its);
     } else if (its) { /* DETACH, CLOSE */
         const dasim_call call = t->call;
@@ -513,7 +532,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     bool closes =
         op == DASIM_CLOSE && call->size == 0; /* with a text, it removes a socket's name */
     bool is_known = op == DASIM_FORK || op == DASIM_EXIT || closes || op == DASIM_OPTION ||
-                    (op >= DASIM_ATTACH && op <= DASIM_POST);
+                    (op >= DASIM_ATTACH && op <= DASIM_POST) || dasim_is_update(op);
     if (exists) {
         t = &processes_of(self)[call->process];
         my->seen = call->process < my->seen ? my->seen : call->process + 1u;
@@ -533,7 +552,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     } else {
         const opened *its = referred(self, t);
         bool is_file = its && object_of(self, its)->kind == DASIM_ATTACH_FILE;
-        bool is_access = op == DASIM_LOAD || op == DASIM_STORE;
+        bool is_access = dasim_is_access(op);
         dasim_arm(self, call->process,
                   self->params[!is_access ? LOCK
                                : is_file  ? FILE_STEP

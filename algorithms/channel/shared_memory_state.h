@@ -30,7 +30,7 @@ enum phase { AT_REST, STEPPING, QUEUEING, CONDITION };
 /* An open object. After FORK, several descriptors refer to it. */
 typedef struct opened {
     uint32_t object; /* index of the object + 1; 0: free */
-    uint32_t rights; /* DASIM_ATTACH_READ | DASIM_ATTACH_WRITE */
+    uint32_t rights; /* DASIM_ATTACH_READ | DASIM_ATTACH_WRITE | DASIM_ATTACH_ATOMIC */
     uint32_t references;
     uint32_t locked; /* of a file: enum locked */
 } opened;

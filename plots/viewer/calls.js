@@ -53,7 +53,7 @@ function joinAnswer(run, call, index, open) {
     } else if (!call.isRequest && request) {
         call.partner = open.get(key);
         request.partner = index;
-        call.isForeign = request.isForeign = ERRORS[-call.value] === 'ENOSYS' || (call.name === 'FORK' && call.module !== firstToFork(open, call));
+        call.isForeign = request.isForeign = (isFailure(call) && ERRORS[-call.value] === 'ENOSYS') || (call.name === 'FORK' && call.module !== firstToFork(open, call));
         call.hasWaited = request.hasWaited = !isImmediate(run, open.get(key), index);
         open.delete(key);
     }
@@ -76,19 +76,25 @@ const ESCAPES = { '\\n': '↵', '\\t': '⇥', '\\"': '"', '\\\\': '\\' };
 const readable = (text) => text.replace(/\\x..|\\./g, (escape) => ESCAPES[escape] ?? '·');
 
 function readCall(run, index) {
-    const body = bodyOf(run, index), fields = /^process=(\d+) descriptor=(-?\d+)(?: word=(\d+))? value=(-?\d+)(?: flags=(\d+))?/.exec(body);
+    const body = bodyOf(run, index), fields = /^process=(\d+) descriptor=(-?\d+)(?: word=(\d+))? value=(-?\d+)(?: flags=(\d+))?(?: expected=(-?\d+))?(?: after=(-?\d+))?/.exec(body);
     if (!fields) {
         return null;
     }
     const [, escaped, more] = /text="((?:[^"\\]|\\.)*)"(?: and (\d+) more)?/.exec(body) ?? [], text = escaped === undefined ? null : readable(escaped), what = run.what[run.whatOf[index]];
-    const [process, descriptor, word, value, flags] = fields.slice(1).map((field) => Number(field ?? 0));
+    const [process, descriptor, word, value, flags, expected, after] = fields.slice(1).map((field) => Number(field ?? 0));
     const { name: module } = run.about.stack[what.component], isCut = what.label === 'INPUT' && value >= 0 && module !== 'mailbox';
-    return { node: run.node[index], process, module, descriptor, word, value, flags, name: what.label, isRequest: what.kind === 'REQUEST',
+    return { node: run.node[index], process, module, descriptor, word, value, flags, expected, after, name: what.label, isRequest: what.kind === 'REQUEST',
         text: text && (isCut ? text.slice(0, value) : text), size: text ? text.length + Number(more ?? 0) : 0, partner: -1, hasWaited: true, isForeign: false };
 }
 
 /* A call whose timeout has expired is cancelled by a second request. */
 const CALL_CANCEL = 2 ** 31;
+
+/* Calls that read or write a word of shared memory. */
+const isAccess = ({ name }) => ['LOAD', 'STORE', 'TEST_AND_SET', 'COMPARE_AND_SWAP', 'FETCH_AND_ADD'].includes(name);
+
+/* A word can be negative, so the answer to an access that has failed has no descriptor. */
+const isFailure = (answer) => (isAccess(answer) ? answer.descriptor : answer.value) < 0;
 
 const callOf = (run, index) => run.calls.get(index);
 
@@ -198,7 +204,7 @@ function beginCall(run, system, call, index) {
         reuseIndex(system, processIn(system, call.node, call.value));
     } else if (call.name === 'OUTPUT' && file?.writes) {
         fill(file.writes, call.text ?? '', call.size);
-    } else if ((call.name === 'LOAD' || call.name === 'STORE') && file?.object && !file.object.words.has(call.word)) {
+    } else if (isAccess(call) && file?.object && !file.object.words.has(call.word)) {
         file.object.words.set(call.word, 0);
     } else if (call.flags >= CALL_CANCEL) {
         leaveCondition(process); /* a timeout */
@@ -253,7 +259,7 @@ function endCall(run, system, answer) {
     }
     /* A process that has waited for a condition in vain is in the monitor again; the next owner of a robust mutex is warned. */
     const isLocked = request.name === 'WAIT' && ((request.text && request.hasWaited) || ERRORS[-answer.value] === 'EOWNERDEAD');
-    if (answer.value < 0 && !isLocked && !['LOAD', 'STORE'].includes(request.name)) {
+    if (isFailure(answer) && !isLocked) {
         return;
     }
     const does = ENDS[request.name];
@@ -264,6 +270,10 @@ function endCall(run, system, answer) {
 
 /* Several readers can lock a file. */
 const isShared = (object) => object.kind === 'file';
+
+function endUpdate(system, process, request, answer, file) {
+    file?.object?.words.set(request.word, answer.after);
+}
 
 const ENDS = {
     PIPE(system, process, request, answer) {
@@ -308,6 +318,9 @@ const ENDS = {
     STORE(system, process, request, answer, file) {
         file?.object?.words.set(request.word, request.value);
     },
+    TEST_AND_SET: endUpdate,
+    COMPARE_AND_SWAP: endUpdate,
+    FETCH_AND_ADD: endUpdate,
     WAIT(system, process, request, answer, file) {
         leaveCondition(process);
         if (file?.object) {
@@ -374,12 +387,13 @@ function isQuietCall(run, index) {
     if (call.isForeign || (call.isRequest && call.flags >= CALL_CANCEL)) {
         return true;
     }
-    const answer = call.isRequest ? run.calls.get(call.partner) : call, hasFailed = answer?.value < 0 && call.name !== 'LOAD';
+    const answer = call.isRequest ? run.calls.get(call.partner) : call, hasFailed = answer && isFailure(answer);
     switch (hasFailed ? 'failed' : call.name) {
     case 'OPTION': case 'ATTACH': case 'DETACH': case 'DUP': return true;
     case 'OUTPUT': case 'EXIT': case 'CLOSE': case 'FORK': case 'BIND': case 'PIPE': case 'SOCKET': case 'LISTEN': case 'MKFIFO': case 'SHUTDOWN':
         return !call.isRequest;
-    case 'LOAD': case 'STORE': case 'POST': return call.isRequest; /* it has its effect at its end */
+    case 'LOAD': case 'STORE': case 'TEST_AND_SET': case 'COMPARE_AND_SWAP': case 'FETCH_AND_ADD': case 'POST':
+        return call.isRequest; /* it has its effect at its end */
     default: return call.isRequest && !call.hasWaited; /* the answer tells all */
     }
 }
@@ -394,7 +408,7 @@ function callInWords(run, index) {
     const request = call.isRequest ? call : run.calls.get(call.partner) ?? call, answer = call.isRequest ? null : call;
     const who = nameOfProcess(run, call.node, call.process, index);
     const object = objectName(run, call.isRequest ? index : Math.max(call.partner, 0), request);
-    if (answer && answer.value < 0 && call.name !== 'LOAD') {
+    if (answer && isFailure(answer)) {
         const error = ERRORS[-answer.value];
         if (NO_FAILURES[error]) {
             return { who, text: `${NO_FAILURES[error](object)} (${error})`, tone: 'good' };
@@ -444,7 +458,8 @@ const FAILED_CALLS = {
     OPEN: 'open {object}', ATTACH: 'open {object}', CLOSE: 'close {object}', MKFIFO: 'create the named pipe {object}', FORK: 'start a process',
     ACCEPT: 'accept a connection', LISTEN: 'listen for connections', SHUTDOWN: 'end its side of the connection',
     PIPE: 'create a pipe', SOCKET: 'create a socket', DUP: 'duplicate a descriptor', DETACH: 'detach {object}',
-    STORE: 'write to {object}', SELECT: 'wait until it can read or write',
+    TEST_AND_SET: 'test and set a word of {object}', COMPARE_AND_SWAP: 'compare and swap a word of {object}', FETCH_AND_ADD: 'add to a word of {object}',
+    LOAD: 'read from {object}', STORE: 'write to {object}', SELECT: 'wait until it can read or write',
 };
 
 /* By DASIM_OPTION_... of dasim_channel.h. */
@@ -483,6 +498,12 @@ const CALL_WORDS = {
     INPUT: (run, request, answer, object) => (!answer ? `waits for data from ${object}` : readInWords(run, request, answer, object)),
     LOAD: (run, request, answer, object) => `reads ${answer?.value} from word ${request.word} of ${object}`,
     STORE: (run, request, answer, object) => `writes ${request.value} to word ${request.word} of ${object}`,
+    TEST_AND_SET: (run, request, answer, object) => `tests and sets word ${request.word} of ${object}${answer ? `, which was ${answer.value}` : ''}`,
+    COMPARE_AND_SWAP(run, request, answer, object) {
+        const change = `word ${request.word} of ${object} from ${request.expected} to ${request.value}`;
+        return answer?.value === request.expected ? `swaps ${change}` : `tries to swap ${change}${answer ? `, but it is ${answer.value}` : ''}`;
+    },
+    FETCH_AND_ADD: (run, request, answer, object) => `adds ${request.value} to word ${request.word} of ${object}${answer ? `, which was ${answer.value}` : ''}`,
     WAIT: (run, request, answer, object) => (request.text ? (answer ? `is in ${object} again, after condition ${request.text}` : `waits for condition ${request.text} of ${object}`)
         : answer ? `${withS(lockVerb(request, object))} ${object}` : `waits for ${object}`),
     POST: (run, request, answer, object) => (request.text ? `signals condition ${request.text} of ${object}` : `${withS(lockVerb(request, object))} ${object}`),

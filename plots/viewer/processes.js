@@ -155,7 +155,8 @@ function lastSteps(run) {
 }
 
 /* What a process does in the call in which it waits. */
-const WAITS_TO = { INPUT: 'waits', OUTPUT: 'waits', WAIT: 'waits', SELECT: 'waits', ACCEPT: 'waits', CONNECT: 'connects', LOAD: 'reads', STORE: 'writes', OPEN: 'waits', POST: 'unlocks' };
+const WAITS_TO = { INPUT: 'waits', OUTPUT: 'waits', WAIT: 'waits', SELECT: 'waits', ACCEPT: 'waits', CONNECT: 'connects', LOAD: 'reads', STORE: 'writes', OPEN: 'waits', POST: 'unlocks',
+    TEST_AND_SET: 'tests', COMPARE_AND_SWAP: 'compares', FETCH_AND_ADD: 'adds' };
 
 function drawProcess(pen, run, area, process, state, isBad, index) {
     const { x, y, radius } = area.places.get(process), { size } = area, call = state && state.call >= 0 ? run.calls.get(state.call) : null;
@@ -256,15 +257,20 @@ function currentCalls(run, system, moment, index) {
     return [...found].sort((a, b) => a - b);
 }
 
+const updateLabel = (answer) => (answer.after === answer.value ? `finds ${answer.value}` : `${answer.value} → ${answer.after}`);
+
 const CALL_LABELS = {
     OUTPUT: (request) => quoted(request, 16), INPUT: (request, answer, file) => (!answer ? '' : answer.value > 0 ? quoted(answer, 16) : isEnd(request, answer, file) ? 'end' : ''),
     LOAD: (request, answer) => (answer ? `reads ${answer.value}` : 'reads'), STORE: (request) => `writes ${request.value}`,
+    TEST_AND_SET: (request, answer) => (answer ? updateLabel(answer) : 'tests and sets'),
+    COMPARE_AND_SWAP: (request, answer) => (answer ? updateLabel(answer) : `expects ${request.expected}`),
+    FETCH_AND_ADD: (request, answer) => (answer ? updateLabel(answer) : `adds ${request.value}`),
     WAIT: (request, answer) => (answer ? 'passes' : 'waits'), POST: (request) => (request.text ? `signals ${request.text}` : 'releases'),
 };
 
 function drawCall(pen, run, area, system, boxes, index, taken) {
     const call = run.calls.get(index), request = call.isRequest ? call : run.calls.get(call.partner);
-    const place = area.places.get(call.process), label = CALL_LABELS[call.name], hasFailed = !call.isRequest && call.value < 0 && call.name !== 'LOAD';
+    const place = area.places.get(call.process), label = CALL_LABELS[call.name], hasFailed = !call.isRequest && isFailure(call);
     if (call.node !== area.node || !place || !request || !label || hasFailed) {
         return;
     }

@@ -40,6 +40,7 @@ typedef struct process {
     uint32_t op; /* the operation for whose answer it waits; 0: none */
     dasim_call call;
     char *text;
+    int64_t expected; /* by a compare-and-swap */
     GArray *descriptors;
 } process;
 
@@ -271,6 +272,7 @@ static void on_request(race_node *n, process *p, const record *r, const dasim_ca
     }
     p->op = r->type;
     p->call = *call;
+    p->expected = dasim_update_of(call).word;
     g_free(p->text);
     p->text = g_strndup((const char *)(call + 1), call->size);
     descriptor *d = descriptor_at(p, call->descriptor);
@@ -302,20 +304,25 @@ static void on_access(race_node *n, const process *p, const descriptor *d, const
 {
     const dasim_call *call = r->body;
     object *o = object_at(n, d->object - 1);
+    bool only_reads =
+        r->type == DASIM_LOAD || (r->type == DASIM_COMPARE_AND_SWAP && call->value != p->expected);
     *out = (race_access){.when = process_order_now(n->order, p->id),
                          .process = call->process,
                          .object = d->object - 1,
                          .word = call->flags,
-                         .is_write = r->type == DASIM_STORE,
+                         .is_write = !only_reads,
                          .is_atomic = d->is_atomic};
-    if (call->size >= sizeof out->line) {
+    if (dasim_is_update(r->type)) {
+        out->line = dasim_update_of(call).line;
+    } else if (call->size >= sizeof out->line) {
         memcpy(&out->line, call + 1, sizeof out->line);
+    }
+    if (d->is_atomic && r->type != DASIM_STORE) {
+        acquire(n, p, clock_of_word(n, o, out->word));
     }
     if (d->is_atomic && out->is_write) {
         uint32_t clock = clock_of_word(n, o, out->word);
         release(n, p, &clock);
-    } else if (d->is_atomic) {
-        acquire(n, p, clock_of_word(n, o, out->word));
     }
 }
 
@@ -339,7 +346,7 @@ static bool on_answer(race_node *n, process *p, const record *r, race_access *ou
         on_wait(n, p, d);
     } else if (d && r->type == DASIM_POST) {
         on_post(n, p, d);
-    } else if (d && (r->type == DASIM_LOAD || r->type == DASIM_STORE)) {
+    } else if (d && dasim_is_access(r->type)) {
         on_access(n, p, d, r, out);
         return true;
     }

@@ -7,7 +7,8 @@
  * - the release of a mutex, and each later successful WAIT on it. A process releases a mutex with a
  *   POST, by waiting for a condition, or by its end;
  * - the release of a file lock, and the next lock that excludes it;
- * - an atomic store, and each later atomic load of the same word;
+ * - an atomic store, and each later atomic load of the same word. An update (test-and-set, ...) is
+ *   a load and a store, but a compare-and-swap that fails is only a load;
  * - a fork, and everything that the child does; and this, and the parent's wait for its end;
  * - everything before a crash of the node, and everything after it.
  *

@@ -70,6 +70,17 @@ static bool has_read_nothing(const world *w, uint32_t component, uint32_t op,
            strcmp(world_config_of(w)->stack[component].algorithm->name, "pipe") == 0;
 }
 
+/* The call has failed, has read nothing, or has left its word as it was. */
+static bool has_changed_nothing(const world *w, uint32_t component, uint32_t op,
+                                const dasim_call *reply)
+{
+    if (dasim_is_update(op)) { /* a word can be negative */
+        return reply->descriptor < 0 || dasim_update_of(reply).word == reply->value;
+    }
+    return (reply->value < 0 && reply->value != -DASIM_EOWNERDEAD) ||
+           has_read_nothing(w, component, op, reply);
+}
+
 void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t component,
                        uint32_t op, const dasim_call *reply, size_t size)
 {
@@ -82,9 +93,7 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
     if (p->phase != PHASE_WAITING) {
         return;
     }
-    /* A call that fails or reads nothing changes nothing for others. */
-    p->is_idle |= (reply->value < 0 && reply->value != -DASIM_EOWNERDEAD) ||
-                  has_read_nothing(w, component, op, reply);
+    p->is_idle |= has_changed_nothing(w, component, op, reply);
     if (p->kind == OPERATION_CALL && p->object == component && p->call == op) {
         take_answer(self, w, id, reply);
     } else if (p->kind == OPERATION_FORK && op == DASIM_FORK) {

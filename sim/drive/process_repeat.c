@@ -4,9 +4,10 @@
  * ever change.
  *
  * A process is in such a loop if it returns to the same position (see processes_config) after steps
- * that change nothing for others: it has slept, read, or made calls that failed. The same steps
- * follow again until a process on which they depend changes something, or until an answer is
- * different because a message has arrived. So the answers of each period are compared.
+ * that change nothing for others: it has slept, read, made calls that failed, or left a word as it
+ * was, as a test-and-set of a lock that is held does. The same steps follow again until a process
+ * on which they depend changes something, or until an answer is different because a message has
+ * arrived. So the answers of each period are compared.
  *
  * Processes also share variables of Lua, which a function can change without a step. So after a
  * function outside of a loop has continued, the position must be the same again.
@@ -58,7 +59,8 @@ void process_has_changed(const processes *self, world *w, uint32_t id)
 
 static process_reach reach_of(const operation *o)
 {
-    bool is_local = o->kind == OPERATION_CALL && (o->call == DASIM_LOAD || o->call == DASIM_WAIT);
+    bool is_local = o->kind == OPERATION_CALL &&
+                    (o->call == DASIM_LOAD || o->call == DASIM_WAIT || dasim_is_update(o->call));
     return o->kind == OPERATION_SLEEP ? REACH_NOTHING : is_local ? REACH_NODE : REACH_ALL;
 }
 

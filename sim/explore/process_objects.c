@@ -270,8 +270,7 @@ void process_find_access(process_steps *p, process_view *v)
     uint32_t size;
     const process_call *c = process_steps_call(p, v->call, &size);
     const open_object *o = find(p, v->objects, c);
-    bool loads = c->op == DASIM_LOAD, stores = c->op == DASIM_STORE;
-    uint32_t right = loads ? DASIM_ATTACH_READ : DASIM_ATTACH_WRITE;
+    uint32_t needed = dasim_access_needs(c->op);
     v->awaits = c->op == DASIM_WAIT && c->call.size > 0;
     v->opens = v->next == PROCESS_CALLS && c->op == DASIM_ATTACH;
     v->is_private =
@@ -279,15 +278,14 @@ void process_find_access(process_steps *p, process_view *v)
     if (v->opens) {
         compare_openings(p, c, size);
     }
-    if (v->next != PROCESS_CALLS || !o || !(loads || stores)) {
+    if (v->next != PROCESS_CALLS || !o || !dasim_is_access(c->op)) {
         return;
     }
     if (!has_word(p, o, c->call.flags)) {
         note_missing(p, v, o, c->call.flags);
-    } else if (o->flags & right) {
+    } else if ((o->flags & needed) == needed) {
         const uint32_t word[] = {o->name, c->call.flags};
         v->word = numbers_of(p->words, word, sizeof word);
-        v->writes = stores;
         v->is_atomic = (o->flags & DASIM_ATTACH_ATOMIC) != 0;
     }
 }
@@ -350,17 +348,32 @@ static void append_use(const process_steps *p, const process_call *c, uint32_t s
 static void append_access(const process_steps *p, const process_call *c, const open_object *o,
                           const process_answer *a, GString *text)
 {
+    int64_t expected = dasim_update_of(&c->call).word;
+    bool compares = c->op == DASIM_COMPARE_AND_SWAP;
+    bool has_swapped = a && a->call.descriptor >= 0 && a->call.value == expected;
     if (c->op == DASIM_STORE) {
         g_string_append_printf(text, "writes %" PRId64 " to ", c->call.value);
+    } else if (c->op == DASIM_TEST_AND_SET) {
+        g_string_append(text, "tests and sets ");
+    } else if (c->op == DASIM_FETCH_AND_ADD) {
+        g_string_append_printf(text, "adds %" PRId64 " to ", c->call.value);
+    } else if (compares) {
+        g_string_append(text, has_swapped ? "swaps " : "tries to swap ");
     } else {
         g_string_append(text, "reads ");
     }
     g_string_append_printf(text, "word %" PRIu32 " of ", c->call.flags);
     append_name(p, o, text);
+    if (compares) {
+        g_string_append_printf(text, " from %" PRId64 " to %" PRId64, expected, c->call.value);
+    }
     if (a && a->call.descriptor < 0) {
         g_string_append(text, ", which fails");
     } else if (a && c->op == DASIM_LOAD) {
         g_string_append_printf(text, ": %" PRId64, a->call.value);
+    } else if (a && dasim_is_update(c->op) && !(compares && has_swapped)) {
+        g_string_append_printf(text, compares ? ", but it is %" PRId64 : ", which was %" PRId64,
+                               a->call.value);
     }
 }
 
@@ -375,7 +388,7 @@ void process_steps_describe(const process_steps *p, uint32_t number, uint32_t gi
         append_request(c, a, text);
     } else if (v->next != PROCESS_CALLS) {
         g_string_append(text, v->next == PROCESS_ENDS ? "ends" : "fails");
-    } else if (o && (c->op == DASIM_LOAD || c->op == DASIM_STORE)) {
+    } else if (o && dasim_is_access(c->op)) {
         append_access(p, c, o, a, text);
     } else if (o && (c->op == DASIM_WAIT || c->op == DASIM_POST)) {
         append_use(p, c, size, o, a, text);

@@ -216,6 +216,12 @@ uint32_t process_steps_start(process_steps *p, uint32_t process)
     return p->first[process];
 }
 
+int64_t process_steps_result(const process_steps *p, uint32_t given)
+{
+    uint32_t size;
+    return ((const process_answer *)numbers_bytes(p->answers, given, &size))->call.value;
+}
+
 uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t given)
 {
     uint32_t index = number / 2, size;

@@ -39,7 +39,6 @@ typedef struct process_view {
     process_next next;
     uint32_t call;    /* its number, for process_steps_call() */
     uint32_t word;    /* of a memory that it accesses next; 0: none */
-    bool writes;      /* to this word */
     bool is_atomic;   /* this access */
     bool is_private;  /* no other process notices the call, */
     bool opens;       /* if it does not matter which process opens an object first */
@@ -81,6 +80,8 @@ const process_call *process_steps_call(const process_steps *p, uint32_t call, ui
 uint32_t process_steps_answer(process_steps *p, uint32_t op, const dasim_call *answer, size_t size);
 /* The same for a call that is none of a channel. */
 uint32_t process_steps_value(process_steps *p, process_call_kind kind, uint64_t value);
+/* The `value` of the answer with this number. */
+int64_t process_steps_result(const process_steps *p, uint32_t answer);
 /* What the process becomes when it receives this answer; it has no effect if the process does not
  * wait for it. */
 uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t answer);

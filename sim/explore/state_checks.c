@@ -37,16 +37,35 @@ static const process_view *next_access(const process_steps *p, uint32_t number)
     return number != 0 && !process_waits(number) && v->word != 0 ? v : NULL;
 }
 
+/* Would the access write, if it were the next step? A compare-and-swap that fails only reads. */
+static bool writes_now(const process_steps *p, node_steps *s, const uint32_t *nodes,
+                       const process_view *v)
+{
+    uint32_t size;
+    const process_call *c = process_steps_call(p, v->call, &size);
+    if (c->op != DASIM_COMPARE_AND_SWAP) {
+        return c->op != DASIM_LOAD;
+    }
+    const int64_t expected = dasim_update_of(&c->call).word;
+    const node_view *node = node_steps_view(s, nodes[c->node]);
+    bool can_step = node->is_up && !node->is_paused;
+    uint32_t index = can_step ? node_steps_take(s, nodes[c->node], INPUT_CALL + v->call) : 0;
+    const node_result *r = node_steps_result(s, index);
+    return index != 0 && r->answers > 0 &&
+           process_steps_result(p, node_steps_answer(s, r->first_answer)->answer) == expected;
+}
+
 /* If two accesses are possible at the same time, nothing orders them. And if nothing orders two
  * accesses of a run, then there is a run in which both are possible at the same time. */
-bool state_race(const process_steps *p, const uint32_t *numbers, uint32_t race[2])
+bool state_race(const process_steps *p, node_steps *s, const uint32_t *nodes,
+                const uint32_t *numbers, uint32_t race[2])
 {
     for (uint32_t i = 0; i < process_steps_count(p); i++) {
         const process_view *a = next_access(p, numbers[i]);
         for (uint32_t k = 0; a && k < i; k++) {
             const process_view *b = next_access(p, numbers[k]);
-            if (b && b->word == a->word && (a->writes || b->writes) &&
-                !(a->is_atomic && b->is_atomic)) {
+            if (b && b->word == a->word && !(a->is_atomic && b->is_atomic) &&
+                (writes_now(p, s, nodes, a) || writes_now(p, s, nodes, b))) {
                 race[0] = k;
                 race[1] = i;
                 return true;
@@ -213,14 +232,14 @@ static bool has_overtaken(const node_steps *s, const uint32_t *row, uint32_t n)
     return false;
 }
 
-search_end state_violation(const search_options *o, const node_steps *s, const channels *c,
+search_end state_violation(const search_options *o, node_steps *s, const channels *c,
                            const uint32_t *row, uint32_t n)
 {
     if (o->processes && has_failed(o, row, n)) {
         return SEARCH_RAISES;
     }
     uint32_t race[2];
-    if ((o->promises & RACE_FREE) && state_race(o->processes, &row[n * (n + 1)], race)) {
+    if ((o->promises & RACE_FREE) && state_race(o->processes, s, row, &row[n * (n + 1)], race)) {
         return SEARCH_RACES;
     }
     if ((o->elects & ONE_LEADER_PER_TERM) && has_two_leaders(s, row, n)) {

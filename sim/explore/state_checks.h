@@ -6,7 +6,7 @@
 #include "explore/search.h"
 
 /* `row`: see state_row.h. Returns SEARCH_COMPLETE if nothing is violated. */
-search_end state_violation(const search_options *o, const node_steps *s, const channels *c,
+search_end state_violation(const search_options *o, node_steps *s, const channels *c,
                            const uint32_t *row, uint32_t n);
 
 /* Bit n is set if the client of node n waits, or if the node must still learn of its leader. With
@@ -15,8 +15,10 @@ uint16_t state_waiting(const search_options *o, const node_steps *s, const uint3
                        uint32_t n);
 
 /* Finds two processes that access the same word next, and nothing orders these accesses. Returns
- * false if there are none. `numbers`: the processes, see process_steps.h. */
-bool state_race(const struct process_steps *p, const uint32_t *numbers, uint32_t race[2]);
+ * false if there are none. `nodes`: what each node is. `numbers`: the processes, see
+ * process_steps.h. */
+bool state_race(const struct process_steps *p, node_steps *s, const uint32_t *nodes,
+                const uint32_t *numbers, uint32_t race[2]);
 
 /* The client of the node will call an election. */
 bool state_calls_election(const search_options *o, const node_steps *s, const uint32_t *row,

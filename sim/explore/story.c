@@ -212,7 +212,7 @@ static void tell_step(story *s, const origin *o)
 static void tell_race(story *s)
 {
     uint32_t race[2];
-    bool is_race = state_race(s->processes, s->numbers_of_processes, race);
+    bool is_race = state_race(s->processes, s->steps, s->nodes, s->numbers_of_processes, race);
     for (uint32_t i = 0; i < 2 && is_race; i++) {
         uint32_t node = process_steps_node(s->processes, race[i]);
         const process_view *v = process_steps_view(s->processes, s->numbers_of_processes[race[i]]);

@@ -30,8 +30,12 @@ enum { PACK_HEAD_MAX = 5 * sizeof(uint64_t) }; /* bytes before the body */
 static inline uint32_t packed_size(const record *r, record_kind kind)
 {
     bool is_call = kind == RECORD_REQUEST || kind == RECORD_INDICATION;
-    bool is_access = is_call && (r->type == DASIM_LOAD || r->type == DASIM_STORE);
-    return r->size > sizeof(dasim_call) && is_access ? sizeof(dasim_call) : r->size;
+    if (!is_call || !dasim_is_access(r->type)) {
+        return r->size;
+    }
+    uint32_t before_line =
+        sizeof(dasim_call) + (dasim_is_update(r->type) ? offsetof(dasim_update, line) : 0);
+    return r->size > before_line ? before_line : r->size;
 }
 
 /* Writes what comes before the body, and returns its end. *has_body: does the body follow? `kind`

@@ -224,8 +224,7 @@ static void append_call(const world *w, const record *r, GString *text, const st
 {
     const dasim_algorithm *algorithm = algorithm_of(w, r);
     bool is_call = (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) && algorithm &&
-                   algorithm_provides(algorithm, DASIM_CHANNEL) && r->type != DASIM_LOAD &&
-                   r->type != DASIM_STORE;
+                   algorithm_provides(algorithm, DASIM_CHANNEL) && !dasim_is_access(r->type);
     if (!is_call || r->size < sizeof(dasim_call)) {
         return;
     }

@@ -81,19 +81,46 @@ static const dasim_field call_fields[] = {
     {0},
 };
 
-/* For DASIM_LOAD and DASIM_STORE. A uint32_t follows the structure. */
+#define WORD_FIELDS(value_text)                                                                    \
+    CALL_FIELD(process, DASIM_U32, "its number on the node"),                                      \
+        CALL_FIELD(descriptor, DASIM_I32, "its number, for the segment or file"),                  \
+        {.name = "word",                                                                           \
+         .type = DASIM_U32,                                                                        \
+         .offset = offsetof(dasim_call, flags),                                                    \
+         .help = "its number"},                                                                    \
+        CALL_FIELD(value, DASIM_I64, value_text)
+
+/* A field in the text that follows the structure. */
+#define TEXT_FIELD(field_name, type_of, at, text)                                                  \
+    {                                                                                              \
+        .name = field_name, .type = type_of, .offset = sizeof(dasim_call) + (at), .help = text     \
+    }
+#define LINE_FIELD(at) TEXT_FIELD("line", DASIM_U32, at, "line in the scenario")
+
+/* For DASIM_LOAD and DASIM_STORE. */
 static const dasim_field word_fields[] = {
-    CALL_FIELD(process, DASIM_U32, "its number on the node"),
-    CALL_FIELD(descriptor, DASIM_I32, "its number, for the segment or file"),
-    {.name = "word",
-     .type = DASIM_U32,
-     .offset = offsetof(dasim_call, flags),
-     .help = "its number"},
-    CALL_FIELD(value, DASIM_I64, "the value stored or loaded"),
-    {.name = "line",
-     .type = DASIM_U32,
-     .offset = sizeof(dasim_call),
-     .help = "line in the scenario"},
+    WORD_FIELDS("the value stored or loaded"),
+    LINE_FIELD(0),
+    {0},
+};
+
+static const dasim_field update_fields[] = {
+    WORD_FIELDS("the value to store or to add"),
+    LINE_FIELD(offsetof(dasim_update, line)),
+    {0},
+};
+
+static const dasim_field swap_fields[] = {
+    WORD_FIELDS("the value to store"),
+    TEXT_FIELD("expected", DASIM_I64, 0, "the value that the word must have"),
+    LINE_FIELD(offsetof(dasim_update, line)),
+    {0},
+};
+
+static const dasim_field updated_fields[] = {
+    WORD_FIELDS("the value of the word before the call"),
+    TEXT_FIELD("after", DASIM_I64, 0, "the value of the word after the call"),
+    LINE_FIELD(offsetof(dasim_update, line)),
     {0},
 };
 
@@ -147,13 +174,27 @@ static const operation detector_indications[] = {
 
 /* A system call and its answer have the same name. */
 #define CALL(call) [DASIM_##call] = OPERATION(#call, dasim_call, call_fields)
-#define ACCESS(call) [DASIM_##call] = OPERATION(#call, dasim_call, word_fields)
+#define ACCESS(call, fields) [DASIM_##call] = OPERATION(#call, dasim_call, fields)
+
+/* The calls whose answers have the same fields. */
+#define CALLS                                                                                      \
+    CALL(FORK), CALL(EXIT), CALL(CLOSE), CALL(DUP), CALL(OPTION), CALL(SELECT), CALL(PIPE),        \
+        CALL(MKFIFO), CALL(OPEN), CALL(INPUT), CALL(OUTPUT), CALL(SOCKET), CALL(BIND),             \
+        CALL(LISTEN), CALL(CONNECT), CALL(ACCEPT), CALL(SHUTDOWN), CALL(ATTACH), CALL(DETACH),     \
+        ACCESS(LOAD, word_fields), ACCESS(STORE, word_fields), CALL(WAIT), CALL(POST)
 
 static const operation calls[] = {
-    CALL(FORK),   CALL(EXIT),   CALL(CLOSE),   CALL(DUP),    CALL(OPTION),   CALL(SELECT),
-    CALL(PIPE),   CALL(MKFIFO), CALL(OPEN),    CALL(INPUT),  CALL(OUTPUT),   CALL(SOCKET),
-    CALL(BIND),   CALL(LISTEN), CALL(CONNECT), CALL(ACCEPT), CALL(SHUTDOWN), CALL(ATTACH),
-    CALL(DETACH), ACCESS(LOAD), ACCESS(STORE), CALL(WAIT),   CALL(POST),
+    CALLS,
+    ACCESS(TEST_AND_SET, update_fields),
+    ACCESS(COMPARE_AND_SWAP, swap_fields),
+    ACCESS(FETCH_AND_ADD, update_fields),
+};
+
+static const operation call_answers[] = {
+    CALLS,
+    ACCESS(TEST_AND_SET, updated_fields),
+    ACCESS(COMPARE_AND_SWAP, updated_fields),
+    ACCESS(FETCH_AND_ADD, updated_fields),
 };
 
 #define LISTS(requests, indications)                                                               \
@@ -164,8 +205,8 @@ static const operations known[] = {
     {DASIM_ELECTION, LISTS(election_requests, election_indications)},
     {DASIM_MEMORY, LISTS(memory_requests, memory_indications)},
     {DASIM_DETECTOR, NULL, detector_indications, 0, G_N_ELEMENTS(detector_indications)},
-    {DASIM_CHANNEL, LISTS(calls, calls)},
-    {DASIM_TRANSPORT, LISTS(calls, calls)},
+    {DASIM_CHANNEL, LISTS(calls, call_answers)},
+    {DASIM_TRANSPORT, LISTS(calls, call_answers)},
 };
 
 /* The operations that dasim.h defines for the algorithm. It provides at most one of the services of
@@ -269,7 +310,9 @@ bool operation_has_valid_id(const dasim_message *o, const void *arg, const dasim
 static bool is_known_call_valid(const operation *o, const void *arg, size_t size,
                                 const dasim_config *config, char *error, size_t error_size)
 {
-    bool has_text = o->message.fields == call_fields || o->message.fields == word_fields;
+    const dasim_field *fields = o->message.fields;
+    bool has_text = fields == call_fields || fields == word_fields || fields == update_fields ||
+                    fields == swap_fields || fields == updated_fields;
     if (o->type == NULL && size > 0) {
         snprintf(error, error_size, "%s carries no argument, but it passed %zu byte%s",
                  o->message.name, size, plural_s(size));

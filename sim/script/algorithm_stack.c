@@ -4,6 +4,7 @@
 
 #include "sandbox/sandbox.h"
 
+#include <dasim_channel.h>
 #include <lauxlib.h>
 #include <string.h>
 
@@ -184,11 +185,11 @@ static void connect_timers(const builder *b)
     lua_settop(b->L, table - 1);
 }
 
-/* Operations that most users of a lock never see need no handler. */
+/* Operations that most users of a lock or a channel never see need no handler. */
 static bool is_rare(uint32_t op, const char *name)
 {
     return op < DASIM_OWN && (strcmp(name, "LOST") == 0 || strcmp(name, "DEADLOCK") == 0 ||
-                              strcmp(name, "ACQUIRE_SHARED") == 0);
+                              strcmp(name, "ACQUIRE_SHARED") == 0 || dasim_is_update(op));
 }
 
 /* The functions for the requests or the indications of `a`. */

@@ -213,7 +213,7 @@ static bool is_usual(int64_t value)
 static bool is_wrong_call(uint32_t call, int64_t error)
 {
     if (error == -DASIM_EACCES) {
-        return call == DASIM_LOAD || call == DASIM_STORE;
+        return dasim_is_access(call);
     }
     return error == -DASIM_EPERM || error == -DASIM_EBADF || error == -DASIM_EFAULT;
 }
@@ -227,10 +227,13 @@ static bool is_full(int64_t error)
 /* ": it has no word 64" */
 static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
 {
-    bool is_word = a->form->call == DASIM_LOAD || a->form->call == DASIM_STORE;
+    bool is_word = dasim_is_access(a->form->call);
     g_snprintf(buffer, 64, ": it has no word %" PRIu32, a->flags);
     if (is_word && error == -DASIM_EFAULT) {
         return buffer;
+    }
+    if (dasim_is_update(a->form->call) && error == -DASIM_EACCES) {
+        return ": it reads and writes, so it needs the mode \"rw\"";
     }
     if (error == -DASIM_EMFILE) {
         return a->form->call == DASIM_ATTACH
@@ -338,7 +341,7 @@ static int go_on(lua_State *L, int status, lua_KContext unused)
             refuse(L, c->asked.form, module);
         }
     }
-    bool is_word = c->asked.form->call == DASIM_LOAD || c->asked.form->call == DASIM_STORE;
+    bool is_word = dasim_is_access(c->asked.form->call);
     bool is_value = is_word && c->answer.descriptor >= 0; /* a word can be negative */
     if (c->answer.value < 0 && !is_value && !is_usual(c->answer.value)) {
         remember_failure(L, s->running);

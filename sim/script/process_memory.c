@@ -157,15 +157,34 @@ static void take_position(lua_State *L, call_asked *a)
     a->size = sizeof line;
 }
 
+/* Argument `number` is a value for a word. */
+static int64_t take_value(lua_State *L, const call_asked *a, int number)
+{
+    location p = method_argument(a->form->method, number);
+    int exact = 0, index = number + 1;
+    int64_t value = lua_type(L, index) == LUA_TNUMBER ? lua_tointegerx(L, index, &exact) : 0;
+    if (!exact) {
+        fail_value(L, index, &p, "", "an integer");
+    }
+    return value;
+}
+
 static void take_word(lua_State *L, call_asked *a)
 {
-    location p = method_argument("p:write", 3);
-    int exact = 0;
-    a->value = lua_type(L, 4) == LUA_TNUMBER ? lua_tointegerx(L, 4, &exact) : 0;
-    if (!exact) {
-        fail_value(L, 4, &p, "", "an integer");
-    }
+    a->value = take_value(L, a, 3);
     take_position(L, a);
+}
+
+static void take_update(lua_State *L, call_asked *a)
+{
+    uint32_t call = a->form->call;
+    location p = method_argument(a->form->method, 2);
+    a->flags = (uint32_t)take_integer(L, 3, &p, 0, INT32_MAX);
+    const dasim_update update = {.word = call == DASIM_COMPARE_AND_SWAP ? take_value(L, a, 3) : 0,
+                                 .line = (uint32_t)line_of_caller(L)};
+    a->value = call == DASIM_TEST_AND_SET ? 1 : take_value(L, a, a->form->max);
+    a->text = lua_pushlstring(L, (const char *)&update, sizeof update);
+    a->size = sizeof update;
 }
 
 /* A timeout of 0 means: try only once. */
@@ -221,6 +240,34 @@ static int push_accessed(lua_State *L, const call_asked *asked, const dasim_call
         lua_pushboolean(L, true);
     }
     return 1;
+}
+
+/* Pushes the old value of the word; p:compare_and_swap() first whether it has written. A loop would
+ * take nil for an answer, so the most likely mistake stops the run. */
+static int push_updated(lua_State *L, const call_asked *asked, const dasim_call *reply,
+                        const char *text)
+{
+    (void)text;
+    if (reply->descriptor < 0 && reply->value == -DASIM_EOPNOTSUPP) {
+        char words[128];
+        bool is_file = asked->descriptor->kind == DESCRIPTOR_FILE;
+        fail_at(L, line_of_caller(L),
+                "%s() was given %s, which is not atomic; write p:attach(name, \"rw\", { %satomic = "
+                "true })",
+                asked->form->method, descriptor_words(script_of(L), asked->descriptor, words),
+                is_file ? "file = true, " : "");
+    }
+    if (reply->descriptor < 0) {
+        return call_push_error(L, reply->value);
+    }
+    bool compares = asked->form->call == DASIM_COMPARE_AND_SWAP;
+    if (compares) {
+        dasim_update update;
+        memcpy(&update, asked->text, sizeof update);
+        lua_pushboolean(L, reply->value == update.word);
+    }
+    lua_pushinteger(L, reply->value);
+    return 1 + compares;
 }
 
 /* Pushes true, or false after a timeout, or true and "EOWNERDEAD" for a robust mutex. */
@@ -290,11 +337,15 @@ const call_form memory_methods[] = {
      DASIM_ATTACH, FIRST_OTHER, push_attached, .text = 1, .take = take_rights},
     {"p:broadcast", "p:broadcast(m, \"full\")", 2, 2, DASIM_POST, FIRST_MONITOR, call_push_true,
      .flags = DASIM_POST_ALL, .text = 2, .take = check_condition},
+    {"p:compare_and_swap", "p:compare_and_swap(m, 0, expected, new)", 4, 4, DASIM_COMPARE_AND_SWAP,
+     FIRST_WORDS, push_updated, .fails = true, .take = take_update},
     {"p:consistent", "p:consistent(m)", 1, 1, DASIM_OPTION, FIRST_MUTEX, call_push_true,
      .flags = DASIM_OPTION_CONSISTENT, .take = take_consistent},
     {"p:detach", "p:detach(m)", 1, 1, DASIM_DETACH, FIRST_MEMORY, call_push_true},
     {"p:enter", "p:enter(m) or p:enter(m, { timeout = \"1s\" })", 1, 2, DASIM_WAIT, FIRST_MONITOR,
      push_got, .fails = true, .timeout = 2, .take = take_patience},
+    {"p:fetch_and_add", "p:fetch_and_add(m, 0, 1)", 3, 3, DASIM_FETCH_AND_ADD, FIRST_WORDS,
+     push_updated, .fails = true, .take = take_update},
     {"p:flock", "p:flock(f, \"exclusive\") or p:flock(f, \"shared\", { timeout = \"1s\" })", 2, 3,
      DASIM_WAIT, FIRST_FILE, push_got, .fails = true, .timeout = 3, .take = take_flock},
     {"p:leave", "p:leave(m)", 1, 1, DASIM_POST, FIRST_MONITOR, call_push_true},
@@ -306,6 +357,8 @@ const call_form memory_methods[] = {
     {"p:post", "p:post(s)", 1, 1, DASIM_POST, FIRST_SEMAPHORE, call_push_true},
     {"p:semaphore", "p:semaphore(\"free\", 3)", 2, 2, DASIM_ATTACH, FIRST_OTHER, push_attached,
      .flags = DASIM_ATTACH_SEMAPHORE | DASIM_ATTACH_CREATE, .text = 1, .take = take_start_value},
+    {"p:test_and_set", "p:test_and_set(m, 0)", 2, 2, DASIM_TEST_AND_SET, FIRST_WORDS, push_updated,
+     .fails = true, .take = take_update},
     {"p:try_wait", "p:try_wait(s)", 1, 1, DASIM_WAIT, FIRST_SEMAPHORE, push_got, .fails = true,
      .flags = DASIM_WAIT_TRY},
     {NULL},

@@ -237,6 +237,16 @@ function crashesEndLocks() {
     equal([shown(crash.from - 1), shown(crash.to), shown(run.count - 1)], [['g', 'f', 'm'], ['f'], ['f', 'g', 'm']], 'only files are on the stage after a crash');
 }
 
+function updatesAreTold() {
+    const run = runOfText('updates', `return scenario { nodes = 1, run = channel.shared_memory {}, processes = { process(0, { name = "a" }, function(p)
+        local m = p:attach("m", "rw", { atomic = true }) p:test_and_set(m, 0) p:fetch_and_add(m, 0, -39)
+        p:compare_and_swap(m, 0, 0, 5) p:compare_and_swap(m, 0, -38, -7) p:test_and_set(m, 64) end) } }`);
+    equal(sentencesOf(run).filter((text) => text.includes('word')), ['a tests and sets word 0 of segment m, which was 0', 'a adds -39 to word 0 of segment m, which was 1',
+        'a tries to swap word 0 of segment m from 0 to 5, but it is -38', 'a swaps word 0 of segment m from -38 to -7',
+        'a cannot test and set a word of segment m: EFAULT'], 'the story tells updates, and a negative word is no error');
+    equal(viewer.systemAt(run, run.count - 1).objects[0].words.get(0), -7, 'the stage shows the word after an update');
+}
+
 function errorsAreToldTruly() {
     const told = sentencesOf(runOfText('errors', `return scenario { nodes = 2, preempt = false,
         run = { channel.shared_memory {}, channel.socket { transport = transport.sliding_window {} } }, processes = {
@@ -332,5 +342,5 @@ function faultsWithoutEffectAreToldTruly() {
 }
 
 module.exports = { childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
-    clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, errorsAreToldTruly, partsAreToldTruly,
+    clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
     violationsAreExplained, surprisesComeFirst, storyIsComplete, operationsAreToldTruly, callsAreToldTruly, processesHaveTheirNames, effectsAreToldTruly, locksAreFollowed, objectsAreFollowed, lateMessagesAreShown };

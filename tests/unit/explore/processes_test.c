@@ -221,6 +221,37 @@ Test (processes, of_a_node_take_turns_at_a_lock_service) {
                SEARCH_STOPS, 0);
 }
 
+/* Three processes run `body`; `l` is atomic, `m` is not. */
+static void expect_end_of_three(const char *body, search_end end)
+{
+    char *text = g_strdup_printf(
+        "local function f(p)\n"
+        "  local l, m = p:attach('l', 'rw', { atomic = true }), p:attach('m', 'rw')\n  %s\nend\n"
+        "return scenario { nodes = 1, run = channel.shared_memory {},\n"
+        "processes = { process(0, f), process(0, f), process(0, f) } }",
+        body);
+    expect_end(text, end, 0);
+    g_free(text);
+}
+
+Test (processes, exclude_each_other_with_updates) {
+    expect_end_of_three("while p:test_and_set(l, 0) == 1 do end p:write(m, 0, 1) p:write(l, 0, 0)",
+                        SEARCH_COMPLETE);
+    expect_end_of_three("local t = p:fetch_and_add(l, 0, 1) while p:read(l, 1) ~= t do end "
+                        "p:write(m, 0, 1) p:fetch_and_add(l, 1, 1)",
+                        SEARCH_COMPLETE);
+    expect_end_of_three("while p:read(l, 0) == 1 do end p:test_and_set(l, 0) "
+                        "p:write(m, 0, 1) p:write(l, 0, 0)",
+                        SEARCH_RACES);
+}
+
+Test (processes, race_with_a_compare_and_swap_only_if_it_writes) {
+    expect_end_of_three("p:read(p:attach('l', 'r'), 0) p:compare_and_swap(l, 0, 1, 2)",
+                        SEARCH_COMPLETE);
+    expect_end_of_three("p:read(p:attach('l', 'r'), 0) p:compare_and_swap(l, 0, 0, 2)",
+                        SEARCH_RACES);
+}
+
 /* The second read of a line is another step than the first one. */
 Test (processes, make_two_equal_calls_in_a_line) {
     expect_end("local function flips(p)\n"

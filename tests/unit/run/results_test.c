@@ -79,6 +79,10 @@ static const struct {
     {"p:read(v.words, 0)", 1},
     {"p:read(v.words, 999)", 2}, /* EFAULT */
     {"p:detach(v.words)", 1},
+    {"p:attach('l', 'rw', { atomic = true })", 1, "atomic"},
+    {"p:test_and_set(v.atomic, 0)", 1},
+    {"p:compare_and_swap(v.atomic, 0, 1, 2)", 2},
+    {"p:fetch_and_add(v.atomic, 0, 1)", 1},
     {"p:semaphore('s', 1)", 1, "s"},
     {"p:wait(v.s)", 1},
     {"p:try_wait(v.s)", 1},

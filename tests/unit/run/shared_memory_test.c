@@ -12,6 +12,19 @@ static const lesson programs_have_the_expected_results[] = {
     {"what one writes the other reads",
      "function(p) local m = p:attach('a', 'rw') assert(p:write(m, 3, -5) == true) end,"
      "function(p) local m = p:attach('a', 'r') p:sleep('1us') assert(p:read(m, 3) == -5) end"},
+    {"updates return the old value",
+     "function(p) local m = p:attach('a', 'rw', { atomic = true }) "
+     "assert(p:test_and_set(m, 1) == 0 and p:test_and_set(m, 1) == 1) "
+     "assert(p:fetch_and_add(m, 1, -39) == 1 and p:fetch_and_add(m, 1, 0) == -38) "
+     "local done, old = p:compare_and_swap(m, 1, 0, 7) assert(done == false and old == -38) "
+     "done, old = p:compare_and_swap(m, 1, -38, math.maxinteger) assert(done and old == -38) "
+     "p:fetch_and_add(m, 1, 1) assert(p:test_and_set(m, 1) == math.mininteger) "
+     "assert(p:read(m, 1) == 1 and p:read(m, 0) == 0) end"},
+    {"updates need both rights and a word",
+     "function(p) for _, mode in ipairs { 'r', 'w' } do "
+     "local m = p:attach('a', mode, { atomic = true }) "
+     "assert(select(2, p:compare_and_swap(m, 0, 1, 2)) == 'EACCES') "
+     "assert(select(2, p:test_and_set(m, 64)) == 'EFAULT') end end"},
     {"another machine has another memory",
      "function(p) local m = p:attach('a', 'rw') p:write(m, 3, 5) end,"
      "!function(p) local m = p:attach('a', 'r') p:sleep('1us') assert(p:read(m, 3) == 0) end"},
@@ -218,6 +231,83 @@ Test (shared_memory, every_kind_of_synchronisation_prevents_the_race) {
         char *body = g_strdup_printf(synchronised_updates[i], update);
         expect_verdict(body, VERDICT_HOLDS, NULL);
         g_free(body);
+    }
+}
+
+#define LOCK_AND_DATA "local l, m = p:attach('l', 'rw', { atomic = true }), p:attach('a', 'rw')\n"
+
+Test (shared_memory, locks_that_are_built_from_updates_prevent_the_race) {
+    expect_verdict(LOCK_AND_DATA "while p:test_and_set(l, 0) == 1 do end "
+                                 "p:write(m, 0, 1) p:write(l, 0, 0)",
+                   VERDICT_HOLDS, NULL);
+    expect_verdict(LOCK_AND_DATA "while not p:compare_and_swap(l, 0, 0, 1) do end "
+                                 "p:write(m, 0, 1) p:compare_and_swap(l, 0, 1, 0)",
+                   VERDICT_HOLDS, NULL);
+    expect_verdict(LOCK_AND_DATA
+                   "local t = p:fetch_and_add(l, 0, 1) while p:read(l, 1) ~= t do end "
+                   "p:write(m, 0, 1) p:fetch_and_add(l, 1, 1)",
+                   VERDICT_HOLDS, NULL);
+}
+
+Test (shared_memory, a_compare_and_swap_that_fails_only_reads) {
+    static const char *const bodies[] =
+        {LOCK_AND_DATA "if p.name == 'p1' then p:write(m, 0, 1) p:compare_and_swap(l, 0, %d, 0) "
+                       "else p:sleep('1s') p:compare_and_swap(l, 0, 5, 6) p:read(m, 0) end",
+         LOCK_AND_DATA "if p.name == 'p1' then p:read(p:attach('l', 'r'), 0) else\n"
+                       "p:compare_and_swap(l, 0, 1 - %d, 0) end"};
+    for (int i = 0; i < 4; i++) {
+        char *body = g_strdup_printf(bodies[i / 2], i % 2);
+        expect_verdict(body, i % 2 ? VERDICT_VIOLATED : VERDICT_HOLDS,
+                       i == 3 ? "p2 (line 4) had written" : NULL);
+        g_free(body);
+    }
+}
+
+/* Both processes run `body`; word 0 is -1 at first. */
+static verdict verdict_of_ends(const char *body)
+{
+    char *text = g_strdup_printf("local function body(p) " LOCK_AND_DATA
+                                 "p:write(l, 0, -1) p:sleep('1ms') %s end\n"
+                                 "return scenario { nodes = 1, run = channel.shared_memory {},\n"
+                                 "processes = { process(0, body), process(0, body) } }",
+                                 body);
+    outcome o = perform(text, 1, NULL);
+    verdict found = verdict_of(&o, "every_process_ends")->finding.verdict;
+    outcome_clear(&o);
+    g_free(text);
+    return found;
+}
+
+Test (shared_memory, a_spin_that_changes_no_word_never_ends) {
+    cr_expect_eq(verdict_of_ends("while p:test_and_set(l, 0) ~= 0 do end"), VERDICT_VIOLATED);
+    cr_expect_eq(verdict_of_ends("while not p:compare_and_swap(l, 0, 0, 1) do end"),
+                 VERDICT_VIOLATED);
+    cr_expect_eq(verdict_of_ends("while p:fetch_and_add(l, 0, 0) < 0 do end"), VERDICT_VIOLATED);
+}
+
+Test (shared_memory, a_spin_ends_if_an_update_of_a_negative_word_releases_the_lock_late) {
+    cr_expect_eq(verdict_of_ends("if p.name == 'p1' then p:sleep('1ms') p:fetch_and_add(l, 0, 1) "
+                                 "else while not p:compare_and_swap(l, 0, 0, 1) do end end"),
+                 VERDICT_HOLDS);
+}
+
+Test (shared_memory, the_digest_has_the_expected_value_of_a_swap_but_not_its_line) {
+    static const char *const calls[] = {"p:compare_and_swap(l, 0, 1, 9)",
+                                        "\np:compare_and_swap(l, 0, 1, 9)",
+                                        "p:compare_and_swap(l, 0, 2, 9)"};
+    outcome o[3];
+    for (size_t i = 0; i < 3; i++) {
+        char *text =
+            g_strdup_printf("return scenario { nodes = 1, run = channel.shared_memory {}, "
+                            "processes = { process(0, function(p) " LOCK_AND_DATA "%s end) } }",
+                            calls[i]);
+        o[i] = perform(text, 1, NULL);
+        g_free(text);
+    }
+    cr_expect_eq(memcmp(&o[0].result->digest, &o[1].result->digest, sizeof o->result->digest), 0);
+    cr_expect_neq(memcmp(&o[0].result->digest, &o[2].result->digest, sizeof o->result->digest), 0);
+    for (size_t i = 0; i < 3; i++) {
+        outcome_clear(&o[i]);
     }
 }
 
