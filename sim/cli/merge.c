@@ -5,8 +5,6 @@
 #include "sweep/merge.h"
 #include "text/escape.h"
 
-#include <unistd.h>
-
 static const option options[] = {{0}};
 
 static int status_of(GError *error)
@@ -44,6 +42,17 @@ static void say_what_is_added(const arguments *a, guint failed, GError *error)
     }
 }
 
+/* Another merge can begin to use OUT as soon as it exists. So a wrong first
+ * input must not create OUT and remove it again. */
+static bool can_begin(const arguments *a, GError **error)
+{
+    store *s = store_open(a->words->pdata[1], STORE_READ, error);
+    if (s == NULL) {
+        say_what_is_added(a, 1, *error);
+    }
+    return s && store_close(s, error);
+}
+
 static int merge(const arguments *a)
 {
     GError *error = NULL;
@@ -60,10 +69,13 @@ static int merge(const arguments *a)
     }
     bool is_new = !g_file_test(path, G_FILE_TEST_EXISTS);
     g_free(path);
+    if (is_new && !can_begin(a, &error)) {
+        return status_of(error);
+    }
     store *into = store_open(name, STORE_CREATE, &error);
     if (into == NULL) {
         if (is_new) { /* it has not even its tables */
-            unlink(name);
+            store_remove_if_unused(name);
         }
         return status_of(error);
     }
@@ -76,8 +88,8 @@ static int merge(const arguments *a)
     }
     if (error) {
         store_close(into, NULL);
-        if (is_new && counts.runs + counts.failures == 0) {
-            unlink(name);
+        if (is_new) {
+            store_remove_if_unused(name);
         }
         return status_of(error);
     }

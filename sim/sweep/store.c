@@ -52,6 +52,9 @@ static const char *reason_of(sqlite3 *db, bool *is_full)
             SQLITE_READONLY_ROLLBACK) { /* only new files have a journal; others have a log */
             return "the sweep was interrupted while it created this file; start it again";
         }
+        if (kind == SQLITE_READONLY_DBMOVED) {
+            return "the file was removed or renamed while dasim wrote to it";
+        }
         return "cannot be written: the file or its folder is read-only";
     case SQLITE_CANTOPEN:
     case SQLITE_IOERR:
@@ -444,4 +447,21 @@ bool store_close(store *s, GError **error)
     }
     free_store(s);
     return fine;
+}
+
+/* The first statement fails while another process has the log open, and the second one keeps other
+ * processes out until the file is removed. */
+void store_remove_if_unused(const char *file)
+{
+    static const char lock[] = "PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE";
+    store s = {0};
+    char *address = store_address(file, false);
+    if (sqlite3_open_v2(address, &s.db, SQLITE_OPEN_READWRITE | SQLITE_OPEN_URI, NULL) ==
+            SQLITE_OK &&
+        sqlite3_exec(s.db, lock, NULL, NULL, NULL) == SQLITE_OK &&
+        (integer_of(&s, count_tables) == 0 || integer_of(&s, "SELECT count(*) FROM sweeps") == 0)) {
+        unlink(file);
+    }
+    sqlite3_close(s.db);
+    g_free(address);
 }

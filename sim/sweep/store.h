@@ -40,6 +40,9 @@ const store_contents *store_contents_of(const store *s);
 char *store_address(const char *file, bool for_reading);
 /* Commits, and frees in any case. Returns false if the last runs are lost. */
 bool store_close(store *s, GError **error);
+/* Removes a database that this process has created but not filled. It stays if another process has
+ * it open, or has stored a sweep in it. */
+void store_remove_if_unused(const char *file);
 
 /* All other functions return false or -1, with a STORE_ERROR_FILE, if there is an error. A
  * result whose metric has another unit in the database is a STORE_ERROR_FOREIGN. */

@@ -153,3 +153,24 @@ Test (store, a_run_can_have_any_number_of_verdicts) {
     result_clear(&r);
     facts_free(&facts);
 }
+
+Test (store, a_new_file_is_removed_only_if_nobody_else_has_used_it) {
+    char *folder = g_dir_make_tmp("dasim-XXXXXX", NULL);
+    char *file = g_build_filename(folder, "new.db", NULL);
+    store *other = store_open(file, STORE_CREATE, NULL);
+    store_remove_if_unused(file);
+    cr_assert(g_file_test(file, G_FILE_TEST_EXISTS), "it is open");
+    cr_assert_eq(sqlite3_exec(store_handle(other),
+                              "INSERT INTO sweeps (digest, version, scenario, question, hash) "
+                              "VALUES (x'00', '', '', '', x'00')",
+                              NULL, NULL, NULL),
+                 SQLITE_OK);
+    cr_assert(store_close(other, NULL));
+    store_remove_if_unused(file);
+    cr_assert_eq(g_remove(file), 0, "it has a sweep");
+    cr_assert(store_close(store_open(file, STORE_CREATE, NULL), NULL));
+    store_remove_if_unused(file);
+    cr_expect_eq(g_rmdir(folder), 0);
+    g_free(file);
+    g_free(folder);
+}
