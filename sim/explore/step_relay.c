@@ -39,7 +39,7 @@ step_relay *step_relay_new(found_states *found, bool has_thread)
     for (int i = 0; i < BLOCKS; i++) {
         g_async_queue_push(r->empty, &r->blocks[i]);
     }
-    r->thread = has_thread ? g_thread_new("states", work, r) : NULL;
+    r->thread = has_thread ? g_thread_try_new("states", work, r, NULL) : NULL;
     return r;
 }
 

@@ -37,7 +37,7 @@ typedef struct native_writer {
     raw_frame *filling;
     raw_frame frames[FRAMES];
     GAsyncQueue *full, *empty;
-    GThread *thread;
+    GThread *thread; /* NULL: none could be started, so the run does its work */
 
     /* Only the thread uses these. */
     FILE *file;
@@ -81,6 +81,14 @@ static void write_frame(native_writer *x, const raw_frame *frame)
     x->written += x->packed.size;
 }
 
+static void take(native_writer *x, raw_frame *frame)
+{
+    write_frame(x, frame);
+    frame->bytes.size = 0;
+    frame->written = x->written;
+    g_async_queue_push(x->empty, frame);
+}
+
 static void *work(void *self)
 {
     native_writer *x = self;
@@ -88,10 +96,7 @@ static void *work(void *self)
     for (bool is_last = false; !is_last;) {
         raw_frame *frame = g_async_queue_pop(x->full);
         is_last = frame->kind == FRAME_END;
-        write_frame(x, frame);
-        frame->bytes.size = 0;
-        frame->written = x->written;
-        g_async_queue_push(x->empty, frame);
+        take(x, frame);
     }
     return NULL;
 }
@@ -103,7 +108,11 @@ static void hand_over(native_writer *x, frame_kind kind, frame_contents contents
 {
     x->filling->kind = kind;
     x->filling->contents = contents;
-    g_async_queue_push(x->full, x->filling);
+    if (x->thread) {
+        g_async_queue_push(x->full, x->filling);
+    } else {
+        take(x, x->filling);
+    }
     x->filling = g_async_queue_pop(x->empty);
 }
 
@@ -156,7 +165,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     }
     x->filling = &x->frames[0];
     fwrite(NATIVE_MAGIC, 1, MAGIC_SIZE, file);
-    x->thread = g_thread_new("trace", work, x);
+    x->thread = g_thread_try_new("trace", work, x, NULL);
     native_write_head(&x->filling->bytes, w, about);
     hand_over(x, FRAME_HEAD, (frame_contents){0});
     return x;
@@ -193,7 +202,9 @@ static void end(void *self, const world *w, const export_end *how)
     }
     native_write_end(&x->filling->bytes, how);
     hand_over(x, FRAME_END, (frame_contents){.first = how->records + 1});
-    g_thread_join(x->thread);
+    if (x->thread) {
+        g_thread_join(x->thread);
+    }
 
     word_watch_free(x->states);
     intervals_free(x->intervals);

@@ -157,6 +157,10 @@ typedef struct relay {
 /* The stream of the worker has ended and its exit status is known. */
 static void replace(relay *y)
 {
+    if (y->status >= WORKER_NOT_STARTED) {
+        complain("no process can be started: %s", g_strerror(y->status - WORKER_NOT_STARTED));
+        MPI_Abort(MPI_COMM_WORLD, EXIT_FILE);
+    }
     MPI_Send(&y->status, 1, MPI_INT, 0, TAG_EXIT, MPI_COMM_WORLD);
     y->exits++;
     y->has_exited = false;

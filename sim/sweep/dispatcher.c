@@ -242,10 +242,10 @@ bool dispatcher_worker_exited(dispatcher *d, uint32_t index, int status)
 {
     slot *s = &d->slots[index];
     uint32_t count = s->count;
-    d->exits_without_result++;
+    d->exits_without_result += status < WORKER_NOT_STARTED;
     s->count = 0;
     s->size = 1;
-    if (count == 1 && s->batches[0].is_suspect) {
+    if (status < WORKER_NOT_STARTED && count == 1 && s->batches[0].is_suspect) {
         return handle_suspect(d, &s->batches[0], status);
     }
     while (count > 0) { /* the responsible run is in the first batch, which is taken first */

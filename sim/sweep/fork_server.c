@@ -166,12 +166,13 @@ static void fork_worker(server *s, uint32_t slot, int socket)
     if (new.pid == 0) {
         become_worker(s, socket, self, new.watch.marks);
     }
+    int code = errno;
     close(socket);
     if (new.pid > 0) {
         g_array_append_val(s->children, new);
     } else {
         run_watch_clear(&new.watch);
-        report_exit(s, slot, SIGKILL); /* the sweep will request another one */
+        report_exit(s, slot, WORKER_NOT_STARTED + code);
     }
 }
 

@@ -22,9 +22,12 @@ typedef enum frame_kind {
     FRAME_FAILED, /* no result: cell, seed, kind of failure, reason */
     /* to and from the fork server, about workers */
     FRAME_FORK,   /* start a worker: slot; the worker's end of a socket is attached */
-    FRAME_EXITED, /* a worker has exited: slot, status of waitpid() */
+    FRAME_EXITED, /* a worker has exited: slot, status of waitpid() or WORKER_NOT_STARTED */
     FRAME_KINDS
 } frame_kind;
+
+/* In place of an exit status: the system has refused a new process. The errno is added to it. */
+enum { WORKER_NOT_STARTED = 1 << 24 };
 
 enum { FRAME_HEAD = 5, FRAME_MAX = 64 << 20 };
 

@@ -163,8 +163,16 @@ void pool_start(pool *p, dispatcher *d, uint32_t jobs)
 /* Its stream has ended and its exit status is known. */
 static bool replace_worker(pool *p, uint32_t slot)
 {
-    return dispatcher_worker_exited(p->dispatcher, slot, p->workers[slot].status) &&
-           (start_worker(p, slot), true);
+    worker *w = &p->workers[slot];
+    if (!dispatcher_worker_exited(p->dispatcher, slot, w->status)) {
+        return false;
+    }
+    if (w->status >= WORKER_NOT_STARTED) {
+        w->start_error = w->status - WORKER_NOT_STARTED;
+    } else {
+        start_worker(p, slot);
+    }
+    return true;
 }
 
 static void end_stream(worker *w)
