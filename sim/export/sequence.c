@@ -1,11 +1,13 @@
 /*
  * Sequence diagrams for PlantUML (https://plantuml.com/sequence-diagram) and Mermaid
  * (https://mermaid.js.org/syntax/sequenceDiagram.html). There is an arrow for each message that
- * arrives or is lost, and a note for each indication to a client, crash, pause and recovery. They
+ * arrives or is lost, and a note for each indication to a client, crash, pause and recovery. A last
+ * note counts the messages that are still in flight. They
  * suit short parts of a run: after 200 lines, the rest is only counted.
  */
 #include "export/export.h"
 #include "export/lines.h"
+#include "base/map.h"
 #include "base/plural.h"
 #include "observe/names.h"
 #include "text/escape.h"
@@ -18,6 +20,8 @@ typedef struct sequence {
     uint32_t nodes;
     uint64_t written, others;
     GString *body;
+    const window *window;
+    map in_flight; /* number of the SEND -> int64_t: 1 if its nodes and its type are selected */
 } sequence;
 
 static void append_words(sequence *s, const char *text)
@@ -32,6 +36,8 @@ static void *begin(FILE *file, const world *w, const export_about *about, bool i
     s->is_mermaid = is_mermaid;
     s->nodes = MIN(world_nodes(w), NODES_MAX);
     s->body = g_string_new(NULL);
+    s->window = about->window;
+    map_init(&s->in_flight, sizeof(int64_t));
     g_string_append(s->out.text, is_mermaid ? "sequenceDiagram\n" : "@startuml\ntitle ");
     if (is_mermaid) {
         g_string_append(s->out.text, "  %% ");
@@ -109,9 +115,22 @@ static bool is_drawn(const sequence *s, const world *w, const record *r)
     return r->node < s->nodes && (is_note || (is_message(r) && r->peer < s->nodes));
 }
 
+/* As in the table of messages: its SEND can select a message, and it can end after the window. */
+static bool selects_message(sequence *s, const world *w, const record *end)
+{
+    int64_t is_selected;
+    return map_take(&s->in_flight, end->cause, &is_selected) && end->at >= s->window->from &&
+           (is_selected || window_concerns(s->window, w, end));
+}
+
 static void on_record(void *self, const world *w, const record *r, bool selected)
 {
     sequence *s = self;
+    if (r->kind == RECORD_SEND && r->at <= s->window->until) {
+        map_put(&s->in_flight, r->number, window_concerns(s->window, w, r));
+    } else if (is_message(r)) {
+        selected |= selects_message(s, w, r);
+    }
     if (!selected || !(is_message(r) || is_drawn(s, w, r))) {
         return;
     }
@@ -124,10 +143,26 @@ static void on_record(void *self, const world *w, const record *r, bool selected
     lines_done(&s->out);
 }
 
+static void count_selected(void *count, uint64_t number, int64_t is_selected)
+{
+    (void)number;
+    *(uint64_t *)count += (uint64_t)is_selected;
+}
+
 static void end(void *self, const world *w, const export_end *how)
 {
     (void)w;
     sequence *s = self;
+    uint64_t in_flight = 0;
+    map_each(&s->in_flight, count_selected, &in_flight);
+    map_clear(&s->in_flight);
+    if (in_flight > 0) {
+        g_string_append_printf(s->out.text,
+                               "%s over n0%s: %" G_GUINT64_FORMAT
+                               " %s in flight at the end of the run\n",
+                               s->is_mermaid ? "  Note" : "note", s->is_mermaid ? "" : " ",
+                               in_flight, plural_of(in_flight, "message is", "messages are"));
+    }
     if (s->others > 0) {
         g_string_append_printf(s->out.text,
                                "%s over n0%s: %" G_GUINT64_FORMAT
