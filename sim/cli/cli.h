@@ -12,6 +12,7 @@
 #include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <sys/types.h>
 
 enum {
     EXIT_AS_EXPECTED = 0,
@@ -133,29 +134,34 @@ int cli_end(int status);
 int cli_flush(FILE *file);
 
 /* Remembers a file that the command reads. Returns false, after an error was printed, if standard
- * output goes to this file. */
+ * output or another output goes to this file. */
 bool cli_reads(const char *file);
 /* Remembers an output. Returns the path to write to, without links, for g_free(). NULL: the command
  * reads this file, or already writes to it, and an error was printed; exit with EXIT_USAGE. */
 char *cli_writes(const char *file);
-bool cli_is_stdout(const char *file); /* "-" */
+/* Can this output be written without destroying the work of a user? It changes nothing, so call it
+ * before long work. Returns EXIT_AS_EXPECTED, or the exit status after an error was printed. */
+int cli_check_output(const char *file, bool is_scenario);
+char *cli_folder_of(const char *file); /* after following links; for g_free() */
+bool cli_is_special(const char *file); /* it exists, but is no regular file */
+bool cli_is_stdout(const char *file);  /* "-" */
 bool cli_is_database(const char *file);
 
 /* An output file. It appears under its name only when it is complete. "-" is standard output. */
 typedef struct output {
     FILE *file;
-    char *name;
+    char *name;       /* as the user gave it */
+    char *path;       /* without links */
     char *unfinished; /* its name until it is complete; NULL: written in place, as /dev/null is */
 } output;
 /* Returns EXIT_AS_EXPECTED, or the exit status after an error was printed. */
 int output_open(output *o, const char *name);
-/* The same for a scenario. Only this output can replace a scenario, and none a database. */
+/* The same for a scenario. It replaces only a scenario, and no other output replaces one. */
 int output_open_scenario(output *o, const char *name);
-/* For an output that is opened only after long work: finds the usual mistakes in its name, and
- * changes nothing. Returns false after an error was printed. */
-bool output_can_be_written(const char *name);
 bool output_close(output *o); /* false: an error was printed, and there is no file */
 void output_drop(output *o);  /* removes the unfinished file */
+/* For a helper: removes the unfinished files that a process has left in a folder. */
+void output_remove_unfinished(const char *folder, pid_t process);
 
 /* Confines this process before it reads anything that others can have made: it can read the files
  * that the command line names and all that is beside them, load modules, and write in the folders

@@ -5,6 +5,7 @@
 #include "complexity/complexity.h"
 #include "sweep/grid.h"
 #include "sandbox/self_test.h"
+#include "text/escape.h"
 
 #include <string.h>
 
@@ -69,7 +70,14 @@ static bool take_output(const task *t)
         complain("-o is '%s', but the name must end with .svg", name);
         return false;
     }
-    return true;
+    char *base = g_path_get_basename(name ? name : ""), *visible = visible_text(base);
+    bool is_plain = g_str_equal(base, visible);
+    if (!is_plain) { /* the script contains the name of its data */
+        complain("-o is '%s', but gnuplot needs a name in UTF-8 without control characters", name);
+    }
+    g_free(visible);
+    g_free(base);
+    return is_plain;
 }
 
 static void write_figure(task *t)
@@ -152,7 +160,10 @@ static int measure_confined(task *t)
 {
     const char *out = arguments_value(t->arguments, "out");
     char *folder = out ? g_path_get_dirname(out) : NULL;
-    t->status = folder && !gnuplot_begin(folder) ? EXIT_FILE : EXIT_AS_EXPECTED;
+    t->status = out ? cli_check_output(out, false) : EXIT_AS_EXPECTED;
+    if (t->status == EXIT_AS_EXPECTED && folder && !gnuplot_begin(folder)) {
+        t->status = EXIT_FILE;
+    }
     if (t->status == EXIT_AS_EXPECTED) {
         cli_confine_reading(t->arguments, command_complexity.access, folder);
         measure_all(t);

@@ -82,7 +82,7 @@ static int write_counterexample(const arguments *a, const char *scenario_text, G
 {
     char *name;
     int status = late_output_write(scenario_text, strlen(scenario_text), 0, &name);
-    if (status == EXIT_AS_EXPECTED) {
+    if (status == EXIT_AS_EXPECTED && g_file_test(name, G_FILE_TEST_IS_REGULAR)) {
         g_string_append(text, "\nThe same as a scenario: ");
         append_command(text, "run", name, a);
         g_string_append(text, "In the browser:         ");
@@ -183,6 +183,9 @@ bool explore_set_bounds(exploration *x, const arguments *a, GError **error)
 /* Returns false after an error was printed. */
 static bool read_options(const arguments *a, exploration *x)
 {
+    enum {
+        RESERVE = 3
+    }; /* `ulimit -v` also counts the unused halves of arrays, and dasim itself */
     GError *error = NULL;
     uint64_t entries = 0, in_flight = 0, jobs = g_get_num_processors();
     int64_t memory = (int64_t)x->options.memory;
@@ -198,6 +201,10 @@ static bool read_options(const arguments *a, exploration *x)
     x->options.in_flight = (uint32_t)in_flight;
     x->options.jobs = (uint32_t)jobs;
     x->options.memory = (uint64_t)memory;
+    if (confine_memory_is_limited() && x->options.memory > confine_memory_size() / RESERVE) {
+        x->options.memory = confine_memory_size() / RESERVE;
+        x->has_little_memory = true;
+    }
     x->options.keeps = arguments_value(a, "keep") != NULL;
     x->options.is_anonymous = arguments_value(a, "anonymous") != NULL;
     x->options.own_first = arguments_value(a, "own-first") != NULL;

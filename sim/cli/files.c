@@ -5,6 +5,7 @@
  * its folder and by its name. For a symbolic link, this is the file that it would create.
  */
 #include "cli/cli.h"
+#include "cli/page.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -17,8 +18,8 @@
 typedef struct identity {
     dev_t device;
     ino_t inode;
-    char *name; /* in the folder with this inode; NULL: the file exists */
-    bool is_input;
+    char *name;   /* in the folder with this inode; NULL: the file exists */
+    char *output; /* its name if it is an output; NULL: an input */
 } identity;
 
 static GArray *files;        /* identity */
@@ -66,18 +67,27 @@ static bool are_equal(const identity *a, const identity *b)
     return a->device == b->device && a->inode == b->inode && g_strcmp0(a->name, b->name) == 0;
 }
 
+/* After an output has replaced a file, the system can give the old inode to another file. */
+static bool is_current(const identity *known)
+{
+    identity now = {0};
+    bool is = known->output == NULL || (identify(known->output, &now) && are_equal(known, &now));
+    g_free(now.name);
+    return is;
+}
+
 static const identity *find(const identity *id)
 {
     for (guint i = 0; files && i < files->len; i++) {
         const identity *known = &g_array_index(files, identity, i);
-        if (are_equal(known, id)) {
+        if (are_equal(known, id) && is_current(known)) {
             return known;
         }
     }
     return NULL;
 }
 
-/* Takes the name. */
+/* Takes the names. */
 static void add(identity id)
 {
     files = files ? files : g_array_new(FALSE, FALSE, sizeof id);
@@ -102,7 +112,13 @@ bool cli_reads(const char *file)
     if (!identify(file, &id)) {
         return true;
     }
-    id.is_input = true;
+    const identity *known = find(&id);
+    if (known && known->output) {
+        complain("%s: the command reads this file; choose another file for this output",
+                 known->output);
+        g_free(id.name);
+        return false;
+    }
     if (is_standard_stream(&id)) {
         complain("%s: the command reads this file, so its output must go to another one", file);
         return false;
@@ -115,7 +131,7 @@ bool cli_reads(const char *file)
 static const char *reason_against(const identity *id)
 {
     const identity *known = find(id);
-    return known && known->is_input ? "the command reads this file"
+    return known && !known->output  ? "the command reads this file"
            : known                  ? "another output of the command goes to this file"
            : is_standard_stream(id) ? "standard output or standard error goes to this file"
                                     : NULL;
@@ -139,11 +155,93 @@ char *cli_writes(const char *file)
             g_free(id.name);
             return NULL;
         }
+        id.output = g_strdup(file);
         add(id);
     }
     char *real = realpath(file, NULL), *path = g_strdup(real ? real : file);
     free(real);
     return path;
+}
+
+bool cli_is_special(const char *file)
+{
+    struct stat status; /* a link that is still there leads nowhere; writing creates its target */
+    return lstat(file, &status) == 0 && !S_ISREG(status.st_mode);
+}
+
+char *cli_folder_of(const char *file)
+{
+    char *real = realpath(file, NULL), *folder = g_path_get_dirname(real ? real : file);
+    free(real);
+    return folder;
+}
+
+/* The work of a user that this output would destroy, or NULL. `--out *.lua` does that if the name
+ * of the output was forgotten. A scenario can read other data files with other parameters, so no
+ * list of inputs is complete for a command that changes parameters. */
+static const char *work_in(const char *file, bool is_scenario)
+{
+    struct stat status;
+    if (stat(file, &status) != 0 || !S_ISREG(status.st_mode)) {
+        return NULL;
+    }
+    if (cli_is_database(file)) {
+        return "is a database, which would be lost";
+    }
+    if (is_scenario) {
+        bool is_other = status.st_size > 0 && !cli_runs_as_scenario(file);
+        return is_other ? "is not a scenario, and would be lost" : NULL;
+    }
+    return cli_is_scenario(file) ? "is a scenario, which would be lost" : NULL;
+}
+
+/* In a folder that all users share, only the owner of a file can replace it. */
+static bool is_reserved(const struct stat *file, const char *folder)
+{
+    enum { STICKY = 01000 };
+    struct stat status;
+    uid_t user = geteuid();
+    return user != 0 && user != file->st_uid && stat(folder, &status) == 0 &&
+           (status.st_mode & STICKY) && user != status.st_uid;
+}
+
+/* The reason why writing this file would fail, or NULL. */
+static const char *why_unwritable(const char *file)
+{
+    struct stat status;
+    bool exists = stat(file, &status) == 0;
+    if (exists && S_ISDIR(status.st_mode)) {
+        return g_strerror(EISDIR);
+    }
+    if (exists ? access(file, W_OK) != 0 : errno != ENOENT) {
+        return g_strerror(errno);
+    }
+    if (exists ? !S_ISREG(status.st_mode) : cli_is_special(file)) { /* written in place */
+        return NULL;
+    }
+    char *folder = cli_folder_of(file);
+    const char *reason = access(folder, W_OK) != 0 ? g_strerror(errno)
+                         : exists && is_reserved(&status, folder)
+                             ? "it belongs to another user, and only its owner can replace it"
+                             : NULL;
+    g_free(folder);
+    return reason;
+}
+
+int cli_check_output(const char *file, bool is_scenario)
+{
+    if (cli_is_stdout(file)) {
+        return EXIT_AS_EXPECTED;
+    }
+    char *real = realpath(file, NULL);
+    const char *work = work_in(real ? real : file, is_scenario), *reason = why_unwritable(file);
+    free(real);
+    if (work) {
+        complain("%s: this file %s; choose another file for this output", file, work);
+    } else if (reason) {
+        complain("%s: cannot be written: %s", file, reason);
+    }
+    return work ? EXIT_USAGE : reason ? EXIT_FILE : EXIT_AS_EXPECTED;
 }
 
 bool cli_is_stdout(const char *file)

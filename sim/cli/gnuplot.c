@@ -23,6 +23,7 @@ typedef struct request {
 
 static const char *figure_folder; /* the helper works only there */
 static int helper = -1;
+static pid_t main_process;
 
 static char *file_name(const figure *f, const char *extension)
 {
@@ -117,6 +118,11 @@ static bool run_gnuplot(const figure *f, const char *format, GString *image, FIL
                         GError **error)
 {
     char *program = g_find_program_in_path("gnuplot");
+    if (program == NULL) {
+        g_set_error(error, G_SPAWN_ERROR, G_SPAWN_ERROR_NOENT,
+                    "it is not installed, or not in a folder of PATH");
+        return false;
+    }
     char *setting = g_strdup_printf("format = '%s'", format);
     char *script = g_strconcat("./", f->name, ".gp", NULL); /* it could begin with '-' */
     const char *const words[] = {"gnuplot", "-e", setting, script, NULL};
@@ -126,9 +132,8 @@ static bool run_gnuplot(const figure *f, const char *format, GString *image, FIL
     int status = 0, pipe;
     bool fine = g_spawn_async_with_pipes_and_fds(f->folder, words, (const char *const *)environment,
                                                  G_SPAWN_SEARCH_PATH | G_SPAWN_DO_NOT_REAP_CHILD,
-                                                 program ? confine_gnuplot : NULL, program, -1, -1,
-                                                 fileno(messages), NULL, NULL, 0, &child, NULL,
-                                                 &pipe, NULL, error);
+                                                 confine_gnuplot, program, -1, -1, fileno(messages),
+                                                 NULL, NULL, 0, &child, NULL, &pipe, NULL, error);
     if (fine) {
         fine = read_all(pipe, image);
         fine &= waitpid(child, &status, 0) == child && status == 0;
@@ -232,15 +237,14 @@ static void serve(int socket)
         }
         helper_answer(socket, code);
     }
+    output_remove_unfinished(figure_folder, main_process); /* a signal can have ended it */
 }
 
 bool gnuplot_begin(const char *folder)
 {
     figure_folder = folder;
+    main_process = getpid();
     helper = helper_start(serve);
-    if (helper < 0) {
-        complain("no process can be started: %s", g_strerror(errno));
-    }
     return helper >= 0;
 }
 
@@ -259,6 +263,9 @@ int gnuplot_draw(const figure *f, const char *const *formats)
         g_strlcpy(r.name, f->name, sizeof r.name);
         g_strlcpy(r.format, *formats, sizeof r.format);
         status = helper_ask(helper, &r, sizeof r);
+    }
+    if (status == HELPER_ENDED) {
+        complain("%s: the figure cannot be drawn: " HELPER_ENDED_WORDS, f->name);
     }
     return status == EXIT_AS_EXPECTED || status == EXIT_USAGE ? status : EXIT_FILE;
 }

@@ -1,5 +1,7 @@
 #include "cli/helper.h"
 
+#include "cli/cli.h"
+
 #include <errno.h>
 #include <signal.h>
 #include <stdint.h>
@@ -7,6 +9,9 @@
 #include <unistd.h>
 
 enum { OPEN_FILES_MAX = 256 };
+
+static const int ignored[] = {SIGINT,  SIGTERM, SIGHUP,  SIGQUIT, SIGPIPE,   SIGALRM,
+                              SIGUSR1, SIGUSR2, SIGXCPU, SIGPROF, SIGVTALRM, SIGIO};
 
 static bool transfer(ssize_t (*call)(int, void *, size_t), int socket, void *bytes, size_t size)
 {
@@ -20,18 +25,37 @@ static bool transfer(ssize_t (*call)(int, void *, size_t), int socket, void *byt
     return true;
 }
 
+/* If the other process was killed, SIGPIPE must not end this one. A confined process cannot call
+ * send(), which has a flag for that. */
 static ssize_t write_bytes(int socket, void *bytes, size_t size)
 {
-    return write(socket, bytes, size);
+    struct sigaction ignore = {.sa_handler = SIG_IGN}, before;
+    sigaction(SIGPIPE, &ignore, &before);
+    ssize_t written = write(socket, bytes, size);
+    sigaction(SIGPIPE, &before, NULL);
+    return written;
+}
+
+static int fail_to_start(int code)
+{
+    complain("no process can be started: %s", g_strerror(code));
+    return -1;
+}
+
+void helper_restore_signals(void *unused)
+{
+    (void)unused;
+    for (size_t i = 0; i < G_N_ELEMENTS(ignored); i++) {
+        signal(ignored[i], SIG_DFL);
+    }
+    signal(SIGXFSZ, SIG_DFL); /* cli_begin() */
 }
 
 int helper_start(void (*serve)(int socket))
 {
-    static const int ignored[] = {SIGINT,  SIGTERM, SIGHUP,  SIGQUIT, SIGPIPE,   SIGALRM,
-                                  SIGUSR1, SIGUSR2, SIGXCPU, SIGPROF, SIGVTALRM, SIGIO};
     int ends[2];
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) {
-        return -1;
+        return fail_to_start(errno);
     }
     pid_t helper = fork();
     if (helper == 0) { /* it ends after the other process, whatever signals both receive */
@@ -46,18 +70,20 @@ int helper_start(void (*serve)(int socket))
         serve(ends[1]);
         _exit(0);
     }
+    int code = errno;
     close(ends[1]);
     if (helper < 0) {
         close(ends[0]);
     }
-    return helper < 0 ? -1 : ends[0];
+    return helper < 0 ? fail_to_start(code) : ends[0];
 }
 
 int helper_ask(int socket, const void *request, size_t size)
 {
-    int code = EIO;
-    return helper_send(socket, request, size) && transfer(read, socket, &code, sizeof code) ? code
-                                                                                            : EIO;
+    int code;
+    return helper_send(socket, request, size) && transfer(read, socket, &code, sizeof code)
+               ? code
+               : HELPER_ENDED;
 }
 
 bool helper_next(int socket, void *request, size_t size)
@@ -67,7 +93,9 @@ bool helper_next(int socket, void *request, size_t size)
 
 void helper_answer(int socket, int code)
 {
-    helper_send(socket, &code, sizeof code);
+    if (!helper_send(socket, &code, sizeof code)) {
+        close(socket); /* otherwise both processes would wait forever */
+    }
 }
 
 bool helper_send(int socket, const void *bytes, size_t size)

@@ -11,8 +11,14 @@
 #include <stddef.h>
 
 /* Starts a process that calls serve() and exits when it returns; reads on its socket return 0 when
- * this process has ended. Returns the socket to it, or -1. */
+ * this process has ended. Returns the socket to it, or -1 after an error was printed. */
 int helper_start(void (*serve)(int socket));
+/* A helper ignores signals. This setup function for g_spawn_async() undoes that for a program that
+ * lives longer than dasim. */
+void helper_restore_signals(void *unused);
+
+enum { HELPER_ENDED = -1 }; /* in place of an answer, for example if the helper was killed */
+#define HELPER_ENDED_WORDS "a helper process of dasim has ended unexpectedly"
 
 /* Sends a request and waits for the answer, 0 or an errno. Safe in signal handlers. */
 int helper_ask(int socket, const void *request, size_t size);

@@ -2,7 +2,7 @@
 
 #include "cli/helper.h"
 
-#include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -86,30 +86,31 @@ void late_output_begin(const arguments *a, unsigned access, late_name *usual)
     const char *out = arguments_value(a, "out");
     given = a;
     usual_name = usual;
-    if (out && !is_written_in_place(out) && !output_can_be_written(out)) {
-        exit(EXIT_FILE);
+    int status = out ? cli_check_output(out, usual != NULL) : EXIT_AS_EXPECTED;
+    if (status != EXIT_AS_EXPECTED) {
+        exit(status);
     }
     if (!is_written_in_place(out) && (helper = helper_start(serve)) < 0) {
-        complain("no process can be started: %s", g_strerror(errno));
         exit(EXIT_FILE);
+    }
+    if (out && helper >= 0) { /* only this process will know which files the command reads */
+        char *path = cli_writes(out);
+        if (path == NULL) {
+            exit(EXIT_USAGE);
+        }
+        g_free(path);
     }
     cli_confine_reading(a, access | WRITES_LATE, helper < 0 && !cli_is_stdout(out) ? out : NULL);
 }
 
-/* Only this process knows which files the command has read. */
 static int ask_helper(const char *text, request r, int *number)
 {
-    const char *out = arguments_value(given, "out");
-    char *path = out ? cli_writes(out) : NULL;
-    bool is_refused = out && path == NULL;
     int reply[2];
-    g_free(path);
-    if (is_refused) {
-        return EXIT_USAGE;
-    }
     if (r.size >= TEXT_MAX || !helper_send(helper, &r, sizeof r) ||
         !helper_send(helper, text, r.size) || !helper_next(helper, reply, sizeof reply)) {
-        complain("the output cannot be written: it is too large for the process that writes it");
+        complain("the output cannot be written: %s",
+                 r.size >= TEXT_MAX ? "it is too large for the process that writes it"
+                                    : HELPER_ENDED_WORDS);
         return EXIT_FILE;
     }
     *number = reply[1];

@@ -9,6 +9,7 @@
 #include <fcntl.h>
 #include <glib.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -87,7 +88,10 @@ static int launchers = -1; /* the socket to serve_all() */
 void launcher_start(bool has_workers)
 {
     launchers = external_launcher = helper_start(serve_all);
-    if (launchers >= 0 && !has_workers) {
+    if (launchers < 0) {
+        exit(EXIT_FILE);
+    }
+    if (!has_workers) {
         pass_new_socket(launchers, "", 1, &external_launcher);
     }
 }

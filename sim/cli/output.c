@@ -44,21 +44,18 @@ void complain(const char *format, ...)
     g_free(message);
 }
 
-static bool is_special(const char *name)
-{
-    struct stat status; /* a link that is still there leads nowhere; writing creates its target */
-    return lstat(name, &status) == 0 && !S_ISREG(status.st_mode);
-}
-
 static bool complain_unwritable(const char *name, int code)
 {
-    complain("%s: cannot be written: %s", name, g_strerror(code));
+    complain("%s: cannot be written: %s", name,
+             code == EINTR ? "interrupted while dasim waited for a reader of this pipe"
+                           : g_strerror(code));
     return false;
 }
 
 static void output_clear(output *o)
 {
     g_free(o->name);
+    g_free(o->path);
     g_free(o->unfinished);
 }
 
@@ -73,14 +70,36 @@ static int find_unfinished(const char *unfinished)
     return -1;
 }
 
-/* The file gets its name, or is removed. Returns 0 or an errno. Safe in signal handlers. */
+/* For a file that is a mount point, as in a container: it cannot be renamed over. Returns 0 or an
+ * errno. */
+static int copy_in_place(const char *unfinished, const char *name)
+{
+    char bytes[1 << 14];
+    int from = open(unfinished, O_RDONLY | O_NOFOLLOW);
+    FILE *to = from >= 0 ? fopen(name, "w") : NULL;
+    ssize_t size = -1;
+    while (to && (size = read(from, bytes, sizeof bytes)) > 0) {
+        fwrite(bytes, 1, (size_t)size, to);
+    }
+    int code = size < 0 ? errno : cli_flush(to);
+    g_clear_pointer(&to, fclose);
+    close(from);
+    return code;
+}
+
+/* The file gets its name, or is removed. Returns 0 or an errno. Removing is safe in signal
+ * handlers. */
 static int finish_here(int i, bool keep)
 {
     const char *unfinished = unfinished_files[i].unfinished;
     int code = keep && rename(unfinished, unfinished_files[i].name) != 0 ? errno : 0;
-    if (!keep || code != 0) {
-        unlink(unfinished);
+    if (keep && code == 0) {
+        return 0;
     }
+    if (code == EBUSY) {
+        code = copy_in_place(unfinished, unfinished_files[i].name);
+    }
+    unlink(unfinished);
     return code;
 }
 
@@ -125,7 +144,6 @@ void cli_confine(const confinement *needs)
     if (count > 0) {
         helper = helper_start(finish_for_other_process);
         if (helper < 0) { /* then nobody could give the outputs their names */
-            complain("no process can be started: %s", g_strerror(errno));
             remove_unfinished();
             exit(EXIT_FILE);
         }
@@ -140,14 +158,6 @@ void cli_confine(const confinement *needs)
                  missing);
         complained = true;
     }
-}
-
-/* After following links. */
-static char *folder_of(const char *file)
-{
-    char *real = realpath(file, NULL), *folder = g_path_get_dirname(real ? real : file);
-    free(real);
-    return folder;
 }
 
 static bool writes_page(const arguments *a, unsigned access)
@@ -177,12 +187,12 @@ void cli_confine_reading(const arguments *a, unsigned access, const char *folder
     for (guint i = 0; !(access & WRITES_LATE) && i < a->names->len; i++) {
         static const char *const outputs[] = {"trace", "json", "out", NULL};
         if (g_strv_contains(outputs, a->names->pdata[i])) {
-            g_ptr_array_add(writable, folder_of(a->values->pdata[i]));
+            g_ptr_array_add(writable, cli_folder_of(a->values->pdata[i]));
             g_ptr_array_add(writable, g_strdup(a->values->pdata[i])); /* such as /dev/stdout */
         }
     }
     for (guint i = 0; (access & CHANGES_FILES) && i < a->words->len; i++) {
-        g_ptr_array_add(writable, folder_of(a->words->pdata[i]));
+        g_ptr_array_add(writable, cli_folder_of(a->words->pdata[i]));
     }
     if (folder) {
         g_ptr_array_add(writable, g_strdup(folder));
@@ -219,17 +229,13 @@ static FILE *open_special(const char *name)
     return fd >= 0 ? fdopen(fd, "w") : NULL;
 }
 
-/* The new file replaces the old one as if it were written in place: a file that is protected stays,
- * and the new one has the same permissions. */
+/* The new file replaces the old one as if it were written in place: it has the same permissions. */
 static FILE *open_unfinished(const output *o)
 {
     struct stat old;
-    bool replaces = o->unfinished && stat(o->name, &old) == 0;
-    if (replaces && access(o->name, W_OK) != 0) {
-        return NULL;
-    }
+    bool replaces = o->unfinished && stat(o->path, &old) == 0;
     if (o->unfinished == NULL) {
-        return open_special(o->name);
+        return open_special(o->path);
     }
     unlink(o->unfinished);  /* others can foresee this name, and make it a link to another file */
     mode_t mask = umask(0); /* a confined process cannot change the mode later */
@@ -272,77 +278,42 @@ static void protect_files(bool is_file)
     }
 }
 
-/* The work of a user that this output would destroy, or NULL. `--out *.lua` does that if the name
- * of the output was forgotten. */
-static const char *work_in(const char *file, bool writes_scenario)
-{
-    bool is_scenario = cli_is_scenario(file) && g_file_test(file, G_FILE_TEST_IS_REGULAR);
-    return cli_is_database(file)             ? "a database"
-           : is_scenario && !writes_scenario ? "a scenario"
-                                             : NULL;
-}
-
 static int open_output(output *o, const char *name, bool writes_scenario)
 {
-    *o = (output){.name = cli_writes(name)};
-    if (o->name == NULL) {
-        return EXIT_USAGE;
-    }
-    const char *work = cli_is_stdout(name) ? NULL : work_in(o->name, writes_scenario);
-    if (work) {
-        complain("%s: this file is %s, which would be lost; choose another file for this output",
-                 name, work);
+    *o = (output){.name = g_strdup(name), .path = cli_writes(name)};
+    int status = o->path ? cli_check_output(name, writes_scenario) : EXIT_USAGE;
+    if (status != EXIT_AS_EXPECTED) {
         output_clear(o);
-        return EXIT_USAGE;
+        return status;
     }
-    protect_files(!cli_is_stdout(name) && !is_special(o->name));
+    protect_files(!cli_is_stdout(name) && !cli_is_special(o->path));
     if (cli_is_stdout(name)) {
         o->file = stdout;
         return EXIT_AS_EXPECTED;
     }
-    if (!is_special(o->name)) { /* /dev/null and the like are written in place */
-        o->unfinished = unfinished_name(o->name);
+    if (!cli_is_special(o->path)) { /* /dev/null and the like are written in place */
+        o->unfinished = unfinished_name(o->path);
     }
     o->file = open_unfinished(o);
     if (o->file == NULL) {
-        complain_unwritable(name, errno);
+        int code = errno; /* its permissions were checked, so the confinement refuses it */
+        if (code == EACCES && g_file_test(name, G_FILE_TEST_IS_SYMLINK)) {
+            complain("%s: cannot be written: this link leads out of the folder of the outputs",
+                     name);
+        } else {
+            complain_unwritable(name, code);
+        }
         output_clear(o);
         return EXIT_FILE;
     }
     if (o->unfinished) {
         int entry = find_unfinished(NULL);
         g_assert(entry >= 0);
-        unfinished_files[entry].name = o->name;
+        unfinished_files[entry].name = o->path;
         unfinished_files[entry].by_helper = false;
         unfinished_files[entry].unfinished = o->unfinished;
     }
     return EXIT_AS_EXPECTED;
-}
-
-/* Returns 0, or the errno with which writing this file would fail. */
-static int why_unwritable(const char *name)
-{
-    struct stat status;
-    if (stat(name, &status) == 0) {
-        if (S_ISDIR(status.st_mode)) {
-            return EISDIR;
-        }
-        if (access(name, W_OK) != 0) {
-            return errno;
-        }
-    } else if (errno != ENOENT) {
-        return errno;
-    }
-    char *folder = folder_of(name);
-    int code = is_special(name) || access(folder, W_OK) == 0 ? 0 : errno;
-    g_free(folder);
-    return code;
-}
-
-bool output_can_be_written(const char *name)
-{
-    int code = why_unwritable(name);
-    return code == 0 || complain_unwritable(name, code);
 }
 
 int output_open(output *o, const char *name)
@@ -369,7 +340,10 @@ bool output_close(output *o)
         int renamed = finish(find_unfinished(o->unfinished), code == 0);
         code = code == 0 ? renamed : code;
     }
-    if (code != 0) {
+    if (code == HELPER_ENDED) { /* a confined process can neither rename nor remove the file */
+        complain("%s: " HELPER_ENDED_WORDS ", so this output can still have the name %s", o->name,
+                 o->unfinished);
+    } else if (code != 0) {
         complain_unwritable(is_stdout ? "standard output" : o->name, code);
     }
     output_clear(o);
@@ -385,6 +359,21 @@ void output_drop(output *o)
         finish(find_unfinished(o->unfinished), false);
     }
     output_clear(o);
+}
+
+void output_remove_unfinished(const char *folder, pid_t process)
+{
+    char *end = g_strdup_printf(".unfinished-%d", (int)process);
+    GDir *files = g_dir_open(folder, 0, NULL);
+    for (const char *name; files && (name = g_dir_read_name(files)) != NULL;) {
+        if (g_str_has_suffix(name, end)) {
+            char *file = g_build_filename(folder, name, NULL);
+            unlink(file);
+            g_free(file);
+        }
+    }
+    g_clear_pointer(&files, g_dir_close);
+    g_free(end);
 }
 
 bool cli_print_page(const GString *page)
@@ -480,19 +469,19 @@ static void on_no_time(int number)
     write_words("dasim: stopped: it needs more processor time than this process may have\n");
 }
 
-/* GLib ends the process after these messages, and on_no_memory() says why. */
-static void hide_lack_of_memory(const char *domain, GLogLevelFlags level, const char *message,
-                                void *data)
+/* After this message GLib would raise a signal, which other threads than the main one block. */
+static void on_glib_message(const char *domain, GLogLevelFlags level, const char *message,
+                            void *data)
 {
-    if (strstr(message, "failed to allocate") == NULL &&
-        strstr(message, "creating thread") == NULL) {
-        g_log_default_handler(domain, level, message, data);
+    if (strstr(message, "failed to allocate")) {
+        confine_end_without_memory();
     }
+    g_log_default_handler(domain, level, message, data);
 }
 
 void cli_limit(const run_limits *limits)
 {
-    g_log_set_default_handler(hide_lack_of_memory, NULL);
+    g_log_set_default_handler(on_glib_message, NULL);
     confine_memory(limits->memory, on_no_memory);
     signal(SIGPROF, on_no_time);
     confine_time(limits->cpu_ms);

@@ -104,7 +104,7 @@ static void run_collected(scenario *s, uint64_t seed, collection *c, int *status
         g_error_free(error);
         return;
     }
-    *status = EXIT_AS_EXPECTED;
+    *status = cli_window_fits_end(c->window, r->ended_at) ? EXIT_AS_EXPECTED : EXIT_USAGE;
     run_result_free(r);
 }
 

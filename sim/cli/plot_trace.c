@@ -20,6 +20,7 @@ typedef struct trace_figures {
     const export_about *about;
     diagram *diagram;
     writing in_flight; /* the table of messages in flight */
+    const char *cut;   /* why the trace ended early; NULL: it did not */
     bool has_messages;
 } trace_figures;
 
@@ -70,8 +71,9 @@ static void draw_in_flight(const trace_figures *t)
     const char *question = *t->about->question ? t->about->question : t->about->scenario;
     bool is_part = t->seen.nodes->len > 0 || t->seen.types->len > 0;
     char *details =
-        g_strdup_printf("%s, seed %" G_GUINT64_FORMAT "%s%s", t->about->scenario, t->about->seed,
-                        *t->about->settings ? ", " : "", t->about->settings);
+        g_strdup_printf("%s, seed %" G_GUINT64_FORMAT "%s%s%s%s", t->about->scenario,
+                        t->about->seed, *t->about->settings ? ", " : "", t->about->settings,
+                        t->cut ? "; ended early: " : "", t->cut ? t->cut : "");
     plot_append_title(s, job->paper, job->title ? job->title : question,
                       job->title || job->paper->is_slide ? "" : details);
     g_string_append_printf(s, "set ylabel '%smessages in flight'\n", is_part ? "selected " : "");
@@ -97,24 +99,32 @@ static const struct run_figure {
                {"in_flight", draw_in_flight},
                {"space_time", draw_space_time}};
 
+static bool knows_figure(const plot_job *job)
+{
+    const char *only = arguments_value(job->arguments, "figure");
+    bool known = only == NULL;
+    for (size_t i = 0; i < G_N_ELEMENTS(figures); i++) {
+        known |= g_strcmp0(only, figures[i].name) == 0;
+    }
+    if (!known) {
+        complain("%s: there is no figure '%s' of a run; choose gantt, in_flight or space_time",
+                 job->file, only);
+    }
+    return known;
+}
+
 static void draw_all(const trace_figures *t)
 {
     plot_job *job = t->job;
     const char *only = arguments_value(job->arguments, "figure");
-    bool any = false;
-    for (size_t i = 0; i < G_N_ELEMENTS(figures) && job->status == EXIT_AS_EXPECTED; i++) {
+    for (size_t i = 0; i < G_N_ELEMENTS(figures) && job->status == EXIT_AS_EXPECTED && !cli_signal;
+         i++) {
         bool is_useful = figures[i].draw == draw_space_time
                              ? diagram_nodes(t->diagram) <= SPACE_TIME_MAX
                              : figures[i].draw != draw_in_flight || t->has_messages;
         if (only ? strcmp(only, figures[i].name) == 0 : is_useful) {
             figures[i].draw(t);
-            any = true;
         }
-    }
-    if (!any && job->status == EXIT_AS_EXPECTED) {
-        complain("%s: there is no figure '%s' of a run; choose gantt, in_flight or space_time",
-                 job->file, only);
-        job->status = EXIT_USAGE;
     }
 }
 
@@ -147,7 +157,10 @@ static void replay(trace_figures *t, native_trace *trace, world *w)
     t->job->status = reading_replay(trace, t->job->file, &t->in_flight, 1);
     diagram_end(t->diagram, native_end(trace));
     writing_end(&t->in_flight, w, native_end(trace));
-    if (!writing_close(&t->in_flight)) {
+    t->cut = export_cut(native_end(trace));
+    if (cli_signal) {
+        complain("interrupted; no figure was drawn");
+    } else if (!writing_close(&t->in_flight)) {
         t->job->status = EXIT_FILE;
     }
     t->seen.until = MIN(t->seen.until, MAX(native_end(trace)->ended_at, t->seen.from + SHORTEST));
@@ -172,7 +185,7 @@ void plot_trace(plot_job *job)
     if (cli_window(job->arguments, &t.seen)) {
         trace = reading_open(job->file, &w, &job->status);
     }
-    if (trace && cli_window_fits_trace(&t.seen, trace, w) && open_table(&t)) {
+    if (trace && knows_figure(job) && cli_window_fits_trace(&t.seen, trace, w) && open_table(&t)) {
         t.about = native_about(trace);
         lengthen(&t.seen, trace);
         replay(&t, trace, w);

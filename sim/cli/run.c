@@ -106,8 +106,13 @@ static bool prints_data(const outputs *o)
 static bool write_result(const scenario *s, run_result *r, outputs *o)
 {
     GString *text = g_string_new(NULL);
-    bool good, has_summary = !o->quiet && !prints_data(o);
-    good = writings_close(&o->traces);
+    bool good = true, has_summary = !o->quiet && !prints_data(o);
+    if (cli_window_fits_end(&o->window, r->ended_at)) {
+        good = writings_close(&o->traces);
+    } else { /* the traces have no records, and must not replace older ones */
+        writings_drop(&o->traces);
+        r->exit_status = r->exit_status == EXIT_AS_EXPECTED ? EXIT_USAGE : r->exit_status;
+    }
     r->exit_status = good ? r->exit_status : EXIT_FILE;
     if (o->has_json) {
         result_append_json(s, r, text);

@@ -87,9 +87,13 @@ static char *size_words(const shrink_size *size)
     return g_string_free(text, FALSE);
 }
 
+/* Beside the scenario; in the current folder if that is a stream, such as /dev/stdin. */
 static char *default_name(const arguments *a, uint64_t seed)
 {
-    return report_small_file(a->words->pdata[0], seed, arguments_value(a, "property"));
+    const char *file = a->words->pdata[0];
+    bool is_stream = g_str_equal(file, "/dev/stdin") || g_str_has_prefix(file, "/dev/fd/") ||
+                     g_str_has_prefix(file, "/proc/self/fd/");
+    return report_small_file(is_stream ? "stdin" : file, seed, arguments_value(a, "property"));
 }
 
 static int write_scenario(const shrink_result *r, uint64_t seed)
@@ -168,7 +172,13 @@ static int shrink_file(const arguments *a, uint64_t seed, uint64_t runs)
     catalogue *modules = arguments_catalogue(a);
     scenario *s = cli_load_for_run(file, a, modules, &seed, &status);
     char *name = out ? g_strdup(out) : default_name(a, seed);
-    if (s && fits_data(s, name) && knows_property(s, violated)) {
+    if (s) {
+        status = fits_data(s, name) && knows_property(s, violated) ? EXIT_AS_EXPECTED : EXIT_USAGE;
+    }
+    if (s && status == EXIT_AS_EXPECTED && !g_file_test(name, G_FILE_TEST_EXISTS)) {
+        status = cli_check_output(name, true); /* the default name can be in a read-only folder */
+    }
+    if (s && status == EXIT_AS_EXPECTED) {
         const source_file *source = &g_array_index(s->sources, source_file, 0);
         char *text = g_strndup(source->bytes ? source->bytes : "", source->size);
         shrink_options o = {.file = file,
@@ -183,8 +193,6 @@ static int shrink_file(const arguments *a, uint64_t seed, uint64_t runs)
                             .interrupted = &cli_signal};
         status = shrink_loaded(&o);
         g_free(text);
-    } else if (s) {
-        status = EXIT_USAGE;
     }
     g_free(name);
     scenario_free(s);

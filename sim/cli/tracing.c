@@ -45,18 +45,19 @@ bool cli_window_fits(const window *x, const world_config *config)
     return wrong == NULL;
 }
 
-bool cli_window_fits_trace(const window *x, const native_trace *t, const world *w)
+bool cli_window_fits_end(const window *x, int64_t ended_at)
 {
-    int64_t ended_at = native_end(t)->ended_at;
-    if (!cli_window_fits(x, world_config_of(w))) {
-        return false;
-    }
-    if (native_fault(t) == NULL && x->from > ended_at) {
+    if (x->from > ended_at) {
         complain("--from %s: the run had ended at %s", duration_format(x->from).text,
                  duration_format(ended_at).text);
-        return false;
     }
-    return true;
+    return x->from <= ended_at;
+}
+
+bool cli_window_fits_trace(const window *x, const native_trace *t, const world *w)
+{
+    return cli_window_fits(x, world_config_of(w)) &&
+           (native_fault(t) != NULL || cli_window_fits_end(x, native_end(t)->ended_at));
 }
 
 /* --------------------------------------------------------------------------------- exporters */
@@ -285,6 +286,10 @@ int reading_status(const native_trace *t, const char *file, GError *error)
     if (error) {
         complain("%s: %s", file, error->message);
         g_error_free(error);
+        return EXIT_FILE;
+    }
+    if (native_fault(t) && native_records(t) == 0) {
+        complain("%s: %s; no record is valid", file, native_fault(t));
         return EXIT_FILE;
     }
     if (native_fault(t)) {

@@ -23,7 +23,9 @@
 bool cli_window(const arguments *a, window *x);
 /* Returns true if the world has the selected nodes and types; otherwise reports the error. */
 bool cli_window_fits(const window *x, const world_config *config);
-/* The same for the run of a trace, which must also be longer than --from. */
+/* The same for the end of the run, which must not be before --from. */
+bool cli_window_fits_end(const window *x, int64_t ended_at);
+/* Both for the run of a trace. */
 bool cli_window_fits_trace(const window *x, const native_trace *t, const world *w);
 
 /* The exporter with the name `to`; if that is NULL, the one for the extension of the file. "-" and

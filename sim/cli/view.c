@@ -7,6 +7,7 @@
 #include "sandbox/self_test.h"
 #include "text/escape.h"
 
+#include <errno.h>
 #include <glib/gstdio.h>
 #include <string.h>
 
@@ -25,11 +26,11 @@ static const option options[] = {
  * error, which it has reported. */
 static char *temporary_file(const char *trace)
 {
-    GError *error = NULL;
-    char *folder = g_dir_make_tmp("dasim-XXXXXX", &error);
-    if (folder == NULL) {
-        complain("%s", error->message);
-        g_error_free(error);
+    char *folder = g_build_filename(g_get_tmp_dir(), "dasim-XXXXXX", NULL);
+    if (g_mkdtemp(folder) == NULL) {
+        complain("%s: no folder for the page can be created there: %s; set TMPDIR, or use --out",
+                 g_get_tmp_dir(), g_strerror(errno));
+        g_free(folder);
         return NULL;
     }
     char *name = g_path_get_basename(trace), *extension = strrchr(name, '.');
@@ -61,7 +62,7 @@ static void open_page(char *file)
     const GSpawnFlags flags =
         G_SPAWN_SEARCH_PATH | G_SPAWN_STDOUT_TO_DEV_NULL | G_SPAWN_STDERR_TO_DEV_NULL;
     if (has_desktop()) {
-        g_spawn_async(NULL, words, NULL, flags, NULL, NULL, NULL, NULL);
+        g_spawn_async(NULL, words, NULL, flags, helper_restore_signals, NULL, NULL, NULL);
     }
 }
 
@@ -112,8 +113,12 @@ static int write_and_open(const arguments *a, const window *seen)
 {
     bool written = false;
     page_file = temporary_file(a->words->pdata[0]);
-    int helper = page_file ? helper_start(serve) : -1;
+    if (page_file == NULL) {
+        return EXIT_FILE;
+    }
+    int helper = helper_start(serve);
     if (helper < 0) {
+        remove_empty_folder();
         return EXIT_FILE;
     }
     char *folder = g_path_get_dirname(page_file);

@@ -9,10 +9,21 @@
 #include <sys/resource.h>
 #include <sys/time.h>
 #include <unistd.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 static uint64_t memory_limit;
 static int64_t time_limit_ms; /* 0: none */
 static void (*on_no_memory)(void);
+
+void confine_end_without_memory(void)
+{
+    if (on_no_memory) {
+        on_no_memory();
+    }
+    _exit(CONFINE_NO_MEMORY);
+}
 
 /* Everywhere in dasim, a failed allocation aborts the process. */
 static void on_abort(int number)
@@ -21,10 +32,7 @@ static void on_abort(int number)
     void *probe =
         mmap(NULL, size > 0 ? size : 1, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     if (probe == MAP_FAILED) {
-        if (on_no_memory) {
-            on_no_memory();
-        }
-        _exit(CONFINE_NO_MEMORY);
+        confine_end_without_memory();
     }
     signal(number, SIG_DFL);
     raise(number);
@@ -41,6 +49,9 @@ void confine_memory(uint64_t bytes, void (*on_exceeded)(void))
         memory_limit = bytes < memory.rlim_cur ? bytes : memory.rlim_cur;
         memory = (struct rlimit){memory_limit, memory_limit};
         setrlimit(RLIMIT_AS, &memory);
+#ifdef M_ARENA_MAX
+        mallopt(M_ARENA_MAX, 1); /* otherwise each thread reserves 64 MiB */
+#endif
     }
 #else
     (void)bytes;

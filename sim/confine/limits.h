@@ -15,6 +15,8 @@ enum { CONFINE_NO_MEMORY = 77 }; /* exit status of a process that needed more me
 /* Limits the memory. Cannot be undone. A process that needs more calls on_exceeded(), a signal
  * handler, if it is not NULL, and exits with CONFINE_NO_MEMORY. */
 void confine_memory(uint64_t bytes, void (*on_exceeded)(void));
+/* Ends the process in this way. Any thread can call it. */
+_Noreturn void confine_end_without_memory(void);
 /* Bytes that this process may have: the limit, or the memory of the machine. */
 uint64_t confine_memory_size(void);
 bool confine_memory_is_limited(void);

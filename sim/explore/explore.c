@@ -450,11 +450,15 @@ static bool search_locks(exploration *x, GError **error)
 /* Names a variable without which the search could have come to its end. */
 static void explain_limit(exploration *x)
 {
-    const char *limit = search_limit(x->result.end);
+    const char *limit = x->result.end == SEARCH_MEMORY && x->has_little_memory
+                            ? "the memory that this process may have is nearly used up"
+                            : search_limit(x->result.end);
     char *counter =
         limit && x->options.processes ? process_steps_counter(x->options.processes) : NULL;
     if (counter) {
         x->limit = g_strdup_printf("%s: %s", limit, counter);
+    } else if (x->has_little_memory) {
+        x->limit = g_strdup(limit);
     }
     g_free(counter);
 }

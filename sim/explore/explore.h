@@ -34,9 +34,10 @@ enum { LOCK_SEARCHES = 3 };
 
 typedef struct exploration {
     scenario *scenario;
-    uint32_t entries; /* of each client of `lock_clients`; 0: as in the scenario */
-    int64_t time;     /* ns: limit of explore_run(); 0: none */
-    int64_t pause;    /* ns: the longest pause of a node; 0: no limit */
+    uint32_t entries;       /* of each client of `lock_clients`; 0: as in the scenario */
+    int64_t time;           /* ns: limit of explore_run(); 0: none */
+    bool has_little_memory; /* `options.memory` comes from the limit of the process */
+    int64_t pause;          /* ns: the longest pause of a node; 0: no limit */
     client_program clients[SEARCH_NODES_MAX];
     client_kind client_kind;
     world_config config;
