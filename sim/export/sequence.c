@@ -2,8 +2,8 @@
  * Sequence diagrams for PlantUML (https://plantuml.com/sequence-diagram) and Mermaid
  * (https://mermaid.js.org/syntax/sequenceDiagram.html). There is an arrow for each message that
  * arrives or is lost, and a note for each indication to a client, crash, pause and recovery. A last
- * note counts the messages that are still in flight. They
- * suit short parts of a run: after 200 lines, the rest is only counted.
+ * note counts the messages that are still in flight. They suit short parts of a run: after 200
+ * lines, the rest is only counted.
  */
 #include "export/export.h"
 #include "export/lines.h"
