@@ -32,12 +32,12 @@ typedef struct open_request {
     bool has_key;
     int64_t key;
     register_kind kind;
-    uint32_t node;
+    uint32_t node, operation;
 } open_request;
 
 typedef struct registers {
     operation_reader readers[KINDS];
-    value_texts texts;
+    value_texts texts, key_texts;
     instant *instant;
     GPtrArray *all; /* register_orders * */
     map by_key;     /* key -> register_orders * */
@@ -73,6 +73,9 @@ static const char *missing(const world_config *config)
     if (find_reader(config, CAS, &cas) &&
         !(operations_has_field(cas.request, "from") && operations_has_field(cas.request, "to"))) {
         return "CAS needs the fields `from` and `to`";
+    }
+    if (find_reader(config, WRITE, &write) && !operations_find_value(write.request, &result)) {
+        return "WRITE has several fields, so one of them needs the name `value`";
     }
     if (!find_reader(config, READ, &read)) {
         const dasim_algorithm *a = config->stack[change.component].algorithm;
@@ -114,20 +117,21 @@ static void *make(const property *p, const world *w)
 static void on_request(registers *self, const record *r, register_kind kind, int64_t value)
 {
     const operation_reader *reader = &self->readers[kind];
-    int64_t key = operations_field(reader, r, "key", &self->texts);
+    int64_t key = operations_field(reader, r, "key", &self->key_texts);
     bool has_key = operations_has_field(reader->request, "key");
     register_orders **known = map_at(&self->by_key, operation_key(key));
     if (*known == NULL) {
         const operation_reader *reads = &self->readers[READ];
         int64_t zero = reads->indication ? operations_zero(reads) : 0;
-        *known = register_orders_new(&self->texts, zero, has_key ? &key : NULL);
+        shown_value name = value_text_of(&self->key_texts, key);
+        *known = register_orders_new(&self->texts, zero, has_key ? name.text : NULL);
         g_ptr_array_add(self->all, *known);
     }
-    const open_request new = {*known, has_key, key, kind, r->node};
-    g_array_append_val(self->open, new);
     int64_t from = operations_field(reader, r, "from", &self->texts);
     int64_t to = kind == CAS ? operations_field(reader, r, "to", &self->texts) : value;
-    register_orders_begin(*known, r, self->instant, kind, from, to);
+    uint32_t operation = register_orders_begin(*known, r, self->instant, kind, from, to);
+    const open_request new = {*known, has_key, key, kind, r->node, operation};
+    g_array_append_val(self->open, new);
 }
 
 /* Ends the open request with this index. */
@@ -137,7 +141,7 @@ static void end_request(registers *self, guint index, const record *r, bool is_g
     const open_request request = g_array_index(self->open, open_request, index);
     g_array_remove_index(self->open, index);
     instant_end(self->instant, r);
-    register_orders_end(request.of, r, request.kind, is_given_up, result);
+    register_orders_end(request.of, r, request.operation, is_given_up, result);
 }
 
 static void on_answer(registers *self, const record *r, uint32_t kind, int64_t value)
@@ -202,6 +206,7 @@ static void destroy(void *state)
 {
     registers *self = state;
     value_texts_clear(&self->texts);
+    value_texts_clear(&self->key_texts);
     g_ptr_array_free(self->all, TRUE);
     map_clear(&self->by_key);
     instant_free(self->instant);

@@ -10,8 +10,12 @@
  * which stand for all of them. The property is violated only if no assumed state is left either.
  *
  * If a node crashes or gives up, its write or compare-and-set can still take effect at any time.
+ *
+ * If there are too many states, register_search.c judges the whole history at the end.
  */
 #include "check/register_orders.h"
+
+#include "check/register_search.h"
 
 #include <string.h>
 
@@ -54,8 +58,9 @@ struct register_orders {
     bool has_lost_orders; /* so an operation of another node could not be before them */
     GHashTable *assumed;  /* a set of register_state: the values that this instant can leave */
     const value_texts *texts;
-    bool has_key;
-    int64_t key;
+    char *key;       /* NULL: there is only one register */
+    GArray *history; /* register_operation */
+    int64_t zero;
 };
 
 static guint state_hash(const void *s)
@@ -85,14 +90,15 @@ static void add_value(GHashTable *states, int64_t value, bool is_assumed)
     g_hash_table_add(states, g_memdup2(&s, sizeof s));
 }
 
-register_orders *register_orders_new(const value_texts *texts, int64_t zero, const int64_t *key)
+register_orders *register_orders_new(const value_texts *texts, int64_t zero, const char *key)
 {
     register_orders *self = g_new0(register_orders, 1);
     self->states = states_new();
     self->completions = g_array_new(FALSE, FALSE, sizeof(completion));
     self->texts = texts;
-    self->has_key = key != NULL;
-    self->key = key ? *key : 0;
+    self->key = g_strdup(key);
+    self->history = g_array_new(FALSE, FALSE, sizeof(register_operation));
+    self->zero = zero;
     self->early_at = -1;
     self->assumed = states_new();
     add_value(self->states, NO_VALUE, false);
@@ -107,6 +113,8 @@ void register_orders_free(void *orders)
     g_hash_table_destroy(self->states);
     g_hash_table_destroy(self->assumed);
     g_array_free(self->completions, TRUE);
+    g_array_free(self->history, TRUE);
+    g_free(self->key);
     g_free(self);
 }
 
@@ -203,8 +211,8 @@ static void report(register_orders *self, const completion *c, const pending_ope
                                value_text_of(self->texts, o->from).text,
                                value_text_of(self->texts, o->to).text);
     }
-    if (self->has_key) {
-        g_string_append_printf(text, " for key %s", value_text_of(self->texts, self->key).text);
+    if (self->key) {
+        g_string_append_printf(text, " for key %s", self->key);
     }
     g_string_append_printf(text, " at %s", duration_format(c->at).text);
     self->wrong = (finding){.verdict = VERDICT_VIOLATED,
@@ -416,8 +424,8 @@ static bool advance(register_orders *self, int64_t now)
     return self->wrong.record == 0 && !self->is_too_large;
 }
 
-void register_orders_begin(register_orders *self, const record *r, instant *now, register_kind kind,
-                           int64_t from, int64_t to)
+uint32_t register_orders_begin(register_orders *self, const record *r, instant *now,
+                               register_kind kind, int64_t from, int64_t to)
 {
     if (advance(self, r->at)) {
         instant_past *past = instant_keep(now, r);
@@ -425,19 +433,35 @@ void register_orders_begin(register_orders *self, const record *r, instant *now,
         instant_past_drop(past);
     }
     note_lost_orders(self, r);
+    const register_operation new = {kind, r->node, from, to, .request = {r->number, r->at}};
+    g_array_append_val(self->history, new);
+    return self->history->len - 1;
 }
 
-void register_orders_end(register_orders *self, const record *r, register_kind kind,
+void register_orders_end(register_orders *self, const record *r, uint32_t operation,
                          bool is_given_up, int64_t result)
 {
+    register_operation *o = &g_array_index(self->history, register_operation, operation);
+    if (!is_given_up) {
+        o->answer = (moment_of_run){r->number, r->at};
+        o->result = result;
+    }
     if (advance(self, r->at)) {
-        end(self, r, kind, is_given_up, result);
+        end(self, r, o->kind, is_given_up, result);
     }
 }
 
 const finding *register_orders_judge(register_orders *self, bool *is_unknown)
 {
     advance(self, INT64_MAX);
-    *is_unknown |= self->is_too_large || !has_known_state(self);
+    if (self->wrong.record == 0 && (self->is_too_large || !has_known_state(self))) {
+        const register_operation *o = NULL;
+        verdict found = register_search(self->history, self->zero, &o);
+        *is_unknown |= found == VERDICT_INCONCLUSIVE;
+        if (found == VERDICT_VIOLATED) {
+            report(self, &(completion){0, o->result, o->answer.record, o->answer.at},
+                   &(pending_operation){o->kind, o->node, .from = o->from, .to = o->to});
+        }
+    }
     return self->wrong.record > 0 ? &self->wrong : NULL;
 }

@@ -12,15 +12,16 @@ typedef struct register_orders register_orders;
 
 /* The first value is `zero` or NO_VALUE. `texts` has the words for values, and must live as long as
  * the result. `key` names the register in a violation; NULL: there is only one. */
-register_orders *register_orders_new(const value_texts *texts, int64_t zero, const int64_t *key);
+register_orders *register_orders_new(const value_texts *texts, int64_t zero, const char *key);
 void register_orders_free(void *orders);
 
-/* A request, in the order of the records. WRITE has only `to`, READ neither of the values. */
-void register_orders_begin(register_orders *self, const record *r, instant *now, register_kind kind,
-                           int64_t from, int64_t to);
-/* The oldest operation of this kind on the node of the record has ended, or its client has given it
+/* A request, in the order of the records. WRITE has only `to`, READ neither of the values.
+ * Returns the index of the operation. */
+uint32_t register_orders_begin(register_orders *self, const record *r, instant *now,
+                               register_kind kind, int64_t from, int64_t to);
+/* This operation, the oldest of its kind on its node, has ended, or its client has given it
  * up. `result`: the value of a READ; 1 if a CAS has written, otherwise 0. */
-void register_orders_end(register_orders *self, const record *r, register_kind kind,
+void register_orders_end(register_orders *self, const record *r, uint32_t operation,
                          bool is_given_up, int64_t result);
 
 /* At the end of the run: the first result that no order explains, or NULL. It belongs to `self`.

@@ -1,0 +1,228 @@
+/*
+ * register_orders.c keeps all orders while a run goes on. They are too many if a dozen operations
+ * are pending, and each write of a node that crashes stays pending for ever. At the end of the run
+ * all results are known, so a depth-first search needs to try only few orders:
+ *
+ * - An operation that changes nothing takes effect as soon as the value explains its result.
+ * - A write takes effect at its answer, or earlier if a pending operation needs its value.
+ * - A write that was pending when another one took effect can be hidden directly before that one.
+ * - Of equal changes, the one with the earliest answer is first.
+ *
+ * The true order of events at one instant (instant.h) lies between two simple ones. An order that
+ * keeps the order of the records is valid. A violation is certain if there is no order although
+ * all events of an instant count as concurrent.
+ */
+#include "check/register_search.h"
+
+#include "base/map.h"
+#include "base/rng.h"
+
+/* Limits of one search, in addition to what a history needs without any step back. */
+enum { SPARE_STATES = 1 << 19, STATES_PER_OPERATION = 16, LOOKS_PER_STATE = 256 };
+
+#define NEVER UINT64_MAX
+
+typedef struct entry {
+    const register_operation *operation;
+    uint64_t begin, end;     /* records or times, from 1 */
+    uint32_t previous, next; /* among those that have not taken effect; entry 0 is the head */
+} entry;
+
+typedef struct position {
+    int64_t value;
+    uint64_t written; /* the deadline at which the last write took effect; 0: there was none */
+    uint64_t done;    /* a hash of the set of the operations that have taken effect */
+    uint32_t count;   /* their number */
+} position;
+
+typedef struct move {
+    position after; /* only `value` and `written` include this move */
+    uint32_t entry; /* 0: the start */
+} move;
+
+typedef struct search {
+    entry *entries;
+    uint32_t *trail; /* the entries that have taken effect, in their order */
+    position now;
+    GArray *moves;  /* move: still to try, the best one last */
+    uint64_t looks; /* at entries: the measure of the effort */
+} search;
+
+static uint64_t mix(uint64_t sum, uint64_t more)
+{
+    return rng_mix(sum ^ RNG_SECRET_0, more ^ RNG_SECRET_1);
+}
+
+static void take(search *self, uint32_t index)
+{
+    const entry *e = &self->entries[index];
+    self->entries[e->previous].next = e->next;
+    self->entries[e->next].previous = e->previous;
+    self->trail[self->now.count++] = index;
+    self->now.done += mix(mix(index, 0), index);
+}
+
+static void make_move(search *self, const move *m)
+{
+    while (self->now.count > m->after.count) {
+        uint32_t index = self->trail[--self->now.count];
+        const entry *e = &self->entries[index];
+        self->entries[e->previous].next = self->entries[e->next].previous = index;
+    }
+    self->now = m->after;
+    if (m->entry != 0) {
+        take(self, m->entry);
+    }
+}
+
+static bool only_looks(const register_operation *o)
+{
+    return o->kind == READ || (o->kind == CAS && o->answer.record > 0 && !o->result);
+}
+
+/* Can the operation take effect, with its result, if the register has this value? */
+static bool fits(const register_operation *o, int64_t value)
+{
+    return o->kind == READ  ? value == o->result
+           : o->kind == CAS ? (value == o->from) != only_looks(o)
+                            : true;
+}
+
+/* Lets all operations take effect that only look at the present value. Returns the remaining
+ * entry with the earliest end; 0: all answers are explained. */
+static uint32_t find_due(search *self)
+{
+    const entry *all = self->entries;
+    uint32_t due = 0;
+    for (uint32_t i = all[0].next; i != 0 && all[i].begin <= all[due].end; i = all[i].next) {
+        self->looks++;
+        if (only_looks(all[i].operation) && fits(all[i].operation, self->now.value)) {
+            take(self, i);
+        } else if (all[i].end < all[due].end) {
+            due = i;
+        }
+    }
+    return due;
+}
+
+/* Is it of any use that this change takes effect before the entry `due`? */
+static bool is_useful(search *self, uint32_t index, uint32_t due)
+{
+    const entry *all = self->entries;
+    const register_operation *o = all[index].operation;
+    bool is_needed = o->kind == CAS;
+    for (uint32_t i = all[0].next; i != 0 && all[i].begin <= all[due].end; i = all[i].next) {
+        const register_operation *other = all[i].operation;
+        bool is_equal = other->kind == o->kind && other->to == o->to && !only_looks(other) &&
+                        (o->kind == WRITE || other->from == o->from);
+        self->looks++;
+        if (is_equal &&
+            (all[i].end < all[index].end || (all[i].end == all[index].end && i < index))) {
+            return false;
+        }
+        is_needed |= other->kind != WRITE && fits(other, o->to);
+    }
+    return is_needed;
+}
+
+static void add_change(search *self, uint32_t index, uint64_t deadline)
+{
+    const register_operation *o = self->entries[index].operation;
+    move m = {self->now, index};
+    m.after.value = o->to;
+    m.after.written = o->kind == WRITE ? deadline : m.after.written;
+    g_array_append_val(self->moves, m);
+}
+
+static void add_moves(search *self, uint32_t due)
+{
+    const entry *all = self->entries;
+    const register_operation *first = all[due].operation;
+    /* Changes without an answer are tried last, and so is any value but the one that is needed. */
+    for (uint32_t rank = 0; rank < 4; rank++) {
+        for (uint32_t i = all[0].next; i != 0 && all[i].begin <= all[due].end; i = all[i].next) {
+            const register_operation *o = all[i].operation;
+            if (i != due && 2u * fits(first, o->to) + (all[i].end != NEVER) == rank &&
+                !only_looks(o) && fits(o, self->now.value) && is_useful(self, i, due)) {
+                add_change(self, i, all[due].end);
+            }
+        }
+    }
+    if (!only_looks(first) && fits(first, self->now.value)) {
+        add_change(self, due, all[due].end);
+    }
+    if (first->kind == WRITE && all[due].begin <= self->now.written) {
+        const move hidden = {self->now, due};
+        g_array_append_val(self->moves, hidden);
+    }
+}
+
+static verdict try_moves(search *self, uint64_t states_max, const register_operation **unexplained)
+{
+    map seen;
+    uint64_t states = 0, furthest = 0;
+    verdict result = VERDICT_VIOLATED;
+    map_init(&seen, sizeof(uint64_t));
+    while (result == VERDICT_VIOLATED && self->moves->len > 0) {
+        make_move(self, &g_array_index(self->moves, move, self->moves->len - 1));
+        g_array_set_size(self->moves, self->moves->len - 1);
+        uint32_t due = find_due(self);
+        /* A later write can hide more than an earlier one. */
+        uint64_t *best = map_at(&seen, mix(self->now.done, (uint64_t)self->now.value) >> 1);
+        if (due == 0) {
+            result = VERDICT_HOLDS;
+        } else if (states > states_max || self->looks > states_max * LOOKS_PER_STATE) {
+            result = VERDICT_INCONCLUSIVE;
+        } else if (*best <= self->now.written) {
+            *best = self->now.written + 1;
+            states++;
+            if (self->entries[due].end > furthest && self->entries[due].operation->kind != WRITE) {
+                furthest = self->entries[due].end;
+                *unexplained = self->entries[due].operation;
+            }
+            add_moves(self, due);
+        }
+    }
+    map_clear(&seen);
+    return result;
+}
+
+static uint64_t rank_of(moment_of_run m, bool by_records)
+{
+    return m.record == 0 ? NEVER : by_records ? m.record : (uint64_t)m.at + 1;
+}
+
+static verdict search_by(const GArray *history, int64_t zero, bool by_records,
+                         const register_operation **unexplained)
+{
+    search self = {g_new0(entry, history->len + 1), g_new(uint32_t, history->len + 1),
+                   .moves = g_array_new(FALSE, FALSE, sizeof(move))};
+    uint32_t last = 0;
+    self.entries[0].end = NEVER;
+    for (guint i = 0; i < history->len; i++) {
+        const register_operation *o = &g_array_index(history, register_operation, i);
+        if (o->kind != READ || o->answer.record > 0) {
+            self.entries[last + 1] =
+                (entry){o, rank_of(o->request, by_records), rank_of(o->answer, by_records), last};
+            self.entries[last].next = last + 1;
+            self.entries[0].previous = ++last;
+        }
+    }
+    const move starts[] = {{.after.value = NO_VALUE}, {.after.value = zero}};
+    g_array_append_vals(self.moves, starts, G_N_ELEMENTS(starts));
+    verdict result =
+        try_moves(&self, SPARE_STATES + (uint64_t)STATES_PER_OPERATION * last, unexplained);
+    g_array_free(self.moves, TRUE);
+    g_free(self.entries);
+    g_free(self.trail);
+    return result;
+}
+
+verdict register_search(const GArray *history, int64_t zero, const register_operation **unexplained)
+{
+    if (search_by(history, zero, true, unexplained) == VERDICT_HOLDS) {
+        return VERDICT_HOLDS;
+    }
+    bool is_certain = search_by(history, zero, false, unexplained) == VERDICT_VIOLATED;
+    return is_certain ? VERDICT_VIOLATED : VERDICT_INCONCLUSIVE;
+}
