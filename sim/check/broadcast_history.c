@@ -18,6 +18,7 @@ void broadcasts_start(void *state, const world *w)
     map_init(&self->deliveries, sizeof(delivery));
     self->messages = g_array_new(FALSE, FALSE, sizeof(message));
     self->needs = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    self->stragglers = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     self->delivered = g_new(GArray *, nodes);
     for (uint32_t node = 0; node < nodes; node++) {
         self->delivered[node] = g_array_new(FALSE, FALSE, sizeof(uint32_t));
@@ -40,6 +41,7 @@ void broadcasts_clear(void *state)
     map_clear(&self->deliveries);
     g_array_free(self->messages, TRUE);
     g_array_free(self->needs, TRUE);
+    g_array_free(self->stragglers, TRUE);
     for (uint32_t node = 0; node < self->nodes; node++) {
         g_array_free(self->delivered[node], TRUE);
     }
@@ -88,6 +90,7 @@ static void on_broadcast(broadcasts *self, const record *r, int64_t value)
     }
     m->sender = r->node;
     m->incarnation = self->incarnation[r->node];
+    m->places = self->delivered[r->node]->len;
     m->number = ++self->sent[r->node];
     *index_at(&self->by_number, m->sender, m->number) = index;
     g_array_index(self->needs, uint32_t, (gsize)index * self->nodes + r->node) = m->number - 1;
@@ -129,7 +132,11 @@ bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)
         return false;
     }
     *index = find_message(self, r, s.value);
-    g_array_index(self->messages, message, *index).is_delivered = true;
+    message *m = &g_array_index(self->messages, message, *index);
+    if (m->is_abandoned && !m->is_delivered) {
+        g_array_append_val(self->stragglers, *index);
+    }
+    m->is_delivered = true;
     delivery *d = delivery_of(self, *index, r->node);
     if (d->incarnation != self->incarnation[r->node]) {
         d->incarnation = self->incarnation[r->node];

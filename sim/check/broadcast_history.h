@@ -36,6 +36,7 @@ typedef struct message {
     uint32_t sender;
     uint32_t number;      /* among the messages of its sender, from 1 */
     uint32_t incarnation; /* of its sender */
+    uint32_t places;      /* number of messages that its sender had delivered before */
     bool is_abandoned;
 
     /* Only of the first message with a value. */
@@ -67,8 +68,10 @@ typedef struct broadcasts {
     bool *up;                     /* [node] */
 
     /* For the orders. A message needs the first counts[sender] messages of each sender. */
-    uint32_t *counts; /* [node][sender]: messages that the node has delivered or left out */
-    GArray *needs;    /* uint32_t, `nodes` for each message */
+    uint32_t *counts;   /* [node][sender]: messages that the node has delivered or left out */
+    GArray *needs;      /* uint32_t, `nodes` for each message */
+    GArray *stragglers; /* uint32_t: abandoned messages that a node has delivered nevertheless.
+                         * Counts leave them out, so they do not show who needs them */
     uint32_t *latest; /* [a][b]: of the messages that both have delivered, the latest place at b */
     uint32_t *previous; /* [node][sender]: index + 1 of the last delivery in this incarnation */
 

@@ -43,6 +43,13 @@ static const message *find_missing(broadcasts *self, uint32_t node, uint32_t ind
             oldest = m && (oldest == NULL || m < oldest) ? m : oldest;
         }
     }
+    for (guint i = 0; causal && oldest == NULL && i < self->stragglers->len; i++) {
+        uint32_t each = g_array_index(self->stragglers, uint32_t, i);
+        uint32_t place = delivery_of(self, each, delivered->sender)->place;
+        if (place > 0 && place <= delivered->places && delivery_of(self, each, node)->place == 0) {
+            oldest = message_at(self, each);
+        }
+    }
     return oldest;
 }
 

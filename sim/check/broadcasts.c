@@ -87,10 +87,12 @@ static void destroy_delivery(void *state)
     g_free(state);
 }
 
-/* Must all live nodes deliver this message? */
-static bool is_due(broadcasts *self, uint32_t index, bool uniform)
+/* Must all live nodes deliver this message? If that is so only because a node has delivered it,
+ * *witness is this node; otherwise NOBODY. */
+static bool is_due(broadcasts *self, uint32_t index, bool uniform, uint32_t *witness)
 {
     const message *m = message_at(self, index);
+    *witness = NOBODY;
     if (m->first != index) {
         return false; /* find_unequal() judges repetitions */
     }
@@ -101,13 +103,14 @@ static bool is_due(broadcasts *self, uint32_t index, bool uniform)
     }
     for (uint32_t node = 0; node < self->nodes && !due; node++) {
         due = (uniform || self->up[node]) && delivery_of(self, index, node)->place > 0;
+        *witness = due ? node : NOBODY;
     }
     return due;
 }
 
 /* The node has not delivered the message. */
 static finding missing_delivery(const broadcasts *self, const world *w, uint32_t node,
-                                const message *m, run_end end)
+                                const message *m, uint32_t witness, run_end end)
 {
     moment_of_run since = {m->record, m->at};
     GString *text = g_string_new(NULL);
@@ -119,6 +122,11 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
         g_string_append_printf(text, "node %" PRIu32 " broadcast", m->sender);
     }
     g_string_append_printf(text, " at %s", duration_format(m->at).text);
+    if (witness != NOBODY && m->sender != NOBODY) {
+        g_string_append_printf(text, ", although node %" PRIu32 " %s", witness,
+                               self->up[witness] ? "has delivered it"
+                                                 : "delivered it before it crashed");
+    }
     setbacks_explain(self->setbacks, w, node, since.record, &since, text);
     return finding_at_end(end, since.record, since.at, text);
 }
@@ -158,10 +166,11 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
 {
     *result = (finding){.verdict = VERDICT_HOLDS};
     for (guint i = 0; i < self->messages->len; i++) {
-        bool due = is_due(self, i, uniform);
+        uint32_t witness;
+        bool due = is_due(self, i, uniform, &witness);
         for (uint32_t node = 0; node < self->nodes && due; node++) {
             if (self->up[node] && delivery_of(self, i, node)->place == 0) {
-                *result = missing_delivery(self, w, node, message_at(self, i), end);
+                *result = missing_delivery(self, w, node, message_at(self, i), witness, end);
                 return;
             }
         }

@@ -131,6 +131,15 @@ Test (generic, a_crash_ends_the_broadcasts_that_no_node_has_delivered) {
           "node 1 has DELIVER 2 at 6 ns, before 1, which node 0 has sent before it");
 }
 
+Test (generic, a_broadcast_that_is_delivered_after_the_crash_of_its_sender_can_be_a_cause) {
+    judge(&causal_order, "0b1 0X 1r1 0B 1b2 0b3 2r3 2r1 2r2", NULL);
+    judge(&causal_order, "0b1 0X 0B 1b2 1r1 0b3 2r3 2r2", NULL);
+    judge(&causal_order, "0b1 0X 1r1 0B 1b2 0b3 2r3 2r2",
+          "node 2 has DELIVER 2 at 8 ns, before 1, which node 1 has sent or delivered before it");
+    judge(&causal_order, "0b1 0X 0B 0r1 0b2 1r2",
+          "node 1 has DELIVER 2 at 6 ns, before 1, which node 0 has sent or delivered before it");
+}
+
 Test (generic, after_a_crash_a_node_delivers_in_the_same_order) {
     const property *all[] = {&fifo_order, &causal_order, &total_order};
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
@@ -219,10 +228,12 @@ Test (generic, reliable_delivery_counts_only_live_nodes_and_uniform_delivery_all
     judge(&reliable_delivery, "0b1 0r1 1r1 2r1 3r1", NULL);
     judge(&reliable_delivery, "0b1 0r1 0X", NULL);
     judge(&uniform_delivery, "0b1 0r1 0X",
-          "node 1 has never delivered 1, which node 0 broadcast at 1 ns");
+          "node 1 has never delivered 1, which node 0 broadcast at 1 ns, although node 0 delivered "
+          "it before it crashed");
     judge(&uniform_delivery, "0b1 0X", NULL);
     judge(&reliable_delivery, "0b1 1r1 0X",
-          "node 2 has never delivered 1, which node 0 broadcast at 1 ns");
+          "node 2 has never delivered 1, which node 0 broadcast at 1 ns, although node 1 has "
+          "delivered it");
     judge(&reliable_delivery, "1r1",
           "node 0 has never delivered 1, which another node delivered at 1 ns");
     judge(&reliable_delivery, "0b1",
