@@ -18,14 +18,16 @@ static const char *const requests[] = {"SNAPSHOT", NULL};
 static const char *const indications[] = {"RECORDED", NULL};
 static const operation_names of_snapshots = {requests, indications, .without_value = true};
 
-typedef enum channel_state { CHANNEL_OPEN, CHANNEL_OVERTAKEN, CHANNEL_MARKED } channel_state;
+/* The state of a channel. Until its MARKER arrives, it is the number of the latest SEND after the
+ * cut whose message has arrived; 0: none. */
+#define CHANNEL_MARKED UINT64_MAX
 
 /* Flat, if the configuration of the world is the same. */
 typedef struct snapshot {
     uint32_t nodes, component, marker; /* marker: the message type */
     uint32_t complete;                 /* nodes that have sent RECORDED */
     uint64_t cuts[]; /* [node]: number of its first SEND of a MARKER, 0: none; then, for each
-                      * receiver and sender, a channel_state */
+                      * receiver and sender, the state of the channel */
 } snapshot;
 
 static size_t arrays(const world *w)
@@ -79,7 +81,7 @@ static bool on_receive(snapshot *self, const record *r, finding *v)
 {
     uint64_t cut = self->cuts[r->peer], *state = channel(self, r->node, r->peer);
     if (r->type == self->marker) {
-        if (*state == CHANNEL_OVERTAKEN) {
+        if (*state != CHANNEL_MARKED && *state > r->cause) {
             v->reason = g_strdup_printf("the snapshot contains a message from node %" PRIu32
                                         " to node %" PRIu32 " that was sent after it: the message "
                                         "overtook the MARKER, which arrived at %s",
@@ -89,8 +91,8 @@ static bool on_receive(snapshot *self, const record *r, finding *v)
         return v->reason != NULL;
     }
     bool is_after = cut > 0 && r->cause > cut;
-    if (is_after && self->cuts[r->node] > 0 && *state == CHANNEL_OPEN) {
-        *state = CHANNEL_OVERTAKEN; /* if the MARKER still arrives */
+    if (is_after && self->cuts[r->node] > 0 && *state != CHANNEL_MARKED) {
+        *state = MAX(*state, r->cause); /* it has overtaken the MARKER if that still arrives */
     } else if (is_after && self->cuts[r->node] == 0) {
         v->reason = g_strdup_printf("before node %" PRIu32 " recorded its state, it received at %s "
                                     "a message that node %" PRIu32 " had sent after recording its "
@@ -130,6 +132,21 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     return false;
 }
 
+static void finish(void *state, const world *w, finding *result)
+{
+    const snapshot *self = state;
+    bool is_unknown = self->complete > 0 && self->nodes > 1;
+    (void)w;
+    for (uint32_t node = 0; node < self->nodes; node++) {
+        is_unknown &= self->cuts[node] == 0;
+    }
+    if (is_unknown) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        result->reason = g_strdup("a node has RECORDED, but no node has sent a MARKER, so the cut "
+                                  "is not known");
+    }
+}
+
 static const safety_rule rule = {
     .records = RECORDS(RECORD_SEND) | RECORDS(RECORD_RECEIVE) | RECORDS(RECORD_REQUEST) |
                RECORDS(RECORD_INDICATION),
@@ -137,6 +154,7 @@ static const safety_rule rule = {
     .arrays = arrays,
     .start = start,
     .step = step,
+    .finish = finish,
 };
 
 const property consistent_cut = {

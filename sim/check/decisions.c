@@ -3,6 +3,7 @@
  *
  * PROPOSE or BEGIN starts it, DECIDE or DECIDED ends it. A replicated log is a sequence of such
  * decisions: APPEND proposes a command, and APPLIED says which one the node has at an index.
+ * If PROPOSE or BEGIN has an `index`, too, each index is an instance with its own proposals.
  *
  * The state is not flat: a log can have any number of decisions.
  */
@@ -34,10 +35,17 @@ typedef struct decisions {
     operation_reader reader;
     value_texts texts;
     map first;    /* index -> the first decision */
-    map proposed; /* value -> 1 */
+    map proposed; /* value, or a hash of index and value -> 1 */
     GArray *all;  /* decision */
     bool *up;     /* by node */
 } decisions;
+
+static bool has_instances(const operation_reader *reader)
+{
+    return operations_has_field(reader->request, "index") &&
+           operations_has_field(reader->indication, "index") &&
+           g_strv_contains(starts, reader->request->name);
+}
 
 static void start(decisions *self, const world *w, const operation_names *names)
 {
@@ -65,11 +73,15 @@ static char *describe(const decisions *self, const decision *a, const decision *
     if (a->index != 0) {
         g_string_append_printf(text, "index %" PRId64 ": ", (int64_t)a->index);
     }
-    g_string_append_printf(text,
-                           "node %" PRIu32 " has %s %s at %s, but node %" PRIu32 " has %s %s at %s",
-                           a->node, name, value_text_of(&self->texts, a->value).text,
-                           duration_format(a->at).text, b->node, name,
-                           value_text_of(&self->texts, b->value).text, duration_format(b->at).text);
+    g_string_append_printf(text, "node %" PRIu32 " has %s %s at %s, but ", a->node, name,
+                           value_text_of(&self->texts, a->value).text, duration_format(a->at).text);
+    if (a->node == b->node) {
+        g_string_append(text, "changes its decision to");
+    } else {
+        g_string_append_printf(text, "node %" PRIu32 " has %s", b->node, name);
+    }
+    g_string_append_printf(text, " %s at %s", value_text_of(&self->texts, b->value).text,
+                           duration_format(b->at).text);
     return g_string_free(text, FALSE);
 }
 
@@ -187,16 +199,22 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
     (void)w;
     decisions *self = state;
     operation_step s = operations_read(&self->reader, r, &self->texts);
+    bool is_instance = has_instances(&self->reader);
+    const int64_t pair[] = {(int64_t)s.index, s.value};
+    uint64_t key = operation_key(is_instance ? (int64_t)digest_of(pair, sizeof pair).low : s.value);
     if (s.direction == DIRECTION_REQUEST) {
-        *(uint64_t *)map_at(&self->proposed, operation_key(s.value)) = 1;
-    } else if (s.direction == DIRECTION_INDICATION &&
-               map_find(&self->proposed, operation_key(s.value)) == NULL) {
+        *(uint64_t *)map_at(&self->proposed, key) = 1;
+    } else if (s.direction == DIRECTION_INDICATION && map_find(&self->proposed, key) == NULL) {
         shown_value value = value_text_of(&self->texts, s.value);
-        v->reason =
-            g_strdup_printf("node %" PRIu32
-                            " has %s %s at %s, but no node has requested %s %s before",
-                            r->node, self->reader.indication->name, value.text,
-                            duration_format(r->at).text, self->reader.request->name, value.text);
+        char instance[48] = "";
+        if (is_instance) {
+            g_snprintf(instance, sizeof instance, " for index %" PRId64, pair[0]);
+        }
+        v->reason = g_strdup_printf("node %" PRIu32
+                                    " has %s %s at %s, but no node has requested %s %s%s before",
+                                    r->node, self->reader.indication->name, value.text,
+                                    duration_format(r->at).text, self->reader.request->name,
+                                    value.text, instance);
         return true;
     }
     return false;
@@ -221,12 +239,18 @@ const property validity = {
 
 /* --------------------------------------------------------------------------------- termination */
 
+typedef struct instance {
+    int64_t index;
+    moment_of_run since; /* its first request; record 0: none */
+} instance;
+
 typedef struct deciding {
     operation_reader reader;
-    uint64_t record; /* of the first request; 0: none */
-    int64_t at;
     uint32_t nodes;
-    bool *up, *decided; /* by node */
+    GArray *instances; /* instance; at most one if the operations have no index */
+    map by_index;      /* index -> its position in `instances` + 1 */
+    GArray *decided;   /* bool, `nodes` for each instance */
+    bool *up;          /* by node */
     setbacks *setbacks;
 } deciding;
 
@@ -236,7 +260,9 @@ static void *make_termination(const property *p, const world *w)
     operations_find(world_config_of(w), p->operations, &self->reader);
     self->nodes = world_nodes(w);
     self->up = g_new0(bool, self->nodes);
-    self->decided = g_new0(bool, self->nodes);
+    self->instances = g_array_new(FALSE, FALSE, sizeof(instance));
+    map_init(&self->by_index, sizeof(uint64_t));
+    self->decided = g_array_new(FALSE, TRUE, sizeof(bool));
     self->setbacks = setbacks_new(w, NULL);
     return self;
 }
@@ -250,37 +276,62 @@ static void record_termination(void *state, const world *w, const record *r)
         self->up[r->node] = r->kind == RECORD_BOOT;
         return;
     }
-    operation_direction direction = operations_read(&self->reader, r, NULL).direction;
-    if (direction == DIRECTION_REQUEST && self->record == 0) {
-        self->record = r->number;
-        self->at = r->at;
+    operation_step s = operations_read(&self->reader, r, NULL);
+    if (s.direction == DIRECTION_NONE) {
+        return;
     }
-    self->decided[r->node] |= direction == DIRECTION_INDICATION;
+    const instance new = {has_instances(&self->reader) ? (int64_t)s.index : 0};
+    uint64_t *known = map_at(&self->by_index, operation_key(new.index));
+    if (*known == 0) {
+        g_array_append_val(self->instances, new);
+        g_array_set_size(self->decided, self->decided->len + self->nodes);
+        *known = self->instances->len;
+    }
+    moment_of_run *since = &g_array_index(self->instances, instance, *known - 1).since;
+    if (s.direction == DIRECTION_INDICATION) {
+        g_array_index(self->decided, bool, (*known - 1) * self->nodes + r->node) = true;
+    } else if (since->record == 0) {
+        *since = (moment_of_run){r->number, r->at};
+    }
+}
+
+/* Changes *result only if a live node has not decided in the instance at this position. */
+static void judge_instance(const deciding *self, const world *w, guint position, run_end end,
+                           finding *result)
+{
+    const instance *each = &g_array_index(self->instances, instance, position);
+    const bool *decided = &g_array_index(self->decided, bool, (gsize)position * self->nodes);
+    moment_of_run since = each->since;
+    uint32_t waiting = 0, first = NOBODY;
+    GString *text = g_string_new(NULL);
+    for (uint32_t node = 0; node < self->nodes; node++) {
+        if (self->up[node] && !decided[node]) {
+            first = MIN(first, node);
+            g_string_append_printf(text, "%s%" PRIu32, waiting++ > 0 ? ", " : "", node);
+        }
+    }
+    if (since.record == 0 || waiting == 0) {
+        g_string_free(text, TRUE);
+        return;
+    }
+    g_string_prepend(text, waiting > 1 ? "nodes " : "node ");
+    g_string_append_printf(text, " %s not decided", waiting > 1 ? "have" : "has");
+    if (has_instances(&self->reader)) {
+        g_string_append_printf(text, " for index %" PRId64, each->index);
+    }
+    g_string_append_printf(text, " since the first %s at %s", self->reader.request->name,
+                           duration_format(since.at).text);
+    setbacks_explain(self->setbacks, w, first, since.record, &since, text);
+    *result = finding_at_end(end, since.record, since.at, text);
 }
 
 static void judge_termination(void *state, const world *w, run_end end, finding *result)
 {
     const deciding *self = state;
-    uint32_t waiting = 0, first = NOBODY;
-    GString *text = g_string_new(NULL);
-    for (uint32_t node = 0; node < self->nodes; node++) {
-        if (self->up[node] && !self->decided[node]) {
-            first = MIN(first, node);
-            g_string_append_printf(text, "%s%" PRIu32, waiting++ > 0 ? ", " : "", node);
-        }
-    }
     *result = (finding){.verdict = VERDICT_HOLDS};
-    if (self->record == 0 || waiting == 0) {
-        g_string_free(text, TRUE);
-        return;
+    for (guint i = 0; i < self->instances->len && result->verdict == VERDICT_HOLDS; i++) {
+        judge_instance(self, w, i, end, result);
     }
-    g_string_prepend(text, waiting > 1 ? "nodes " : "node ");
-    g_string_append_printf(text, " %s not decided since the first %s at %s",
-                           waiting > 1 ? "have" : "has", self->reader.request->name,
-                           duration_format(self->at).text);
-    moment_of_run since = {self->record, self->at};
-    setbacks_explain(self->setbacks, w, first, since.record, &since, text);
-    *result = finding_at_end(end, since.record, since.at, text);
 }
 
 static void destroy_termination(void *state)
@@ -288,7 +339,9 @@ static void destroy_termination(void *state)
     deciding *self = state;
     setbacks_free(self->setbacks);
     g_free(self->up);
-    g_free(self->decided);
+    g_array_free(self->instances, TRUE);
+    map_clear(&self->by_index);
+    g_array_free(self->decided, TRUE);
     g_free(self);
 }
 

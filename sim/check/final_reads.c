@@ -93,7 +93,7 @@ static void on_request(final_reads *self, const world *w, const record *r)
         n->read_since_at = r->at;
     } else if (r->type == self->change) {
         GArray *value = g_array_new(FALSE, TRUE, sizeof(int64_t));
-        operations_list(w, r, value);
+        operations_values(w, r, value);
         change c = {value->len > 0 ? g_array_index(value, int64_t, 0) : 0, r->at, r->number,
                     r->node, false};
         g_array_append_val(self->changes, c);
@@ -138,7 +138,7 @@ static void on_indication(final_reads *self, const world *w, const record *r)
         n->last_read = r->number;
         n->last_read_at = r->at;
         g_array_set_size(n->values, 0);
-        operations_list(w, r, n->values);
+        operations_values(w, r, n->values);
     } else if (n->change > 0 && acknowledges(self->algorithm, r->type, self->change)) {
         end_change(self, r, true);
     } else if (n->change > 0 && operation_completes(self->algorithm, r->type, self->change)) {
@@ -323,6 +323,9 @@ static const char *missing_of(const world_config *config, const operation_names 
     if (!is_acknowledged) {
         return is_set ? "no indication BROADCAST_OK or INSERT_OK acknowledges a value"
                       : "no indication ADD_OK acknowledges an addition";
+    }
+    if (!operations_find_value(found.request, &result)) {
+        return "the request has several fields, so one of them needs the name `value`";
     }
     if (operations_find_value(found.indication, &result) &&
         (result.parts == 0 || result.is_list != is_set)) {

@@ -187,6 +187,8 @@ static void append_entry(GString *text, const entries *e, uint32_t index)
     const char *name = entry_at(e, index, &number);
     if (name || (e->field->type == DASIM_NODE && number == NOBODY)) {
         g_string_append(text, name ? name : "nobody");
+    } else if (e->field->type == DASIM_BOOL) {
+        g_string_append(text, number ? "true" : "false");
     } else { /* a time is not rounded: two values must look different */
         g_string_append_printf(text, "%" PRId64 "%s", number,
                                e->field->type == DASIM_TIME ? " ns" : "");
@@ -242,8 +244,8 @@ static int64_t read_value(const operation_reader *reader, const dasim_field *fie
         value.is_list ? hash_of_list(reader, fields, value.parts, r) : entry_value(&first, 0);
     bool is_nobody = first.field->type == DASIM_NODE && number == NOBODY;
     number = is_nobody ? -1 : number; /* "none", which a register can be at first */
-    if (texts &&
-        (value.is_list || first.has_names || is_nobody || first.field->type == DASIM_TIME)) {
+    bool is_plain = first.field->type != DASIM_TIME && first.field->type != DASIM_BOOL;
+    if (texts && (value.is_list || first.has_names || is_nobody || !is_plain)) {
         if (texts->by_value == NULL) {
             texts->by_value = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
         }
@@ -305,22 +307,36 @@ void value_texts_clear(value_texts *texts)
     g_clear_pointer(&texts->by_value, g_hash_table_destroy);
 }
 
-void operations_list(const world *w, const record *r, GArray *values)
+static void append_field(const world *w, const record *r, bool prefers_value, GArray *values)
 {
     const world_config *config = world_config_of(w);
     const dasim_algorithm *a = config->stack[r->component].algorithm;
-    const dasim_field *fields = operation_of(a, r->kind == RECORD_REQUEST, r->type)->fields;
+    const dasim_message *o = operation_of(a, r->kind == RECORD_REQUEST, r->type);
+    const dasim_field *fields = o->fields;
     if (fields == NULL) {
         return;
     }
     uint32_t nodes = config->nodes, resources = config->resources;
-    uint32_t list = fields_longest(fields, nodes, resources);
+    value_fields named;
+    uint32_t list = prefers_value && operations_find_value(o, &named) && named.parts != 0
+                        ? (uint32_t)__builtin_ctzll(named.parts)
+                        : fields_longest(fields, nodes, resources);
     uint32_t count = field_present(r->body, r->size, fields, list, nodes, resources);
     for (uint32_t i = 0; i < count; i++) {
         int64_t value =
             field_value(r->body, &fields[list], field_offset(fields, list, nodes, resources), i);
         g_array_append_val(values, value);
     }
+}
+
+void operations_list(const world *w, const record *r, GArray *values)
+{
+    append_field(w, r, false, values);
+}
+
+void operations_values(const world *w, const record *r, GArray *values)
+{
+    append_field(w, r, true, values);
 }
 
 void operations_doubt(const record *overlap, finding *result)

@@ -84,6 +84,8 @@ shown_value value_text_of(const value_texts *texts, int64_t value);
 void value_texts_clear(value_texts *texts);
 /* Appends all values of its longest field (int64_t): the others say how many there are. */
 void operations_list(const world *w, const record *r, GArray *values);
+/* The same for the field that is the value of the operation, if that is clear. */
+void operations_values(const world *w, const record *r, GArray *values);
 
 /* For a property that pairs each answer with the last request of its node. `overlap` is a request
  * that a node got before it had answered the one before; its number is 0 if there was none. A

@@ -1,0 +1,102 @@
+/* Generic properties: several instances, many pending operations, and snapshots that fail. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+/* Request DO makes the indication that is in the table `e` of the steps. Each step, `node, name,
+ * fields`, takes 1 ms. `reason`: a part of it. */
+static void judge(const char *name, const char *requests, const char *indications,
+                  const char *steps, verdict expected, const char *reason)
+{
+    char *text = g_strdup_printf(
+        "local requests, indications, steps = { DO = { step = 0 }, %s }, { %s }, {}\n"
+        "local function step(...) steps[#steps + 1] = { ... } end %s\n"
+        "local faults, handlers = {}, {}\n"
+        "for name in pairs(requests) do handlers[name] = function() end end\n"
+        "handlers.DO = function(me, m) me:indicate(steps[m.step][2], steps[m.step][3]) end\n"
+        "for i, e in ipairs(steps) do faults[i] = at(i * ms, requests[e[2]] and "
+        "request(e[1], e[2], e[3]) or request(e[1], 'DO', { step = i })) end\n"
+        "local a = algorithm { name = 'a', provides = 's', promises = { '%s' }, "
+        "requests = requests, indications = indications, on_request = handlers, "
+        "messages = { MARKER = {} }, on_message = { MARKER = function() end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s', faults = faults }",
+        requests, indications, steps, name);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, name)->finding;
+    cr_expect_eq(f->verdict, expected, "%s", steps);
+    cr_expect(reason == NULL || (f->reason && strstr(f->reason, reason)), "%s", f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+#define PROPOSE "PROPOSE = { index = 0, value = 0 }"
+#define DECIDE "DECIDE = { index = 0, value = 0 }"
+#define TWO_INSTANCES                                                                              \
+    "local one, two = { index = 1, value = 7 }, { index = 2, value = 8 } "                         \
+    "step(0, 'PROPOSE', one) step(0, 'PROPOSE', two) "                                             \
+    "step(0, 'DECIDE', one) step(1, 'DECIDE', one) step(0, 'DECIDE', two) "
+
+Test (instances, every_node_decides_in_each_instance) {
+    judge("termination", PROPOSE, DECIDE, TWO_INSTANCES "step(1, 'DECIDE', two)", VERDICT_HOLDS,
+          NULL);
+    judge("termination", PROPOSE, DECIDE, TWO_INSTANCES, VERDICT_VIOLATED,
+          "node 1 has not decided for index 2 since the first PROPOSE at 2.00 ms");
+}
+
+Test (instances, a_proposal_counts_only_for_its_instance) {
+    judge("validity", PROPOSE, DECIDE, TWO_INSTANCES, VERDICT_HOLDS, NULL);
+    judge("validity", PROPOSE, DECIDE, TWO_INSTANCES "step(1, 'DECIDE', { index = 2, value = 7 })",
+          VERDICT_VIOLATED, "no node has requested PROPOSE 7 for index 2 before");
+}
+
+Test (instances, a_node_that_changes_its_decision_is_named_once_with_true_and_false) {
+    judge("agreement", "BEGIN = {}", "DECIDED = { commit = false }",
+          "step(0, 'DECIDED', { commit = true }) step(0, 'DECIDED', { commit = false })",
+          VERDICT_VIOLATED,
+          "node 0 has DECIDED true at 1.00 ms, but changes its decision to false at 2.00 ms");
+}
+
+#define REGISTER "READ = {}, WRITE = { value = 0 }", "READ_OK = { value = 0 }, WRITE_OK = {}"
+#define FORTY_WRITES                                                                               \
+    "for i = 1, 40 do step(0, 'WRITE', { value = i }) end "                                        \
+    "local function read(v) step(1, 'READ', {}) step(1, 'READ_OK', { value = v }) end "
+
+Test (instances, a_register_with_many_pending_writes_has_a_verdict) {
+    judge("atomic_register", REGISTER, FORTY_WRITES "read(9) read(3)", VERDICT_HOLDS, NULL);
+    judge("atomic_register", REGISTER, FORTY_WRITES "read(9) read(3) read(9)", VERDICT_VIOLATED,
+          "no order explains that node 1 reads 9 at 46.0 ms");
+}
+
+Test (instances, the_value_of_a_change_is_not_guessed) {
+    judge("atomic_register", "READ = { key = 0 }, WRITE = { key = 0, v = 0 }",
+          "READ_OK = { v = 0 }, WRITE_OK = {}",
+          "step(0, 'WRITE', { v = 1 }) step(1, 'READ', {}) step(1, 'READ_OK', { v = 1 })",
+          VERDICT_INCONCLUSIVE, "WRITE has several fields");
+    judge("exact_sum", "READ = {}, ADD = { id = 0, value = 0 }",
+          "READ_OK = { id = 0, value = 0 }, ADD_OK = {}",
+          "step(0, 'ADD', { id = 1, value = 5 }) step(0, 'ADD_OK', {}) "
+          "step(1, 'READ', {}) step(1, 'READ_OK', { id = 2, value = 5 })",
+          VERDICT_HOLDS, NULL);
+}
+
+Test (instances, a_snapshot_without_any_marker_has_no_known_cut) {
+    judge("consistent_cut", "SNAPSHOT = {}", "RECORDED = {}",
+          "step(0, 'SNAPSHOT', {}) step(0, 'RECORDED', {})", VERDICT_INCONCLUSIVE,
+          "no node has sent a MARKER");
+}
+
+Test (instances, a_message_does_not_overtake_a_marker_that_is_sent_after_it) {
+    outcome o = perform(
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'consistent_cut' }, "
+        "requests = { SNAPSHOT = {} }, indications = { RECORDED = {} }, "
+        "messages = { MARKER = {}, MONEY = {} }, "
+        "on_message = { MARKER = function() end, MONEY = function() end }, on_request = { "
+        "SNAPSHOT = function(me) me:broadcast('MARKER') me:broadcast('MONEY') end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { "
+        "drop('MARKER', nth(1)), at('1ms', request(0, 'SNAPSHOT'), request(1, 'SNAPSHOT')), "
+        "at('9ms', request(0, 'SNAPSHOT')) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "consistent_cut")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
