@@ -361,7 +361,7 @@ static bool applies_to_counters(const world_config *config)
 
 const property every_value_read = {
     .name = "every_value_read",
-    .statement = "in the end, all live nodes read each acknowledged value once, and no others",
+    .statement = "each final read has each acknowledged value once, and no others",
     .reference = MAELSTROM "broadcast and g-set",
     .liveness = true,
     .operations = &of_sets,
@@ -376,7 +376,7 @@ const property every_value_read = {
 
 const property exact_sum = {
     .name = "exact_sum",
-    .statement = "in the end, all live nodes read the sum of the acknowledged additions",
+    .statement = "each final read gives the sum of the acknowledged additions",
     .reference = MAELSTROM "g-counter and pn-counter",
     .liveness = true,
     .operations = &of_counters,

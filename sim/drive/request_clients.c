@@ -167,8 +167,16 @@ static void think(request_clients *self, world *w, uint32_t node, int64_t after)
     load_wake(&self->load, w, node, after, c->turns);
 }
 
+/* `final_read`; it counts from the arrival of a message that would still be in flight then. */
+static int64_t time_to_last_read(const request_clients *self, const world *w)
+{
+    int64_t arrival = world_look_ahead(w).last_message - world_now(w);
+    int64_t usual = self->config.final_read;
+    return arrival > 0 && arrival >= usual ? duration_after(arrival, usual) : usual;
+}
+
 /* After the end of the other requests. */
-static void prepare_last_read(request_clients *self, world *w, uint32_t node)
+static void prepare_last_read(request_clients *self, world *w, uint32_t node, int64_t after)
 {
     client *c = &state_of(self, w)->clients[node];
     if (self->service.read == 0) {
@@ -179,7 +187,7 @@ static void prepare_last_read(request_clients *self, world *w, uint32_t node)
     c->phase = PHASE_THINKING;
     c->is_last = true;
     request_rewind(&c->memory);
-    load_wake(&self->load, w, node, self->config.final_read, c->turns);
+    load_wake(&self->load, w, node, after, c->turns);
 }
 
 static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
@@ -222,7 +230,7 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     } else if (c->is_last) {
         rest(self, w, node);
     } else if (s->counts.draining) {
-        prepare_last_read(self, w, node);
+        prepare_last_read(self, w, node, time_to_last_read(self, w));
     } else if (has_finished(self, c)) {
         c->phase = PHASE_RESTING;
     } else {
@@ -243,7 +251,7 @@ static void on_boot(void *context, world *w, uint32_t node, bool recovering)
     s->counts.busy++;
     s->counts.unfinished += !has_finished(self, c);
     if (s->counts.draining) {
-        prepare_last_read(self, w, node);
+        prepare_last_read(self, w, node, time_to_last_read(self, w));
     } else if (!has_finished(self, c)) {
         think(self, w, node,
               recovering ? 0 : load_draw(w, &self->config.start, PURPOSE_START, node, 0));
@@ -273,10 +281,11 @@ static void drain(client_load *load, world *w)
 {
     request_clients *self = (request_clients *)load;
     clients_state *s = state_of(self, w);
+    int64_t after = time_to_last_read(self, w);
     s->counts.draining = true;
     for (uint32_t node = 0; node < world_nodes(w); node++) {
         if (s->clients[node].phase == PHASE_THINKING || s->clients[node].phase == PHASE_RESTING) {
-            prepare_last_read(self, w, node);
+            prepare_last_read(self, w, node, after);
         }
     }
 }

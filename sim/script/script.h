@@ -221,11 +221,11 @@ struct script {
     int watching_line;                      /* of the last such function that was called */
     bool hides_states;                      /* a trace does not contain them at this record */
     bool lacks_states;                      /* it needs states that the trace does not contain */
-    int shared_data;        /* reference in Lua's registry, see shared_data.c; 0: there is none */
-    int64_t shared_credit;  /* entries of tables that its checksums may still visit */
-    int outer_data;         /* as `shared_data`: all that these functions reach, in a search */
-    uint64_t outer_sum;     /* its checksum at the start */
-    uint64_t last_serial;   /* of a descriptor */
+    int shared_data;       /* reference in Lua's registry, see shared_data.c; 0: there is none */
+    int64_t shared_credit; /* entries of tables that its checksums may still visit */
+    int outer_data;        /* as `shared_data`: all that these functions reach, in a search */
+    uint64_t outer_sum;    /* its checksum at the start */
+    uint64_t last_serial;  /* of a descriptor */
     compared_durations compared;
     struct searched *searched; /* NULL: this is no search through all runs */
     const struct shape

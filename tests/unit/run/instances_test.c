@@ -100,3 +100,20 @@ Test (instances, a_message_does_not_overtake_a_marker_that_is_sent_after_it) {
     cr_expect_eq(verdict_of(&o, "consistent_cut")->finding.verdict, VERDICT_HOLDS);
     outcome_clear(&o);
 }
+
+Test (instances, the_final_read_waits_for_a_delayed_message) {
+    outcome o = perform(
+        "local a = algorithm { name = 'a', provides = 'set', promises = { 'every_value_read' },\n"
+        "  requests = { INSERT = { value = 0 }, READ = {} }, messages = { V = { v = 0 } },\n"
+        "  indications = { INSERT_OK = {}, READ_OK = { values = list(20, 0) } },\n"
+        "  answers = { INSERT = 'INSERT_OK', READ = 'READ_OK' }, state = { s = list(20, 0) },\n"
+        "  on_message = { V = function(me, m) me.s:add(m.v) end }, on_request = {\n"
+        "    INSERT = function(me, m)\n"
+        "      me.s:add(m.value) me:broadcast('V', { v = m.value }) me:indicate('INSERT_OK') end,\n"
+        "    READ = function(me) me:indicate('READ_OK', { values = me.s }) end } }\n"
+        "return scenario { nodes = 3, run = a {}, faults = { delay('V', nth(1), '20s') },\n"
+        "  workload = request_clients { requests = 4, think = '2ms', reads = '20%' } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_value_read")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
