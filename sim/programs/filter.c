@@ -4,12 +4,14 @@
 
 #include <errno.h>
 #include <linux/audit.h>
+#include <linux/capability.h>
 #include <linux/filter.h>
 #include <linux/futex.h>
 #include <linux/seccomp.h>
 #include <stddef.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
+#include <unistd.h>
 
 static const int calls[] = {
     SYS_clock_gettime,
@@ -67,7 +69,16 @@ static const int refused[] = {
     SYS_shmget,
     SYS_msgget,
     SYS_semget,
+    SYS_shmat, /* these need only the ID of an object, which /proc/sysvipc shows */
+    SYS_shmctl,
+    SYS_msgsnd,
+    SYS_msgrcv,
+    SYS_msgctl,
+    SYS_semop,
+    SYS_semtimedop,
+    SYS_semctl,
     SYS_mq_open,
+    SYS_mq_unlink,
     SYS_setpriority,
     SYS_ioprio_set,
     SYS_sched_setscheduler,
@@ -118,6 +129,19 @@ enum { CALLS = sizeof calls / sizeof *calls, REFUSED = sizeof refused / sizeof *
     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, (uint32_t)(value), then, otherwise)
 #define RETURN(value) BPF_STMT(BPF_RET | BPF_K, value)
 
+/* A program of root keeps only its access to files, which Landlock limits. Its other privileges
+ * would allow calls that no list has, such as swapoff() and bpf(). PR_SET_NO_NEW_PRIVS prevents
+ * that execve() gives them back. */
+static bool drop_privileges(void)
+{
+    struct __user_cap_header_struct header = {.version = _LINUX_CAPABILITY_VERSION_3};
+    struct __user_cap_data_struct old[2] = {{0}}, kept[2] = {{0}};
+    syscall(SYS_capget, &header, old);
+    kept[0].permitted = old[0].permitted & (1u << CAP_DAC_OVERRIDE | 1u << CAP_DAC_READ_SEARCH);
+    kept[0].effective = old[0].effective & kept[0].permitted;
+    return syscall(SYS_capset, &header, kept) == 0;
+}
+
 bool filter_calls(void)
 {
     /* read() only from the standard input, futex() only to wait */
@@ -156,6 +180,6 @@ bool filter_calls(void)
     all[TRACES] = (struct sock_filter)RETURN(SECCOMP_RET_TRACE);
     all[REFUSES] = (struct sock_filter)RETURN(SECCOMP_RET_ERRNO | EPERM);
     struct sock_fprog filter = {sizeof all / sizeof *all, all};
-    return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
+    return drop_privileges() && prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
            prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
 }
