@@ -106,6 +106,24 @@ static bool exists(const script *s, const char *name)
                        g_file_test(path, G_FILE_TEST_IS_REGULAR));
 }
 
+/* A confined process cannot read a file outside the folder of the scenario, so its size and time
+ * stand for its content. This leaves out the interpreters of the system, which differ between the machines of
+ * a sweep. */
+static void note_outside_file(const script *s, const char *name)
+{
+    char path[4096];
+    struct stat status;
+    bool is_absolute = *name == '/';
+    bool is_of_system = g_str_has_prefix(name, "/usr/") || g_str_has_prefix(name, "/bin/");
+    g_snprintf(path, sizeof path, "%s%s%s", is_absolute ? "" : s->folder, is_absolute ? "" : "/",
+               name);
+    if (!is_of_system && !files_missing(s->files) && stat(path, &status) == 0 &&
+        S_ISREG(status.st_mode)) {
+        const int64_t version[] = {status.st_size, status.st_mtim.tv_sec, status.st_mtim.tv_nsec};
+        digest_add(s->inputs, version, sizeof version);
+    }
+}
+
 void data_keep_program(lua_State *L, int index, const location *p)
 {
     const char *at = take_text(L, index, p);
@@ -119,6 +137,8 @@ void data_keep_program(lua_State *L, int index, const location *p)
             if (strlen(text) == size) {
                 keep_source(L, name, text, size);
             }
+        } else {
+            note_outside_file(script_of(L), name);
         }
     }
 }
