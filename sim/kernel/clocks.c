@@ -68,13 +68,14 @@ static void set_clock(world *w, uint32_t node, int64_t step, int64_t rate)
 {
     node_clock *c = &w->clocks[node];
     c->local_anchor = limited(exact_local(c, w->g.now) + step);
+    c->stepped = limited((__int128)c->stepped + step);
     c->anchor = w->g.now;
     c->rate = clamp(rate, -RATE_MAX, RATE_MAX);
     int64_t end = end_of_clock(w, node);
     w->g.end = end < w->g.end ? end : w->g.end;
     int64_t body[2] = {step, c->rate};
     emit(w, RECORD_CLOCK, 0, node, NOBODY, 0, w->cause, body, sizeof body, REASON_NONE);
-    timers_move(w, node);
+    timers_move(w, node, step != 0);
 }
 
 static bool has_effect(const distribution *d)
@@ -194,6 +195,11 @@ void world_clock_step(world *w, uint32_t node, int64_t by)
     ALWAYS(node < w->node_count);
     clocks_need(w);
     set_clock(w, node, by, w->clocks[node].rate);
+}
+
+int64_t world_steady_time(const world *w, uint32_t node)
+{
+    return limited((__int128)local_now(w, node) - (w->clocks ? w->clocks[node].stepped : 0));
 }
 
 void world_clock_rate(world *w, uint32_t node, int64_t ppb)

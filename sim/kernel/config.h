@@ -164,6 +164,7 @@ typedef struct component_config {
     uint32_t given;        /* one bit for each optional service of its `uses` that is there */
     bool offered; /* Clients can use it although another component uses it, too. This is possible
                    * only if both can distinguish their replies. */
+    bool sees_steps; /* a step of the clock lets its timers expire, so it can set them again */
 } component_config;
 
 /* The shortest timeout among its parameters that must be longer than a message and its answer, in

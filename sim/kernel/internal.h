@@ -81,6 +81,7 @@ typedef struct node_clock {
     int64_t anchor, local_anchor; /* simulated and local time of the last change */
     int64_t rate;                 /* ppb faster than simulated time, with corrections */
     int64_t drift;                /* ppb, without corrections */
+    int64_t stepped; /* ns, the sum of all steps */
     uint64_t draws;
 } node_clock;
 
@@ -627,7 +628,7 @@ void timer_disarm(world *w, core *c, uint32_t component, uint32_t timer);
 /* Was the timer neither disarmed nor armed again since this event was scheduled? */
 bool timer_is_valid(const world *w, const event *e);
 /* Schedules all timers of a node again, after its clock has changed. */
-void timers_move(world *w, uint32_t node);
+void timers_move(world *w, uint32_t node, bool is_step);
 /* Frees memory of the slabs if most of it is unused. */
 void events_compact(world *w);
 

@@ -92,13 +92,16 @@ void timer_disarm(world *w, core *c, uint32_t component, uint32_t timer)
     }
 }
 
-void timers_move(world *w, uint32_t node)
+void timers_move(world *w, uint32_t node, bool is_step)
 {
     core *c = core_of(w, node);
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
         for (uint32_t t = 0; t < w->stack[i].timer_count; t++) {
             timer_slot *slot = slot_of(w, c, i, t);
             if (slot->armed == TIMER_ARMED) {
+                if (is_step && w->config.stack[i].sees_steps) {
+                    slot->deadline = local_now(w, node);
+                }
                 slot->generation++;
                 schedule(w, node, i, t, slot);
                 count_stale(w);

@@ -435,6 +435,8 @@ void world_crash_in_broadcast(world *w, uint32_t node, uint32_t sends, bool imme
                               stable_loss loss);
 void world_clock_step(world *w, uint32_t node, int64_t by);  /* ns */
 void world_clock_rate(world *w, uint32_t node, int64_t ppb); /* new drift */
+/* The local time without the steps of the clock. Not for a world that replays a trace. */
+int64_t world_steady_time(const world *w, uint32_t node);
 
 /* Cuts the links from -> to (NOBODY: any node). Messages in flight are lost on arrival. The cut
  * stays until world_mend(); the kernel only remembers for the caller until when it should last

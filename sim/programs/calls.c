@@ -41,10 +41,14 @@ enum { LOOKS_MAX = 1000, TIME_OF_LOOK = 1000 };
 
 /* ----------------------------------------------------------------------------------- clocks */
 
+static bool is_date(uint64_t clock)
+{
+    return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+}
+
 static int64_t at_0(const thread *t, uint64_t clock)
 {
-    bool is_date = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
-    return is_date ? date_at_0 - t->program->set_back : uptime_at_0;
+    return is_date(clock) ? date_at_0 + t->program->stepped : uptime_at_0;
 }
 
 static int64_t now_of(const thread *t)
@@ -147,6 +151,20 @@ static void wait_for(thread *t, wait_kind kind, int64_t until)
     t->program->steps += kind != WAIT_WATCH;
 }
 
+/* `time` is on this clock of Linux. */
+static void wait_until(thread *t, wait_kind kind, int64_t time, uint64_t clock)
+{
+    wait_for(t, kind, at_time(t, time, clock));
+    t->until_date = is_date(clock) && time != PROGRAM_NEVER;
+}
+
+void call_sees_step(thread *t, int64_t step)
+{
+    if (t->until_date && __builtin_sub_overflow(t->until, step, &t->until)) {
+        t->until = step < 0 ? PROGRAM_NEVER : INT64_MIN;
+    }
+}
+
 /*
  * A thread of Go's runtime watches the others: it sleeps for 20 us to 10 ms, and then looks whether
  * another one has been in a system call for 10 ms, whose other work a new thread should do. It must
@@ -175,7 +193,7 @@ static void sleep_for(thread *t, const system_call *c)
     if (t->watches) {
         watch(t);
     } else if (!is_plain && c->arguments[1] & TIMER_ABSTIME) {
-        wait_for(t, WAIT_TIME, at_time(t, duration, c->arguments[0]));
+        wait_until(t, WAIT_TIME, duration, c->arguments[0]);
     } else {
         wait_for(t, WAIT_TIME, after(t, duration));
     }
@@ -188,11 +206,11 @@ static void wait_for_word(thread *t, const system_call *c)
     bool is_relative = (operation & FUTEX_CMD_MASK) == FUTEX_WAIT;
     t->address = c->arguments[0];
     t->value = (uint32_t)c->arguments[2];
-    wait_for(t, WAIT_WORD,
-             is_relative
-                 ? after(t, time)
-                 : at_time(t, time,
-                           operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC));
+    if (is_relative) {
+        wait_for(t, WAIT_WORD, after(t, time));
+    } else {
+        wait_until(t, WAIT_WORD, time, operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC);
+    }
 }
 
 /* Is the standard input of this process the pipe from dasim? */
@@ -524,6 +542,7 @@ bool call_can_continue(thread *t)
     } else if (!is_over(t)) {
         registers_skip(t->id, -ETIMEDOUT);
     }
+    t->until_date = false;
     t->state = THREAD_READY;
     return true;
 }

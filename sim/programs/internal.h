@@ -33,6 +33,7 @@ typedef struct thread {
     wait_kind wait;
     system_call call;
     int64_t until; /* for all kinds: PROGRAM_NEVER, or the time on the clock of the program */
+    bool until_date; /* it waits for a date, so a step of the clock moves `until` */
     uint64_t address;
     uint32_t value;
     bool repeats;        /* WAIT_CALL: the same call is made again */
@@ -47,8 +48,7 @@ struct program {
     int in, out, notes;       /* the ends of this process; `notes`: its standard error */
     int in_there;             /* the end of the program, to look at its flags */
     int64_t clock;            /* the time that the program sees, in ns; it never goes back */
-    int64_t node_clock;       /* when the program has last continued */
-    int64_t set_back;         /* the sum of all steps back of the node's clock; dates follow them */
+    int64_t stepped;          /* the sum of all steps of the node's clock; dates follow them */
     uint32_t looks;           /* at the clock, since it has continued */
     uint64_t random;          /* the state of its random numbers */
     uint64_t steps;           /* how often a thread has done something and then waited */
@@ -66,6 +66,8 @@ struct program {
  * These functions let it continue, or set what it waits for. */
 void call_begins(thread *t);
 void call_ends(thread *t);
+/* The clock of the node has made a step of this size. */
+void call_sees_step(thread *t, int64_t step);
 /* Can a thread that waits continue now? If so, its next step is prepared. */
 bool call_can_continue(thread *t);
 

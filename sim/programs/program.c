@@ -87,7 +87,6 @@ static program *start(char **words, const char *path, uint64_t seed, int64_t now
                    .out = pipes[2],
                    .notes = pipes[4],
                    .clock = now,
-                   .node_clock = now,
                    .random = seed,
                    .input = g_string_new(NULL),
                    .lines = g_string_new(NULL),
@@ -240,15 +239,15 @@ static threads_end give(program *p, int owner, const char *line, int64_t *wake)
     return end;
 }
 
-bool program_continue(program *p, int owner, const char *line, int64_t now, GString *reply,
-                      int64_t *wake)
+bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped, GString *reply, int64_t *wake)
 {
-    p->set_back += MAX(p->node_clock - now, 0);
-    p->node_clock = now;
-    p->clock = MAX(p->clock, now + p->set_back);
+    for (guint i = 0; i < p->threads->len; i++) {
+        call_sees_step(p->threads->pdata[i], stepped - p->stepped);
+    }
+    p->stepped = stepped;
+    p->clock = MAX(p->clock, now);
     p->looks = 0;
     threads_end end = give(p, owner, line, wake);
-    *wake -= *wake == PROGRAM_NEVER ? 0 : p->set_back;
     bool good = false, has_room = program_collect(p);
     if (end == THREADS_ENDED) {
         good = take_last_lines(p, reply);

@@ -66,6 +66,11 @@ static bool transfer(bool writes, void *bytes, size_t size)
     return true;
 }
 
+int64_t external_now(dasim_node *self)
+{
+    return world_steady_time(module_context_of(self).world, self->id);
+}
+
 /* Adds the remarks at the start of the lines to the trace. Returns what follows them. */
 static char *note_remarks(dasim_node *self, char *lines)
 {
@@ -80,8 +85,8 @@ static char *note_remarks(dasim_node *self, char *lines)
 static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, size_t size)
 {
     static char lines[EXTERNAL_TEXT_MAX + 1];
-    int64_t now = dasim_clock(self);
-    external_request request = {kind, self->id, (uint32_t)size, 0, now};
+    int64_t now = external_now(self);
+    external_request request = {kind, self->id, (uint32_t)size, 0, now, dasim_clock(self) - now};
     external_answer a;
     if (external_launcher < 0) {
         dasim_leave(self, "only dasim with --programs can start its program");
@@ -189,7 +194,7 @@ static void wait_for_services(dasim_node *self)
 {
     int64_t next = services_next(self);
     if (next < INT64_MAX) {
-        dasim_arm(self, TIMER_SERVICE, MAX(next - dasim_clock(self), 0));
+        dasim_arm(self, TIMER_SERVICE, MAX(next - external_now(self), 0));
     }
 }
 
@@ -230,7 +235,7 @@ static void carry_out(dasim_node *self, const char *line)
 static void let_work(dasim_node *self, uint32_t kind, const char *line)
 {
     state *my = self->state;
-    int64_t now = dasim_clock(self);
+    int64_t now = external_now(self);
     my->at_once = now == my->last ? my->at_once + 1 : 0;
     my->requests_at_once = now == my->last ? my->requests_at_once : 0;
     my->last = now;
@@ -505,11 +510,16 @@ void external_choose_service(lua_State *L, int line, const dasim_algorithm *a, c
     }
 }
 
+bool external_is_algorithm(const dasim_algorithm *a)
+{
+    return a->on_boot == on_boot;
+}
+
 /* The size of the stack if no component consists of programs. */
 static uint32_t find_component(const scenario *s)
 {
     uint32_t i = 0;
-    while (i < s->world.stack_size && s->stack[i].algorithm->on_boot != on_boot) {
+    while (i < s->world.stack_size && !external_is_algorithm(s->stack[i].algorithm)) {
         i++;
     }
     return i;

@@ -23,7 +23,8 @@ typedef enum external_kind {
 
 typedef struct external_request {
     uint32_t kind, node, size, unused; /* size: of the text that follows */
-    int64_t now;                       /* ns on the clock of the node */
+    int64_t now;                       /* ns on the clock of the node, without its steps */
+    int64_t stepped;                   /* ns, the sum of these steps */
 } external_request;
 
 typedef struct external_answer {
@@ -37,6 +38,12 @@ enum { EXTERNAL_REMARK = 1 };
 
 /* The socket to the launcher; -1: there is none, and scenarios with programs are refused. */
 extern int external_launcher;
+
+/* The clock of the node without its steps, in ns. */
+int64_t external_now(dasim_node *self);
+
+/* Does this component consist of programs? */
+bool external_is_algorithm(const dasim_algorithm *a);
 
 /* Has the scenario nodes that are programs? */
 bool external_is_used(const scenario *s);

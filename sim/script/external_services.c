@@ -262,7 +262,7 @@ static void add_transfer(dasim_node *self, const struct service *service, bool i
     const world *w = module_context_of(self).world;
     const link_quality *link = world_quality(w, self->id, (self->id + 1) % self->nodes);
     int64_t takes = distribution_sample(&link->delay, dasim_random(self, UINT64_MAX));
-    const transfer t = {self->id, is_answer, dasim_clock(self) + takes, line, service};
+    const transfer t = {self->id, is_answer, external_now(self) + takes, line, service};
     if (all.transfers == NULL) {
         all.transfers = g_array_new(FALSE, FALSE, sizeof(transfer));
         g_array_set_clear_func(all.transfers, clear_transfer);
@@ -299,7 +299,7 @@ int64_t services_next(const dasim_node *self)
 bool services_take_answer(dasim_node *self, char *line, size_t size)
 {
     bool found = false;
-    while (!found && services_next(self) <= dasim_clock(self)) {
+    while (!found && services_next(self) <= external_now(self)) {
         guint next = next_transfer(self);
         const transfer t = g_array_index(all.transfers, transfer, next);
         found = t.is_answer;

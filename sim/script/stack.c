@@ -426,6 +426,7 @@ static void lay_out(lua_State *L, component *c, scenario *out)
     out->world.stack[layer] = (component_config){c->algorithm, c->params, c->given};
     out->stack[layer] = (scenario_layer){c->algorithm, c->params, script_allocate(L, size)};
     memcpy(out->stack[layer].file, file ? file : "", size);
+    out->world.stack[layer].sees_steps = external_is_algorithm(c->algorithm);
     c->layer = layer + 1;
     /* A request goes to the next component below that provides the service. */
     for (uint32_t use = 0; use < use_count(c->algorithm); use++) {
