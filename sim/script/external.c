@@ -20,7 +20,7 @@
 
 enum { LINE_MAX_SIZE = 1 << 14, OPEN_MAX = 64, AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
 enum {
-    TIMER_REPEAT, /* a client sends refused requests again */
+    TIMER_REPEAT, /* a client sends requests that were refused, or waited for init */
     TIMER_WAKE,   /* the program has slept */
     TIMER_SERVICE /* a request arrives at a service, or its answer at this node */
 };
@@ -42,6 +42,9 @@ typedef struct state {
     uint32_t at_once;          /* lines at this time, since the last request of the client */
     uint32_t requests_at_once; /* of the client, at this time */
     uint32_t written;          /* the program has written a line */
+    uint32_t has_remarks;      /* it has written to its standard error */
+    uint32_t is_ready;         /* it has answered init; until then, requests wait */
+    uint32_t needs_topology;   /* it broadcasts, and has not got the topology yet */
     uint32_t sleeps;           /* it waits for a time, too, not only for the next line */
 } state;
 
@@ -77,6 +80,7 @@ static char *note_remarks(dasim_node *self, char *lines)
     for (char *end; *lines == EXTERNAL_REMARK && (end = strchr(lines, '\n')); lines = end + 1) {
         *end = '\0';
         dasim_note(self, "%s", lines + 1);
+        ((state *)self->state)->has_remarks = true;
     }
     return lines;
 }
@@ -156,6 +160,12 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
                             number == my->init ? "an error as the answer to init"
                                                : "an error as the answer to topology",
                             body, "text", NULL);
+    }
+    if (number == my->init && !my->is_ready) {
+        my->is_ready = true;
+        if (my->open[0].number != 0 || my->needs_topology) { /* not while lines are carried out */
+            dasim_arm(self, TIMER_REPEAT, 0);
+        }
     }
     while (r < my->open + OPEN_MAX && r->number != number) {
         r++;
@@ -309,6 +319,7 @@ static void send_topology(dasim_node *self)
 {
     static char body[EXTERNAL_TEXT_MAX - LINE_MAX_SIZE];
     state *my = self->state;
+    my->needs_topology = false;
     my->topology = ++((stable *)self->stable)->requests;
     char *end =
         body + sprintf(body, "{\"type\": \"topology\", \"msg_id\": %" PRIu64 ", \"topology\": {",
@@ -334,7 +345,9 @@ static void on_boot(dasim_node *self, bool recovering)
     memcpy(text + size, a->start, a->start_size);
     ask_launcher(self, EXTERNAL_START, text, (size_t)size + a->start_size);
     send_init(self);
-    if (strcmp(a->algorithm.provides, "broadcast") == 0) {
+    state *my = self->state;
+    my->needs_topology = strcmp(a->algorithm.provides, "broadcast") == 0;
+    if (my->needs_topology && my->is_ready) {
         send_topology(self);
     }
 }
@@ -343,7 +356,9 @@ static void on_boot(dasim_node *self, bool recovering)
 static void check_answers(dasim_node *self)
 {
     const state *my = self->state;
-    if (!my->written && !my->sleeps) {
+    if (!my->written && !my->sleeps && my->has_remarks) {
+        dasim_leave(self, "its program has not answered init; does it write each line at once, as with flush=True or fflush(stdout)? It has written to its standard error: `--trace -` shows that");
+    } else if (!my->written && !my->sleeps) {
         dasim_leave(self, "its program has not answered init; does it write each line at once, as "
                           "with flush=True or fflush(stdout)?");
     }
@@ -371,7 +386,13 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
         dasim_leave(self, "its program has left 64 requests without an answer");
     }
     my->open[free] = r;
-    send_request(self, &my->open[free]);
+    if (my->is_ready && !my->needs_topology) {
+        send_request(self, &my->open[free]);
+    } else { /* as in Maelstrom */
+        my->open[free].number = ++((stable *)self->stable)->requests;
+        my->open[free].is_refused = true;
+        dasim_note(self, "the request waits until the program has answered init");
+    }
     check_answers(self);
 }
 
@@ -390,6 +411,9 @@ static void on_timer(dasim_node *self, uint32_t timer)
             tell(self, next_line);
         }
         return;
+    }
+    if (my->needs_topology) {
+        send_topology(self);
     }
     for (uint32_t i = 0; i < OPEN_MAX; i++) {
         if (my->open[i].is_refused) {
@@ -534,6 +558,10 @@ void external_append_errors(const scenario *s, const world *w, GString *text)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
         const state *of_node = world_state(w, node, find_component(s));
+        if (!of_node->is_ready && of_node->open[0].number != 0) {
+            g_string_append_printf(text, "; the program of node %" PRIu32 " has not answered init", node);
+            return;
+        }
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
             if (r->refusals > 0) {
                 g_string_append_printf(

@@ -49,7 +49,7 @@ bool external_is_algorithm(const dasim_algorithm *a);
 bool external_is_used(const scenario *s);
 
 /* Appends words about the first request that a program has answered only with errors, if there is
- * one. They begin with "; ". */
+ * one, or that waits for init. They begin with "; ". */
 void external_append_errors(const scenario *s, const world *w, GString *text);
 
 #endif

@@ -127,7 +127,9 @@ static char *apply(const store *s, uint64_t state, const char *key, const char *
         g_string_printf(reply, "\"type\": \"read_ok\", \"value\": %s", old->value);
     } else if (strcmp(type, "write") == 0) {
         new = text_of(json_member(body, "value"));
-    } else if (strcmp(type, "cas") == 0 && old && from && !are_equal(from, old->value)) {
+    } else if (strcmp(type, "cas") == 0 && from == NULL) {
+        refuse(reply, MALFORMED, "the request has no from");
+    } else if (strcmp(type, "cas") == 0 && old && !are_equal(from, old->value)) {
         refuse(reply, WRONG_VALUE, "the current value is another one");
     } else if (strcmp(type, "cas") == 0 && (old || (create && strncmp(create, "true", 4) == 0))) {
         new = text_of(json_member(body, "to"));
