@@ -55,6 +55,7 @@ struct program {
     GPtrArray *threads;       /* thread *, in the order of their starts */
     guint last;               /* index of the thread that has run last */
     GString *lines, *remarks; /* what it has written to its standard output and error */
+    GString *last_remarks;    /* earlier remarks since its last message; they can explain its end */
     GString *input;           /* lines for which its pipe has no room yet */
     bool has_begun;           /* the program itself has started */
     bool has_ended;

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 enum { OUTPUT_MAX = 1 << 20, INPUT_MAX = 16 << 20, STATUS_UNWATCHED = 126, STATUS_UNKNOWN = 127 };
+enum { KEPT_MAX = 1 << 14 }; /* bytes of last_remarks */
 enum { SUBSTITUTE = 0x1A }; /* for a zero byte, which would end the text */
 
 /* ------------------------------------------------------------------------------------- start */
@@ -90,6 +91,7 @@ static program *start(char **words, const char *path, uint64_t seed, int64_t now
                    .random = seed,
                    .input = g_string_new(NULL),
                    .lines = g_string_new(NULL),
+                   .last_remarks = g_string_new(NULL),
                    .remarks = g_string_new(NULL)};
     threads_begin(p);
     return p;
@@ -111,9 +113,12 @@ program *program_start(const char *folder, const char *command, uint64_t seed, i
                         "its program cannot be started: write its interpreter before %.80s, such "
                         "as python3; or make it executable, and begin the command with ./",
                         words[0]);
+    } else if (path == NULL && good) {
+        g_string_printf(reply, "its program cannot be started: there is no such program as %.80s%s", words[0],
+                        strpbrk(command, "=&|;~$") ? "; no shell reads the command, so use a script for variables or several commands" : "");
     } else if (path == NULL) {
         g_string_printf(reply, "its program cannot be started: %s",
-                        error ? error->message : "there is no such program");
+                        error ? "the command is empty, or a quote in it is not closed" : "the folder of the scenario cannot be entered");
     } else {
         p = start(words, path, seed, now, reply);
     }
@@ -148,13 +153,32 @@ bool program_collect(program *p)
     return p->lines->len <= OUTPUT_MAX && p->remarks->len <= OUTPUT_MAX;
 }
 
-/* The last line that the program has written to its standard error; often it is the reason. */
+/* Node.js, Java and Rust write such lines after an error: the calls, a version, advice. */
+static bool follows_error(const char *line)
+{
+    return *line == '\0' || g_ascii_isspace(*line) || strcmp(line, "}") == 0 ||
+           g_str_has_prefix(line, "Node.js v") || g_str_has_prefix(line, "Require stack:") ||
+           g_str_has_prefix(line, "- /") || g_str_has_prefix(line, "note: ") ||
+           strcmp(line, "stack backtrace:") == 0;
+}
+
+/* The line of its standard error that is most likely the reason for its end. Go writes it before
+ * the calls of all its threads; in other languages it is the last one that is about the error. */
 static void append_last_remark(program *p, GString *reply)
 {
-    char *text = g_strchomp(p->remarks->str), *last = strrchr(text, '\n');
-    if (*text) {
-        g_string_append_printf(reply, ": %s", last ? last + 1 : text);
+    char *text = g_strconcat(p->last_remarks->str, p->remarks->str, NULL);
+    char **lines = g_strsplit(text, "\n", -1);
+    const char *reason = NULL, *of_go = NULL;
+    for (char **line = lines; *line; line++) {
+        bool is_of_go = g_str_has_prefix(*line, "panic: ") || g_str_has_prefix(*line, "fatal error: ");
+        of_go = is_of_go ? *line : of_go;
+        reason = follows_error(*line) ? reason : *line;
     }
+    if (reason) {
+        g_string_append_printf(reply, ": %s", of_go ? of_go : reason);
+    }
+    g_strfreev(lines);
+    g_free(text);
 }
 
 static void describe_end(program *p, GString *reply)
@@ -165,7 +189,7 @@ static void describe_end(program *p, GString *reply)
                                    ? "its program cannot be started: this system does not allow "
                                      "dasim to watch it (ptrace, seccomp)"
                                    : "its program cannot be started: it is no program for this "
-                                     "system");
+                                     "system; a script must begin with #! and an interpreter that exists");
     } else if (WIFEXITED(status)) {
         g_string_printf(reply, "its program has ended, with exit status %d", WEXITSTATUS(status));
         append_last_remark(p, reply);
@@ -173,6 +197,13 @@ static void describe_end(program *p, GString *reply)
         g_string_printf(reply, "its program has ended, after signal %d", WTERMSIG(status));
         append_last_remark(p, reply);
     }
+}
+
+/* Java writes its error, sleeps, and only then ends. */
+static void keep_remarks(program *p, bool has_written)
+{
+    GString *kept = g_string_append(p->last_remarks, p->remarks->str);
+    g_string_erase(kept, 0, (gssize)(has_written ? kept->len : kept->len - MIN(kept->len, KEPT_MAX)));
 }
 
 /* Remarks come first, each with a character before it that no JSON begins with. */
@@ -259,6 +290,7 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
     } else {
         good = take_lines(p, *wake != PROGRAM_NEVER, reply);
     }
+    keep_remarks(p, reply->len > 0);
     prepend_remarks(p, reply);
     if (!has_room || reply->len > OUTPUT_MAX) {
         g_string_assign(reply, "its program has written more than 1 MiB without reading the "
@@ -279,6 +311,7 @@ void program_end(program *p)
         g_string_free(p->input, TRUE);
         g_string_free(p->lines, TRUE);
         g_string_free(p->remarks, TRUE);
+        g_string_free(p->last_remarks, TRUE);
         g_free(p->ending);
         g_free(p);
     }
