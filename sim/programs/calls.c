@@ -493,6 +493,9 @@ void call_begins(thread *t)
             answer(t, -EPERM);
         }
         break;
+    case SYS_sched_getaffinity: /* runtimes start a thread for each processor: there is one */
+        answer_with(t, sizeof(uint64_t), c.arguments[2], &(uint64_t){1}, sizeof(uint64_t));
+        break;
     case SYS_sched_yield:
         registers_skip(t->id, 0);
         t->state = THREAD_READY;

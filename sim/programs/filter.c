@@ -37,6 +37,7 @@ static const int calls[] = {
     SYS_rt_sigqueueinfo,
     SYS_rt_tgsigqueueinfo,
     SYS_prlimit64,
+    SYS_sched_getaffinity,
     SYS_sched_setaffinity,
     SYS_fcntl,
     SYS_ioctl,

@@ -49,6 +49,7 @@ static char **make_environment(uint64_t seed)
     g_snprintf(text, sizeof text, "%" G_GUINT64_FORMAT, (guint64)seed);
     all = g_environ_setenv(all, "DASIM_SEED", text, TRUE);
     all = g_environ_setenv(all, "PYTHONHASHSEED", "0", TRUE);
+    all = g_environ_setenv(all, "TZ", "UTC", TRUE);
     all = g_environ_setenv(all, "PERL_HASH_SEED", "0", TRUE);
     return g_environ_setenv(all, "GOMAXPROCS", "1", TRUE);
 }
