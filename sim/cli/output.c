@@ -175,11 +175,11 @@ void cli_confine_reading(const arguments *a, unsigned access, const char *folder
     if (writes_page(a, access)) {
         cli_read_simulator(access & WRITES_PAGE);
     }
-    if (cli_sweep_elsewhere) { /* dasim-mpi: its library needs files, sockets and programs */
-        return;
-    }
     if (arguments_value(a, "programs")) {
         launcher_start(access & HAS_WORKERS);
+    }
+    if (cli_sweep_elsewhere) { /* dasim-mpi: its library needs files, sockets and programs */
+        return;
     }
     catalogue *modules = arguments_catalogue(a);
     char **readable = scenario_folders((char *const *)a->words->pdata, a->words->len, modules);

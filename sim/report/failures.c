@@ -157,6 +157,21 @@ static char *read_small_file(const char *file, const analysis *a, const analysis
     return text;
 }
 
+/* A small scenario contains the other options of its cell, but not these. */
+static void append_needed_options(GString *command, const char *settings)
+{
+    char **words = NULL;
+    g_shell_parse_argv(settings, NULL, &words, NULL); /* fails if there are none */
+    for (char **word = words; word && *word; word++) {
+        if (strcmp(*word, "--programs") == 0) {
+            g_string_append(command, " --programs");
+        } else if (strcmp(*word, "--plugin-path") == 0 && word[1]) {
+            append_shell_option(command, "plugin-path", *++word);
+        }
+    }
+    g_strfreev(words);
+}
+
 /* Tries `first` ("a.lua"), then "a.2.lua", "a.3.lua", ..., as `dasim shrink` names its files. */
 static void find_small_file(failure_group *g, const analysis *a, const analysis_cell *c,
                             const char *violated, const char *first, GString *command)
@@ -166,6 +181,7 @@ static void find_small_file(failure_group *g, const analysis *a, const analysis_
         g->small_text = read_small_file(file, a, c, violated);
         g_string_assign(command, "dasim run ");
         append_shell_file(command, file);
+        append_needed_options(command, c->settings);
         g_free(file);
         file = g_strdup_printf("%.*s.%d.lua", (int)(strlen(first) - strlen(".lua")), first, i);
     }
