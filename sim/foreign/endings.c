@@ -23,6 +23,13 @@ void _exit(int status)
     exit(status);
 }
 
+/* A node never ends normally, so the function is never called. */
+int atexit(void (*function)(void))
+{
+    (void)function;
+    return 0;
+}
+
 void __assert_fail(const char *condition, const char *file, unsigned line, const char *function)
 {
     char text[160];

@@ -101,8 +101,10 @@ static bool inspect_end(const report *r, const elf_file *e)
     for (const ElfW(Phdr) *s = e->segments; s < e->segments + e->segment_count; s++) {
         end = s->p_type == PT_LOAD && (s->p_flags & PF_W) ? s->p_vaddr + s->p_memsz : end;
     }
-    return !r->is_foreign ||
-           (after > 0 && end - after == FOREIGN_AFTER_VARIABLES &&
+    if (!r->is_foreign) {
+        return after == 0 || refuse(r, "the module is built with the flags of dasim-foreign, so DASIM_ALGORITHM() needs .foreign = true");
+    }
+    return (after > 0 && end - after == FOREIGN_AFTER_VARIABLES &&
             variable_bytes(e) >= FOREIGN_AFTER_VARIABLES) ||
            refuse(r, "the module is foreign; " BUILD_FOREIGN);
 }
