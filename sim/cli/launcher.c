@@ -38,7 +38,8 @@ static bool carry_out(const external_request *r, int socket, char *text, GString
         return *p != NULL;
     }
     text[r->size] = '\n';
-    return program_continue(*p, socket, r->kind == EXTERNAL_TELL ? text : NULL, r->now, r->stepped, reply, wake);
+    return program_continue(*p, socket, r->kind == EXTERNAL_TELL ? text : NULL, r->now, r->stepped,
+                            reply, wake);
 }
 
 static void serve(int socket)

@@ -162,7 +162,7 @@ typedef struct component_config {
     const dasim_algorithm *algorithm;
     const int64_t *params; /* one per declared parameter */
     uint32_t given;        /* one bit for each optional service of its `uses` that is there */
-    bool offered; /* Clients can use it although another component uses it, too. This is possible
+    bool offered;    /* Clients can use it although another component uses it, too. This is possible
                    * only if both can distinguish their replies. */
     bool sees_steps; /* a step of the clock lets its timers expire, so it can set them again */
 } component_config;

@@ -81,7 +81,7 @@ typedef struct node_clock {
     int64_t anchor, local_anchor; /* simulated and local time of the last change */
     int64_t rate;                 /* ppb faster than simulated time, with corrections */
     int64_t drift;                /* ppb, without corrections */
-    int64_t stepped; /* ns, the sum of all steps */
+    int64_t stepped;              /* ns, the sum of all steps */
     uint64_t draws;
 } node_clock;
 

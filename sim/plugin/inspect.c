@@ -102,7 +102,8 @@ static bool inspect_end(const report *r, const elf_file *e)
         end = s->p_type == PT_LOAD && (s->p_flags & PF_W) ? s->p_vaddr + s->p_memsz : end;
     }
     if (!r->is_foreign) {
-        return after == 0 || refuse(r, "the module is built with the flags of dasim-foreign, so DASIM_ALGORITHM() needs .foreign = true");
+        return after == 0 || refuse(r, "the module is built with the flags of dasim-foreign, so "
+                                       "DASIM_ALGORITHM() needs .foreign = true");
     }
     return (after > 0 && end - after == FOREIGN_AFTER_VARIABLES &&
             variable_bytes(e) >= FOREIGN_AFTER_VARIABLES) ||

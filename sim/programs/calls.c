@@ -209,7 +209,8 @@ static void wait_for_word(thread *t, const system_call *c)
     if (is_relative) {
         wait_for(t, WAIT_WORD, after(t, time));
     } else {
-        wait_until(t, WAIT_WORD, time, operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC);
+        wait_until(t, WAIT_WORD, time,
+                   operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC);
     }
 }
 

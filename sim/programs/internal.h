@@ -32,7 +32,7 @@ typedef struct thread {
 
     wait_kind wait;
     system_call call;
-    int64_t until; /* for all kinds: PROGRAM_NEVER, or the time on the clock of the program */
+    int64_t until;   /* for all kinds: PROGRAM_NEVER, or the time on the clock of the program */
     bool until_date; /* it waits for a date, so a step of the clock moves `until` */
     uint64_t address;
     uint32_t value;

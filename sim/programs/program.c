@@ -15,7 +15,7 @@
 
 enum { OUTPUT_MAX = 1 << 20, INPUT_MAX = 16 << 20, STATUS_UNWATCHED = 126, STATUS_UNKNOWN = 127 };
 enum { KEPT_MAX = 1 << 14 }; /* bytes of last_remarks */
-enum { SUBSTITUTE = 0x1A }; /* for a zero byte, which would end the text */
+enum { SUBSTITUTE = 0x1A };  /* for a zero byte, which would end the text */
 
 /* ------------------------------------------------------------------------------------- start */
 
@@ -115,11 +115,15 @@ program *program_start(const char *folder, const char *command, uint64_t seed, i
                         "as python3; or make it executable, and begin the command with ./",
                         words[0]);
     } else if (path == NULL && good) {
-        g_string_printf(reply, "its program cannot be started: there is no such program as %.80s%s", words[0],
-                        strpbrk(command, "=&|;~$") ? "; no shell reads the command, so use a script for variables or several commands" : "");
+        g_string_printf(
+            reply, "its program cannot be started: there is no such program as %.80s%s", words[0],
+            strpbrk(command, "=&|;~$")
+                ? "; no shell reads the command, so use a script for variables or several commands"
+                : "");
     } else if (path == NULL) {
         g_string_printf(reply, "its program cannot be started: %s",
-                        error ? "the command is empty, or a quote in it is not closed" : "the folder of the scenario cannot be entered");
+                        error ? "the command is empty, or a quote in it is not closed"
+                              : "the folder of the scenario cannot be entered");
     } else {
         p = start(words, path, seed, now, reply);
     }
@@ -171,7 +175,8 @@ static void append_last_remark(program *p, GString *reply)
     char **lines = g_strsplit(text, "\n", -1);
     const char *reason = NULL, *of_go = NULL;
     for (char **line = lines; *line; line++) {
-        bool is_of_go = g_str_has_prefix(*line, "panic: ") || g_str_has_prefix(*line, "fatal error: ");
+        bool is_of_go =
+            g_str_has_prefix(*line, "panic: ") || g_str_has_prefix(*line, "fatal error: ");
         of_go = is_of_go ? *line : of_go;
         reason = follows_error(*line) ? reason : *line;
     }
@@ -186,11 +191,12 @@ static void describe_end(program *p, GString *reply)
 {
     int status = p->status;
     if (!p->has_begun) {
-        g_string_assign(reply, WIFEXITED(status) && WEXITSTATUS(status) == STATUS_UNWATCHED
-                                   ? "its program cannot be started: this system does not allow "
-                                     "dasim to watch it (ptrace, seccomp)"
-                                   : "its program cannot be started: it is no program for this "
-                                     "system; a script must begin with #! and an interpreter that exists");
+        g_string_assign(reply,
+                        WIFEXITED(status) && WEXITSTATUS(status) == STATUS_UNWATCHED
+                            ? "its program cannot be started: this system does not allow "
+                              "dasim to watch it (ptrace, seccomp)"
+                            : "its program cannot be started: it is no program for this "
+                              "system; a script must begin with #! and an interpreter that exists");
     } else if (WIFEXITED(status)) {
         g_string_printf(reply, "its program has ended, with exit status %d", WEXITSTATUS(status));
         append_last_remark(p, reply);
@@ -204,7 +210,8 @@ static void describe_end(program *p, GString *reply)
 static void keep_remarks(program *p, bool has_written)
 {
     GString *kept = g_string_append(p->last_remarks, p->remarks->str);
-    g_string_erase(kept, 0, (gssize)(has_written ? kept->len : kept->len - MIN(kept->len, KEPT_MAX)));
+    g_string_erase(kept, 0,
+                   (gssize)(has_written ? kept->len : kept->len - MIN(kept->len, KEPT_MAX)));
 }
 
 /* Remarks come first, each with a character before it that no JSON begins with. */
@@ -271,7 +278,8 @@ static threads_end give(program *p, int owner, const char *line, int64_t *wake)
     return end;
 }
 
-bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped, GString *reply, int64_t *wake)
+bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped,
+                      GString *reply, int64_t *wake)
 {
     for (guint i = 0; i < p->threads->len; i++) {
         call_sees_step(p->threads->pdata[i], stepped - p->stepped);

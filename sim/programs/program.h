@@ -30,7 +30,8 @@ program *program_start(const char *folder, const char *command, uint64_t seed, i
  * does not wait; its last remarks are before the reason. `owner` is a socket: nobody needs the
  * result any more if something arrives there. `stepped`: the sum of all steps of the clock, which
  * only dates show; `now` and *wake are without them. */
-bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped, GString *reply, int64_t *wake);
+bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped,
+                      GString *reply, int64_t *wake);
 
 /* Ends the program and its child processes. NULL is allowed. */
 void program_end(program *p);

@@ -357,7 +357,9 @@ static void check_answers(dasim_node *self)
 {
     const state *my = self->state;
     if (!my->written && !my->sleeps && my->has_remarks) {
-        dasim_leave(self, "its program has not answered init; does it write each line at once, as with flush=True or fflush(stdout)? It has written to its standard error: `--trace -` shows that");
+        dasim_leave(self, "its program has not answered init; does it write each line at once, as "
+                          "with flush=True or fflush(stdout)? It has written to its standard "
+                          "error: `--trace -` shows that");
     } else if (!my->written && !my->sleeps) {
         dasim_leave(self, "its program has not answered init; does it write each line at once, as "
                           "with flush=True or fflush(stdout)?");
@@ -559,7 +561,8 @@ void external_append_errors(const scenario *s, const world *w, GString *text)
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
         const state *of_node = world_state(w, node, find_component(s));
         if (!of_node->is_ready && of_node->open[0].number != 0) {
-            g_string_append_printf(text, "; the program of node %" PRIu32 " has not answered init", node);
+            g_string_append_printf(text, "; the program of node %" PRIu32 " has not answered init",
+                                   node);
             return;
         }
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
