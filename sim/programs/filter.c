@@ -131,13 +131,21 @@ enum { CALLS = sizeof calls / sizeof *calls, REFUSED = sizeof refused / sizeof *
 #define RETURN(value) BPF_STMT(BPF_RET | BPF_K, value)
 
 /* A program of root keeps only its access to files, which Landlock limits. Its other privileges
- * would allow calls that no list has, such as swapoff() and bpf(). PR_SET_NO_NEW_PRIVS prevents
- * that execve() gives them back. */
+ * would allow calls that no list has, such as swapoff() and bpf(). They must leave the bounding
+ * set, too: otherwise execve() tries to give them back, and then makes the addresses random. */
 static bool drop_privileges(void)
 {
     struct __user_cap_header_struct header = {.version = _LINUX_CAPABILITY_VERSION_3};
     struct __user_cap_data_struct old[2] = {{0}}, kept[2] = {{0}};
     syscall(SYS_capget, &header, old);
+    if (geteuid() == 0 && !(old[0].effective & 1u << CAP_SETPCAP)) { /* it cannot change that set */
+        return true;
+    }
+    for (int privilege = 0; privilege < 64; privilege++) {
+        if (privilege != CAP_DAC_OVERRIDE && privilege != CAP_DAC_READ_SEARCH) {
+            prctl(PR_CAPBSET_DROP, privilege, 0, 0, 0);
+        }
+    }
     kept[0].permitted = old[0].permitted & (1u << CAP_DAC_OVERRIDE | 1u << CAP_DAC_READ_SEARCH);
     kept[0].effective = old[0].effective & kept[0].permitted;
     return syscall(SYS_capset, &header, kept) == 0;

@@ -1,7 +1,7 @@
 /* Is built as a foreign module, but does not say that it is one.
  *
  * refused: the module is built with the flags of dasim-foreign, so DASIM_ALGORITHM() needs
- *    .foreign = true
+ *   .foreign = true
  * foreign: yes
  */
 #include <dasim.h>
