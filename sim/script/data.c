@@ -107,8 +107,8 @@ static bool exists(const script *s, const char *name)
 }
 
 /* A confined process cannot read a file outside the folder of the scenario, so its size and time
- * stand for its content. This leaves out the interpreters of the system, which differ between the machines of
- * a sweep. */
+ * stand for its content. This leaves out the interpreters of the system, which differ between the
+ * machines of a sweep. */
 static void note_outside_file(const script *s, const char *name)
 {
     char path[4096];
