@@ -97,6 +97,10 @@ static int status_of(const exploration *x)
     static const int statuses[] = {[EXPLORE_HOLDS] = EXIT_AS_EXPECTED,
                                    [EXPLORE_VIOLATED] = EXIT_VIOLATED,
                                    [EXPLORE_UNKNOWN] = EXIT_INCONCLUSIVE};
+    if (explore_mistake(x)) {
+        complain("%s", explore_mistake(x));
+        return EXIT_USAGE;
+    }
     return statuses[explore_verdict_of(x)];
 }
 

@@ -59,10 +59,11 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
         r->has_begun = true;
     }
     g_snprintf(words, sizeof words, "%s%s",
-               violated                           ? violated
-               : verdict_of(x) == BORDER_SAFE     ? safe
-               : verdict_of(x) == BORDER_VIOLATED ? "a module fails"
-                                                  : "inconclusive",
+               violated                       ? violated
+               : verdict_of(x) == BORDER_SAFE ? safe
+               : verdict_of(x) == BORDER_VIOLATED
+                   ? x->result.end == SEARCH_RAISES ? "an assertion fails" : "a module fails"
+                   : "inconclusive",
                violated ? " violated" : "");
     g_string_append_printf(text, "  %-10s %-30s %11" PRIu64 " state%s",
                            value_text(r, value, buffer), words, x->result.states,
@@ -87,6 +88,10 @@ static bool explore_value(border_run *r, scenario *s, int64_t value, border_verd
                 explore_set_bounds(&x, r->arguments, &r->error) && explore_run(&x, &r->error);
     if (fine && scenario_callback_error(s)) { /* in a handler of an algorithm in Lua */
         r->error = g_error_copy(scenario_callback_error(s));
+        fine = false;
+    }
+    if (fine && explore_mistake(&x)) {
+        g_set_error(&r->error, SCENARIO_ERROR, SCENARIO_ERROR_CALLBACK, "%s", explore_mistake(&x));
         fine = false;
     }
     if (fine) {

@@ -74,7 +74,8 @@ static void append_assertions(const exploration *x, GString *text)
     } else if (x->result.end == SEARCH_COMPLETE) {
         g_string_append(text, x->result.is_sampled ? "hold with the random numbers that were tried"
                                                    : "hold in all runs");
-    } else if (x->result.end == SEARCH_FAILED || x->result.end == SEARCH_RAISES) {
+    } else if (x->result.end == SEARCH_FAILED ||
+               (x->result.end == SEARCH_RAISES && !explore_mistake(x))) {
         g_string_append(text, "violated");
     } else {
         append_inconclusive(&x->first, text);
@@ -112,7 +113,7 @@ static void append_verdicts(const exploration *x, GString *text)
             append_verdict(x, p->name, false, explore_extent(x, p), text);
         }
     }
-    if (text->len == before || x->result.end == SEARCH_RAISES) {
+    if (text->len == before || (x->result.end == SEARCH_RAISES && !explore_mistake(x))) {
         append_assertions(x, text);
     }
 }

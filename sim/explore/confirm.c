@@ -3,6 +3,7 @@
 #include "explore/clients.h"
 #include "explore/counterexample.h"
 #include "explore/judge.h"
+#include "explore/process_steps.h"
 #include "run/run.h"
 #include "shrink/draft.h"
 #include "shrink/trial.h"
@@ -252,4 +253,12 @@ char *explore_confirm(exploration *x, catalogue *modules)
         look_for_gaps(x, modules);
     }
     return NULL;
+}
+
+const char *explore_mistake(const exploration *x)
+{
+    const process_steps *p = x->options.processes;
+    return x->result.end == SEARCH_RAISES && process_steps_view(p, x->result.raised)->is_mistake
+               ? process_steps_failure(p, x->result.raised)
+               : NULL;
 }

@@ -69,6 +69,10 @@ typedef struct exploration {
 /* Does `expect` say that any verdict of the property is right? */
 bool explore_allows_violation(const scenario *s, const char *name);
 
+/* The error of a process at which the search has ended, unless it is a failed assert(). It makes
+ * the scenario invalid, as in a run. NULL: there is none. */
+const char *explore_mistake(const exploration *x);
+
 typedef enum explore_verdict { EXPLORE_HOLDS, EXPLORE_VIOLATED, EXPLORE_UNKNOWN } explore_verdict;
 
 /* "loss 2, pause 1 for 20ms, crash 1 of 1 2": sets the faults, and that only nodes 1 and 2 crash.

@@ -52,7 +52,9 @@ static bool is_known(const operation *o)
 
 static const char *unknown_words(const operation *o)
 {
-    return o->timeout >= 0              ? "uses a timeout"
+    return o->kind == OPERATION_LOCK && o->timeout == 0
+               ? "calls p:try_lock() for a resource, or uses a timeout of 0"
+           : o->timeout >= 0            ? "uses a timeout"
            : o->kind == OPERATION_FORK  ? "calls p:fork()"
            : o->kind == OPERATION_AWAIT ? "waits for a child"
            : o->kind == OPERATION_KILL  ? "calls p:kill()"
@@ -170,6 +172,8 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
     GError *error = scenario_take_error(p->scenario);
     if (number == p->positions->len) {
         new.view.line = (uint32_t)scenario_process_line(p->scenario, process);
+        new.view.is_mistake =
+            error && !g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_ASSERTION);
         new.words = error                       ? g_strdup(error->message)
                     : o->kind == OPERATION_CALL ? scenario_process_call(p->scenario, process)
                                                 : NULL;

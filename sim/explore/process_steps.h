@@ -44,6 +44,7 @@ typedef struct process_view {
     bool opens;       /* if it does not matter which process opens an object first */
     bool awaits;      /* a condition of a monitor: it always waits */
     bool serves;      /* it is meant to wait or go on for ever */
+    bool is_mistake;  /* it fails, and not in an assert(): the scenario is invalid */
     uint32_t line;    /* of the scenario */
     uint32_t objects; /* that it has open: a number, for process_steps_describe() */
     uint32_t held;    /* a bit for each resource of a lock service that it holds */

@@ -32,7 +32,7 @@ typedef struct expectation {
 typedef enum run_status {
     RUN_DONE,
     RUN_LIMIT,       /* too many events, or simulated time did not advance: inconclusive */
-    RUN_CHECK,       /* an assertion of an algorithm (DASIM_CHECK) failed */
+    RUN_CHECK,       /* an assertion of an algorithm (DASIM_CHECK) or of a process failed */
     RUN_CALLBACK,    /* a callback of the scenario failed */
     RUN_INTERRUPTED, /* by a signal */
     RUN_CRASH,       /* a module crashed, or did not return */

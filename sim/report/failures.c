@@ -2,6 +2,7 @@
 #include "report/report.h"
 #include "report/tables.h"
 #include "base/plural.h"
+#include "run/run.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -10,6 +11,7 @@
 #include <sys/stat.h>
 
 #define MODULE_FAILED "a module failed"
+#define PROCESS_FAILED "a process failed"
 
 enum {
     REASON_MAX = 120,        /* characters */
@@ -198,7 +200,7 @@ static void find_small_scenario(failure_group *g, const analysis *a, const analy
 /* A crash of a module has a record. If a whole worker has crashed, the reason is only a signal. */
 static bool is_module_failure(const failure_group *g)
 {
-    return g_str_equal(g->what, MODULE_FAILED) ||
+    return g_str_equal(g->what, MODULE_FAILED) || g_str_equal(g->what, PROCESS_FAILED) ||
            (g_str_equal(g->what, "crashed") && strstr(g->reason, ", after record "));
 }
 
@@ -365,7 +367,9 @@ bool report_append_failures(store *s, const analysis *a, text_table_style style,
         "FROM unexpected u JOIN runs r ON r.cell = u.cell AND r.seed = u.seed "
         "WHERE u.cell = ?1 AND (u.verdict = 'violated' OR r.status NOT IN (2, 5)) "
         "ORDER BY u.seed, u.property";
-    static const char modules[] = "SELECT '" MODULE_FAILED "', explanation, seed, 0, records "
+    static const char modules[] = "SELECT CASE WHEN explanation LIKE '" RUN_PROCESS_ASSERTION "%' "
+                                  "THEN '" PROCESS_FAILED "' ELSE '" MODULE_FAILED "' END, "
+                                  "explanation, seed, 0, records "
                                   "FROM runs WHERE cell = ?1 AND status IN (2, 5) ORDER BY seed";
     static const char failed[] =
         "SELECT kind, reason, seed, 0, 0 FROM failed WHERE cell = ?1 ORDER BY seed";

@@ -271,7 +271,11 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
 static void end_by_scenario(execution *x, const GError *error)
 {
     bool is_limit = g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_LIMIT);
-    execution_end_early(x, is_limit ? RUN_LIMIT : RUN_CALLBACK, g_strdup(error->message));
+    if (g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_ASSERTION)) {
+        execution_end_early(x, RUN_CHECK, g_strconcat(RUN_PROCESS_ASSERTION, error->message, NULL));
+    } else {
+        execution_end_early(x, is_limit ? RUN_LIMIT : RUN_CALLBACK, g_strdup(error->message));
+    }
 }
 
 bool execution_has_failed(execution *x)

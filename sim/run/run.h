@@ -23,6 +23,9 @@
 #include <glib.h>
 #include <signal.h>
 
+/* The explanation of RUN_CHECK begins with this if an assert() of a process has failed. */
+#define RUN_PROCESS_ASSERTION "an assertion failed: "
+
 enum { RUN_OBSERVERS_MAX = 16 };
 
 struct run_result;

@@ -109,8 +109,9 @@ static void set_raised(const sandbox *s, const char *place, int code, GError **e
     size_t size;
     int type = lua_type(lua, -1);
     if (type != LUA_TSTRING && type != LUA_TNUMBER) {
-        g_set_error(error, SANDBOX_ERROR, code, "%s%serror() needs a message, but was given a %s",
-                    place, *place ? ": " : "", lua_typename(lua, type));
+        g_set_error(error, SANDBOX_ERROR, code, "%s%s%s() needs a message, but was given a %s",
+                    place, *place ? ": " : "", code == SANDBOX_ERROR_ASSERTION ? "assert" : "error",
+                    lua_typename(lua, type));
         return;
     }
     const char *text = lua_tolstring(lua, -1, &size);

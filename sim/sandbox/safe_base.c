@@ -248,6 +248,9 @@ void safe_base_open(lua_State *lua)
      * */
     lua_newtable(lua);
     safe_copy(lua, luaopen_base, harmless);
+    lua_getfield(lua, -1, "assert");
+    sandbox_of(lua)->assertion = lua_tocfunction(lua, -1);
+    lua_pop(lua, 1);
     luaL_setfuncs(lua, own, 0);
     safe_wrap(lua, wrappers);
     lua_pushvalue(lua, -1);

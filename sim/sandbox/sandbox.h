@@ -39,6 +39,7 @@
 typedef enum sandbox_error {
     SANDBOX_ERROR_SOURCE,       /* the source is no text, too long, or not Lua */
     SANDBOX_ERROR_RAISED,       /* the script, or a function that it called, raised an error */
+    SANDBOX_ERROR_ASSERTION,    /* in a thread, assert() raised the error */
     SANDBOX_ERROR_INSTRUCTIONS, /* budget exhausted: the same on every machine */
     SANDBOX_ERROR_TOTAL,        /* that of all calls together: sandbox_limit_total() */
     SANDBOX_ERROR_MEMORY,       /* the same on every machine with pointers of this size */

@@ -586,10 +586,13 @@ bool scenario_reserves(const char *word)
 void script_fail(script *s, const GError *error, const char *where)
 {
     bool is_limit = g_error_matches(error, SANDBOX_ERROR, SANDBOX_ERROR_TOTAL);
+    bool is_assertion = g_error_matches(error, SANDBOX_ERROR, SANDBOX_ERROR_ASSERTION);
     g_clear_error(&s->failure);
-    s->failure =
-        g_error_new(SCENARIO_ERROR, is_limit ? SCENARIO_ERROR_LIMIT : SCENARIO_ERROR_CALLBACK,
-                    "%s%s", error->message, where);
+    s->failure = g_error_new(SCENARIO_ERROR,
+                             is_limit       ? SCENARIO_ERROR_LIMIT
+                             : is_assertion ? SCENARIO_ERROR_ASSERTION
+                                            : SCENARIO_ERROR_CALLBACK,
+                             "%s%s", error->message, where);
 }
 
 void scenario_limit_instructions(uint64_t instructions)

@@ -30,6 +30,11 @@ static bool is_failure(run_status status)
     return status == RUN_CHECK || status == RUN_CRASH;
 }
 
+static bool has_process_asserted(const run_result *result)
+{
+    return result->status == RUN_CHECK && world_failure(result->world) == NULL;
+}
+
 /* The violation that the run shows first; those without a record, whose number is 0, come last. */
 static const run_verdict *first_violation(const GArray *verdicts, const char *wanted,
                                           bool is_expected)
@@ -91,7 +96,8 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
         return false;
     }
     t->property = has_failed ? NULL : g_intern_string(v->property->name);
-    if (has_failed) {
+    t->is_of_process = has_failed && has_process_asserted(result);
+    if (has_failed && !t->is_of_process) {
         t->module = *world_failure(result->world);
     }
     /* A violated safety property stays violated, and nearly every event writes a record. */
@@ -123,7 +129,7 @@ static bool is_same_reason(const char *a, const char *b)
 
 static bool fails_again(trial *t, const run_result *result)
 {
-    if (t->is_of_function && result->status == RUN_CALLBACK) {
+    if (t->is_of_function && (result->status == RUN_CALLBACK || has_process_asserted(result))) {
         return true;
     }
     if (result->status == RUN_CALLBACK && !t->has_error) { /* it can name a node that was removed */
@@ -131,7 +137,10 @@ static bool fails_again(trial *t, const run_result *result)
     }
     if (t->property == NULL) {
         const module_failure *failure = world_failure(result->world);
-        bool same = failure && is_same_module_failure(failure, &t->module);
+        bool same = t->is_of_process ? has_process_asserted(result) &&
+                                           is_same_reason(result->explanation, t->reason) &&
+                                           (!t->has_race || has_race(result))
+                                     : failure && is_same_module_failure(failure, &t->module);
         if (same) {
             take(t, result, NULL);
         }

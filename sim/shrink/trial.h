@@ -1,6 +1,6 @@
 /*
  * Runs drafts of a scenario, and says whether they still fail in the same way as the first run: the
- * same property is violated, or a module fails in the same way. If the first run has a data race,
+ * same property is violated, or a module or an assertion of a process fails in the same way. If the first run has a data race,
  * this is probably the reason, so drafts must have one, too.
  */
 #ifndef DASIM_SHRINK_TRIAL_H
@@ -18,6 +18,7 @@ typedef struct trial {
     /* The failure, see trial_learn(). */
     const char *property;  /* that is violated; NULL: a module fails, ... */
     bool is_of_function;   /* ... or a function of the scenario: then no run was learned from */
+    bool is_of_process;    /* ... or an assertion of a process */
     module_failure module; /* how it fails, without a property */
     char *reason;          /* what happened, in words */
     bool is_any;           /* the scenario does not expect that the property holds */

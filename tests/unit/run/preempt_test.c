@@ -9,7 +9,7 @@ static int failures(const char *text, int runs)
     int count = 0;
     for (int seed = 1; seed <= runs; seed++) {
         outcome o = perform(text, (uint64_t)seed, NULL);
-        count += o.result->status == RUN_CALLBACK;
+        count += o.result->status == RUN_CHECK;
         outcome_clear(&o);
     }
     return count;
