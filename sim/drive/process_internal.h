@@ -48,9 +48,18 @@ typedef struct process_period {
                             * ago */
 } process_period;
 
+/* Does a process stay in a loop that has no period? See process_repeat.c. */
+typedef struct process_orbit {
+    uint64_t position; /* to which it must return; 0: none */
+    uint64_t answers;  /* a bit for the checksum of each answer since then */
+    uint64_t check;    /* number of the step at which the next search for the position begins */
+    uint64_t returns;  /* the last search has found it */
+} process_orbit;
+
 typedef struct process_loop {
-    process_period looks;           /* only steps that change nothing for others */
-    process_period steps;           /* all steps */
+    process_period looks; /* only steps that change nothing for others */
+    process_period steps; /* all steps */
+    process_orbit orbit;
     uint64_t changes, node_changes; /* their counts before the first look */
     last_change rests;              /* the first sleep after its last other step; `count` is 0 */
     uint64_t only_sleeps;           /* since then */

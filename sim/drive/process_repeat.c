@@ -19,6 +19,10 @@
  * A process that sends a heartbeat again and again is in a loop, too, although its steps matter to
  * others: it will never do anything else.
  *
+ * Two processes in a livelock change words for each other, and preemption varies their order. So
+ * their answers have no period. Such a process cycles, too, if it returns to the same position
+ * again and again, and receives only a few different answers: then it does not count in a word.
+ *
  * To determine a position costs as much as a hundred steps. So this is done only for the first
  * steps after step 128, 256, 512, ...
  */
@@ -35,6 +39,9 @@ enum { LOOKS_MIN = 128, LOOKS_MAX = 32, STEPS_MIN = 64, STEPS_MAX = 8 };
 /* A process that makes so many steps at the same time, and is then in a loop, will not let the time
  * advance. */
 enum { STEPS_AT_INSTANT = 200000 };
+
+/* Steps between two searches for the position of an orbit, and of one search; different answers. */
+enum { ORBIT_STEPS = 4096, ORBIT_SEARCH = 64, ORBIT_ANSWERS_MAX = 32 };
 
 static process_host *host_of(const processes *self, const world *w, uint32_t id)
 {
@@ -169,6 +176,22 @@ static void search(const processes *self, const world *w, uint32_t id, process_p
     }
 }
 
+/* The process begins its next step. Searches become rare while it does not return. */
+static void follow_orbit(const processes *self, uint32_t id, process_orbit *o, uint64_t steps)
+{
+    if (steps < MAX(o->check, ORBIT_STEPS)) {
+        return;
+    }
+    uint64_t position = self->config.position(self->config.context, id);
+    bool can_return = o->position != 0 && __builtin_popcountll(o->answers) <= ORBIT_ANSWERS_MAX;
+    if (can_return && position == o->position) {
+        o->returns = true;
+        o->check = steps + ORBIT_STEPS;
+    } else if (!can_return || steps >= o->check + ORBIT_SEARCH) {
+        *o = (process_orbit){.position = position, .check = 2 * steps};
+    }
+}
+
 void process_look(const processes *self, world *w, uint32_t id, const operation *o)
 {
     process_loop *l = &process_state_of(self, w)->processes[id].loop;
@@ -193,6 +216,7 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
     }
     search(self, w, id, &l->looks, LOOKS_MIN, LOOKS_MAX, reach);
     search(self, w, id, &l->steps, STEPS_MIN, STEPS_MAX, reach);
+    follow_orbit(self, id, &l->orbit, l->steps.steps);
     bool repeated = l->repeats;
     l->repeats = process_repeats(self, w, id);
     if (l->repeats && !repeated && processes_are_stuck(self, w)) {
@@ -210,6 +234,7 @@ void process_take_answer(const processes *self, const world *w, uint32_t id, con
         memcpy(&word, (const char *)bytes + i, MIN(size - i, sizeof word));
         sum = rng_mix(sum ^ RNG_SECRET_0, word ^ RNG_SECRET_1);
     }
+    l->orbit.answers |= UINT64_C(1) << sum % 64;
     l->looks.answers = rng_mix(l->looks.answers ^ RNG_SECRET_2, sum ^ RNG_SECRET_3);
     l->steps.answers = rng_mix(l->steps.answers ^ RNG_SECRET_2, sum ^ RNG_SECRET_3);
 }
@@ -244,7 +269,7 @@ bool process_repeats(const processes *self, const world *w, uint32_t id)
 bool process_cycles(const processes *self, const world *w, uint32_t id)
 {
     const process *p = &process_state_of(self, w)->processes[id];
-    return p->loop.steps.length > 0 && process_is_alive(p);
+    return (p->loop.steps.length > 0 || p->loop.orbit.returns) && process_is_alive(p);
 }
 
 last_change process_loop_since(const processes *self, const world *w, uint32_t id)
