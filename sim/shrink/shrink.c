@@ -169,17 +169,35 @@ static bool reduce_clients(search *s)
     return s->best.clients && minimise(s, offsetof(candidate, clients), 1);
 }
 
+/* Do the processes work in some order of their steps? With priorities they rarely overlap, so this
+ * finds such an order even if a race shows with every seed, or if `preempt` is a list of steps. */
+static bool works_in_some_order(search *s, const candidate *c)
+{
+    candidate calm = candidate_copy(c);
+    char *reason = g_strdup(s->trial.reason);
+    bool works = strcmp(c->parts_path, "processes") == 0 &&
+                 search_set(&calm, "preempt", "\"priorities\"") && works_sometimes(s, &calm);
+    g_free(s->trial.reason);
+    s->trial.reason = reason; /* further drafts are compared with it */
+    candidate_clear(&calm);
+    return works;
+}
+
 /* Removes processes, or programs of nodes. A process can need others: a server without clients
  * waits forever, but that is another failure. So the rest must still work without faults; if there
- * are none, the failure must have the same reason. */
+ * are none, the failure must have the same reason. And if it needs a certain order of steps, it must
+ * still do so: one process alone fails at a barrier for three, too, but not because of a race. */
 static bool reduce_parts(search *s)
 {
     guint before = s->best.parts ? s->best.parts->len : 0;
+    bool needs_order = before > 1 && s->best.plan->len == 0 && works_in_some_order(s, &s->best);
     for (guint i = before; i-- > 0 && s->best.parts->len > 1;) {
         candidate c = candidate_copy(&s->best);
         g_array_remove_index(c.parts, i);
+        bool is_other = s->best.plan->len > 0 ? fails_without_faults(s, &c)
+                                              : needs_order && !works_in_some_order(s, &c);
         s->trial.same_words = s->best.plan->len == 0;
-        if (!s->trial.same_words && fails_without_faults(s, &c)) {
+        if (is_other) {
             candidate_clear(&c);
         } else {
             search_try(s, c);
