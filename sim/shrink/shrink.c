@@ -185,7 +185,7 @@ static bool works_in_some_order(search *s, const candidate *c)
 
 /* Removes processes, or programs of nodes. A process can need others: a server without clients
  * waits forever, but that is another failure. So the rest must still work without faults; if there
- * are none, the failure must have the same reason. And if it needs a certain order of steps, it must
+ * are none, the failure must have the same reason. If it needs a certain order of steps, it must
  * still do so: one process alone fails at a barrier for three, too, but not because of a race. */
 static bool reduce_parts(search *s)
 {

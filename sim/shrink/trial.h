@@ -1,7 +1,7 @@
 /*
  * Runs drafts of a scenario, and says whether they still fail in the same way as the first run: the
- * same property is violated, or a module or an assertion of a process fails in the same way. If the first run has a data race,
- * this is probably the reason, so drafts must have one, too.
+ * same property is violated, or a module or an assertion of a process fails in the same way. If the
+ * first run has a data race, this is probably the reason, so drafts must have one, too.
  */
 #ifndef DASIM_SHRINK_TRIAL_H
 #define DASIM_SHRINK_TRIAL_H
