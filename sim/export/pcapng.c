@@ -205,8 +205,8 @@ static void write_payload(pcapng *p, const world *w, const record *r)
     const char *component = record_component_name(w, r);
     g_string_printf(text,
                     "{\"component\":\"%s\",\"type\":\"%s\",\"record\":%" G_GUINT64_FORMAT
-                    ",\"body\":",
-                    component ? component : "", record_type_name(w, r), r->number);
+                    ",\"bytes\":%" G_GUINT32_FORMAT ",\"body\":",
+                    component ? component : "", record_type_name(w, r), r->number, r->size);
     gsize head = text->len;
     record_append_json(w, r, text);
     if (text->len > PAYLOAD_MAX) {
