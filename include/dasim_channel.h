@@ -130,7 +130,8 @@ enum {
 /* `flags` of an answer. Also ADDRESS: the address is a name; TRUNCATED: the datagram was longer. */
 enum {
     DASIM_CALL_SIGPIPE = 1, /* OUTPUT: the process receives the signal SIGPIPE */
-    DASIM_CALL_MORE = 16    /* OUTPUT: the module could not store the rest; dasim sends it again */
+    DASIM_CALL_MORE = 16,   /* OUTPUT: the module could not store the rest; dasim sends it again */
+    DASIM_CALL_STILL_ENDED = 32 /* INPUT: a stream has ended, as an earlier call has found */
 };
 
 /* `flags` of DASIM_OPTION. */

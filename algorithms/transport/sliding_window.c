@@ -73,7 +73,7 @@ static const dasim_param params[] = {
     [SHORTEST] = {"shortest", DASIM_DURATION, 2 * DASIM_MS, 1000, MINUTE,
                   "shortest timeout of a frame"},
     [LONGEST] = {"longest", DASIM_DURATION, 2000 * DASIM_MS, 1000, MINUTE,
-                 "longest timeout of a frame"},
+                 "longest timeout of a frame, even if `timeout` or `shortest` is longer"},
     {0},
 };
 
@@ -551,6 +551,9 @@ static void on_timer(dasim_node *self, uint32_t timer)
     for (uint32_t node = 0; node < self->nodes; node++) {
         peer *p = peer_of(self, node);
         if (p->due <= now && p->tries++ == (uint32_t)self->params[TRIES]) {
+            dasim_note(self,
+                       "node %u does not answer after all `tries`, so all connections to it end",
+                       node);
             end_session(self, node, -DASIM_ETIMEDOUT);
         } else if (p->due <= now) {
             p->recover = p->fresh;

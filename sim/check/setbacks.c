@@ -282,7 +282,7 @@ static char *words_of(const world *w, const record *r)
                                  name, r->node, r->peer);
 }
 
-/* A fault that can be permanent, if it is the reason of a loss; or what became of a message. */
+/* The reason of a loss, unless that is chance or a rule; or what became of a message. */
 static const char *fault_of(const record *r)
 {
     return r->kind == RECORD_SEND           ? " and is still in flight"
@@ -291,6 +291,9 @@ static const char *fault_of(const record *r)
            : r->reason == REASON_PARTITION  ? ", because of a partition"
            : r->reason == REASON_DOWN       ? ", because its receiver was down"
            : r->reason == REASON_RELAY_DOWN ? ", because a node on its way was down"
+           : r->reason == REASON_NO_LINK    ? ", because the topology has no link between them"
+           : r->reason == REASON_QUEUE      ? ", because a queue was full"
+           : r->reason == REASON_CORRUPT    ? ", because it was corrupt"
                                             : "";
 }
 

@@ -171,6 +171,33 @@ cases.window = {
   end,
 }
 
+-- With SO_REUSEADDR, datagram sockets share a port. As in Linux, a socket that is connected to the
+-- sender receives the datagram, or else the one that was bound last.
+cases.shared_port = {
+  server = function() end,
+  client = function(p)
+    local u = {}
+    for i = 1, 4 do u[i] = p:socket("internet", "datagram", { nonblock = true }) end
+    for _, i in ipairs { 1, 3, 2 } do assert(p:reuse_address(u[i], true) and p:bind(u[i], 53)) end
+    expect_error("EADDRINUSE", p:bind(u[4], 53))
+    assert(p:bind(u[4], 54) and p:send_to(u[4], 0, 53, "a") and p:receive(u[2], 9) == "a")
+    assert(p:connect(u[1], 0, 54) and p:send_to(u[4], 0, 53, "b") and p:receive(u[1], 9) == "b")
+    expect_error("EAGAIN", p:receive(u[3], 9))
+  end,
+}
+
+-- Two streams can share a port, but then they cannot connect to the same port of the same node.
+cases.same_ports = {
+  server = function(p) listener(p, 80); listener(p, 81); p:sleep("1s") end,
+  client = function(p)
+    local a, b = stream(p), stream(p)
+    for _, s in ipairs { a, b } do assert(p:reuse_address(s, true) and p:bind(s, 5000)) end
+    assert(p:connect(a, 1, 80))
+    expect_error("EADDRNOTAVAIL", p:connect(b, 1, 80))
+    assert(p:connect(b, 1, 81))
+  end,
+}
+
 -- Raw packets have a protocol and no port: every socket of the protocol receives a copy.
 cases.raw = {
   server = function(p)

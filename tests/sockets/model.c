@@ -31,7 +31,12 @@ static int64_t clock(dasim_node *self)
     return 0; /* a case is much shorter than TIME_WAIT */
 }
 
-static const dasim_api api = {.indicate = indicate, .fail = fail, .clock = clock};
+static void note(dasim_node *self, const char *format, ...)
+{
+    (void)self, (void)format;
+}
+
+static const dasim_api api = {.indicate = indicate, .note = note, .fail = fail, .clock = clock};
 static int64_t params[3];
 static dasim_node node = {.api = &api, .params = params, .nodes = 1, .resources = 1};
 

@@ -1,8 +1,7 @@
 /*
  * Datagrams: each one is a record in the ring buffer of its receiver. Between nodes, a datagram can
- *            be
- * lost, duplicated or overtaken. Within a node, a sender of the domain UNIX waits if the receiver
- * has no room; a datagram of the domain INTERNET is then lost.
+ * be lost, duplicated or overtaken. Within a node, a sender of the domain UNIX waits if the
+ * receiver has no room; a datagram of the domain INTERNET is then lost.
  */
 #include "socket.h"
 
@@ -124,6 +123,32 @@ static int64_t send_to_name(dasim_node *self, const dasim_call *c, socket *s, co
 
 /* ---- Internet */
 
+/* No record shows this loss, because the message has arrived. So a note does. */
+static void store_or_lose(dasim_node *self, socket *s, record r, const void *bytes)
+{
+    if (!enqueue(self, s, r, bytes)) {
+        dasim_note(self, "the `buffer` of a socket is full: a datagram from node %u is lost",
+                   r.node);
+    }
+}
+
+/* Of several sockets with the port, Linux prefers one that is connected to the sender, and then
+ * the one that was bound last. NULL: none accepts the sender. */
+static socket *receiver_of(dasim_node *self, uint32_t node, const frame *f)
+{
+    socket *best = NULL;
+    for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
+        socket *s = &socket_state(self)->sockets[i];
+        bool fits = socket_has_port(s, DASIM_SOCKET_DATAGRAM, f->to) &&
+                    (s->phase == IDLE || (s->node == node && s->far == f->from));
+        if (fits && (best == NULL ||
+                     (s->phase == best->phase ? s->rank > best->rank : s->phase == CONNECTED))) {
+            best = s;
+        }
+    }
+    return best;
+}
+
 void on_datagram(dasim_node *self, uint32_t node, const frame *f, const void *bytes, uint32_t size)
 {
     uint32_t type = f->port & 255;
@@ -132,20 +157,19 @@ void on_datagram(dasim_node *self, uint32_t node, const frame *f, const void *by
         socket *s = &socket_state(self)->sockets[i];
         if (s->id && s->domain == DASIM_SOCKET_INTERNET && s->type == DASIM_SOCKET_RAW &&
             s->protocol == f->port >> 8 && (s->phase == IDLE || s->node == node)) {
-            enqueue(self, s, r, bytes);
+            store_or_lose(self, s, r, bytes);
         }
     }
     if (type == DASIM_SOCKET_RAW) {
         return;
     }
-    socket *s = port_find(self, DASIM_SOCKET_DATAGRAM, f->to, FREE);
-    bool is_its = s && s->phase == CONNECTED && s->node == node && s->far == f->from;
+    socket *s = receiver_of(self, node, f);
     if (f->kind == NO_RECEIVER) {
-        if (is_its) {
+        if (s && s->phase == CONNECTED) {
             s->error = DASIM_ECONNREFUSED;
         }
-    } else if (is_its || (s && s->phase == IDLE)) {
-        enqueue(self, s, r, bytes);
+    } else if (s) {
+        store_or_lose(self, s, r, bytes);
     } else {
         frame no = {.kind = NO_RECEIVER, .to = f->from, .from = f->to, .port = f->port};
         frame_send(self, node, &no, NULL, 0);

@@ -53,15 +53,14 @@ socket *port_find(dasim_node *self, uint32_t type, uint32_t port, uint32_t phase
 {
     for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
         socket *s = &socket_state(self)->sockets[i];
-        if (s->id && s->domain == DASIM_SOCKET_INTERNET && s->type == type && s->port == port &&
-            (phase == FREE || s->phase == phase)) {
+        if (socket_has_port(s, type, port) && s->phase == phase) {
             return s;
         }
     }
     return NULL;
 }
 
-/* Does another socket, or a closed connection, use the port? Two streams can share it if both have
+/* Does another socket, or a closed connection, use the port? Two sockets can share it if both have
  * SO_REUSEADDR and none listens. */
 static bool port_is_taken(dasim_node *self, uint32_t type, uint32_t port, bool reuses)
 {
@@ -69,8 +68,7 @@ static bool port_is_taken(dasim_node *self, uint32_t type, uint32_t port, bool r
     bool is_stream = type == DASIM_SOCKET_STREAM;
     for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
         const socket *s = &my->sockets[i];
-        if (s->id && s->domain == DASIM_SOCKET_INTERNET && s->type == type && s->port == port &&
-            !(is_stream && reuses && s->reuses && s->phase != LISTENING)) {
+        if (socket_has_port(s, type, port) && !(reuses && s->reuses && s->phase != LISTENING)) {
             return true;
         }
     }
@@ -152,6 +150,12 @@ int64_t socket_bind(dasim_node *self, const dasim_call *c, socket *s, const uint
     }
     if (port && port_is_taken(self, s->type, port, s->reuses)) {
         return -DASIM_EADDRINUSE;
+    }
+    for (uint32_t i = 0; port && i < self->params[SOCKETS]; i++) {
+        const socket *other = &socket_state(self)->sockets[i];
+        if (socket_has_port(other, s->type, port) && other->rank >= s->rank) {
+            s->rank = other->rank + 1;
+        }
     }
     s->port = port;
     port_bind_any(self, s);

@@ -52,6 +52,8 @@ typedef struct socket {
     uint32_t error;             /* the error that the next call returns */
     uint32_t first, used;       /* start and length of the ring buffer, in bytes */
     uint32_t packets;           /* number of datagrams in the ring buffer */
+    uint32_t has_reported_end;  /* an INPUT has found the final end of the stream */
+    uint32_t rank;              /* of the sockets of a port, the one bound last has the highest */
     uint64_t sent, limit;       /* bytes sent so far, and allowed so far */
     uint64_t taken, advertised; /* bytes read so far, and allowed to the other end */
 } socket;
@@ -119,6 +121,11 @@ static inline bool socket_waits(const socket *s, const dasim_call *c)
     return !s->nonblocking && !(c->flags & DASIM_CALL_NONBLOCK);
 }
 
+static inline bool socket_has_port(const socket *s, uint32_t type, uint32_t port)
+{
+    return s->id && s->domain == DASIM_SOCKET_INTERNET && s->type == type && s->port == port;
+}
+
 static inline size_t socket_regions_size(const int64_t *params)
 {
     size_t room = (size_t)params[BUFFER] + NAME_SIZE;
@@ -163,7 +170,7 @@ socket *name_find(dasim_node *self, const uint8_t *text, uint32_t size, uint32_t
 /* Writes the name of the socket that has or had this ID, and returns its size. */
 uint32_t name_text(dasim_node *self, uint32_t id, uint8_t *to);
 int64_t name_unlink(dasim_node *self, const uint8_t *text, uint32_t size);
-/* Returns the INTERNET socket with this port and phase (FREE: any phase), or NULL. */
+/* Returns the INTERNET socket with this port and phase, or NULL. */
 socket *port_find(dasim_node *self, uint32_t type, uint32_t port, uint32_t phase);
 /* Gives the socket the next free port, if it has none. */
 void port_bind_any(dasim_node *self, socket *s);

@@ -100,6 +100,12 @@ static void on_open(dasim_node *self, uint32_t node, const frame *f)
 {
     const socket *l = port_find(self, DASIM_SOCKET_STREAM, f->to, LISTENING);
     const socket *s = l ? admit(self, l, node, f->port, f->from, f->value) : NULL;
+    if (l && s == NULL) {
+        dasim_note(self,
+                   "all `sockets` are in use, so a connection from node %u is refused; close some, "
+                   "or set a larger value",
+                   node);
+    }
     if (s == NULL) {
         frame no = {.kind = RESET, .to = f->from};
         frame_send(self, node, &no, NULL, 0);
@@ -196,6 +202,19 @@ static int64_t connect_to_name(dasim_node *self, const wait *w, socket *s, const
     return 0;
 }
 
+/* With SO_REUSEADDR, two streams can have the same port, but not the same other end as well. */
+static bool has_twin(dasim_node *self, const socket *s, uint32_t node, uint32_t far)
+{
+    for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
+        const socket *other = &socket_state(self)->sockets[i];
+        if (socket_has_port(other, s->type, s->port) && other->node == node && other->far == far &&
+            (other->phase == CONNECTING || other->phase == CONNECTED)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
 {
     uint64_t node = (uint64_t)w->call.value >> 16;
@@ -205,8 +224,12 @@ static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
             return -DASIM_ENETUNREACH;
         }
         port_bind_any(self, s);
+        uint32_t far = (uint32_t)w->call.value & 65535;
+        if (has_twin(self, s, (uint32_t)node, far)) {
+            return -DASIM_EADDRNOTAVAIL;
+        }
         s->node = (uint32_t)node;
-        s->far = (uint32_t)w->call.value & 65535;
+        s->far = far;
         s->phase = CONNECTING;
         s->fresh = true;
         send_frame(self, s, OPEN, s->advertised);
@@ -386,6 +409,15 @@ int64_t stream_send(dasim_node *self, wait *w, socket *s, const uint8_t *text)
     return error;
 }
 
+/* After a SHUTDOWN for input, the bytes of an INTERNET stream still arrive. */
+static int64_t report_end(dasim_node *self, socket *s)
+{
+    socket_state(self)->reply.flags = s->has_reported_end ? DASIM_CALL_STILL_ENDED : 0;
+    s->has_reported_end =
+        s->ended || s->domain == DASIM_SOCKET_UNIX || (s->phase == CLOSED && !s->fresh);
+    return 0;
+}
+
 int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s)
 {
     uint32_t size = lesser(lesser((uint64_t)c->value, s->used), socket_room(self));
@@ -394,9 +426,9 @@ int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s)
     }
     if (size == 0) {
         bool never = s->phase == IDLE || s->phase == LISTENING || s->phase == CLOSED;
-        return s->ended          ? 0
+        return s->ended          ? report_end(self, s)
                : s->error        ? socket_take_error(s)
-               : s->shut & INPUT ? 0
+               : s->shut & INPUT ? report_end(self, s)
                : never           ? -DASIM_ENOTCONN
                                  : BLOCKED;
     }

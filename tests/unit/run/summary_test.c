@@ -508,6 +508,8 @@ Test (summary, of_the_assumptions_only_those_that_the_run_has_broken_are_named) 
     }
 }
 
+#define SOCKETS(keys) "channel.socket { " keys " transport = transport.sliding_window {} }"
+#define SOCKET(type) "local s = p:socket('internet', '" type "') "
 #define PROCESSES(nodes, module, first, second)                                                    \
     "return scenario { nodes = " nodes ", resources = 2, run = " module ", processes = {\n"        \
     "process(0, { name = 'ann' }, function(p) " first " end),\n"                                   \
@@ -565,6 +567,19 @@ Test (summary, names_what_processes_have_probably_done_by_mistake) {
         {PROCESSES("2", "channel.mailbox {}, links = { loss = '100%' }", "p:receive()",
                    "p:send(0, 'hello')"),
          "the MAIL from node 1 to node 0 was lost at", "p:serve()"},
+        {PROCESSES("2", "channel.mailbox {}, links = { corrupt = '100%' }", "p:receive()",
+                   "p:send(0, 'hello')"),
+         "because it was corrupt", NULL},
+        {PROCESSES("2", SOCKETS(""), SOCKET("datagram") "p:bind(s, 9) p:sleep('1s')",
+                   SOCKET("datagram") "for _ = 1, 2 do p:send_to(s, 0, 9, ('x'):rep(5000)) end"),
+         "the `buffer` of a socket is full: a datagram from node 1 is lost", NULL},
+        {PROCESSES("2", SOCKETS("sockets = 2,"),
+                   SOCKET("stream") "p:bind(s, 9) p:listen(s, 8) p:sleep('1s')",
+                   "for _ = 1, 2 do " SOCKET("stream") "p:connect(s, 0, 9) end"),
+         "all `sockets` are in use, so a connection from node 1 is refused", NULL},
+        {PROCESSES("2", SOCKETS("") ", links = { loss = '100%' }", "",
+                   SOCKET("stream") "p:connect(s, 0, 9)"),
+         "node 0 does not answer after all `tries`", NULL},
         {PROCESSES("2", "channel.shared_memory {}", "p:wait(p:semaphore('s', 0))",
                    "p:post(p:semaphore('s', 0))"),
          "waits for semaphore s of node 0 (node 1 has another one)", NULL},
