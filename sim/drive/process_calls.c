@@ -62,12 +62,33 @@ void process_give_up(const processes *self, world *w, uint32_t id)
     process_send(self, w, process_node(self, s, id), p->object, p->call, call, NULL);
 }
 
-/* The read has found the end of a pipe. In other channels it can have taken an empty message. */
+/* The read has found the end of a pipe or a stream. An empty message is no end. */
 static bool has_read_nothing(const world *w, uint32_t component, uint32_t op,
                              const dasim_call *reply)
 {
     return op == DASIM_INPUT && reply->value == 0 &&
-           strcmp(world_config_of(w)->stack[component].algorithm->name, "pipe") == 0;
+           (reply->flags & DASIM_CALL_STILL_ENDED ||
+            strcmp(world_config_of(w)->stack[component].algorithm->name, "pipe") == 0);
+}
+
+/* Neither time nor a message can give the same call another answer. */
+static bool is_final(uint32_t op, const dasim_call *reply)
+{
+    switch (reply->value) {
+    case 0:
+        return op == DASIM_INPUT && reply->flags & DASIM_CALL_STILL_ENDED;
+    case -DASIM_ENOTCONN:
+        return op == DASIM_INPUT;
+    case -DASIM_EPIPE:
+    case -DASIM_EBADF:
+    case -DASIM_EINVAL:
+    case -DASIM_EOPNOTSUPP:
+    case -DASIM_EDESTADDRREQ:
+    case -DASIM_EMSGSIZE:
+        return true;
+    default:
+        return false;
+    }
 }
 
 /* The call has failed, has read nothing, or has left its word as it was. */
@@ -95,6 +116,7 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
     }
     p->is_idle |= has_changed_nothing(w, component, op, reply);
     if (p->kind == OPERATION_CALL && p->object == component && p->call == op) {
+        p->loop.can_change &= !is_final(op, reply);
         take_answer(self, w, id, reply);
     } else if (p->kind == OPERATION_FORK && op == DASIM_FORK) {
         process_on_fork(self, w, id, reply->value);

@@ -42,7 +42,7 @@ typedef struct process_period {
     uint32_t steps;             /* one after the other */
     uint32_t length, left;      /* in steps; 0: no period is known */
     uint32_t reach;             /* process_reach */
-    uint32_t unused;
+    uint32_t can_change;   /* a component could later give another answer to one of the steps */
     int64_t began, lasts;  /* this period; ns of the one before */
     uint64_t runs, before; /* `runs` of the state: when the position was compared, and one period
                             * ago */
@@ -56,6 +56,7 @@ typedef struct process_loop {
     uint64_t only_sleeps;           /* since then */
     last_change began;              /* the first look after the last step that was none */
     uint64_t has_looked;            /* since that step */
+    uint64_t can_change;            /* the same as in a period, for the last step */
     uint64_t repeats;               /* process_repeats() at the last step */
     int64_t now;                    /* time of the last step ... */
     uint64_t steps_now;             /* ... number of steps before it at the same time ... */

@@ -69,6 +69,12 @@ int64_t process_gap(const processes *self, world *w, uint32_t id, int64_t step)
     if (self->config.preempt.kind != PREEMPT_RANDOM) {
         return 0;
     }
+    /* Such a loop, for example at the end of a stream, would need millions of steps until the next
+     * timer expires. It changes nothing, so it can as well be preempted after each step. */
+    const process_loop *l = &process_state_of(self, w)->processes[id].loop;
+    if (l->repeats && l->looks.reach == REACH_ALL && !l->looks.can_change) {
+        return MIN(counted_step(step) << (MAGNITUDES - 1), GAP_MAX);
+    }
     uint64_t draw = choose_for(self, w, PURPOSE_GAP, id);
     return random_gap(counted_step(step), draw);
 }

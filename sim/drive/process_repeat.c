@@ -14,7 +14,8 @@
  *
  * A component can change its answer because time passes, for example when a lease ends. It reads
  * the clock for this, which nobody sees; but the durations are among its parameters. So a loop that
- * asks components must go on for longer than all of these.
+ * asks components must go on for longer than all of these, unless all its answers are final, such
+ * as the end of a stream.
  *
  * A process that sends a heartbeat again and again is in a loop, too, although its steps matter to
  * others: it will never do anything else.
@@ -78,7 +79,7 @@ static bool is_unchanged(const processes *self, const world *w, uint32_t id)
 static bool has_lasted(const processes *self, const world *w, uint32_t id)
 {
     const process_loop *l = &process_state_of(self, w)->processes[id].loop;
-    return l->looks.reach != REACH_ALL || self->patience == 0 ||
+    return !l->looks.can_change || self->patience == 0 ||
            world_now(w) - process_loop_since(self, w, id).at > self->patience;
 }
 
@@ -185,6 +186,8 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
         return;
     }
     l->looks.reach = MAX(l->looks.reach, reach);
+    l->looks.can_change |= (uint32_t)l->can_change;
+    l->can_change = reach == REACH_ALL;
     if (!is_unchanged(self, w, id)) {
         process_state_of(self, w)->runs += l->looks.length > 0;
         l->looks = (process_period){.reach = reach};

@@ -26,6 +26,7 @@
 #define PAUSES "do p:sleep('1ms') end"
 #define CHILD_SETS "local x = 0 p:fork(function(c) c:sleep('3s') x = 1 end) "
 #define CONNECTS "p:sleep('5ms') local s = p:socket('internet', 'stream') p:connect(s, 0, 80) "
+#define LISTENS "local l = p:socket('internet', 'stream') p:bind(l, 80) p:listen(l, 1) "
 #define CLOSES CONNECTS "p:read(s) p:close(s)"
 #define BINDS_AGAIN                                                                                \
     "local l = p:socket('internet', 'stream') p:bind(l, 80) p:listen(l, 1) local s = p:accept(l) " \
@@ -124,6 +125,21 @@ static const struct ending {
     {"a loop that does not notice the end of a pipe", PIPES ", preempt = true",
      A("local r, w = p:pipe() p:close(w) while p:read(r) do end"), VERDICT_VIOLATED,
      "a (line 2) is in an endless loop with p:read(pipe 3)"},
+    {"a loop that does not notice the end of a stream", SOCKETS ", preempt = true, events = 1e5",
+     A(LISTENS "local s = p:accept(l) while p:read(s) do end") B_ON_1(CONNECTS), VERDICT_VIOLATED,
+     "a (line 2) is in an endless loop with p:read(socket 4)"},
+    {"a loop that accepts without a listener", SOCKETS ", preempt = true, events = 1e5",
+     A("local l = p:socket('internet', 'stream') while not p:accept(l) do end"), VERDICT_VIOLATED,
+     "a (line 2) is in an endless loop with p:accept(socket 3)"},
+    {"a loop that reads empty datagrams", SOCKETS,
+     A("local u = p:socket('internet', 'datagram', { nonblock = true }) p:bind(u, 9) "
+       "for _ = 1, 600 do p:send_to(u, 0, 9, '') end while p:read(u) do p:sleep('1ms') end"),
+     VERDICT_HOLDS, NULL},
+    {"a loop that reads an ended stream until the next connection comes", SOCKETS,
+     A(LISTENS "local s = p:accept(l) p:nonblock(l, true) "
+               "while not p:accept(l) do p:read(s) p:sleep('1ms') end")
+         B_ON_1(CONNECTS "p:close(s) p:sleep('2s') " CONNECTS),
+     VERDICT_HOLDS, NULL},
     {"two full pipes", PIPES,
      A("local r1, w1 = p:pipe() local r2, w2 = p:pipe() p:fork({ name = \"b\" }, function(c) "
        "c:close(r2) c:close(w1) c:write(w2, string.rep(\"x\", 70000)) end) p:close(w2) "
