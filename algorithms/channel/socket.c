@@ -32,6 +32,9 @@ static const dasim_param params[] = {
     [PROBE_EVERY] = {"probe_every", DASIM_DURATION, 2000 * DASIM_MS, 0, INT64_C(3600000) * DASIM_MS,
                      "a stream that waits for a connection or for room asks so often whether the "
                      "other node is still there; 0: never"},
+    [CONNECT_TIMEOUT] =
+        {"connect_timeout", DASIM_DURATION, 127000 * DASIM_MS, 1000, INT64_C(3600000) * DASIM_MS,
+         "a stream that waits for a connection gives up at the first probe after this time"},
     {0},
 };
 
@@ -495,6 +498,7 @@ static void on_timer(dasim_node *self, uint32_t timer)
 {
     (void)timer;
     streams_probe(self);
+    settle(self);
 }
 
 DASIM_ALGORITHM(

@@ -487,6 +487,8 @@ static void on_ack(dasim_node *self, uint32_t node, const segment *m)
                p->oldest >= p->recover) {
         p->recover = p->fresh;
         repeat(self, node);
+    } else if (p->oldest < p->fresh && timeout_of(self, p) == self->params[LONGEST]) {
+        await(self, p); /* earlier frames still arrive: a repetition would fill the slow link */
     }
     send_window(self, node);
     update_room(self, node);

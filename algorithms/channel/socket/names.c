@@ -96,8 +96,10 @@ void port_frame(dasim_node *self, uint32_t id, bool is_shut)
 {
     for (uint32_t i = 0; i < RESTING && id; i++) {
         resting_port *r = &socket_state(self)->resting[i];
-        if (r->socket == id) {
-            r->until = is_shut ? dasim_clock(self) + self->params[TIME_WAIT] : 0;
+        if (r->socket == id && is_shut) {
+            r->until = dasim_clock(self) + self->params[TIME_WAIT];
+        } else if (r->socket == id) {
+            *r = (resting_port){0}; /* a SHUT can follow the RESET */
         }
     }
 }

@@ -20,7 +20,7 @@ enum {
     RESTING = 128      /* ports of closed connections that a node remembers */
 };
 
-enum param { SOCKETS, BUFFER, TIME_WAIT, PROBE_EVERY };
+enum param { SOCKETS, BUFFER, TIME_WAIT, PROBE_EVERY, CONNECT_TIMEOUT };
 enum timer { PROBE };
 
 enum use { TRANSPORT }; /* the service that it uses */
@@ -30,7 +30,8 @@ enum phase { FREE, IDLE, LISTENING, CONNECTING, WAITING, CONNECTED, CLOSED };
 
 typedef struct frame {
     uint32_t kind;
-    uint32_t to, from; /* IDs of sockets. OPEN, to: a port. PACKET, NO_RECEIVER: ports */
+    uint32_t to, from; /* IDs of sockets. OPEN, to: a port. PACKET, NO_RECEIVER: ports. RESET: 0
+                        * for the end of the listener if the connection is not complete */
     uint32_t port;     /* OPEN: of the sender. PACKET: type + 256 * protocol */
     uint64_t value;    /* OPEN, OPENED, WINDOW: bytes allowed so far. SHUT: directions */
 } frame;
@@ -54,6 +55,7 @@ typedef struct socket {
     uint32_t packets;           /* number of datagrams in the ring buffer */
     uint32_t has_reported_end;  /* an INPUT has found the final end of the stream */
     uint32_t rank;              /* of the sockets of a port, the one bound last has the highest */
+    int64_t probed;             /* CONNECTING: ns for which it has sent probes */
     uint64_t sent, limit;       /* bytes sent so far, and allowed so far */
     uint64_t taken, advertised; /* bytes read so far, and allowed to the other end */
 } socket;

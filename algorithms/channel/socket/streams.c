@@ -125,6 +125,17 @@ static void on_data(dasim_node *self, socket *s, const void *bytes, uint32_t siz
     }
 }
 
+/* The socket with this ID on the node no longer waits for room in a backlog. */
+static void on_withdrawal(dasim_node *self, uint32_t node, uint32_t id)
+{
+    for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
+        socket *s = &socket_state(self)->sockets[i];
+        if (s->phase == WAITING && s->node == node && s->remote == id) {
+            *s = (socket){0};
+        }
+    }
+}
+
 void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes, uint32_t size)
 {
     if (f->kind == OPEN) {
@@ -133,6 +144,10 @@ void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes
     }
     if (f->kind >= PACKET) {
         on_datagram(self, node, f, bytes, size);
+        return;
+    }
+    if (f->kind == RESET && f->to == 0) {
+        on_withdrawal(self, node, f->from);
         return;
     }
     socket *s = socket_find(self, f->to);
@@ -232,6 +247,7 @@ static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
         s->far = far;
         s->phase = CONNECTING;
         s->fresh = true;
+        s->probed = 0;
         send_frame(self, s, OPEN, s->advertised);
     }
     if (!s->fresh) {
@@ -306,6 +322,7 @@ static void stop_listening(dasim_node *self, const socket *l)
     socket *its;
     for (int complete = 0; complete < 2; complete++) {
         while ((its = stream_pending(self, l, complete, &count)) != NULL) {
+            its->id = complete ? its->id : 0; /* the other end has not learnt it */
             send_frame(self, its, RESET, 0);
             send_frame(self, its, SHUT, BOTH);
             *its = (socket){0};
@@ -447,12 +464,13 @@ int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s)
 /* ---- probes */
 
 /* The stream can go on only after a frame of another node, and has sent nothing that would make the
- * transport notice if that node has crashed or given up. */
+ * transport notice if that node has crashed or given up. Or it waits for a connection, which
+ * probes limit to `connect_timeout`. */
 static bool is_stalled(const dasim_node *self, const socket *s)
 {
     bool is_full = s->phase == CONNECTED && !(s->shut & OUTPUT) && s->sent == s->limit;
-    return s->type == DASIM_SOCKET_STREAM && s->node != self->id &&
-           (s->phase == CONNECTING || is_full);
+    return s->type == DASIM_SOCKET_STREAM &&
+           (s->phase == CONNECTING || (is_full && s->node != self->id));
 }
 
 void streams_watch(dasim_node *self)
@@ -470,15 +488,26 @@ void streams_watch(dasim_node *self)
     my->is_probing = probes;
 }
 
+/* The socket gets another ID: an OPENED that is in flight must not fit to its next attempt. */
+static void give_up_connecting(dasim_node *self, socket *s)
+{
+    send_frame(self, s, RESET, 0);
+    stream_lose(s, DASIM_ETIMEDOUT);
+    s->id = ++socket_state(self)->ids;
+}
+
 /* Any frame will do; to repeat the last WINDOW changes nothing at the other end. */
 void streams_probe(dasim_node *self)
 {
     state *my = socket_state(self);
     for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
-        if (is_stalled(self, &my->sockets[i])) {
-            send_frame(self, &my->sockets[i], WINDOW, my->sockets[i].advertised);
+        socket *s = &my->sockets[i];
+        s->probed += s->phase == CONNECTING ? self->params[PROBE_EVERY] : 0;
+        if (s->phase == CONNECTING && s->probed >= self->params[CONNECT_TIMEOUT]) {
+            give_up_connecting(self, s);
+        } else if (is_stalled(self, s) && s->node != self->id) {
+            send_frame(self, s, WINDOW, s->advertised);
         }
     }
     my->is_probing = false;
-    streams_watch(self);
 }
