@@ -71,9 +71,12 @@ static bool has_read_nothing(const world *w, uint32_t component, uint32_t op,
             strcmp(world_config_of(w)->stack[component].algorithm->name, "pipe") == 0);
 }
 
-/* Neither time nor a message can give the same call another answer. */
+/* Time alone cannot give the same call another answer. A descriptor that is ready stays so. */
 static bool is_final(uint32_t op, const dasim_call *reply)
 {
+    if (op == DASIM_SELECT && reply->value > 0) {
+        return true;
+    }
     switch (reply->value) {
     case 0:
         return op == DASIM_INPUT && reply->flags & DASIM_CALL_STILL_ENDED;
