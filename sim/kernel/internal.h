@@ -93,7 +93,8 @@ typedef enum event_kind {
     EVENT_WANDER,   /* the node's drift changes */
     EVENT_SYNC,     /* the node's clock is synchronised */
     EVENT_DOWNLINK, /* the message reaches the downlink of node `position` */
-    EVENT_RELAY     /* node `position` must forward the message */
+    EVENT_RELAY     /* node `position` must forward the message. If it is the sender, the message
+                    * has passed its uplink and reaches a full queue */
 } event_kind;
 
 typedef struct event {

@@ -175,23 +175,25 @@ static bool is_lost(const transmission *t)
                    has(t, LINK_BURST) || (probability > 0 && probability < UINT64_MAX));
 }
 
-/* Limited rates: returns the time at which the last byte leaves the sender, or -1 if a queue is
- * full. */
-static int64_t leave(const transmission *t, uint32_t size)
+/* Limited rates: sets the time at which the last byte leaves the sender. If a queue is full,
+ * returns false and sets the time at which the message reaches it. */
+static bool leave(const transmission *t, uint32_t size, int64_t *leaves)
 {
     const link_quality *quality = &t->rule->quality;
-    int64_t at = t->w->g.now;
+    int64_t at = *leaves = t->w->g.now;
     if (has(t, LINK_UPLINK)) {
         at = transmit(t->w, pair_key(t->from, NOBODY), quality->uplink, quality, at, size);
     }
     if (has(t, LINK_BANDWIDTH) && at >= 0) {
         uint64_t key = pair_key(t->from, t->to);
+        *leaves = at;
         at = transmit(t->w, key, quality->bytes_per_second, quality, at, size);
     }
-    return at;
+    *leaves = at >= 0 ? at : *leaves;
+    return at >= 0;
 }
 
-/* Decides whether the message is lost, and why. If it is not, sets the time at which it leaves. */
+/* Decides whether the message is lost, and why. If it reaches the queues, sets the time of leave(). */
 static record_reason try_to_send(transmission *t, uint32_t size, bool is_dropped, int64_t *leaves)
 {
     record_reason blocked = link_block(t->w, t->from, t->to);
@@ -207,8 +209,7 @@ static record_reason try_to_send(transmission *t, uint32_t size, bool is_dropped
     if (is_lost(t)) {
         return REASON_LOSS;
     }
-    *leaves = leave(t, size);
-    return *leaves < 0 ? REASON_QUEUE : REASON_NONE;
+    return leave(t, size, leaves) ? REASON_NONE : REASON_QUEUE;
 }
 
 static int64_t delay_of_places(const world *w, const link_quality *quality, uint32_t from,
@@ -354,6 +355,13 @@ static void pass_link(transmission *t, const event *head, const void *body,
 {
     int64_t leaves = 0;
     record_reason reason = try_to_send(t, head->size, by_drivers->drop, &leaves);
+    if (reason == REASON_QUEUE && leaves > t->w->g.now) { /* it passes the uplink first */
+        event later = *head;
+        later.kind = EVENT_RELAY | (head->kind & EVENT_FLAGS);
+        later.position = head->peer;
+        event_new(t->w, leaves, &later, body, t->n);
+        return;
+    }
     if (reason != REASON_NONE) {
         lose(t->w, head, body, reason);
         if (reason == REASON_NO_LINK) {
@@ -418,6 +426,10 @@ static void relay(world *w, const event *head, const void *body)
 
 void link_continue(world *w, const event *head, const void *body)
 {
+    if ((head->kind & ~EVENT_FLAGS) == EVENT_RELAY && head->position == head->peer) {
+        lose(w, head, body, REASON_QUEUE);
+        return;
+    }
     if ((head->kind & ~EVENT_FLAGS) == EVENT_RELAY) {
         relay(w, head, body);
         return;

@@ -260,7 +260,7 @@ void links_read(const reader *r, scenario *out)
     reader links = reader_of_value(r->L, -1, &p, keys.names, true);
     uint32_t mask = 0;
     quality_read(&links, usual, &mask);
-    check_needs(r->L, links.line, links.name, mask, 0);
+    check_needs(r->L, links.line, links.name, mask, script_of(r->L)->link_keys_given);
     if (reader_get(&links, "matrix", &p)) {
         matrix_take(r->L, -1, &p, out);
         usual->use_matrix = true;

@@ -241,6 +241,21 @@ Test (links, all_links_to_a_node_share_its_downlink) {
     check_shared(&(link_quality){.downlink = 1000000}, send_from_all, send_to_all);
 }
 
+Test (links, a_full_queue_after_the_uplink_loses_messages_when_they_reach_it) {
+    world_config c = limited(2, 1001);
+    c.network.usual.bytes_per_second = 1000;
+    c.network.usual.uplink = 1000000;
+    at(0, send_to_all);
+    at(2 * ms, send_to_all);
+    at(4 * ms, send_to_all);
+    world *w = begin(&c);
+    run_all(w);
+    cr_expect_eq(seen_count(RECORD_RECEIVE, 1), 2);
+    cr_expect_eq(seen_nth(RECORD_LOST, 0, 0)->r.at, 5 * ms);
+    cr_expect_eq(seen_nth(RECORD_LOST, 0, 0)->r.reason, REASON_QUEUE);
+    world_free(w);
+}
+
 Test (links, a_full_downlink_loses_messages_when_they_reach_it) {
     world_config c = limited(5, 1001);
     c.network.usual.bytes_per_second = 0;
