@@ -403,12 +403,36 @@ static bool name_lost_message(const process_graph *g, const world *w, GString *t
 {
     for (guint i = 0; i < g->processes->len; i++) {
         const process *p = process_at(g, i);
-        if (p->is_stuck && p->body.awaits == AWAITS_ANSWER && p->blocked.is_of_server &&
-            setbacks_name_lost(g->setbacks, w, p->node, p->body.object, text)) {
+        bool is_of_stream = !p->blocked.is_of_server && p->blocked.scope == BLOCKED_BY_ANY;
+        if (p->is_stuck && p->body.awaits == AWAITS_ANSWER &&
+            (p->blocked.is_of_server || is_of_stream) &&
+            setbacks_name_lost(g->setbacks, w, p->node, p->body.object, is_of_stream, text)) {
             return true;
         }
     }
     return false;
+}
+
+/* Something has happened after such a fault, so it is only a possible reason: a lost message that
+ * nobody repeats, or a crash that has ended a process which could have sent one. */
+static void name_earlier_fault(const process_graph *g, const world *w, GString *text)
+{
+    bool awaits_message = false;
+    for (guint i = 0; i < g->processes->len; i++) {
+        const process *p = process_at(g, i);
+        if (p->is_stuck && p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_ANY) {
+            awaits_message = true;
+            if (setbacks_name_any_lost(g->setbacks, w, p->node, p->body.object, text)) {
+                return;
+            }
+        }
+    }
+    for (guint i = g->ended->len; awaits_message && i-- > 0;) {
+        const process *ended = &g_array_index(g->ended, process, i);
+        if (setbacks_name_crash(g->setbacks, w, ended->hopeless.record, text)) {
+            return;
+        }
+    }
 }
 
 static void judge(void *state, const world *w, run_end end, finding *result)
@@ -438,9 +462,13 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     guint unfinished = append_others(g, text, false);
     append_others(g, text, true);
     if (stuck > 0 && !name_lost_message(g, w, text) &&
-        !setbacks_name_crash(g->setbacks, w, since.record, text) && could_serve(g)) {
-        g_string_append(text, "; a process that is meant to wait or go on forever can say so with "
-                              "p:serve()");
+        !setbacks_name_crash(g->setbacks, w, since.record, text)) {
+        name_earlier_fault(g, w, text);
+        if (could_serve(g)) {
+            g_string_append(text,
+                            "; a process that is meant to wait or go on forever can say so with "
+                            "p:serve()");
+        }
     }
     if (stuck == 0 && unfinished > 0 && end.settled) {
         g_string_append(text, advice(g));

@@ -26,6 +26,7 @@ struct setbacks {
     bool is_separate;    /* see setbacks_separate() */
     uint64_t served;     /* the latest beginning of a request that was served */
     map lost;            /* way of a message -> losses */
+    map last_lost;       /* receiver and component -> record, even if later messages have arrived */
     GArray *stops;       /* record: crashes, and pauses that have not ended; after `served` */
     bool *is_paused;     /* by node */
     uint64_t
@@ -52,6 +53,7 @@ setbacks *setbacks_new(const world *w, const char *service)
     s->is_paused = g_new0(bool, world_nodes(w));
     s->missed = g_new0(uint64_t, world_nodes(w));
     map_init(&s->lost, sizeof(losses));
+    map_init(&s->last_lost, sizeof(record));
     s->stops = g_array_new(FALSE, FALSE, sizeof(record));
     s->followups = followups_new(world_nodes(w), s->components);
     return s;
@@ -65,6 +67,7 @@ void setbacks_separate(setbacks *s)
 void setbacks_free(setbacks *s)
 {
     map_clear(&s->lost);
+    map_clear(&s->last_lost);
     g_array_free(s->stops, TRUE);
     g_free(s->is_paused);
     g_free(s->missed);
@@ -100,6 +103,7 @@ static void on_lost(setbacks *s, const record *r)
     if (lost->first.record.number == 0) {
         lost->first = lost->last;
     }
+    *(record *)map_at(&s->last_lost, (uint64_t)r->peer * STACK_MAX + r->component) = *r;
     lost->in_a_row = r->reason == REASON_LOSS ? lost->in_a_row + 1 : 0;
     lost->row_since = lost->in_a_row == 1 ? r->at : lost->row_since;
     followups_add(s->followups, r);
@@ -128,10 +132,16 @@ COLD static void on_fault(setbacks *s, const record *r)
     }
 }
 
-/* The message can replace a lost one. */
+/* The message can replace lost ones that were sent before it. */
 static NOINLINE void on_receive_after_loss(setbacks *s, const record *r)
 {
-    map_take(&s->lost, way_of(s, r, r->peer, r->node), NULL);
+    uint64_t way = way_of(s, r, r->peer, r->node);
+    losses *lost = map_find(&s->lost, way);
+    if (lost && r->cause > lost->last.record.cause) { /* the causes are the records SEND */
+        map_take(&s->lost, way, NULL);
+    } else if (lost && r->cause > lost->first.record.cause) {
+        *lost = (losses){.first = lost->last, .last = lost->last};
+    }
     followups_add(s->followups, r);
 }
 
@@ -484,6 +494,18 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
     }
 }
 
+static void consider_repeated(void *context, uint64_t way, int64_t unused)
+{
+    (void)unused;
+    search *s = context;
+    const losses *all = map_find(&s->of->lost, way);
+    const record *r = &all->first.record;
+    if ((r->peer == s->node || r->node == s->node) && !(s->ignored >> r->component & 1) &&
+        r->number < all->last.record.number && r->reason != REASON_DOWN) {
+        consider(s, r);
+    }
+}
+
 static void consider_received(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
@@ -495,14 +517,24 @@ static void consider_received(void *context, uint64_t way, int64_t unused)
 }
 
 bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,
-                        GString *text)
+                        bool is_repeated, GString *text)
 {
     search found = {.of = s, .node = node, .ignored = ~setbacks_components(w, component)};
-    map_each(&s->lost, consider_received, &found);
+    map_each(&s->lost, is_repeated ? consider_repeated : consider_received, &found);
     if (found.first.number > 0) {
         prepend(w, &found.first, text);
     }
     return found.first.number > 0;
+}
+
+bool setbacks_name_any_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,
+                            GString *text)
+{
+    const record *r = map_find(&s->last_lost, (uint64_t)node * STACK_MAX + component);
+    if (r) {
+        prepend(w, r, text);
+    }
+    return r != NULL;
 }
 
 bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GString *text)

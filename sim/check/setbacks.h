@@ -7,8 +7,8 @@
  * - it is a lost message from or to the node that waits,
  * - it is a lost message that was sent because of its request, such as a forwarded one, or
  * - no request that was issued after the fault has been served.
- * A lost message does not count if a later one of the same type arrived on the same way. A crash or
- * pause does not count if its node has neither sent nor been sent a message since the request: it
+ * A lost message does not count if one of the same type was sent later and arrived on the same way.
+ * A crash or pause does not count if its node has neither sent nor been sent a message since the request: it
  * has nothing to do with it. The first fault that counts is the answer. If there is none, an
  * earlier fault counts after which no request has been served. Without a fault, the answer is the
  * last message that arrived because of the request and after which its receiver sent nothing. In a
@@ -70,9 +70,14 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, 
 
 /* If a message to this node, of this component or one that it uses, was lost, and no other one of
  * its type has arrived on its way since then: puts the first one before the text, and returns true.
- * */
+ * `is_repeated`: a transport repeats the messages, so only several losses in a row count, also
+ * of messages from this node. */
 bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,
-                        GString *text);
+                        bool is_repeated, GString *text);
+
+/* The same for the last lost message of this component itself, whatever has arrived after it. */
+bool setbacks_name_any_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,
+                            GString *text);
 
 /* The same if the record with this number is a crash. */
 bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GString *text);

@@ -128,6 +128,44 @@ static const struct ending {
     {"a loop that does not notice the end of a stream", SOCKETS ", preempt = true, events = 1e5",
      A(LISTENS "local s = p:accept(l) while p:read(s) do end") B_ON_1(CONNECTS), VERDICT_VIOLATED,
      "a (line 2) is in an endless loop with p:read(socket 4)"},
+    {"a loop that selects an ended stream", SOCKETS ", preempt = true, events = 1e5",
+     A(LISTENS "local s = p:accept(l) while p:select({ l, s }) do p:read(s) end") B_ON_1(CONNECTS),
+     VERDICT_VIOLATED, "a (line 2) is in an endless loop with p:"},
+    {"the same loop until a connection comes over a link that was cut",
+     SOCKETS ", preempt = true, faults = { at('1s', cut(1, 0, { lasts = '2s' })) }",
+     A(LISTENS "local s = p:accept(l) while p:select({ l, s })[1] ~= l do p:read(s) end")
+         B_ON_1(CONNECTS "p:close(s) p:sleep('2s') s = p:socket('internet', 'stream', { nonblock = "
+                         "true }) p:connect(s, 0, 80)"),
+     VERDICT_HOLDS, NULL},
+    {"a backlog that stays full", SOCKETS,
+     A("p:serve() " LISTENS "p:receive_from(p:socket('internet', 'datagram'), 1)")
+         B_ON_1(CONNECTS CONNECTS "local _, e = p:connect(p:socket('internet', 'stream'), 0, 80) "
+                                  "assert(e == 'ETIMEDOUT' and p:now() > 127000 * ms)"),
+     VERDICT_HOLDS, "serving: a"},
+    {"a full backlog on the same node, and a second attempt", SOCKETS,
+     A(LISTENS "p:sleep('130s') for _ = 1, 3 do p:accept(l) end assert(not p:accept(l, { timeout = "
+               "'1s' }))") B(CONNECTS CONNECTS "s = p:socket('internet', 'stream') assert(not "
+                                               "p:connect(s, 0, 80)) assert(p:connect(s, 0, 80))"),
+     VERDICT_HOLDS, NULL},
+    {"a listener with a full backlog closes", SOCKETS,
+     A(LISTENS "p:sleep('1s')") B_ON_1(CONNECTS CONNECTS CONNECTS "assert(p:now() < 2000 * ms)"),
+     VERDICT_HOLDS, NULL},
+    {"the port of a closed connection that its listener resets", SOCKETS,
+     A(LISTENS "p:sleep('1s')") B_ON_1("local s = p:socket('internet', 'stream') p:bind(s, 81) "
+                                       "assert(p:connect(s, 0, 80)) p:close(s) p:sleep('2s') "
+                                       "assert(p:bind(p:socket('internet', 'stream'), 81))"),
+     VERDICT_HOLDS, NULL},
+    {"a stream on a link that needs longer for a window than the longest timeout",
+     "nodes = 2, links = { bandwidth = '1kB/s' }, run = channel.socket { transport = "
+     "transport.sliding_window {} }",
+     A(LISTENS "local s, n = p:accept(l), 0 while n < 100000 do n = n + #assert(p:read(s)) end")
+         B_ON_1(CONNECTS "p:write(s, ('x'):rep(100000))"),
+     VERDICT_HOLDS, NULL},
+    {"a transport that gives up", SOCKETS ", faults = { at('1s', cut(1, 0, { lasts = '100s' })) }",
+     A(LISTENS "p:read(p:accept(l))") B_ON_1(CONNECTS "p:sleep('2s') p:write(s, 'x')"),
+     VERDICT_VIOLATED,
+     "the SEGMENT from node 1 to node 0 was lost at 2.01 s, because the link was cut; a (line 2) "
+     "waits"},
     {"a loop that accepts without a listener", SOCKETS ", preempt = true, events = 1e5",
      A("local l = p:socket('internet', 'stream') while not p:accept(l) do end"), VERDICT_VIOLATED,
      "a (line 2) is in an endless loop with p:accept(socket 3)"},
@@ -294,6 +332,18 @@ static const struct ending {
      A("p:receive()") B_ON_1("p:send(0, 'x')"), VERDICT_VIOLATED,
      "the MAIL from node 1 to node 0 was lost at 100 ms, because of a partition; a (line 2) waits "
      "in p:receive(); from 100 ms on, it cannot continue"},
+    {"a text that is lost before an earlier one arrives",
+     "nodes = 2, links = { queue = '0B', link(1, 0, { bandwidth = '1kB/s' }) }, run = "
+     "channel.mailbox {}",
+     A("p:receive() p:receive()") B_ON_1("p:send(0, 'x') p:send(0, 'y')"), VERDICT_VIOLATED,
+     "the MAIL from node 1 to node 0 was lost at 0, because a queue was full; a (line 2) waits"},
+    {"a text that is lost before a later one arrives", MAIL ", faults = { drop('MAIL', nth(1)) }",
+     A("p:receive() p:receive()") B_ON_1("p:send(0, 'x') p:send(0, 'y')"), VERDICT_VIOLATED,
+     "the MAIL from node 1 to node 0 was lost at 0; a (line 2) waits"},
+    {"the sender's node crashes while its first text is in flight",
+     MAIL ", faults = { at('500us', crash(1, { lasts = '5ms' })) }",
+     A("p:receive() p:receive()") B_ON_1("p:send(0, 'x') p:sleep('1s') p:send(0, 'y')"),
+     VERDICT_VIOLATED, "node 1 crashed at 500 us; a (line 2) waits"},
     {"a process that asks for messages again and again", MAIL,
      A("while not p:receive({ timeout = '1ms' }) do end") B_ON_1("p:sleep('2s')"), VERDICT_VIOLATED,
      "a (line 2) is in an endless loop with p:receive(); from 2.00 s on, it cannot make progress"},
