@@ -4,6 +4,8 @@
  *
  * If the requests have a field `key`, each key is a register of its own. An answer belongs to the
  * oldest request of its kind on the node; if it has a `key`, to the oldest one with this key.
+ * A READ_OK without such a request is a violation, unless it repeats the last one, or a crash has
+ * ended a READ of the node.
  */
 #include "check/register_orders.h"
 
@@ -39,9 +41,12 @@ typedef struct registers {
     operation_reader readers[KINDS];
     value_texts texts, key_texts;
     instant *instant;
-    GPtrArray *all; /* register_orders * */
-    map by_key;     /* key -> register_orders * */
-    GArray *open;   /* open_request, the oldest first */
+    GPtrArray *all;      /* register_orders * */
+    map by_key;          /* key -> register_orders * */
+    GArray *open;        /* open_request, the oldest first */
+    map last_reads;      /* read_key() -> the value of the last READ_OK */
+    bool *has_lost_read; /* by node */
+    finding unrequested; /* the first such READ_OK; record 0: none */
 } registers;
 
 static bool find_reader(const world_config *config, uint32_t kind, operation_reader *reader)
@@ -109,6 +114,8 @@ static void *make(const property *p, const world *w)
     self->all = g_ptr_array_new_with_free_func(register_orders_free);
     map_init(&self->by_key, sizeof(uint64_t));
     self->open = g_array_new(FALSE, FALSE, sizeof(open_request));
+    map_init(&self->last_reads, sizeof(int64_t));
+    self->has_lost_read = g_new0(bool, world_nodes(w));
     return self;
 }
 
@@ -141,7 +148,28 @@ static void end_request(registers *self, guint index, const record *r, bool is_g
     const open_request request = g_array_index(self->open, open_request, index);
     g_array_remove_index(self->open, index);
     instant_end(self->instant, r);
+    self->has_lost_read[request.node] |= is_given_up && request.kind == READ;
     register_orders_end(request.of, r, request.operation, is_given_up, result);
+}
+
+static uint64_t read_key(uint32_t node, int64_t key)
+{
+    const int64_t pair[] = {node, key};
+    return operation_key((int64_t)digest_of(pair, sizeof pair).low);
+}
+
+static void on_unrequested_read(registers *self, const record *r, int64_t key, int64_t value)
+{
+    const int64_t *last = map_find(&self->last_reads, read_key(r->node, key));
+    if (self->unrequested.record > 0 || self->has_lost_read[r->node] || (last && *last == value)) {
+        return;
+    }
+    self->unrequested =
+        (finding){VERDICT_VIOLATED, r->number, r->at,
+                  g_strdup_printf("node %" PRIu32 " has READ_OK %s at %s, but no READ waits for "
+                                  "this answer",
+                                  r->node, value_text_of(&self->texts, value).text,
+                                  duration_format(r->at).text)};
 }
 
 static void on_answer(registers *self, const record *r, uint32_t kind, int64_t value)
@@ -154,8 +182,14 @@ static void on_answer(registers *self, const record *r, uint32_t kind, int64_t v
         if (each->node == r->node && each->kind == answered[kind] &&
             (!has_key || !each->has_key || each->key == key)) {
             end_request(self, i, r, kind >= UNCERTAIN_WRITE, kind == READ ? value : kind == CAS);
+            if (kind == READ) {
+                *(int64_t *)map_at(&self->last_reads, read_key(r->node, key)) = value;
+            }
             return;
         }
+    }
+    if (kind == READ) {
+        on_unrequested_read(self, r, key, value);
     }
 }
 
@@ -187,7 +221,8 @@ static void judge(void *state, const world *w, run_end run, finding *result)
     registers *self = state;
     bool is_too_large = false;
     (void)w, (void)run;
-    *result = (finding){.verdict = VERDICT_HOLDS};
+    *result =
+        self->unrequested.record > 0 ? self->unrequested : (finding){.verdict = VERDICT_HOLDS};
     for (guint i = 0; i < self->all->len; i++) {
         const finding *wrong = register_orders_judge(self->all->pdata[i], &is_too_large);
         if (wrong && (result->record == 0 || wrong->record < result->record)) {
@@ -195,7 +230,7 @@ static void judge(void *state, const world *w, run_end run, finding *result)
         }
     }
     result->reason = g_strdup(result->reason);
-    result->is_empty = self->all->len == 0;
+    result->is_empty = self->all->len == 0 && result->record == 0;
     if (result->record == 0 && is_too_large) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason = g_strdup("there are too many possible orders");
@@ -209,6 +244,9 @@ static void destroy(void *state)
     value_texts_clear(&self->key_texts);
     g_ptr_array_free(self->all, TRUE);
     map_clear(&self->by_key);
+    map_clear(&self->last_reads);
+    g_free(self->has_lost_read);
+    finding_clear(&self->unrequested);
     instant_free(self->instant);
     g_array_free(self->open, TRUE);
     g_free(self);

@@ -20,10 +20,11 @@ static const char *const decisions_made[] = {"DECIDE", "DECIDED", "APPLIED", NUL
 static const char *const ends[] = {"DECIDE", "DECIDED", NULL};
 
 static const operation_names of_agreement = {proposals, decisions_made, .only_indications = true,
-                                             .is_per_node = true};
-static const operation_names of_validity = {values, decisions_made, .is_per_node = true};
+                                             .is_per_node = true, .has_synonyms = true};
+static const operation_names of_validity = {values, decisions_made, .is_per_node = true,
+                                            .has_synonyms = true};
 static const operation_names of_termination = {starts, ends, .without_value = true,
-                                               .is_per_node = true};
+                                               .is_per_node = true, .has_synonyms = true};
 
 typedef struct decision {
     int64_t value, at;

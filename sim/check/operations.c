@@ -101,8 +101,17 @@ static bool find_values(operation_reader *r, const operation_names *names)
     bool are_compared = !names->only_indications && a->parts != 0 && b->parts != 0;
     r->ignores_names = are_compared && a->has_names != b->has_names;
     /* Two operations without a value are about the same thing. */
+    r->has_no_value = !names->without_value && a->parts == 0 && b->parts == 0;
     are_clear &= b->parts != 0 || (a->parts == 0 && !names->only_indications);
     return are_clear && !(are_compared && a->is_list != b->is_list);
+}
+
+/* A property that read only one of two such indications would give false verdicts. */
+static bool is_ambiguous(const dasim_algorithm *a, const operation_names *names)
+{
+    return names->has_synonyms &&
+           operation_find(a, false, names->indications[0]) < OPERATIONS_MAX &&
+           operation_find(a, false, names->indications[1]) < OPERATIONS_MAX;
 }
 
 bool operations_find(const world_config *config, const operation_names *names, operation_reader *r)
@@ -114,7 +123,7 @@ bool operations_find(const world_config *config, const operation_names *names, o
         r->request = find_one(a, true, names->requests, &r->request_op);
         r->indication = find_one(a, false, names->indications, &r->indication_op);
         if (r->request && r->indication) {
-            return find_values(r, names) || names->without_value;
+            return (find_values(r, names) || names->without_value) && !is_ambiguous(a, names);
         }
     }
     return false;
@@ -131,6 +140,11 @@ char *operations_missing(const world_config *config, const operation_names *name
 {
     operation_reader r;
     operations_find(config, names, &r);
+    if (r.request && is_ambiguous(config->stack[r.component].algorithm, names)) {
+        return g_strdup_printf("the algorithm has both indications %s and %s, but the property "
+                               "can read only one; give the other one another name",
+                               names->indications[0], names->indications[1]);
+    }
     if (r.request && r.indication) {
         return g_strdup_printf("the property cannot compare the values of %s and %s; each needs a "
                                "field `value` of the same kind",
@@ -237,6 +251,9 @@ static int64_t read_value(const operation_reader *reader, const dasim_field *fie
                           value_fields value, const record *r, value_texts *texts)
 {
     if (value.parts == 0) {
+        if (texts) {
+            texts->has_no_value = reader->has_no_value;
+        }
         return 0;
     }
     entries first = entries_of(reader, fields, (uint32_t)__builtin_ctzll(value.parts), r);
@@ -294,6 +311,7 @@ shown_value value_text_of(const value_texts *texts, int64_t value)
 {
     shown_value words;
     const char *known = texts->by_value ? g_hash_table_lookup(texts->by_value, &value) : NULL;
+    known = texts->has_no_value ? "(no value)" : known;
     if (known) {
         g_strlcpy(words.text, known, sizeof words.text);
     } else {

@@ -22,6 +22,8 @@ struct operation_names {
     bool only_indications; /* it does not compare the value of a request with others */
     bool is_per_node;      /* operations of different nodes have no order, unless they have the same
                          * value */
+    bool
+        has_synonyms; /* the first two indications mean the same, so a component may have only one */
 };
 
 /* The fields of an operation that make up a value: a list of records has several. */
@@ -36,6 +38,7 @@ typedef struct operation_reader {
     uint32_t request_op, indication_op; /* their numbers */
     value_fields request_value, indication_value;
     bool ignores_names; /* only one of the two operations has names for its values */
+    bool has_no_value;  /* neither has a value, although the property compares values */
 } operation_reader;
 
 typedef enum operation_direction {
@@ -53,6 +56,7 @@ typedef struct operation_step {
 /* The texts of values that are no plain numbers, for the reasons of verdicts. Zero at first. */
 typedef struct value_texts {
     GHashTable *by_value;
+    bool has_no_value;
 } value_texts;
 
 typedef struct shown_value {

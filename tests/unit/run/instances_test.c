@@ -68,6 +68,32 @@ Test (instances, a_register_with_many_pending_writes_has_a_verdict) {
           "no order explains that node 1 reads 9 at 46.0 ms");
 }
 
+Test (instances, an_answer_that_no_read_waits_for_must_repeat_the_last_one) {
+#define READS_0 "step(1, 'READ', {}) step(1, 'READ_OK', { value = 0 }) "
+    judge("atomic_register", REGISTER, "step(1, 'READ_OK', { value = 9 })", VERDICT_VIOLATED,
+          "node 1 has READ_OK 9 at 1.00 ms, but no READ waits for this answer");
+    judge("atomic_register", REGISTER, READS_0 "step(1, 'READ_OK', { value = 9 })",
+          VERDICT_VIOLATED, "READ_OK 9");
+    judge("atomic_register", REGISTER, READS_0 "step(1, 'READ_OK', { value = 0 })", VERDICT_HOLDS,
+          NULL);
+}
+
+Test (instances, of_two_names_for_a_decision_none_is_guessed) {
+    static const char *const names[] = {"agreement", "uniform_agreement", "validity",
+                                        "termination"};
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        judge(names[i], "PROPOSE = { value = 0 }",
+              "DECIDE = { value = 0 }, DECIDED = { value = 0 }",
+              "step(0, 'PROPOSE', {}) step(0, 'DECIDED', {}) step(1, 'DECIDED', { value = 1 })",
+              VERDICT_INCONCLUSIVE, "has both indications DECIDE and DECIDED");
+    }
+}
+
+Test (instances, an_operation_without_a_value_does_not_have_the_value_0) {
+    judge("reliable_delivery", "BROADCAST = {}", "DELIVER = {}", "step(0, 'BROADCAST', {})",
+          VERDICT_VIOLATED, "never delivered (no value),");
+}
+
 Test (instances, the_value_of_a_change_is_not_guessed) {
     judge("atomic_register", "READ = { key = 0 }, WRITE = { key = 0, v = 0 }",
           "READ_OK = { v = 0 }, WRITE_OK = {}",
