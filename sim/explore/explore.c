@@ -283,12 +283,21 @@ static bool apply_times(exploration *x, GError **error)
     return true;
 }
 
+static bool has_foreign_module(const exploration *x)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < x->config.stack_size; i++) {
+        has |= x->config.stack[i].algorithm->foreign;
+    }
+    return has;
+}
+
 /* Changes the times as the search needs it. Returns false and an error if that is not possible. */
 static bool adapt_times(exploration *x, GError **error)
 {
     const search_result *r = &x->result;
     const char *reason = process_error(x);
-    char text[240];
+    char text[360];
     if (reason) {
         return refuse(x->scenario, error, "processes", reason);
     }
@@ -336,8 +345,11 @@ static bool adapt_times(exploration *x, GError **error)
     case STEP_ENDLESS:
         return refuse(x->scenario, error, "run", "a node sends messages to itself without end");
     default:
-        g_snprintf(text, sizeof text, "%s contains a time, but is not declared as DASIM_TIME",
-                   r->text);
+        g_snprintf(text, sizeof text, "%s contains a time, but is not declared as DASIM_TIME%s",
+                   r->text,
+                   has_foreign_module(x) ? "; a time in the heap or the variables of a C library "
+                                           "cannot be declared, so use dasim sweep"
+                                         : "");
         return refuse(x->scenario, error, "run", text);
     }
     if (x->times.tick == 0 || x->options.times.memory > STEPS_NOW / 4) {

@@ -30,6 +30,15 @@ int atexit(void (*function)(void))
     return 0;
 }
 
+/* The same for the destructors of static objects in C++. Compilers pass the address of the handle. */
+char __dso_handle;
+int __cxa_atexit(void (*destructor)(void *), void *object, void *handle);
+int __cxa_atexit(void (*destructor)(void *), void *object, void *handle)
+{
+    (void)destructor, (void)object, (void)handle;
+    return 0;
+}
+
 void __assert_fail(const char *condition, const char *file, unsigned line, const char *function)
 {
     char text[160];

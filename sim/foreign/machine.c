@@ -27,14 +27,10 @@ static struct timespec to_timespec(int64_t ns)
     return (struct timespec){start + ns / NS_PER_S - (ns % NS_PER_S < 0), part};
 }
 
-/* The clock of the node, without its steps back. Each node has its own copy of these variables. */
+/* The clock of the node, without its steps. */
 static int64_t monotonic_clock(void)
 {
-    static int64_t last = INT64_MIN, set_back;
-    int64_t ns = dasim_clock(node());
-    set_back += ns < last ? last - ns : 0;
-    last = ns;
-    return ns + set_back;
+    return (int64_t)((uint64_t)dasim_clock(node()) - (uint64_t)FOREIGN_WINDOW->stepped);
 }
 
 int clock_gettime(clockid_t clock, struct timespec *now)

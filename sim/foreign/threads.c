@@ -102,3 +102,18 @@ int pthread_equal(pthread_t a, pthread_t b)
 {
     return a == b;
 }
+
+/* C++ constructs a static object of a function at the first call. The first byte of the guard says
+ * that this has happened; each node has its own. */
+int __cxa_guard_acquire(char *guard);
+void __cxa_guard_release(char *guard);
+
+int __cxa_guard_acquire(char *guard)
+{
+    return *guard == 0;
+}
+
+void __cxa_guard_release(char *guard)
+{
+    *guard = 1;
+}

@@ -172,8 +172,10 @@ static bool inspect_entry(const report *r, const elf_file *e, const ElfW(Dyn) * 
         return INSTRUMENTED ||
                refuse(r,
                       "the module runs code when it is loaded or unloaded; %s, and remove "
-                      "constructors",
-                      r->is_foreign ? USE_FOREIGN_FLAGS : USE_FLAGS);
+                      "constructors%s",
+                      r->is_foreign ? USE_FOREIGN_FLAGS : USE_FLAGS,
+                      r->is_foreign ? "; in C++, move global objects into functions, as static ones"
+                                    : "");
     case DT_VERSYM:
         return elf_at(e, d->d_un.d_val, e->symbol_count * sizeof(ElfW(Half)), sizeof(ElfW(Half))) ||
                refuse_damage(r);
