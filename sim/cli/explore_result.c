@@ -226,6 +226,13 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
             append_lock_search(x, &x->of_lock[i], text);
         }
     }
+    if (explore_limit(x) && scenario_operations_read(s) > 0) {
+        g_string_append(text,
+                        "  A property of the scenario reads past operations, as in run.history, so "
+                        "each of them makes a\n  new state. If one can repeat without end, as in a "
+                        "spin loop, the search has no end either:\n  limit the loop, or use "
+                        "assert() instead of the property.\n");
+    }
     if (r->steps) {
         violation v;
         explore_violation(x, &v);
