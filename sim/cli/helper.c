@@ -1,10 +1,10 @@
 #include "cli/helper.h"
 
+#include "base/transfer.h"
 #include "cli/cli.h"
 
 #include <errno.h>
 #include <signal.h>
-#include <stdint.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -12,29 +12,6 @@ enum { OPEN_FILES_MAX = 256 };
 
 static const int ignored[] = {SIGINT,  SIGTERM, SIGHUP,  SIGQUIT, SIGPIPE,   SIGALRM,
                               SIGUSR1, SIGUSR2, SIGXCPU, SIGPROF, SIGVTALRM, SIGIO};
-
-static bool transfer(ssize_t (*call)(int, void *, size_t), int socket, void *bytes, size_t size)
-{
-    for (size_t done = 0; done < size;) {
-        ssize_t now = call(socket, (char *)bytes + done, size - done);
-        if (now == 0 || (now < 0 && errno != EINTR)) {
-            return false;
-        }
-        done += now > 0 ? (size_t)now : 0;
-    }
-    return true;
-}
-
-/* If the other process was killed, SIGPIPE must not end this one. A confined process cannot call
- * send(), which has a flag for that. */
-static ssize_t write_bytes(int socket, void *bytes, size_t size)
-{
-    struct sigaction ignore = {.sa_handler = SIG_IGN}, before;
-    sigaction(SIGPIPE, &ignore, &before);
-    ssize_t written = write(socket, bytes, size);
-    sigaction(SIGPIPE, &before, NULL);
-    return written;
-}
 
 static int fail_to_start(int code)
 {
@@ -81,14 +58,14 @@ int helper_start(void (*serve)(int socket))
 int helper_ask(int socket, const void *request, size_t size)
 {
     int code;
-    return helper_send(socket, request, size) && transfer(read, socket, &code, sizeof code)
+    return helper_send(socket, request, size) && transfer_receive(socket, &code, sizeof code)
                ? code
                : HELPER_ENDED;
 }
 
 bool helper_next(int socket, void *request, size_t size)
 {
-    return transfer(read, socket, request, size);
+    return transfer_receive(socket, request, size);
 }
 
 void helper_answer(int socket, int code)
@@ -100,5 +77,5 @@ void helper_answer(int socket, int code)
 
 bool helper_send(int socket, const void *bytes, size_t size)
 {
-    return transfer(write_bytes, socket, (void *)(uintptr_t)bytes, size);
+    return transfer_send(socket, bytes, size);
 }

@@ -14,7 +14,7 @@
 #include <sys/wait.h>
 #include <time.h>
 
-enum { PATIENCE_S = 10, PAUSE_NS = 2000000, ALONE_US = 200000 };
+enum { PATIENCE_S = 10, PAUSE_NS = 2000000, ALONE_US = 200000, ROUND_MAX_US = 1000000 };
 
 static GHashTable *all_threads; /* ID -> thread *, of all programs */
 
@@ -227,7 +227,7 @@ static int64_t earliest(const program *p)
 threads_end threads_run(program *p, int owner, int64_t *wake)
 {
     struct pollfd dasim = {.fd = owner, .events = POLLIN};
-    gint64 begin = g_get_monotonic_time(), last_event = begin;
+    gint64 begin = g_get_monotonic_time(), last_event = begin, last_round = begin;
     while (!p->has_ended) {
         if (take_event(p)) {
             last_event = 0;
@@ -235,6 +235,8 @@ threads_end threads_run(program *p, int owner, int64_t *wake)
         }
         gint64 now = g_get_monotonic_time();
         last_event = last_event ? last_event : now;
+        begin += MAX(now - last_round - ROUND_MAX_US, 0); /* dasim was stopped, as by Ctrl-Z */
+        last_round = now;
         bool runs = start_next(p, now - last_event > ALONE_US);
         if (wake_one(p)) {
             continue;

@@ -11,6 +11,7 @@
 #include "confine/limits.h"
 #include "drive/chaos.h"
 #include "observe/metric_table.h"
+#include "script/external.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -80,7 +81,8 @@ static void make_observers(execution *x)
         x->hits = x->options->chaos ? fault_hits_new(x->session->world) : NULL;
         x->result->metrics =
             metrics_new(x->session->world, x->scenario->warm_up, x->scenario->duration);
-        x->result->notes = x->scenario->process_count > 0 ? notes_new() : NULL;
+        bool has_notes = x->scenario->process_count > 0 || external_is_used(x->scenario);
+        x->result->notes = has_notes ? notes_new() : NULL;
         x->result->breaches = breaches_new(x->session->world);
         x->result->reach = reach_new(x->scenario);
         make_checker(x);
@@ -467,6 +469,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     GError *old = scenario_take_error(s); /* of an earlier run */
     g_clear_error(&old);
     x.restore_after = x.options->restore_after;
+    external_interrupted = x.options->interrupted;
     crashes_catch(x.options->interrupted, x.options->handler_ms);
     x.session = session_new(s, seed, x.options->chaos, &message);
     if (x.session == NULL) {

@@ -178,6 +178,21 @@ static void put_notes(page *p, const run_result *r)
     g_string_append(p->text, total > 0 ? "\n" : "");
 }
 
+/* Programs can write much, so their lines are only counted. One can be the error of a thread. */
+static void put_remarks(page *p, const run_result *r)
+{
+    uint32_t kept;
+    uint64_t total;
+    notes_all(r->notes, &kept, &total);
+    if (total > 0) {
+        g_string_append(p->text, "  ");
+        append_grouped(p->text, total);
+        g_string_append_printf(
+            p->text, " note%s, as from the standard error of programs: --trace - prints %s\n\n",
+            total == 1 ? "" : "s", total == 1 ? "it" : "them");
+    }
+}
+
 /* What a process has probably done by mistake: a call that fails in any run, a global variable. If
  * a process does not end, every failed call can be the reason. */
 static void put_mistakes(page *p, const scenario *s, const run_result *r)
@@ -390,7 +405,9 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
     if (r->reach) {
         put_cases(&p, r->reach);
     }
-    if (r->notes) {
+    if (r->notes && s->process_count == 0) {
+        put_remarks(&p, r);
+    } else if (r->notes) {
         put_notes(&p, r);
     }
     put_mistakes(&p, s, r);

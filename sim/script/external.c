@@ -4,6 +4,7 @@
 #include "script/external.h"
 
 #include "base/plural.h"
+#include "base/transfer.h"
 #include "script/data.h"
 #include "script/external_requests.h"
 #include "script/external_services.h"
@@ -11,12 +12,10 @@
 #include "script/script.h"
 #include "text/json.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <lauxlib.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 enum { LINE_MAX_SIZE = 1 << 14, OPEN_MAX = 64, AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
 enum {
@@ -28,6 +27,7 @@ enum {
 static const int64_t repeat_after = 10000000; /* ns */
 
 int external_launcher = -1;
+const volatile sig_atomic_t *external_interrupted;
 
 typedef struct external_algorithm {
     dasim_algorithm algorithm; /* first member: the kernel gives its address to the handlers */
@@ -55,20 +55,6 @@ typedef struct stable {
 
 /* ------------------------------------------------------------------------------- the launcher */
 
-static bool transfer(bool writes, void *bytes, size_t size)
-{
-    for (size_t done = 0; done < size;) {
-        char *at = (char *)bytes + done;
-        ssize_t now = writes ? write(external_launcher, at, size - done)
-                             : read(external_launcher, at, size - done);
-        if (now == 0 || (now < 0 && errno != EINTR)) {
-            return false;
-        }
-        done += now > 0 ? (size_t)now : 0;
-    }
-    return true;
-}
-
 int64_t external_now(dasim_node *self)
 {
     return world_steady_time(module_context_of(self).world, self->id);
@@ -85,19 +71,44 @@ static char *note_remarks(dasim_node *self, char *lines)
     return lines;
 }
 
+static bool receive_answer(external_answer *a, char *lines)
+{
+    return transfer_receive(external_launcher, a, sizeof *a) && a->size <= EXTERNAL_TEXT_MAX &&
+           transfer_receive(external_launcher, lines, a->size);
+}
+
+/* Returns false if the run is interrupted, and the program does not answer soon after that. */
+static bool await_answer(void)
+{
+    enum { WAIT_MS = 200 };
+    for (bool is_interrupted = false; !transfer_wait(external_launcher, WAIT_MS);) {
+        if (is_interrupted) {
+            return false;
+        }
+        is_interrupted = external_interrupted && *external_interrupted;
+    }
+    return true;
+}
+
 /* Returns what the program has written. If it has failed, the run ends. */
 static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, size_t size)
 {
     static char lines[EXTERNAL_TEXT_MAX + 1];
+    static bool is_answer_left; /* by a run that was interrupted */
     int64_t now = external_now(self);
     external_request request = {kind, self->id, (uint32_t)size, 0, now, dasim_clock(self) - now};
     external_answer a;
     if (external_launcher < 0) {
         dasim_leave(self, "only dasim with --programs can start its program");
     }
-    if (!transfer(true, &request, sizeof request) ||
-        !transfer(true, (void *)(uintptr_t)text, size) || !transfer(false, &a, sizeof a) ||
-        a.size > EXTERNAL_TEXT_MAX || !transfer(false, lines, a.size)) {
+    bool is_sent = (!is_answer_left || receive_answer(&a, lines)) &&
+                   transfer_send(external_launcher, &request, sizeof request) &&
+                   transfer_send(external_launcher, text, size);
+    is_answer_left = is_sent && !await_answer();
+    if (is_answer_left) {
+        dasim_leave(self, "its program was still running; is there an endless loop?");
+    }
+    if (!is_sent || !receive_answer(&a, lines)) {
         dasim_leave(self, "the process that starts programs has ended");
     }
     lines[a.size] = '\0';

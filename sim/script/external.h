@@ -11,6 +11,8 @@
 
 #include "script/scenario.h"
 
+#include <signal.h>
+
 enum { EXTERNAL_TEXT_MAX = 1 << 20 /* bytes */, EXTERNAL_NODES_MAX = 256 /* processes */ };
 
 typedef enum external_kind {
@@ -38,6 +40,8 @@ enum { EXTERNAL_REMARK = 1 };
 
 /* The socket to the launcher; -1: there is none, and scenarios with programs are refused. */
 extern int external_launcher;
+/* While this is not 0, a run does not wait for a program that computes for long. Can be NULL. */
+extern const volatile sig_atomic_t *external_interrupted;
 
 /* The clock of the node without its steps, in ns. */
 int64_t external_now(dasim_node *self);

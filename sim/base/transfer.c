@@ -1,0 +1,50 @@
+#include "base/transfer.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdint.h>
+#include <unistd.h>
+
+static bool transfer(ssize_t (*call)(int, void *, size_t), int socket, void *bytes, size_t size)
+{
+    for (size_t done = 0; done < size;) {
+        ssize_t now = call(socket, (char *)bytes + done, size - done);
+        if (now == 0 || (now < 0 && errno != EINTR)) {
+            return false;
+        }
+        done += now > 0 ? (size_t)now : 0;
+    }
+    return true;
+}
+
+/* If the other process was killed, SIGPIPE must not end this one. A confined process cannot call
+ * send(), which has a flag for that. */
+static ssize_t write_bytes(int socket, void *bytes, size_t size)
+{
+#ifdef __wasm__ /* it has no signals */
+    return write(socket, bytes, size);
+#else
+    struct sigaction ignore = {.sa_handler = SIG_IGN}, before;
+    sigaction(SIGPIPE, &ignore, &before);
+    ssize_t written = write(socket, bytes, size);
+    sigaction(SIGPIPE, &before, NULL);
+    return written;
+#endif
+}
+
+bool transfer_send(int socket, const void *bytes, size_t size)
+{
+    return transfer(write_bytes, socket, (void *)(uintptr_t)bytes, size);
+}
+
+bool transfer_receive(int socket, void *bytes, size_t size)
+{
+    return transfer(read, socket, bytes, size);
+}
+
+bool transfer_wait(int socket, int ms)
+{
+    int ready = poll(&(struct pollfd){.fd = socket, .events = POLLIN}, 1, ms);
+    return ready > 0 || (ready < 0 && errno != EINTR);
+}

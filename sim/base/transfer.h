@@ -1,0 +1,15 @@
+/* All bytes of a block, to or from a socket to another process. Safe in signal handlers. Sending
+ * and receiving return false if the other process has ended. */
+#ifndef DASIM_BASE_TRANSFER_H
+#define DASIM_BASE_TRANSFER_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+bool transfer_send(int socket, const void *bytes, size_t size);
+bool transfer_receive(int socket, void *bytes, size_t size);
+
+/* Returns false if neither bytes nor the end have arrived after this time, or before a signal. */
+bool transfer_wait(int socket, int ms);
+
+#endif
