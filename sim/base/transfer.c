@@ -45,6 +45,14 @@ bool transfer_receive(int socket, void *bytes, size_t size)
 
 bool transfer_wait(int socket, int ms)
 {
-    int ready = poll(&(struct pollfd){.fd = socket, .events = POLLIN}, 1, ms);
-    return ready > 0 || (ready < 0 && errno != EINTR);
+#ifdef __wasm__ /* a page has no other process */
+    (void)socket, (void)ms;
+    return true;
+#else
+    struct pollfd one = {.fd = socket, .events = POLLIN};
+    int ready;
+    while ((ready = poll(&one, 1, ms)) < 0 && errno == EINTR) {
+    }
+    return ready != 0;
+#endif
 }

@@ -9,7 +9,7 @@
 bool transfer_send(int socket, const void *bytes, size_t size);
 bool transfer_receive(int socket, void *bytes, size_t size);
 
-/* Returns false if neither bytes nor the end have arrived after this time, or before a signal. */
+/* Returns false if neither bytes nor the end have arrived after this time. */
 bool transfer_wait(int socket, int ms);
 
 #endif

@@ -81,8 +81,7 @@ static void make_observers(execution *x)
         x->hits = x->options->chaos ? fault_hits_new(x->session->world) : NULL;
         x->result->metrics =
             metrics_new(x->session->world, x->scenario->warm_up, x->scenario->duration);
-        bool has_notes = x->scenario->process_count > 0 || external_is_used(x->scenario);
-        x->result->notes = has_notes ? notes_new() : NULL;
+        x->result->notes = x->scenario->process_count > 0 ? notes_new() : NULL;
         x->result->breaches = breaches_new(x->session->world);
         x->result->reach = reach_new(x->scenario);
         make_checker(x);

@@ -10,6 +10,7 @@
 #include "observe/names.h"
 #include "observe/stack_name.h"
 #include "script/external.h"
+#include "script/external.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -176,21 +177,6 @@ static void put_notes(page *p, const run_result *r)
                                                         : " more notes: --trace - prints them\n");
     }
     g_string_append(p->text, total > 0 ? "\n" : "");
-}
-
-/* Programs can write much, so their lines are only counted. One can be the error of a thread. */
-static void put_remarks(page *p, const run_result *r)
-{
-    uint32_t kept;
-    uint64_t total;
-    notes_all(r->notes, &kept, &total);
-    if (total > 0) {
-        g_string_append(p->text, "  ");
-        append_grouped(p->text, total);
-        g_string_append_printf(
-            p->text, " note%s, as from the standard error of programs: --trace - prints %s\n\n",
-            total == 1 ? "" : "s", total == 1 ? "it" : "them");
-    }
 }
 
 /* What a process has probably done by mistake: a call that fails in any run, a global variable. If
@@ -405,10 +391,12 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
     if (r->reach) {
         put_cases(&p, r->reach);
     }
-    if (r->notes && s->process_count == 0) {
-        put_remarks(&p, r);
-    } else if (r->notes) {
+    if (r->notes) {
         put_notes(&p, r);
+    }
+    if (r->world && external_has_remarks(s, r->world)) { /* such as the error of a thread */
+        g_string_append(text,
+                        "  a program has written to its standard error: --trace - prints it\n\n");
     }
     put_mistakes(&p, s, r);
     put_values_read(&p, r);

@@ -567,6 +567,15 @@ bool external_is_used(const scenario *s)
     return find_component(s) < s->world.stack_size;
 }
 
+bool external_has_remarks(const scenario *s, const world *w)
+{
+    bool has = false;
+    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
+        has |= ((const state *)world_state(w, node, find_component(s)))->has_remarks != 0;
+    }
+    return has;
+}
+
 void external_append_errors(const scenario *s, const world *w, GString *text)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {

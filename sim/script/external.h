@@ -52,6 +52,9 @@ bool external_is_algorithm(const dasim_algorithm *a);
 /* Has the scenario nodes that are programs? */
 bool external_is_used(const scenario *s);
 
+/* Has a program written to its standard error since its node has started? */
+bool external_has_remarks(const scenario *s, const world *w);
+
 /* Appends words about the first request that a program has answered only with errors, if there is
  * one, or that waits for init. They begin with "; ". */
 void external_append_errors(const scenario *s, const world *w, GString *text);
