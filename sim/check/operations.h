@@ -22,8 +22,7 @@ struct operation_names {
     bool only_indications; /* it does not compare the value of a request with others */
     bool is_per_node;      /* operations of different nodes have no order, unless they have the same
                          * value */
-    bool
-        has_synonyms; /* the first two indications mean the same, so a component may have only one */
+    bool has_synonyms;     /* the first two indications mean the same, so only one is allowed */
 };
 
 /* The fields of an operation that make up a value: a list of records has several. */

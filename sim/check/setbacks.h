@@ -8,11 +8,12 @@
  * - it is a lost message that was sent because of its request, such as a forwarded one, or
  * - no request that was issued after the fault has been served.
  * A lost message does not count if one of the same type was sent later and arrived on the same way.
- * A crash or pause does not count if its node has neither sent nor been sent a message since the request: it
- * has nothing to do with it. The first fault that counts is the answer. If there is none, an
- * earlier fault counts after which no request has been served. Without a fault, the answer is the
- * last message that arrived because of the request and after which its receiver sent nothing. In a
- * long run, such messages are forgotten; then the request was without hope from the start.
+ * A crash or pause does not count if its node has neither sent nor been sent a message since the
+ * request: it has nothing to do with it. The first fault that counts is the answer. If there is
+ * none, an earlier fault counts after which no request has been served. Without a fault, the answer
+ * is the last message that arrived because of the request and after which its receiver sent
+ * nothing. In a long run, such messages are forgotten; then the request was without hope from the
+ * start.
  */
 #ifndef DASIM_CHECK_SETBACKS_H
 #define DASIM_CHECK_SETBACKS_H

@@ -30,7 +30,7 @@ int atexit(void (*function)(void))
     return 0;
 }
 
-/* The same for the destructors of static objects in C++. Compilers pass the address of the handle. */
+/* The same for the destructors of static objects in C++. Compilers refer to the handle. */
 char __dso_handle;
 int __cxa_atexit(void (*destructor)(void *), void *object, void *handle);
 int __cxa_atexit(void (*destructor)(void *), void *object, void *handle)

@@ -193,7 +193,7 @@ static bool leave(const transmission *t, uint32_t size, int64_t *leaves)
     return at >= 0;
 }
 
-/* Decides whether the message is lost, and why. If it reaches the queues, sets the time of leave(). */
+/* Decides whether the message is lost, and why. At the queues, sets the time as leave() does. */
 static record_reason try_to_send(transmission *t, uint32_t size, bool is_dropped, int64_t *leaves)
 {
     record_reason blocked = link_block(t->w, t->from, t->to);
