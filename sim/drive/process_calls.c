@@ -4,6 +4,8 @@
  */
 #include "drive/process_internal.h"
 
+#include "base/rng.h"
+
 #include <string.h>
 
 /* ID of the process with this index on the node; NOBODY: there is none. */
@@ -105,6 +107,14 @@ static bool has_changed_nothing(const world *w, uint32_t component, uint32_t op,
            has_read_nothing(w, component, op, reply);
 }
 
+/* A checksum of what the call has taken from a semaphore or a lock. To give it back has the
+ * negative value. */
+static uint64_t taken_by(uint32_t op, const dasim_call *reply)
+{
+    uint64_t object = rng_mix((uint64_t)reply->descriptor ^ RNG_SECRET_0, RNG_SECRET_1);
+    return reply->value < 0 ? 0 : op == DASIM_WAIT ? object : op == DASIM_POST ? -object : 0;
+}
+
 void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t component,
                        uint32_t op, const dasim_call *reply, size_t size)
 {
@@ -120,6 +130,7 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
     p->is_idle |= has_changed_nothing(w, component, op, reply);
     if (p->kind == OPERATION_CALL && p->object == component && p->call == op) {
         p->loop.can_change &= !is_final(op, reply);
+        p->loop.orbit.unseen += taken_by(op, reply);
         take_answer(self, w, id, reply);
     } else if (p->kind == OPERATION_FORK && op == DASIM_FORK) {
         process_on_fork(self, w, id, reply->value);

@@ -52,6 +52,7 @@ typedef struct process_period {
 typedef struct process_orbit {
     uint64_t position; /* to which it must return; 0: none */
     uint64_t answers;  /* a bit for the checksum of each answer since then */
+    uint64_t unseen;   /* not 0: since then it has changed something that no answer shows */
     uint64_t check;    /* number of the step at which the next search for the position begins */
     uint64_t returns;  /* the last search has found it */
 } process_orbit;

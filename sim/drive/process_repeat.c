@@ -23,6 +23,8 @@
  * Two processes in a livelock change words for each other, and preemption varies their order. So
  * their answers have no period. Such a process cycles, too, if it returns to the same position
  * again and again, and receives only a few different answers: then it does not count in a word.
+ * It could still count in a semaphore or in a service, whose answers do not show the count. So it
+ * must give back all that it takes, and must not use p:ask().
  *
  * To determine a position costs as much as a hundred steps. So this is done only for the first
  * steps after step 128, 256, 512, ...
@@ -185,7 +187,7 @@ static void follow_orbit(const processes *self, uint32_t id, process_orbit *o, u
     }
     uint64_t position = self->config.position(self->config.context, id);
     bool can_return = o->position != 0 && __builtin_popcountll(o->answers) <= ORBIT_ANSWERS_MAX;
-    if (can_return && position == o->position) {
+    if (can_return && position == o->position && o->unseen == 0) {
         o->returns = true;
         o->check = steps + ORBIT_STEPS;
     } else if (!can_return || steps >= o->check + ORBIT_SEARCH) {
@@ -220,6 +222,7 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
     search(self, w, id, &l->looks, LOOKS_MIN, LOOKS_MAX, reach);
     search(self, w, id, &l->steps, STEPS_MIN, STEPS_MAX, reach);
     follow_orbit(self, id, &l->orbit, l->steps.steps);
+    l->orbit.unseen += o->kind == OPERATION_ASK || o->kind == OPERATION_HEAR;
     bool repeated = l->repeats;
     l->repeats = process_repeats(self, w, id);
     if (l->repeats && !repeated && processes_are_stuck(self, w)) {
