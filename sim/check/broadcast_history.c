@@ -18,7 +18,6 @@ void broadcasts_start(void *state, const world *w)
     map_init(&self->deliveries, sizeof(delivery));
     self->messages = g_array_new(FALSE, FALSE, sizeof(message));
     self->needs = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    self->stragglers = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     self->delivered = g_new(GArray *, nodes);
     for (uint32_t node = 0; node < nodes; node++) {
         self->delivered[node] = g_array_new(FALSE, FALSE, sizeof(uint32_t));
@@ -27,6 +26,7 @@ void broadcasts_start(void *state, const world *w)
     self->incarnation = g_new0(uint32_t, nodes);
     self->up = g_new0(bool, nodes);
     self->counts = g_new0(uint32_t, (gsize)nodes * nodes);
+    self->checked = g_new0(uint32_t, (gsize)nodes * nodes);
     self->latest = g_new0(uint32_t, (gsize)nodes * nodes);
     self->previous = g_new0(uint32_t, (gsize)nodes * nodes);
 }
@@ -41,7 +41,6 @@ void broadcasts_clear(void *state)
     map_clear(&self->deliveries);
     g_array_free(self->messages, TRUE);
     g_array_free(self->needs, TRUE);
-    g_array_free(self->stragglers, TRUE);
     for (uint32_t node = 0; node < self->nodes; node++) {
         g_array_free(self->delivered[node], TRUE);
     }
@@ -50,6 +49,7 @@ void broadcasts_clear(void *state)
     g_free(self->incarnation);
     g_free(self->up);
     g_free(self->counts);
+    g_free(self->checked);
     g_free(self->latest);
     g_free(self->previous);
 }
@@ -132,11 +132,7 @@ bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)
         return false;
     }
     *index = find_message(self, r, s.value);
-    message *m = &g_array_index(self->messages, message, *index);
-    if (m->is_abandoned && !m->is_delivered) {
-        g_array_append_val(self->stragglers, *index);
-    }
-    m->is_delivered = true;
+    g_array_index(self->messages, message, *index).is_delivered = true;
     delivery *d = delivery_of(self, *index, r->node);
     if (d->incarnation != self->incarnation[r->node]) {
         d->incarnation = self->incarnation[r->node];

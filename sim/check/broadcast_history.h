@@ -68,11 +68,10 @@ typedef struct broadcasts {
     bool *up;                     /* [node] */
 
     /* For the orders. A message needs the first counts[sender] messages of each sender. */
-    uint32_t *counts;   /* [node][sender]: messages that the node has delivered or left out */
-    GArray *needs;      /* uint32_t, `nodes` for each message */
-    GArray *stragglers; /* uint32_t: abandoned messages that a node has delivered nevertheless.
-                         * Counts leave them out, so they do not show who needs them */
-    uint32_t *latest; /* [a][b]: of the messages that both have delivered, the latest place at b */
+    uint32_t *counts;  /* [node][sender]: messages that the node has delivered or left out */
+    GArray *needs;     /* uint32_t, `nodes` for each message */
+    uint32_t *checked; /* [a][b]: a has delivered all abandoned messages up to this place at b */
+    uint32_t *latest;  /* [a][b]: of the messages that both have delivered, the latest place at b */
     uint32_t *previous; /* [node][sender]: index + 1 of the last delivery in this incarnation */
 
     setbacks *setbacks; /* of a liveness property */

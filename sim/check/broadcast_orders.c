@@ -29,6 +29,20 @@ static const message *find_missing_of(broadcasts *self, uint32_t node, uint32_t 
     return NULL;
 }
 
+/* Counts leave out abandoned messages. Returns one that the sender of `m` had delivered before it
+ * sent `m`, and that the node has not delivered; NULL: there is none. */
+static const message *find_abandoned(broadcasts *self, uint32_t node, const message *m)
+{
+    uint32_t *place = &self->checked[(gsize)node * self->nodes + m->sender];
+    for (; *place < m->places; ++*place) {
+        uint32_t each = g_array_index(self->delivered[m->sender], uint32_t, *place);
+        if (message_at(self, each)->is_abandoned && delivery_of(self, each, node)->place == 0) {
+            return message_at(self, each);
+        }
+    }
+    return NULL;
+}
+
 /* A message that the node needs before this one, and has not delivered; NULL: there is none. */
 static const message *find_missing(broadcasts *self, uint32_t node, uint32_t index, bool causal)
 {
@@ -43,14 +57,7 @@ static const message *find_missing(broadcasts *self, uint32_t node, uint32_t ind
             oldest = m && (oldest == NULL || m < oldest) ? m : oldest;
         }
     }
-    for (guint i = 0; causal && oldest == NULL && i < self->stragglers->len; i++) {
-        uint32_t each = g_array_index(self->stragglers, uint32_t, i);
-        uint32_t place = delivery_of(self, each, delivered->sender)->place;
-        if (place > 0 && place <= delivered->places && delivery_of(self, each, node)->place == 0) {
-            oldest = message_at(self, each);
-        }
-    }
-    return oldest;
+    return causal && oldest == NULL ? find_abandoned(self, node, delivered) : oldest;
 }
 
 /* Several nodes have broadcast this value. Can the node deliver one of these messages now? */
