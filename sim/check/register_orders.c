@@ -21,6 +21,10 @@
 
 enum { PENDING_MAX = 32, STATES_MAX = 1 << 16 };
 
+/* After a crash, the states can stay just below STATES_MAX for the rest of the run. So the sum of
+ * all steps with MANY_STATES is limited, too. */
+enum { MANY_STATES = 1 << 10, EFFORT_MAX = 1 << 19 };
+
 typedef struct pending_operation {
     uint32_t kind, node;
     uint64_t record;         /* of its request */
@@ -52,6 +56,8 @@ struct register_orders {
     GArray *completions; /* at the last instant: operations that begin then can be earlier */
     finding wrong;
     bool is_too_large;
+    bool has_open_change; /* a write or compare-and-set has ended without an answer */
+    uint64_t effort;      /* states of the steps with MANY_STATES since then */
     /* If an instant has too many operations, some are judged before it ends: see make_room(). */
     int64_t early_at;     /* this instant, or -1 */
     uint32_t early_node;  /* of these operations; DASIM_NO_NODE: several nodes */
@@ -187,6 +193,7 @@ static void complete(register_orders *self, const completion *c)
             g_hash_table_add(kept, without(s, c->operation));
         }
     }
+    self->effort += self->has_open_change && list->len >= MANY_STATES ? list->len : 0;
     self->is_too_large |= list->len >= STATES_MAX;
     g_ptr_array_free(list, TRUE);
     g_hash_table_destroy(seen);
@@ -407,6 +414,8 @@ static void end(register_orders *self, const record *r, register_kind kind, bool
         self->pending[i].result = result;
     } else if (kind == READ) {
         forget(self, i);
+    } else {
+        self->has_open_change = true;
     }
 }
 
@@ -420,6 +429,7 @@ static bool advance(register_orders *self, int64_t now)
     }
     if (last->len > 0 && g_array_index(last, completion, 0).at < now && !self->is_too_large) {
         complete_all(self);
+        self->is_too_large |= self->effort > EFFORT_MAX;
     }
     return self->wrong.record == 0 && !self->is_too_large;
 }
