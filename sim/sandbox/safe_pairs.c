@@ -260,24 +260,33 @@ static int next_by_pairs(lua_State *lua)
     return lua_isnil(lua, -2) ? 1 : 2;
 }
 
+/* The number of values that a Lua function has on the stack. Each lua_getlocal() takes a step for
+ * each variable in the source of the function, so this calls it only a few times. */
+static int count_values(lua_State *lua, const lua_Debug *frame)
+{
+    int count = 0;
+    for (int step = 128; step > 0; step /= 2) { /* a function has at most 255 */
+        if (lua_getlocal(lua, frame, count + step)) {
+            lua_pop(lua, 1);
+            count += step;
+        }
+    }
+    return count;
+}
+
 /* `for k, v in next, t` would take quadratic time. If such a loop has called next(), its hidden
  * variable gets the iterator of pairs() for the other steps. */
 static void speed_up_loop(lua_State *lua)
 {
-    enum { HIDDEN_VARIABLES = 4 }; /* of each loop; the iterator is the first */
+    enum { HIDDEN_VARIABLES = 4 }; /* the last values of the function; the iterator is the first */
     lua_Debug call, loop;
     if (!lua_getstack(lua, 0, &call) || !lua_getstack(lua, 1, &loop) ||
         !lua_getinfo(lua, "n", &call) || strcmp(call.namewhat, "for iterator") != 0)
         return;
-    int last = 0;
-    const char *name;
-    for (int i = 1; (name = lua_getlocal(lua, &loop, i)) != NULL; i++) {
-        last = strcmp(name, "(for state)") == 0 ? i : last;
-        lua_pop(lua, 1);
-    }
-    if (last >= HIDDEN_VARIABLES) {
+    int iterator = count_values(lua, &loop) - HIDDEN_VARIABLES + 1;
+    if (iterator > 0) {
         push_iterator(lua, 1);
-        lua_setlocal(lua, &loop, last - HIDDEN_VARIABLES + 1);
+        lua_setlocal(lua, &loop, iterator);
     }
 }
 
@@ -315,7 +324,7 @@ static int next(lua_State *lua)
     refuse_identities(lua, identities, type);
     if (!found)
         return 1;
-    if (n > FEW_KEYS)
+    if (n > FEW_KEYS && has_last) /* a loop that needs only the first key must not sort */
         speed_up_loop(lua);
     lua_pushvalue(lua, 3);
     lua_rawget(lua, 1);

@@ -58,6 +58,9 @@ static const golden ORDERS[] = {
     {"local t, n = {}, 0 for i = 1, 3000 do t['k' .. i] = i end for _ = 1, 2 do for k, v in next, "
      "t do n = n + v t[k] = nil end end return n .. ''",
      "4501500"},
+    {"local t, s = {}, '' for i = 1, 4000 do t['k' .. i] = i end for _ = 1, 30 do for k in next, "
+     "t do s = k break end end return s",
+     "k1"},
     {"local t, s = {}, '' for i = 200, 1, -1 do t['k' .. i % 100] = i end local last = '' for k in "
      "pairs(t) do if k <= last then return 'disorder' end last = k end return last",
      "k99"},
