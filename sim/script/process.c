@@ -250,6 +250,8 @@ void scenario_forked(scenario *of, uint32_t parent, uint32_t child, uint64_t sin
         luaL_unref(s->L, LUA_REGISTRYINDEX, s->processes[child]->function);
         luaL_unref(s->L, LUA_REGISTRYINDEX, s->processes[child]->self);
         process_forget_serials(s->processes[child]);
+        g_clear_pointer(&s->processes[child]->failure, g_free);
+        g_clear_pointer(&s->processes[child]->global, g_free);
     }
     lua_checkstack(s->L, 2);
     lua_rawgeti(s->L, LUA_REGISTRYINDEX, from->child);
