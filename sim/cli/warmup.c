@@ -108,8 +108,9 @@ static bool run_all(const arguments *a, const grid *g, warm_up *w, int *status)
         fine = s && warm_up_add_run(w, s, grid_seed(g, i), &cli_signal, &error);
         if (error) {
             complain("%s", error->message);
+            bool is_finding = g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_ASSERTION);
+            *status = is_finding ? EXIT_VIOLATED : EXIT_USAGE;
             g_error_free(error);
-            *status = EXIT_USAGE;
         }
         scenario_free(s);
         finished += fine;
@@ -178,6 +179,7 @@ const command command_warmup = {
         "`warm_up`. Each request of a node for a resource counts by itself, so the means can\n"
         "differ from `waiting_ns`, for example if an entry needs several resources.\n"
         "\n"
-        "Exit status: 0 found; 3 the runs are too short, or the times do not become stable.",
+        "Exit status: 0 found; 1 a module or an assertion failed; 3 the runs are too short, or\n"
+        "the times do not become stable.",
     .run = run,
 };

@@ -111,8 +111,8 @@ bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
     bool has_failed =
         r && (r->status == RUN_CHECK || r->status == RUN_CRASH || r->status == RUN_CALLBACK);
     if (has_failed) {
-        g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD, "seed %" PRIu64 ": %s", seed,
-                    r->explanation);
+        int code = r->status == RUN_CALLBACK ? SCENARIO_ERROR_BAD : SCENARIO_ERROR_ASSERTION;
+        g_set_error(error, SCENARIO_ERROR, code, "seed %" PRIu64 ": %s", seed, r->explanation);
     }
     bool fine = r != NULL && r->status != RUN_INTERRUPTED && !has_failed;
     if (fine) {

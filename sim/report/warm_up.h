@@ -18,7 +18,8 @@ warm_up *warm_up_new(void);
 void warm_up_free(warm_up *w);
 
 /* Runs the scenario and stores its times, including those in its own `warm_up`. Returns false and
- * an error if it cannot be run; false without an error if it was interrupted. */
+ * an error if it cannot be run (SCENARIO_ERROR_ASSERTION: a module or an assertion has failed);
+ * false without an error if it was interrupted. */
 bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
                      const volatile sig_atomic_t *interrupted, GError **error);
 
