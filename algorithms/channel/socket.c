@@ -183,7 +183,7 @@ static int64_t create(dasim_node *self, const dasim_call *c)
 static int64_t duplicate(dasim_node *self, const dasim_call *c, socket *s)
 {
     dasim_call to = {.process = c->process, .descriptor = (int32_t)c->value};
-    if (c->value < 0) {
+    if (c->value <= 0) { /* any free descriptor */
         return socket_describe(self, c->process, s);
     }
     if (c->value < FIRST_DESCRIPTOR || c->value >= FIRST_DESCRIPTOR + DESCRIPTORS) {

@@ -366,6 +366,13 @@ Test (system_calls, a_server_can_write_to_many_nodes_at_the_same_time) {
     outcome_clear(&o);
 }
 
+Test (system_calls, a_socket_can_be_duplicated) {
+    expect_notes(SOCKETS,
+                 PROCESS("local a, b = p:socketpair('stream') local d = p:dup(a) p:close(a) "
+                         "p:write(d, 'x') p:close(d) p:note(d, p:read(b), #p:read(b))"),
+                 "a: socket 5 x 0;");
+}
+
 Test (system_calls, unlink_reaches_the_sockets_after_another_module) {
     expect_notes("run = { channel.shared_memory {}, channel.socket {} }",
                  PROCESS("p:bind(p:socket('unix', 'stream'), 'name') p:note(p:unlink('name'))"),
