@@ -115,10 +115,10 @@ static const dasim_field index_fields[] = {
 
 static const dasim_message messages[] = {
     [ASK] = {"ASK", sizeof(ask), ask_fields, "a candidate asks for a vote"},
-    [VOTE] = {"VOTE", sizeof(vote), vote_fields, "grants or refuses the vote"},
+    [VOTE] = {"VOTE", sizeof(vote), vote_fields, "grants the vote: {granted}"},
     [APPEND] = {"APPEND", sizeof(append), append_fields,
-                "the leader sends entries; without entries: a heartbeat"},
-    [ACK] = {"ACK", sizeof(ack), ack_fields, "a follower has stored the entries, or refuses"},
+                "the leader sends entries: {count} (0 is a heartbeat)"},
+    [ACK] = {"ACK", sizeof(ack), ack_fields, "a follower has stored the entries: {stored}"},
     [COMMAND] = {"COMMAND", sizeof(command), command_fields, "a client's command for the leader"},
     [READ] = {"READ", sizeof(read_index), index_fields, "asks up to which index a read must wait"},
     [INDEX] = {"INDEX", sizeof(read_index), index_fields, "the leader answers READ"},
