@@ -3,13 +3,13 @@
  *
  * run.calls: index of a record -> { node, process, module, name, isRequest, descriptor, value, flags, word, text,
  * size, partner, hasWaited, isForeign }. partner: the index of the answer or of the request; -1: none. text: at most the first
- * bytes of what is written or read, a character for each; size: the number of all its bytes. isForeign: it concerns
+ * bytes of what is written or read; size: the number of all its bytes. isForeign: it concerns
  * another module. dasim asks each channel module of a stack until one knows the call, and tells all of them the end
  * of a process.
  */
 
 const PIPE_CAPACITY = 65536;
-const CALL_PAIR = 4, POST_ALL = 1, ATTACH_KIND = 15, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
+const CALL_PAIR = 4, POST_ALL = 1, WAIT_SHARED = 1, ATTACH_KIND = 15, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
 const ERRORS = { /* as in dasim_channel.h */
     1: 'EPERM', 2: 'ENOENT', 3: 'ESRCH', 4: 'EINTR', 5: 'EIO', 6: 'ENXIO', 7: 'E2BIG', 9: 'EBADF', 10: 'ECHILD', 11: 'EAGAIN',
     12: 'ENOMEM', 13: 'EACCES', 14: 'EFAULT', 16: 'EBUSY', 17: 'EEXIST', 19: 'ENODEV', 20: 'ENOTDIR', 21: 'EISDIR', 22: 'EINVAL',
@@ -75,16 +75,36 @@ function isImmediate(run, request, answer) {
 const ESCAPES = { '\\n': '↵', '\\t': '⇥', '\\"': '"', '\\\\': '\\' };
 const readable = (text) => text.replace(/\\x..|\\./g, (escape) => ESCAPES[escape] ?? '·');
 
+/* Characters are in UTF-8, except those that stand for one byte in readable(). */
+const bytesOf = (character, code = character.codePointAt(0)) => (code < 0x80 || '↵⇥·'.includes(character) ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4);
+const sizeOf = (text) => (/^[ -~]*$/.test(text) ? text.length : [...text].reduce((sum, character) => sum + bytesOf(character), 0));
+
+/* [the first `size` bytes, the rest]. Each byte of a divided character becomes a dot. */
+function splitText(text, size) {
+    let end = 0;
+    for (const character of text) {
+        if (bytesOf(character) > size) {
+            return size <= 0 ? [text.slice(0, end), text.slice(end)]
+                : [text.slice(0, end) + '·'.repeat(size), '·'.repeat(bytesOf(character) - size) + text.slice(end + character.length)];
+        }
+        size -= bytesOf(character);
+        end += character.length;
+    }
+    return [text, ''];
+}
+
 function readCall(run, index) {
     const body = bodyOf(run, index), fields = /^process=(\d+) descriptor=(-?\d+)(?: word=(\d+))? value=(-?\d+)(?: flags=(\d+))?(?: expected=(-?\d+))?(?: after=(-?\d+))?/.exec(body);
     if (!fields) {
         return null;
     }
     const [, escaped, more] = /text="((?:[^"\\]|\\.)*)"(?: and (\d+) more)?/.exec(body) ?? [], text = escaped === undefined ? null : readable(escaped), what = run.what[run.whatOf[index]];
-    const [process, descriptor, word, value, flags, expected, after] = fields.slice(1).map((field) => Number(field ?? 0));
+    const exactly = (field) => (isAccess({ name: what.label }) && !Number.isSafeInteger(Number(field)) ? BigInt(field) : Number(field)); /* words have 64 bits */
+    const [process, descriptor, word, value, flags, expected, after] = fields.slice(1).map((field) => exactly(field ?? 0));
+    const size = text ? sizeOf(text) + Number(more ?? 0) : 0;
     const { name: module } = run.about.stack[what.component], isCut = what.label === 'INPUT' && value >= 0 && module !== 'mailbox';
     return { node: run.node[index], process, module, descriptor, word, value, flags, expected, after, name: what.label, isRequest: what.kind === 'REQUEST',
-        text: text && (isCut ? text.slice(0, value) : text), size: text ? text.length + Number(more ?? 0) : 0, partner: -1, hasWaited: true, isForeign: false };
+        text: text && (isCut ? splitText(text, value)[0] : text), size: isCut ? Math.min(size, value) : size, partner: -1, hasWaited: true, isForeign: false };
 }
 
 /* A call whose timeout has expired is cancelled by a second request. */
@@ -105,7 +125,7 @@ const callOf = (run, index) => run.calls.get(index);
  * hasEnded }; files: descriptor -> { reads, writes } or { object }; call: the index of the call in which it waits;
  * condition: for which it waits, or null. system.objects: list of { kind, node, name, isLost, ... }, also
  * those that were lost in a crash:
- *   pipe       chunks: [{ text, size }], bytes
+ *   pipe       chunks: [{ text, size, isWhole }], bytes. isWhole: the text has all bytes
  *   segment    words: number -> value
  *   file       words; owners: the processes that have locked it
  *   semaphore  count
@@ -166,11 +186,12 @@ function addPipe(system, node, name, keepsTexts = false) {
 
 function fill(pipe, text, size) {
     const last = pipe.chunks[pipe.chunks.length - 1];
-    if (last && !pipe.keepsTexts && last.text.length === last.size) {
+    if (last && !pipe.keepsTexts && last.isWhole) {
         last.text += text;
         last.size += size;
+        last.isWhole = sizeOf(text) === size;
     } else {
-        pipe.chunks.push({ text, size });
+        pipe.chunks.push({ text, size, isWhole: sizeOf(text) === size });
     }
     pipe.bytes += size;
 }
@@ -183,11 +204,30 @@ function drain(pipe, size) {
             pipe.chunks.shift();
             size -= chunk.size;
         } else {
-            chunk.text = chunk.text.slice(size);
+            chunk.text = splitText(chunk.text, size)[1];
             chunk.size -= size;
             size = 0;
         }
     }
+}
+
+/* Takes back the last bytes, which a write has not written. */
+function unfill(pipe, size) {
+    const last = pipe.chunks.at(-1);
+    pipe.bytes -= size;
+    if (last && last.size > size) {
+        last.size -= size;
+        last.text = splitText(last.text, last.size)[0];
+        last.isWhole = sizeOf(last.text) === last.size;
+    } else {
+        pipe.chunks.pop();
+    }
+}
+
+/* A named pipe loses its data when the last process closes it. */
+function emptyUnusedPipes(system) {
+    const isOpen = (pipe) => [...system.processes.values()].some(({ files }) => [...files.values()].some(({ reads, writes }) => reads === pipe || writes === pipe));
+    system.objects.filter((pipe) => pipe.isNamed && !isOpen(pipe)).forEach((pipe) => Object.assign(pipe, { chunks: [], bytes: 0 }));
 }
 
 function beginCall(run, system, call, index) {
@@ -200,6 +240,7 @@ function beginCall(run, system, call, index) {
         system.objects.filter(isShared).forEach((file) => { file.owners = file.owners.filter((owner) => owner !== process.process || file.node !== process.node); });
         mutexesOf(system, process).forEach((mutex) => { mutex.endedOwner = nameOfProcess(run, call.node, call.process, index); });
         process.files.clear();
+        emptyUnusedPipes(system);
     } else if (call.name === 'FORK') {
         reuseIndex(system, processIn(system, call.node, call.value));
     } else if (call.name === 'OUTPUT' && file?.writes) {
@@ -255,7 +296,7 @@ function endCall(run, system, answer) {
         return;
     }
     if (request.name === 'OUTPUT' && file?.writes && answer.value < request.size) {
-        file.writes.bytes -= request.size - Math.max(answer.value, 0); /* the rest was not written */
+        unfill(file.writes, request.size - Math.max(answer.value, 0));
     }
     /* A process that has waited for a condition in vain is in the monitor again; the next owner of a robust mutex is warned. */
     const isLocked = request.name === 'WAIT' && ((request.text && request.hasWaited) || ERRORS[-answer.value] === 'EOWNERDEAD');
@@ -270,6 +311,8 @@ function endCall(run, system, answer) {
 
 /* Several readers can lock a file. */
 const isShared = (object) => object.kind === 'file';
+
+const hasFileLock = (file, { process }) => file?.object !== undefined && isShared(file.object) && file.object.owners.includes(process);
 
 function endUpdate(system, process, request, answer, file) {
     file?.object?.words.set(request.word, answer.after);
@@ -290,14 +333,22 @@ const ENDS = {
     },
     OPEN(system, process, request, answer) {
         const name = request.text ?? 'pipe', known = findObject(system, 'pipe', process.node, name);
-        const pipe = known ?? addPipe(system, process.node, name);
+        const pipe = known ?? Object.assign(addPipe(system, process.node, name), { isNamed: true });
         process.files.set(answer.descriptor, [{ reads: pipe }, { writes: pipe }, { reads: pipe, writes: pipe }][request.value] ?? {});
     },
     FORK(system, process, request) {
         processIn(system, process.node, request.value).files = new Map(process.files);
     },
-    CLOSE: (system, process, request) => process.files.delete(request.descriptor),
-    DETACH: (system, process, request) => process.files.delete(request.descriptor),
+    CLOSE(system, process, request) {
+        process.files.delete(request.descriptor);
+        emptyUnusedPipes(system);
+    },
+    DETACH(system, process, request, answer, file) {
+        process.files.delete(request.descriptor);
+        if (hasFileLock(file, process)) {
+            file.object.owners = file.object.owners.filter((owner) => owner !== process.process);
+        }
+    },
     DUP(system, process, request, answer, file) {
         process.files.set(answer.descriptor, file ?? {});
     },
@@ -389,7 +440,8 @@ function isQuietCall(run, index) {
     }
     const answer = call.isRequest ? run.calls.get(call.partner) : call, hasFailed = answer && isFailure(answer);
     switch (hasFailed ? 'failed' : call.name) {
-    case 'OPTION': case 'ATTACH': case 'DETACH': case 'DUP': return true;
+    case 'OPTION': case 'ATTACH': case 'DUP': return true;
+    case 'DETACH': return !call.isRequest || !hasFileLock(fileOf(run, index), call);
     case 'OUTPUT': case 'EXIT': case 'CLOSE': case 'FORK': case 'BIND': case 'PIPE': case 'SOCKET': case 'LISTEN': case 'MKFIFO': case 'SHUTDOWN':
         return !call.isRequest;
     case 'LOAD': case 'STORE': case 'TEST_AND_SET': case 'COMPARE_AND_SWAP': case 'FETCH_AND_ADD': case 'POST':
@@ -398,7 +450,7 @@ function isQuietCall(run, index) {
     }
 }
 
-const quoted = (call, max = 40) => `“${(call.text ?? '').slice(0, max)}${call.size > max ? '…' : ''}”`;
+const quoted = (call, max = 40) => `“${(call.text ?? '').slice(0, max)}${sizeOf((call.text ?? '').slice(0, max)) < call.size ? '…' : ''}”`;
 
 function callInWords(run, index) {
     const call = run.calls.get(index);
@@ -494,9 +546,10 @@ const CALL_WORDS = {
     FORK: (run, request, answer, object, index) => `starts ${nameOfChild(run, request.node, request.value, answer ? answer.partner : index)}`,
     EXIT: () => 'ends',
     CLOSE: (run, request, answer, object) => `${request.text ? 'removes' : 'closes'} ${object}`,
+    DETACH: (run, request, answer, object, index) => `detaches ${object}${!answer && hasFileLock(fileOf(run, index), request) ? ', which unlocks it' : ''}`,
     OUTPUT: (run, request, answer, object) => `writes ${quoted(request)} to ${object}`,
     INPUT: (run, request, answer, object) => (!answer ? `waits for data from ${object}` : readInWords(run, request, answer, object)),
-    LOAD: (run, request, answer, object) => `reads ${answer?.value} from word ${request.word} of ${object}`,
+    LOAD: (run, request, answer, object) => `reads ${answer ? `${answer.value} from ` : ''}word ${request.word} of ${object}`,
     STORE: (run, request, answer, object) => `writes ${request.value} to word ${request.word} of ${object}`,
     TEST_AND_SET: (run, request, answer, object) => `tests and sets word ${request.word} of ${object}${answer ? `, which was ${answer.value}` : ''}`,
     COMPARE_AND_SWAP(run, request, answer, object) {
@@ -505,8 +558,9 @@ const CALL_WORDS = {
     },
     FETCH_AND_ADD: (run, request, answer, object) => `adds ${request.value} to word ${request.word} of ${object}${answer ? `, which was ${answer.value}` : ''}`,
     WAIT: (run, request, answer, object) => (request.text ? (answer ? `is in ${object} again, after condition ${request.text}` : `waits for condition ${request.text} of ${object}`)
-        : answer ? `${withS(lockVerb(request, object))} ${object}` : `waits for ${object}`),
-    POST: (run, request, answer, object) => (request.text ? `signals condition ${request.text} of ${object}` : `${withS(lockVerb(request, object))} ${object}`),
+        : `${answer ? withS(lockVerb(request, object)) : 'waits for'} ${object}${request.flags & WAIT_SHARED ? ', to read' : ''}`),
+    POST: (run, request, answer, object) => (request.text ? `signals condition ${request.text} of ${object}${request.flags & POST_ALL ? ' to all waiting processes' : ''}`
+        : `${withS(lockVerb(request, object))} ${object}`),
     SOCKET: (run, request) => (request.flags & CALL_PAIR ? 'creates two connected sockets' : 'creates a socket'),
     BIND: (run, request) => `binds the socket to ${request.text ?? `port ${request.value}`}`,
     LISTEN: () => 'listens for connections',

@@ -93,6 +93,9 @@ function wordsOfCall(call) {
     if (name === 'link' && nodeOf(first) && nodeOf(second)) {
         return `${nodeOf(first)} → ${nodeOf(second)}`;
     }
+    if (name === 'lock' && nodeOf(first)) {
+        return `lock resource ${first[0].text}`;
+    }
     return spaced(name, nodeOf(first) || first?.length === 1 && !quantityOf(first) && textOfLua(first[0]));
 }
 

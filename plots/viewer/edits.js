@@ -69,6 +69,12 @@ function addToScenario(text, key, item) {
     return replaceRange(text, from, to, `{ ${item}, table.unpack(${text.slice(from, to)}) }`);
 }
 
+/* Not if the scenario has the key already, for example with a variable as its value. */
+function canAddLoss(text) {
+    const links = findScenario(outlineOf(text))?.entries.find(({ key }) => key === 'links');
+    return !links?.groups[0]?.entries.some(({ key }) => key === 'loss') && addToScenario(text, 'links', 'loss = "1%"') !== null;
+}
+
 function endOfValue(entry) {
     return Math.max(entry.tokens.at(-1).to, ...entry.groups.map((group) => group.to));
 }

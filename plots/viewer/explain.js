@@ -28,11 +28,25 @@ function placesOfViolations(run) {
 
 /* -------------------------------------------------------------------------- what has happened */
 
-/* Clients that hold the same resource: spans. */
+/* Has the client of this span requested its resource only to read it? */
+function isReader(run, { node, resource, since }) {
+    run.hasReaders ??= run.what.some(({ label }) => label === 'ACQUIRE_SHARED');
+    for (let k = run.eventStart[node] + run.ordinal[since] - 1; run.hasReaders && run.node[since] === node && k >= run.eventStart[node]; k--) {
+        const i = run.events[k], { kind, label } = run.what[run.whatOf[i]];
+        if (kind === 'REQUEST' && label.startsWith('ACQUIRE') && Number(fieldOf(run, i, 'resource')) === resource) {
+            return label === 'ACQUIRE_SHARED';
+        }
+    }
+    return false;
+}
+
+const areRivals = (run, a, b) => a !== b && a.resource === b.resource && !(isReader(run, a) && isReader(run, b));
+
+/* Clients that hold the same resource, although they must not: spans. */
 function rivalsAt(run, index) {
     const { holders } = waitsAt(run, index), node = run.node[index];
     const resources = new Set(holders.filter((span) => span.node === node).map((span) => span.resource));
-    return holders.filter((span) => resources.has(span.resource) && holders.some((other) => other !== span && other.resource === span.resource));
+    return holders.filter((span) => resources.has(span.resource) && holders.some((other) => areRivals(run, span, other)));
 }
 
 function leadersAt(run, index) {
@@ -68,17 +82,39 @@ function nodesNamed(run, text) {
     return [...new Set(found)];
 }
 
+/* Has this write ended before the record at `index`? */
+function isWritten(run, { node, value, object, record }, index) {
+    for (let i = Math.max(indexOfRecord(run, record), 0); i < index; i++) {
+        if (run.node[i] === node && run.what[run.whatOf[i]].label === 'WRITE_DONE' && fieldOf(run, i, 'object') === object && fieldOf(run, i, 'value') === value) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The accesses of a kind, 'read' or 'write', that the reason of a violation lists. "its read" is one of the node before. */
+function accessesNamed(reason, kind) {
+    const all = [];
+    for (const [, node, does, value, object, record] of reason.matchAll(/(?:node (\d+)'s|its) (read|write) of (\S+) (?:to|from) object (\d+) \(record (\d+)/g)) {
+        all.push({ node: Number(node ?? all.at(-1)?.node), does, value, object, record: Number(record) });
+    }
+    return all.filter(({ does }) => does === kind);
+}
+
 /* The sentence for a read that no order of the accesses explains, or null. The reason lists accesses; the
- * last write of another value to the object of the read is the value that was expected. */
-function oldValueInWords(reason) {
+ * last write of another value to the object of the read is the value that was expected. If that write has not ended,
+ * it counts only because a node has read its value. */
+function oldValueInWords(run, index, reason) {
     const read = /^(node \d+) read (\S+) from object (\d+)/.exec(reason);
     if (!read || !reason.includes('no order of')) {
         return null;
     }
     const [, node, value, object] = read;
-    const writes = [...reason.matchAll(/(node \d+)'s write of (\S+) to object (\d+)/g)].filter((write) => write[3] === object && write[2] !== value);
-    const last = writes[writes.length - 1];
-    return `${capitalised(node)} read ${value} from object ${object}${last ? `, although ${last[1]} had already written ${last[2]}` : ''}`;
+    const others = (kind) => accessesNamed(reason, kind).filter((access) => access.object === object && access.value !== value);
+    const written = others('write').findLast((write) => isWritten(run, write, index)), seen = others('read').findLast(({ record }) => record < run.number[index]);
+    const why = written ? `although node ${written.node} had already written ${written.value}`
+        : seen ? `although node ${seen.node} had already read ${seen.value}` : 'but no order of the accesses explains this';
+    return `${capitalised(node)} read ${value} from object ${object}, ${why}`;
 }
 
 /* Of the property granted_in_order. */
@@ -99,6 +135,9 @@ const NAMED_STOP = /^(?:node (\d+) (?:crashed|was paused)|the (\S+) from node (\
 
 /* A holder that does not release its resource, with which the reason of every_request_granted can begin. */
 const NAMED_HOLDER = /^([^;]*? (?:was granted|has held) resource \d+ [^;]*); /;
+
+/* The same for a deadlock. */
+const NAMED_CYCLE = /^clients have waited for each other in a cycle/;
 
 /* Faults that last at the end of the run, and a message that is in flight then: a clause each (sim/check/setbacks.c). */
 const NAMED_LASTING = /(?<=^|; )((?:node \d+ is still (?:down|paused)|the network is still split|links are still cut|the link from node \d+ to node \d+ (?:is still cut|has lost every))[^;]*); /;
@@ -124,7 +163,7 @@ function reasonInWords(run, violation) {
         return `${capitalised(property[1])}, but ${reason}`;
     }
     const isClause = reason.split(' ').length > 2, begins = beginsWithProcess(run, reason) ? `Process ${reason}` : capitalised(reason);
-    return oldValueInWords(reason) ?? raceInWords(reason) ?? overtakingInWords(reason) ?? (isClause ? begins
+    return oldValueInWords(run, violation.index, reason) ?? raceInWords(reason) ?? overtakingInWords(reason) ?? (isClause ? begins
         : `It is not true that ${property?.[1] ?? `the run keeps ${inWords(violation.property)}`}${reason ? `: ${reason}` : ''}`);
 }
 
@@ -183,9 +222,9 @@ function whatHappened(run, violation) {
     return { text, nodes: nodes.length > 0 ? nodes : run.node[index] >= 0 ? [run.node[index]] : [], anchors: [index] };
 }
 
-/* { what, because, before, nodes, reasons }: clauses without a full stop. because: what the violation
+/* { what, because, before, isLater, nodes, reasons }: clauses without a full stop. because: what the violation
  * consists of, such as the waits of a deadlock, or ''. before: the most unusual event before it, and the
- * faults that still last, or ''. reasons: all of these events, the most unusual first. */
+ * faults that still last, or ''. isLater: that event came only after an endless wait had begun. reasons: all of these events, the most unusual first. */
 function explain(run, violation) {
     run.explanations ??= new Map();
     if (!run.explanations.has(violation)) {
@@ -195,9 +234,11 @@ function explain(run, violation) {
 }
 
 function makeExplanation(run, violation) {
-    const happened = whatHappened(run, violation), reasons = violation.property === 'no_deadlock' && happened.because ? [] : reasonsOf(run, violation, happened);
+    const happened = whatHappened(run, violation), isDeadlock = violation.property === 'no_deadlock' ? happened.because : NAMED_CYCLE.test(violation.reason ?? '');
+    const reasons = isDeadlock ? [] : reasonsOf(run, violation, happened);
     const best = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = lastingFaults(violation);
     const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
     const before = [best?.text, !isTold && lasting].filter(Boolean).join('; ');
-    return { violation, what: happened.text, because: happened.because ?? '', before, nodes: happened.nodes, reasons };
+    const isLater = !isSafety(violation) && best !== undefined && timeOfReason(run, best) > run.at[violation.index];
+    return { violation, isLater, what: happened.text, because: happened.because ?? '', before, nodes: happened.nodes, reasons };
 }

@@ -31,16 +31,21 @@ function flightsAt(run, moment) {
     return flights;
 }
 
-/* The name of a message. A transport carries the texts of processes: then this text. */
+/* The text of a process that a transport has sent with this record, in quotes, or null. Only a frame that a write sends
+ * directly has it; acknowledgements and later frames merely follow from the write. */
+function carriedText(run, sent) {
+    const request = serviceOf(run, sent) === 'transport' ? run.cause[sent] : -1;
+    const call = request >= 0 && run.kind[request] === KIND.REQUEST ? callOf(run, run.cause[request]) : null;
+    return call?.isRequest && call.name === 'OUTPUT' && call.text ? quoted(call, 24) : null;
+}
+
+/* The same for the record of a lost message. */
+const lostText = (run, index) => (run.kind[index] === KIND.LOST && run.firstMessage[index] >= 0 ? carriedText(run, run.messageSend[run.firstMessage[index]]) : null);
+
+/* The name of a message, or the text of a process that it carries. */
 function flightLabel(run, sent) {
-    for (let i = run.cause[sent], steps = 0; serviceOf(run, sent) === 'transport' && i >= 0 && steps < 4; i = run.cause[i], steps++) {
-        const call = callOf(run, i);
-        if (call?.isRequest && call.text) {
-            return `“${call.text.slice(0, 24)}${call.size > 24 ? '…' : ''}”`;
-        }
-    }
     const text = serviceOf(run, sent) === 'channel' ? /text="(.*?)"/.exec(bodyOf(run, sent))?.[1] : undefined;
-    return text ? `“${text.slice(0, 24)}”` : run.what[run.whatOf[sent]].label;
+    return text ? `“${text.slice(0, 24)}”` : carriedText(run, sent) ?? run.what[run.whatOf[sent]].label;
 }
 
 const GAP = 6; /* pixels between two texts beside each other */

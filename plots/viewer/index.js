@@ -37,7 +37,17 @@ function indexRun(run) {
             run.violations.push({ index: i, at: run.at[i], property: 'check failed', reason });
         }
     }
+    addFailedAssertion(run);
     return run;
+}
+
+/* A failed assert() of a process has no record. It has ended the run, so only the list of the processes follows it. */
+function addFailedAssertion(run) {
+    const { status, explanation, kept, records, ended } = run.about;
+    if (status === 'check' && explanation.startsWith('an assertion failed') && kept === records && run.count > 0) {
+        const last = run.kind.findLastIndex((kind) => kind !== KIND.PROCESS), index = run.at[last] === ended ? last : run.count - 1;
+        run.violations.push({ index, at: ended, property: 'assertion failed', reason: explanation });
+    }
 }
 
 /* What never happens becomes certain at a time that can be later than the last record about it. */

@@ -189,7 +189,7 @@ function verdictsInWords(run) {
             holds.length === 1 ? `✓ ${holds[0].property} holds` : `✓ ${holds.length} properties hold`));
     }
     if (open.length > 0) {
-        parts.push(h('span.open', { title: open.map((v) => v.property).join(', ') }, `? ${open.length} inconclusive`));
+        parts.push(h('span.open', { title: open.map((v) => v.property).join(', ') }, `? ${open.length} ${all.some((v) => v.verdict === 'inconclusive' && !v.asExpected) ? 'more ' : ''}inconclusive`));
     }
     const missed = run.about.missedFaults;
     if (missed.length > 0) {

@@ -89,6 +89,13 @@ function shortNames(run, nodes, max = run.nodes) {
     return all.length === max && max > 2 ? 'all' : all.length > 5 ? `${all.length} nodes` : listWords(all.map(nameOfNode));
 }
 
+/* The fields of pages have an entry for each object, but only the first ones are used if objects share a page. */
+function objectsPerPage(run) {
+    const params = run.about.stack.find(({ service }) => service === 'memory')?.params ?? [];
+    const valueOf = (name) => params.find((param) => param.name === name)?.value;
+    return Math.floor(valueOf('page_size') / valueOf('object_size')) || 1;
+}
+
 /* The roles of a node after the record: "coordinator", "leader", "token_holder", "uncertain". */
 function rolesAt(run, node, index) {
     if (run.roleFields.length === 0) {
@@ -96,7 +103,8 @@ function rolesAt(run, node, index) {
     }
     const state = stateAt(run, node, index), roles = [];
     for (const field of run.roleFields) {
-        const values = state.values.subarray(field.slot, field.slot + field.count);
+        const count = ['reader', 'writer'].includes(field.role) ? Math.ceil(field.count / objectsPerPage(run)) : field.count;
+        const values = state.values.subarray(field.slot, field.slot + count);
         if (field.role && values.some((value) => value !== 0)) {
             roles.push(field.role);
         } else if (field.values?.[values[0]] && !field.role) {

@@ -30,11 +30,13 @@ const LATE = 1.5; /* a message is late if it takes at least so many times the us
  * reach       [node]: the last event of the node in the causal past of the violation
  * operations  the records of the requests that the property is about
  * losses      the records of lost messages
+ * isElection  is the property about leaders? Then a message of a lock that is still in flight explains nothing
  * lastTimer   the last timer in the causal past
  * isWaiting   does the property say that something never happens? Then a crash does not undo an earlier loss, for example
  *             that of a token */
 function sceneOf(run, violation, { nodes, anchors }) {
-    const named = namedRecord(run, violation), isLasting = !isSafety(violation), isOpen = isLasting && !DATED.includes(violation.property) && !STOPS.includes(run.kind[named]);
+    const named = namedRecord(run, violation), isLasting = !isSafety(violation), isDated = DATED.includes(violation.property) || UNREQUESTED.test(violation.reason ?? '');
+    const isOpen = isLasting && !isDated && !STOPS.includes(run.kind[named]);
     const index = isOpen ? run.count - 1 : Math.max(violation.index, named);
     const lastEvents = nodes.filter((node) => run.eventStart[node + 1] > run.eventStart[node]).map((node) => run.events[run.eventStart[node + 1] - 1]);
     const reachOf = (event) => pastOf(run, event).reach, pasts = anchors.map(reachOf);
@@ -46,15 +48,20 @@ function sceneOf(run, violation, { nodes, anchors }) {
         }
     }
     return {
-        index, named, nodes, anchors, pasts, reach, isLasting, losses, isWaiting: LASTING.includes(violation.property),
+        index, named, nodes, anchors, pasts, reach, isLasting, losses, isWaiting: LASTING.includes(violation.property), isElection: ELECTIONS.includes(violation.property),
         operations: [...(violation.reason ?? '').matchAll(/\(record (\d+)/g)].map(([, number]) => indexOfRecord(run, Number(number))),
         hasTimedOut: anchors.some((anchor) => chainOf(run, anchor, 2).some(isTimer)),
         lastTimer: run.kind.findLastIndex((kind, i) => isTimer(i) && i <= reach[run.node[i]]),
     };
 }
 
+const ELECTIONS = ['one_leader_per_term', 'agreement_on_leader'];
+
 /* The record of these violations is the moment after which nothing has changed. */
 const DATED = ['agreement_on_leader', 'every_process_ends'];
+
+/* So is that of a grant that no client releases. */
+const UNREQUESTED = /^[^;]* was granted resource \d+ [^;]* without a request/;
 
 const STOPS = [KIND.LOST, KIND.CRASH, KIND.PAUSE];
 
@@ -221,7 +228,7 @@ function oddMessages(run, scene) {
             found.push({ kind: 'overtaken', m, by, index: end, weight: WEIGHTS.overtaken + 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : 0), at: run.at[end] });
         } else if (latency > late && !isPausedBetween(run, to, sent, end >= 0 ? end : index)) {
             add('late', Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20));
-        } else if (!isOver && isAbsent) {
+        } else if (!isOver && isAbsent && !(scene.isElection && serviceOf(run, sent) === 'mutex')) {
             add('inFlight', scene.hasTimedOut ? 35 : 0);
         }
     }
@@ -261,11 +268,14 @@ function oddFaults(run, violation, scene) {
         }
     }
     const before = run.violations.find((v) => v.index < index && v.property === 'one_leader_per_term');
-    if (before && !['one_leader_per_term', 'agreement_on_leader'].includes(violation.property)) {
+    if (before && !scene.isElection) {
         found.push({ kind: 'violation', violation: before, index: before.index, weight: WEIGHTS.violation, at: run.at[before.index] });
     }
     return found;
 }
+
+/* The time that the sentence of the reason names. */
+const timeOfReason = (run, { kind, m, at }) => (['twice', 'dropped'].includes(kind) ? run.at[run.messageEnd[m]] : at);
 
 /* The reasons of a violation, the best one first. */
 function reasonsOf(run, violation, happened) {

@@ -50,7 +50,8 @@ function operationInWords(run, index) {
             return name === 'resource' ? (run.about.resources > 1 ? `resource ${value}` : 'the resource') :
                 n && value === '-' ? 'nobody' : n ? value.replace(/^n?/, 'n') : value;
         });
-        return { text, tone: known[1] };
+        const reads = what.label === 'GRANTED' && isReader(run, { node: run.node[index], resource: Number(fieldOf(run, index, 'resource')), since: index });
+        return { text: reads ? `${text}, to read` : text, tone: known[1] };
     }
     const details = bodyOf(run, index).replaceAll('=', ' ').replaceAll('_', ' ')
         .replace(/(-?\d+\.\d{9})s\b/g, (whole, seconds) => formatDuration(Math.round(Number(seconds) * 1e9)));
@@ -121,7 +122,7 @@ function tellRecords(run, all) {
     case 'SEND': return { who: `${who} → ${shortNames(run, all.map((i) => run.peer[i]), run.nodes - 1)}`, label: what.label, text: wordsOf(run, index), tone: '' };
     case 'RECEIVE': return { who, label: what.label, text: `receives ${what.label} from n${run.peer[index]}`, tone: 'quiet' };
     case 'LOST': return { who: `${who} → ${shortNames(run, all.map((i) => run.peer[i]), run.nodes - 1)}`, label: what.label,
-        text: `is lost${{ 'receiver down': ': the receiver is down', dropped: '', loss: '' }[what.reason] ?? `: ${what.reason}`}`, tone: 'lost' };
+        text: `${lostText(run, index) ?? ''} is lost${{ 'receiver down': ': the receiver is down', dropped: '', loss: '' }[what.reason] ?? `: ${what.reason}`}`.trimStart(), tone: 'lost' };
     case 'REQUEST': case 'INDICATION': {
         const { text, tone } = operationInWords(run, index);
         return { who, text: agree(text, isMany), tone };
@@ -145,7 +146,7 @@ function tellRecords(run, all) {
 /* A note of a process begins with its name. */
 function noteInWords(run, index, who) {
     const text = bodyOf(run, index), name = namesOnNode(run, run.node[index]).find((own) => text.startsWith(`${own}: `));
-    return { who: `${name ?? who}:`, text: name ? text.slice(name.length + 2) : text, tone: 'good' };
+    return { who: `${name ?? who}:`, text: name ? text.slice(name.length + 2) : text, tone: /: killed by SIG[A-Z]+$/.test(text) ? 'lost' : 'good' };
 }
 
 const CLIENT_STEPS = { WAITS: 'waits for', HOLDS: 'holds', QUITS: 'no longer waits for', REFUSES: 'does not need' };

@@ -20,7 +20,8 @@ function makeSituation(run, index) {
     const set = (node, word, fill, ink) => Object.assign(nodes[node], { word, fill, ink });
     const numbers = (spans, node) => (run.about.resources > 1 ? ` ${[...new Set(spans.filter((span) => span.node === node).map((span) => span.resource))].join(', ')}` : '');
     waiting.filter((span) => span.kind !== 'call' || run.calls.get(span.since)?.hasWaited).forEach((span) => set(span.node, span.kind === 'waits' ? `waits${numbers(waiting, span.node)}` : 'waits', colours.wait, '#1b1f24'));
-    holders.forEach((span) => set(span.node, `holds${numbers(holders, span.node)}`, colours.hold, colours['on-hold']));
+    const onlyReads = (node) => holders.every((span) => span.node !== node || isReader(run, span));
+    holders.forEach((span) => set(span.node, `${onlyReads(span.node) ? 'reads' : 'holds'}${numbers(holders, span.node)}`, colours.hold, colours['on-hold']));
     const active = run.faults.filter((fault) => fault.from <= index && (fault.lasts || index < fault.to));
     active.filter((fault) => fault.what === 'down' || fault.what === 'paused').forEach((fault) =>
         set(fault.node, fault.what, fault.what === 'down' ? colours.down : colours.paused, colours.paper));
@@ -30,7 +31,9 @@ function makeSituation(run, index) {
             node.facts = factsAt(run, n, index);
         });
     }
-    spansAt(run, 'leads', index).forEach(({ node }) => nodes[node].roles.includes('leader') || nodes[node].roles.unshift('leader'));
+    /* A node can step down before it names another leader; only its state shows that. */
+    const isInState = run.nodes <= NODES_WITH_ROLES && run.roleFields.some((field) => field.values?.includes('leader'));
+    (isInState ? [] : spansAt(run, 'leads', index)).forEach(({ node }) => nodes[node].roles.includes('leader') || nodes[node].roles.unshift('leader'));
     const wrong = wrongAt(run, index, holders);
     wrong.rivals.forEach((node) => { nodes[node].isBad = true; });
     wrong.cycle.forEach(([node]) => { nodes[node].isBad = true; });
@@ -45,7 +48,7 @@ function wrongAt(run, index, holders) {
     const has = (property) => run.violations.some((v) => v.property === property && v.index <= index);
     const wrong = { rivals: [], rivalsWord: '', cycle: [] };
     if (has('mutual_exclusion') || has('fencing_safe')) {
-        const rivals = holders.filter((span) => holders.some((other) => other !== span && other.resource === span.resource && other.node !== span.node));
+        const rivals = holders.filter((span) => holders.some((other) => areRivals(run, span, other) && other.node !== span.node));
         Object.assign(wrong, { rivals: [...new Set(rivals.map((span) => span.node))], rivalsWord: 'both hold it' });
     }
     if (wrong.rivals.length < 2 && has('one_leader_per_term')) {
@@ -65,7 +68,7 @@ function wrongAt(run, index, holders) {
 function factsAt(run, node, index) {
     const component = run.about.stack[run.about.stack.length - 1];
     if (component.service === 'memory') {
-        return copiesAt(run, node, index);
+        return isDown(run, node, index) ? [] : copiesAt(run, node, index);
     }
     const isOfScenario = [...component.state, ...component.stable].every((field) => !field.help);
     return isOfScenario ? lastChange(run, component, node, index) : [];
@@ -78,7 +81,7 @@ function copiesAt(run, node, index) {
     }
     const state = stateAt(run, node, index), shown = Math.min(value.count, 3);
     return Array.from({ length: shown }, (_, i) => {
-        const hasCopy = !valid || state.values[valid.slot + i] !== 0;
+        const hasCopy = !valid || state.values[valid.slot + Math.floor(i / objectsPerPage(run))] !== 0;
         return `${run.about.resources > 1 ? `object ${i}` : 'value'}: ${hasCopy ? slotValue(value, value.slot + i, state) : 'no copy'}`;
     });
 }

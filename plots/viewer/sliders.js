@@ -32,7 +32,7 @@ function withLoss(text, controls) {
     const own = controls.find(({ section }) => section === 'loss');
     if (own) {
         own.id = 'loss';
-    } else if (app.run.counts.sends > 0 && addToScenario(text, 'links', 'loss = "1%"') !== null) {
+    } else if (app.run.counts.sends > 0 && canAddLoss(text)) {
         const { options } = optionsFor({ dimension: 'ratio', amount: 0, unit: '%', form: 'string' }, {});
         controls.push({ id: 'loss', label: 'loss', help: 'ratio of lost messages', section: 'loss', kind: 'slider', places: [], options, chosen: 0 });
     }

@@ -217,7 +217,7 @@ function drawFlights(pen, run, layout, flights, reasons, isWrong) {
 
 /* Failure detectors and transports send many messages that are not part of the story. */
 function isCarrier(run, sent) {
-    return isBackground(run, sent) && !(serviceOf(run, sent) === 'transport' && flightLabel(run, sent).startsWith('“'));
+    return isBackground(run, sent) && carriedText(run, sent) === null;
 }
 
 function drawDot(pen, run, layout, sent, p) {

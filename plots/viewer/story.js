@@ -18,7 +18,10 @@ function entriesOf(run) {
 
 function isTold(run, index) {
     const kind = run.kind[index];
-    return kind !== KIND.RECEIVE && !(kind === KIND.BOOT && run.at[index] === 0) && !isBackground(run, index) && !isQuietCall(run, index);
+    if (isBackground(run, index)) {
+        return lostText(run, index) !== null;
+    }
+    return kind !== KIND.RECEIVE && !(kind === KIND.BOOT && run.at[index] === 0) && !isQuietCall(run, index);
 }
 
 /* Records with the same key at the same time can share a sentence. null: the record has its own. */
@@ -28,13 +31,13 @@ function entryKey(run, index) {
         return isLong ? null : `${what} ${run.node[index]} ${wordsOf(run, index)}`;
     }
     if (kind === KIND.SEND || kind === KIND.LOST) {
-        return what * run.nodes + run.node[index];
+        return isBackground(run, index) ? null : what * run.nodes + run.node[index];
     }
     if (kind === KIND.CLOCK && !isLong) {
         return `${what} ${bodyOf(run, index)} ${clockChange(run, index)}`;
     }
     const isSingle = [KIND.NOTE, KIND.CLIENT, KIND.LINKS].includes(kind) || callOf(run, index);
-    return isSingle || isLong ? null : `${what} ${bodyOf(run, index)}`;
+    return isSingle || isLong ? null : `${what} ${run.what[what].label === 'GRANTED' ? operationInWords(run, index).text : ''} ${bodyOf(run, index)}`;
 }
 
 /* A sentence names each node once, so a step that a node repeats is told again.
@@ -90,8 +93,8 @@ function storyEntryAt(run, index) {
     return from - 1;
 }
 
-function explanationInWords({ what, because, before }) {
-    return `${what}${because ? `, because ${because}` : ''}.${before ? ` Before that, ${before}.` : ''}`;
+function explanationInWords({ what, because, before, isLater }) {
+    return `${what}${because ? `, because ${because}` : ''}.${before ? ` ${isLater ? 'During the wait' : 'Before that'}, ${before}.` : ''}`;
 }
 
 /* The explanation of the most important of these violations. */

@@ -105,7 +105,7 @@ static void add_fields(GString *json, const world *w, const char *key, const das
     g_string_append_c(json, ']');
 }
 
-static void add_parameters(GString *json, const dasim_param *params)
+static void add_parameters(GString *json, const dasim_param *params, const int64_t *values)
 {
     g_string_append(json, ",\"params\":[");
     for (const dasim_param *param = params; param && param->name; param++) {
@@ -113,6 +113,7 @@ static void add_parameters(GString *json, const dasim_param *params)
         add_key(json, "name", param->name);
         g_string_append_printf(json, ",\"unit\":\"%s\",\"min\":%" PRId64 ",\"max\":%" PRId64 ",",
                                unit_names[param->unit], param->min, param->max);
+        g_string_append_printf(json, "\"value\":%" PRId64 ",", values[param - params]);
         add_key(json, "help", param->help);
         g_string_append_c(json, '}');
     }
@@ -134,7 +135,7 @@ static void add_stack(GString *json, const world *w)
         g_string_append(json, a->assumes & DASIM_FIFO ? ",\"fifo\":true" : "");
         add_fields(json, w, "state", a->state);
         add_fields(json, w, "stable", a->stable);
-        add_parameters(json, a->params);
+        add_parameters(json, a->params, config->stack[i].params);
         g_string_append_c(json, '}');
     }
     g_string_append_c(json, ']');

@@ -16,6 +16,7 @@ const moving = require('./moving_test');
 const lua = require('./lua_test');
 const worker = require('./worker_test');
 const story = require('./story_test');
+const stage = require('./stage_test');
 const editor = require('./editor_test');
 const { differenceIsShown, partsAreCompared } = require('./difference_test');
 const { emptyRunLoads, missedFaultIsNamed } = require('./absence_test');
@@ -109,7 +110,7 @@ const GROUPS = {
     words: { test: wordsAreFilledIn },
     ...Object.fromEntries(Object.entries(editor).map(([name, test]) => [`editor ${name}`, { test: (browser, words) =>
         test(browser, words, once(`edited ${name}`, () => record(name, ...EDITED[name] ?? EDITED.others))) }])),
-    ...Object.fromEntries(Object.entries({ ...lua, ...story, ...worker }).map(([name, test]) => [`text ${name}`, { test, only: 'chromium' }])), /* without a browser */
+    ...Object.fromEntries(Object.entries({ ...lua, ...story, ...stage, ...worker }).map(([name, test]) => [`text ${name}`, { test, only: 'chromium' }])), /* without a browser */
     moving: { test: (browser, words) => moveOne(browser, words, runOf('partition')) },
     keys: { test: (browser, words) => moving.keysStep(browser, words, runOf('partition')) },
     schemes: { test: (browser, words) => moving.schemesDiffer(browser, words, runOf('partition')), only: 'chromium' },

@@ -1,0 +1,122 @@
+/* What the page says and shows of memories, locks, pipes and sockets. These tests need no browser. */
+'use strict';
+
+const fs = require('fs');
+const path = require('path');
+
+const { work, writePage } = require('./truth');
+const { claim, equal } = require('./tap');
+const { loadViewer, runInPage } = require('./viewer');
+
+const viewer = loadViewer('readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
+    'findControls');
+
+function runOf(scenario, ...options) {
+    const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
+    return viewer.indexRun(viewer.readRun(about, columns));
+}
+
+function runOfKeys(keys, ...options) {
+    const file = path.join(work, 'stage.lua');
+    fs.writeFileSync(file, `return scenario { ${keys} }`);
+    return runOf(file, ...options);
+}
+
+/* Processes a, b, ... of one node. */
+const runOfProcesses = (channel, ...bodies) => runOfKeys(`nodes = 1, run = channel.${channel} {}, preempt = false, processes = {
+    ${bodies.map((body, i) => `process(0, { name = "${'abc'[i]}" }, function(p) ${body} end)`).join(', ')} }`);
+
+const toldOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations).map((entry) => viewer.tellRecords(run, entry.all));
+const sentencesOf = (run, pattern) => toldOf(run).map(({ who, text }) => `${who} ${text}`).filter((text) => pattern.test(text));
+const explanationOf = (run, property) => viewer.explanationInWords(viewer.explain(run, run.violations.find((v) => v.property === property)));
+const nodesAt = (run, index = run.count - 1) => viewer.situationAt(run, index).nodes;
+const objectsAt = (run, index = run.count - 1) => viewer.systemAt(run, index).objects;
+
+function copiesFollowTheirPages() {
+    const [manager, , writer] = nodesAt(runOf('scenarios/lecture/74_false_sharing.lua'));
+    equal([manager.facts, manager.roles], [['object 0: no copy', 'object 1: no copy'], ['coordinator']], 'a node without the page has none of its objects');
+    equal(writer.facts, ['object 0: 5', 'object 1: 6'], 'the node with the page has all of them');
+    const crashed = runOfKeys(`nodes = 2, run = memory.write_update {}, workload = programs { [0] = { write(0, 7), wait("9ms") } }, faults = { at("5ms", crash(1)) }`);
+    equal(nodesAt(crashed).map(({ facts }) => facts), [['value: 7'], []], 'a node that is down has no values');
+}
+
+function failedAssertionIsShown() {
+    const run = runOfProcesses('shared_memory', 'p:sleep("1s")', 'assert(p:read(p:attach("m", "rw"), 0) == 1, "not set")');
+    equal(run.violations.map((v) => [v.at, explanationOf(run, v.property).replace(/\S*stage\.lua/, 'stage.lua')]),
+        [[125, "An assertion failed: stage.lua:2: not set (process 'b' on node 0)."]], 'a failed assert() is a violation in the story');
+}
+
+function onlyEndedWritesAreCalledWritten() {
+    const run = runOfKeys(`nodes = 3, run = memory.write_update { acknowledge = true }, links = { link(0, 2, { latency = "9ms" }) },
+        workload = programs { [0] = { write(0, 7) }, [1] = { wait("2ms"), read(0) }, [2] = { wait("3ms"), read(0) } }`);
+    const text = explanationOf(run, 'linearizable');
+    claim(text.startsWith('Node 2 read 0 from object 0, although node 1 had already read 7.'), 'a write in progress counts because of a read', text);
+}
+
+function reasonsFitTheirViolation() {
+    equal(explanationOf(runOf('scenarios/lecture/13_opposite_order.lua', '--chaos', 'all', '--seed', '13'), 'every_request_granted'),
+        'Processes left and right wait for resources 1 and 0 and never get them.', 'no later fault explains a deadlock');
+    const later = explanationOf(runOf('scenarios/faults/carvalho_roucairol_restart.lua'), 'every_request_granted');
+    claim(later.endsWith('During the wait, node 0 crashed at 12.0 ms.'), 'a fault after the place of the violation is not before it', later);
+    const grant = explanationOf(runOf('scenarios/lecture/36_readers_together.lua', '--chaos', 'all', '--seed', '3'), 'every_request_granted');
+    claim(/at 255 ms without a request.* Before that, node 1 crashed/.test(grant), 'the reason of a grant without a request precedes it', grant);
+    const leaders = explanationOf(runOf('scenarios/lecture/67_two_coordinators_one_lock.lua'), 'one_leader_per_term');
+    claim(/Before that, ELECTION .* from node 0 had not reached node 1 yet/.test(leaders), 'no message of the lock explains two leaders', leaders);
+}
+
+/* The copy of RELEASE lets node 3 write while node 2 reads. Later, nodes 1 and 2 read together again. */
+function readersAreNoRivals() {
+    const reader = (node, hold) => `process(${node}, function(p) for _ = 1, 2 do p:lock(0, { shared = true }) p:sleep("${hold}") p:unlock(0) p:sleep(50 * ms - p:now() % (50 * ms)) end end)`;
+    const run = runOfKeys(`nodes = 4, run = mutex.read_write {}, preempt = false, faults = { duplicate("RELEASE", nth(1)) },
+        processes = { ${reader(1, '5ms')}, ${reader(2, '20ms')}, process(3, function(p) p:sleep("1ms") p:lock(0) p:sleep("30ms") p:unlock(0) end) }`);
+    const { index } = run.violations.find(({ property }) => property === 'mutual_exclusion');
+    equal(nodesAt(run, index).map(({ word, isBad }) => [word, isBad]).slice(2), [['reads', true], ['holds', true]], 'the stage tells readers from writers');
+    equal(sentencesOf(run, /now/).slice(0, 2), ['n1 and n2 hold the resource now, to read', 'n3 holds the resource now'], 'so does the story');
+    equal(nodesAt(run, run.at.lastIndexOf(52e6)).map(({ word, isBad }) => [word, isBad]).slice(1, 3), [['reads', false], ['reads', false]], 'two readers are no violation');
+}
+
+function raftIsToldTruly() {
+    const run = runOfKeys('nodes = 3, run = log.raft {}, duration = "750ms", settle = "1ms", faults = { at("300ms", pause(leader(), { lasts = "400ms" })) }');
+    equal([...Array(run.count).keys()].filter((index) => nodesAt(run, index).some(({ roles }) => roles.length > 1)), [], 'a node that has stepped down is no leader');
+    claim(sentencesOf(run, /grants the vote: true$/).length > 0, 'the story says whether a vote is granted');
+}
+
+function framesCarryTheirOwnText() {
+    const sockets = (type, faults, server, client) => runOfKeys(`nodes = 2, run = channel.socket { transport = transport.sliding_window {} }, preempt = false,
+        faults = { ${faults} }, processes = { process(0, function(p) local s = p:socket("internet", "${type}") p:bind(s, 80) ${server} p:sleep("50ms") end),
+        process(1, function(p) local s = p:socket("internet", "${type}") p:connect(s, 0, 80) ${client} end) }`);
+    const stream = sockets('stream', '', 'p:listen(s, 1) p:accept(s)', 'p:write(s, "hello") p:shutdown(s, "write")');
+    equal([...stream.messageSend].map((sent) => viewer.flightLabel(stream, sent)).filter((label) => label.startsWith('“')), ['“hello”'], 'only one frame has the text of a write');
+    equal(sentencesOf(sockets('datagram', 'drop("DATAGRAM", nth(2))', '', 'p:write(s, "one") p:write(s, "two")'), /lost/), ['n1 → n0 “two” is lost'], 'the story tells a lost datagram');
+}
+
+function pipesHaveTheirBytes() {
+    const content = (body) => objectsAt(runOfProcesses('pipe', body)).map(({ bytes, chunks }) => [bytes, chunks.map(({ text }) => text).join('')])[0];
+    equal(content('local r, w = p:pipe() p:write(w, "größe") p:read(r, 3)'), [4, '·ße'], 'a pipe counts bytes, not characters');
+    equal(content('p:mkfifo("q") p:write(p:open("q", "rw"), "old")'), [0, ''], 'a named pipe loses its data with its last descriptor');
+    equal(content(`local r, w = p:pipe() p:write(w, ("x"):rep(65536)) p:write(w, "no room", { timeout = "1ms" }) p:read(r, 65536) p:write(w, "new")`), [3, 'new'],
+        'what a write has not written is not in the pipe');
+}
+
+function sharedMemoryIsToldExactly() {
+    const words = runOfProcesses('shared_memory', 'local m = p:attach("m", "rw") p:write(m, 0, (1 << 60) + 1) p:read(m, 0)');
+    equal(sentencesOf(words, /reads/), ['a reads 1152921504606846977 from word 0 of segment m'], 'a word has all its 64 bits');
+    const [request] = [...words.calls].find(([, call]) => call.name === 'LOAD');
+    equal(viewer.tellRecords(words, [request]).text, 'reads word 0 of segment m', 'the request of a read has no value yet');
+    const file = 'local f = p:attach("f", "rw", { file = true })';
+    const locks = runOfProcesses('shared_memory', `${file} p:flock(f, "shared") p:detach(f) p:sleep("5ms")`, `${file} p:sleep("1ms") p:flock(f, "exclusive") p:sleep("1ms")`);
+    equal(sentencesOf(locks, /file/), ['a locks file f, to read', 'a detaches file f, which unlocks it', 'b locks file f'], 'the story tells the kind and the end of a file lock');
+    equal(objectsAt(locks, locks.at.findLastIndex((at) => at < 2e6))[0].owners, [1], 'a process that has detached a file has no lock');
+    const signals = runOfProcesses('shared_memory', 'local m = p:monitor("m") p:enter(m) p:broadcast(m, "c")', 'p:sleep("1ms") p:kill("c")', 'p:sleep("1s")');
+    equal(sentencesOf(signals, /signals/), ['a signals condition c of monitor m to all waiting processes'], 'a broadcast is not told like a signal');
+    equal(toldOf(signals).find(({ text }) => text.includes('killed')).tone, 'lost', 'a kill has the colour of a fault');
+}
+
+function slidersFitTheScenario() {
+    equal(viewer.findControls('p:lock(0, { timeout = "2ms" })').map(({ label }) => label), ['lock resource 0 timeout'], 'a resource is no node');
+    const { canAddLoss } = loadViewer('canAddLoss');
+    equal(['loss = loss', 'latency = "1ms"'].map((key) => canAddLoss(`return scenario { links = { ${key} } }`)), [false, true], 'no slider writes a second key loss');
+}
+
+module.exports = { copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
+    framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, slidersFitTheScenario };
