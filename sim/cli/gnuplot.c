@@ -38,7 +38,12 @@ static int write_file(const figure *f, const char *extension, const char *bytes,
 {
     output o;
     char *file = file_name(f, extension);
-    int status = output_open(&o, file);
+    /* The folder can come from a stranger, and the helper that writes images is not confined. */
+    bool is_link = g_file_test(file, G_FILE_TEST_IS_SYMLINK);
+    if (is_link) {
+        complain("%s is a link; dasim plot does not write through links", file);
+    }
+    int status = is_link ? EXIT_FILE : output_open(&o, file);
     if (status == EXIT_AS_EXPECTED) {
         fwrite(bytes, 1, size, o.file);
         status = output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;

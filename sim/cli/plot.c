@@ -261,7 +261,11 @@ static void plot_file(plot_job *job)
     job->status = EXIT_AS_EXPECTED;
     take_folder(job);
     bool is_new = !g_file_test(job->folder, G_FILE_TEST_EXISTS);
-    if (g_mkdir_with_parents(job->folder, 0777) != 0) {
+    if (!arguments_value(job->arguments, "out") &&
+        g_file_test(job->folder, G_FILE_TEST_IS_SYMLINK)) {
+        complain("%s is a link; to write through it, name it with --out", job->folder);
+        job->status = EXIT_FILE;
+    } else if (g_mkdir_with_parents(job->folder, 0777) != 0) {
         complain("%s: cannot create this folder: %s", job->folder, g_strerror(errno));
         job->status = EXIT_FILE;
     } else if (!cli_reads(job->file)) { /* before gnuplot_begin(), so that its process knows it */
