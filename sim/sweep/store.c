@@ -177,14 +177,14 @@ static bool check_schema(store *s, GError **error)
 static bool check_file(store *s, store_mode mode, GError **error)
 {
     int64_t tables = integer_of(s, count_tables);
-    int64_t application = integer_of(s, "PRAGMA application_id");
-    if (tables < 0) {
+    if (tables < 0) { /* before the next statement replaces the error */
         if (sqlite3_errcode(s->db) == SQLITE_NOTADB) {
             return fail_foreign(s, "no database", error);
         }
         store_set_error(s, error);
         return false;
     }
+    int64_t application = integer_of(s, "PRAGMA application_id");
     if (tables == 0 && application == 0 && mode == STORE_CREATE) {
         if (!create_tables(s, error)) {
             return false;
