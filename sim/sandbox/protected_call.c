@@ -267,6 +267,13 @@ bool sandbox_load(sandbox *s, const char *file, const char *text, size_t size, G
         return true;
     if (!s->where[0])
         g_snprintf(s->where, sizeof s->where, "%s:%d", s->chunk, from.line);
-    sandbox_set_error(s, SANDBOX_ERROR_SOURCE, error);
+    GError *found = NULL;
+    sandbox_set_error(s, SANDBOX_ERROR_SOURCE, &found);
+    size_t place = strlen(file);
+    bool has_place = g_str_has_prefix(found->message, file) && found->message[place] == ':';
+    const char *hint = has_place ? syntax_hint(found->message + place + 1, text, size) : NULL;
+    g_set_error(error, SANDBOX_ERROR, found->code, "%s%s%s", found->message, hint ? "; " : "",
+                hint ? hint : "");
+    g_error_free(found);
     return false;
 }

@@ -106,6 +106,8 @@ void sandbox_where(lua_State *lua, char where[static SANDBOX_WHERE_MAX]);
 /* Checks a source before the parser reads it. Moves *text and *size past a byte order mark and the
  * content of a #! line. */
 bool source_check(const char *file, const char **text, size_t *size, GError **error);
+/* The correct form for an error of the parser, or NULL. `message` begins with the line number. */
+const char *syntax_hint(const char *message, const char *text, size_t size);
 
 /* Each of these defines its globals. */
 void safe_base_open(lua_State *lua);

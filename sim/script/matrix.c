@@ -33,7 +33,8 @@ static cell *read_names(data *d, uint32_t *count)
     if (!data_next(d, &c)) {
         data_fail_words(d, "the end of the file", "a first row such as from,Tokyo,Paris");
     }
-    if (d->row_ended) {
+    /* Without the names, the first cell is the delay from a place to itself. */
+    if (d->row_ended || (c.size == 1 && c.text[0] == '0')) {
         data_fail(d, &c, "a first row such as from,Tokyo,Paris");
     }
     data again = *d;
@@ -44,6 +45,11 @@ static cell *read_names(data *d, uint32_t *count)
     }
     cell *names = script_allocate(d->L, *count * sizeof *names);
     for (uint32_t i = 0; i < *count && data_next(&again, &names[i]); i++) {
+        for (uint32_t k = 0; k < i; k++) {
+            if (same(&names[k], &names[i])) {
+                data_fail(&again, &names[i], "each place only once");
+            }
+        }
     }
     return names;
 }

@@ -409,7 +409,9 @@ static int make_measure(lua_State *L)
                    "a name of at most 23 small letters, digits and _, for example \"age\"");
     }
     const metric_kind *known = metric_find(text);
-    if (known && !metric_is_own(known)) {
+    /* These stand beside the metrics in the summary and in --json. */
+    static const char *const others[] = {"messages", "lost_by_reason", "digest", NULL};
+    if ((known && !metric_is_own(known)) || g_strv_contains(others, text)) {
         fail_at(L, name.line, "dasim has a metric '%s' of its own; choose another name", text);
     }
     for (guint i = 0; s->out->measures->pdata[i]; i++) {

@@ -128,6 +128,26 @@ static const char *did_you_mean_own(const script *s, const char *name, char hint
     return hint;
 }
 
+/* Names of Python, C and Java. The most similar name of dasim would mislead. */
+static const char *hint_for_foreign_name(const char *name)
+{
+    static const char *const forms[][2] = {
+        {"True", "true"},
+        {"False", "false"},
+        {"None", "nil"},
+        {"null", "nil"},
+        {"NULL", "nil"},
+        {"len", "#list"},
+        {"range", "for i = 1, 3 do ... end"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(forms); i++) {
+        if (strcmp(name, forms[i][0]) == 0) {
+            return forms[i][1];
+        }
+    }
+    return NULL;
+}
+
 /* __index of the globals: first calls that of the sandbox, then reports an unknown name. */
 static int find_global(lua_State *L)
 {
@@ -159,8 +179,10 @@ static int find_global(lua_State *L)
                 "function(%s)",
                 name, name);
     }
-    if (did_you_mean_own(script_of(L), name, hint)[0] == '\0' &&
-        did_you_mean_method(name, hint)[0] == '\0' &&
+    if (did_you_mean_own(script_of(L), name, hint)[0] == '\0' && hint_for_foreign_name(name)) {
+        g_snprintf(hint, sizeof hint, "; in Lua, write %s", hint_for_foreign_name(name));
+    }
+    if (hint[0] == '\0' && did_you_mean_method(name, hint)[0] == '\0' &&
         did_you_mean_algorithm(L, name, hint)[0] == '\0') {
         did_you_mean(name, (const char *const *)script_of(L)->names->pdata, hint);
     }

@@ -75,6 +75,16 @@ static void list_keys(const char *const *keys, char list[KEYS_SIZE])
     }
 }
 
+/* The table in which a key belongs that is directly in scenario { ... } by mistake, or NULL. */
+static const char *home_of(const char *key)
+{
+    static const char *const of_links[] = {"latency", "loss", "fifo", "bandwidth", NULL};
+    static const char *const of_clients[] = {"think", "hold", "entries", NULL};
+    return is_known(key, of_links)     ? "links = { ... }"
+           : is_known(key, of_clients) ? "workload = lock_clients { ... }"
+                                       : NULL;
+}
+
 static void fail_key(const reader *r, const wrong_key *wrong, const char *const *keys, bool lists)
 {
     char hint[96] = "", list[KEYS_SIZE] = "", found[128], table[80];
@@ -91,6 +101,10 @@ static void fail_key(const reader *r, const wrong_key *wrong, const char *const 
     if (keys == NULL || keys[0] == NULL) {
         fail_at(r->L, line, "unknown %s %s %s, which %s", kind, name, table,
                 lists ? "is a list" : "has no keys");
+    }
+    if (strcmp(r->name, "scenario") == 0 && home_of(wrong->name)) {
+        fail_at(r->L, line, "unknown key %s %s; it belongs in %s", name, table,
+                home_of(wrong->name));
     }
     if (wrong->is_name && did_you_mean(wrong->name, keys, hint)[0]) {
         fail_at(r->L, line, "unknown %s %s %s%s", kind, name, table, hint);
