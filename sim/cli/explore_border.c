@@ -52,8 +52,9 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
     const char *safe = x->result.is_sampled ? "safe with the numbers tried" : "safe in all runs";
     GString *text = g_string_new(NULL);
     if (!r->has_begun) {
-        g_string_append_printf(text, "%s, %" PRIu32 " node%s\n  ", x->scenario->file,
-                               x->config.nodes, plural_s(x->config.nodes));
+        append_visible(text, x->scenario->file);
+        g_string_append_printf(text, ", %" PRIu32 " node%s\n  ", x->config.nodes,
+                               plural_s(x->config.nodes));
         explore_append_bounds(x, text);
         g_string_append_printf(text, "\n\n  %s\n", r->name);
         r->has_begun = true;

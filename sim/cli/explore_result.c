@@ -140,7 +140,9 @@ static void append_mistakes(const scenario *s, GString *text)
         const char *words = scenario_process_failure(s, i, true);
         if (words) {
             char *visible = visible_text(words);
+            gsize from = text->len;
             g_string_append_printf(text, "  %s\n", visible);
+            mark_false_verdicts(text, from);
             g_free(visible);
         }
     }
@@ -153,7 +155,9 @@ static void append_cases(const exploration *x, GString *text)
     for (guint i = 0; i < cases->len; i++) {
         const scenario_case *c = x->scenario->cases->pdata[i];
         uint32_t steps = g_array_index(cases, uint32_t, i);
+        gsize from = text->len;
         g_string_append_printf(text, "  %-23s ", c->name);
+        mark_false_verdicts(text, from);
         if (steps > 0) {
             g_string_append_printf(text, "reached after %" PRIu32 " step%s\n", steps - 1,
                                    plural_s(steps - 1));
@@ -201,7 +205,8 @@ static void append_end(const exploration *x, GString *text)
 void explore_append_result(const exploration *x, const scenario *s, GString *text)
 {
     const search_result *r = &x->result;
-    g_string_append_printf(text, "%s, %" PRIu32 " node%s\n  ", s->file, x->config.nodes,
+    append_visible(text, s->file);
+    g_string_append_printf(text, ", %" PRIu32 " node%s\n  ", x->config.nodes,
                            plural_s(x->config.nodes));
     explore_append_bounds(x, text);
     if (x->options.times.tick > 0) {

@@ -302,10 +302,40 @@ int reading_status(const native_trace *t, const char *file, GError *error)
 
 /* ----------------------------------------------------------------------------------- live runs */
 
+/* At most; a page needs up to six bytes for one that is no plain character. */
+static uint64_t size_in_trace(const source_file *file)
+{
+    uint64_t size = 0;
+    for (size_t i = 0; file->bytes && i < file->size; i++) {
+        size += g_ascii_isprint(file->bytes[i]) && !strchr("<\"\\", file->bytes[i]) ? 1 : 6;
+    }
+    return size;
+}
+
+/* Data files can have half of the limit; others are left out. The caller frees the list. */
+static source_file *files_that_fit(const export_about *about, uint64_t limit)
+{
+    source_file *files = g_memdup2(about->files, about->file_count * sizeof *files);
+    uint64_t room = limit / 2;
+    for (size_t i = 1; i < about->file_count; i++) {
+        uint64_t size = size_in_trace(&files[i]);
+        if (size > room) {
+            files[i].bytes = NULL;
+        } else {
+            room -= size;
+        }
+    }
+    return files;
+}
+
 static void begin_live(void *self, const scenario *s, const world *w, uint64_t seed)
 {
+    writing *x = self;
     export_about about = run_about(s, seed);
-    writing_begin(self, w, about);
+    source_file *files = files_that_fit(&about, x->limit);
+    about.files = files;
+    writing_begin(x, w, about);
+    g_free(files);
     run_about_clear(&about);
 }
 
@@ -345,8 +375,9 @@ static char *why_full(void *self)
         return g_strdup_printf("the trace %s can no longer be written", x->out.name);
     }
     return g_strdup_printf("the trace %s has reached %" G_GUINT64_FORMAT
-                           " bytes: write a part of the run with --until, or set --trace-limit",
-                           x->out.name, x->limit);
+                           " bytes%s: write a part of the run with --until, or set --trace-limit",
+                           x->out.name, x->limit,
+                           x->as == export_find("html") ? " before compression" : "");
 }
 
 static void end_live(void *self, const scenario *s, const run_result *r)

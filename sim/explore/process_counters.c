@@ -1,6 +1,7 @@
 /* Why a search does not end: a variable of a process has ever more values, for example because it
  * counts the tries of a loop. Then the process is never where it was before. */
 #include "explore/process_steps_internal.h"
+#include "text/escape.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -96,11 +97,13 @@ char *process_steps_counter(process_steps *p)
     if (count == 0) {
         g_string_append(text, "a variable");
     }
+    g_string_append(text, " of process ");
+    append_visible(text, scenario_process_name(p->scenario, process));
     g_string_append_printf(text,
-                           " of process %s ha%s had %" PRIu32 " values in line %" PRIu32
+                           " ha%s had %" PRIu32 " values in line %" PRIu32
                            "; without %s, the search could end",
-                           scenario_process_name(p->scenario, process), count > 1 ? "ve" : "s",
-                           most.count, most.line, count > 1 ? "them" : "it");
+                           count > 1 ? "ve" : "s", most.count, most.line,
+                           count > 1 ? "them" : "it");
     for (guint i = 0; i < variables->len; i++) {
         g_free(g_array_index(variables, variable, i).name);
     }

@@ -5,6 +5,7 @@
 #include "base/duration.h"
 #include "explore/process_steps.h"
 #include "observe/names.h"
+#include "text/escape.h"
 
 #include <inttypes.h>
 
@@ -68,7 +69,8 @@ static void append_call(const exploration *x, const search_step *step, bool has_
 {
     const process_steps *p = x->options.processes;
     const process_view *v = process_steps_view(p, step->was);
-    g_string_append_printf(text, "%s ", scenario_process_name(x->scenario, step->process));
+    append_visible(text, scenario_process_name(x->scenario, step->process));
+    g_string_append_c(text, ' ');
     process_steps_describe(p, step->was, step->answer, text);
     if (step->answer == 0 && v->next == PROCESS_CALLS && !v->awaits) {
         g_string_append(text, ", but must wait");
@@ -117,8 +119,9 @@ static void append_step(const exploration *x, const search_step *step, bool has_
         g_string_append(text, "; what it sends itself arrives later");
     }
     for (uint32_t woken = step->woken; woken != 0; woken &= woken - 1) {
-        g_string_append_printf(text, "; now %s can continue",
-                               scenario_process_name(x->scenario, (uint32_t)__builtin_ctz(woken)));
+        g_string_append(text, "; now ");
+        append_visible(text, scenario_process_name(x->scenario, (uint32_t)__builtin_ctz(woken)));
+        g_string_append(text, " can continue");
     }
     if (step->is_granted && x->options.processes) {
         return; /* the processes say more */
@@ -139,8 +142,9 @@ static void append_endless(const exploration *x, const char *indent, GString *te
         g_string_append_printf(text, "%s stays false while these steps repeat for ever:\n",
                                x->result.property->name);
     } else if (x->options.processes) {
-        g_string_append_printf(text, "These steps can repeat for ever, and %s never ends:\n",
-                               scenario_process_name(x->scenario, x->result.starved));
+        g_string_append(text, "These steps can repeat for ever, and ");
+        append_visible(text, scenario_process_name(x->scenario, x->result.starved));
+        g_string_append(text, " never ends:\n");
     } else {
         g_string_append_printf(text, "%s node %" PRIu32 " %s for ever while these steps repeat:\n",
                                x->options.elects ? "The leader of" : "The client of",

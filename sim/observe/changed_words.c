@@ -108,7 +108,9 @@ word_watch *word_watch_new(const world *w)
     make_groups(watch, config);
     /* With calloc(), pages that are never written need no memory; g_malloc0() may write them. */
     watch->copies = calloc(config->nodes, MAX(watch->stride, 1) * WORD_BYTES);
-    g_assert(watch->copies != NULL);
+    if (watch->copies == NULL) {
+        abort(); /* without a text: the handler of the signal names the limit of memory */
+    }
     make_room(watch, 0);
     watch->node = NOBODY;
     return watch;

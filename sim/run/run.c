@@ -198,7 +198,9 @@ static void move_to_restored_world(execution *x)
     g_assert(new != NULL);
     size_t size = world_image_size(old->world);
     void *image = calloc(1, size); /* most of it stays zero and needs no memory */
-    g_assert(image != NULL);
+    if (image == NULL) {
+        abort(); /* without a text: the handler of the signal names the limit of memory */
+    }
     world_save(old->world, image);
     world_set_worked_until(new->world, world_worked_until(old->world));
     x->session = new;
@@ -305,7 +307,8 @@ static int64_t last_work(const execution *x)
 /* Metrics count nothing after the end of all clients, unless the work goes on. */
 static void note_end_of_clients(execution *x)
 {
-    if (session_is_complete(x->session)) {
+    x->was_complete = session_is_complete(x->session);
+    if (x->was_complete) {
         int64_t last = MAX(x->completed_at, faults_last_request(x->session->faults));
         world_set_worked_until(x->session->world, last);
     }
@@ -315,7 +318,8 @@ static void note_end_of_clients(execution *x)
 static void on_stop(execution *x)
 {
     int64_t progress = session_last_progress(x->session);
-    if (!x->outlives_clients || progress >= x->completed_at) {
+    /* A crash after the end of all clients stops the world, but does not prolong their work. */
+    if (!x->outlives_clients || !x->was_complete || progress > x->completed_at) {
         x->completed_at = world_now(x->session->world);
     }
     note_end_of_clients(x);

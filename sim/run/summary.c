@@ -64,8 +64,10 @@ static void put_verdict(page *p, const run_verdict *v, size_t width)
         char *words = v->finding.record > 0 ? g_strdup_printf("record %" PRIu64 ": %s",
                                                               v->finding.record, v->finding.reason)
                                             : g_strdup(v->finding.reason);
+        gsize from = p->text->len;
         g_string_append(p->text, "      ");
         put_wrapped(p, words, 6);
+        mark_false_verdicts(p->text, from);
         g_string_append_c(p->text, '\n');
         g_free(words);
     }
@@ -85,8 +87,10 @@ static bool expects_nothing(const GArray *verdicts)
 
 static void put_explanation(page *p, const char *explanation, style how)
 {
+    gsize from = p->text->len;
     g_string_append(p->text, "  ");
     put_wrapped_as(p, how, explanation, 2);
+    mark_false_verdicts(p->text, from);
     g_string_append_c(p->text, '\n');
 }
 
@@ -386,8 +390,11 @@ static void put_end(page *p, const scenario *s, const run_result *r)
 void summary_append(const scenario *s, const run_result *r, bool colour, GString *text)
 {
     page p = {text, colour};
+    gsize from = text->len;
     put_scenario(&p, s, r);
+    mark_false_verdicts(text, from);
     put_verdicts(&p, s, r);
+    from = text->len;
     if (r->reach) {
         put_cases(&p, r->reach);
     }
@@ -399,6 +406,7 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
                         "  a program has written to its standard error: --trace - prints it\n\n");
     }
     put_mistakes(&p, s, r);
+    mark_false_verdicts(text, from);
     put_values_read(&p, r);
     if (r->metrics) {
         put_metrics(&p, s, r);
