@@ -1,7 +1,8 @@
 /* A foreign module that runs code when it is loaded.
  *
  * refused: the module runs code when it is loaded or unloaded; link it with the flags of
- *   `pkg-config --libs dasim-foreign`, and remove constructors
+ *   `pkg-config --libs dasim-foreign`, and remove constructors; in C++, move global objects
+ *   into functions, as static ones
  * foreign: yes
  * instrumented: sanitizers and coverage do the same
  */
