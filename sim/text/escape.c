@@ -327,7 +327,7 @@ void append_csv_field(GString *out, const char *text)
 {
     char *plain = visible_text(text);
     const char *sign = *plain && strchr("=+-@", *plain) ? "'" : "";
-    if (strpbrk(plain, "\",") == NULL) {
+    if (strpbrk(plain, "\",;") == NULL) {
         g_string_append_printf(out, "%s%s", sign, plain);
     } else {
         g_string_append_printf(out, "\"%s", sign);

@@ -164,7 +164,8 @@ Test (escape, markdown_code_has_quotes_that_are_long_enough) {
 Test (escape, a_spreadsheet_computes_nothing) {
     CHECK({append_csv_field, "=1+1", "'=1+1"}, {append_csv_field, "@a,\"b\"", "\"'@a,\"\"b\"\"\""},
           {append_csv_field, "a=1", "a=1"}, {append_csv_field, "-1", "'-1"},
-          {append_csv_field, "\t=1", "\\t=1"}, {append_csv_field, "", ""});
+          {append_csv_field, "\t=1", "\\t=1"}, {append_csv_field, "", ""},
+          {append_csv_field, "a;=1+1", "\"a;=1+1\""}); /* some spreadsheets split at ; */
 }
 
 Test (escape, gnuplot_and_tex_read_text) {
