@@ -173,6 +173,26 @@ static bool check_schema(store *s, GError **error)
     return name == NULL;
 }
 
+/* INSERT OR IGNORE skips rows that are stored already. With a unique index that somebody has added
+ * to such a table, it would also skip new rows. */
+static bool accepts_new_rows(store *s, GError **error)
+{
+    static const char sql[] =
+        "SELECT count(*) FROM sqlite_schema t, pragma_index_list(t.name) i "
+        "WHERE t.name IN ('sweeps', 'cells', 'parameters', 'modules', 'properties', 'metrics', "
+        "'runs', 'failures') AND i.\"unique\" AND i.origin = 'c'";
+    int64_t added = integer_of(s, sql);
+    if (added < 0) {
+        store_set_error(s, error);
+    } else if (added > 0) {
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
+                    "%s: a unique index was added to the tables of dasim, so new results could be "
+                    "lost; remove it with DROP INDEX, or write to another file",
+                    s->file);
+    }
+    return added == 0;
+}
+
 /* Refuses files of other programs, so that they are never overwritten. */
 static bool check_file(store *s, store_mode mode, GError **error)
 {
@@ -202,7 +222,8 @@ static bool check_file(store *s, store_mode mode, GError **error)
                     s->file, (int)version, SCHEMA_VERSION);
         return false;
     }
-    return check_schema(s, error) && store_check(s, error);
+    return check_schema(s, error) && (mode == STORE_READ || accepts_new_rows(s, error)) &&
+           store_check(s, error);
 }
 
 static bool read_names(store *s, const char *sql, GHashTable *names, GError **error)
