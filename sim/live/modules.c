@@ -46,6 +46,17 @@ const dasim_algorithm *catalogue_load(catalogue *c, const char *name, GError **e
     return NULL;
 }
 
+bool catalogue_has(catalogue *c, const char *name)
+{
+    (void)c;
+    for (size_t i = 0; i < G_N_ELEMENTS(modules); i++) {
+        if (strcmp(modules[i].name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 char **catalogue_names(catalogue *c)
 {
     (void)c;

@@ -268,6 +268,14 @@ void catalogue_try_all(catalogue *c)
     g_strfreev(names);
 }
 
+bool catalogue_has(catalogue *c, const char *name)
+{
+    char *file = vet_is_name(name) ? find(c, name) : NULL;
+    bool exists = file != NULL;
+    g_free(file);
+    return exists;
+}
+
 char **catalogue_names(catalogue *c)
 {
     find_folders(c);

@@ -40,6 +40,9 @@ const dasim_algorithm *catalogue_outline(catalogue *c, const char *name, GError 
  * be loaded: a child process for each of them takes longer. */
 void catalogue_try_all(catalogue *c);
 
+/* Returns true if there is a module with this name. Does not load it. */
+bool catalogue_has(catalogue *c, const char *name);
+
 /* The names of all modules, sorted, also of those that would be refused. Free them with
  * g_strfreev(). */
 char **catalogue_names(catalogue *c);

@@ -33,6 +33,13 @@ static void put_scenario(page *p, const scenario *s, const run_result *r)
     stack_append_name(r->world, true, p->text);
     g_string_append_printf(p->text, ", %" PRIu32 " node%s, seed %" PRIu64, s->world.nodes,
                            plural_s(s->world.nodes), r->seed);
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        if (s->stack[i].has_name_of_module) {
+            g_string_append_printf(
+                p->text, "\n  %s is written in the scenario; it is not the module of that name",
+                s->stack[i].algorithm->name);
+        }
+    }
     for (guint i = 0; i < s->params->len; i++) {
         const scenario_param *param = &g_array_index(s->params, scenario_param, i);
         g_string_append_printf(p->text, "%s%s = ", i == 0 ? "\n  with " : ", ", param->name);

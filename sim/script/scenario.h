@@ -39,7 +39,8 @@ typedef struct scenario_param {
 typedef struct scenario_layer {
     const dasim_algorithm *algorithm;
     int64_t *params;
-    char *file; /* of the module */
+    char *file;              /* of the module */
+    bool has_name_of_module; /* it is written in Lua, and a module has the same name */
 } scenario_layer;
 
 /* A case that should be seen in some run. */

@@ -421,10 +421,12 @@ static void lay_out(lua_State *L, component *c, scenario *out)
         }
     }
     uint32_t layer = out->world.stack_size++;
-    const char *file = catalogue_file(script_of(L)->modules, c->algorithm->name);
+    const char *file = in_lua ? NULL : catalogue_file(script_of(L)->modules, c->algorithm->name);
     size_t size = file ? strlen(file) + 1 : 1;
     out->world.stack[layer] = (component_config){c->algorithm, c->params, c->given};
-    out->stack[layer] = (scenario_layer){c->algorithm, c->params, script_allocate(L, size)};
+    out->stack[layer] =
+        (scenario_layer){c->algorithm, c->params, script_allocate(L, size),
+                         in_lua && catalogue_has(script_of(L)->modules, c->algorithm->name)};
     memcpy(out->stack[layer].file, file ? file : "", size);
     out->world.stack[layer].sees_steps = external_is_algorithm(c->algorithm);
     c->layer = layer + 1;
