@@ -35,7 +35,10 @@ static int complain_unknown(const char *word)
 {
     GPtrArray *names = command_names();
     const char *near = nearest_name(word, (const char *const *)names->pdata, names->len);
-    if (near) {
+    if (g_str_has_suffix(word, ".lua") || g_str_has_suffix(word, ".dtrace")) {
+        complain("a command is missing before the file; write dasim %s %s",
+                 g_str_has_suffix(word, ".lua") ? "run" : "view", word);
+    } else if (near) {
         complain("unknown command '%s'; did you mean '%s'?", word, near);
     } else {
         complain("unknown command '%s'; \"dasim --help\" lists the commands", word);

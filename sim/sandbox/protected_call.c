@@ -118,8 +118,8 @@ static void set_raised(const sandbox *s, const char *place, int code, GError **e
     bool placed = names_its_place(s, text);
     char *line = sandbox_printable(text, size, 400);
     char *full = placed ? with_file(s, line) : g_strdup(line);
-    g_set_error(error, SANDBOX_ERROR, code, "%s%s%s", placed ? "" : place, placed ? "" : ": ",
-                full);
+    g_set_error(error, SANDBOX_ERROR, code, "%s%s%s%s", placed ? "" : place, placed ? "" : ": ",
+                full, run_time_hint(line));
     g_free(full);
     g_free(line);
 }

@@ -177,6 +177,11 @@ static bool check_text(const char *file, const char *text, size_t size, GError *
     const char *bad = NULL;
     if (g_utf8_validate_len(text, size, &bad))
         return true;
+    if (size >= 2 && (memcmp(text, "\377\376", 2) == 0 || memcmp(text, "\376\377", 2) == 0)) {
+        g_set_error(error, SANDBOX_ERROR, SANDBOX_ERROR_SOURCE,
+                    "%s: the file is in UTF-16; save it as UTF-8", file);
+        return false;
+    }
     int line = 1;
     for (const char *c = text; c < bad; c++)
         line += *c == '\n';

@@ -108,6 +108,8 @@ void sandbox_where(lua_State *lua, char where[static SANDBOX_WHERE_MAX]);
 bool source_check(const char *file, const char **text, size_t *size, GError **error);
 /* The correct form for an error of the parser, or NULL. `message` begins with the line number. */
 const char *syntax_hint(const char *message, const char *text, size_t size);
+/* The same for an error of running code: "; " and the correct form, or "". */
+const char *run_time_hint(const char *message);
 
 /* Each of these defines its globals. */
 void safe_base_open(lua_State *lua);

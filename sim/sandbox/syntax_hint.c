@@ -110,3 +110,15 @@ const char *syntax_hint(const char *message, const char *text, size_t size)
     g_free(line);
     return hint || near == NULL ? hint : hint_for_token(words, near + strlen(" near '"));
 }
+
+const char *run_time_hint(const char *message)
+{
+    if (g_str_has_suffix(message, "call a number value (for iterator 'for iterator')"))
+        return "; write a loop over numbers as for i = 1, 3 do ... end";
+    if (g_str_has_suffix(message, "call a table value (for iterator 'for iterator')"))
+        return "; write a loop over a list as for _, x in ipairs(list) do ... end";
+    if (g_str_has_suffix(message, "index a function value (global 'self')"))
+        return "; a handler has its node in its first parameter: write me.NAME instead of "
+               "self.NAME";
+    return "";
+}

@@ -5,6 +5,7 @@
 #include "script/algorithm.h"
 #include "check/property.h"
 #include "script/files.h"
+#include "script/hints.h"
 #include "sandbox/sandbox.h"
 
 #include <errno.h>
@@ -330,6 +331,9 @@ static bool read_bytes(const scenario *s, char **text, gsize *size, GError **err
                                              : "this is not a regular file",
                       error);
     }
+    if (refusal_of_output(file)) {
+        return refuse(s, SCENARIO_ERROR_BAD, refusal_of_output(file), error);
+    }
     if (facts.st_size > SANDBOX_SOURCE_MAX) {
         g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
                     "%s: the file has %" G_GINT64_FORMAT
@@ -392,19 +396,6 @@ static int protect(lua_State *L)
 {
     constants_protect(L);
     return 0;
-}
-
-/* What to do after an error of Lua itself. */
-static const char *hint_for(const char *message)
-{
-    static const char end[] = " value (local 'p')";
-    if (strstr(message, "attempt to perform arithmetic on a string value")) {
-        return "; to calculate with a unit, write 5 * ms instead of \"5ms\"";
-    }
-    /* process(0, f()) calls the function without a process, before the run. */
-    return strstr(message, "attempt to index a ") && g_str_has_suffix(message, end)
-               ? "; dasim calls the function of a process: write process(0, f), without ()"
-               : "";
 }
 
 /* Runs the file. Returns true if the scenario is complete. */

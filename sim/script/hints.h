@@ -1,0 +1,11 @@
+/* Advice for a file that cannot be loaded as a scenario. */
+#ifndef DASIM_SCRIPT_HINTS_H
+#define DASIM_SCRIPT_HINTS_H
+
+/* What to do after an error of Lua itself: "; " and the advice, or "". */
+const char *hint_for(const char *message);
+
+/* The error if the file has the name of a trace or of a results database; otherwise NULL. */
+const char *refusal_of_output(const char *file);
+
+#endif
