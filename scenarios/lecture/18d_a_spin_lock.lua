@@ -30,6 +30,7 @@ end
 return scenario {
   nodes = 1,
   run = channel.shared_memory {},
+  preempt = false, -- both start at the same time, so one of them must spin
   processes = {
     process(0, { name = "left" }, visitor),
     process(0, { name = "right" }, visitor),
