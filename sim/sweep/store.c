@@ -56,6 +56,10 @@ static const char *reason_of(sqlite3 *db, bool *is_full)
             return "the file was removed or renamed while dasim wrote to it";
         }
         return "cannot be written: the file or its folder is read-only";
+    case SQLITE_CORRUPT: /* about a schema, SQLite quotes the damaged text, with all its lines */
+        return g_str_has_prefix(sqlite3_errmsg(db), "malformed database schema")
+                   ? "the file is damaged: malformed database schema"
+                   : sqlite3_errmsg(db);
     case SQLITE_CANTOPEN:
     case SQLITE_IOERR:
         return code != 0 ? g_strerror(code) : sqlite3_errmsg(db);
