@@ -2,7 +2,6 @@
 
 #include "run/missed_faults.h"
 #include "run/session.h"
-#include "run/summary_internal.h"
 
 #include <string.h>
 

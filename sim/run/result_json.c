@@ -3,7 +3,6 @@
 
 #include "run/run_fields.h"
 #include "run/session.h"
-#include "run/summary_internal.h"
 
 #include "drive/chaos.h"
 #include "observe/metric_table.h"
