@@ -2,6 +2,10 @@
  * gnuplot reads texts of scenarios and databases. They are escaped; if that fails, it cannot change
  * files or start programs, because it is confined (confine_program()). This process is confined,
  * too, before it reads a trace or a database. So a helper, which started earlier, runs gnuplot.
+ *
+ * The folder of the figures can come from a stranger, and a script can read any file. gnuplot also
+ * takes code from its working folder, such as gnuplot-tikz.lua. So it works in a new folder that
+ * contains only the script that dasim has just made, and links to the data.
  */
 #include "cli/gnuplot.h"
 
@@ -19,6 +23,7 @@
 typedef struct request {
     char name[256]; /* of the figure; "" removes the folder if it is empty */
     char format[8];
+    uint32_t script_size; /* the script follows the request */
 } request;
 
 static const char *figure_folder; /* the helper works only there */
@@ -62,12 +67,13 @@ static char *last_line(const char *script, gsize size)
                            digest_of(script, size).low);
 }
 
-/* People change scripts to change their figures. Such a script stays, and draws the new data. */
+/* People change scripts to change their figures. Such a script stays, but dasim never runs it. */
 static bool is_changed(const char *file)
 {
     gsize size;
     char *script = NULL;
-    if (!g_file_get_contents(file, &script, &size, NULL) || size == 0) {
+    if (!g_file_test(file, G_FILE_TEST_IS_REGULAR) ||
+        !g_file_get_contents(file, &script, &size, NULL) || size == 0) {
         g_free(script);
         return false;
     }
@@ -84,9 +90,14 @@ static int write_script(const figure *f)
 {
     char *file = file_name(f, "gp");
     int status = EXIT_AS_EXPECTED;
-    if (is_changed(file)) {
-        complain("%s: somebody has changed this script, so it stays as it is; delete it for a new "
-                 "one",
+    char *path = NULL;
+    bool stays = is_changed(file);
+    if (stays && (path = cli_writes(file)) == NULL) { /* for example, it is the trace */
+        status = EXIT_USAGE;
+    } else if (stays) {
+        complain("%s: somebody has changed this script, so it stays as it is, but dasim draws the "
+                 "figure without it; if the change is yours, run gnuplot on it, or delete it for a "
+                 "new one",
                  file);
     } else {
         char *end = last_line(f->script, strlen(f->script));
@@ -95,8 +106,60 @@ static int write_script(const figure *f)
         g_free(script);
         g_free(end);
     }
+    g_free(path);
     g_free(file);
     return status;
+}
+
+/* --------------------------------------------------------------------------- the working folder */
+
+static bool link_data(const figure *f, const char *workplace, const char *name)
+{
+    char *folder = g_path_is_absolute(f->folder) ? g_strdup("/") : g_get_current_dir();
+    char *data = g_build_filename(folder, f->folder, name, NULL);
+    char *link = g_build_filename(workplace, name, NULL);
+    bool fine = symlink(data, link) == 0;
+    g_free(link);
+    g_free(data);
+    g_free(folder);
+    return fine;
+}
+
+static void remove_workplace(char *workplace)
+{
+    GDir *folder = g_dir_open(workplace, 0, NULL);
+    for (const char *name; folder && (name = g_dir_read_name(folder)) != NULL;) {
+        char *file = g_build_filename(workplace, name, NULL);
+        g_unlink(file);
+        g_free(file);
+    }
+    g_clear_pointer(&folder, g_dir_close);
+    g_rmdir(workplace);
+    g_free(workplace);
+}
+
+/* For remove_workplace(). Returns NULL and sets errno if it cannot be made. */
+static char *make_workplace(const figure *f)
+{
+    const char *parent = g_access(g_get_tmp_dir(), W_OK) == 0 ? g_get_tmp_dir() : P_tmpdir;
+    char *workplace = g_build_filename(parent, "dasim-plot-XXXXXX", NULL);
+    if (g_mkdtemp(workplace) == NULL) {
+        g_free(workplace);
+        return NULL;
+    }
+    char *script = g_strconcat(workplace, "/", f->name, ".gp", NULL);
+    char *data = g_strconcat(f->name, ".tsv", NULL);
+    bool fine =
+        g_file_set_contents_full(script, f->script, -1, G_FILE_SET_CONTENTS_NONE, 0600, NULL) &&
+        link_data(f, workplace, data) && link_data(f, workplace, GNUPLOT_TABLE);
+    int code = errno;
+    g_free(data);
+    g_free(script);
+    if (!fine) {
+        g_clear_pointer(&workplace, remove_workplace);
+    }
+    errno = code;
+    return workplace;
 }
 
 /* --------------------------------------------------------------------------------- the program */
@@ -119,8 +182,8 @@ static bool read_all(int pipe, GString *bytes)
 }
 
 /* Runs gnuplot. The image comes through a pipe, because gnuplot does not notice a full disk. */
-static bool run_gnuplot(const figure *f, const char *format, GString *image, FILE *messages,
-                        GError **error)
+static bool run_gnuplot(const figure *f, const char *workplace, const char *format, GString *image,
+                        FILE *messages, GError **error)
 {
     char *program = g_find_program_in_path("gnuplot");
     if (program == NULL) {
@@ -135,7 +198,7 @@ static bool run_gnuplot(const figure *f, const char *format, GString *image, FIL
     environment = g_environ_unsetenv(environment, "GNUTERM"); /* a wrong one is an error */
     GPid child;
     int status = 0, pipe;
-    bool fine = g_spawn_async_with_pipes_and_fds(f->folder, words, (const char *const *)environment,
+    bool fine = g_spawn_async_with_pipes_and_fds(workplace, words, (const char *const *)environment,
                                                  G_SPAWN_SEARCH_PATH | G_SPAWN_DO_NOT_REAP_CHILD,
                                                  confine_gnuplot, program, -1, -1, fileno(messages),
                                                  NULL, NULL, 0, &child, NULL, &pipe, NULL, error);
@@ -203,9 +266,10 @@ static int draw_as(const figure *f, const char *format)
     GError *error = NULL;
     GString *image = g_string_new(NULL);
     FILE *messages = tmpfile();
-    if (messages == NULL) {
+    char *workplace = messages ? make_workplace(f) : NULL;
+    if (workplace == NULL) {
         complain("no temporary file can be made: %s", g_strerror(errno));
-    } else if (run_gnuplot(f, format, image, messages, &error)) {
+    } else if (run_gnuplot(f, workplace, format, image, messages, &error)) {
         remove_date(image->str, image->len, format);
         if (strcmp(format, "svg") == 0 && strstr(image->str, "<![CDATA[") == NULL) {
             g_string_replace(image, "]]>", "]]&gt;", 0); /* XML forbids this in a text */
@@ -216,6 +280,7 @@ static int draw_as(const figure *f, const char *format)
     }
     g_clear_error(&error);
     g_string_free(image, TRUE);
+    g_clear_pointer(&workplace, remove_workplace);
     g_clear_pointer(&messages, fclose);
     return status;
 }
@@ -237,8 +302,11 @@ static void serve(int socket)
         if (r.name[0] == '\0') {
             g_rmdir(figure_folder);
         } else {
-            const figure f = {.folder = figure_folder, .name = r.name};
-            code = is_known(&r) ? draw_as(&f, r.format) : EXIT_FILE;
+            char *script = g_malloc0((gsize)r.script_size + 1);
+            const figure f = {figure_folder, r.name, script};
+            bool is_complete = helper_next(socket, script, r.script_size);
+            code = is_complete && is_known(&r) ? draw_as(&f, r.format) : EXIT_FILE;
+            g_free(script);
         }
         helper_answer(socket, code);
     }
@@ -264,10 +332,11 @@ int gnuplot_draw(const figure *f, const char *const *formats)
     int status = f->data ? write_file(f, "tsv", f->data->str, f->data->len) : EXIT_AS_EXPECTED;
     status = status == EXIT_AS_EXPECTED ? write_script(f) : status;
     for (; status == EXIT_AS_EXPECTED && *formats; formats++) {
-        request r = {0};
+        request r = {.script_size = (uint32_t)strlen(f->script)};
         g_strlcpy(r.name, f->name, sizeof r.name);
         g_strlcpy(r.format, *formats, sizeof r.format);
-        status = helper_ask(helper, &r, sizeof r);
+        status = helper_send(helper, &r, sizeof r) ? helper_ask(helper, f->script, r.script_size)
+                                                   : HELPER_ENDED;
     }
     if (status == HELPER_ENDED) {
         complain("%s: the figure cannot be drawn: " HELPER_ENDED_WORDS, f->name);

@@ -7,11 +7,13 @@
 
 #include "cli/cli.h"
 
+#define GNUPLOT_TABLE "trace.in-flight.csv" /* in the folder of the figures */
+
 typedef struct figure {
     const char *folder;  /* that of gnuplot_begin() */
     const char *name;    /* of the files, without extension */
     const char *script;  /* written to NAME.gp */
-    const GString *data; /* written to NAME.tsv; NULL: the script reads other files */
+    const GString *data; /* written to NAME.tsv; NULL: the script reads GNUPLOT_TABLE */
 } figure;
 
 /* Starts the process that will run gnuplot in this folder for this one, which can then be confined.
@@ -21,7 +23,7 @@ void gnuplot_remove_folder(void); /* if it is empty */
 
 /* Writes script and data, then NAME.FORMAT for each of `formats`: svg, pdf, png or tex,
  * NULL-terminated. The same figure always gives the same bytes. A script that somebody has changed
- * stays. Returns the exit status; if that fails, it prints a line on standard error. */
+ * stays, and is not run. Returns the exit status; if that fails, it prints a line on standard error. */
 int gnuplot_draw(const figure *f, const char *const *formats);
 
 #endif

@@ -2,6 +2,7 @@
 #include "cli/plot.h"
 
 #include "cli/built_in.h"
+#include "cli/gnuplot.h"
 #include "cli/tracing.h"
 
 #include "export/diagram.h"
@@ -78,7 +79,7 @@ static void draw_in_flight(const trace_figures *t)
                       job->title || job->paper->is_slide ? "" : details);
     g_string_append_printf(s, "set ylabel '%smessages in flight'\n", is_part ? "selected " : "");
     g_string_append_printf(s,
-                           "set datafile separator ','\nflight = 'trace.in-flight.csv'\n"
+                           "set datafile separator ','\nflight = '" GNUPLOT_TABLE "'\n"
                            "set xlabel 'simulated time (%s)'\nscale = %d\nset xrange [scale * ",
                            is_short ? "ms" : "s", is_short ? 1000 : 1);
     append_seconds(s, MAX(t->seen.from, 0));
@@ -140,7 +141,7 @@ static void on_record(void *self, const world *w, const record *r)
 static bool open_table(trace_figures *t)
 {
     const exporter *format = export_find("csv-in-flight");
-    char *file = g_build_filename(t->job->folder, "trace.in-flight.csv", NULL);
+    char *file = g_build_filename(t->job->folder, GNUPLOT_TABLE, NULL);
     t->job->status = writing_open(&t->in_flight, file, format, &t->seen);
     g_free(file);
     return t->job->status == EXIT_AS_EXPECTED;
