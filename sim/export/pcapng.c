@@ -7,6 +7,9 @@
  * If a message is lost, its first packet has the comment `LOST: reason`. So this packet is written
  * only after the message has arrived or is lost. If the payload is too long for a packet, the
  * fields of the message are left out.
+ *
+ * The head of the file describes the first nodes. Any other gets its interface and its name when a
+ * packet needs them, so that the size of the file depends on the messages and not on the nodes.
  */
 #include "base/map.h"
 #include "export/export.h"
@@ -27,6 +30,7 @@ enum {
     PAYLOAD_MAX = 65000,
     INBOUND = 1,
     OUTBOUND = 2,
+    NODES_IN_HEAD = 256,
     WRITE_FROM = 1 << 16
 };
 
@@ -42,8 +46,10 @@ typedef struct pcapng {
     GQueue *waiting; /* packet *, in the order of their times */
     map sent;        /* number of the SEND -> its packet * */
     GString *payload;
-    uint64_t size; /* of all packets, also of those in `waiting` */
+    uint64_t size; /* of all that follows the head, also of the packets in `waiting` */
     uint32_t nodes;
+    map interfaces; /* node that is not in the head -> index of its interface (uint64_t) */
+    uint32_t interface_count;
 } pcapng;
 
 /* -------------------------------------------------------------------------------------- blocks */
@@ -83,7 +89,8 @@ static GByteArray *block(uint32_t type)
     return b;
 }
 
-static void finish(pcapng *p, GByteArray *b)
+/* Returns the length. */
+static uint32_t finish(pcapng *p, GByteArray *b)
 {
     uint32_t length = b->len + 4;
     for (int i = 0; i < 4; i++) {
@@ -96,6 +103,7 @@ static void finish(pcapng *p, GByteArray *b)
         fwrite(p->out->data, 1, p->out->len, p->file); /* the caller checks ferror() */
         g_byte_array_set_size(p->out, 0);
     }
+    return length;
 }
 
 static void put_section(pcapng *p)
@@ -111,7 +119,7 @@ static void put_section(pcapng *p)
     finish(p, b);
 }
 
-static void put_interface(pcapng *p, uint32_t node)
+static uint32_t put_interface(pcapng *p, uint32_t node)
 {
     static const guint8 nanoseconds = 9;
     char name[16];
@@ -123,7 +131,8 @@ static void put_interface(pcapng *p, uint32_t node)
     put_option(b, 2, name, strlen(name));
     put_option(b, 9, &nanoseconds, 1);
     put32(b, 0);
-    finish(p, b);
+    p->interface_count++;
+    return finish(p, b);
 }
 
 static uint32_t address_of(const pcapng *p, uint32_t node)
@@ -139,10 +148,10 @@ static void put_big32(guint8 *at, uint32_t value)
     }
 }
 
-static void put_names(pcapng *p)
+static uint32_t put_names(pcapng *p, uint32_t first, uint32_t count)
 {
     GByteArray *b = block(BLOCK_NAMES);
-    for (uint32_t node = 0; node < p->nodes; node++) {
+    for (uint32_t node = first; node < first + count; node++) {
         guint8 address[4];
         char name[16];
         g_snprintf(name, sizeof name, "n%" G_GUINT32_FORMAT, node);
@@ -154,7 +163,22 @@ static void put_names(pcapng *p)
         pad(b);
     }
     put32(b, 0);
-    finish(p, b);
+    return finish(p, b);
+}
+
+/* Returns the index of the interface of the node. Describes the node if it is new. */
+static uint32_t interface_of(pcapng *p, uint32_t node)
+{
+    if (node < NODES_IN_HEAD) {
+        return node;
+    }
+    uint64_t *index = map_at(&p->interfaces, node);
+    if (*index == 0) {
+        *index = p->interface_count;
+        p->size += put_interface(p, node);
+        p->size += put_names(p, node, 1);
+    }
+    return (uint32_t)*index;
 }
 
 /* ------------------------------------------------------------------------------------- packets */
@@ -222,7 +246,8 @@ static packet *add_payload(pcapng *p, int64_t at, uint32_t from, uint32_t to, bo
     packet *next = g_new0(packet, 1);
     GByteArray *b = block(BLOCK_PACKET);
     uint32_t size = (uint32_t)(IP_HEADER + UDP_HEADER + p->payload->len);
-    put32(b, leaves ? from : to);
+    uint32_t sender = interface_of(p, from), receiver = interface_of(p, to);
+    put32(b, leaves ? sender : receiver);
     put32(b, (uint32_t)((uint64_t)at >> 32));
     put32(b, (uint32_t)at);
     put32(b, size);
@@ -276,11 +301,12 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     map_init(&p->sent, sizeof(packet *));
     p->payload = g_string_new(NULL);
     p->nodes = world_nodes(w);
+    map_init(&p->interfaces, sizeof(uint64_t));
     put_section(p);
-    for (uint32_t node = 0; node < p->nodes; node++) {
+    for (uint32_t node = 0; node < MIN(p->nodes, NODES_IN_HEAD); node++) {
         put_interface(p, node);
     }
-    put_names(p);
+    put_names(p, 0, p->interface_count);
     return p;
 }
 
@@ -333,6 +359,7 @@ static void end(void *self, const world *w, const export_end *how)
     g_byte_array_free(p->out, TRUE);
     g_queue_free(p->waiting);
     map_clear(&p->sent);
+    map_clear(&p->interfaces);
     g_string_free(p->payload, TRUE);
     g_free(p);
 }
