@@ -11,6 +11,7 @@
 
 #include "cli/helper.h"
 #include "cli/launcher.h"
+#include "run/module_watch.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -182,6 +183,9 @@ void cli_confine_reading(const arguments *a, unsigned access, const char *folder
         return;
     }
     catalogue *modules = arguments_catalogue(a);
+    if (catalogue_path(modules)[0] != NULL && !(access & HAS_WORKERS)) {
+        module_watch_prepare();
+    }
     char **readable = scenario_folders((char *const *)a->words->pdata, a->words->len, modules);
     GPtrArray *writable = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; !(access & WRITES_LATE) && i < a->names->len; i++) {
@@ -505,6 +509,7 @@ static void *watch_modules(void *looks_max)
 void cli_limit_modules(int64_t time)
 {
     size_t looks = (size_t)MAX(time / 1000 / LOOK_US, LOOKS_MIN);
+    module_watch_cancel();
     sigset_t all, before;
     sigfillset(&all);
     pthread_sigmask(SIG_BLOCK, &all, &before); /* signals are for the thread that runs modules */

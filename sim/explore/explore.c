@@ -10,6 +10,7 @@
 #include "explore/sharing.h"
 #include "plugin/plugin.h"
 #include "run/crashes.h"
+#include "run/module_watch.h"
 #include "run/verdicts.h"
 #include "shrink/draft.h"
 
@@ -494,6 +495,7 @@ bool explore_run(exploration *x, GError **error)
     x->options.end_at = x->time > 0 ? g_get_monotonic_time() + x->time / 1000 : 0;
     x->about = &x->first;
     crashes_catch(x->options.interrupted, 0);
+    module_watch_begin(x->scenario, 0);
     /* If all else may be violated, the first search can take long and find nothing. */
     bool is_last = x->options.may_overlap && x->options.may_wait;
     if ((is_last && !search_locks(x, error)) ||

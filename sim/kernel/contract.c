@@ -27,7 +27,9 @@ static inline handler *handler_of(const dasim_node *self)
 
 static void api_fail(dasim_node *self, const char *condition, uint32_t line)
 {
-    module_fail(handler_of(self)->world, MODULE_CHECK, condition, line, NOBODY);
+    char text[sizeof((module_failure *)NULL)->text];
+    snprintf(text, sizeof text, "%s", condition); /* here, a wrong pointer is the module's crash */
+    module_fail(handler_of(self)->world, MODULE_CHECK, text, line, NOBODY);
 }
 
 /* A wrong call has no effect except that the run ends after this handler. */

@@ -133,6 +133,11 @@ bool module_is_running(uint64_t *step)
     return running && running->handler.in_module;
 }
 
+const world *modules_world(void)
+{
+    return running;
+}
+
 bool world_last_handler(const world *w, module_failure *where)
 {
     const handler *h = &w->handler;

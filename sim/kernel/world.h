@@ -185,6 +185,7 @@ module_context module_context_of(const dasim_node *self);
 /* For handlers of signals. If a function of a module is running, but no function of dasim that it
  * has called, then returns true. `step` changes whenever the kernel calls another function. */
 bool module_is_running(uint64_t *step);
+const world *modules_world(void); /* to which that function belongs */
 /* For other threads: a number that changes each time the kernel begins to run modules, for some
  * events or one step of a search. 0: it runs none now. */
 uint32_t modules_job(void);

@@ -10,7 +10,8 @@ LIVE_SOURCES := $(sort $(wildcard $(foreach folder,base text kernel observe driv
                     script run live live/glib,sim/$(folder)/*.c))) \
                 $(patsubst %,sim/plugin/%.c,assumptions services vet) \
                 $(patsubst %,sim/export/%.c,html_about html_run latencies names)
-LIVE_SOURCES := $(filter-out sim/run/calls.c sim/run/crashes.c sim/run/verify.c sim/script/disk.c,$(LIVE_SOURCES))
+LIVE_SOURCES := $(filter-out sim/run/calls.c sim/run/crashes.c sim/run/module_watch.c \
+                    sim/run/verify.c sim/script/disk.c,$(LIVE_SOURCES))
 LIVE_LUA := lapi lauxlib lbaselib lcode lcorolib lctype ldebug ldo ldump lfunc lgc llex lmathlib \
             lmem lobject lopcodes lparser lstate lstring lstrlib ltable ltablib ltm lundump \
             lutf8lib lvm lzio

@@ -1,5 +1,6 @@
 /* What an operating system does for dasim, and a page cannot do. */
 #include "run/crashes.h"
+#include "run/module_watch.h"
 #include "script/files.h"
 
 #include <stdlib.h>
@@ -12,6 +13,12 @@
 void crashes_catch(const volatile sig_atomic_t *interrupted, uint32_t handler_ms)
 {
     (void)interrupted;
+    (void)handler_ms;
+}
+
+void module_watch_begin(const scenario *s, uint32_t handler_ms)
+{
+    (void)s;
     (void)handler_ms;
 }
 

@@ -240,7 +240,7 @@ void crashes_catch(const volatile sig_atomic_t *interrupted, uint32_t handler_ms
         install();
         is_installed = true;
     }
-    handler_ms = handler_ms > 0 ? handler_ms : 5000;
+    handler_ms = handler_ms > 0 ? handler_ms : CRASHES_HANDLER_MS;
     if (process != getpid() || ms != handler_ms) {
         int64_t every = (int64_t)handler_ms * 1000 / TICKS; /* us */
         struct timeval interval = {every / 1000000, every % 1000000};

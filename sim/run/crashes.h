@@ -19,8 +19,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+enum { CRASHES_HANDLER_MS = 5000 };
+
 /* Before a run. `interrupted`: if it is set, a handler that does not return ends soon; may be NULL.
- * `handler_ms`: the limit for one handler, 0 for five seconds. */
+ * `handler_ms`: the limit for one handler, 0 for CRASHES_HANDLER_MS. */
 void crashes_catch(const volatile sig_atomic_t *interrupted, uint32_t handler_ms);
 
 /* To be set in a debugger, before a run: it would stop whenever module_needs_page() is true. */

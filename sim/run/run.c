@@ -2,6 +2,7 @@
 #include "run/run.h"
 
 #include "run/crashes.h"
+#include "run/module_watch.h"
 #include "run/execution.h"
 #include "run/missed_faults.h"
 #include "run/reasons.h"
@@ -474,6 +475,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.restore_after = x.options->restore_after;
     external_interrupted = x.options->interrupted;
     crashes_catch(x.options->interrupted, x.options->handler_ms);
+    module_watch_begin(s, x.options->handler_ms);
     x.session = session_new(s, seed, x.options->chaos, &message);
     if (x.session == NULL) {
         g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD, "%s: %s", s->file, message);

@@ -1,5 +1,6 @@
 /* For LD_PRELOAD: does what a module could do if it found the functions of the C library. It blocks
- * all signals, and then sleeps if HOW is "sleep", or else computes for ever. */
+ * all signals, and then sleeps if HOW is "sleep", or else computes for ever. If HOW is "read", it
+ * blocks no signal, and reads from a pipe that stays empty. */
 #include "hangs.h"
 
 #include <signal.h>
@@ -8,7 +9,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-static int sleeps;
+static int sleeps, empty_pipe[2];
 
 static void hang(void)
 {
@@ -22,10 +23,18 @@ static void hang(void)
     }
 }
 
+static void wait_for_byte(void)
+{
+    char byte;
+    while (read(empty_pipe[0], &byte, 1) != 1) {
+    }
+}
+
 __attribute__((constructor)) static void offer(void)
 {
     sleeps = strcmp(getenv("HOW"), "sleep") == 0;
     mmap(HANG_FUNCTION, sizeof *HANG_FUNCTION, PROT_READ | PROT_WRITE,
          MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
-    *HANG_FUNCTION = hang;
+    *HANG_FUNCTION =
+        strcmp(getenv("HOW"), "read") == 0 && pipe(empty_pipe) == 0 ? wait_for_byte : hang;
 }
