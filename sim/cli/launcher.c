@@ -1,5 +1,6 @@
 #include "cli/launcher.h"
 
+#include "base/digest.h"
 #include "cli/cli.h"
 #include "cli/helper.h"
 #include "programs/program.h"
@@ -11,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -42,6 +44,42 @@ static bool carry_out(const external_request *r, int socket, char *text, GString
                             reply, wake);
 }
 
+/* A program can be executable, but not readable. Then its size and time stand for its content. */
+static digest_value digest_of_file(const char *path)
+{
+    char buffer[1 << 16];
+    struct stat status = {0};
+    digest *d = digest_new();
+    bool is_regular = stat(path, &status) == 0 && S_ISREG(status.st_mode);
+    int file = is_regular ? open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK) : -1;
+    ssize_t size = -1;
+    while (file >= 0 && (size = read(file, buffer, sizeof buffer)) > 0) {
+        digest_add(d, buffer, (size_t)size);
+    }
+    if (size < 0) {
+        const int64_t version[] = {status.st_size, status.st_mtim.tv_sec, status.st_mtim.tv_nsec};
+        digest_add(d, version, sizeof version);
+    }
+    if (file >= 0) {
+        close(file);
+    }
+    digest_value value = digest_now(d);
+    digest_free(d);
+    return value;
+}
+
+/* Each cell of a sweep asks again, but a file is read only once. */
+static void send_digest(int socket, const char *path)
+{
+    static GHashTable *known;
+    known = known ? known : g_hash_table_new(g_str_hash, g_str_equal);
+    if (!g_hash_table_contains(known, path)) {
+        digest_value value = digest_of_file(path);
+        g_hash_table_insert(known, g_strdup(path), g_memdup2(&value, sizeof value));
+    }
+    helper_send(socket, g_hash_table_lookup(known, path), sizeof(digest_value));
+}
+
 static void serve(int socket)
 {
     external_request r;
@@ -54,11 +92,15 @@ static void serve(int socket)
         if (r.size > 0 && !helper_next(socket, text, r.size)) {
             break;
         }
-        g_string_truncate(reply, 0);
-        bool good = carry_out(&r, socket, text, reply, &wake);
-        external_answer head = {!good, (uint32_t)reply->len, wake};
-        helper_send(socket, &head, sizeof head);
-        helper_send(socket, reply->str, reply->len);
+        if (r.kind == EXTERNAL_DIGEST) {
+            send_digest(socket, text);
+        } else {
+            g_string_truncate(reply, 0);
+            bool good = carry_out(&r, socket, text, reply, &wake);
+            external_answer head = {!good, (uint32_t)reply->len, wake};
+            helper_send(socket, &head, sizeof head);
+            helper_send(socket, reply->str, reply->len);
+        }
         g_free(text);
     }
     g_ptr_array_foreach(programs, (GFunc)(void (*)(void))program_end, NULL);

@@ -1,5 +1,7 @@
 /* Rows end with a line feed, cells with a comma. A carriage return before the line feed and spaces
  * around a cell are ignored. A cell in double quotes can contain commas. */
+#include "base/transfer.h"
+#include "script/external.h"
 #include "script/data.h"
 
 #include "script/files.h"
@@ -106,22 +108,31 @@ static bool exists(const script *s, const char *name)
                        g_file_test(path, G_FILE_TEST_IS_REGULAR));
 }
 
-/* A confined process cannot read a file outside the folder of the scenario, so its size and time
- * stand for its content. This leaves out the interpreters of the system, which differ between the
- * machines of a sweep. */
-static void note_outside_file(const script *s, const char *name)
+int external_digests = -1;
+
+/* A confined process cannot read a file outside the folder of the scenario, so a launcher does it.
+ * This leaves out the interpreters of the system, which differ between the machines of a sweep. */
+static void note_outside_file(lua_State *L, const char *name)
 {
+    const script *s = script_of(L);
     char path[4096];
     struct stat status;
     bool is_absolute = *name == '/';
     bool is_of_system = g_str_has_prefix(name, "/usr/") || g_str_has_prefix(name, "/bin/");
     g_snprintf(path, sizeof path, "%s%s%s", is_absolute ? "" : s->folder, is_absolute ? "" : "/",
                name);
-    if (!is_of_system && !files_missing(s->files) && stat(path, &status) == 0 &&
-        S_ISREG(status.st_mode)) {
-        const int64_t version[] = {status.st_size, status.st_mtim.tv_sec, status.st_mtim.tv_nsec};
-        digest_add(s->inputs, version, sizeof version);
+    if (external_digests < 0 || is_of_system || stat(path, &status) != 0 ||
+        !S_ISREG(status.st_mode)) {
+        return;
     }
+    const external_request request = {.kind = EXTERNAL_DIGEST, .size = (uint32_t)strlen(path)};
+    digest_value content;
+    if (!transfer_send(external_digests, &request, sizeof request) ||
+        !transfer_send(external_digests, path, request.size) ||
+        !transfer_receive(external_digests, &content, sizeof content)) {
+        fail_at(L, line_of_caller(L), "the process that starts programs has ended");
+    }
+    digest_add(s->inputs, &content, sizeof content);
 }
 
 void data_keep_program(lua_State *L, int index, const location *p)
@@ -138,7 +149,7 @@ void data_keep_program(lua_State *L, int index, const location *p)
                 keep_source(L, name, text, size);
             }
         } else {
-            note_outside_file(script_of(L), name);
+            note_outside_file(L, name);
         }
     }
 }

@@ -20,7 +20,8 @@ typedef enum external_kind {
                      * a zero byte and the command */
     EXTERNAL_TELL,  /* the text is a line for the program. The answer has the lines that it writes
                      * until it waits for the next one */
-    EXTERNAL_WAKE   /* the same without a line: the time has come that the program waits for */
+    EXTERNAL_WAKE,  /* the same without a line: the time has come that the program waits for */
+    EXTERNAL_DIGEST /* the text is a path. The answer is only the digest_value of that file */
 } external_kind;
 
 typedef struct external_request {
@@ -40,6 +41,9 @@ enum { EXTERNAL_REMARK = 1 };
 
 /* The socket to the launcher; -1: there is none, and scenarios with programs are refused. */
 extern int external_launcher;
+/* A socket to a launcher for EXTERNAL_DIGEST; -1: the digest of a scenario leaves out the files
+ * outside of its folder. Only the process that plans a sweep needs them. */
+extern int external_digests;
 /* While this is not 0, a run does not wait for a program that computes for long. Can be NULL. */
 extern const volatile sig_atomic_t *external_interrupted;
 

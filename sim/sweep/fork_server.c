@@ -92,7 +92,8 @@ static bool plan(server *s)
 {
     const grid *g = s->config->grid;
     GByteArray *out = g_byte_array_new(), *keys = g_byte_array_new();
-    bool fine = true;
+    bool fine =
+        external_launcher < 0 || pass_new_socket(external_launcher, "", 1, &external_digests);
     for (uint32_t cell = 0; fine && cell < grid_cells(g); cell++) {
         cell_facts facts;
         GError *error = NULL;
@@ -108,6 +109,10 @@ static bool plan(server *s)
         g_byte_array_append(keys, (const guint8 *)&facts.key, sizeof facts.key);
         cell_facts_clear(&facts);
         fine = send_frame(s->socket, out);
+    }
+    if (external_digests >= 0) {
+        close(external_digests);
+        external_digests = -1;
     }
     if (fine) {
         digest_value all = digest_of(keys->data, keys->len);
