@@ -14,11 +14,13 @@
 static void append_failure(const exploration *x, GString *text)
 {
     const module_failure *f = world_failure(x->world);
+    gsize from = text->len;
     g_string_append_printf(text, "  %s %s %s of node %" PRIu32 ": ",
                            x->config.stack[f->component].algorithm->name,
                            module_error_words(f->error), module_function_name(f->function),
                            f->node);
     append_visible(text, f->text);
+    mark_false_verdicts(text, from);
     g_string_append_c(text, '\n');
     if (x->options.is_anonymous) {
         g_string_append(
@@ -30,7 +32,9 @@ static void append_failure(const exploration *x, GString *text)
 static void append_error(const exploration *x, GString *text)
 {
     g_string_append(text, "  ");
+    gsize from = text->len;
     append_visible(text, process_steps_failure(x->options.processes, x->result.raised));
+    mark_false_verdicts(text, from);
     g_string_append_c(text, '\n');
 }
 
@@ -156,8 +160,9 @@ static void append_cases(const exploration *x, GString *text)
         const scenario_case *c = x->scenario->cases->pdata[i];
         uint32_t steps = g_array_index(cases, uint32_t, i);
         gsize from = text->len;
-        g_string_append_printf(text, "  %-23s ", c->name);
+        g_string_append_printf(text, "  %s", c->name);
         mark_false_verdicts(text, from);
+        g_string_append_printf(text, "%*s", (int)MAX(26 - (gssize)(text->len - from), 1), "");
         if (steps > 0) {
             g_string_append_printf(text, "reached after %" PRIu32 " step%s\n", steps - 1,
                                    plural_s(steps - 1));
@@ -205,7 +210,9 @@ static void append_end(const exploration *x, GString *text)
 void explore_append_result(const exploration *x, const scenario *s, GString *text)
 {
     const search_result *r = &x->result;
+    gsize from = text->len;
     append_visible(text, s->file);
+    mark_false_verdicts(text, from);
     g_string_append_printf(text, ", %" PRIu32 " node%s\n  ", x->config.nodes,
                            plural_s(x->config.nodes));
     explore_append_bounds(x, text);

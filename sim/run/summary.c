@@ -35,9 +35,10 @@ static void put_scenario(page *p, const scenario *s, const run_result *r)
                            plural_s(s->world.nodes), r->seed);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         if (s->stack[i].has_name_of_module) {
-            g_string_append_printf(
-                p->text, "\n  %s is written in the scenario; it is not the module of that name",
-                s->stack[i].algorithm->name);
+            g_string_append_printf(p->text,
+                                   "\n  %s is written in the scenario; it is not the module %s",
+                                   s->stack[i].algorithm->name,
+                                   s->stack[i].algorithm->name + strlen(OWN_PREFIX));
         }
     }
     for (guint i = 0; i < s->params->len; i++) {
@@ -149,7 +150,11 @@ static void put_cases(page *p, const reach *r)
     }
     for (uint32_t i = 0; i < count; i++) {
         g_string_append(p->text, "  ");
-        put_padded(p, PLAIN, cases[i].of->name, width);
+        gsize from = p->text->len;
+        put(p, PLAIN, cases[i].of->name);
+        mark_false_verdicts(p->text, from);
+        size_t used = (size_t)g_utf8_strlen(p->text->str + from, -1);
+        put_padded(p, PLAIN, "", width - MIN(used, width));
         if (cases[i].record > 0) {
             put_padded(p, PLAIN, "reached", 14);
             g_string_append_printf(p->text, "record %" PRIu64 ", at %s\n", cases[i].record,
@@ -176,7 +181,9 @@ static void put_notes(page *p, const run_result *r)
         g_string_append_printf(p->text, "%*s  n%-4" PRIu32 " ", NOTE_TIME_WIDTH, time->str,
                                all[i].node);
         char *text = visible_text(all[i].text);
+        gsize from = p->text->len;
         put_wrapped(p, text, NOTE_INDENT);
+        mark_false_verdicts(p->text, from);
         g_free(text);
         g_string_append_c(p->text, '\n');
         g_string_free(time, TRUE);
@@ -401,7 +408,6 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
     put_scenario(&p, s, r);
     mark_false_verdicts(text, from);
     put_verdicts(&p, s, r);
-    from = text->len;
     if (r->reach) {
         put_cases(&p, r->reach);
     }
@@ -412,6 +418,7 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
         g_string_append(text,
                         "  a program has written to its standard error: --trace - prints it\n\n");
     }
+    from = text->len;
     put_mistakes(&p, s, r);
     mark_false_verdicts(text, from);
     put_values_read(&p, r);

@@ -271,6 +271,10 @@ const dasim_algorithm *component_new(lua_State *L, const algorithm_declaration *
     dasim_algorithm *a = &c->algorithm;
     luaL_checkstack(L, 20, "algorithm");
     *a = d->algorithm;
+    if (catalogue_has(s->modules, a->name)) {
+        a->name = script_keep(L, lua_pushfstring(L, OWN_PREFIX "%s", a->name));
+        lua_pop(L, 1);
+    }
     c->declaration = d;
     c->script = s;
     c->current.nodes = b.nodes;

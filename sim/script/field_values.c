@@ -4,20 +4,34 @@
 
 #include <string.h>
 
-/* "holder" and "coordinator.holder" are both names of that field. */
-static bool is_called(const dasim_algorithm *a, const dasim_field *field, const char *name)
+const char *name_as_written(lua_State *L, const char *algorithm)
 {
-    size_t size = strlen(a->name);
-    bool is_full = strncmp(name, a->name, size) == 0 && name[size] == '.';
+    const scenario *of = script_of(L)->out;
+    for (uint32_t i = 0; algorithm && i < of->world.stack_size; i++) {
+        if (of->stack[i].has_name_of_module &&
+            strcmp(of->stack[i].algorithm->name, algorithm) == 0) {
+            return algorithm + strlen(OWN_PREFIX);
+        }
+    }
+    return algorithm;
+}
+
+/* "holder" and "coordinator.holder" are both names of that field. */
+static bool is_called(const char *algorithm, const dasim_field *field, const char *name)
+{
+    size_t size = strlen(algorithm);
+    bool is_full = strncmp(name, algorithm, size) == 0 && name[size] == '.';
     return strcmp(field->name, is_full ? name + size + 1 : name) == 0;
 }
 
-static state_field find_in(const dasim_algorithm *a, uint32_t component, const char *name)
+static state_field find_in(lua_State *L, const dasim_algorithm *a, uint32_t component,
+                           const char *name)
 {
     const dasim_field *const lists[] = {a->state, a->stable};
     for (int k = 0; k < 2; k++) {
         for (uint32_t i = 0; lists[k] && lists[k][i].name; i++) {
-            if (is_called(a, &lists[k][i], name)) {
+            if (is_called(a->name, &lists[k][i], name) ||
+                is_called(name_as_written(L, a->name), &lists[k][i], name)) {
                 return (state_field){lists[k], i, component, .is_stable = k == 1};
             }
         }
@@ -31,7 +45,7 @@ state_field state_field_find(lua_State *L, const world_config *config, const cha
     const char *owner = NULL;
     for (uint32_t c = config->stack_size; c-- > 0;) {
         const dasim_algorithm *a = config->stack[c].algorithm;
-        state_field here = find_in(a, c, name);
+        state_field here = find_in(L, a, c, name);
         if (here.fields && owner == NULL) {
             found = here;
             owner = a->name;

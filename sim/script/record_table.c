@@ -149,7 +149,7 @@ void record_push(lua_State *L, const world *w, const record *r)
     lua_createtable(L, 0, 12);
     set_text(L, "kind", kind_word((record_kind)r->kind));
     set_text(L, "name", record_type_name(w, r));
-    set_text(L, "algorithm", record_component_name(w, r));
+    set_text(L, "algorithm", name_as_written(L, record_component_name(w, r)));
     set_number(L, "number", r->number);
     if (r->cause > 0) {
         set_number(L, "cause", r->cause);

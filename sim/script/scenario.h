@@ -40,8 +40,11 @@ typedef struct scenario_layer {
     const dasim_algorithm *algorithm;
     int64_t *params;
     char *file;              /* of the module */
-    bool has_name_of_module; /* it is written in Lua, and a module has the same name */
+    bool has_name_of_module; /* it is written in Lua with the name of a module; see OWN_PREFIX */
 } scenario_layer;
+
+/* Such an algorithm runs with this before its name, so that no output can confuse the two. */
+#define OWN_PREFIX "own_"
 
 /* A case that should be seen in some run. */
 typedef struct scenario_case {
@@ -51,6 +54,7 @@ typedef struct scenario_case {
 typedef struct scenario {
     char *file;  /* as given */
     char **path; /* folders in which modules are searched first, NULL-ended; see catalogue_new() */
+    int line;    /* of the call of scenario { ... } */
     char *question; /* first comment of the file, without dashes; "" if there is none */
     GArray *params; /* scenario_param, in the order of the calls to param() */
 

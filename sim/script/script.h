@@ -221,11 +221,13 @@ struct script {
     int watching_line;                      /* of the last such function that was called */
     bool hides_states;                      /* a trace does not contain them at this record */
     bool lacks_states;                      /* it needs states that the trace does not contain */
-    int shared_data;       /* reference in Lua's registry, see shared_data.c; 0: there is none */
-    int64_t shared_credit; /* entries of tables that its checksums may still visit */
-    int outer_data;        /* as `shared_data`: all that these functions reach, in a search */
-    uint64_t outer_sum;    /* its checksum at the start */
-    uint64_t last_serial;  /* of a descriptor */
+    int shared_data;        /* reference in Lua's registry, see shared_data.c; 0: there is none */
+    int64_t shared_credit;  /* entries of tables that its checksums may still visit */
+    int outer_data;         /* as `shared_data`: all that these functions reach, in a search */
+    uint64_t outer_sum;     /* its checksum at the start */
+    bool outer_is_watched;  /* its tables report assignments; otherwise each call is checked */
+    bool outer_is_assigned; /* since the last check */
+    uint64_t last_serial;   /* of a descriptor */
     compared_durations compared;
     struct searched *searched; /* NULL: this is no search through all runs */
     const struct shape
@@ -442,7 +444,7 @@ void shared_data_call(lua_State *L, int results, int line);
 /* Pops a table. The result changes if the table changes, or a table one or two levels below it. */
 uint64_t tables_checksum(lua_State *L);
 /* The same for a search through all runs, and for all data outside of these functions. Large data
- * is compared only after some calls, and if `is_last`. */
+ * is compared only after calls that assign to it, and if `is_last`. */
 void outer_data_find(lua_State *L, const int *watching);
 bool outer_data_has_changed(script *s, bool is_last);
 /* After a call of the watching function in `line`, which had this stream (read_only.c). */
@@ -478,6 +480,8 @@ typedef struct state_field {
     uint32_t index, component;
     bool is_stable;
 } state_field;
+/* The name of an algorithm of the stack without OWN_PREFIX, if dasim has added that. */
+const char *name_as_written(lua_State *L, const char *algorithm);
 /* `name` is "FIELD" or "ALGORITHM.FIELD". Fails if two algorithms have the field. If the stack has
  * one algorithm twice, the higher component counts. */
 state_field state_field_find(lua_State *L, const world_config *config, const char *name);

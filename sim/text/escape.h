@@ -20,8 +20,8 @@ char *visible_text(const char *text); /* the same as a new string, for g_free() 
 /* For whole pages: keeps the line ends. */
 void append_visible_lines(GString *out, const char *text, gsize size);
 
-/* Puts "> " before each line from byte `from` on that could be taken for a verdict, such as
- * "  no_deadlock    holds". For parts of a summary in which lines begin with text of a scenario. */
+/* Puts "> " before each line from byte `from` on that has columns or the words of a verdict,
+ * such as "  no_deadlock    holds". For text of a scenario in a summary, after append_visible(). */
 void mark_false_verdicts(GString *text, gsize from);
 
 /* The size of the longest beginning with at most `max` bytes that divides no character. */
