@@ -155,7 +155,7 @@ static int make_scenario(lua_State *L)
         fail_at(L, line, "scenario { ... } can be used only once; the first one is in line %d",
                 s->scenario_line);
     }
-    s->scenario_line = line;
+    s->scenario_line = out->line = line;
     reader r = reader_of_argument(L, 1, "scenario", keys, false);
     sizes_read(&r, out);
     stack_read(&r, out);

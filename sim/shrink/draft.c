@@ -12,6 +12,15 @@ static source source_of(const char *text)
     return (source){text, strlen(text)};
 }
 
+#define CHOSEN "--[[ dasim shrink has changed this one: ]] "
+
+/* Offset after the '{' of the scenario: the one that draft_choose() has marked, or the first. */
+static size_t scenario_table(const source *s)
+{
+    const char *mark = strstr(s->text, CHOSEN "scenario");
+    return mark ? source_inside_call(s, (size_t)(mark - s->text)) : source_table(s, 1, "scenario");
+}
+
 /* Where a key is, or where it would be. */
 typedef struct spot {
     bool has_table, has_key;
@@ -58,7 +67,7 @@ static spot find(const source *s, const char *path)
 {
     char **keys = g_strsplit(path, ".", -1);
     spot found = {.has_table = true, .value = SOURCE_NOWHERE};
-    size_t inside = source_table(s, 1, "scenario");
+    size_t inside = scenario_table(s);
     for (char **key = keys; *key && found.has_table; key++) {
         found = (spot){.has_table = false};
         if (inside != SOURCE_NOWHERE) {
@@ -95,6 +104,21 @@ bool draft_has_several(const char *text)
     size_t first = source_table(&s, 1, "scenario");
     return first != SOURCE_NOWHERE &&
            source_table(&s, source_line(&s, first) + 1, "scenario") != SOURCE_NOWHERE;
+}
+
+char *draft_choose(const char *text, int line)
+{
+    GString *out = g_string_new(text);
+    g_string_replace(out, CHOSEN, "", 0);
+    source s = source_of(out->str);
+    size_t inside = source_table(&s, line, "scenario");
+    const char *name =
+        inside == SOURCE_NOWHERE ? NULL : g_strrstr_len(s.text, (gssize)inside, "scenario");
+    bool is_there = name && source_line(&s, (size_t)(name - s.text)) == line;
+    if (is_there) {
+        g_string_insert(out, name - s.text, CHOSEN);
+    }
+    return g_string_free(out, !is_there);
 }
 
 bool draft_can_set(const char *text, const char *path)
@@ -407,7 +431,7 @@ char *draft_prepend(const char *text, const char *lines)
 char *draft_calls(const char *text, const char *code)
 {
     source file = source_of(text), s = source_of(code);
-    size_t table = source_table(&file, 1, "scenario"), copied = 0, size;
+    size_t table = scenario_table(&file), copied = 0, size;
     GString *out = g_string_new(NULL);
     for (size_t at = 0; (size = source_next_call(&s, &at)) > 0; at += size) {
         char *name = g_strndup(code + at, size);

@@ -34,8 +34,10 @@ char *draft_prepend(const char *text, const char *lines);
  * this text: with `_G.delay(` if a variable of the file hides delay(). */
 char *draft_calls(const char *text, const char *code);
 
-/* Returns true if the text has several `scenario { ... }`; other functions see the first. */
+/* Returns true if the text has several `scenario { ... }`; other functions see the first, ... */
 bool draft_has_several(const char *text);
+/* ... or the one in this line, which gets a comment before it. */
+char *draft_choose(const char *text, int line);
 
 /* Returns true if the key can be changed, or added. */
 bool draft_can_set(const char *text, const char *path);

@@ -194,13 +194,28 @@ static bool fails_with_plan(const first_run *run, bool with_messages, trial *t, 
 
 /* ------------------------------------------------------------------------------------- settings */
 
+static void refuse_without_keys(const shrink_options *o, GError **error)
+{
+    g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD,
+                "%s: dasim shrink can change the scenario only if its keys stand in "
+                "scenario { ... }",
+                o->file);
+}
+
 /* The file with the values of --set as defaults. */
 static char *text_with_settings(const shrink_options *o, trial *t, GError **error)
 {
     scenario_files_add(t->files, o->file, o->text, strlen(o->text));
     scenario *wanted = scenario_load_from(t->files, o->file, o->settings, o->setting_count, o->seed,
                                           o->modules, error);
-    char *text = wanted ? draft_with_settings(o->text, wanted->params) : NULL;
+    char *chosen = wanted == NULL               ? NULL
+                   : draft_has_several(o->text) ? draft_choose(o->text, wanted->line)
+                                                : g_strdup(o->text);
+    char *text = chosen ? draft_with_settings(chosen, wanted->params) : NULL;
+    if (wanted && chosen == NULL) {
+        refuse_without_keys(o, error);
+    }
+    g_free(chosen);
     scenario_free(wanted);
     return text;
 }
@@ -300,17 +315,8 @@ static bool make_entries(const shrink_options *o, first_run *run, GError **error
 
 static bool read_entries(const shrink_options *o, const char *text, first_run *run, GError **error)
 {
-    if (draft_has_several(text)) {
-        g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD,
-                    "%s: found several scenario { ... }, but dasim shrink needs a file with one",
-                    o->file);
-        return false;
-    }
     if (!draft_can_set(text, "faults")) {
-        g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD,
-                    "%s: dasim shrink can change the scenario only if its keys stand in "
-                    "scenario { ... }",
-                    o->file);
+        refuse_without_keys(o, error);
         return false;
     }
     run->entries = draft_entries(text, "faults");
