@@ -147,6 +147,8 @@ static void set_used_up(const sandbox *s, const char *place, const char *colon, 
 void sandbox_set_error(sandbox *s, int code, GError **error)
 {
     /* A host function can reach a limit while no function of the script runs. */
+    if (s->where[0] == '\0' && s->end != END_NONE && s->host_line > 0)
+        g_snprintf(s->where, sizeof s->where, "%s:%d", s->chunk, s->host_line);
     bool has_no_line = s->where[0] == '\0' && s->end != END_NONE && s->file;
     char *place = has_no_line ? g_strdup(s->file) : with_file(s, s->where);
     const char *colon = *place ? ": " : "";

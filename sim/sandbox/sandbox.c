@@ -62,6 +62,11 @@ void sandbox_where(lua_State *lua, char where[static SANDBOX_WHERE_MAX])
     }
 }
 
+void sandbox_works_for(lua_State *lua, int line)
+{
+    sandbox_of(lua)->host_line = line;
+}
+
 /* -------------------------------------------------------------------------- ending a script */
 
 static void on_count(lua_State *lua, lua_Debug *event);
@@ -222,6 +227,7 @@ void sandbox_start_limits(sandbox *s, lua_State *thread, uint64_t instructions)
     s->refused = 0;
     s->collections = 0;
     s->where[0] = 0;
+    s->host_line = 0;
     s->is_open = true;
     sandbox_running = s;
     sandbox_switch(s, thread);

@@ -83,6 +83,9 @@ bool sandbox_call(sandbox *s, int arguments, int results, uint64_t instructions,
 
 /* The functions up to the next heading may only be used in a protected call. */
 
+/* If this call reaches a limit while no function of the script runs, the error names this line. */
+void sandbox_works_for(lua_State *lua, int line);
+
 /* Takes `units`, each for 5 to 10 ns of work, off the budget, and raises an error if it is
  * exhausted. Call it before the work. */
 void sandbox_charge(lua_State *lua, uint64_t units);

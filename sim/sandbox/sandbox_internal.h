@@ -50,6 +50,7 @@ struct sandbox {
     unsigned collections; /* emergency collections in this protected call */
 
     char where[SANDBOX_WHERE_MAX]; /* "file:line" of the end or the error; "" if unknown */
+    int host_line;                 /* see sandbox_works_for(); 0: none */
     char *file, *chunk;            /* last loaded file: name in messages, name for Lua */
     size_t source;                 /* bytes of source loaded so far */
 

@@ -23,6 +23,7 @@ static int run_functions(lua_State *L)
 {
     const call *what = lua_touserdata(L, 1);
     const lua_component *c = what->component;
+    sandbox_works_for(L, c->declaration->line);
     if (what->handler.function != LUA_NOREF) {
         lua_rawgeti(L, LUA_REGISTRYINDEX, what->handler.function);
         lua_rawgeti(L, LUA_REGISTRYINDEX, c->me);

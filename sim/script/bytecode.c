@@ -16,6 +16,7 @@ enum opcode {
     OP_GETTABLE = 12,
     OP_GETFIELD = 14,
     OP_SETTABUP = 15,
+    OP_SETTABLE = 16,
     OP_NEWTABLE = 19,
     OP_SELF = 20,
     OP_MMBIN = 46, /* follows an operation, for values that are no numbers */
@@ -364,18 +365,34 @@ static text only_field(const body *b, size_t n)
     return is ? b->constants[next >> 24] : (text){.size = 0};
 }
 
-/* Instruction n loads _ENV. Lua reads a global in this way if its name is long, or if the function
- * has more than 256 constants. Returns the name of that global; otherwise "_ENV". */
-static text global_after(const body *b, size_t n)
+/* Instructions n and n + 1 load a table and a key. Are they used only to assign that entry? */
+static bool assigns_entry(const body *b, size_t n, uint32_t table)
+{
+    for (n += 2; n < b->count; n++) {
+        uint32_t i = instruction(b, n);
+        if (writes(i, table) || writes(i, table + 1)) {
+            return (i & 0xFF7FFF) == ((table + 1) << 16 | table << 7 | OP_SETTABLE) &&
+                   !find_local(b, table, n);
+        }
+    }
+    return false;
+}
+
+/* Instruction n loads _ENV. Lua uses a global in this way if its name is long, or if the function
+ * has more than 256 constants. Returns the name of that global; otherwise "_ENV". Sets `kind` if
+ * the global is assigned. */
+static text global_after(const body *b, size_t n, fact_kind *kind)
 {
     uint32_t table = instruction(b, n) >> 7 & 0xFF;
     uint32_t key = n + 2 < b->count ? instruction(b, n + 1) : 0;
     bool is = (key & 0x7FFF) == ((table + 1) << 7 | OP_LOADK) && key >> 15 < b->constant_count &&
               b->constants[key >> 15].bytes && b->constants[key >> 15].size < NAME_MAX_SIZE &&
-              (instruction(b, n + 2) & ~UINT32_C(0xFF80)) ==
-                  ((table + 1) << 24 | table << 16 | OP_GETTABLE) &&
               !find_local(b, table, n + 2);
-    return is ? b->constants[key >> 15] : (text){.bytes = "_ENV", .size = 4};
+    bool reads = is && (instruction(b, n + 2) & ~UINT32_C(0xFF80)) ==
+                           ((table + 1) << 24 | table << 16 | OP_GETTABLE);
+    bool assigns = is && !reads && assigns_entry(b, n, table);
+    *kind = assigns ? FACT_SETS_GLOBAL : *kind;
+    return reads || assigns ? b->constants[key >> 15] : (text){.bytes = "_ENV", .size = 4};
 }
 
 /* Instruction n uses the value of a variable of an enclosing function, or only `field` of it. */
@@ -387,7 +404,8 @@ static void read_use(const input *in, const body *b, size_t n, const variable *u
     if (used->is_environment && field.bytes) {
         report_name(in, f, field, only_field(b, n), none);
     } else if (used->is_environment) {
-        report_name(in, f, global_after(b, n), none, none);
+        text global = global_after(b, n, &f.kind);
+        report_name(in, f, global, none, none);
     } else if (f.upvalue > 0) {
         f.kind = FACT_READS_UPVALUE;
         f.name = terminated(field, name);

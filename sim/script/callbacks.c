@@ -206,10 +206,11 @@ const language_function callback_functions[] = {
 
 /* -------------------------------------------------------------------------- called by the run */
 
-/* Argument 1 is the reference of a function, 2 its record or NULL. */
+/* Argument 1 is the reference of a function, 2 its record or NULL, 3 the line of on() or 0. */
 static int call_function(lua_State *L)
 {
     const record *r = lua_touserdata(L, 2);
+    sandbox_works_for(L, (int)lua_tointeger(L, 3));
     lua_rawgeti(L, LUA_REGISTRYINDEX, lua_tointeger(L, 1));
     if (r) {
         record_push(L, script_of(L)->world, r);
@@ -241,14 +242,15 @@ bool call_during_run(script *s, const world *w, GArray *actions, int arguments,
     return fine;
 }
 
-static bool run_function(script *s, const world *w, int reference, sandbox_stream *random,
+static bool run_function(script *s, const world *w, int reference, int line, sandbox_stream *random,
                          const record *r, GArray *actions)
 {
     lua_checkstack(s->L, 8);
     lua_pushcfunction(s->L, call_function);
     lua_pushinteger(s->L, reference);
     lua_pushlightuserdata(s->L, (void *)r);
-    return call_during_run(s, w, actions, 2, random, SANDBOX_CALLBACK_INSTRUCTIONS);
+    lua_pushinteger(s->L, line);
+    return call_during_run(s, w, actions, 3, random, SANDBOX_CALLBACK_INSTRUCTIONS);
 }
 
 static bool is_end(const target *t, uint32_t node)
@@ -297,7 +299,8 @@ bool scenario_show(scenario *of, const world *w, const record *r, GArray *action
     for (guint i = 0; i < s->record_callbacks->len; i++) {
         record_callback *callback = &g_array_index(s->record_callbacks, record_callback, i);
         if (pattern_matches(&callback->plan, w, r) &&
-            !run_function(s, w, callback->function, &callback->random, r, actions)) {
+            !run_function(s, w, callback->function, callback->plan.line, &callback->random, r,
+                          actions)) {
             return false;
         }
     }
@@ -308,7 +311,7 @@ bool scenario_call(scenario *of, const world *w, int function, GArray *actions)
 {
     script *s = of->script;
     planned_call *call = &g_array_index(s->functions, planned_call, function);
-    return run_function(s, w, call->function, &call->random, NULL, actions);
+    return run_function(s, w, call->function, 0, &call->random, NULL, actions);
 }
 
 const GError *scenario_callback_error(const scenario *s)

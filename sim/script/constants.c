@@ -53,6 +53,17 @@ static const shape *field_of_me(const search *s, const char *name)
     return field ? field : shape_member(s->fields[1], name);
 }
 
+/* A helper function can call any argument `me`. This reads the whole source. */
+static bool is_about_node(const search *s, const fact *f)
+{
+    const source *text = &script_of(s->data.L)->text;
+    if (g_strcmp0(f->object, "me") != 0) {
+        return false;
+    }
+    sandbox_charge(s->data.L, text->size);
+    return !source_passes_other(text, f->line, "me");
+}
+
 /* What to write instead of a comparison of me.NAME that has always the same result. */
 static const char *comparison_advice(shape_kind kind, compared with)
 {
@@ -87,7 +98,7 @@ static void check_comparison(const search *s, const fact *f)
     bool is_possible =
         (f->with == COMPARED_AS_CONDITION && field->kind == SHAPE_SWITCH) ||
         (f->with == COMPARED_NUMBER && (field->kind == SHAPE_NUMBER || field->kind == SHAPE_NODE));
-    if (is_possible || g_strcmp0(f->object, "me") != 0) {
+    if (is_possible || !is_about_node(s, f)) {
         return;
     }
     static const char *const kinds[] =
@@ -166,8 +177,7 @@ static void on_fact(data_search *data, const fact *f)
         return;
     } else if (f->kind == FACT_COMPARES) {
         check_comparison(s, f);
-    } else if (f->kind == FACT_CALLS_METHOD && g_strcmp0(f->object, "me") == 0 &&
-               field_of_me(s, f->name)) {
+    } else if (f->kind == FACT_CALLS_METHOD && field_of_me(s, f->name) && is_about_node(s, f)) {
         fail_at(L, f->line,
                 "the state has a field %s, which hides the method me:%s(); choose another name "
                 "for the field",
@@ -214,6 +224,7 @@ static void visit_handlers(search *s, int reference)
 static void search_algorithm(search *s, const lua_component *c)
 {
     const algorithm_declaration *d = c->declaration;
+    sandbox_works_for(s->data.L, d->line);
     s->reader = c->algorithm.name;
     s->fields[0] = &c->state;
     s->fields[1] = &c->stable;
@@ -265,6 +276,7 @@ void constants_protect(lua_State *L)
 {
     script *of = script_of(L);
     int top = lua_gettop(L);
+    sandbox_works_for(L, of->scenario_line);
     lua_newtable(L);
     lua_newtable(L);
     search s = {{L, on_fact, on_variable, on_table, .follows_fields = true},

@@ -64,6 +64,7 @@ static int ask_function(lua_State *L)
     answer_of_check *a = lua_touserdata(L, 1);
     const own_property *of = a->of;
     char found[128];
+    sandbox_works_for(L, of->line);
     lua_rawgeti(L, LUA_REGISTRYINDEX, of->function);
     run_push(L);
     if (of->has_at) {

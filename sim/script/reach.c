@@ -166,6 +166,7 @@ static bool sees_the_same(const script_case *c, const world *w)
 static int ask_function(lua_State *L)
 {
     script_case *of = lua_touserdata(L, 1);
+    sandbox_works_for(L, of->line);
     lua_rawgeti(L, LUA_REGISTRYINDEX, of->function);
     run_push(L);
     shared_data_call(L, 1, of->line);

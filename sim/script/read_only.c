@@ -6,6 +6,7 @@
  * Assignments are found in the bytecode before the run starts. shared_data.c finds changes to the
  * content of a table during the run.
  */
+#include "sandbox/sandbox.h"
 #include "script/data_search.h"
 #include "script/script.h"
 
@@ -133,6 +134,7 @@ static const int *list_acting(lua_State *L, const script *of)
 int check_read_only(lua_State *L)
 {
     const script *of = script_of(L);
+    sandbox_works_for(L, of->scenario_line);
     const int *acting = list_acting(L, of);
     lua_settop(L, 0);
     lua_newtable(L);

@@ -316,11 +316,47 @@ static uint64_t sum_outer(lua_State *L)
     return sum;
 }
 
+/* __newindex of a table that reports assignments. */
+static int note_assignment(lua_State *L)
+{
+    sandbox_open_constant(L, 1);
+    lua_pushvalue(L, 2);
+    bool is_new = lua_rawget(L, 1) == LUA_TNIL;
+    script_of(L)->outer_is_assigned |= is_new || identity(L, -1) != identity(L, 3);
+    lua_pop(L, 1);
+    lua_settable(L, 1);
+    return 0;
+}
+
+/* Lets all tables of `outer_data` report assignments. Returns false if that would need too much
+ * memory, or if an iterator could change without an assignment. */
+static bool watch_tables(lua_State *L, int64_t entries)
+{
+    enum { TABLES_MAX = 50000, ENTRIES_MAX = 1 << 20 };
+    lua_rawgeti(L, LUA_REGISTRYINDEX, script_of(L)->outer_data);
+    int list = lua_gettop(L);
+    lua_Integer end = (lua_Integer)lua_rawlen(L, list);
+    bool can = end / PART_SIZE <= TABLES_MAX && entries <= ENTRIES_MAX;
+    for (lua_Integer first = 0; can && first < end; first += PART_SIZE) {
+        push_part(L, list, first);
+        can = !sandbox_is_iterator(L, -1);
+        sandbox_make_constant(L, note_assignment);
+    }
+    lua_pop(L, 1);
+    return can;
+}
+
 void outer_data_find(lua_State *L, const int *watching)
 {
     script *s = script_of(L);
     s->outer_data = find_parts(L, watching, watching);
+    int64_t before = s->shared_credit;
     s->outer_sum = sum_outer(L);
+    int64_t entries = before - s->shared_credit;
+    if (entries > ENTRIES_PER_CALL) {
+        s->outer_is_watched = watch_tables(L, entries);
+        s->outer_sum = sum_outer(L);
+    }
 }
 
 static int compare_outer(lua_State *L)
@@ -330,9 +366,10 @@ static int compare_outer(lua_State *L)
 
 bool outer_data_has_changed(script *s, bool is_last)
 {
-    if (s->outer_data == 0 || (!is_last && (s->shared_credit += ENTRIES_PER_CALL) <= 0)) {
+    if (s->outer_data == 0 || (!is_last && s->outer_is_watched && !s->outer_is_assigned)) {
         return false;
     }
+    s->outer_is_assigned = false;
     lua_checkstack(s->L, 1);
     lua_pushcfunction(s->L, compare_outer);
     return !sandbox_call(s->box, 0, 0, SANDBOX_CALLBACK_INSTRUCTIONS, NULL);

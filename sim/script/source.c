@@ -306,6 +306,55 @@ bool source_has_local(const source *s, size_t offset, const char *name)
     return visible >= 0;
 }
 
+/* `open` is a token after the name of a function. Is `name` alone one of the entries after it? */
+static bool lists(const source *s, const token *open, const char *name)
+{
+    size_t at = open->at + 1, begin, end;
+    while (is(s, open, "(") && source_next_entry(s, &at, &begin, &end)) {
+        if (is(s, &(token){.at = begin, .size = end - begin}, name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_called_without(const source *s, const token *function, const char *name)
+{
+    token t, open;
+    for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
+        if (t.is_name && t.size == function->size &&
+            memcmp(s->text + t.at, s->text + function->at, t.size) == 0 &&
+            next(s, t.at + t.size, &open) && (is(s, &open, "(") || is(s, &open, "{")) &&
+            !lists(s, &open, name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool source_passes_other(const source *s, int line, const char *name)
+{
+    enum { FUNCTIONS_MAX = 16 }; /* in one line */
+    token t, before[3] = {{0}}, functions[FUNCTIONS_MAX];
+    size_t end = start_of_line(s, line + 1), count = 0, last = 0;
+    bool in_head = false, found = false;
+    for (size_t at = 0; next(s, at, &t) && t.at < end; at = t.at + t.size) {
+        if (in_head && is(s, &t, "(") && lists(s, &t, name)) {
+            count = memchr(s->text + last, '\n', t.at - last) ? 0 : MIN(count, FUNCTIONS_MAX - 1);
+            last = t.at;
+            functions[count] = before[is(s, &before[0], "function") ? 2 : 0];
+            count += !is(s, &before[0], "function") || is(s, &before[1], "=");
+        }
+        in_head = is(s, &t, "function") || (in_head && !is(s, &t, "("));
+        memmove(before + 1, before, 2 * sizeof *before);
+        before[0] = t;
+    }
+    for (size_t i = 0; i < count && !found; i++) {
+        found = is_called_without(s, &functions[i], name);
+    }
+    return found;
+}
+
 size_t source_next_call(const source *s, size_t *at)
 {
     token t, last = {0}, open;

@@ -54,6 +54,9 @@ bool source_assigns_quantity(const source *s, const char *name);
 bool source_defines(const source *s, const char *name);
 /* Returns true if a local variable or a parameter of this name is visible at `offset`. */
 bool source_has_local(const source *s, size_t offset, const char *name);
+/* Finds the last functions up to `line` that have a parameter `name`. Returns true if the source
+ * calls one of them without the variable of this name as an argument. */
+bool source_passes_other(const source *s, int line, const char *name);
 /* Moves `*at` to the next `name(` that is no method or field. Returns the size of the name; 0:
  * there is none. */
 size_t source_next_call(const source *s, size_t *at);
