@@ -23,7 +23,8 @@ void gnuplot_remove_folder(void); /* if it is empty */
 
 /* Writes script and data, then NAME.FORMAT for each of `formats`: svg, pdf, png or tex,
  * NULL-terminated. The same figure always gives the same bytes. A script that somebody has changed
- * stays, and is not run. Returns the exit status; if that fails, it prints a line on standard error. */
+ * stays, and is not run. Returns the exit status; if that fails, it prints a line on standard
+ * error. */
 int gnuplot_draw(const figure *f, const char *const *formats);
 
 #endif
