@@ -128,6 +128,11 @@ uint64_t costs_completed(const costs *c)
     return c->completed - (begin ? begin->completed : 0) - (end_of(c) && c->is_last_completed);
 }
 
+uint64_t costs_ended(const costs *c)
+{
+    return c->ended;
+}
+
 bool costs_are_unknown(const costs *c)
 {
     return c->completed > 0 && costs_completed(c) == 0;

@@ -94,6 +94,8 @@ bool costs_are_unknown(const costs *c);
 uint64_t costs_completed(const costs *c);
 int64_t costs_time(const costs *c, int64_t total);
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent);
+/* All requests that were completed after the warm-up, also outside of that part. */
+uint64_t costs_ended(const costs *c);
 /* Messages of all types. */
 uint64_t costs_messages(const costs *c, const message_count *sent);
 

@@ -29,12 +29,16 @@ static metric_value times_of(const histogram *h)
     return (metric_value){(int64_t)sum, (int64_t)histogram_count(h), h};
 }
 
-/* Entries or accesses per second. */
+/* Entries or accesses per second. A fault can stop the clients at any time, also near the ends that
+ * costs.h leaves out. So after a fault, the rate is for the whole time. */
 static metric_value rate_of(const metrics *m, const costs *c)
 {
-    unsigned __int128 billion = (unsigned __int128)costs_completed(c) * 1000000000;
+    int64_t span = metrics_span(m);
+    bool is_whole = m->warm_up > 0 && m->first_fault_at - m->warm_up < span;
+    uint64_t completed = is_whole ? costs_ended(c) : costs_completed(c);
+    unsigned __int128 billion = (unsigned __int128)completed * 1000000000;
     bool fits = billion <= INT64_MAX;
-    int64_t time = costs_time(c, metrics_span(m));
+    int64_t time = is_whole ? span : costs_time(c, span);
     return (metric_value){fits ? (int64_t)billion : INT64_MAX, fits ? time : 0, NULL};
 }
 

@@ -232,8 +232,18 @@ static NOINLINE void pass_part(metrics *m, int64_t now)
     m->part_ends_at = MIN(costs_next(&m->lock_costs), costs_next(&m->memory_costs));
 }
 
+static bool is_fault(const record *r)
+{
+    const uint32_t kinds = RECORDS(RECORD_CRASH) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_SLOW) |
+                           RECORDS(RECORD_LINKS);
+    return (RECORDS(r->kind) & kinds) || (r->kind == RECORD_LOST && r->reason == REASON_DROPPED);
+}
+
 static NOINLINE void on_other(metrics *m, const record *r)
 {
+    if (is_fault(r)) {
+        m->first_fault_at = MIN(m->first_fault_at, r->at);
+    }
     switch ((record_kind)r->kind) {
     case RECORD_LOST:
         on_lost(m, r);
@@ -317,6 +327,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     m->warm_up = warm_up > 0 ? warm_up : 0;
     m->end = m->duration = duration;
     m->completed_at = -1;
+    m->first_fault_at = INT64_MAX;
     recent_init(&m->in_flight);
     measured_work_begin(m);
     m->waiting = histogram_new();

@@ -65,11 +65,12 @@ typedef struct metrics {
 
     /* Private to these files. */
     int64_t warm_up, last;
-    int64_t end;          /* of the measured part, see costs.h; -1: nothing is completed */
-    int64_t part_ends_at; /* costs_next() */
-    int64_t completed_at; /* the last entry or access; -1: none */
-    int64_t worked_until; /* of metrics_end() */
-    bool has_ended;       /* metrics_end() was called */
+    int64_t end;            /* of the measured part, see costs.h; -1: nothing is completed */
+    int64_t part_ends_at;   /* costs_next() */
+    int64_t first_fault_at; /* of a node or a link; INT64_MAX: there was none */
+    int64_t completed_at;   /* the last entry or access; -1: none */
+    int64_t worked_until;   /* of metrics_end() */
+    bool has_ended;         /* metrics_end() was called */
     int64_t work_ends_at, clients_end_at; /* these three: of measured_work.c */
     struct work_counts *at_end_of_work;
     message_count *messages;

@@ -198,6 +198,28 @@ Test (measured_part, leaders_and_elections_after_the_duration_do_not_count) {
     g_free(values[1]);
 }
 
+/* The lock grants 100 entries per second, except while the coordinator is paused. That gives 110
+ * entries in 1.599 s, and 143 or 188 in 2.019 s. */
+Test (measured_part, a_rate_contains_the_whole_time_of_a_fault) {
+#define PAUSED(entries, rest, at)                                                                  \
+    LOCK("", TWO_CLIENTS("hold = '8ms'" entries),                                                  \
+         "warm_up = '1s', " rest "faults = { at('" at "', pause(0, { lasts = '600ms' })) }")
+    static const struct {
+        const char *claim, *text, *per_second;
+    } pauses[] = {
+        {"across the end of the warm-up", PAUSED(", entries = 100", "", "900ms"), "68.793"},
+        {"in the middle", PAUSED("", "duration = '3s', ", "1500ms"), "70.827"},
+        {"in the last tenth", PAUSED("", "duration = '3s', ", "2850ms"), "93.115"},
+        {"after the clients have finished", PAUSED(", entries = 100", "", "9s"), "100.000"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(pauses); i++) {
+        outcome o = perform(pauses[i].text, 1, NULL);
+        expect_metric(o.result->metrics, "entries_per_second", pauses[i].per_second,
+                      pauses[i].claim);
+        outcome_clear(&o);
+    }
+}
+
 /* Requests are in progress when the warm-up ends: a part of their messages was sent before. */
 Test (measured_part, an_entry_costs_the_same_with_a_warm_up) {
     const char *text =
