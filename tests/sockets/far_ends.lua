@@ -57,6 +57,31 @@ cases.time_wait = {
   end,
 }
 
+-- A port stays in use although the node closes more connections than it can remember: first those
+-- of one other port, then those of ephemeral ports.
+cases.time_wait_of_many = {
+  server = function(p)
+    local l = listener(p, 80)
+    while true do
+      local s = p:accept(l, { timeout = "100ms" })
+      if not s then return end
+      p:read(s)
+      p:close(s)
+    end
+  end,
+  client = function(p)
+    for i = 0, 260 do
+      local s = stream(p)
+      if i <= 130 then assert(p:reuse_address(s, true) and p:bind(s, i == 0 and 5000 or 5001)) end
+      assert(p:connect(s, 1, 80))
+      p:close(s)
+      p:sleep("3ms")
+    end
+    expect_error("EADDRINUSE", p:bind(stream(p), 5000))
+    expect_error("EADDRINUSE", p:bind(stream(p), 5001))
+  end,
+}
+
 -- The other node crashes and does not recover: the transport repeats the bytes, then gives up.
 cases.time_out = {
   server = function(p) p:accept(listener(p, 80)); p:sleep("1h") end,

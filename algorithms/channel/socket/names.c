@@ -82,11 +82,42 @@ static bool port_is_taken(dasim_node *self, uint32_t type, uint32_t port, bool r
     return false;
 }
 
+/* How much is lost if the node forgets this entry: 0 if another entry keeps the port in use at
+ * least as long, 1 if the port is ephemeral, otherwise 2. */
+static uint32_t worth_of(const resting_port *all, const resting_port *r)
+{
+    for (const resting_port *other = all; other < all + RESTING; other++) {
+        if (other != r && other->port == r->port && other->until >= r->until &&
+            (r->reuses || !other->reuses)) {
+            return 0;
+        }
+    }
+    return r->port >= EPHEMERAL ? 1 : 2;
+}
+
+/* All entries are in use: the oldest of those that are worth least. */
+static resting_port *least_needed(resting_port *all)
+{
+    resting_port *least = all;
+    uint32_t lowest = UINT32_MAX;
+    for (resting_port *r = all; r < all + RESTING; r++) {
+        uint32_t worth = worth_of(all, r);
+        if (worth < lowest || (worth == lowest && r->until < least->until)) {
+            least = r;
+            lowest = worth;
+        }
+    }
+    return least;
+}
+
 void port_rest(dasim_node *self, const socket *s)
 {
     resting_port *r = socket_state(self)->resting, *oldest = r;
     for (uint32_t i = 0; i < RESTING && oldest->socket != s->id; i++) {
         oldest = r[i].socket == s->id || r[i].until < oldest->until ? &r[i] : oldest;
+    }
+    if (oldest->socket && oldest->socket != s->id && oldest->until > dasim_clock(self)) {
+        oldest = least_needed(r);
     }
     *oldest =
         (resting_port){s->id, s->port, s->reuses, 0, dasim_clock(self) + self->params[TIME_WAIT]};
