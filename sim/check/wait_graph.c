@@ -394,6 +394,7 @@ char *wait_graph_sentence(const wait_graph *self, const GArray *cycle, int64_t n
     g_string_append_printf(text, "at %s ", duration_format(now).text);
     for (guint i = 0; i < count && i < CLIENTS_NAMED_MAX; i++) {
         const wait_edge *edge = &edges[(first + i) % count];
+        const uint32_t next = edges[(first + i + 1) % count].client;
         g_string_append(text, i > 0 ? "; " : "");
         append_name(self, text, edge->client, as_processes);
         if (count == 1) {
@@ -403,6 +404,10 @@ char *wait_graph_sentence(const wait_graph *self, const GArray *cycle, int64_t n
             g_string_append_printf(text,
                                    " holds resource %" PRIu32 " and waits for resource %" PRIu32,
                                    edges[(first + i + count - 1) % count].resource, edge->resource);
+            bool both_read = only_reads(self, edge->client, edge->resource) &&
+                             only_reads(self, next, edge->resource) &&
+                             wait_graph_node(self, edge->client) != wait_graph_node(self, next);
+            g_string_append(text, both_read ? " behind a request to write it" : "");
         }
     }
     if (count > CLIENTS_NAMED_MAX) {

@@ -168,13 +168,15 @@ void process_record_held(const processes *self, world *w, uint32_t id)
     }
 }
 
-/* A process whose node has requested the resource to write it, and waits; NOBODY: there is none. */
+/* A process whose node has requested the resource to write it, and waits; NOBODY: there is none.
+ * The request of a writer remains if it gives up, and a reader of its node can wait behind it. */
 static uint32_t waiting_writer(const processes *self, process_state *s, uint32_t resource)
 {
     for (uint32_t host = 0; host < self->hosts; host++) {
         uint32_t node = process_node(self, s, self->order[self->first[host]]);
         const node_lock *lock = lock_of(self, s, node, resource);
-        if (lock->is_requested && !lock->is_shared && lock->first) {
+        if (lock->is_requested && !lock->is_shared && lock->first &&
+            !s->processes[lock->first - 1].call) {
             return lock->first - 1;
         }
     }

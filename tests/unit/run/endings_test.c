@@ -213,6 +213,11 @@ static const struct ending {
      "a (line 2) waits in p:receive(); b (line 3) waits for resource 0, which a holds; c (line 4) "
      "waits "
      "for resource 0, because b waits to write it first"},
+    {"a writer that has given up, and now reads, holds nothing",
+     "nodes = 2, run = mutex.read_write {}",
+     A("p:lock(0, { shared = true })")
+         B_ON_1("p:sleep('1ms') p:lock(0, { timeout = '5ms' }) p:lock(0, { shared = true })"),
+     VERDICT_VIOLATED, "b (line 3) waits for resource 0, which a held when it ended"},
     {"both ends of a connection wait for the other", SOCKETS,
      A("local l = p:socket(\"internet\", \"stream\") p:bind(l, 80) p:listen(l, 1) "
        "p:read((p:accept(l)))")
