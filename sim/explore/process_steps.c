@@ -59,7 +59,8 @@ static const char *unknown_words(const operation *o)
            : o->kind == OPERATION_AWAIT ? "waits for a child"
            : o->kind == OPERATION_KILL  ? "calls p:kill()"
            : o->kind == OPERATION_LOCK && o->value != 0
-               ? "locks a resource as a reader"
+               ? "locks a resource as a reader, which needs one process on each node at most, and "
+                 "no system calls"
                : "does something that a search does not know";
 }
 

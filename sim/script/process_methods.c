@@ -301,11 +301,28 @@ static int lock(lua_State *L, const char *method, lock_options options)
     return stop(L, method, o);
 }
 
+/* The argument after the resource or mutex is a table with this key. */
+static bool has_option(lua_State *L, const char *key)
+{
+    if (!lua_istable(L, 3)) {
+        return false;
+    }
+    lua_pushstring(L, key);
+    bool has = lua_rawget(L, 3) != LUA_TNIL;
+    lua_pop(L, 1);
+    return has;
+}
+
 static int ask_lock(lua_State *L)
 {
     method_script(L, "lock");
     method_check_count(L, 1, 2, "p:lock(0) or p:lock(0, { timeout = \"1s\" })");
     if (is_memory(L, 2, "p:lock")) {
+        if (has_option(L, "reentrant")) {
+            fail_at(L, line_of_caller(L),
+                    "p:lock: reentrant is an option for resources; for a mutex, write "
+                    "p:mutex(name, { type = \"recursive\" })");
+        }
         return call_ask(L, &memory_forms[MEMORY_LOCK]);
     }
     static const char *const keys[] = {"timeout", "shared", "reentrant", NULL};
@@ -322,6 +339,11 @@ static int ask_lock(lua_State *L)
 static int ask_try_lock(lua_State *L)
 {
     method_script(L, "try_lock");
+    if (lua_isinteger(L, 2) && has_option(L, "shared")) {
+        fail_at(L, line_of_caller(L),
+                "p:try_lock has no options; a reader can call p:lock(0, { shared = true, "
+                "timeout = 0 })");
+    }
     method_check_count(L, 1, 1, "p:try_lock(0)");
     return is_memory(L, 2, "p:try_lock") ? call_ask(L, &memory_forms[MEMORY_TRY_LOCK])
                                          : lock(L, "p:try_lock", (lock_options){0});

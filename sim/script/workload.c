@@ -142,14 +142,16 @@ void workload_read(const reader *r, scenario *out)
 
 void check_shared(lua_State *L, int line, const char *what, const scenario *out)
 {
+    bool is_below = false; /* a lock for readers, but clients use another one above it */
     for (uint32_t i = 0; i < out->world.stack_size; i++) {
         const component_config *c = &out->world.stack[i];
+        is_below |= (c->algorithm->assumes & DASIM_SHARES) != 0;
         if (c->offered && algorithm_provides(c->algorithm, DASIM_MUTEX) &&
             !(c->algorithm->assumes & DASIM_SHARES)) {
             fail_at(L, line,
                     "%s: the clients of mutex.%s cannot hold a resource together; use "
-                    "mutex.read_write { ... }",
-                    what, c->algorithm->name);
+                    "mutex.read_write { ... }%s",
+                    what, c->algorithm->name, is_below ? " without it" : "");
         }
     }
 }
