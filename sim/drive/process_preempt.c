@@ -20,7 +20,8 @@
  *
  * PREEMPT_ORDER: a list names the process that makes each step; after it, nothing is preempted. A
  * step is everything until the next call has its effect, or until the process must wait for others.
- * A process that sleeps keeps its turn. If one cannot make its step, the next one has its turn.
+ * A process that sleeps keeps its turn. If one cannot make its step, the next one has its turn,
+ * and a note says so.
  */
 #include "drive/process_internal.h"
 
@@ -181,6 +182,16 @@ static int64_t time_until_turn(const processes *self, const world *w, int64_t ne
                        : 0;
 }
 
+/* PREEMPT_ORDER: the run differs from the list. `step`: counted from 1. */
+static void note_left_out(const processes *self, world *w, uint32_t id, uint64_t step)
+{
+    char note[PROCESS_NAME_SIZE + 96];
+    int size = g_snprintf(note, sizeof note,
+                          "%.*s: cannot continue, so step %" PRIu64 " of `preempt` is left out",
+                          PROCESS_NAME_SIZE, self->config.name(self->config.context, id), step);
+    world_note(w, process_node(self, process_state_of(self, w), id), id, note, (size_t)size);
+}
+
 /* PREEMPT_ORDER: the same as process_must_wait(). `steps` of the state counts those that have
  * begun, and is one more when the last one is complete. */
 static int64_t wait_for_turn(const processes *self, world *w, uint32_t id, int64_t next)
@@ -190,6 +201,7 @@ static int64_t wait_for_turn(const processes *self, world *w, uint32_t id, int64
     const process *p = &s->processes[id];
     bool has_slept = p->phase == PHASE_READY && p->kind == OPERATION_SLEEP && s->steps > 0 &&
                      s->steps <= config->steps && config->order[s->steps - 1].process == id;
+    uint32_t noted = NOBODY;
     while (s->steps <= config->steps && !has_slept) {
         int64_t left = time_until_turn(self, w, next);
         if (left > 0) {
@@ -202,6 +214,12 @@ static int64_t wait_for_turn(const processes *self, world *w, uint32_t id, int64
         s->steps++;
         if (chosen == id) {
             return 0;
+        }
+        /* `dasim explore` ends a list with a step that only delays the end of the order. */
+        bool is_end = s->steps == config->steps && config->order[s->steps - 1].at > 0;
+        if (chosen != noted && !is_end && process_is_alive(&s->processes[chosen])) {
+            note_left_out(self, w, chosen, s->steps);
+            noted = chosen;
         }
     }
     return 0;

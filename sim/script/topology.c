@@ -110,6 +110,43 @@ static int make_edges(lua_State *L)
     return 1;
 }
 
+/* Stores `other` as one of the two neighbours of a node. Returns false if it would be the third. */
+static bool add_neighbour(uint32_t neighbours[2], uint32_t other)
+{
+    uint32_t i = neighbours[0] == NOBODY || neighbours[0] == other ? 0 : 1;
+    bool fits = neighbours[i] == NOBODY || neighbours[i] == other;
+    neighbours[i] = other;
+    return fits;
+}
+
+/* The order of the nodes if the edges form one ring of all nodes, in the direction of the first
+ * edge. NULL: they do not, or the ring has the order of the IDs. */
+static const uint32_t *ring_of_edges(lua_State *L, const topology *t, uint32_t nodes)
+{
+    if (t->edge_count < nodes) {
+        return NULL;
+    }
+    uint32_t *ring = script_allocate(L, nodes * sizeof *ring);
+    uint32_t(*neighbours)[2] = g_malloc(nodes * sizeof *neighbours);
+    memset(neighbours, 0xFF, nodes * sizeof *neighbours); /* NOBODY */
+    bool is_ring = true, follows_ids = true;
+    for (uint32_t i = 0; i < t->edge_count && is_ring; i++) {
+        uint32_t a = t->edges[i][0], b = t->edges[i][1];
+        is_ring = add_neighbour(neighbours[a], b) && add_neighbour(neighbours[b], a);
+        follows_ids &= (a + 1) % nodes == b || (b + 1) % nodes == a;
+    }
+    uint32_t node = t->edges[0][0], next = t->edges[0][1];
+    for (uint32_t i = 0; i < nodes && is_ring; i++) {
+        ring[i] = node;
+        uint32_t after = neighbours[next][neighbours[next][0] == node];
+        is_ring = after != NOBODY && (next == ring[0]) == (i + 1 == nodes);
+        node = next;
+        next = after;
+    }
+    g_free(neighbours);
+    return is_ring && !follows_ids ? ring : NULL;
+}
+
 void topology_read(const reader *r, scenario *out)
 {
     static const char *const routings[] = {"none", "shortest", NULL};
@@ -135,6 +172,9 @@ void topology_read(const reader *r, scenario *out)
         check_ring(r->L, h->head.line, &h->shape);
     }
     out->world.network.shape = h->shape;
+    if (h->shape.kind == TOPOLOGY_EDGES) {
+        out->world.network.shape.ring = ring_of_edges(r->L, &h->shape, out->world.nodes);
+    }
     lua_pop(r->L, 1);
 }
 
