@@ -8,6 +8,8 @@ G_DEFINE_QUARK(dasim - grid - error, grid_error)
 
 /* ------------------------------------------------------------------------------------ numbers */
 
+enum { DECIMALS_MAX = 18 };
+
 typedef struct quantity {
     int64_t value;
     const char *unit; /* the rest of the text; not terminated */
@@ -56,6 +58,16 @@ static bool step(int64_t value, char sign, int64_t by, int64_t *next)
                        : !__builtin_add_overflow(value, by, next);
 }
 
+/* Multiplies by 10^places. Returns false if the product does not fit 64 bits. */
+static bool shift(int64_t *value, int places)
+{
+    bool fits = true;
+    for (int i = 0; fits && i < places; i++) {
+        fits = step(*value, '*', 10, value);
+    }
+    return fits;
+}
+
 static bool add_value(grid_axis *axis, char *value, GError **error)
 {
     for (guint i = 0; i < axis->values->len; i++) {
@@ -73,19 +85,130 @@ static bool add_value(grid_axis *axis, char *value, GError **error)
     return true;
 }
 
+/* A number of a range: 0.25 has the value 25 and two decimals. */
+typedef struct decimal {
+    quantity digits;
+    int decimals;
+} decimal;
+
+static bool parse_decimal(const char *text, size_t size, decimal *out)
+{
+    const char *dot = memchr(text, '.', size);
+    out->decimals = 0;
+    if (dot == NULL) {
+        return parse_quantity(text, size, &out->digits);
+    }
+    quantity whole, fraction;
+    size_t before = (size_t)(dot - text);
+    if (!parse_quantity(text, before, &whole) || whole.unit_size > 0 || dot[1] == '-' ||
+        !parse_quantity(dot + 1, size - before - 1, &fraction)) {
+        return false;
+    }
+    out->decimals = (int)(fraction.unit - dot - 1);
+    out->digits = fraction;
+    return out->decimals <= DECIMALS_MAX && shift(&whole.value, out->decimals) &&
+           step(whole.value, '+', *text == '-' ? -fraction.value : fraction.value,
+                &out->digits.value);
+}
+
+/* The power of ten of a unit of time in ns; -1 for other units. */
+static int time_power(const quantity *q)
+{
+    static const quantity units[] = {{0, "ns", 2}, {3, "us", 2}, {6, "ms", 2}, {9, "s", 1}};
+    for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
+        if (same_unit(q, &units[i])) {
+            return (int)units[i].value;
+        }
+    }
+    return -1;
+}
+
+/* Gives all numbers the same decimals, and the smallest of their units. 0 needs no unit. Returns
+ * false if that is not possible; *is_changed: a number had decimals, or another unit. */
+static bool align(decimal *all, size_t count, bool *is_changed)
+{
+    quantity unit = all[0].digits;
+    int decimals = 0;
+    for (size_t i = 0; i < count; i++) {
+        int power = time_power(&all[i].digits);
+        if (unit.unit_size == 0 || (power >= 0 && power < time_power(&unit))) {
+            unit = all[i].digits;
+        }
+        decimals = MAX(decimals, all[i].decimals);
+    }
+    *is_changed = decimals > 0;
+    for (size_t i = 0; i < count; i++) {
+        quantity *q = &all[i].digits;
+        int places = decimals - all[i].decimals;
+        if (!same_unit(q, &unit) && (q->value != 0 || q->unit_size > 0)) {
+            if (time_power(q) < 0 || time_power(&unit) < 0) {
+                return false;
+            }
+            places += time_power(q) - time_power(&unit);
+            *is_changed = true;
+        }
+        if (!shift(&q->value, places)) {
+            return false;
+        }
+        all[i] = (decimal){{q->value, unit.unit, unit.unit_size}, decimals};
+    }
+    return true;
+}
+
+/* `value` in the decimals and the unit of `like`, without zeros at the end of a fraction. */
+static char *decimal_text(int64_t value, const decimal *like)
+{
+    int decimals = like->decimals;
+    while (decimals > 0 && value % 10 == 0) {
+        value /= 10;
+        decimals--;
+    }
+    GString *text = g_string_new(value < 0 ? "-" : "");
+    g_string_append_printf(text, "%0*" PRIu64, decimals + 1,
+                           value < 0 ? -(uint64_t)value : (uint64_t)value);
+    if (decimals > 0) {
+        g_string_insert_c(text, (gssize)text->len - decimals, '.');
+    }
+    g_string_append_len(text, like->digits.unit, (gssize)like->digits.unit_size);
+    return g_string_free(text, FALSE);
+}
+
+/* Parses the two ends and the step or factor. A step without a unit has that of the ends. */
+static bool parse_range(const char *text, const char *dots, const char *sign, decimal range[3])
+{
+    decimal *by = &range[2];
+    bool is_changed;
+    *by = (decimal){{1, "", 0}, 0};
+    if (!parse_decimal(text, (size_t)(dots - text), &range[0]) ||
+        !parse_decimal(dots + 2, (size_t)(sign - dots - 2), &range[1]) ||
+        (*sign && !parse_decimal(sign + 1, strlen(sign + 1), by))) {
+        return false;
+    }
+    if (*sign == '*') {
+        return by->digits.unit_size == 0 && by->decimals == 0 && align(range, 2, &is_changed);
+    }
+    if (by->digits.unit_size == 0) {
+        const quantity *first = &range[0].digits, *last = &range[1].digits;
+        if (first->unit_size > 0 && last->unit_size > 0 && !same_unit(first, last)) {
+            return false;
+        }
+        const quantity *unit = last->unit_size > 0 ? last : first;
+        by->digits = (quantity){by->digits.value, unit->unit, unit->unit_size};
+    }
+    return align(range, 3, &is_changed) && (*sign || !is_changed);
+}
+
 /* "2..64*2"; `dots` points to the two dots. */
 static bool add_range(grid_axis *axis, const char *text, const char *dots, GError **error)
 {
     static const char expected[] =
-        "integers with the same unit: 1..9, 1..9+2, 2..64*2 or 1ms..16ms*4";
-    const char *after = dots + 2, *sign = after + strcspn(after, "+*");
-    quantity from, to, by = {1, "", 0};
-    if (!parse_quantity(text, (size_t)(dots - text), &from) ||
-        !parse_quantity(after, (size_t)(sign - after), &to) || !same_unit(&from, &to) ||
-        (*sign && !parse_quantity(sign + 1, strlen(sign + 1), &by)) ||
-        (by.unit_size > 0 && (*sign == '*' || !same_unit(&from, &by)))) {
+        "a range such as 1..9, 1..9+2, 2..64*2, 0..1%+0.25% or 1ms..1s*10";
+    const char *sign = dots + 2 + strcspn(dots + 2, "+*");
+    decimal range[3];
+    if (!parse_range(text, dots, sign, range)) {
         return fail("--grid", text, expected, error);
     }
+    quantity from = range[0].digits, to = range[1].digits, by = range[2].digits;
     if (from.value > to.value) {
         return fail("--grid", text, "an ascending range", error);
     }
@@ -93,8 +216,7 @@ static bool add_range(grid_axis *axis, const char *text, const char *dots, GErro
         return fail("--grid", text, "a step that makes the first value greater", error);
     }
     for (int64_t value = from.value; value <= to.value;) {
-        char *word = g_strdup_printf("%" PRId64 "%.*s", value, (int)from.unit_size, from.unit);
-        if (!add_value(axis, word, error)) {
+        if (!add_value(axis, decimal_text(value, &range[0]), error)) {
             return false;
         }
         if (!step(value, *sign, by.value, &value)) {
