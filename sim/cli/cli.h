@@ -139,6 +139,9 @@ bool cli_reads(const char *file);
 /* Remembers an output. Returns the path to write to, without links, for g_free(). NULL: the command
  * reads this file, or already writes to it, and an error was printed; exit with EXIT_USAGE. */
 char *cli_writes(const char *file);
+/* Returns false, and prints an error, if the extension of a new output promises a table or a page,
+ * although the command writes `format`. */
+bool cli_extension_fits(const char *file, const char *format);
 /* Can this output be written without destroying the work of a user? It changes nothing, so call it
  * before long work. Returns EXIT_AS_EXPECTED, or the exit status after an error was printed. */
 int cli_check_output(const char *file, bool is_scenario);

@@ -122,6 +122,12 @@ static bool print(task *t, const complexity *c)
 static bool measure(task *t, catalogue *modules, const char *name)
 {
     GError *error = NULL;
+    if (g_str_has_suffix(name, ".lua") || g_str_has_suffix(name, ".so") || strchr(name, '/')) {
+        complain("dasim complexity needs the name of a module, such as raymond, not a file. Add "
+                 "--plugin-path FOLDER for a module of your own; use dasim sweep for a scenario");
+        t->status = EXIT_USAGE;
+        return false;
+    }
     const char *dot = strchr(name, '.'); /* "mutex.raymond" is allowed, too */
     complexity *c =
         complexity_measure(modules, dot ? dot + 1 : name, (const uint32_t *)(void *)t->nodes->data,

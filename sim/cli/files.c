@@ -127,6 +127,21 @@ bool cli_reads(const char *file)
     return true;
 }
 
+bool cli_extension_fits(const char *file, const char *format)
+{
+    static const char *const others[] = {".csv",  ".tsv", ".json", ".jsonl", ".xlsx",
+                                         ".html", ".pdf", ".tex",  NULL};
+    const char *extension = file ? strrchr(file, '.') : NULL;
+    if (extension == NULL || !g_strv_contains(others, extension) ||
+        g_file_test(file, G_FILE_TEST_EXISTS)) {
+        return true;
+    }
+    complain("--out ends with %s, but this command writes only %s. For other programs, use dasim "
+             "sweep --json, or sqlite3 -csv results.db 'SELECT * FROM means'",
+             extension, format);
+    return false;
+}
+
 /* Why this file cannot be an output; NULL: it can. */
 static const char *reason_against(const identity *id)
 {

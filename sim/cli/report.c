@@ -87,8 +87,9 @@ static int report_all(const arguments *a, const char *const *names)
                 append_sweep(s, g_array_index(sweeps, int64_t, i), compare, names, varied, text);
         }
         if (status == EXIT_AS_EXPECTED) {
-            status = can_compare(varied, compare) ? write_report(text, arguments_value(a, "out"))
-                                                  : EXIT_USAGE;
+            const char *file = arguments_value(a, "out");
+            bool fits = can_compare(varied, compare) && cli_extension_fits(file, "Markdown");
+            status = fits ? write_report(text, file) : EXIT_USAGE;
         }
         g_ptr_array_free(varied, TRUE);
         g_array_free(sweeps, TRUE);

@@ -150,6 +150,11 @@ static int divide(lua_State *L)
         double quotient = lua_tonumber(L, 2) == 0 ? 1e300 : (double)a.value / lua_tonumber(L, 2);
         return push_checked(L, (quantity){a.dimension, nearest_whole(quotient)});
     }
+    if (lua_type(L, 1) == LUA_TNUMBER && lua_tonumber(L, 1) != 0) {
+        fail_at(L, line_of_caller(L),
+                "a number cannot be divided by a value with a unit; for a rate per second, write "
+                "count / (time / s)");
+    }
     quantity a, b;
     operands(L, &a, &b);
     if (b.value == 0) {

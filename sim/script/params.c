@@ -214,8 +214,11 @@ static int make_param(lua_State *L)
         lua_pushvalue(L, 2);
     } else if (strlen(setting) > VALUE_MAX || !g_utf8_validate(setting, -1, NULL) ||
                !push_setting(L, setting, wanted, d)) {
-        fail_at(L, line_of_caller(L), "--set %s=%s: the value must be %s", name,
-                quote(setting, strlen(setting), found), expected_words(wanted, d));
+        bool is_fraction = wanted == KIND_WHOLE && strlen(setting) <= VALUE_MAX &&
+                           strchr(setting, '.') && push_setting(L, setting, KIND_NUMBER, d);
+        fail_at(L, line_of_caller(L), "--set %s=%s: the value must be %s%s", name,
+                quote(setting, strlen(setting), found), expected_words(wanted, d),
+                is_fraction ? ", like the default; a default such as 1.0 allows fractions" : "");
     }
     add_param(L, name, setting != NULL, wanted);
     return 1;
