@@ -229,6 +229,9 @@ static cost_row *row_new(const dasim_algorithm *a, const dasim_cost *cost, const
     if (m) {
         row->is_time = m->is_time;
         row->load = !m->depends_on_load ? NULL : is_saturated ? "saturated" : "idle";
+        if (!is_saturated && g_str_equal(cost->metric, "synchronisation delay")) {
+            row->load = "saturated"; /* the only experiment; with few clients it can be longer */
+        }
     } else {
         row->error = unknown_metric(a, cost->metric);
     }

@@ -56,7 +56,7 @@ static void append_title(const cost_row *row, GString *text)
 {
     const char *when = row->cost->when;
     g_string_append_printf(text, "%s, %s", row->cost->metric, when);
-    if (row->load && strcmp(row->load, when) != 0 && strcmp(when, "isolated") != 0) {
+    if (row->load && strcmp(row->load, strcmp(when, "isolated") == 0 ? "idle" : when) != 0) {
         g_string_append_printf(text, " (%s)", row->load);
     }
     g_string_append_printf(text, ": %s\n", row->cost->formula);
