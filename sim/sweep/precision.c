@@ -29,19 +29,27 @@ static void read_values(const precision *p, uint32_t cell, uint64_t count, const
     sqlite3_finalize(rows);
 }
 
+static bool is_own(const char *name)
+{
+    const metric_kind *kind = metric_find(name);
+    return kind && metric_is_own(kind);
+}
+
 bool precision_is_enough(void *context, uint32_t cell, uint64_t count)
 {
     precision *p = context;
     GArray *values = g_array_new(FALSE, FALSE, sizeof(observation));
-    bool enough = true;
+    bool enough = true, has_values = false;
     p->looks++;
     for (const char *const *name = p->metrics; enough && *name; name++) {
         g_array_set_size(values, 0);
         read_values(p, cell, count, *name, values);
-        p->has_values |= values->len > 0;
-        enough = values->len == 0 || precision_runs((const observation *)(const void *)values->data,
-                                                    values->len, p->ppm) > 0;
+        has_values |= values->len > 0;
+        enough = values->len == 0 ? !is_own(*name)
+                                  : precision_runs((const observation *)(const void *)values->data,
+                                                   values->len, p->ppm) > 0;
     }
     g_array_free(values, TRUE);
-    return enough;
+    p->has_values |= has_values;
+    return enough && (has_values || !p->are_chosen);
 }

@@ -169,6 +169,7 @@ static void set_precision(execution *x)
             .work = x->work,
             .cells = (const int64_t *)(const void *)x->sweep->cells->data,
             .metrics = sweep_precise_metrics(x->options),
+            .are_chosen = x->options->metrics != NULL,
             .ppm = x->options->precision_ppm,
         };
         work_in_steps(x->work, precision_is_enough, &x->precision);
@@ -289,7 +290,7 @@ static bool run_all(execution *x)
     return true;
 }
 
-/* Without any value, all cells have ended after the first look, but nothing is precise. */
+/* Without any value, all cells have ended, but nothing is precise. */
 static void check_precision(execution *x)
 {
     const precision *p = &x->precision;
