@@ -202,6 +202,14 @@ static bool is_much_longer(estimate a, estimate b)
     return a.value > 1.5 * b.value && (a.runs == 1 || a.low > b.high);
 }
 
+/* The halves of a steady increase differ much less than its ends, and MSER-5 does not notice it.
+ * With several runs, the intervals show that even a tenth more is not by chance. */
+static bool has_grown(estimate early, estimate late)
+{
+    return is_much_longer(late, early) ||
+           (late.runs > 1 && late.value > 1.1 * early.value && late.low > early.high);
+}
+
 /* The time by which every run has made its first `cut` requests. Later requests can be at the same
  * time as these, but `warm_up` must be after them. */
 static int64_t time_after(const warm_up *w, size_t cut)
@@ -235,7 +243,7 @@ void warm_up_find(const warm_up *w, warm_up_result *result)
         size_t middle = (result->cut + result->requests) / 2;
         estimate early = mean_between(w, result->cut, middle);
         estimate late = mean_between(w, middle, result->requests);
-        result->grows = is_much_longer(late, early);
+        result->grows = has_grown(early, late);
         result->until = time_after(w, result->cut);
         result->rest = mean_from(w, result->until);
         /* MSER-5 does not notice a warm-up that ends in the second half. */
