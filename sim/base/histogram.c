@@ -192,6 +192,20 @@ void histogram_add(histogram *h, int64_t value)
     }
 }
 
+void histogram_rank(const histogram *h, int64_t value, uint64_t *below, uint64_t *up_to)
+{
+    uint32_t last = step_of(value < 0 ? 0 : value);
+    *below = *up_to = 0;
+    for (uint32_t step = 0; h->steps && step <= last; step++) {
+        *below = *up_to;
+        *up_to += h->steps[step];
+    }
+    for (uint32_t i = 0; i < h->listed; i++) {
+        *below += step_of(h->few[i]) < last;
+        *up_to += step_of(h->few[i]) <= last;
+    }
+}
+
 void histogram_merge(histogram *into, const histogram *from)
 {
     uint64_t before = into->count, more = from->count;

@@ -32,6 +32,9 @@ unsigned __int128 histogram_sum(const histogram *h);
  * but not higher than the maximum. */
 int64_t histogram_quantile(const histogram *h, uint32_t ppm);
 
+/* Counts the values in lower steps than `value`, and those in its step or in lower ones. */
+void histogram_rank(const histogram *h, int64_t value, uint64_t *below, uint64_t *up_to);
+
 /* The histogram as bytes, equal for equal histograms. Integers as in base/varint.h: the count; if
  * it is not 0, also the sum (low 64 bits, high 64 bits), the minimum, the maximum, and for each
  * step that occurs, in ascending order, the difference to the step before it and the number of its

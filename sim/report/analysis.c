@@ -1,4 +1,4 @@
-/* Reads each table of the database once, in the order of cells and seeds. */
+/* Reads the tables of the database in the order of cells and seeds. */
 #include "report/analysis.h"
 
 #include "check/property.h"
@@ -155,39 +155,37 @@ static void take_metric(void *into, guint cell, sqlite3_stmt *row)
     m->is_nonzero |= value.numerator != 0;
 }
 
-/* A section is one run, or several runs if they have few values. */
-static void add_to_section(analysis_values *v, int index, const histogram *run)
-{
-    uint32_t ppm = analysis_quantiles[index];
-    histogram **open = &v->sections[index];
-    const histogram *section = run;
-    if (*open || !quantile_section_is_full(histogram_count(run), ppm)) {
-        section = *open = *open ? *open : histogram_new();
-        histogram_merge(*open, run);
-    }
-    if (quantile_section_is_full(histogram_count(section), ppm)) {
-        int64_t value = histogram_quantile(section, ppm);
-        g_array_append_val(v->run_quantiles[index], value);
-        g_clear_pointer(open, histogram_free);
-    }
-}
-
 static void take_histogram(void *into, guint cell, sqlite3_stmt *row)
 {
     analysis *a = into;
     analysis_metric *m = metric_of(a, (const char *)sqlite3_column_text(row, 0));
+    const void *bytes = sqlite3_column_blob(row, 1);
+    size_t size = (size_t)sqlite3_column_bytes(row, 1);
+    if (m && histogram_is_packed(bytes, size)) {
+        analysis_values *v = &m->cells[cell];
+        v->merged = v->merged ? v->merged : histogram_new();
+        histogram_merge_packed(v->merged, bytes, size);
+    }
+}
+
+typedef struct rank_reader {
+    analysis *analysis;
+    GHashTable *ranks; /* analysis_metric * -> quantile_ranks[ANALYSIS_QUANTILES] */
+} rank_reader;
+
+static void take_ranks(void *into, guint cell, sqlite3_stmt *row)
+{
+    const rank_reader *r = into;
+    (void)cell;
+    quantile_ranks *ranks =
+        g_hash_table_lookup(r->ranks,
+                            metric_of(r->analysis, (const char *)sqlite3_column_text(row, 0)));
     histogram *run = histogram_new();
     const void *bytes = sqlite3_column_blob(row, 1);
-    if (m && histogram_merge_packed(run, bytes, (size_t)sqlite3_column_bytes(row, 1))) {
-        analysis_values *v = &m->cells[cell];
+    if (ranks && histogram_merge_packed(run, bytes, (size_t)sqlite3_column_bytes(row, 1))) {
         for (int i = 0; i < ANALYSIS_QUANTILES; i++) {
-            if (v->merged == NULL) {
-                v->run_quantiles[i] = g_array_new(FALSE, FALSE, sizeof(int64_t));
-            }
-            add_to_section(v, i, run);
+            quantile_ranks_add(&ranks[i], run);
         }
-        v->merged = v->merged ? v->merged : histogram_new();
-        histogram_merge(v->merged, run);
     }
     histogram_free(run);
 }
@@ -196,10 +194,6 @@ static void values_clear(analysis_values *v)
 {
     g_clear_pointer(&v->runs, g_array_unref);
     histogram_free(v->merged);
-    for (int i = 0; i < ANALYSIS_QUANTILES; i++) {
-        g_clear_pointer(&v->run_quantiles[i], g_array_unref);
-        g_clear_pointer(&v->sections[i], histogram_free);
-    }
 }
 
 /* The metrics of scenarios; those of dasim are known. */
@@ -330,6 +324,34 @@ static bool read_cells(store *s, analysis *a, GError **error)
     return fine;
 }
 
+/* The intervals compare each run with the quantiles of all runs, so this reads the histograms a
+ * second time. */
+static bool read_quantiles(store *s, analysis *a, guint cell, int64_t id, GError **error)
+{
+    rank_reader r = {a, g_hash_table_new_full(NULL, NULL, NULL, g_free)};
+    for (guint k = 0; k < a->metrics->len; k++) {
+        analysis_metric *m = a->metrics->pdata[k];
+        if (m->cells[cell].merged) {
+            quantile_ranks *ranks = g_new0(quantile_ranks, ANALYSIS_QUANTILES);
+            for (int i = 0; i < ANALYSIS_QUANTILES; i++) {
+                ranks[i].value = histogram_quantile(m->cells[cell].merged, analysis_quantiles[i]);
+            }
+            g_hash_table_insert(r.ranks, m, ranks);
+        }
+    }
+    bool fine = each_row(s, &r, cell, select_histograms, id, take_ranks, error);
+    for (guint k = 0; k < a->metrics->len; k++) {
+        analysis_metric *m = a->metrics->pdata[k];
+        analysis_values *v = &m->cells[cell];
+        const quantile_ranks *ranks = g_hash_table_lookup(r.ranks, m);
+        for (int i = 0; ranks && i < ANALYSIS_QUANTILES; i++) {
+            v->quantiles[i] = quantile_estimate(v->merged, analysis_quantiles[i], &ranks[i]);
+        }
+    }
+    g_hash_table_destroy(r.ranks);
+    return fine;
+}
+
 /* `cells`: NULL for all cells of the sweep. */
 static analysis *read_sweep(store *s, int64_t sweep, const GArray *cells, GError **error)
 {
@@ -348,7 +370,8 @@ static analysis *read_sweep(store *s, int64_t sweep, const GArray *cells, GError
     for (guint i = 0; fine && i < a->cells->len; i++) {
         int64_t id = ((const analysis_cell *)a->cells->pdata[i])->id;
         fine = each_row(s, a, i, select_metrics, id, take_metric, error) &&
-               each_row(s, a, i, select_histograms, id, take_histogram, error);
+               each_row(s, a, i, select_histograms, id, take_histogram, error) &&
+               read_quantiles(s, a, i, id, error);
     }
     analysis_find_differences(a);
     if (!fine) {
@@ -477,11 +500,9 @@ bool analysis_has_values(const analysis_values *v)
 bool analysis_quantile(const analysis_values *v, int index, estimate *e)
 {
     uint32_t ppm = analysis_quantiles[index];
-    const GArray *runs = v->run_quantiles[index];
     if (v->merged == NULL || !quantile_is_known(histogram_count(v->merged), ppm)) {
         return false;
     }
-    *e = within_bounds(v, quantile_estimate(histogram_quantile(v->merged, ppm),
-                                            (const int64_t *)(const void *)runs->data, runs->len));
+    *e = v->quantiles[index];
     return true;
 }

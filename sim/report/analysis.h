@@ -41,9 +41,8 @@ extern const uint32_t analysis_quantiles[ANALYSIS_QUANTILES]; /* ppm: 50, 90 and
 typedef struct analysis_values {
     GArray *runs;      /* observation, one for each seed, 0 / 0 if the run has no value; or NULL */
     histogram *merged; /* the values of all runs; NULL if no run has a histogram */
-    GArray *run_quantiles[ANALYSIS_QUANTILES]; /* int64_t, one for each section of these runs */
-    histogram *sections[ANALYSIS_QUANTILES]; /* short runs of a section that is not full; or NULL */
-    double max;                              /* no value can be larger; INFINITY: no limit */
+    estimate quantiles[ANALYSIS_QUANTILES]; /* of `merged` */
+    double max;                             /* no value can be larger; INFINITY: no limit */
 } analysis_values;
 
 typedef struct analysis_metric {
@@ -118,6 +117,9 @@ typedef struct analysis_comparison {
 /* NULL if the parameter does not differ between the cells. */
 analysis_comparison *analysis_compare(const analysis *a, const char *parameter);
 void analysis_comparison_free(analysis_comparison *c); /* NULL is allowed */
+
+/* Returns true if two cells of a group take part, but have different seeds. */
+bool analysis_seeds_differ(const analysis *a, const analysis_comparison *c);
 
 /* One effect for each group; free it with g_free(). */
 effect *analysis_effects(const analysis *a, const analysis_comparison *c, const analysis_metric *m);

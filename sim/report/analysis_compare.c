@@ -14,6 +14,16 @@ static guint index_of(GPtrArray *list, const char *text)
     return index;
 }
 
+/* Cells without random faults, or with the newest modules, are compared, too. */
+static const char *compared_value(const analysis_cell *c, const char *parameter)
+{
+    const char *value = analysis_parameter(c, parameter);
+    return value                                      ? value
+           : g_str_equal(parameter, ANALYSIS_CHAOS)   ? "none"
+           : g_str_equal(parameter, ANALYSIS_MODULES) ? "new"
+                                                      : NULL;
+}
+
 analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
 {
     analysis_comparison *c = g_new0(analysis_comparison, 1);
@@ -23,14 +33,14 @@ analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
     c->labels = g_ptr_array_new_with_free_func(g_free);
     c->cells = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < a->cells->len; i++) {
-        const char *value = analysis_parameter(a->cells->pdata[i], parameter);
+        const char *value = compared_value(a->cells->pdata[i], parameter);
         if (value) {
             index_of(c->values, value);
         }
     }
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *cell = a->cells->pdata[i];
-        const char *value = analysis_parameter(cell, parameter);
+        const char *value = compared_value(cell, parameter);
         char *group = analysis_other_parameters(cell, parameter);
         guint none = G_MAXUINT, index = index_of(groups, group);
         if (index + 1 == groups->len && groups->pdata[index] == group) { /* a new group */
@@ -82,6 +92,27 @@ const char *analysis_excluded(const analysis_cell *c)
                                : NULL;
 }
 
+/* The seeds of the cell with this index; NULL if there is no such cell, or it takes no part. */
+static const GArray *compared_seeds(const analysis *a, guint cell)
+{
+    const analysis_cell *c = cell == G_MAXUINT ? NULL : a->cells->pdata[cell];
+    return c && c->seeds->len > 0 && !analysis_excluded(c) ? c->seeds : NULL;
+}
+
+bool analysis_seeds_differ(const analysis *a, const analysis_comparison *c)
+{
+    const GArray *first = NULL;
+    for (guint i = 0; i < c->cells->len; i++) {
+        const GArray *seeds = compared_seeds(a, g_array_index(c->cells, guint, i));
+        first = first && i % c->values->len > 0 ? first : seeds;
+        if (seeds && (seeds->len != first->len ||
+                      memcmp(seeds->data, first->data, seeds->len * sizeof(uint64_t)) != 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The runs of each cell of a group, for the seeds that all these cells have. `cells`: the indexes
  * of `count` cells; excluded cells, and those without any run, are ignored. */
 static void pair_runs(const analysis *a, const analysis_metric *m, const guint *cells, guint count,
@@ -91,9 +122,8 @@ static void pair_runs(const analysis *a, const analysis_metric *m, const guint *
     GArray **runs = g_new0(GArray *, count);
     guint *from = g_new0(guint, count), *found = g_new0(guint, count);
     for (guint i = 0; i < count; i++) {
-        const analysis_cell *c = cells[i] == G_MAXUINT ? NULL : a->cells->pdata[cells[i]];
         runs[i] = g_array_new(FALSE, FALSE, sizeof(observation));
-        seeds[i] = c && c->seeds->len > 0 && !analysis_excluded(c) ? c->seeds : NULL;
+        seeds[i] = compared_seeds(a, cells[i]);
         first = first ? first : seeds[i];
     }
     for (guint k = 0; first && k < first->len; k++) {

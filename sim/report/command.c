@@ -84,6 +84,39 @@ static void append_fixed(const analysis *a, GString *out)
     }
 }
 
+/* The options of the cell that find and allow its modules: --plugin-path and --programs. */
+static char *module_options(const analysis_cell *c)
+{
+    GString *text = g_string_new(NULL);
+    char **words = NULL;
+    g_shell_parse_argv(c->settings, NULL, &words, NULL);
+    for (char **word = words; word && *word; word++) {
+        if (g_str_equal(*word, "--programs")) {
+            g_string_append(text, " --programs");
+        } else if (g_str_equal(*word, "--plugin-path") && word[1]) {
+            g_string_append(text, " --plugin-path ");
+            append_shell_word(text, *++word);
+        }
+    }
+    g_strfreev(words);
+    return g_string_free(text, FALSE);
+}
+
+/* Returns false unless all cells have the same options. */
+static bool append_module_options(const analysis *a, GString *out)
+{
+    char *options = module_options(a->cells->pdata[0]);
+    bool fine = true;
+    for (guint i = 1; fine && i < a->cells->len; i++) {
+        char *others = module_options(a->cells->pdata[i]);
+        fine = g_str_equal(others, options);
+        g_free(others);
+    }
+    g_string_append(out, options);
+    g_free(options);
+    return fine;
+}
+
 static void append_command(const char *name, const analysis *a, const analysis_cell *c,
                            uint64_t seed, GString *out)
 {
@@ -110,6 +143,18 @@ char *report_small_file(const char *file, uint64_t seed, const char *violated)
                            violated ? "." : "", violated ? violated : "");
 }
 
+void report_append_cell_command(const analysis *a, const analysis_cell *c, GString *out)
+{
+    char *seeds = seeds_text(c);
+    if (*seeds != '\0' && strlen(seeds) <= SEEDS_BYTES_MAX) {
+        g_string_append(out, "dasim sweep ");
+        append_shell_file(out, a->scenario);
+        append_shell_words(out, c->settings);
+        g_string_append_printf(out, " --seeds %s\n", seeds);
+    }
+    g_free(seeds);
+}
+
 bool report_append_command(const analysis *a, GString *out)
 {
     gsize begin = out->len;
@@ -119,7 +164,7 @@ bool report_append_command(const analysis *a, GString *out)
     }
     g_string_append(out, "dasim sweep ");
     append_shell_file(out, a->scenario);
-    bool fine = append_seeds(a, out);
+    bool fine = append_module_options(a, out) && append_seeds(a, out);
     for (guint i = 0; i < a->varied->len; i++) {
         product *= append_axis(a, a->varied->pdata[i], out);
     }

@@ -116,7 +116,7 @@ static void append_comparisons(const analysis *a, const analysis_comparison *c,
                     "`significant`: the best value differs from each other one\nwith "
                     "p < 0.05. Values marked `unexpected` or `stalled` take no part: a lock that\n"
                     "admits two clients at the same time can look fast.\n");
-    report_explain_missing(a, out);
+    report_explain_missing(a, c, out);
     for (guint i = 0; i < a->metrics->len; i++) {
         const analysis_metric *m = a->metrics->pdata[i];
         if (is_wanted(m, names)) {
@@ -152,6 +152,10 @@ static void append_commands(const analysis *a, GString *out)
     g_string_append(out, "\n## Repeat it\n\n```\n");
     if (report_append_command(a, out)) {
         g_string_append_c(out, '\n');
+    } else {
+        for (guint i = 0; i < a->cells->len; i++) {
+            report_append_cell_command(a, a->cells->pdata[i], out);
+        }
     }
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];

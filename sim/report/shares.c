@@ -110,8 +110,8 @@ static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
     text_table_take_as(t, TEXT_CELL_CODE, g_string_free(command, FALSE));
 }
 
-/* Only properties that are expected to hold or to be violated. A cell without any verdict says
- * nothing. If no cell has a violation, all cells are one row. */
+/* Also properties that can have any verdict: a scenario names them to count violations. A cell
+ * without any verdict says nothing. If no cell has a violation, all cells are one row. */
 bool report_append_violations(store *s, const analysis *a, text_table_style style, GString *out,
                               GError **error)
 {
@@ -122,7 +122,7 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
         "runs, sum(v.verdict = 2) AS undecided "
         "  FROM json_each(?1) l JOIN verdicts v ON v.cell = l.value "
         "       JOIN properties p ON p.id = v.property "
-        "  GROUP BY p.name, l.key HAVING sum(v.expected <> 2) > 0), "
+        "  GROUP BY p.name, l.key HAVING sum(v.expected <> 2 OR v.verdict <> 2) > 0), "
         "parts AS ("
         "  SELECT name, violated, runs, iif(runs > 0, undecided, 0) AS undecided, "
         "         iif(sum(violated) OVER (PARTITION BY name) > 0, cell, NULL) AS cell FROM counts) "

@@ -102,7 +102,7 @@ static void append_comparisons(const analysis *a, const sweep_options *o, GStrin
                                 "at the same time can look fast.\n"
                               : "");
     if (c) {
-        report_explain_missing(a, text);
+        report_explain_missing(a, c, text);
     }
     for (guint i = 0; c && i < chosen->len; i++) {
         const analysis_metric *m = chosen->pdata[i];
@@ -164,7 +164,8 @@ static void append_quantile(GString *out, const char *key, const analysis_values
 }
 
 /* "waiting_ns":{"mean":1,"low":0.5,"high":1.5,"p50":1,"p99":null}. The units are those of `dasim
- * run --json`; a quantile that the tables do not show is null. */
+ * run --json`; a quantile that the tables do not show is null. A metric of the scenario also has
+ * "runs": the number of runs with a value. */
 static void append_metric(const analysis_metric *m, const analysis_values *v, GString *out)
 {
     estimate mean = analysis_mean(v);
@@ -175,6 +176,9 @@ static void append_metric(const analysis_metric *m, const analysis_values *v, GS
     append_double(out, "low", mean.low / divisor);
     g_string_append_c(out, ',');
     append_double(out, "high", mean.high / divisor);
+    if (metric_is_own(m->kind)) {
+        g_string_append_printf(out, ",\"runs\":%" PRIu64, mean.runs);
+    }
     if (v->merged) {
         g_string_append_c(out, ',');
         append_quantile(out, "p50", v, 0);

@@ -50,10 +50,29 @@ static void add_count(text_table *t, uint64_t count)
     text_table_take(t, g_strdup_printf("%" PRIu64, count));
 }
 
-static void add_mean(text_table *t, const analysis_values *v, number_unit unit)
+/* Returns true if measure() has returned a value in some runs of the cell, but not in all. */
+static bool is_partial(const analysis *a, const analysis_metric *m, guint cell)
 {
-    text_table_take(t, analysis_has_values(v) ? number_with_interval(analysis_mean(v), unit)
-                                              : g_strdup("-"));
+    const analysis_cell *c = a->cells->pdata[cell];
+    return metric_is_own(m->kind) && analysis_has_values(&m->cells[cell]) &&
+           analysis_mean(&m->cells[cell]).runs < c->seeds->len;
+}
+
+/* "20.4 ± 3.5", or "20.4 ± 3.5 from 8 runs" if the other runs have no value. */
+static char *mean_text(const analysis *a, const analysis_metric *m, guint cell, number_unit unit)
+{
+    if (!analysis_has_values(&m->cells[cell])) {
+        return g_strdup("-");
+    }
+    estimate e = analysis_mean(&m->cells[cell]);
+    GString *text = g_string_new(NULL);
+    char *mean = number_with_interval(e, unit);
+    g_string_append(text, mean);
+    if (is_partial(a, m, cell)) {
+        g_string_append_printf(text, " from %" PRIu64 " run%s", e.runs, plural_s(e.runs));
+    }
+    g_free(mean);
+    return g_string_free(text, FALSE);
 }
 
 static void add_quantile(text_table *t, const analysis_values *v, int index, number_unit unit)
@@ -239,6 +258,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
 {
     GArray *columns = cell_columns(a, names);
     text_table *t = cell_table(a, columns);
+    bool has_partial = false;
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];
         text_table_add(t, report_cell_name(c->label));
@@ -246,7 +266,8 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
         for (guint k = 0; k < columns->len; k++) {
             const cell_column *column = &g_array_index(columns, cell_column, k);
             const analysis_values *v = &column->metric->cells[i];
-            add_mean(t, v, column->unit);
+            text_table_take(t, mean_text(a, column->metric, i, column->unit));
+            has_partial |= is_partial(a, column->metric, i);
             if (column->has_quantiles) {
                 add_quantile(t, v, 0, column->unit);
                 add_quantile(t, v, ANALYSIS_QUANTILES - 1, column->unit);
@@ -257,6 +278,12 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
     text_table_append(t, style, out);
     text_table_free(t);
     g_array_free(columns, TRUE);
+    if (has_partial) {
+        g_string_append(out,
+                        "\nfrom N runs: measure() has returned nothing in the other runs. Means "
+                        "and comparisons leave these\nout, so a cell can look good because its "
+                        "worst runs have no value.\n");
+    }
     explain_stalled(a, out);
     explain_unmeasured(a, out);
 }
@@ -304,8 +331,13 @@ bool report_has_excluded(const analysis *a, const char *reason)
     return false;
 }
 
-void report_explain_missing(const analysis *a, GString *out)
+void report_explain_missing(const analysis *a, const analysis_comparison *c, GString *out)
 {
+    if (analysis_seeds_differ(a, c)) {
+        g_string_append(out, "\nSome cells of a row have different seeds. Each mean is of all runs "
+                             "of its cell, but the best value,\nthe difference and p are only of "
+                             "the seeds that all cells of the row have.\n");
+    }
     if (report_has_excluded(a, "failed")) {
         g_string_append(out,
                         "\nfailed: cells with failed runs take no part in comparisons, because "
@@ -326,7 +358,7 @@ static void add_compared_value(text_table *t, const analysis *a, const analysis_
         text_table_add(t, "-");
         return;
     }
-    char *value = number_with_interval(analysis_mean(&m->cells[cell]), unit);
+    char *value = mean_text(a, m, cell, unit);
     const char *excluded = analysis_excluded(a->cells->pdata[cell]);
     text_table_take_as(t, is_best ? TEXT_CELL_BEST : TEXT_CELL_PLAIN,
                        g_strconcat(value, excluded ? " " : NULL, excluded, NULL));

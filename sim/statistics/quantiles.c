@@ -7,37 +7,42 @@
 enum {
     PPM = 1000000,
     BEYOND_MIN = 10, /* values that are larger than a quantile */
-    BEYOND_IN_SECTION = 2,
-    GROUP = 5, /* values that MSER-5 averages */
+    GROUP = 5,       /* values that MSER-5 averages */
     GROUPS_MIN = 10
 };
 
-estimate quantile_estimate(int64_t merged, const int64_t *per_run, size_t runs)
+void quantile_ranks_add(quantile_ranks *ranks, const histogram *run)
 {
-    estimate e = {.runs = runs, .value = (double)merged, .low = -INFINITY, .high = INFINITY};
-    if (runs < 2) {
-        return e;
+    uint64_t below, up_to;
+    int64_t count = (int64_t)histogram_count(run);
+    histogram_rank(run, ranks->value, &below, &up_to);
+    moments_add(&ranks->below, (observation){(int64_t)below, count});
+    moments_add(&ranks->up_to, (observation){(int64_t)up_to, count});
+}
+
+static double value_at(const histogram *merged, double ppm)
+{
+    return (double)histogram_quantile(merged, ppm < 0 ? 0 : ppm > PPM ? PPM : (uint32_t)ppm);
+}
+
+/* If the true share of smaller values is higher than in the runs, the true quantile is lower. */
+estimate quantile_estimate(const histogram *merged, uint32_t ppm, const quantile_ranks *ranks)
+{
+    estimate below = moments_estimate(&ranks->below), up_to = moments_estimate(&ranks->up_to);
+    estimate e = {.runs = up_to.runs,
+                  .value = (double)ranks->value,
+                  .low = -INFINITY,
+                  .high = INFINITY};
+    if (e.runs >= 2) {
+        e.low = value_at(merged, ppm - (below.high - below.value) * PPM);
+        e.high = value_at(merged, ppm + (up_to.value - up_to.low) * PPM);
     }
-    double squares = 0, n = (double)runs;
-    for (size_t i = 0; i < runs; i++) {
-        double deviation = (double)((__int128)per_run[i] - merged);
-        squares += deviation * deviation;
-    }
-    double half = student_quantile(STATISTICS_CONFIDENCE, runs - 1) * sqrt(squares / (n - 1) / n);
-    e.low = e.value - half;
-    e.high = e.value + half;
     return e;
 }
 
 bool quantile_is_known(uint64_t count, uint32_t ppm)
 {
     return (unsigned __int128)count * (PPM - ppm) >= (unsigned __int128)BEYOND_MIN * PPM;
-}
-
-bool quantile_section_is_full(uint64_t count, uint32_t ppm)
-{
-    return ppm <= PPM / 2 ||
-           (unsigned __int128)count * (PPM - ppm) >= (unsigned __int128)BEYOND_IN_SECTION * PPM;
 }
 
 /* Goes backwards, so that each cut adds one group to mean and squares (Welford's recurrence). */

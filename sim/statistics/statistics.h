@@ -86,23 +86,27 @@ estimate share_estimate(uint64_t count, uint64_t runs);
 
 /* ------------------------------------------------------------------------------------ quantiles */
 
+/* The shares of the values of each run that are below a quantile, and that are at most as large.
+ * Set `value` to the quantile of the merged histogram, and the rest to zero. */
+typedef struct quantile_ranks {
+    int64_t value;
+    moments below, up_to;
+} quantile_ranks;
+
+void quantile_ranks_add(quantile_ranks *ranks, const histogram *run);
+
 /*
- * A quantile of all values of all runs. `merged`: the quantile of the merged histogram; per_run[i]:
- * that of run i. The interval is Student's t with the deviations of the runs from the merged value
- * (sectioning: S. Asmussen, P. Glynn, "Stochastic Simulation", 2007, III.5; M. Nakayama, ACM TOMACS
- * 24(4), 2014). It is valid although the values within a run depend on each other. Short runs
- * must be joined to one section, which then counts as a run: see quantile_section_is_full().
+ * The quantile of ppm / 10^6 of all values of all runs. The share of the values up to it is a ratio
+ * of sums, with the interval of moments_estimate(); the merged histogram turns the ends of this
+ * interval into values (R. Woodruff, "Confidence intervals for medians and other position
+ * measures", JASA 47, 1952). It is valid although the values within a run depend on each other, if
+ * each run has only one value, and if many values are equal.
  */
-estimate quantile_estimate(int64_t merged, const int64_t *per_run, size_t runs);
+estimate quantile_estimate(const histogram *merged, uint32_t ppm, const quantile_ranks *ranks);
 
 /* Returns true if `count` values are enough for the quantile of ppm / 10^6: at least ten of them
  * are expected to be larger than it. The 99th percentile needs 1,000 values. */
 bool quantile_is_known(uint64_t count, uint32_t ppm);
-
-/* Returns true if `count` values are enough for a section: at least two of them are expected to be
- * larger than the quantile. With fewer, the quantile of a section is only its maximum, and the
- * interval is too narrow. For the median, one value is enough. */
-bool quantile_section_is_full(uint64_t count, uint32_t ppm);
 
 /* ----------------------------------------------------------------------------------- comparison */
 

@@ -135,38 +135,55 @@ Test (coverage, of_paired_differences) {
     }
 }
 
-static int ascending(const void *first, const void *second)
+typedef struct quantile_case {
+    const char *name;
+    uint32_t ppm;
+    int runs, values; /* values of each run */
+    double zeros;     /* share of the values that are 0 */
+} quantile_case;
+
+/* The values of a run depend on each other: each equals the previous one with probability 0.5. */
+static estimate quantile_of_runs(const quantile_case *c, rng_key key, int64_t shift)
 {
-    int64_t a = *(const int64_t *)first, b = *(const int64_t *)second;
-    return (a > b) - (a < b);
+    enum { QUANTILE_RUNS_MAX = 100 };
+    histogram *merged = histogram_new(), *runs[QUANTILE_RUNS_MAX];
+    uint64_t n = 0, count = (uint64_t)c->runs * (uint64_t)c->values;
+    for (int run = 0; run < c->runs; run++) {
+        int64_t value = 0;
+        runs[run] = histogram_new();
+        for (int k = 0; k < c->values; k++, n++) {
+            bool again = k > 0 && rng_draw(key, n + count) % 2 == 0;
+            value = again ? value : draw(&populations()[2], key, n) - shift;
+            histogram_add(runs[run], value);
+        }
+        histogram_merge(merged, runs[run]);
+    }
+    quantile_ranks ranks = {.value = histogram_quantile(merged, c->ppm)};
+    for (int run = 0; run < c->runs; run++) {
+        quantile_ranks_add(&ranks, runs[run]);
+        histogram_free(runs[run]);
+    }
+    estimate e = quantile_estimate(merged, c->ppm, &ranks);
+    histogram_free(merged);
+    return e;
 }
 
-/* The waiting times of a run depend on each other: each equals the previous one with probability
- * 0.5. */
 Test (coverage, of_quantiles_of_dependent_values) {
-    enum { RUNS = 30, VALUES = 200 };
-    static const uint32_t shares[] = {500000, 900000};
-    const population *p = &populations()[2];
-    for (int s = 0; s < 2; s++) {
+    static const quantile_case cases[] = {
+        {"median", 500000, 30, 200, 0},
+        {"90th percentile", 900000, 30, 200, 0},
+        {"median, one value in each run", 500000, 100, 1, 0},
+        {"median, 45 % of the values are 0", 500000, 30, 40, 0.45},
+    };
+    for (uint32_t s = 0; s < sizeof cases / sizeof *cases; s++) {
+        const quantile_case *c = &cases[s];
+        double shift = (double)unit * -log(1 - c->zeros);
         int count = 0;
         for (uint64_t i = 0; i < EXPERIMENTS; i++) {
-            static int64_t values[RUNS * VALUES], sorted[VALUES], per_run[RUNS];
-            rng_key key = rng_key_of(11, (uint32_t)s, i);
-            for (uint64_t n = 0; n < RUNS * VALUES; n++) {
-                bool again = n % VALUES > 0 && rng_draw(key, n + RUNS * VALUES) % 2 == 0;
-                values[n] = again ? values[n - 1] : draw(p, key, n);
-            }
-            for (int run = 0; run < RUNS; run++) {
-                memcpy(sorted, values + run * VALUES, sizeof sorted);
-                qsort(sorted, VALUES, sizeof *sorted, ascending);
-                per_run[run] = sorted[(size_t)(VALUES * (uint64_t)shares[s] / 1000000)];
-            }
-            qsort(values, (size_t)RUNS * VALUES, sizeof *values, ascending);
-            int64_t merged = values[(size_t)(RUNS * VALUES * (uint64_t)shares[s] / 1000000)];
-            count += contains(quantile_estimate(merged, per_run, RUNS),
-                              (double)unit * -log(1 - shares[s] / 1e6));
+            count += contains(quantile_of_runs(c, rng_key_of(11, s, i), (int64_t)shift),
+                              (double)unit * -log(1 - c->ppm / 1e6) - shift);
         }
-        expect_coverage(count, s ? "90th percentile by sections" : "median by sections", RUNS);
+        expect_coverage(count, c->name, (size_t)c->runs);
     }
 }
 

@@ -28,9 +28,25 @@ Test (same_bits, of_estimates) {
     cr_expect_eq(e.value, 0x1.087eaaa982555p+20, "%a", e.value);
     cr_expect_eq(e.low, 0x1.a65935a21b035p+19, "%a", e.low);
     cr_expect_eq(e.high, 0x1.3fe5a1bce8336p+20, "%a", e.high);
-    e = quantile_estimate(values[7], values, COUNT);
-    cr_expect_eq(e.low, 0x1.afbbe0bcef5c2p+32, "%a", e.low);
-    cr_expect_eq(e.high, 0x1.12146d0a8851fp+33, "%a", e.high);
+}
+
+Test (same_bits, of_quantiles) {
+    fill();
+    histogram *merged = histogram_new(), *run = histogram_new();
+    for (int i = 0; i < COUNT; i++) {
+        histogram_add(merged, values[i]);
+    }
+    quantile_ranks ranks = {.value = histogram_quantile(merged, 500000)};
+    for (int i = 0; i < COUNT; i++) {
+        histogram_reset(run);
+        histogram_add(run, values[i]);
+        quantile_ranks_add(&ranks, run);
+    }
+    estimate e = quantile_estimate(merged, 500000, &ranks);
+    cr_expect_eq(e.low, 0x1.c49ff83dp+32, "%a", e.low);
+    cr_expect_eq(e.high, 0x1.303fe8adp+33, "%a", e.high);
+    histogram_free(run);
+    histogram_free(merged);
 }
 
 Test (same_bits, of_differences) {
