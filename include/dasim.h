@@ -250,8 +250,12 @@ enum {
     /* Assumptions again. If the timeouts are parameters, set `timely` in their declaration: */
     DASIM_TIMELY = 64, /* a message and its answer always take less time than the timeouts. With
                         * parameters, this flag is not needed */
-    DASIM_EVENTUALLY_TIMELY = 128 /* they do so from some time on: partial synchrony, after C.
-                                   * Dwork, N. Lynch, L. Stockmeyer, JACM 35(2), 1988 */
+    DASIM_EVENTUALLY_TIMELY = 128, /* they do so from some time on: partial synchrony, after C.
+                                    * Dwork, N. Lynch, L. Stockmeyer, JACM 35(2), 1988 */
+    /* dasim fulfils this one: dasim_clock() and the timers of the module ignore steps of the clock
+     * of the node, as CLOCK_MONOTONIC does. They still drift, and the clock goes on while the node
+     * is down. For modules that measure only durations. */
+    DASIM_MONOTONIC_CLOCK = 256
 };
 
 /* A message that has arrived. */
@@ -403,7 +407,8 @@ static inline void dasim_disarm(dasim_node *self, uint32_t timer)
     self->api->disarm(self, timer);
 }
 
-/* The clock of the node, in ns. It never goes backwards, unless the scenario sets it back. */
+/* The clock of the node, in ns. It never goes backwards, unless the scenario sets it back and the
+ * module does not declare DASIM_MONOTONIC_CLOCK. */
 static inline int64_t dasim_clock(dasim_node *self)
 {
     return self->api->clock(self);

@@ -510,7 +510,7 @@ DASIM_ALGORITHM(
             "A stream consists of two sockets with a ring buffer each. They inform each other how\n"
             "many bytes may be sent, and when no more will follow. Between nodes, a transport\n"
             "carries their frames in order; datagrams bypass its queue.",
-        .provides = DASIM_CHANNEL,
+        .provides = DASIM_CHANNEL, .assumes = DASIM_MONOTONIC_CLOCK,
         .uses = (const dasim_use[]){[TRANSPORT] = {DASIM_TRANSPORT, .optional = true}, {0}},
         .state = state_fields, .params = params, .state_size = state_size, .on_request = on_request,
         .on_indication = on_indication, .timers = (const char *const[]){[PROBE] = "probe", NULL},

@@ -338,7 +338,7 @@ DASIM_ALGORITHM(
             "during an election.",
         .provides = DASIM_ELECTION,
         .uses = (const dasim_use[]){[DETECTOR] = {DASIM_DETECTOR, .optional = true}, {0}},
-        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES,
+        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"agreement_on_leader", NULL},
         .costs =
             (const dasim_cost[]){

@@ -226,7 +226,7 @@ DASIM_ALGORITHM(
             "leader, and ELECTED announces it around the ring.",
         .provides = DASIM_ELECTION,
         .uses = (const dasim_use[]){[DETECTOR] = {DASIM_DETECTOR, .optional = true}, {0}},
-        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
+        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"agreement_on_leader", NULL},
         .costs = (const dasim_cost[]){{"ELECTION messages if one node starts", "n", "best"},
                                       {"ELECTION messages if one node starts", "2*n-1", "worst"},

@@ -157,7 +157,7 @@ DASIM_ALGORITHM(
             "arrives from it again, the suspicion ends, and the timeout for it can become longer.\n"
             "A live node is suspected, too, if heartbeats are lost, if a clock jumps, or if\n"
             "`timeout` is not longer than `interval` plus the largest difference of two delays.",
-        .provides = DASIM_DETECTOR,
+        .provides = DASIM_DETECTOR, .assumes = DASIM_MONOTONIC_CLOCK,
         .costs = (const dasim_cost[]){{"messages per interval", "n*(n-1)", "always"}, {0}},
         .messages = messages, .state = state_fields, .params = params,
         .timers = (const char *const[]){[BEAT] = "beat", [WATCH] = "watch", NULL},

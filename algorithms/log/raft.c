@@ -566,7 +566,7 @@ DASIM_ALGORITHM(
             "Requests complete only if a majority is up. After faults, they also need `blank`,\n"
             "and `timeout`, `spread` and `repeat_every` above 0.",
         .provides = "log", .also_provides = (const char *const[]){DASIM_ELECTION, NULL},
-        .assumes = DASIM_EVENTUALLY_TIMELY,
+        .assumes = DASIM_EVENTUALLY_TIMELY | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"one_leader_per_term", "uniform_agreement", "validity",
                                           NULL},
         .costs = (const dasim_cost[]){{"ASK messages if one node starts", "n-1", "always"},

@@ -621,7 +621,7 @@ DASIM_ALGORITHM(
             "`alive_timeout` is wrong if all messages of a live holder are lost for this time.",
         .provides = DASIM_MUTEX,
         .uses = (const dasim_use[]){[ELECTION] = {DASIM_ELECTION, .optional = true}, {0}},
-        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
+        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"every_request_granted", "mutual_exclusion", NULL},
         .costs = (const dasim_cost[]){{"messages per entry", "3", "always"},
                                       {"synchronisation delay", "2*T", "saturated"},

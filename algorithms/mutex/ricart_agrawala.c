@@ -477,7 +477,7 @@ DASIM_ALGORITHM(
             "detector. The detector must never suspect a live node.",
         .provides = DASIM_MUTEX,
         .uses = (const dasim_use[]){[DETECTOR] = {DASIM_DETECTOR, .optional = true}, {0}},
-        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
+        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"bounded_bypass", "every_request_granted",
                                           "granted_in_order", "mutual_exclusion", NULL},
         .costs = (const dasim_cost[]){{"messages per entry", "2*(n-1)", "always"},

@@ -593,7 +593,7 @@ DASIM_ALGORITHM(
             "all earlier frames. The oldest frame is repeated after the estimated round-trip\n"
             "time, which doubles with each repetition. Sessions are identified by two numbers\n"
             "that are never used again, so that old frames are discarded.",
-        .provides = DASIM_TRANSPORT,
+        .provides = DASIM_TRANSPORT, .assumes = DASIM_MONOTONIC_CLOCK,
         .costs = (const dasim_cost[]){{"messages per frame", "2", "isolated"}, {0}},
         .messages = messages, .state = state_fields, .stable = stable_fields, .params = params,
         .timers = (const char *const[]){[DUE] = "due", NULL}, .state_size = state_size,

@@ -203,9 +203,14 @@ static void append_assumptions(GString *text, const dasim_algorithm *a)
     if (a->nodes_max > 0) {
         g_string_append_printf(text, "  there are at most %" PRIu32 " nodes\n", a->nodes_max);
     }
-    if (a->assumes & DASIM_SHARES) {
+    if (a->assumes & (DASIM_SHARES | DASIM_MONOTONIC_CLOCK)) {
         heading(text, "Also");
+    }
+    if (a->assumes & DASIM_SHARES) {
         g_string_append(text, "  clients that only read can hold a resource together\n");
+    }
+    if (a->assumes & DASIM_MONOTONIC_CLOCK) {
+        g_string_append(text, "  it uses a monotonic clock: step_clock() does not affect it\n");
     }
     heading(text, "Promises");
     for (const char *const *promise = a->promises; promise && *promise; promise++) {

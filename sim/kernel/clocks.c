@@ -4,7 +4,8 @@
  *   local(t) = local_anchor + (t - anchor) + floor((t - anchor) * rate / 10^9)
  *
  * The anchors move at each change, so a clock never runs backwards except by a step. A timer
- * expires at a local time; if the clock changes, its event is scheduled again.
+ * expires at a local time; if the clock changes, its event is scheduled again. With a
+ * monotonic clock (DASIM_MONOTONIC_CLOCK), this local time moves with each step.
  *
  * The time INT64_MAX, on a clock as in the simulation, means never. So the run ends before a clock
  * shows it (world_end_of_time), and no sum of times wraps around.
@@ -67,15 +68,16 @@ uint32_t world_end_of_time(const world *w, int64_t *end)
 static void set_clock(world *w, uint32_t node, int64_t step, int64_t rate)
 {
     node_clock *c = &w->clocks[node];
+    int64_t before = local_now(w, node);
     c->local_anchor = limited(exact_local(c, w->g.now) + step);
-    c->stepped = limited((__int128)c->stepped + step);
+    c->stepped = limited((__int128)c->stepped + c->local_anchor - before);
     c->anchor = w->g.now;
     c->rate = clamp(rate, -RATE_MAX, RATE_MAX);
     int64_t end = end_of_clock(w, node);
     w->g.end = end < w->g.end ? end : w->g.end;
     int64_t body[2] = {step, c->rate};
     emit(w, RECORD_CLOCK, 0, node, NOBODY, 0, w->cause, body, sizeof body, REASON_NONE);
-    timers_move(w, node, step != 0);
+    timers_move(w, node, before);
 }
 
 static bool has_effect(const distribution *d)

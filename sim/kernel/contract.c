@@ -366,7 +366,8 @@ static int64_t api_clock(dasim_node *self)
 {
     const handler *h = enter(self);
     h->world->clock_was_read = true;
-    return clock_of(h);
+    bool hides_steps = h->world->steps_clock == 0 && has_monotonic_clock(h->world, h->component);
+    return hides_steps ? world_steady_time(h->world, h->node) : clock_of(h);
 }
 
 static uint64_t api_random(dasim_node *self, uint64_t bound)

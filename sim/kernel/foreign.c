@@ -214,7 +214,8 @@ static const foreign_module *enter(dasim_node *self, bool is_start)
     FOREIGN_WINDOW->self = self;
     FOREIGN_WINDOW->heap = memory;
     FOREIGN_WINDOW->heap_size = m->heap_size;
-    FOREIGN_WINDOW->stepped = running->clocks ? running->clocks[h->node].stepped : 0;
+    bool has_steps = running->clocks && !has_monotonic_clock(running, h->component);
+    FOREIGN_WINDOW->stepped = has_steps ? running->clocks[h->node].stepped : 0;
     if (UNLIKELY(running->watched_write.address)) {
         heap_watch(running);
     }

@@ -536,6 +536,11 @@ static inline int64_t local_now(const world *w, uint32_t node)
     return LIKELY(w->clocks == NULL) ? w->g.now : clock_local(w, node, w->g.now);
 }
 
+static inline bool has_monotonic_clock(const world *w, uint32_t component)
+{
+    return w->stack[component].algorithm->assumes & DASIM_MONOTONIC_CLOCK;
+}
+
 /* ---------------------------------------------------------------------------- records */
 
 void observers_init(world *w); /* there are none yet */
@@ -628,8 +633,9 @@ void timer_arm(world *w, uint32_t node, core *c, uint32_t component, uint32_t ti
 void timer_disarm(world *w, core *c, uint32_t component, uint32_t timer);
 /* Was the timer neither disarmed nor armed again since this event was scheduled? */
 bool timer_is_valid(const world *w, const event *e);
-/* Schedules all timers of a node again, after its clock has changed. */
-void timers_move(world *w, uint32_t node, bool is_step);
+/* Schedules all timers of a node again, after its clock has changed. `before`: what the clock
+ * showed before the change. */
+void timers_move(world *w, uint32_t node, int64_t before);
 /* Frees memory of the slabs if most of it is unused. */
 void events_compact(world *w);
 

@@ -92,15 +92,25 @@ void timer_disarm(world *w, core *c, uint32_t component, uint32_t timer)
     }
 }
 
-void timers_move(world *w, uint32_t node, bool is_step)
+/* The deadline that is as far from `after` as the old one was from `before`. */
+static int64_t keep_distance(int64_t deadline, int64_t before, int64_t after)
+{
+    __int128 moved = (__int128)deadline - before + after;
+    return deadline == INT64_MAX || moved > INT64_MAX ? INT64_MAX : (int64_t)moved;
+}
+
+void timers_move(world *w, uint32_t node, int64_t before)
 {
     core *c = core_of(w, node);
+    int64_t now = local_now(w, node);
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
         for (uint32_t t = 0; t < w->stack[i].timer_count; t++) {
             timer_slot *slot = slot_of(w, c, i, t);
             if (slot->armed == TIMER_ARMED) {
-                if (is_step && w->config.stack[i].sees_steps) {
-                    slot->deadline = local_now(w, node);
+                if (now != before && w->config.stack[i].sees_steps) {
+                    slot->deadline = now;
+                } else if (has_monotonic_clock(w, i)) {
+                    slot->deadline = keep_distance(slot->deadline, before, now);
                 }
                 slot->generation++;
                 schedule(w, node, i, t, slot);

@@ -13,6 +13,7 @@ const assumption assumptions[ASSUMPTIONS] = {
      "from some time on, a message and its answer take less time than the timeouts"},
     {DASIM_HANDLES_CORRUPTION, "handles_corruption", NULL},
     {DASIM_SHARES, "shares", NULL},
+    {DASIM_MONOTONIC_CLOCK, "monotonic_clock", NULL},
 };
 
 uint32_t assumption_exceptions(const dasim_algorithm *a, uint32_t flag)

@@ -82,7 +82,7 @@ typedef struct assumption {
     const char *name;  /* in scenarios: "fifo" */
     const char *words; /* "messages ... arrive in the order of sending"; NULL: it is an ability */
 } assumption;
-enum { ASSUMPTIONS = 8 };
+enum { ASSUMPTIONS = 9 };
 extern const assumption assumptions[ASSUMPTIONS];
 
 /* How often this assumption can be broken: losses_max or crashes_max. */

@@ -75,7 +75,8 @@ static char *slow_words(const component_config *c, const run_result *r)
         return pause_words(&pause, timeout);
     }
     const disturbances *d = breaches_disturbances(r->breaches);
-    if (timeout > 0 && d->step >= timeout / 2 && d->step > slowest) {
+    if (timeout > 0 && d->step >= timeout / 2 && d->step > slowest &&
+        !(c->algorithm->assumes & DASIM_MONOTONIC_CLOCK)) {
         return g_strdup_printf("the clock of node %" PRIu32
                                " jumped by %s at %s, and a timeout is %s",
                                d->jump.node, duration_format(d->step).text,

@@ -177,9 +177,10 @@ static void run_fast(world *w)
     world_clock_rate(w, 0, 500000000);
 }
 
-static int64_t time_of_timer(int64_t when, void (*act)(world *w))
+static int64_t time_of_timer_with(uint32_t assumes, int64_t when, void (*act)(world *w))
 {
     world_config c = plain(1);
+    algorithms[0].assumes = assumes;
     algorithms[0].on_boot = arm_for_a_second;
     algorithms[0].on_timer = note_timer;
     at(when, act);
@@ -189,6 +190,19 @@ static int64_t time_of_timer(int64_t when, void (*act)(world *w))
     int64_t fired = seen_nth(RECORD_TIMER, 0, 0)->r.at;
     world_free(w);
     return fired;
+}
+
+static int64_t time_of_timer(int64_t when, void (*act)(world *w))
+{
+    return time_of_timer_with(0, when, act);
+}
+
+Test (clocks, a_monotonic_clock_ignores_steps_but_not_the_rate) {
+    cr_expect_eq(time_of_timer_with(DASIM_MONOTONIC_CLOCK, 900 * ms, step_forward), second);
+    cr_expect_eq(fired_at_local, second);
+    cr_expect_eq(time_of_timer_with(DASIM_MONOTONIC_CLOCK, 500 * ms, step_back), second);
+    cr_expect_eq(fired_at_local, second);
+    cr_expect_eq(time_of_timer_with(DASIM_MONOTONIC_CLOCK, 400 * ms, run_fast), 800 * ms);
 }
 
 Test (clocks, a_timer_expires_earlier_after_a_step_forward) {

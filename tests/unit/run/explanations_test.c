@@ -13,6 +13,12 @@
 #define MEMORY(algorithm, faults)                                                                  \
     "return scenario { nodes = 3, run = memory." algorithm ", duration = '600ms', settle = '3s', " \
     "workload = memory_clients { think = '10ms', writes = '50%' }, faults = { " faults " } }"
+#define IMPATIENT(assumes)                                                                         \
+    "local a = algorithm { name = 'a', assumes = { " assumes " }, promises = { 'nodes_agree' }, "  \
+    "params = { timeout = { '200ms', timely = true } }, on_timer = { late = function(me) "         \
+    "me:agree(me.id, 'leader') end }, on_boot = function(me) me:arm('late', '400ms') end }\n"      \
+    "return scenario { nodes = 2, run = a {}, duration = '1s', "                                   \
+    "faults = { at('310ms', step_clock(0, '1s')) } }"
 #define RAFT "replicated { log = log.raft {} }"
 
 /* The summary without its line breaks, followed by the JSON object. */
@@ -63,7 +69,7 @@ Test (explanations, a_delayed_message_that_is_still_in_flight_is_named) {
 Test (explanations, a_broken_promise_names_what_the_algorithm_relied_on) {
     expect_words(LOCK(WATCHED("interval = '300ms'"), ""), "wrong suspicion heartbeat on node ",
                  true);
-    expect_words(LOCK(WATCHED(""), "at('310ms', step_clock(0, '1s'))"),
+    expect_words(IMPATIENT(""),
                  "the clock of node 0 jumped by 1.00 s at 310 ms, and a timeout is 200 ms", true);
     expect_words(LOCK(REPEATING, "at('7ms', crash(1, { stable = 'lost', lasts = '3ms' }))"),
                  "stable storage node 1 lost it at 7.00 ms", true);
@@ -72,6 +78,13 @@ Test (explanations, a_broken_promise_names_what_the_algorithm_relied_on) {
     expect_words(MEMORY("write_invalidate { durable = true }",
                         "at('101ms', crash(0, { lasts = '20ms' }))"),
                  "write_invalidate assumes that every message arrives; ", true);
+}
+
+Test (explanations, a_step_of_the_clock_does_not_affect_a_monotonic_clock) {
+    expect_words(IMPATIENT("'monotonic_clock'"), "jumped", false);
+    expect_words(LOCK(WATCHED(""), "at('310ms', step_clock(0, '1s'))"), "violated", false);
+    expect_words(LOCK(REPEATING, "drop('REQUEST', nth(1)), at('9ms', step_clock(all(), '-9s'))"),
+                 "every_request_granted holds", true);
 }
 
 Test (explanations, json_names_the_faults_that_did_not_happen) {
