@@ -118,7 +118,8 @@ enum {
 typedef struct dasim_access {
     uint32_t object; /* 0 .. resources-1 */
     uint32_t tag;    /* the client chooses it; the indication has the tag of its request */
-    uint64_t value;  /* WRITE: the new value; READ_DONE: the value that was read */
+    uint64_t value;  /* WRITE: the new value; READ_DONE: the value that was read. Scenarios and
+                      * traces have it with a sign, so declare such fields as DASIM_I64 */
 } dasim_access;
 
 /* ------------------------------------------------------------------------ what a module declares

@@ -48,7 +48,7 @@ static const dasim_field fault_fields[] = {
 static const dasim_field page_fields[] = {
     {"page", DASIM_U32, offsetof(page_message, fault.page), .help = "index of the page"},
     {"number", DASIM_U32, offsetof(page_message, fault.number), .help = "number of the request"},
-    {"value", DASIM_U64, offsetof(page_message, content), .help = "value of its first object"},
+    {"value", DASIM_I64, offsetof(page_message, content), .help = "value of its first object"},
     {0},
 };
 

@@ -49,7 +49,7 @@ static const dasim_field page_fields[] = {
     {"page", DASIM_U32, offsetof(page_message, fault.page), .help = "index of the page"},
     {"requester", DASIM_NODE, offsetof(page_message, fault.requester),
      .help = "node that had the fault"},
-    {"value", DASIM_U64, offsetof(page_message, content), .help = "value of its first object"},
+    {"value", DASIM_I64, offsetof(page_message, content), .help = "value of its first object"},
     {0},
 };
 

@@ -64,7 +64,7 @@ typedef struct state {
     offsetof(state, pages) + offsetof(page, member), DASIM_PER_RESOURCE, sizeof(page)
 
 #define PAGE_FIELDS                                                                                \
-    {"value", DASIM_U64, OF_PAGE(value), .help = "value of the object"},                           \
+    {"value", DASIM_I64, OF_PAGE(value), .help = "value of the object"},                           \
         {"valid", DASIM_BOOL, OF_PAGE(valid), "reader", "this node has a copy of the page"},       \
         {"writable", DASIM_BOOL, OF_PAGE(writable), "writer", "it is the only copy"},              \
         {"owned", DASIM_BOOL, OF_PAGE(owned), .help = "this node is the owner"},                   \

@@ -44,7 +44,7 @@ static const dasim_use uses[] = {
 };
 
 static const dasim_field state_fields[] = {
-    {"value", DASIM_U64, 0, DASIM_PER_RESOURCE, .help = "value of the object"},
+    {"value", DASIM_I64, 0, DASIM_PER_RESOURCE, .help = "value of the object"},
     {0},
 };
 

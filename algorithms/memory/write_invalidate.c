@@ -62,7 +62,7 @@ static const dasim_field page_fields[] = {
     {"page", DASIM_U32, offsetof(page_message, fault.page), .help = "index of the page"},
     {"requester", DASIM_NODE, offsetof(page_message, fault.requester),
      .help = "node that receives the page"},
-    {"value", DASIM_U64, offsetof(page_message, values), .help = "value of its first object"},
+    {"value", DASIM_I64, offsetof(page_message, values), .help = "value of its first object"},
     {0},
 };
 
@@ -174,7 +174,7 @@ typedef struct state {
 static const dasim_field state_fields[] = {
     {"manages", DASIM_BOOL, offsetof(state, manages), .role = "coordinator",
      .help = "this node is the manager"},
-    {"value", DASIM_U64, OF_PAGE(value), .help = "value of the object"},
+    {"value", DASIM_I64, OF_PAGE(value), .help = "value of the object"},
     {"valid", DASIM_BOOL, OF_PAGE(valid), "reader", "this node has a copy of the page"},
     {"writable", DASIM_BOOL, OF_PAGE(writable), "writer", "it is the only copy"},
     {"owned", DASIM_BOOL, OF_PAGE(owned), .help = "this node is the owner"},

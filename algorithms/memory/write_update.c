@@ -37,7 +37,7 @@ typedef struct change {
 
 static const dasim_field change_fields[] = {
     {"object", DASIM_U32, offsetof(change, object), .help = "index of the object"},
-    {"value", DASIM_U64, offsetof(change, value), .help = "the new value"},
+    {"value", DASIM_I64, offsetof(change, value), .help = "the new value"},
     {"writer", DASIM_NODE, offsetof(change, writer), .help = "node that writes"},
     {0},
 };
@@ -91,7 +91,7 @@ static const dasim_field state_fields[] = {
     {"orders", DASIM_BOOL, offsetof(state, orders), .role = "coordinator",
      .help = "this node is the sequencer"},
     {"pending", DASIM_U32, offsetof(state, count), .help = "writes that are not complete"},
-    {"value", DASIM_U64, offsetof(state, values), DASIM_PER_RESOURCE,
+    {"value", DASIM_I64, offsetof(state, values), DASIM_PER_RESOURCE,
      .help = "value of the object"},
     {0},
 };

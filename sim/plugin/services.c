@@ -57,7 +57,7 @@ static const dasim_field peer_fields[] = {
 
 static const dasim_field access_fields[] = {
     ACCESS_FIELD(object, DASIM_U32, "its number"),
-    ACCESS_FIELD(value, DASIM_U64, "the value written or read"),
+    ACCESS_FIELD(value, DASIM_I64, "the value written or read"),
     ACCESS_FIELD(tag, DASIM_U32, "identifies the access among those of its client"),
     {0},
 };

@@ -6,7 +6,7 @@ enum message { READ, WRITE, READ_DONE, WRITE_DONE };
 static const dasim_field access_fields[] = {
     {"object", DASIM_U32, offsetof(dasim_access, object)},
     {"tag", DASIM_U32, offsetof(dasim_access, tag), .help = "tells the client which access it is"},
-    {"value", DASIM_U64, offsetof(dasim_access, value)},
+    {"value", DASIM_I64, offsetof(dasim_access, value)},
     {0},
 };
 
@@ -20,7 +20,7 @@ static const dasim_message messages[] = {
 
 /* What a node remembers: plain data without pointers. At the start all values are 0. */
 static const dasim_field state_fields[] = {
-    {"values", DASIM_U64, 0, DASIM_PER_RESOURCE, .help = "of the objects; only node 0 uses them"},
+    {"values", DASIM_I64, 0, DASIM_PER_RESOURCE, .help = "of the objects; only node 0 uses them"},
     {0},
 };
 

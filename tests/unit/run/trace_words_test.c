@@ -1,0 +1,28 @@
+/* What the trace of a run says about values and losses. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+static void expect_in_trace(const char *text, trace_format format, const char *words, bool present)
+{
+    char *trace = trace_of(text, format, 0);
+    cr_expect_eq(strstr(trace, words) != NULL, present, "%s\n%s", words, trace);
+    free(trace);
+}
+
+Test (trace_words, a_negative_value_in_a_memory_has_its_sign) {
+    static const char *const memories[] = {"write_invalidate {}", "write_update {}",
+                                           "improved_manager {}", "broadcast_manager {}",
+                                           "probable_owner {}", "replicated { log = log.raft {} }"};
+    for (size_t i = 0; i < G_N_ELEMENTS(memories); i++) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = 3, run = memory.%s, settle = '1s', processes = {"
+            "process(1, function(p) p:write(0, -3) end),"
+            "process(2, function(p) p:sleep('1s') assert(p:read(0) == -3) end) } }",
+            memories[i]);
+        expect_in_trace(text, TRACE_TEXT, "value=-3", true);
+        expect_in_trace(text, TRACE_TEXT, "18446744073709551613", false);
+        g_free(text);
+    }
+}
