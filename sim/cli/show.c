@@ -220,6 +220,6 @@ const command command_show = {
         "--why prints the chain of causes that ends with the record, at most the last 1000. If a\n"
         "client of its node waits for a lock at that time, it also prints the holders, and the "
         "locks\n"
-        "that these wait for. It names no holder of a file lock or of a semaphore.",
+        "that these wait for. A semaphore has no holder.",
     .run = run,
 };

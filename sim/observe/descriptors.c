@@ -109,7 +109,8 @@ static void lock(descriptors *d, const caller *c, const open_end *end)
     held_lock new = {.object = end->object,
                      .opened = is_mutex ? 0 : end->opened,
                      .owner = is_mutex ? c : NULL,
-                     .depth = 1};
+                     .depth = 1,
+                     .is_shared = !is_mutex && (c->call.flags & DASIM_WAIT_SHARED)};
     for (guint i = 0; i < d->locks->len; i++) {
         held_lock *old = &g_array_index(d->locks, held_lock, i);
         if (old->object == new.object && old->opened == new.opened) {

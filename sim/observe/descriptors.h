@@ -45,6 +45,7 @@ typedef struct held_lock {
     moment_of_run ended; /* ... at this time ... */
     uint32_t index;      /* ... and had this index on its node */
     uint32_t depth;      /* a process can lock some mutexes several times */
+    bool is_shared;      /* the lock of a file, for readers */
 } held_lock;
 
 typedef struct descriptors {

@@ -10,6 +10,7 @@ typedef struct local_lock {
     interval interval;
     const caller *caller;
     uint64_t object;
+    uint64_t opened; /* HOLDING of a file: see open_end; otherwise 0 */
     uint64_t call;   /* record of the request in which the process waits */
     char *condition; /* of a monitor, for which the process waits; NULL: it waits for the lock */
 } local_lock;
@@ -50,12 +51,23 @@ void local_locks_free(local_locks *l)
     }
 }
 
+/* The lock of a file is held by each process that has a descriptor of it. */
+static bool has_opened(const caller *c, uint64_t opened)
+{
+    bool has = false;
+    for (guint i = 0; i < c->ends->len && !has; i++) {
+        has = g_array_index(c->ends, open_end, i).opened == opened;
+    }
+    return has;
+}
+
 static const held_lock *find_held(const local_locks *l, const local_lock *lock)
 {
     for (guint i = 0; i < l->calls->locks->len; i++) {
         const held_lock *held = &g_array_index(l->calls->locks, held_lock, i);
-        bool is_its = held->owner == lock->caller || (held->owner == NULL && held->opened == 0);
-        if (held->object == lock->object && is_its) {
+        bool is_its = held->opened > 0 ? has_opened(lock->caller, held->opened)
+                                       : held->owner == lock->caller || held->owner == NULL;
+        if (held->object == lock->object && held->opened == lock->opened && is_its) {
             return held;
         }
     }
@@ -81,7 +93,7 @@ static void report(const local_locks *l, const local_lock *lock, int64_t at, uin
     char *condition =
         lock->condition ? g_strdup_printf("condition %s of %s", lock->condition, name) : NULL;
     const held_lock *held = ended.kind == INTERVAL_HOLDING ? find_held(l, lock) : NULL;
-    ended.is_abandoned = held && held->owner == NULL;
+    ended.is_abandoned = held && held->opened == 0 && held->owner == NULL;
     ended.to = at;
     ended.last = last;
     l->on_lock(l->self, &ended, condition ? condition : name);
@@ -104,7 +116,7 @@ static uint32_t condition_id(local_locks *l, uint64_t object, const char *condit
     return CONDITION_BIT | i;
 }
 
-static void begin(local_locks *l, interval_kind kind, const caller *c, uint64_t object,
+static local_lock *begin(local_locks *l, interval_kind kind, const caller *c, uint64_t object,
                   const record *r)
 {
     bool waits = kind == INTERVAL_WAITING,
@@ -122,17 +134,34 @@ static void begin(local_locks *l, interval_kind kind, const caller *c, uint64_t 
                       .call = c->since.record,
                       .condition = has_condition ? g_strdup(c->text) : NULL};
     g_array_append_val(l->open, new);
+    return &g_array_index(l->open, local_lock, l->open->len - 1);
 }
 
-static bool is_known(const local_locks *l, const held_lock *held)
+static bool is_known(const local_locks *l, const held_lock *held, const caller *holder)
 {
     for (guint i = 0; i < l->open->len; i++) {
         const local_lock *lock = &g_array_index(l->open, local_lock, i);
-        if (lock->interval.kind == INTERVAL_HOLDING && lock->object == held->object) {
+        if (lock->interval.kind == INTERVAL_HOLDING && lock->object == held->object &&
+            lock->opened == held->opened && (held->opened == 0 || lock->caller == holder)) {
             return true;
         }
     }
     return false;
+}
+
+static void begin_holding(local_locks *l, const held_lock *held, const record *r)
+{
+    if (held->owner && !is_known(l, held, held->owner)) {
+        begin(l, INTERVAL_HOLDING, held->owner, held->object, r);
+    }
+    for (guint i = 0; held->opened > 0 && i < l->calls->callers->len; i++) {
+        const caller *c = l->calls->callers->pdata[i];
+        if (has_opened(c, held->opened) && !is_known(l, held, c)) {
+            local_lock *new = begin(l, INTERVAL_HOLDING, c, held->object, r);
+            new->opened = held->opened;
+            new->interval.reads = held->is_shared;
+        }
+    }
 }
 
 void local_locks_record(local_locks *l, const world *w, const record *r)
@@ -157,10 +186,7 @@ void local_locks_record(local_locks *l, const world *w, const record *r)
         }
     }
     for (guint i = 0; i < l->calls->locks->len; i++) {
-        const held_lock *held = &g_array_index(l->calls->locks, held_lock, i);
-        if (held->owner && !is_known(l, held)) {
-            begin(l, INTERVAL_HOLDING, held->owner, held->object, r);
-        }
+        begin_holding(l, &g_array_index(l->calls->locks, held_lock, i), r);
     }
     const dasim_call *call = r->body;
     const caller *c = r->kind == RECORD_REQUEST && r->type == DASIM_WAIT && r->size >= sizeof *call
@@ -168,7 +194,8 @@ void local_locks_record(local_locks *l, const world *w, const record *r)
                           : NULL;
     const open_end *end = c && c->since.record == r->number ? end_at(c, call->descriptor) : NULL;
     if (end) {
-        begin(l, INTERVAL_WAITING, c, end->object, r);
+        begin(l, INTERVAL_WAITING, c, end->object, r)->interval.reads =
+            end->kind == DASIM_ATTACH_FILE && (call->flags & DASIM_WAIT_SHARED);
     }
 }
 

@@ -1,7 +1,7 @@
 /*
  * When processes wait for the locks of their node (mutexes, monitors, semaphores and files), and
- * when they hold a mutex: intervals like those of the locks between nodes. A mutex whose owner has
- * ended stays locked.
+ * when they hold a mutex or the lock of a file: intervals like those of the locks between nodes. A
+ * mutex whose owner has ended stays locked. For a file, a WAITING interval has `reads`, too.
  */
 #ifndef DASIM_OBSERVE_LOCAL_LOCKS_H
 #define DASIM_OBSERVE_LOCAL_LOCKS_H

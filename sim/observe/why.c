@@ -23,6 +23,7 @@ typedef struct lock_span {
     uint32_t node, resource;
     int32_t client;
     bool is_abandoned;
+    bool reads; /* only of a local lock */
 } lock_span;
 
 struct why {
@@ -58,7 +59,7 @@ static void add_lock(why *y, const interval *lock, uint32_t resource)
         y->locks = g_renew(lock_span, y->locks, y->capacity);
     }
     y->locks[y->count++] = (lock_span){lock->first, lock->last,   lock->kind,        lock->node,
-                                       resource,    lock->client, lock->is_abandoned};
+                                       resource,    lock->client, lock->is_abandoned, lock->reads};
 }
 
 void why_interval(why *y, const interval *ended)
@@ -223,7 +224,7 @@ static bool wait_reads(const why *y, const lock_span *wait)
 {
     enum { AFTER = 8, BEFORE = 4096 };
     if (wait->resource & LOCAL_BIT) {
-        return false;
+        return wait->reads;
     }
     uint64_t last = MAX(wait->last, wait->first);
     record r;
@@ -252,9 +253,13 @@ static bool holder_reads(const why *y, const lock_span *holding)
     return false;
 }
 
-/* Readers do not wait for each other, but for a client that waits to write, if it was first. */
+/* Readers do not wait for each other, but for a client that waits to write, if it was first.
+ * Readers of a file pass such a client. */
 static bool is_in_front(const why *y, const lock_span *lock, const lock_span *wait, bool reads)
 {
+    if (lock->resource & LOCAL_BIT) {
+        return lock->kind == INTERVAL_HOLDING && !(reads && lock->reads);
+    }
     if (lock->kind == INTERVAL_HOLDING) {
         return !reads || !holder_reads(y, lock);
     }
@@ -312,8 +317,8 @@ static const lock_span *append_wait(const why *y, const lock_span *wait, GString
         g_string_append_printf(text, "  and %u more client%s\n", blockers->len - BLOCKERS_NAMED,
                                plural_s(blockers->len - BLOCKERS_NAMED));
     }
-    bool has_holders =
-        name == NULL || g_str_has_prefix(name, "mutex ") || g_str_has_prefix(name, "monitor ");
+    bool has_holders = name == NULL || g_str_has_prefix(name, "mutex ") ||
+                       g_str_has_prefix(name, "monitor ") || g_str_has_prefix(name, "file ");
     if (blockers->len == 0 && has_holders && waits) {
         g_string_append_printf(text, "  no client %sholds it during this time\n",
                                wait_reads(y, wait) ? "that writes " : "");
