@@ -140,7 +140,7 @@ const NAMED_HOLDER = /^([^;]*? (?:was granted|has held) resource \d+ [^;]*); /;
 const NAMED_CYCLE = /^clients have waited for each other in a cycle/;
 
 /* Faults that last at the end of the run, and a message that is in flight then: a clause each (sim/check/setbacks.c). */
-const NAMED_LASTING = /(?<=^|; )((?:node \d+ is still (?:down|paused)|the network is still split|links are still cut|the link from node \d+ to node \d+ (?:is still cut|has lost every))[^;]*); /;
+const NAMED_LASTING = /(?<=^|; )((?:node \d+ is still (?:down|paused)|the network is still split|links are still cut|the (?:link|route) from node \d+ to node \d+ (?:is still cut|has lost every))[^;]*); /;
 const NAMED_IN_FLIGHT = /(?<=^|; )the \S+ from node \d+ to node \d+ was sent at [^;]* and is still in flight; /;
 
 const lastingFaults = (violation) => NAMED_LASTING.exec(violation.reason ?? '')?.[1] ?? '';

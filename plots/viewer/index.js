@@ -323,7 +323,7 @@ function subjectOf(run, index) {
 function peerOf(run, index) {
     const what = run.what[run.whatOf[index]], peer = run.peer[index];
     const arrow = what.kind === 'RECEIVE' ? '← ' : '→ ';
-    const lost = what.kind === 'LOST' ? `lost: ${what.reason}` : '';
+    const lost = what.kind === 'LOST' ? `lost: ${what.reason}${what.link ? `, on the link n${what.link[0]} -> n${what.link[1]}` : ''}` : '';
     const corrupt = what.kind === 'RECEIVE' ? what.reason : '';
     return [peer >= 0 ? `${arrow}n${peer}` : '', lost || corrupt].filter(Boolean).join(' ');
 }

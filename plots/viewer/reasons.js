@@ -113,7 +113,7 @@ function isNamedBy(run, index, fault) {
     const reason = run.kind[index] === KIND.LOST ? run.what[run.whatOf[index]].reason : '';
     return (reason === 'receiver down' && fault.what === 'down' && fault.node === run.peer[index]) ||
         (reason === 'partition' && fault.what === 'partition') ||
-        (reason === 'cut' && isOnLink(fault, run.node[index], run.peer[index]));
+        (reason === 'cut' && isOnLink(fault, ...run.what[run.whatOf[index]].link ?? [run.node[index], run.peer[index]]));
 }
 
 /* Did the fault keep a message away that is about the nodes of the violation? A node can also notice a fault because it

@@ -122,7 +122,7 @@ function tellRecords(run, all) {
     case 'SEND': return { who: `${who} → ${shortNames(run, all.map((i) => run.peer[i]), run.nodes - 1)}`, label: what.label, text: wordsOf(run, index), tone: '' };
     case 'RECEIVE': return { who, label: what.label, text: `receives ${what.label} from n${run.peer[index]}`, tone: 'quiet' };
     case 'LOST': return { who: `${who} → ${shortNames(run, all.map((i) => run.peer[i]), run.nodes - 1)}`, label: what.label,
-        text: `${lostText(run, index) ?? ''} is lost${{ 'receiver down': ': the receiver is down', dropped: '', loss: '' }[what.reason] ?? `: ${what.reason}`}`.trimStart(), tone: 'lost' };
+        text: `${lostText(run, index) ?? ''} is lost${what.link ? ` between n${what.link[0]} and n${what.link[1]}` : ''}${{ 'receiver down': ': the receiver is down', dropped: '', loss: '' }[what.reason] ?? `: ${what.reason}`}`.trimStart(), tone: 'lost' };
     case 'REQUEST': case 'INDICATION': {
         const { text, tone } = operationInWords(run, index);
         return { who, text: agree(text, isMany), tone };

@@ -19,6 +19,7 @@ typedef struct losses {
     lost_message first, last;
     uint64_t in_a_row; /* the last ones that the `loss` of the link has hit */
     int64_t row_since;
+    bool has_several_hops; /* these were lost on different links of their route */
 } losses;
 
 struct setbacks {
@@ -99,6 +100,8 @@ static uint64_t way_of(const setbacks *s, const record *r, uint32_t from, uint32
 static void on_lost(setbacks *s, const record *r)
 {
     losses *lost = map_at(&s->lost, way_of(s, r, r->node, r->peer));
+    bool is_other_hop = r->hop.from != lost->last.record.hop.from;
+    lost->has_several_hops = lost->in_a_row > 0 && (lost->has_several_hops || is_other_hop);
     lost->last = (lost_message){*r, followups_request(s->followups, r->cause)};
     if (lost->first.record.number == 0) {
         lost->first = lost->last;
@@ -311,7 +314,12 @@ static const char *fault_of(const record *r)
 static void prepend(const world *w, const record *r, GString *text)
 {
     char *what = words_of(w, r);
-    char *begin = g_strdup_printf("%s at %s%s; ", what, duration_format(r->at).text, fault_of(r));
+    char hop[48] = "";
+    if (record_has_hop(r)) {
+        g_snprintf(hop, sizeof hop, " on the link from node %u to node %u", r->hop.from, r->hop.to);
+    }
+    char *begin =
+        g_strdup_printf("%s at %s%s%s; ", what, duration_format(r->at).text, hop, fault_of(r));
     g_string_prepend(text, begin);
     g_free(begin);
     g_free(what);
@@ -368,10 +376,13 @@ static void append_lossy_link(const setbacks *s, const world *w, uint64_t since,
     map_each(&s->lost, consider_row, &found);
     if (found.longest) {
         const record *r = &found.longest->last.record;
+        bool is_one_hop = record_has_hop(r) && !found.longest->has_several_hops;
         g_string_append_printf(text,
-                               ", the link from node %" PRIu32 " to node %" PRIu32
+                               ", the %s from node %" PRIu32 " to node %" PRIu32
                                " has lost every %s since %s (",
-                               r->node, r->peer, record_type_name(w, r),
+                               found.longest->has_several_hops ? "route" : "link",
+                               is_one_hop ? r->hop.from : r->node, is_one_hop ? r->hop.to : r->peer,
+                               record_type_name(w, r),
                                duration_format(found.longest->row_since).text);
         append_grouped(text, found.longest->in_a_row);
         g_string_append(text, " in a row)");

@@ -160,6 +160,9 @@ static void add_what(GString *json, const html_run *h)
         add_key(json, "name", what->name);
         g_string_append_c(json, ',');
         add_key(json, "reason", record_reason_name(what->reason));
+        if (what->hop.from != what->hop.to) {
+            g_string_append_printf(json, ",\"link\":[%u,%u]", what->hop.from, what->hop.to);
+        }
         g_string_append_c(json, ',');
         add_key(json, "words", what->words);
         g_string_append_printf(json, ",\"component\":%d,\"token\":%s}",

@@ -41,6 +41,7 @@ typedef struct html_what {
     uint32_t type;
     uint16_t kind;
     uint8_t component, reason;
+    route_hop hop;
     const char *name;  /* borrowed */
     const char *words; /* what a message or an operation says, or NULL; borrowed */
     bool has_component, token;

@@ -10,7 +10,7 @@
 enum { SHAPE_SLOTS = 16384 };
 
 typedef struct shape {
-    uint64_t what;  /* reason << 16 | component << 8 | kind */
+    uint64_t what;  /* hop.to << 40 | hop.from << 24 | reason << 16 | component << 8 | kind */
     uint64_t bytes; /* type << 32 | size; 0: not stored */
 } shape;
 
@@ -169,6 +169,9 @@ static ALWAYS_INLINE void put_record(columns *c, const record *r, uint32_t kind,
     put(c, COLUMN_CAUSE, r->cause == 0 ? 0 : r->number - r->cause);
     bool is_whole = is_told(kind, reason);
     uint64_t what = (uint64_t)reason << 16 | (uint64_t)r->component << 8 | kind;
+    if (kind == RECORD_LOST) {
+        what |= (uint64_t)r->hop.to << 40 | (uint64_t)r->hop.from << 24;
+    }
     put(c, COLUMN_SHAPE, shape_of(c, kind, what, is_whole ? (uint64_t)r->type << 32 | r->size : 0));
     c->count++;
     if (is_whole) {

@@ -16,13 +16,15 @@ void decoder_clear(decoder *d)
 
 static void read_shape(cursor *in, record *shape)
 {
-    uint64_t what = get_up_to(in, 0xFFFFFF);
+    uint64_t what = get_up_to(in, (UINT64_C(1) << 56) - 1);
     *shape = (record){.kind = what & 0xFF,
                       .component = (uint8_t)(what >> 8),
                       .reason = (uint8_t)(what >> 16),
+                      .hop = {(uint16_t)(what >> 24), (uint16_t)(what >> 40)},
                       .type = (uint32_t)get_up_to(in, UINT32_MAX),
                       .size = (uint32_t)get_up_to(in, BODY_MAX)};
     in->bad |= shape->kind >= RECORD_KINDS || shape->reason >= REASON_KINDS;
+    in->bad |= what >> 24 != 0 && !record_has_hop(shape);
 }
 
 bool decoder_begin(decoder *d, const blob *contents, const frame_header *header)

@@ -567,6 +567,7 @@ static ALWAYS_INLINE uint64_t emit(world *w, record_kind kind, uint32_t componen
         r.peer = peer;
         r.type = type;
         r.size = size;
+        r.hop = (route_hop){0};
         r.kind = (uint16_t)kind;
         r.reason = (uint8_t)reason;
         r.component = (uint8_t)component;
@@ -583,6 +584,10 @@ static ALWAYS_INLINE uint64_t emit(world *w, record_kind kind, uint32_t componen
 /* LINK_BIT of each key that has an effect beyond the latency, and another bit for the matrix. If it
  * is 0, messages take the fast path. */
 uint32_t link_features(const link_quality *quality);
+/* The sender's record of a message that is lost on the link from -> to. `to` is NOBODY if no link
+ * is to blame. */
+void link_lose(world *w, const event *head, const void *body, record_reason reason, uint32_t from,
+               uint32_t to);
 /* The rule for a link, if there is more than the one for all links. */
 const quality_rule *rule_of(const world *w, uint32_t from, uint32_t to);
 void rules_init(world *w);

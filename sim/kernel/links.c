@@ -309,11 +309,27 @@ static void schedule_arrival(const transmission *t, const event *head, const voi
     }
 }
 
-/* The sender's record of the loss. */
-static void lose(world *w, const event *head, const void *body, record_reason reason)
+void link_lose(world *w, const event *head, const void *body, record_reason reason, uint32_t from,
+               uint32_t to)
 {
-    emit(w, RECORD_LOST, head->component, head->peer, head->node, head->type, head->cause, body,
-         head->size, reason);
+    record r = {.at = w->g.now,
+                .local = w->g.now,
+                .number = ++w->g.records,
+                .cause = head->cause,
+                .node = head->peer,
+                .peer = head->node,
+                .type = head->type,
+                .size = head->size,
+                .kind = RECORD_LOST,
+                .reason = (uint8_t)reason,
+                .component = head->component,
+                .body = body};
+    if (w->forwards && to != NOBODY && (from != r.node || to != r.peer)) {
+        r.hop = (route_hop){(uint16_t)from, (uint16_t)to};
+    }
+    if (w->digest || w->watched) {
+        publish_new_record(w, &r);
+    }
 }
 
 /* Asks the drivers what they do with this message. */
@@ -363,7 +379,7 @@ static void pass_link(transmission *t, const event *head, const void *body,
         return;
     }
     if (reason != REASON_NONE) {
-        lose(t->w, head, body, reason);
+        link_lose(t->w, head, body, reason, t->from, reason == REASON_DROPPED ? NOBODY : t->to);
         if (reason == REASON_NO_LINK) {
             handler_needs_link(t->w, head->node);
         }
@@ -412,7 +428,7 @@ static void relay(world *w, const event *head, const void *body)
         reason = REASON_RELAY_DOWN;
     }
     if (reason != REASON_NONE) {
-        lose(w, head, body, reason);
+        link_lose(w, head, body, reason, before, from);
         return;
     }
     /* The draws on this link differ from those of other senders and of the node itself. */
@@ -427,7 +443,7 @@ static void relay(world *w, const event *head, const void *body)
 void link_continue(world *w, const event *head, const void *body)
 {
     if ((head->kind & ~EVENT_FLAGS) == EVENT_RELAY && head->position == head->peer) {
-        lose(w, head, body, REASON_QUEUE);
+        link_lose(w, head, body, REASON_QUEUE, head->peer, hop_after(w, head->peer, head->node));
         return;
     }
     if ((head->kind & ~EVENT_FLAGS) == EVENT_RELAY) {
@@ -441,7 +457,7 @@ void link_continue(world *w, const event *head, const void *body)
         at = transmit(w, pair_key(NOBODY, to), quality->downlink, quality, at, head->size);
     }
     if (at < 0) {
-        lose(w, head, body, REASON_QUEUE);
+        link_lose(w, head, body, REASON_QUEUE, from, to);
         return;
     }
     event next = *head;

@@ -127,7 +127,9 @@ static void lose_on_arrival(world *w, uint32_t slot, record_reason reason)
 {
     event e;
     const void *body = event_take(w, slot, &e);
-    emit(w, RECORD_LOST, e.component, e.peer, e.node, e.type, e.cause, body, e.size, reason);
+    bool is_of_link = reason == REASON_CUT || reason == REASON_PARTITION;
+    uint32_t from = is_of_link ? hop_before(w, e.peer, e.node, e.node) : NOBODY;
+    link_lose(w, &e, body, reason, from, is_of_link ? e.node : NOBODY);
 }
 
 /* A message has passed a part of its way. */

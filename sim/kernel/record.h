@@ -8,6 +8,7 @@
 #ifndef DASIM_KERNEL_RECORD_H
 #define DASIM_KERNEL_RECORD_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #define NOBODY UINT32_MAX /* no node; the same as DASIM_NO_NODE */
@@ -138,6 +139,11 @@ typedef struct process_body {
     uint32_t future; /* process_future */
 } process_body;
 
+/* The link on which a message was lost, if its route has several. Otherwise both IDs are 0. */
+typedef struct route_hop {
+    uint16_t from, to;
+} route_hop;
+
 typedef struct record {
     int64_t at;        /* simulated time, ns */
     uint64_t number;   /* 1, 2, ... */
@@ -150,9 +156,15 @@ typedef struct record {
     uint8_t component; /* index in the stack, 0: bottom. For REQUEST and INDICATION, the component
                         * that provides the service */
     uint32_t size;     /* bytes of the body */
+    route_hop hop;     /* LOST only; not part of the digest */
     int64_t local;     /* local time of the node, ns; equal to `at` if there is no node */
     const void *body;  /* valid during the call; aligned to 8 */
 } record;
+
+static inline bool record_has_hop(const record *r)
+{
+    return r->kind == RECORD_LOST && r->hop.from != r->hop.to;
+}
 
 /* "SEND", "RECEIVE", ...; "loss", "corrupt", ... */
 const char *record_kind_name(record_kind kind);

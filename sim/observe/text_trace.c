@@ -73,6 +73,9 @@ static void append_peer(const record *r, GString *text)
         g_string_append_printf(text, " %s%s", r->kind == RECORD_LOST ? "lost: " : "",
                                record_reason_name(r->reason));
     }
+    if (record_has_hop(r)) {
+        g_string_append_printf(text, ", on the link n%u -> n%u", r->hop.from, r->hop.to);
+    }
 }
 
 static void append_line(text_trace *t, const world *w, const record *r)
@@ -154,6 +157,9 @@ static void append_object(text_trace *t, const world *w, const record *r)
     record_append_json(w, r, text);
     if (r->reason != REASON_NONE) {
         append_name(text, "reason", record_reason_name(r->reason));
+    }
+    if (record_has_hop(r)) {
+        g_string_append_printf(text, ",\"link\":[%u,%u]", r->hop.from, r->hop.to);
     }
     if (r->cause != 0) {
         append_unsigned(text, ",\"cause\":", r->cause);

@@ -165,7 +165,7 @@ class Trace:
         ahead = told = 0
         for number in range(first, first + count):
             what, kind_type, size = shapes[shape.number()]
-            kind, component, reason = what & 255, what >> 8 & 255, what >> 16
+            kind, component, reason = what & 255, what >> 8 & 255, what >> 16 & 255
             at += 0 if kind == SEND else time.number()
             back = cause.number()
             if number - first >= clocked:

@@ -26,3 +26,17 @@ Test (trace_words, a_negative_value_in_a_memory_has_its_sign) {
         g_free(text);
     }
 }
+
+#define ROUTE(fault)                                                                               \
+    "return scenario { nodes = 4, topology = line(), routing = 'shortest', "                       \
+    "run = mutex.coordinator {}, workload = lock_clients { clients = { 3 }, entries = 1, "         \
+    "start = '5ms' }, faults = { " fault " } }"
+
+Test (trace_words, a_loss_on_a_route_names_its_link) {
+    expect_in_trace(ROUTE("at(0, set_links({ loss = '100%' }, { from = 2, to = 1 }))"), TRACE_TEXT,
+                    "lost: loss, on the link n2 -> n1", true);
+    expect_in_trace(ROUTE("at(0, crash(1))"), TRACE_TEXT, "relay down, on the link n2 -> n1", true);
+    expect_in_trace(ROUTE("at('7500us', cut(1, 0))"), TRACE_TEXT, "cut, on the link n1 -> n0", true);
+    expect_in_trace(ROUTE("at(0, crash(0))"), TRACE_TEXT, "on the link", false);
+    expect_in_trace(ROUTE("drop('REQUEST', nth(1))"), TRACE_TEXT, "on the link", false);
+}
