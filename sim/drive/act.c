@@ -19,7 +19,7 @@
 #define ID_BITS 30
 #define ID_MASK ((UINT32_C(1) << ID_BITS) - 1)
 
-enum { END_CRASH = 1, END_PAUSE, END_SLOW, END_CUT, END_PARTITION, CLIENT_REQUEST, END_DISK };
+enum { END_CRASH = 1, END_PAUSE, END_SLOW, END_CUT, END_PARTITION, CLIENT_REQUEST, END_DISK, END_QUALITY };
 
 static node_mark *mark_of(const faults *f, world *w, uint32_t node)
 {
@@ -119,6 +119,9 @@ void fault_end(faults *f, world *w, uint64_t data)
             world_disk(w, a, &(disk_config){0});
         }
         break;
+    case END_QUALITY:
+        world_end_quality(w, number);
+        break;
     case END_CUT:
         if (is_over(f, w, world_cut_until(w, a, id_of(data)))) {
             world_mend(w, a, id_of(data));
@@ -161,7 +164,7 @@ void fault_crashed(faults *f, world *w, uint32_t node)
 bool action_has_end(const action *a)
 {
     bool ends = a->kind == ACTION_CRASH || a->kind == ACTION_PAUSE || a->kind == ACTION_SLOW ||
-                a->kind == ACTION_CUT || a->kind == ACTION_PARTITION || a->kind == ACTION_DISK;
+                a->kind == ACTION_CUT || a->kind == ACTION_PARTITION || a->kind == ACTION_DISK || a->kind == ACTION_QUALITY;
     return ends && a->lasts > 0;
 }
 
@@ -475,7 +478,11 @@ static void mend(faults *f, world *w, link_set mended)
 static void act_on_links(faults *f, world *w, const action *a, uint32_t from, uint32_t to)
 {
     bool back = a->both && from != to;
-    if (a->kind == ACTION_QUALITY) {
+    if (a->kind == ACTION_QUALITY && a->lasts > 0) {
+        uint32_t id = (uint32_t)(fault_state_of(f, w)->qualities++ % ID_MASK) + 1;
+        world_begin_quality(w, id, from, to, a->quality_mask, &a->quality);
+        end_after(f, w, a->lasts, END_QUALITY, 0, id);
+    } else if (a->kind == ACTION_QUALITY) {
         world_set_quality(w, from, to, a->quality_mask, &a->quality);
     } else if (a->kind == ACTION_CUT) {
         cut(f, w, a, from, to);

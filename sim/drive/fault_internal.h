@@ -59,6 +59,7 @@ enum { FAULT_TAGS = 1000000 }; /* the first tag of such accesses: no other clien
 typedef struct fault_state {
     uint64_t done;
     uint64_t groupings;  /* n of the random draws of groups */
+    uint64_t qualities;  /* number of changes of links so far that have an end */
     int64_t last_end;    /* time of the last end that was planned */
     uint32_t partitions; /* number of the last partition; the end of an earlier one is ignored */
     uint32_t last;       /* TARGET_LAST: ID + 1; 0: there was none yet */

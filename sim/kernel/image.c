@@ -112,6 +112,14 @@ static void part_disks(cursor *c, world *w)
 }
 
 /* Measures, writes or reads all parts in order. */
+static void part_history(cursor *c, quality_history *h)
+{
+    uint32_t rules = (uint32_t)prefix(c, h->rule_count);
+    history_resize(h, rules, (uint32_t)prefix(c, h->change_count));
+    bytes(c, h->rules, h->rule_count * sizeof *h->rules);
+    bytes(c, h->changes, h->change_count * sizeof *h->changes);
+}
+
 static void walk(world *w, cursor *c)
 {
     bytes(c, &w->g, sizeof w->g);
@@ -132,6 +140,7 @@ static void walk(world *w, cursor *c)
     rules_reserve(w, qualities);
     w->quality_count = qualities;
     bytes(c, w->qualities, w->quality_count * sizeof *w->qualities);
+    part_history(c, &w->quality_history);
     for (uint32_t i = 0; i < w->driver_count; i++) {
         bytes(c, w->driver_state[i], w->drivers[i].state_bytes);
     }
@@ -272,16 +281,26 @@ static void hash_quality(digest *d, const link_quality *quality)
     }
 }
 
+static void hash_rules(digest *d, const quality_rule *rules, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        uint64_t head[2] = {pair_key(rules[i].from, rules[i].to), rules[i].features};
+        digest_add(d, head, sizeof head);
+        hash_quality(d, &rules[i].quality);
+    }
+}
+
 static void hash_links(const world *w, digest *d)
 {
     uint64_t maps[5] = {map_hash(&w->pairs), map_hash(&w->transmitters), map_hash(&w->waiting),
                         map_hash(&w->cuts), w->g.partitioned};
     digest_add(d, maps, sizeof maps);
-    for (uint32_t i = 0; i < w->quality_count; i++) {
-        const quality_rule *rule = &w->qualities[i];
-        uint64_t head[2] = {pair_key(rule->from, rule->to), rule->features};
-        digest_add(d, head, sizeof head);
-        hash_quality(d, &rule->quality);
+    const quality_history *h = &w->quality_history;
+    hash_rules(d, w->qualities, w->quality_count);
+    hash_rules(d, h->rules, h->rule_count);
+    for (uint32_t i = 0; i < h->change_count; i++) {
+        digest_add(d, &h->changes[i], offsetof(quality_change, quality));
+        hash_quality(d, &h->changes[i].quality);
     }
 }
 

@@ -241,6 +241,21 @@ typedef struct quality_rule {
     link_quality quality;
 } quality_rule;
 
+/* A call of world_set_quality() or world_begin_quality(). */
+typedef struct quality_change {
+    uint32_t from, to, mask;
+    uint32_t id; /* 0: it is permanent */
+    link_quality quality;
+} quality_change;
+
+/* While changes of the quality last that will end: the rules before the first of them, and all
+ * changes since then. Otherwise both are empty. */
+typedef struct quality_history {
+    quality_rule *rules;
+    quality_change *changes;
+    uint32_t rule_count, change_count;
+} quality_history;
+
 /* What a link remembers about a pair (from, to), if one of its features needs it. */
 typedef struct pair_state {
     int64_t last_arrival; /* FIFO */
@@ -341,6 +356,7 @@ struct world {
     quality_rule *qualities; /* see link_rules.c */
     uint32_t quality_count, quality_capacity;
     map quality_index; /* pattern -> index of its rule */
+    quality_history quality_history;
     map pairs;         /* pair -> pair_state */
     map transmitters;  /* pair, with NOBODY for an uplink or downlink */
     map waiting;       /* transmitter and index -> waiting_message */
@@ -589,6 +605,8 @@ uint32_t link_features(const link_quality *quality);
 void link_lose(world *w, const event *head, const void *body, record_reason reason, uint32_t from,
                uint32_t to);
 /* The rule for a link, if there is more than the one for all links. */
+/* Keeps the entries that still fit. */
+void history_resize(quality_history *h, uint32_t rule_count, uint32_t change_count);
 const quality_rule *rule_of(const world *w, uint32_t from, uint32_t to);
 void rules_init(world *w);
 /* After each change of the rules: notes whether links differ, or have more than a latency. */

@@ -80,6 +80,8 @@ void rules_init(world *w)
 void rules_free(world *w)
 {
     free(w->qualities);
+    free(w->quality_history.rules);
+    free(w->quality_history.changes);
     map_clear(&w->quality_index);
 }
 
@@ -138,20 +140,78 @@ static void change_some(world *w, uint32_t from, uint32_t to, uint32_t mask,
     free(changed);
 }
 
+static void apply(world *w, const quality_change *c)
+{
+    if (c->from == NOBODY && c->to == NOBODY) {
+        for (uint32_t i = 0; i < w->quality_count; i++) {
+            merge(&w->qualities[i], c->mask, &c->quality);
+        }
+    } else {
+        change_some(w, c->from, c->to, c->mask, &c->quality);
+    }
+    update_index(w);
+}
+
+void history_resize(quality_history *h, uint32_t rule_count, uint32_t change_count)
+{
+    h->rules = realloc(h->rules, (rule_count + (size_t)1) * sizeof *h->rules);
+    h->changes = realloc(h->changes, (change_count + (size_t)1) * sizeof *h->changes);
+    NEED_MEMORY(h->rules != NULL && h->changes != NULL);
+    h->rule_count = rule_count;
+    h->change_count = change_count;
+}
+
+static void apply_and_keep(world *w, const quality_change *c)
+{
+    quality_history *h = &w->quality_history;
+    if (h->change_count == 0 && c->id != 0) {
+        history_resize(h, w->quality_count, 0);
+        memcpy(h->rules, w->qualities, h->rule_count * sizeof *h->rules);
+    }
+    if (h->rule_count > 0) {
+        history_resize(h, h->rule_count, h->change_count + 1);
+        h->changes[h->change_count - 1] = *c;
+    }
+    apply(w, c);
+}
+
+void world_begin_quality(world *w, uint32_t id, uint32_t from, uint32_t to, uint32_t mask,
+                         const link_quality *changes)
+{
+    ALWAYS(is_pattern(w, from) && is_pattern(w, to));
+    /* A copy, because `changes` may point into the rules, which move. */
+    apply_and_keep(w, &(quality_change){from, to, mask, id, *changes});
+    links_changed(w, from, to, REASON_QUALITY);
+}
+
 void world_set_quality(world *w, uint32_t from, uint32_t to, uint32_t mask,
                        const link_quality *changes)
 {
-    ALWAYS(is_pattern(w, from) && is_pattern(w, to));
-    link_quality copy = *changes; /* `changes` may point into the rules, which move */
-    if (from == NOBODY && to == NOBODY) {
-        for (uint32_t i = 0; i < w->quality_count; i++) {
-            merge(&w->qualities[i], mask, &copy);
-        }
-    } else {
-        change_some(w, from, to, mask, &copy);
+    world_begin_quality(w, 0, from, to, mask, changes);
+}
+
+void world_end_quality(world *w, uint32_t id)
+{
+    quality_history old = w->quality_history;
+    uint32_t ended = 0;
+    while (ended < old.change_count && old.changes[ended].id != id) {
+        ended++;
     }
+    ALWAYS(id != 0 && ended < old.change_count);
+    w->quality_history = (quality_history){0};
+    rules_reserve(w, old.rule_count);
+    w->quality_count = old.rule_count;
+    memcpy(w->qualities, old.rules, old.rule_count * sizeof *old.rules);
     update_index(w);
-    links_changed(w, from, to, REASON_QUALITY);
+    for (uint32_t i = 0; i < old.change_count; i++) {
+        if (i != ended) {
+            apply_and_keep(w, &old.changes[i]);
+        }
+    }
+    const quality_change c = old.changes[ended];
+    free(old.rules);
+    free(old.changes);
+    links_changed(w, c.from, c.to, REASON_QUALITY);
 }
 
 void rules_without_faults(world *w)

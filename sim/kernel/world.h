@@ -456,6 +456,11 @@ void world_heal(world *w); /* ends the partition and all cuts */
  * that have a rule of their own. Their other keys stay as they are. */
 void world_set_quality(world *w, uint32_t from, uint32_t to, uint32_t mask,
                        const link_quality *changes);
+/* The same until world_end_quality() with this `id`, which is not 0. The links are then as if this
+ * change had not been made, but all others had. */
+void world_begin_quality(world *w, uint32_t id, uint32_t from, uint32_t to, uint32_t mask,
+                         const link_quality *changes);
+void world_end_quality(world *w, uint32_t id);
 const link_quality *world_quality(const world *w, uint32_t from, uint32_t to);
 /* ns: the median of what is drawn for each message, and the delay between the places of both
  * nodes. */

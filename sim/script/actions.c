@@ -55,7 +55,7 @@ action_plan *action_new(lua_State *L, const char *name, action_kind kind)
     return &new_action(L, name, kind, 0)->plan;
 }
 
-static void lasts_read(const reader *r, action *a)
+void lasts_read(const reader *r, action *a)
 {
     location p;
     if (reader_get(r, "lasts", &p)) {

@@ -273,19 +273,16 @@ void links_read(const reader *r, scenario *out)
     lua_pop(r->L, 1);
 }
 
-/* Other faults have the option `lasts`, so users try it here, too. */
-static void refuse_lasts(lua_State *L, int index)
+/* disk() has `lasts` among its keys, so users try that here, too. */
+static void refuse_lasts(lua_State *L)
 {
-    if (lua_type(L, index) != LUA_TTABLE) {
+    if (lua_type(L, 1) != LUA_TTABLE) {
         return;
     }
     lua_pushstring(L, "lasts");
-    if (lua_rawget(L, index) != LUA_TNIL) {
-        fail_at(
-            L, line_of_caller(L),
-            "set_links() has no option lasts; end the change with a second set_links() that "
-            "has the old values, for example %s",
-            "at(\"1s\", set_links({ loss = \"5%\" })), at(\"2s\", set_links({ loss = \"0%\" }))");
+    if (lua_rawget(L, 1) != LUA_TNIL) {
+        fail_at(L, line_of_caller(L), "set_links() needs lasts in its second table, for example %s",
+                "set_links({ loss = \"5%\" }, { lasts = \"1s\" })");
     }
     lua_pop(L, 1);
 }
@@ -293,11 +290,9 @@ static void refuse_lasts(lua_State *L, int index)
 /* set_links({ loss = "5%" }, { from = 0, to = 1 }) */
 static int make_quality(lua_State *L)
 {
-    static const char *const ends[] = {"from", "to", NULL};
+    static const char *const option_keys[] = {"from", "to", "lasts", NULL};
     int given = lua_gettop(L);
-    for (int i = 1; i <= given; i++) {
-        refuse_lasts(L, i);
-    }
+    refuse_lasts(L);
     action_plan *plan = action_new(L, "set_links", ACTION_QUALITY);
     plan->who.target.kind = plan->whom.target.kind = TARGET_ANY;
     key_list keys = keys_and(NULL);
@@ -309,7 +304,8 @@ static int make_quality(lua_State *L)
     }
     location p;
     if (given == 2) {
-        reader options = reader_of_argument(L, 2, "set_links", ends, false);
+        reader options = reader_of_argument(L, 2, "set_links", option_keys, false);
+        lasts_read(&options, &plan->action);
         if (reader_get(&options, "from", &p)) {
             target_take(L, -1, &p, &plan->who);
             lua_pop(L, 1);

@@ -365,6 +365,7 @@ void check_ends(lua_State *L, int line, const char *name, const target_plan *fro
                 const target_plan *to);
 /* Pushes an action without arguments; messages call it `name`. */
 action_plan *action_new(lua_State *L, const char *name, action_kind kind);
+void lasts_read(const reader *r, action *a); /* the option `lasts`, if it is there */
 action_plan *action_take(lua_State *L, int index, const location *p);
 /* Is it a function whose result is an action? */
 bool action_is_name(const char *name);

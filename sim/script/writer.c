@@ -119,6 +119,9 @@ static bool write_set_links(GString *out, const action *a)
     }
     g_string_append(out, " }");
     write_ends(&o, &a->who, &a->whom);
+    if (a->lasts > 0) {
+        write_quantity(key(&o, "lasts"), DIMENSION_DURATION, a->lasts);
+    }
     options_end(&o);
     return true;
 }
