@@ -577,6 +577,6 @@ DASIM_ALGORITHM(
             "A read from an empty pipe and a write to a full one wait. A reader receives the end\n"
             "when the last writer has closed the pipe; a writer receives EPIPE when the last\n"
             "reader has. The bytes of small writes stay together.",
-        .provides = DASIM_CHANNEL, .assumes = DASIM_MONOTONIC_CLOCK, .state = state_fields, .params = params,
-        .timers = (const char *const[]){[TEAR] = "tear", NULL}, .state_size = state_size,
-        .on_request = on_request, .on_timer = on_timer);
+        .provides = DASIM_CHANNEL, .assumes = DASIM_MONOTONIC_CLOCK, .state = state_fields,
+        .params = params, .timers = (const char *const[]){[TEAR] = "tear", NULL},
+        .state_size = state_size, .on_request = on_request, .on_timer = on_timer);

@@ -581,6 +581,7 @@ DASIM_ALGORITHM(
             "so an update can be lost between them, unless a mutex, a semaphore or a monitor\n"
             "excludes the other processes. Files are slower and survive a crash; their locks are\n"
             "advisory. Queues are first come, first served, but readers of a file pass writers.",
-        .provides = DASIM_CHANNEL, .assumes = DASIM_MONOTONIC_CLOCK, .params = params, .timers = (const char *const[]){"step", NULL},
-        .state_size = state_size, .stable_size = stable_size, .timer_count = timer_count,
-        .on_boot = on_boot, .on_request = on_request, .on_timer = on_timer);
+        .provides = DASIM_CHANNEL, .assumes = DASIM_MONOTONIC_CLOCK, .params = params,
+        .timers = (const char *const[]){"step", NULL}, .state_size = state_size,
+        .stable_size = stable_size, .timer_count = timer_count, .on_boot = on_boot,
+        .on_request = on_request, .on_timer = on_timer);

@@ -422,7 +422,8 @@ DASIM_ALGORITHM(
             "forwards the PROBE to the next holder. If the PROBE returns to its first sender,\n"
             "there is a cycle: DEADLOCK.",
         .provides = DASIM_MUTEX, .uses = (const dasim_use[]){[LOCK] = {DASIM_MUTEX}, {0}},
-        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_FIFO | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
+        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_FIFO | DASIM_NO_CRASH |
+                   DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"deadlock_detected", "mutual_exclusion", NULL},
         .costs = (const dasim_cost[]){{"probes of one search", "n", "worst"}, {0}},
         .messages = messages, .state = state_fields, .params = params,

@@ -100,7 +100,7 @@ static const dasim_field ack_fields[] = {
 };
 
 static const dasim_field command_fields[] = {
-    {"value", DASIM_U64, offsetof(command, value)},
+    {"value", DASIM_I64, offsetof(command, value)},
     {"object", DASIM_U32, offsetof(command, object)},
     {"serial", DASIM_U32, offsetof(command, serial), .help = "identifies the command of the node"},
     {0},
@@ -142,7 +142,7 @@ typedef struct result {
 } result;
 
 #define CLIENT_FIELDS(structure)                                                                   \
-    {"value", DASIM_U64, offsetof(structure, value), .help = "the command"},                       \
+    {"value", DASIM_I64, offsetof(structure, value), .help = "the command"},                       \
     {                                                                                              \
         "object", DASIM_U32, offsetof(structure, object), .help = "on which it acts"               \
     }

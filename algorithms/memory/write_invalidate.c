@@ -620,7 +620,8 @@ DASIM_ALGORITHM(
             "confirms before the manager serves the next fault of this page.\n"
             "With `durable`, a crashed node must recover. `give_up_after` is wrong if so many\n"
             "INVALIDATE messages to a live node, or their answers, are lost.",
-        .provides = DASIM_MEMORY, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
+        .provides = DASIM_MEMORY,
+        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"coherent", "every_access_completed", "linearizable",
                                           "sequentially_consistent", "single_writer_or_readers",
                                           NULL},

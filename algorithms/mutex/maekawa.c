@@ -398,7 +398,8 @@ DASIM_ALGORITHM(
             "`vote_timeout` must be longer than any waiting time plus the critical section:\n"
             "otherwise there are two holders.",
         .provides = DASIM_MUTEX,
-        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_FIFO | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
+        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_FIFO | DASIM_NO_CRASH |
+                   DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"every_request_granted", "mutual_exclusion", NULL},
         .costs = (const dasim_cost[]){{"messages per entry", "6*(n^0.5-1)", "isolated"},
                                       {"messages per entry", "8*(n^0.5-1)", "saturated"},

@@ -272,7 +272,8 @@ DASIM_ALGORITHM(
             "the token to the first. A node that has the token enters without a message.\n"
             "`regenerate` must be longer than any waiting time, with the critical sections of\n"
             "all other clients: otherwise there are two tokens.",
-        .provides = DASIM_MUTEX, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
+        .provides = DASIM_MUTEX,
+        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
         .nodes_max = NODES_MAX,
         .promises = (const char *const[]){"every_request_granted", "mutual_exclusion",
                                           "single_token", NULL},

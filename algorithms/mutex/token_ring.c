@@ -586,7 +586,8 @@ DASIM_ALGORITHM(
             "The promises need more than the list below. `regenerate` must be longer than two\n"
             "rounds, with their critical sections. If `retries` messages in a row are lost, a\n"
             "live node is left out; only `silence` brings it back.",
-        .provides = DASIM_MUTEX, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
+        .provides = DASIM_MUTEX,
+        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"every_request_granted", "mutual_exclusion", NULL},
         .costs = (const dasim_cost[]){{"messages per entry", "1", "saturated"},
                                       {"synchronisation delay", "T", "saturated"},

@@ -19,7 +19,16 @@
 #define ID_BITS 30
 #define ID_MASK ((UINT32_C(1) << ID_BITS) - 1)
 
-enum { END_CRASH = 1, END_PAUSE, END_SLOW, END_CUT, END_PARTITION, CLIENT_REQUEST, END_DISK, END_QUALITY };
+enum {
+    END_CRASH = 1,
+    END_PAUSE,
+    END_SLOW,
+    END_CUT,
+    END_PARTITION,
+    CLIENT_REQUEST,
+    END_DISK,
+    END_QUALITY
+};
 
 static node_mark *mark_of(const faults *f, world *w, uint32_t node)
 {
@@ -164,7 +173,8 @@ void fault_crashed(faults *f, world *w, uint32_t node)
 bool action_has_end(const action *a)
 {
     bool ends = a->kind == ACTION_CRASH || a->kind == ACTION_PAUSE || a->kind == ACTION_SLOW ||
-                a->kind == ACTION_CUT || a->kind == ACTION_PARTITION || a->kind == ACTION_DISK || a->kind == ACTION_QUALITY;
+                a->kind == ACTION_CUT || a->kind == ACTION_PARTITION || a->kind == ACTION_DISK ||
+                a->kind == ACTION_QUALITY;
     return ends && a->lasts > 0;
 }
 
@@ -178,6 +188,9 @@ static bool is_candidate(const world *w, const action *a, uint32_t node, uint32_
     }
     if (a->kind == ACTION_RESUME) {
         return world_is_paused(w, node);
+    }
+    if (a->kind == ACTION_PARTITION && a->groups[node] != a->others) {
+        return false;
     }
     return world_is_up(w, node) && node != except;
 }
@@ -497,6 +510,33 @@ static void act_on_links(faults *f, world *w, const action *a, uint32_t from, ui
     }
 }
 
+/* Replaces the groups in `a` by those with the chosen members. Random ones come last, so that they
+ * differ from all others. Returns false if one of them does not exist. */
+static bool choose_members(faults *f, world *w, action *a, const occasion *event, fault_progress *p,
+                           uint64_t who)
+{
+    uint32_t node = NOBODY;
+    a->groups = memcpy(f->groups, a->groups, world_nodes(w) * sizeof *a->groups);
+    for (int randoms = 0; randoms < 2; randoms++) {
+        for (uint32_t i = 0; i < a->chosen_count; i++) {
+            const partition_member *m = &a->chosen[i];
+            if ((m->who.kind == TARGET_RANDOM) != randoms) {
+                continue;
+            }
+            if (!resolve(f, w, a, &m->who, event, NOBODY, p, who, &node)) {
+                p->member = i;
+                had_effect(p, EFFECT_NO_TARGET);
+                return false;
+            }
+            f->groups[node] = m->group;
+        }
+    }
+    fault_state_of(f, w)->last = node + 1;
+    a->chosen = NULL;
+    a->chosen_count = 0;
+    return true;
+}
+
 /* Replaces random groups in `a` by those that were drawn. */
 static void partition(faults *f, world *w, action *a)
 {
@@ -612,7 +652,9 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
     }
     switch (a->kind) {
     case ACTION_PARTITION:
-        partition(f, w, a);
+        if (a->chosen_count == 0 || choose_members(f, w, a, event, p, who)) {
+            partition(f, w, a);
+        }
         break;
     case ACTION_HEAL:
         state->partitions++; /* so that the end of the last partition is ignored */

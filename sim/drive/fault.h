@@ -61,6 +61,12 @@ typedef struct client_request {
     const struct shape *shape; /* of the argument, to write it as Lua; needed if it has bytes */
 } client_request;
 
+/* A member of a group of a partition that is not given by its ID. */
+typedef struct partition_member {
+    target who;
+    uint16_t group;
+} partition_member;
+
 typedef struct action {
     action_kind kind;
     target who, whom;
@@ -72,6 +78,11 @@ typedef struct action {
     int64_t amount;
     int64_t lasts;          /* ns until the fault ends; 0: it does not end */
     const uint16_t *groups; /* PARTITION: by node; NULL: two random groups */
+    /* PARTITION: these nodes leave their group in `groups`. A random one is taken from the group
+     * `others`, which has the nodes that the scenario does not name. */
+    const partition_member *chosen;
+    uint32_t chosen_count;
+    uint16_t others;
     /* ACTION_QUALITY: arguments of world_set_quality(). */
     link_quality quality;
     uint32_t quality_mask;

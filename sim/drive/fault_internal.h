@@ -39,7 +39,8 @@ bool matcher_counts(matcher *m, const faults_config *config, const world *w, con
 typedef struct fault_progress {
     uint64_t count;  /* times that it happened; with a pattern: matching records */
     uint64_t draws;  /* n of its random draws of targets */
-    uint64_t effect; /* fault_effect; not of a message rule */
+    uint32_t effect; /* fault_effect; not of a message rule */
+    uint32_t member; /* of a partition, for which it has found no node: index in `chosen` */
 } fault_progress;
 
 /* If faults of the same kind overlap, the node recovers or resumes when the last one ends. */

@@ -17,7 +17,9 @@ static bool fault_is_missed(const fault *f, const fault_progress *p, missed_faul
                           .seen = p->count,
                           .at = f->at,
                           .action = &f->action};
-    if (f->action.kind != ACTION_KILL) {
+    if (f->action.chosen_count > 0) {
+        out->target = &f->action.chosen[p->member].who;
+    } else if (f->action.kind != ACTION_KILL) {
         out->target = p->effect == EFFECT_NO_TARGET ? &f->action.who
                       : p->effect == EFFECT_NO_PEER ? &f->action.whom
                                                     : NULL;

@@ -95,7 +95,8 @@ static uint32_t what_of(html_run *h, const world *w, const record *r)
         (uint64_t)type << 32 | (uint64_t)r->kind << 16 | (uint64_t)r->component << 8 | r->reason;
     route_hop hop = record_has_hop(r) ? r->hop : (route_hop){0};
     /* The type of a message has 16 bits, and the ID of a node on a route has 12. */
-    key ^= (uint64_t)hop.from << 52 | (uint64_t)(hop.to >> 8) << 48 | (uint64_t)(hop.to & 255) << 24;
+    key ^=
+        (uint64_t)hop.from << 52 | (uint64_t)(hop.to >> 8) << 48 | (uint64_t)(hop.to & 255) << 24;
     if (key == c->last_key) {
         return c->last_what;
     }

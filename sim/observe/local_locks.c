@@ -117,7 +117,7 @@ static uint32_t condition_id(local_locks *l, uint64_t object, const char *condit
 }
 
 static local_lock *begin(local_locks *l, interval_kind kind, const caller *c, uint64_t object,
-                  const record *r)
+                         const record *r)
 {
     bool waits = kind == INTERVAL_WAITING,
          has_condition = waits && c->call.size > 0 && !c->is_woken;

@@ -58,7 +58,7 @@ static void add_lock(why *y, const interval *lock, uint32_t resource)
         y->capacity = MAX(2 * y->capacity, 64);
         y->locks = g_renew(lock_span, y->locks, y->capacity);
     }
-    y->locks[y->count++] = (lock_span){lock->first, lock->last,   lock->kind,        lock->node,
+    y->locks[y->count++] = (lock_span){lock->first, lock->last,   lock->kind,         lock->node,
                                        resource,    lock->client, lock->is_abandoned, lock->reads};
 }
 

@@ -179,21 +179,35 @@ static bool is_options(lua_State *L, int index)
     return is;
 }
 
-static uint32_t members_take(lua_State *L, int index, uint32_t group, uint32_t (*members)[2])
+/* Number of the members of a group that are not given by their IDs. */
+static size_t count_chosen(lua_State *L, int index)
+{
+    size_t count = 0;
+    for (size_t i = lua_rawlen(L, index); i > 0; i--) {
+        lua_rawgeti(L, index, (lua_Integer)i);
+        count += handle_at(L, -1, HANDLE_TARGET) != NULL;
+        lua_pop(L, 1);
+    }
+    return count;
+}
+
+static void members_take(lua_State *L, int index, uint32_t group, action_handle *h,
+                         member_plan *chosen)
 {
     reader r = reader_of_argument(L, index, "partition", NULL, true);
     location p;
     uint32_t count = 0;
     for (; reader_entry(&r, count + 1, &p); count++) {
-        if (handle_at(L, -1, HANDLE_TARGET)) {
-            fail_at(L, r.line,
-                    "the groups of partition() need numbers of nodes; to isolate a node that is "
-                    "chosen later, write cut(leader(), any(), { both = true })");
-        }
+        const target_handle *later = handle_at(L, -1, HANDLE_TARGET);
         int64_t max = script_of(L)->out->world.nodes;
         max = max > 0 ? max - 1 : (1 << 30) - 1;
-        members[count][0] = (uint32_t)take_integer(L, -1, &p, 0, max);
-        members[count][1] = group;
+        if (later) {
+            chosen[h->plan.action.chosen_count++] = (member_plan){later->plan, (uint16_t)group};
+        } else {
+            uint32_t node = (uint32_t)take_integer(L, -1, &p, 0, max);
+            h->members[h->plan.member_count][0] = node;
+            h->members[h->plan.member_count++][1] = group;
+        }
         lua_pop(L, 1);
     }
     if (count == 0) {
@@ -201,7 +215,6 @@ static uint32_t members_take(lua_State *L, int index, uint32_t group, uint32_t (
             L, r.line,
             "partition() has an empty group; write the nodes of each group, for example {0, 1}");
     }
-    return count;
 }
 
 static int make_partition(lua_State *L)
@@ -212,7 +225,7 @@ static int make_partition(lua_State *L)
         fail_at(L, line_of_caller(L), "partition() needs 1 to %d groups, for example %s",
                 GROUPS_MAX, "partition({0, 1}, {2, 3})");
     }
-    size_t members = 0;
+    size_t members = 0, chosen_count = 0;
     for (int i = 1; i <= groups; i++) {
         if (lua_type(L, i) != LUA_TTABLE) {
             fail_at(L, line_of_caller(L), "partition() needs each group in braces, for example %s",
@@ -226,10 +239,15 @@ static int make_partition(lua_State *L)
     }
     action_handle *h = new_action(L, "partition", ACTION_PARTITION, members);
     for (int i = 1; i <= groups; i++) {
-        h->plan.member_count +=
-            members_take(L, i, (uint32_t)i - 1, &h->members[h->plan.member_count]);
+        chosen_count += count_chosen(L, i);
+    }
+    member_plan *chosen = chosen_count ? script_allocate(L, chosen_count * sizeof *chosen) : NULL;
+    for (int i = 1; i <= groups; i++) {
+        members_take(L, i, (uint32_t)i - 1, h, chosen);
     }
     h->plan.members = h->members;
+    h->plan.chosen = chosen;
+    h->plan.action.others = (uint16_t)groups;
     if (groups < given) {
         reader r = reader_of_argument(L, given, "partition", lasting, false);
         lasts_read(&r, &h->plan.action);

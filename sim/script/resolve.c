@@ -158,7 +158,6 @@ static const uint16_t *resolve_groups(lua_State *L, const action_plan *plan)
     size_t size = nodes * sizeof(uint16_t);
     uint16_t *groups = lua_newuserdatauv(L, size, 0);
     memset(groups, 0xFF, size);
-    uint32_t last = 0;
     for (uint32_t i = 0; i < plan->member_count; i++) {
         uint32_t node = plan->members[i][0], group = plan->members[i][1];
         check_node(L, plan->line, "partition()", node);
@@ -166,10 +165,9 @@ static const uint16_t *resolve_groups(lua_State *L, const action_plan *plan)
             fail_at(L, plan->line, "partition() contains node %u twice", node);
         }
         groups[node] = (uint16_t)group;
-        last = group > last ? group : last;
     }
     for (uint32_t i = 0; i < nodes; i++) {
-        groups[i] = groups[i] == UINT16_MAX ? (uint16_t)(last + 1) : groups[i];
+        groups[i] = groups[i] == UINT16_MAX ? plan->action.others : groups[i];
     }
     for (guint i = 0; i < s->partitions->len; i++) {
         if (memcmp(s->partitions->pdata[i], groups, size) == 0) {
@@ -182,6 +180,23 @@ static const uint16_t *resolve_groups(lua_State *L, const action_plan *plan)
     g_ptr_array_add(s->partitions, kept);
     lua_pop(L, 1);
     return kept;
+}
+
+static void resolve_partition(lua_State *L, const action_plan *plan, event_scope scope, action *out)
+{
+    uint32_t count = out->chosen_count;
+    partition_member *chosen = count > 0 ? script_allocate(L, count * sizeof *chosen) : NULL;
+    for (uint32_t i = 0; i < count; i++) {
+        if (plan->chosen[i].who.target.kind == TARGET_ANY) {
+            fail_at(L, plan->line,
+                    "partition() cannot have all() or any() in a group; the nodes that are in no "
+                    "group form another one");
+        }
+        resolve_target(L, plan, &plan->chosen[i].who, scope, false, &chosen[i].who);
+        chosen[i].group = plan->chosen[i].group;
+    }
+    out->chosen = chosen;
+    out->groups = plan->member_count + count > 0 ? resolve_groups(L, plan) : NULL;
 }
 
 static void collect_operations(const dasim_algorithm *a, named what, name_set *all);
@@ -339,7 +354,7 @@ void action_resolve(lua_State *L, const action_plan *plan, event_scope scope, ac
     if (out->kind == ACTION_KILL) {
         need_process(L, plan);
     } else if (out->kind == ACTION_PARTITION) {
-        out->groups = plan->member_count > 0 ? resolve_groups(L, plan) : NULL;
+        resolve_partition(L, plan, scope, out);
     } else if (out->kind != ACTION_HEAL && out->kind != ACTION_CALL) {
         resolve_target(L, plan, &plan->who, scope, any, &out->who);
     }

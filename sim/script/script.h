@@ -36,6 +36,11 @@ typedef struct target_plan {
     char role[NAME_SIZE];
 } target_plan;
 
+typedef struct member_plan {
+    target_plan who;
+    uint16_t group;
+} member_plan;
+
 typedef struct action_plan {
     int line;
     const char *name; /* "crash" */
@@ -45,6 +50,7 @@ typedef struct action_plan {
     int argument;            /* its table, as a reference in Lua's registry */
     uint32_t member_count;   /* of ACTION_PARTITION: pairs of node and group */
     const uint32_t (*members)[2];
+    const member_plan *chosen; /* the other members; `action` has their number */
 } action_plan;
 
 typedef struct action_handle {

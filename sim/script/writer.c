@@ -128,19 +128,23 @@ static bool write_set_links(GString *out, const action *a)
 
 /* -------------------------------------------------------------------------------------- actions */
 
-/* Groups without a node are left out. */
-static void write_groups(GString *out, const uint16_t *groups, uint32_t nodes)
+/* Groups without a node are left out. So are the other nodes, if some members are chosen later. */
+static void write_groups(GString *out, const action *a, uint32_t nodes)
 {
     const char *separator = "{ ";
-    uint32_t groups_end = 0;
-    for (uint32_t node = 0; node < nodes; node++) {
-        groups_end = MAX(groups_end, groups[node] + 1u);
+    uint32_t groups_end = a->chosen_count > 0 ? a->others : 0;
+    for (uint32_t node = 0; node < nodes && a->chosen_count == 0; node++) {
+        groups_end = MAX(groups_end, a->groups[node] + 1u);
     }
     for (uint32_t group = 0; group < groups_end; group++) {
         bool found = false;
-        for (uint32_t node = 0; node < nodes; node++) {
-            if (groups[node] == group) {
-                g_string_append_printf(out, "%s%u", found ? ", " : separator, node);
+        for (uint32_t i = 0; i < nodes + a->chosen_count; i++) {
+            const partition_member m = i < nodes
+                                           ? (partition_member){{TARGET_NODE, i}, a->groups[i]}
+                                           : a->chosen[i - nodes];
+            if (m.group == group) {
+                g_string_append(out, found ? ", " : separator);
+                write_target(out, &m.who);
                 found = true;
                 separator = ", { ";
             }
@@ -263,7 +267,7 @@ static bool write_action(GString *out, const action *a, const world_config *conf
     case ACTION_PARTITION:
         g_string_append(out, "partition(");
         if (a->groups) {
-            write_groups(out, a->groups, config->nodes);
+            write_groups(out, a, config->nodes);
         }
         write_options(out, a);
         return a->groups != NULL; /* only chaos { } has random groups */

@@ -26,7 +26,7 @@ static bool is_random(const fault *f)
     bool picks = a->who.kind == TARGET_RANDOM || a->whom.kind == TARGET_RANDOM;
     bool follows = a->who.kind == TARGET_LAST || a->whom.kind == TARGET_LAST;
     return f->trigger == TRIGGER_EVERY || picks || follows ||
-           (a->kind == ACTION_PARTITION && a->groups == NULL);
+           (a->kind == ACTION_PARTITION && (a->groups == NULL || a->chosen_count > 0));
 }
 
 static bool has_line(const draft_entry *e, int line)

@@ -197,11 +197,17 @@ static int64_t time_of_timer(int64_t when, void (*act)(world *w))
     return time_of_timer_with(0, when, act);
 }
 
-Test (clocks, a_monotonic_clock_ignores_steps_but_not_the_rate) {
+Test (clocks, a_monotonic_clock_ignores_a_step_forward) {
     cr_expect_eq(time_of_timer_with(DASIM_MONOTONIC_CLOCK, 900 * ms, step_forward), second);
     cr_expect_eq(fired_at_local, second);
+}
+
+Test (clocks, a_monotonic_clock_ignores_a_step_back) {
     cr_expect_eq(time_of_timer_with(DASIM_MONOTONIC_CLOCK, 500 * ms, step_back), second);
     cr_expect_eq(fired_at_local, second);
+}
+
+Test (clocks, a_monotonic_clock_follows_the_rate) {
     cr_expect_eq(time_of_timer_with(DASIM_MONOTONIC_CLOCK, 400 * ms, run_fast), 800 * ms);
 }
 

@@ -13,18 +13,11 @@
 #define MEMORY(algorithm, faults)                                                                  \
     "return scenario { nodes = 3, run = memory." algorithm ", duration = '600ms', settle = '3s', " \
     "workload = memory_clients { think = '10ms', writes = '50%' }, faults = { " faults " } }"
-#define IMPATIENT(assumes)                                                                         \
-    "local a = algorithm { name = 'a', assumes = { " assumes " }, promises = { 'nodes_agree' }, "  \
-    "params = { timeout = { '200ms', timely = true } }, on_timer = { late = function(me) "         \
-    "me:agree(me.id, 'leader') end }, on_boot = function(me) me:arm('late', '400ms') end }\n"      \
-    "return scenario { nodes = 2, run = a {}, duration = '1s', "                                   \
-    "faults = { at('310ms', step_clock(0, '1s')) } }"
 #define RAFT "replicated { log = log.raft {} }"
 
 /* The summary without its line breaks, followed by the JSON object. */
-static void expect_words(const char *scenario_text, const char *words, bool present)
+static void expect_words_of(outcome o, const char *words, bool present)
 {
-    outcome o = perform(scenario_text, 1, NULL);
     GString *summary = g_string_new(NULL), *all = g_string_new(NULL);
     summary_append(o.scenario, o.result, false, summary);
     for (const char *c = summary->str; *c; c++) {
@@ -37,6 +30,11 @@ static void expect_words(const char *scenario_text, const char *words, bool pres
     g_string_free(summary, TRUE);
     g_string_free(all, TRUE);
     outcome_clear(&o);
+}
+
+static void expect_words(const char *scenario_text, const char *words, bool present)
+{
+    expect_words_of(perform(scenario_text, 1, NULL), words, present);
 }
 
 Test (explanations, a_fault_that_lasts_is_named_even_if_another_one_came_first) {
@@ -69,8 +67,6 @@ Test (explanations, a_delayed_message_that_is_still_in_flight_is_named) {
 Test (explanations, a_broken_promise_names_what_the_algorithm_relied_on) {
     expect_words(LOCK(WATCHED("interval = '300ms'"), ""), "wrong suspicion heartbeat on node ",
                  true);
-    expect_words(IMPATIENT(""),
-                 "the clock of node 0 jumped by 1.00 s at 310 ms, and a timeout is 200 ms", true);
     expect_words(LOCK(REPEATING, "at('7ms', crash(1, { stable = 'lost', lasts = '3ms' }))"),
                  "stable storage node 1 lost it at 7.00 ms", true);
     expect_words(LOCK("token_ring { regenerate = '160ms' }", "at('30ms', slow(1, '190ms'))"),
@@ -80,9 +76,20 @@ Test (explanations, a_broken_promise_names_what_the_algorithm_relied_on) {
                  "write_invalidate assumes that every message arrives; ", true);
 }
 
+#define STEPPED LOCK(WATCHED(""), "at('310ms', step_clock(0, '1s'))")
+
+Test (explanations, a_step_of_the_clock_is_named_if_the_algorithm_sees_it) {
+    outcome o = {.scenario = scenario_of_text(STEPPED, 1)};
+    dasim_algorithm detector = *o.scenario->world.stack[0].algorithm;
+    detector.assumes &= ~(uint32_t)DASIM_MONOTONIC_CLOCK;
+    o.scenario->world.stack[0].algorithm = &detector;
+    o.result = run_scenario(o.scenario, 1, NULL, NULL);
+    expect_words_of(o, "the clock of node 0 jumped by 1.00 s at 310 ms, and a timeout is 200 ms",
+                    true);
+}
+
 Test (explanations, a_step_of_the_clock_does_not_affect_a_monotonic_clock) {
-    expect_words(IMPATIENT("'monotonic_clock'"), "jumped", false);
-    expect_words(LOCK(WATCHED(""), "at('310ms', step_clock(0, '1s'))"), "violated", false);
+    expect_words(STEPPED, "violated", false);
     expect_words(LOCK(REPEATING, "drop('REQUEST', nth(1)), at('9ms', step_clock(all(), '-9s'))"),
                  "every_request_granted holds", true);
 }

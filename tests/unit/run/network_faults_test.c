@@ -8,7 +8,8 @@
 static char *scenario_with(const char *fault_list)
 {
     return g_strdup_printf(
-        "local a = algorithm { name = 'a', messages = { M = 'm' }, state = { leader = false, n = 0 },"
+        "local a = algorithm { name = 'a', messages = { M = 'm' }, state = { leader = false, n = 0 "
+        "},"
         "on_boot = function(me) me.leader = me.id == 2 me:arm('t', '10ms') end,"
         "on_timer = { t = function(me) me:broadcast('M') me.n = me.n + 1 "
         "if me.n < 5 then me:arm('t', '10ms') end end }, on_message = { M = function() end } }\n"
@@ -40,4 +41,26 @@ Test (network_faults, a_change_of_links_ends_and_leaves_the_others) {
     expect_losses(LOSE("5ms", "lasts = '30ms'") LOSE("15ms", "lasts = '1ms'"), 36);
     expect_losses(LOSE("5ms", "lasts = '30ms'") LOSE("15ms", "from = 1"), 36 + 6);
     expect_losses(LOSE("1ms", "from = 1, to = 2") LOSE("5ms", "to = 2, lasts = '30ms'"), 9 + 2);
+}
+
+Test (network_faults, the_groups_of_a_partition_can_have_roles_and_random_nodes) {
+    expect_losses("at('45ms', partition({ leader() }))", 6);
+    expect_losses("at('45ms', partition({ leader() }, { 0, 1, 2, 3 }))", 6);
+    expect_losses("at('45ms', partition({ leader(), 2 }))", 6);
+    expect_losses("every('10ms', partition({ random_node(), leader() }, { lasts = '5ms' }))", 40);
+    expect_losses("at('45ms', partition({ random_node() }, { random_node() }, { leader() }))", 12);
+    expect_losses(
+        "when({ timer = 't', node = 1 }, nth(4), partition({ self() }, { lasts = '5ms' }))", 6);
+}
+
+Test (network_faults, a_partition_that_lacks_a_member_does_not_happen) {
+    char *text =
+        scenario_with("at('1ms', crash(2)), at('2ms', partition({ last() }, { leader() }))");
+    outcome o = perform(text, 1, NULL);
+    GString *summary = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, summary);
+    cr_expect(strstr(summary->str, "it found no node with the role leader"), "%s", summary->str);
+    g_string_free(summary, TRUE);
+    outcome_clear(&o);
+    g_free(text);
 }

@@ -12,9 +12,12 @@ static void expect_in_trace(const char *text, trace_format format, const char *w
 }
 
 Test (trace_words, a_negative_value_in_a_memory_has_its_sign) {
-    static const char *const memories[] = {"write_invalidate {}", "write_update {}",
-                                           "improved_manager {}", "broadcast_manager {}",
-                                           "probable_owner {}", "replicated { log = log.raft {} }"};
+    static const char *const memories[] = {"write_invalidate {}",
+                                           "write_update {}",
+                                           "improved_manager {}",
+                                           "broadcast_manager {}",
+                                           "probable_owner {}",
+                                           "replicated { log = log.raft {} }"};
     for (size_t i = 0; i < G_N_ELEMENTS(memories); i++) {
         char *text = g_strdup_printf(
             "return scenario { nodes = 3, run = memory.%s, settle = '1s', processes = {"
@@ -36,7 +39,8 @@ Test (trace_words, a_loss_on_a_route_names_its_link) {
     expect_in_trace(ROUTE("at(0, set_links({ loss = '100%' }, { from = 2, to = 1 }))"), TRACE_TEXT,
                     "lost: loss, on the link n2 -> n1", true);
     expect_in_trace(ROUTE("at(0, crash(1))"), TRACE_TEXT, "relay down, on the link n2 -> n1", true);
-    expect_in_trace(ROUTE("at('7500us', cut(1, 0))"), TRACE_TEXT, "cut, on the link n1 -> n0", true);
+    expect_in_trace(ROUTE("at('7500us', cut(1, 0))"), TRACE_TEXT, "cut, on the link n1 -> n0",
+                    true);
     expect_in_trace(ROUTE("at(0, crash(0))"), TRACE_TEXT, "on the link", false);
     expect_in_trace(ROUTE("drop('REQUEST', nth(1))"), TRACE_TEXT, "on the link", false);
 }

@@ -23,6 +23,8 @@ static const char *const texts[] = {
     "at(\"1s\", partition({ 3 }, { 0 }, { 1, 2, 4 }))",
     "at(\"1s\", heal())",
     "at(\"1s\", step_clock(any(), \"-1s\"))",
+    "at(\"1s\", partition({ 1, random_node() }, { last() }, { lasts = \"1s\" }))",
+    "at(\"1s\", set_links({ loss = \"5%\" }, { from = 1, lasts = \"1s\" }))",
     "at(\"1s\", set_drift(2, \"-200ppm\"))",
     "at(\"1s\", set_links({ latency = exponential(\"3ms\"), loss = \"5%\" }, { from = 0, to = 1 "
     "}))",
