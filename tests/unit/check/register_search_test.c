@@ -62,3 +62,45 @@ Test (register_search, finds_an_order_exactly_if_there_is_one) {
     }
     cr_expect(violations > 1000 && violations < 9000, "%u", violations);
 }
+
+/* Five clients use a correct register with five values. One of 40 operations gets no answer, and
+ * half of these have no effect. */
+static GArray *history_with_crashes(uint32_t count, dice *d)
+{
+    enum { CLIENTS = 5, VALUES = 5 };
+    GArray *history = g_array_new(FALSE, FALSE, sizeof(register_operation));
+    uint32_t phase[CLIENTS] = {0}, index[CLIENTS];
+    int64_t value = 0;
+    for (uint64_t now = 1; history->len < count; now++) {
+        uint32_t client = roll(d, CLIENTS), step = phase[client]++ % 3;
+        const moment_of_run moment = {now, (int64_t)now};
+        if (step == 0) {
+            register_operation new = {roll(d, 2) ? READ : WRITE + roll(d, 2), client,
+                                      .request = moment};
+            new.from = roll(d, VALUES);
+            new.to = roll(d, VALUES);
+            index[client] = history->len;
+            g_array_append_val(history, new);
+            continue;
+        }
+        register_operation *o = &g_array_index(history, register_operation, index[client]);
+        if (roll(d, 80) == 0) {
+            phase[client] = 0;
+        } else if (step == 1) {
+            bool writes = o->kind == WRITE || (o->kind == CAS && o->from == value);
+            o->result = o->kind == READ ? value : writes;
+            value = writes ? o->to : value;
+        } else {
+            o->answer = moment;
+        }
+    }
+    return history;
+}
+
+Test (register_search, judges_a_history_with_hundreds_of_crashes) {
+    dice d = {1};
+    GArray *history = history_with_crashes(20000, &d);
+    const register_operation *unexplained = NULL;
+    cr_expect_eq(register_search(history, 0, &unexplained), VERDICT_HOLDS);
+    g_array_free(history, TRUE);
+}
