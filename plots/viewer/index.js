@@ -23,6 +23,7 @@ function indexRun(run) {
     indexClients(run);
     indexSpans(run);
     indexNames(run);
+    indexNotes(run);
     indexSystemCalls(run);
     indexPositions(run);
     indexMoments(run);
@@ -291,6 +292,18 @@ function indexCalls(run) {
         }
     }
     return processes;
+}
+
+/* A note of a process begins with its name, and stands in its row. A process without calls has no row. */
+function indexNotes(run) {
+    const named = new Map([...run.processes].map(([node, rows]) => [node, new Map([...rows].flatMap(([process, row]) =>
+        (run.processNames.get(`${node},${process}`) ?? []).map(({ name }) => [name, row])))]));
+    for (let i = run.kind.indexOf(KIND.NOTE); i >= 0; i = run.kind.indexOf(KIND.NOTE, i + 1)) {
+        const text = bodyOf(run, i), own = [...named.get(run.node[i]) ?? []].find(([name]) => text.startsWith(`${name}: `));
+        if (own) {
+            run.eventRow.set(i, own[1]);
+        }
+    }
 }
 
 /* --------------------------------------------------------------------------------- in words */

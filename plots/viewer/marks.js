@@ -73,12 +73,12 @@ function nameEvents(chart) {
     for (let i = from; i < to; i++) {
         const kind = run.kind[i], node = run.node[i], what = run.what[run.whatOf[i]];
         if (![KIND.REQUEST, KIND.INDICATION, KIND.TIMER, KIND.CRASH, KIND.NOTE, KIND.PAUSE, KIND.CLOCK].includes(kind) ||
-            node < 0 || chart.laneOf[node] < 0 || run.show[run.whatOf[i]] === 0 || run.eventRow.has(i)) {
+            node < 0 || chart.laneOf[node] < 0 || run.show[run.whatOf[i]] === 0 || (run.eventRow.has(i) && kind !== KIND.NOTE)) {
             continue;
         }
         const text = kind === KIND.NOTE ? bodyOf(run, i).slice(0, 40) : what.label || what.kind.toLowerCase();
         const x = chart.x(positionOf(run, i)), width = pen.measureText(text).width;
-        const y = chart.y(node) - (kind === KIND.CRASH ? Math.min(lane * 0.38, 22) : Math.min(lane * 0.3, 14));
+        const y = eventY(chart, i) - (kind === KIND.CRASH ? Math.min(lane * 0.38, 22) : Math.min(lane * 0.3, 14));
         if (x + width < chart.width && takeRoom(chart, x - 2, y - 6, width + 6, 12)) {
             write(pen, text, x, y, kind === KIND.TIMER ? colours.muted : colours.ink, font);
         }

@@ -8,7 +8,7 @@ const { work, writePage } = require('./truth');
 const { claim, equal } = require('./tap');
 const { loadViewer, runInPage } = require('./viewer');
 
-const viewer = loadViewer('readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
+const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
     'findControls');
 
 function runOf(scenario, ...options) {
@@ -110,6 +110,9 @@ function sharedMemoryIsToldExactly() {
     const signals = runOfProcesses('shared_memory', 'local m = p:monitor("m") p:enter(m) p:broadcast(m, "c")', 'p:sleep("1ms") p:kill("c")', 'p:sleep("1s")');
     equal(sentencesOf(signals, /signals/), ['a signals condition c of monitor m to all waiting processes'], 'a broadcast is not told like a signal');
     equal(toldOf(signals).find(({ text }) => text.includes('killed')).tone, 'lost', 'a kill has the colour of a fault');
+    const notes = runOfProcesses('shared_memory', ...['a', 'b', 'c'].map((name) => `p:mutex("m") p:sleep("1ms") p:note("${name}")`));
+    equal([...notes.eventRow].filter(([index]) => viewer.bodyOf(notes, index).match(/^(.): \1$/)).map(([index, row]) => `${viewer.bodyOf(notes, index)[0]}${row}`).sort(),
+        ['a0', 'b1', 'c2'], 'a note stands in the row of its process');
 }
 
 function slidersFitTheScenario() {
