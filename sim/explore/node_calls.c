@@ -148,6 +148,25 @@ static bool lock_or_unlock(node_steps *s, const process_call *c)
     return fine && (then == 0 || request(s, s->component, then, &lock, sizeof lock));
 }
 
+static bool kill_process(node_steps *s, const process_call *c)
+{
+    uint32_t victim = c->call.flags;
+    bool is_alive = victim != UINT32_MAX, fine = true;
+    if (is_alive) {
+        const process_call end = {.op = DASIM_EXIT,
+                                  .components = c->components,
+                                  .call = {.process = process_steps_index(s->processes, victim),
+                                           .descriptor = -1}};
+        node_waiters_remove(s->waiters, victim);
+        give(s, victim,
+             process_steps_value(s->processes, PROCESS_KILLS, (uint64_t)PROCESS_IS_KILLED));
+        fine = call_channels(s, &end, sizeof end.call);
+    }
+    give(s, process_steps_find(s->processes, s->client.id, c->call.process),
+         process_steps_value(s->processes, PROCESS_KILLS, is_alive));
+    return fine;
+}
+
 bool node_steps_make_call(node_steps *s, uint32_t number)
 {
     uint32_t size;
@@ -162,6 +181,8 @@ bool node_steps_make_call(node_steps *s, uint32_t number)
         access.tag = process_steps_find(s->processes, s->client.id, c->call.process);
         return request(s, world_component(s->world, DASIM_MEMORY),
                        c->kind == PROCESS_READS ? DASIM_READ : DASIM_WRITE, &access, sizeof access);
+    case PROCESS_KILLS:
+        return kill_process(s, c);
     default:
         return call_channels(s, c, size);
     }

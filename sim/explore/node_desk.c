@@ -49,6 +49,15 @@ void node_waiters_add(node_waiter *all, uint32_t process, uint32_t condition)
     all[process] = (node_waiter){condition, rank};
 }
 
+void node_waiters_remove(node_waiter *all, uint32_t process)
+{
+    const node_waiter gone = all[process];
+    for (uint32_t i = 0; i < SEARCH_PROCESSES_MAX && gone.rank > 0; i++) {
+        all[i].rank -= all[i].condition == gone.condition && all[i].rank > gone.rank;
+    }
+    all[process] = (node_waiter){0};
+}
+
 void node_waiters_signal(node_waiter *all, uint32_t condition, bool is_for_all)
 {
     for (uint32_t i = 0; i < SEARCH_PROCESSES_MAX; i++) {

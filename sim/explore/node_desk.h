@@ -34,6 +34,7 @@ typedef struct node_waiter {
 
 /* `all`: SEARCH_PROCESSES_MAX waiters, by the number of the process. */
 void node_waiters_add(node_waiter *all, uint32_t process, uint32_t condition);
+void node_waiters_remove(node_waiter *all, uint32_t process);
 void node_waiters_signal(node_waiter *all, uint32_t condition, bool is_for_all);
 uint16_t node_waiters_signalled(const node_waiter *all); /* a bit for each process */
 

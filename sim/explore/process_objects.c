@@ -388,6 +388,19 @@ static void append_access(const process_steps *p, const process_call *c, const o
     }
 }
 
+static void append_kill(const process_steps *p, const process_call *c, const process_answer *a,
+                        GString *text)
+{
+    if (c->call.flags >= p->count) {
+        g_string_append(text, "tries to kill a process that its node does not have");
+        return;
+    }
+    bool has_ended = a && a->call.value == 0;
+    g_string_append(text, has_ended ? "tries to kill " : "kills ");
+    append_visible(text, scenario_process_name(p->scenario, c->call.flags));
+    g_string_append(text, has_ended ? ", which has ended" : "");
+}
+
 void process_steps_describe(const process_steps *p, uint32_t number, uint32_t given, GString *text)
 {
     uint32_t size, bytes = 0;
@@ -395,7 +408,9 @@ void process_steps_describe(const process_steps *p, uint32_t number, uint32_t gi
     const process_call *c = process_steps_call(p, v->call, &size);
     const process_answer *a = given ? numbers_bytes(p->answers, given, &bytes) : NULL;
     const open_object *o = find(p, v->objects, c);
-    if (c->kind != PROCESS_MAKES_CALL) {
+    if (c->kind == PROCESS_KILLS) {
+        append_kill(p, c, a, text);
+    } else if (c->kind != PROCESS_MAKES_CALL) {
         append_request(c, a, text);
     } else if (v->next != PROCESS_CALLS) {
         g_string_append(text, v->next == PROCESS_ENDS ? "ends" : "fails");

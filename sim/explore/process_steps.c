@@ -38,6 +38,7 @@ static process_call_kind kind_of(operation_kind kind)
            : kind == OPERATION_UNLOCK ? PROCESS_UNLOCKS
            : kind == OPERATION_READ   ? PROCESS_READS
            : kind == OPERATION_WRITE  ? PROCESS_WRITES
+           : kind == OPERATION_KILL   ? PROCESS_KILLS
                                       : PROCESS_MAKES_CALL;
 }
 
@@ -57,7 +58,6 @@ static const char *unknown_words(const operation *o)
            : o->timeout >= 0            ? "uses a timeout"
            : o->kind == OPERATION_FORK  ? "calls p:fork()"
            : o->kind == OPERATION_AWAIT ? "waits for a child"
-           : o->kind == OPERATION_KILL  ? "calls p:kill()"
            : o->kind == OPERATION_LOCK && o->value != 0
                ? "locks a resource as a reader"
                : "does something that a search does not know";
@@ -87,6 +87,8 @@ static operation resume(process_steps *p, uint32_t process, uint32_t given)
         process_steps_refuse(p, process, "does nothing but sleep, for ever");
     } else if (next.kind < OPERATION_END && !is_known(&next)) {
         process_steps_refuse(p, process, unknown_words(&next));
+    } else if (next.kind == OPERATION_KILL && world_component(p->world, DASIM_MUTEX) < STACK_MAX) {
+        process_steps_refuse(p, process, "calls p:kill() in a scenario with a lock service");
     }
     return next;
 }
@@ -124,9 +126,53 @@ uint32_t process_number(process_steps *p, numbers *n, const void *head, size_t h
     return numbers_of(n, p->buffer->data, p->buffer->len);
 }
 
+/* The call that kills `victim`. Each channel learns of its end. */
+static uint32_t number_kill(process_steps *p, uint32_t process, uint32_t victim)
+{
+    const world_config *config = &p->scenario->world;
+    process_call call = {.node = p->nodes[process],
+                         .kind = PROCESS_KILLS,
+                         .call = {.process = p->indexes[process],
+                                  .descriptor = -1,
+                                  .flags = victim}};
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        call.components |= (uint32_t)algorithm_provides(config->stack[i].algorithm, DASIM_CHANNEL)
+                           << i;
+    }
+    return process_number(p, p->calls, &call, sizeof call, NULL, 0);
+}
+
+/* UINT32_MAX: the node has no such process. */
+static uint32_t find_victim(const process_steps *p, uint32_t process, const operation *o)
+{
+    for (uint32_t i = 0; i < p->count; i++) {
+        bool is_meant =
+            o->text ? g_str_equal(o->text, scenario_process_name(p->scenario, i)) : i == o->value;
+        if (is_meant && p->nodes[i] == p->nodes[process]) {
+            return i;
+        }
+    }
+    return UINT32_MAX;
+}
+
+/* A race is found if both accesses are possible at the same time. After a kill, only one is. */
+static void refuse_hidden_races(process_steps *p)
+{
+    if (p->killer > 0 && p->finds_races && p->has_plain_word && p->error[0] == '\0') {
+        g_snprintf(p->error, sizeof p->error,
+                   "process %s calls p:kill(), which can hide a race from a search; add expect = { "
+                   "race_free = \"any\" }",
+                   scenario_process_name(p->scenario, p->killer - 1));
+    }
+}
+
 static uint32_t number_call(process_steps *p, uint32_t process, const operation *o,
                             uint32_t components, uint32_t objects)
 {
+    if (o->kind == OPERATION_KILL) {
+        p->killer = process + 1;
+        return number_kill(p, process, find_victim(p, process, o));
+    }
     bool ends = o->kind >= OPERATION_END, is_channel = o->kind == OPERATION_CALL;
     process_call call = {.node = p->nodes[process],
                          .op = ends ? DASIM_EXIT : o->call,
@@ -178,6 +224,8 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
                     : o->kind == OPERATION_CALL ? scenario_process_call(p->scenario, process)
                                                 : NULL;
         process_find_access(p, &new.view);
+        p->has_plain_word |= new.view.word != 0 && !new.view.is_atomic;
+        refuse_hidden_races(p);
         g_array_append_val(p->positions, new);
     }
     g_clear_error(&error);
@@ -208,8 +256,8 @@ static uint32_t advance(process_steps *p, uint32_t process, uint32_t before, uin
     }
     uint32_t index = add(p, process, &next, before, given), size;
     const process_view *v = &position_at(p, index)->view;
-    bool is_over =
-        v->next == PROCESS_ENDS && process_steps_call(p, v->call, &size)->components == 0;
+    bool is_over = !p->assumed_kills && v->next == PROCESS_ENDS &&
+                   process_steps_call(p, v->call, &size)->components == 0;
     return is_over ? 0 : index * 2; /* if no component knows the process, its end is no step */
 }
 
@@ -228,9 +276,19 @@ int64_t process_steps_result(const process_steps *p, uint32_t given)
     return ((const process_answer *)numbers_bytes(p->answers, given, &size))->call.value;
 }
 
+bool process_steps_is_kill(const process_steps *p, uint32_t given)
+{
+    uint32_t size;
+    const process_answer *a = p->killer > 0 ? numbers_bytes(p->answers, given, &size) : NULL;
+    return a && a->kind == PROCESS_KILLS && a->call.value == PROCESS_IS_KILLED;
+}
+
 uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t given)
 {
     uint32_t index = number / 2, size;
+    if (process_steps_is_kill(p, given)) {
+        return 0;
+    }
     if (!process_waits(number)) {
         return number;
     }
@@ -340,6 +398,11 @@ uint32_t process_steps_node(const process_steps *p, uint32_t process)
     return p->nodes[process];
 }
 
+uint32_t process_steps_index(const process_steps *p, uint32_t process)
+{
+    return p->indexes[process];
+}
+
 uint32_t process_steps_find(const process_steps *p, uint32_t node, uint32_t index)
 {
     uint32_t i = 0;
@@ -361,6 +424,15 @@ const process_call *process_steps_call(const process_steps *p, uint32_t call, ui
     return c;
 }
 
+uint32_t process_steps_next_call(process_steps *p, const uint32_t *all, uint32_t process)
+{
+    uint32_t size, call = process_steps_view(p, all[process])->call;
+    const process_call *c = p->killer > 0 ? process_steps_call(p, call, &size) : NULL;
+    bool is_late =
+        c && c->kind == PROCESS_KILLS && c->call.flags < p->count && all[c->call.flags] == 0;
+    return is_late ? number_kill(p, process, UINT32_MAX) : call;
+}
+
 uint32_t process_steps_answer(process_steps *p, uint32_t op, const dasim_call *reply, size_t size)
 {
     process_answer a = {.op = op, .call = *reply};
@@ -377,17 +449,28 @@ uint32_t process_steps_value(process_steps *p, process_call_kind kind, uint64_t 
 bool process_steps_are_private(const process_steps *p, uint32_t number)
 {
     const process_view *v = process_steps_view(p, number);
-    return v->is_private && !(v->opens && p->first_matters);
+    return v->is_private && p->killer == 0 && !(v->opens && p->first_matters);
 }
 
-void process_steps_begin(process_steps *p)
+void process_steps_begin(process_steps *p, bool finds_races)
 {
+    if (p->killer > 0 && !p->assumed_kills) { /* the ends of processes become steps */
+        map_clear(&p->after);
+        memset(p->has_started, 0, sizeof p->has_started);
+        for (uint32_t i = 0; i < p->count; i++) {
+            scenario_process_dead(p->scenario, i);
+            p->live[i] = 0;
+        }
+    }
+    p->assumed_kills = p->killer > 0;
+    p->finds_races = finds_races;
+    refuse_hidden_races(p);
     p->assumed_matter = p->first_matters;
 }
 
 bool process_steps_must_begin_again(const process_steps *p)
 {
-    return p->assumed_matter != p->first_matters;
+    return p->assumed_matter != p->first_matters || p->assumed_kills != (p->killer > 0);
 }
 
 const char *process_steps_error(const process_steps *p)

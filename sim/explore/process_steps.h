@@ -31,8 +31,12 @@ typedef enum process_call_kind {
     PROCESS_LOCKS,
     PROCESS_UNLOCKS,
     PROCESS_READS,
-    PROCESS_WRITES
+    PROCESS_WRITES,
+    PROCESS_KILLS /* `flags`: the victim, or UINT32_MAX if it is not alive. The answer to the victim has
+                   * this kind, too, with the value PROCESS_IS_KILLED */
 } process_call_kind;
+
+enum { PROCESS_IS_KILLED = -1 };
 
 /* What a search must know about a position. */
 typedef struct process_view {
@@ -65,6 +69,7 @@ void process_steps_free(process_steps *p); /* NULL is allowed */
 
 uint32_t process_steps_count(const process_steps *p);
 uint32_t process_steps_node(const process_steps *p, uint32_t process);
+uint32_t process_steps_index(const process_steps *p, uint32_t process); /* on its node */
 /* The process with this index on the node; UINT32_MAX: there is none. */
 uint32_t process_steps_find(const process_steps *p, uint32_t node, uint32_t index);
 
@@ -78,13 +83,19 @@ static inline bool process_waits(uint32_t number)
 const process_view *process_steps_view(const process_steps *p, uint32_t number);
 const process_call *process_steps_call(const process_steps *p, uint32_t call, uint32_t *size);
 
+/* The number of the call that the process makes next. `all`: each process as a number; it matters
+ * whether the victim of a kill is alive. */
+uint32_t process_steps_next_call(process_steps *p, const uint32_t *all, uint32_t process);
+
 /* The number of an answer of a component. */
 uint32_t process_steps_answer(process_steps *p, uint32_t op, const dasim_call *answer, size_t size);
 /* The same for a call that is none of a channel. */
 uint32_t process_steps_value(process_steps *p, process_call_kind kind, uint64_t value);
 /* The `value` of the answer with this number. */
 int64_t process_steps_result(const process_steps *p, uint32_t answer);
-/* What the process becomes when it receives this answer; it has no effect if the process does not
+/* Does this answer end the process that receives it? */
+bool process_steps_is_kill(const process_steps *p, uint32_t answer);
+/* What the process becomes when it receives this answer. Any but a kill has no effect if the process does not
  * wait for it. */
 uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t answer);
 
@@ -97,7 +108,7 @@ bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32
 /* Does no other process notice what this one does next? */
 bool process_steps_are_private(const process_steps *p, uint32_t number);
 /* A search begins. It must do so again if it has taken calls for private that are not. */
-void process_steps_begin(process_steps *p);
+void process_steps_begin(process_steps *p, bool finds_races);
 bool process_steps_must_begin_again(const process_steps *p);
 
 /* The process cannot be searched, for this reason: "uses a timeout". Only the first one counts. */

@@ -49,7 +49,11 @@ struct process_steps {
     GArray *openings;    /* opening, by number in `names` */
     bool first_matters;  /* it matters which process opens an object first, */
     bool assumed_matter; /* and this was known when the search began */
-    uint64_t repeated;   /* calls that processes have made again, to come back to a position */
+    /* A process calls p:kill(). Then no call is private, and the end of a process is a step. */
+    uint32_t killer; /* its index + 1; 0: there is none */
+    bool assumed_kills;
+    bool finds_races, has_plain_word; /* a word is accessed that is not atomic */
+    uint64_t repeated; /* calls that processes have made again, to come back to a position */
     bool is_endless;
     map after;     /* position and answer -> the process as a number */
     char *missing; /* see process_steps_missing() */

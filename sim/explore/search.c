@@ -254,7 +254,7 @@ static void prepare(search *x, uint32_t component)
         judge_begin(o->judge, x->world);
     }
     if (o->processes) {
-        process_steps_begin(o->processes);
+        process_steps_begin(o->processes, o->promises & RACE_FREE);
     }
     s->nodes = node_steps_new(x->world, component, o->clients, &o->times, o->judge);
     s->channels = channels_new(s->nodes, o->fifo, o->keeps, o->times.tick > 0);

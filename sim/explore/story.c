@@ -143,7 +143,9 @@ static void tell_answers(story *s, const node_result *r, search_step *step)
         uint32_t *number = &s->numbers_of_processes[a.process];
         bool is_own = step->is_call && a.process == step->process;
         step->answer = is_own ? a.answer : step->answer;
-        step->woken |= (uint32_t)(process_waits(*number) && !is_own) << a.process;
+        bool is_woken =
+            process_waits(*number) && !is_own && !process_steps_is_kill(s->processes, a.answer);
+        step->woken |= (uint32_t)is_woken << a.process;
         *number = process_steps_hear(s->processes, *number, a.answer);
     }
 }

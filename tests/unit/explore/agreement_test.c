@@ -170,6 +170,27 @@ Test (agreement, clients_return_after_a_crash) {
     "    OK = function(me) me:indicate(\"GRANTED\") end,\n"                                        \
     "    ASK = function(me, m) me:send(m.from, me.wants and \"NO\" or \"OK\") end } } {} }"
 
+static void expect_end_of_kill(const char *victim, const char *killer, search_end expected)
+{
+    char *text = g_strdup_printf(
+        "return scenario { nodes = 1, run = channel.shared_memory {}, processes = {\n"
+        "process(0, { name = 'a' }, function(p) %s end),\nprocess(0, function(p) %s end) } }",
+        victim, killer);
+    expect_end(text, expected);
+    g_free(text);
+}
+
+Test (agreement, a_kill_comes_at_any_moment) {
+#define USES(options) "local m = p:mutex('m', { " options " }) p:lock(m) p:unlock(m)"
+    expect_end_of_kill(USES(""), "p:kill('a') " USES(""), SEARCH_STOPS);
+    expect_end_of_kill(USES("robust = true"), "p:kill('a') " USES("robust = true"),
+                       SEARCH_COMPLETE);
+    expect_end_of_kill("p:wait(p:semaphore('s', 0))", "assert(p:kill('a')) assert(not p:kill('a'))",
+                       SEARCH_COMPLETE);
+    expect_end_of_kill("", "assert(p:kill('a'))", SEARCH_RAISES);
+    expect_end_of_kill("", "assert(not p:kill('a'))", SEARCH_RAISES);
+}
+
 Test (agreement, a_run_that_never_ends_needs_no_scenario) {
     expect_end(POLITE, SEARCH_STARVES);
 }
