@@ -97,6 +97,7 @@ void process_answer(const processes *self, world *w, uint32_t id, uint64_t value
     if (!p->is_idle) {
         process_has_changed(self, w, id);
         p->loop.has_looked = false;
+        p->loop.polling = p->loop.polling.is_plain ? p->loop.polling : (process_polling){0};
     }
     process_change(s, p, PHASE_READY, p->holds);
     if (self->config.preempt.kind != PREEMPT_NEVER) {
@@ -189,6 +190,7 @@ static void begin_step(const processes *self, world *w, uint32_t id, const opera
     p->asked = world_records(w);
     p->timed_out = false;
     p->is_idle = o->kind == OPERATION_SLEEP || only_looks(o);
+    polling_begin_step(self, w, id, o);
     process_look(self, w, id, o);
     if (process_stops_time(self, w, id)) {
         process_state_of(self, w)->endless = id + 1;
@@ -248,7 +250,8 @@ static bool serves_nobody(const processes *self, const world *w, uint32_t id)
 {
     const process *all = process_state_of(self, w)->processes;
     const processes_config *c = &self->config;
-    bool is_so = c->serves && all[id].kind == OPERATION_CALL && c->serves(c->context, id);
+    bool is_so = c->serves && !c->has_duration && all[id].kind == OPERATION_CALL &&
+                 c->serves(c->context, id);
     for (uint32_t i = 0; is_so && i < self->count; i++) {
         is_so = !process_is_alive(&all[i]) || c->serves(c->context, i);
     }

@@ -155,8 +155,9 @@ typedef struct processes_config {
      * process does the same after the second one, as long as the answers are the same. 0: not
      * known. NULL: never known. */
     uint64_t (*position)(void *context, uint32_t process);
-    /* Is the process meant to go on for ever? NULL: the run has an end in any case. */
+    /* Is the process meant to go on for ever? NULL: none is. */
     bool (*serves)(void *context, uint32_t process);
+    bool has_duration; /* of the run: servers go on until then */
 } processes_config;
 
 typedef struct processes processes;

@@ -129,6 +129,7 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
     }
     p->is_idle |= has_changed_nothing(w, component, op, reply);
     if (p->kind == OPERATION_CALL && p->object == component && p->call == op) {
+        p->is_idle |= polling_take_answer(self, w, id, reply);
         p->loop.can_change &= !is_final(op, reply);
         p->loop.orbit.unseen += taken_by(op, reply);
         take_answer(self, w, id, reply);

@@ -48,16 +48,28 @@ typedef struct process_period {
                             * ago */
 } process_period;
 
+enum { ORBIT_ANSWER_BITS = 1024 };
+
 /* Does a process stay in a loop that has no period? See process_repeat.c. */
 typedef struct process_orbit {
-    uint64_t position; /* to which it must return; 0: none */
-    uint64_t answers;  /* a bit for the checksum of each answer since then */
-    uint64_t unseen;   /* not 0: since then it has changed something that no answer shows */
-    uint64_t check;    /* number of the step at which the next search for the position begins */
-    uint64_t returns;  /* the last search has found it */
+    uint64_t position;                        /* to which it must return; 0: none */
+    uint64_t answers[ORBIT_ANSWER_BITS / 64]; /* a bit for the checksum of each answer since then */
+    uint32_t different, last_new; /* number of these bits; the step that has set the last one */
+    uint64_t unseen;  /* not 0: since then it has changed something that no answer shows */
+    uint64_t check;   /* number of the step at which the next search for the position begins */
+    uint64_t returns; /* the last search has found it */
 } process_orbit;
 
+/* Does a process only take a lock, look, and return the lock? See process_polling.c. */
+typedef struct process_polling {
+    uint32_t holds;    /* descriptor + 1 of the lock; 0: none */
+    uint32_t returns;  /* how often it has returned a lock since its last other change; limited */
+    uint32_t is_plain; /* the call in progress takes or returns a lock, and does nothing else */
+    uint32_t unused;
+} process_polling;
+
 typedef struct process_loop {
+    process_polling polling;
     process_period looks; /* only steps that change nothing for others */
     process_period steps; /* all steps */
     process_orbit orbit;
@@ -104,8 +116,8 @@ typedef struct process {
 /* What the processes of one node share. */
 typedef struct process_host {
     last_change change;
-    uint32_t leader; /* the leader that the node knows: ID + 1; 0: none */
-    uint32_t unused;
+    uint32_t leader;    /* the leader that the node knows: ID + 1; 0: none */
+    uint32_t has_tried; /* a process has tried to take a lock, or has waited with a timeout */
 } process_host;
 
 /* A resource as the processes of one node see it. IDs of processes + 1; 0: none. */
@@ -166,6 +178,16 @@ void process_wake(const processes *self, world *w, uint32_t id, int64_t after);
 /* Answers the operation that blocks. */
 void process_answer(const processes *self, world *w, uint32_t id, uint64_t value);
 void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data);
+
+/* ------------------------------------------------------------------------ process_polling.c */
+
+/* The process begins a step. */
+void polling_begin_step(const processes *self, world *w, uint32_t id, const operation *o);
+/* A call has an answer. True: it belongs to polling, and so changes nothing for others. */
+bool polling_take_answer(const processes *self, const world *w, uint32_t id,
+                         const dasim_call *reply);
+/* The process waits. Could it be for a lock that a process which polls is about to return? */
+bool polling_can_wake(const processes *self, const world *w, uint32_t id);
 
 /* ------------------------------------------------------------------------- process_repeat.c */
 

@@ -9,6 +9,8 @@
  * on which they depend changes something, or until an answer is different because a message has
  * arrived. So the answers of each period are compared.
  *
+ * process_polling.c adds loops that read under a lock.
+ *
  * Processes also share variables of Lua, which a function can change without a step. So after a
  * function outside of a loop has continued, the position must be the same again.
  *
@@ -22,7 +24,7 @@
  *
  * Two processes in a livelock change words for each other, and preemption varies their order. So
  * their answers have no period. Such a process cycles, too, if it returns to the same position
- * again and again, and receives only a few different answers: then it does not count in a word.
+ * again and again, and soon receives no new answers: then it does not count in a word.
  * It could still count in a semaphore or in a service, whose answers do not show the count. So it
  * must give back all that it takes, and must not use p:ask().
  *
@@ -43,8 +45,12 @@ enum { LOOKS_MIN = 128, LOOKS_MAX = 32, STEPS_MIN = 64, STEPS_MAX = 8 };
  * advance. */
 enum { STEPS_AT_INSTANT = 200000 };
 
-/* Steps between two searches for the position of an orbit, and of one search; different answers. */
-enum { ORBIT_STEPS = 4096, ORBIT_SEARCH = 64, ORBIT_ANSWERS_MAX = 32 };
+/* Steps between two searches for the position of an orbit, and of one search. A search is longer
+ * after many steps, because a process with several variables is seldom at the same position. */
+enum { ORBIT_STEPS = 4096, ORBIT_SEARCH_MIN = 64, ORBIT_SEARCH_MAX = 4096, STEPS_PER_LOOK = 512 };
+
+/* Different answers: so few can come at any time. Of more, none may be new. */
+enum { ORBIT_ANSWERS_FEW = 44, ORBIT_ANSWERS_MAX = ORBIT_ANSWER_BITS / 2 };
 
 static process_host *host_of(const processes *self, const world *w, uint32_t id)
 {
@@ -69,8 +75,9 @@ void process_has_changed(const processes *self, world *w, uint32_t id)
 
 static process_reach reach_of(const operation *o)
 {
-    bool is_local = o->kind == OPERATION_CALL &&
-                    (o->call == DASIM_LOAD || o->call == DASIM_WAIT || dasim_is_update(o->call));
+    bool is_local =
+        o->kind == OPERATION_CALL && (o->call == DASIM_LOAD || o->call == DASIM_WAIT ||
+                                      o->call == DASIM_POST || dasim_is_update(o->call));
     return o->kind == OPERATION_SLEEP ? REACH_NOTHING : is_local ? REACH_NODE : REACH_ALL;
 }
 
@@ -186,11 +193,14 @@ static void follow_orbit(const processes *self, uint32_t id, process_orbit *o, u
         return;
     }
     uint64_t position = self->config.position(self->config.context, id);
-    bool can_return = o->position != 0 && __builtin_popcountll(o->answers) <= ORBIT_ANSWERS_MAX;
+    uint64_t search = CLAMP(steps / STEPS_PER_LOOK, ORBIT_SEARCH_MIN, ORBIT_SEARCH_MAX);
+    bool is_closed = o->different <= ORBIT_ANSWERS_FEW ||
+                     (o->different <= ORBIT_ANSWERS_MAX && steps - o->last_new > steps / 4);
+    bool can_return = o->position != 0 && is_closed;
     if (can_return && position == o->position && o->unseen == 0) {
         o->returns = true;
         o->check = steps + ORBIT_STEPS;
-    } else if (!can_return || steps >= o->check + ORBIT_SEARCH) {
+    } else if (!can_return || steps >= o->check + (o->returns ? ORBIT_SEARCH_MAX : search)) {
         *o = (process_orbit){.position = position, .check = 2 * steps};
     }
 }
@@ -240,7 +250,12 @@ void process_take_answer(const processes *self, const world *w, uint32_t id, con
         memcpy(&word, (const char *)bytes + i, MIN(size - i, sizeof word));
         sum = rng_mix(sum ^ RNG_SECRET_0, word ^ RNG_SECRET_1);
     }
-    l->orbit.answers |= UINT64_C(1) << sum % 64;
+    uint64_t *word = &l->orbit.answers[sum % ORBIT_ANSWER_BITS / 64], bit = UINT64_C(1) << sum % 64;
+    if (!(*word & bit)) {
+        *word |= bit;
+        l->orbit.different++;
+        l->orbit.last_new = l->steps.steps;
+    }
     l->looks.answers = rng_mix(l->looks.answers ^ RNG_SECRET_2, sum ^ RNG_SECRET_3);
     l->steps.answers = rng_mix(l->steps.answers ^ RNG_SECRET_2, sum ^ RNG_SECRET_3);
 }

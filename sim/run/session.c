@@ -150,7 +150,8 @@ static void add_clients(session *s)
                                    .forked = on_forked,
                                    .name = name_of,
                                    .position = position_of,
-                                   .serves = of->duration < 0 ? serves : NULL,
+                                   .serves = serves,
+                                   .has_duration = of->duration >= 0,
                                    .preempt = of->preempt,
                                    .context = s};
         s->processes = processes_new(s->world, &config);

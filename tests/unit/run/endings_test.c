@@ -26,6 +26,10 @@
 #define PAUSES "do p:sleep('1ms') end"
 #define CHILD_SETS "local x = 0 p:fork(function(c) c:sleep('3s') x = 1 end) "
 #define CONNECTS "p:sleep('5ms') local s = p:socket('internet', 'stream') p:connect(s, 0, 80) "
+#define FLAG "local x, c = p:mutex('x'), p:attach('c', 'rw') "
+#define POLLS(inside)                                                                              \
+    FLAG "repeat p:lock(x) local v = p:read(c, 0) " inside " p:unlock(x) until v == 1"
+#define SETS(lock) FLAG "p:sleep('2s') " lock " p:write(c, 0, 1) p:unlock(x)"
 #define LISTENS "local l = p:socket('internet', 'stream') p:bind(l, 80) p:listen(l, 1) "
 #define CLOSES CONNECTS "p:read(s) p:close(s)"
 #define BINDS_AGAIN                                                                                \
@@ -122,6 +126,20 @@ static const struct ending {
        "c:close(w) end) p:read(r)"),
      VERDICT_VIOLATED,
      "a (line 2) waits in p:read(pipe 3), whose other end only it has open; from 1.00 ms on, it "},
+    {"two loops that poll under a mutex", MEMORY ", preempt = true", A(POLLS("")) B(POLLS("")),
+     VERDICT_VIOLATED, "a (line 2) is in an endless loop with p:"},
+    {"a loop that polls under a mutex until a word changes", MEMORY ", preempt = true",
+     A(POLLS("p:sleep('1ms')")) B(SETS("p:lock(x)")), VERDICT_HOLDS, NULL},
+    {"the same, but the run ends while the writer waits for the mutex",
+     MEMORY ", duration = '2500ms'",
+     A(POLLS("p:sleep('7ms')")) B(SETS("p:sleep('499999us') p:lock(x)")), VERDICT_INCONCLUSIVE,
+     "not ended"},
+    {"a process that tries to lock the mutex of such a loop", MEMORY ", duration = '3s'",
+     A(POLLS("p:sleep('1ms')")) B(SETS("while not p:try_lock(x) do p:sleep('1ms') end")),
+     VERDICT_INCONCLUSIVE, "not ended"},
+    {"the same, if it begins while the loop sleeps with the mutex", MEMORY ", duration = '2005ms'",
+     A(POLLS("p:sleep('30ms')")) B(SETS("while not p:try_lock(x) do p:sleep('9us') end")),
+     VERDICT_INCONCLUSIVE, "not ended"},
     {"a loop that does not notice the end of a pipe", PIPES ", preempt = true",
      A("local r, w = p:pipe() p:close(w) while p:read(r) do end"), VERDICT_VIOLATED,
      "a (line 2) is in an endless loop with p:read(pipe 3)"},

@@ -1,0 +1,89 @@
+/*
+ * A process that polls under a lock takes the lock, reads, and returns the lock, again and again.
+ * To take and return a lock usually changes something for others. In such a loop it does not, so
+ * process_repeat.c can find that the loop is endless. These conditions make that certain:
+ *
+ * - The process already cycles, and its period changes nothing else.
+ * - It takes one lock at a time. With two, such loops could end in a deadlock.
+ * - No process of the node has tried to take a lock, or has waited with a timeout. The answer to
+ *   such a call shows whether the lock is free.
+ * - Another process that waits for the lock gets it within one period, because queues are first
+ *   come, first served. Until then it does not count as waiting.
+ *
+ * A semaphore that is used in this way counts as a lock. A server is meant to go on, so the run
+ * must not end because of its loop.
+ */
+#include "drive/process_internal.h"
+
+enum { RETURNS_MIN = 16 }; /* more than a period has */
+
+static process_host *host_of(const processes *self, process_state *s, uint32_t id)
+{
+    return process_host_at(self, s, self->host_of[process_node(self, s, id)]);
+}
+
+/* From now on, others can notice the loops of the node that poll. */
+static void end_polling(const processes *self, world *w, uint32_t id)
+{
+    process_state *s = process_state_of(self, w);
+    uint32_t i = 0, other;
+    host_of(self, s, id)->has_tried = true;
+    while ((other = process_next(self, s, process_node(self, s, id), &i)) != NOBODY) {
+        if (s->processes[other].loop.polling.returns == RETURNS_MIN) {
+            process_has_changed(self, w, other);
+        }
+    }
+}
+
+void polling_begin_step(const processes *self, world *w, uint32_t id, const operation *o)
+{
+    process_state *s = process_state_of(self, w);
+    bool waits = o->kind == OPERATION_CALL && o->call == DASIM_WAIT;
+    bool posts = o->kind == OPERATION_CALL && o->call == DASIM_POST;
+    s->processes[id].loop.polling.is_plain = (waits || posts) && o->size == 0;
+    if (waits && (o->timeout >= 0 || o->flags & DASIM_WAIT_TRY) &&
+        !host_of(self, s, id)->has_tried) {
+        end_polling(self, w, id);
+    }
+}
+
+bool polling_take_answer(const processes *self, const world *w, uint32_t id,
+                         const dasim_call *reply)
+{
+    process_state *s = process_state_of(self, w);
+    process *p = &s->processes[id];
+    process_polling *now = &p->loop.polling;
+    uint32_t lock = (uint32_t)reply->descriptor + 1;
+    bool takes = p->call == DASIM_WAIT;
+    if (!now->is_plain) {
+        return false;
+    }
+    if (reply->value < 0 || now->holds != (takes ? 0 : lock)) {
+        *now = (process_polling){0};
+        return false;
+    }
+    now->holds = takes ? lock : 0;
+    now->returns = MIN(now->returns + !takes, RETURNS_MIN);
+    const processes_config *c = &self->config;
+    return now->returns == RETURNS_MIN && p->loop.steps.length > 0 &&
+           !host_of(self, s, id)->has_tried && !(c->serves && c->serves(c->context, id));
+}
+
+bool polling_can_wake(const processes *self, const world *w, uint32_t id)
+{
+    const process_state *s = process_state_of(self, w);
+    const process *waiting = &s->processes[id];
+    uint32_t i = 0, other;
+    if (waiting->kind != OPERATION_CALL || waiting->call != DASIM_WAIT) {
+        return false;
+    }
+    while ((other = process_next(self, s, process_node(self, s, id), &i)) != NOBODY) {
+        const process_loop *l = &s->processes[other].loop;
+        bool has_had_period = l->looks.began - l->looks.lasts > waiting->since;
+        if (l->polling.returns == RETURNS_MIN && !has_had_period &&
+            process_repeats(self, w, other)) {
+            return true;
+        }
+    }
+    return false;
+}
