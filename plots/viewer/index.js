@@ -24,6 +24,7 @@ function indexRun(run) {
     indexSpans(run);
     indexNames(run);
     indexNotes(run);
+    indexTimers(run);
     indexSystemCalls(run);
     indexPositions(run);
     indexMoments(run);
@@ -276,7 +277,7 @@ function rowsOfCallers(run) {
 }
 
 /* The rows of processes that make calls: node -> process -> row. eventRow: index -> row, for the
- * records that begin and end a call. */
+ * records that belong to a process. */
 function indexCalls(run) {
     const spans = run.spans, processes = rowsOfCallers(run);
     run.eventRow = new Map();
@@ -302,6 +303,15 @@ function indexNotes(run) {
         const text = bodyOf(run, i), own = [...named.get(run.node[i]) ?? []].find(([name]) => text.startsWith(`${name}: `));
         if (own) {
             run.eventRow.set(i, own[1]);
+        }
+    }
+}
+
+/* The timer with which a component completes a call stands in the row of that call. */
+function indexTimers(run) {
+    for (let i = run.kind.indexOf(KIND.TIMER); i >= 0 && run.eventRow.size > 0; i = run.kind.indexOf(KIND.TIMER, i + 1)) {
+        if (run.eventRow.has(run.cause[i]) && run.what[run.whatOf[i]].label === 'step') {
+            run.eventRow.set(i, run.eventRow.get(run.cause[i]));
         }
     }
 }

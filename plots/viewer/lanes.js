@@ -313,7 +313,8 @@ function nameBar(chart, i, kind, left, right, y, thick) {
     if (kind === 'call' || kind === 'ask') {
         const name = run.what[run.whatOf[spans.from[i]]].label;
         pen.font = '10px system-ui, sans-serif';
-        if (right - start > pen.measureText(name).width + 8 && takeRoom(chart, start, y - 15, right - start, 12)) {
+        const width = pen.measureText(name).width + 8;
+        if (right - start > width && takeRoom(chart, start, y - 15, width, 12)) {
             write(pen, name, start + 4, y - 9, colours.ink, '10px system-ui, sans-serif');
         }
         return;
