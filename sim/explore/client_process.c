@@ -120,7 +120,7 @@ static bool record_process(recording *r, client_program *program)
     } while (is_fine && !(is_action && has_repeated(r, program)) && ++count < CALLS_MAX);
     if (is_fine &&
         (ignored->len > 0 || scenario_process_surprises(r->scenario, r->process) != surprises)) {
-        is_fine = refuse(r, "uses the time, random numbers or act()");
+        is_fine = refuse(r, "uses the time, random numbers, state() or act()");
     }
     if (is_fine && count == CALLS_MAX) {
         is_fine = refuse(r, "does not come to an end");

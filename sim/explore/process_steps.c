@@ -82,7 +82,7 @@ static operation resume(process_steps *p, uint32_t process, uint32_t given)
         last = (answer){.kind = ANSWER_DONE};
     } while ((next.kind == OPERATION_SLEEP || next.kind == OPERATION_NOTE) && ++rests < RESTS_MAX);
     if (p->actions->len > 0 || scenario_process_surprises(p->scenario, process) > 0) {
-        process_steps_refuse(p, process, "uses the time, random numbers or act()");
+        process_steps_refuse(p, process, "uses the time, random numbers, state() or act()");
     } else if (rests == RESTS_MAX) {
         process_steps_refuse(p, process, "does nothing but sleep, for ever");
     } else if (next.kind < OPERATION_END && !is_known(&next)) {
