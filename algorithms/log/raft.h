@@ -86,7 +86,7 @@ static const dasim_field append_fields[] = {
     {"committed", DASIM_U32, offsetof(append, committed), .help = "the last committed index"},
     {"round", DASIM_U32, offsetof(append, round), .help = "returns in the ACK, to confirm reads"},
     {"count", DASIM_U32, offsetof(append, count), .help = "number of new entries"},
-    ENTRY_FIELD("values", DASIM_U64, value),
+    ENTRY_FIELD("values", DASIM_I64, value),
     ENTRY_FIELD("terms", DASIM_U32, term),
     {0},
 };
@@ -274,7 +274,7 @@ static const dasim_field stable_fields[] = {
     {"term", DASIM_U32, offsetof(stable, term)},
     {"voted", DASIM_NODE, offsetof(stable, voted), .help = "for which node in this term"},
     {"length", DASIM_U32, offsetof(stable, length), .help = "number of entries in the log"},
-    {"log", DASIM_U64, LOG_FIELD(value), .help = "the first values", .used = "length"},
+    {"log", DASIM_I64, LOG_FIELD(value), .help = "the first values", .used = "length"},
     {"log_terms", DASIM_U32, LOG_FIELD(term), .help = "their terms", .used = "length"},
     {0},
 };
