@@ -16,20 +16,6 @@
 #include "base/duration.h"
 #include "base/service.h"
 
-#define ID_BITS 30
-#define ID_MASK ((UINT32_C(1) << ID_BITS) - 1)
-
-enum {
-    END_CRASH = 1,
-    END_PAUSE,
-    END_SLOW,
-    END_CUT,
-    END_PARTITION,
-    CLIENT_REQUEST,
-    END_DISK,
-    END_QUALITY
-};
-
 static node_mark *mark_of(const faults *f, world *w, uint32_t node)
 {
     fault_state *s = fault_state_of(f, w);
@@ -40,7 +26,7 @@ static node_mark *mark_of(const faults *f, world *w, uint32_t node)
 
 /* ------------------------------------------------------------------------------------- ends */
 
-static void end_after(faults *f, world *w, int64_t lasts, unsigned kind, uint32_t a, uint32_t b)
+void fault_end_after(faults *f, world *w, int64_t lasts, unsigned kind, uint32_t a, uint32_t b)
 {
     fault_state *s = fault_state_of(f, w);
     int64_t at = duration_after(world_now(w), lasts);
@@ -97,8 +83,7 @@ static void make_request(const faults *f, world *w, uint32_t node, uint32_t inde
     world_request(w, node, r->component, r->op, argument, r->size);
 }
 
-/* `until`: when the fault ends; 0 or INT64_MAX: not by itself. faults_stop() does not wait. */
-static bool is_over(const faults *f, world *w, int64_t until)
+bool fault_is_over(const faults *f, world *w, int64_t until)
 {
     bool has_end = until > 0 && until < INT64_MAX;
     return has_end && (until <= world_now(w) || fault_state_of(f, w)->stopping);
@@ -109,12 +94,12 @@ void fault_end(faults *f, world *w, uint64_t data)
     uint32_t a = id_of(data >> ID_BITS), number = (uint32_t)data & ID_MASK;
     switch (data >> 2 * ID_BITS) {
     case END_CRASH:
-        if (is_over(f, w, mark_of(f, w, a)->down_until)) {
+        if (fault_is_over(f, w, mark_of(f, w, a)->down_until)) {
             world_recover(w, a);
         }
         break;
     case END_PAUSE:
-        if (is_over(f, w, mark_of(f, w, a)->paused_until)) {
+        if (fault_is_over(f, w, mark_of(f, w, a)->paused_until)) {
             world_resume(w, a);
         }
         break;
@@ -132,7 +117,7 @@ void fault_end(faults *f, world *w, uint64_t data)
         world_end_quality(w, number);
         break;
     case END_CUT:
-        if (is_over(f, w, world_cut_until(w, a, id_of(data)))) {
+        if (fault_is_over(f, w, world_cut_until(w, a, id_of(data)))) {
             world_mend(w, a, id_of(data));
         }
         break;
@@ -165,7 +150,7 @@ void fault_crashed(faults *f, world *w, uint32_t node)
     mark->down_until = 0;
     if (mark->down_for > 0) {
         mark->down_until = duration_after(world_now(w), mark->down_for);
-        end_after(f, w, mark->down_for, END_CRASH, node, 0);
+        fault_end_after(f, w, mark->down_for, END_CRASH, node, 0);
         mark->down_for = 0;
     }
 }
@@ -270,7 +255,8 @@ static void last_until(faults *f, world *w, const action *a, uint32_t node, bool
     if (begins || (*until > 0 && (end == 0 || end > *until))) {
         *until = end;
         if (end > 0) {
-            end_after(f, w, a->lasts, a->kind == ACTION_CRASH ? END_CRASH : END_PAUSE, node, 0);
+            fault_end_after(f, w, a->lasts, a->kind == ACTION_CRASH ? END_CRASH : END_PAUSE, node,
+                            0);
         }
         fault_state_of(f, w)->done += !begins; /* because it writes no record */
     }
@@ -315,7 +301,7 @@ static void slow(faults *f, world *w, const action *a, uint32_t node)
     world_slow(w, node, a->amount);
     if (a->lasts > 0) {
         fault_state_of(f, w)->done += world_records(w) == before; /* it is slow for longer */
-        end_after(f, w, a->lasts, END_SLOW, node, number);
+        fault_end_after(f, w, a->lasts, END_SLOW, node, number);
     }
 }
 
@@ -324,7 +310,7 @@ static void disk(faults *f, world *w, const action *a, uint32_t node)
     uint32_t number = ++mark_of(f, w, node)->disks;
     world_disk(w, node, &a->disk);
     if (a->lasts > 0) {
-        end_after(f, w, a->lasts, END_DISK, node, number);
+        fault_end_after(f, w, a->lasts, END_DISK, node, number);
     }
 }
 
@@ -412,104 +398,6 @@ static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fau
     }
 }
 
-static void cut(faults *f, world *w, const action *a, uint32_t from, uint32_t to)
-{
-    int64_t until = a->lasts > 0 ? duration_after(world_now(w), a->lasts) : INT64_MAX;
-    if (until > world_cut_until(w, from, to)) {
-        fault_state_of(f, w)->done += world_cut_until(w, from, to) > 0; /* it writes no record */
-        world_cut(w, from, to, until);
-        if (a->lasts > 0) {
-            end_after(f, w, a->lasts, END_CUT, from, to);
-        }
-    }
-}
-
-/* The links from -> to; NOBODY is any node. */
-typedef struct link_set {
-    uint32_t from, to;
-} link_set;
-
-static bool overlap(link_set a, link_set b)
-{
-    return (a.from == NOBODY || b.from == NOBODY || a.from == b.from) &&
-           (a.to == NOBODY || b.to == NOBODY || a.to == b.to);
-}
-
-/* Cuts those of `links` that are not among `mended`. */
-static void cut_others(faults *f, world *w, link_set links, link_set mended, int64_t until)
-{
-    bool splits_from = links.from == NOBODY && mended.from != NOBODY;
-    bool splits_to = links.to == NOBODY && mended.to != NOBODY;
-    if (!overlap(links, mended)) {
-        world_cut(w, links.from, links.to, until);
-        if (until < INT64_MAX) {
-            end_after(f, w, until - world_now(w), END_CUT, links.from, links.to);
-        }
-        return;
-    }
-    for (uint32_t node = 0; (splits_from || splits_to) && node < world_nodes(w); node++) {
-        link_set part = {splits_from ? node : links.from, splits_from ? links.to : node};
-        if (part.from != part.to) {
-            cut_others(f, w, part, mended, until);
-        }
-    }
-}
-
-static void collect_cut(void *cuts, uint32_t from, uint32_t to)
-{
-    g_array_append_vals(cuts, &(link_set){from, to}, 1);
-}
-
-static int compare_links(const void *first, const void *second)
-{
-    const link_set *a = first, *b = second;
-    return a->from != b->from ? (a->from > b->from) - (a->from < b->from)
-                              : (a->to > b->to) - (a->to < b->to);
-}
-
-/* The kernel ends only whole cuts. So a cut that has other links, too, is replaced by cuts of
- * these links. */
-static void mend(faults *f, world *w, link_set mended)
-{
-    GArray *cuts = g_array_new(FALSE, FALSE, sizeof(link_set));
-    world_each_cut(w, collect_cut, cuts);
-    g_array_sort(cuts, compare_links);
-    for (guint i = 0; i < cuts->len; i++) {
-        link_set links = g_array_index(cuts, link_set, i);
-        int64_t until = world_cut_until(w, links.from, links.to);
-        if (!overlap(links, mended)) {
-            continue;
-        }
-        world_mend(w, links.from, links.to);
-        if (!is_over(f, w, until)) {
-            cut_others(f, w, links, mended, until);
-        }
-    }
-    g_array_free(cuts, TRUE);
-}
-
-static void act_on_links(faults *f, world *w, const action *a, uint32_t from, uint32_t to)
-{
-    bool back = a->both && from != to;
-    if (a->kind == ACTION_QUALITY && a->lasts > 0) {
-        uint32_t id = (uint32_t)(fault_state_of(f, w)->qualities++ % ID_MASK) + 1;
-        world_begin_quality(w, id, from, to, a->quality_mask, &a->quality);
-        end_after(f, w, a->lasts, END_QUALITY, 0, id);
-    } else if (a->kind == ACTION_QUALITY) {
-        world_set_quality(w, from, to, a->quality_mask, &a->quality);
-    } else if (a->kind == ACTION_CUT) {
-        cut(f, w, a, from, to);
-        if (back) {
-            cut(f, w, a, to, from);
-        }
-    } else {
-        mend(f, w, (link_set){from, to});
-        if (back) {
-            mend(f, w, (link_set){to, from});
-        }
-    }
-}
-
 /* Replaces the groups in `a` by those with the chosen members. Random ones come last, so that they
  * differ from all others. Returns false if one of them does not exist. */
 static bool choose_members(faults *f, world *w, action *a, const occasion *event, fault_progress *p,
@@ -551,7 +439,7 @@ static void partition(faults *f, world *w, action *a)
     uint32_t number = ++s->partitions;
     world_partition(w, a->groups);
     if (a->lasts > 0) {
-        end_after(f, w, a->lasts, END_PARTITION, 0, number);
+        fault_end_after(f, w, a->lasts, END_PARTITION, 0, number);
     }
 }
 
@@ -611,7 +499,7 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
         fault_state_of(f, w)->last = first + 1;
     }
     if (links) {
-        act_on_links(f, w, a, first, second);
+        fault_act_on_links(f, w, a, first, second);
     } else {
         act_on_nodes(f, w, a, first, p);
     }

@@ -1,4 +1,4 @@
-/* The inside of faults. Private to fault.c, act.c and match.c. */
+/* The inside of faults. Private to fault.c, act*.c and match.c. */
 #ifndef DASIM_DRIVE_FAULT_INTERNAL_H
 #define DASIM_DRIVE_FAULT_INTERNAL_H
 
@@ -98,6 +98,25 @@ fault_state *fault_state_of(const faults *f, const world *w);
 
 /* ------------------------------------------------------------------------------------ act.c */
 
+#define ID_BITS 30
+#define ID_MASK ((UINT32_C(1) << ID_BITS) - 1)
+
+enum {
+    END_CRASH = 1,
+    END_PAUSE,
+    END_SLOW,
+    END_CUT,
+    END_PARTITION,
+    CLIENT_REQUEST,
+    END_DISK,
+    END_QUALITY
+};
+
+/* Sets the alarm for the end of a fault; act.c describes `kind`, `a` and `b`. */
+void fault_end_after(faults *f, world *w, int64_t lasts, unsigned kind, uint32_t a, uint32_t b);
+/* `until`: when the fault ends; 0 or INT64_MAX: not by itself. faults_stop() does not wait. */
+bool fault_is_over(const faults *f, world *w, int64_t until);
+
 /* What the data of an alarm stand for. */
 typedef enum alarm_kind { ALARM_FAULT, ALARM_END, ALARM_REQUEST } alarm_kind;
 alarm_kind alarm_kind_of(uint64_t data); /* for ALARM_FAULT, the data are the fault's number */
@@ -112,5 +131,10 @@ void fault_crashed(faults *f, world *w, uint32_t node);
 void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
                      const void *arg, size_t size);
 bool action_has_end(const action *a);
+
+/* ------------------------------------------------------------------------------ act_links.c */
+
+/* NOBODY is any node. */
+void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uint32_t to);
 
 #endif

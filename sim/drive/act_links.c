@@ -1,0 +1,102 @@
+/* Actions on links: cuts, their ends, and changes of the quality. */
+#include "drive/fault_internal.h"
+
+#include "base/duration.h"
+
+static void cut(faults *f, world *w, const action *a, uint32_t from, uint32_t to)
+{
+    int64_t until = a->lasts > 0 ? duration_after(world_now(w), a->lasts) : INT64_MAX;
+    if (until > world_cut_until(w, from, to)) {
+        fault_state_of(f, w)->done += world_cut_until(w, from, to) > 0; /* it writes no record */
+        world_cut(w, from, to, until);
+        if (a->lasts > 0) {
+            fault_end_after(f, w, a->lasts, END_CUT, from, to);
+        }
+    }
+}
+
+/* The links from -> to; NOBODY is any node. */
+typedef struct link_set {
+    uint32_t from, to;
+} link_set;
+
+static bool overlap(link_set a, link_set b)
+{
+    return (a.from == NOBODY || b.from == NOBODY || a.from == b.from) &&
+           (a.to == NOBODY || b.to == NOBODY || a.to == b.to);
+}
+
+/* Cuts those of `links` that are not among `mended`. */
+static void cut_others(faults *f, world *w, link_set links, link_set mended, int64_t until)
+{
+    bool splits_from = links.from == NOBODY && mended.from != NOBODY;
+    bool splits_to = links.to == NOBODY && mended.to != NOBODY;
+    if (!overlap(links, mended)) {
+        world_cut(w, links.from, links.to, until);
+        if (until < INT64_MAX) {
+            fault_end_after(f, w, until - world_now(w), END_CUT, links.from, links.to);
+        }
+        return;
+    }
+    for (uint32_t node = 0; (splits_from || splits_to) && node < world_nodes(w); node++) {
+        link_set part = {splits_from ? node : links.from, splits_from ? links.to : node};
+        if (part.from != part.to) {
+            cut_others(f, w, part, mended, until);
+        }
+    }
+}
+
+static void collect_cut(void *cuts, uint32_t from, uint32_t to)
+{
+    g_array_append_vals(cuts, &(link_set){from, to}, 1);
+}
+
+static int compare_links(const void *first, const void *second)
+{
+    const link_set *a = first, *b = second;
+    return a->from != b->from ? (a->from > b->from) - (a->from < b->from)
+                              : (a->to > b->to) - (a->to < b->to);
+}
+
+/* The kernel ends only whole cuts. So a cut that has other links, too, is replaced by cuts of
+ * these links. */
+static void mend(faults *f, world *w, link_set mended)
+{
+    GArray *cuts = g_array_new(FALSE, FALSE, sizeof(link_set));
+    world_each_cut(w, collect_cut, cuts);
+    g_array_sort(cuts, compare_links);
+    for (guint i = 0; i < cuts->len; i++) {
+        link_set links = g_array_index(cuts, link_set, i);
+        int64_t until = world_cut_until(w, links.from, links.to);
+        if (!overlap(links, mended)) {
+            continue;
+        }
+        world_mend(w, links.from, links.to);
+        if (!fault_is_over(f, w, until)) {
+            cut_others(f, w, links, mended, until);
+        }
+    }
+    g_array_free(cuts, TRUE);
+}
+
+void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uint32_t to)
+{
+    bool back = a->both && from != to;
+    if (a->kind == ACTION_QUALITY && a->lasts > 0) {
+        uint32_t id = (uint32_t)(fault_state_of(f, w)->qualities++ % ID_MASK) + 1;
+        world_begin_quality(w, id, from, to, a->quality_mask, &a->quality);
+        fault_end_after(f, w, a->lasts, END_QUALITY, 0, id);
+    } else if (a->kind == ACTION_QUALITY) {
+        world_set_quality(w, from, to, a->quality_mask, &a->quality);
+    } else if (a->kind == ACTION_CUT) {
+        cut(f, w, a, from, to);
+        if (back) {
+            cut(f, w, a, to, from);
+        }
+    } else {
+        mend(f, w, (link_set){from, to});
+        if (back) {
+            mend(f, w, (link_set){to, from});
+        }
+    }
+}
