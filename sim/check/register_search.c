@@ -27,8 +27,8 @@ enum { SPARE_STATES = 1 << 19, STATES_PER_OPERATION = 16, LOOKS_PER_STATE = 256 
 
 typedef enum supply_rule {
     SUPPLY_EXACT,
-    /* Of the orders that explain the same answers, only those continue that have taken fewer changes
-     * from the supply than all before them. An order that is found is valid. */
+    /* Of the orders that explain the same answers, only those continue that have taken fewer
+     * changes from the supply than all before them. An order that is found is valid. */
     SUPPLY_THRIFTY,
     /* Each change can be taken any number of times. A violation is certain. */
     SUPPLY_ENDLESS

@@ -32,8 +32,8 @@ typedef enum process_call_kind {
     PROCESS_UNLOCKS,
     PROCESS_READS,
     PROCESS_WRITES,
-    PROCESS_KILLS /* `flags`: the victim, or UINT32_MAX if it is not alive. The answer to the victim has
-                   * this kind, too, with the value PROCESS_IS_KILLED */
+    PROCESS_KILLS /* `flags`: the victim, or UINT32_MAX if it is not alive. The answer to the victim
+                   * has this kind, too, with the value PROCESS_IS_KILLED */
 } process_call_kind;
 
 enum { PROCESS_IS_KILLED = -1 };
@@ -95,8 +95,8 @@ uint32_t process_steps_value(process_steps *p, process_call_kind kind, uint64_t 
 int64_t process_steps_result(const process_steps *p, uint32_t answer);
 /* Does this answer end the process that receives it? */
 bool process_steps_is_kill(const process_steps *p, uint32_t answer);
-/* What the process becomes when it receives this answer. Any but a kill has no effect if the process does not
- * wait for it. */
+/* What the process becomes when it receives this answer. Any but a kill has no effect if the
+ * process does not wait for it. */
 uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t answer);
 
 /* Does the process wait for a mutex, the lock of a file, or a resource? */
