@@ -86,7 +86,7 @@ static const dasim_field append_fields[] = {
     {"committed", DASIM_U32, offsetof(append, committed), .help = "the last committed index"},
     {"round", DASIM_U32, offsetof(append, round), .help = "returns in the ACK, to confirm reads"},
     {"count", DASIM_U32, offsetof(append, count), .help = "number of new entries"},
-    ENTRY_FIELD("values", DASIM_U64, value),
+    ENTRY_FIELD("values", DASIM_I64, value),
     ENTRY_FIELD("terms", DASIM_U32, term),
     {0},
 };
@@ -100,7 +100,7 @@ static const dasim_field ack_fields[] = {
 };
 
 static const dasim_field command_fields[] = {
-    {"value", DASIM_U64, offsetof(command, value)},
+    {"value", DASIM_I64, offsetof(command, value)},
     {"object", DASIM_U32, offsetof(command, object)},
     {"serial", DASIM_U32, offsetof(command, serial), .help = "identifies the command of the node"},
     {0},
@@ -142,7 +142,7 @@ typedef struct result {
 } result;
 
 #define CLIENT_FIELDS(structure)                                                                   \
-    {"value", DASIM_U64, offsetof(structure, value), .help = "the command"},                       \
+    {"value", DASIM_I64, offsetof(structure, value), .help = "the command"},                       \
     {                                                                                              \
         "object", DASIM_U32, offsetof(structure, object), .help = "on which it acts"               \
     }
@@ -274,7 +274,7 @@ static const dasim_field stable_fields[] = {
     {"term", DASIM_U32, offsetof(stable, term)},
     {"voted", DASIM_NODE, offsetof(stable, voted), .help = "for which node in this term"},
     {"length", DASIM_U32, offsetof(stable, length), .help = "number of entries in the log"},
-    {"log", DASIM_U64, LOG_FIELD(value), .help = "the first values", .used = "length"},
+    {"log", DASIM_I64, LOG_FIELD(value), .help = "the first values", .used = "length"},
     {"log_terms", DASIM_U32, LOG_FIELD(term), .help = "their terms", .used = "length"},
     {0},
 };

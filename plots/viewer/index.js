@@ -23,6 +23,8 @@ function indexRun(run) {
     indexClients(run);
     indexSpans(run);
     indexNames(run);
+    indexNotes(run);
+    indexTimers(run);
     indexSystemCalls(run);
     indexPositions(run);
     indexMoments(run);
@@ -275,7 +277,7 @@ function rowsOfCallers(run) {
 }
 
 /* The rows of processes that make calls: node -> process -> row. eventRow: index -> row, for the
- * records that begin and end a call. */
+ * records that belong to a process. */
 function indexCalls(run) {
     const spans = run.spans, processes = rowsOfCallers(run);
     run.eventRow = new Map();
@@ -291,6 +293,27 @@ function indexCalls(run) {
         }
     }
     return processes;
+}
+
+/* A note of a process begins with its name, and stands in its row. A process without calls has no row. */
+function indexNotes(run) {
+    const named = new Map([...run.processes].map(([node, rows]) => [node, new Map([...rows].flatMap(([process, row]) =>
+        (run.processNames.get(`${node},${process}`) ?? []).map(({ name }) => [name, row])))]));
+    for (let i = run.kind.indexOf(KIND.NOTE); i >= 0; i = run.kind.indexOf(KIND.NOTE, i + 1)) {
+        const text = bodyOf(run, i), own = [...named.get(run.node[i]) ?? []].find(([name]) => text.startsWith(`${name}: `));
+        if (own) {
+            run.eventRow.set(i, own[1]);
+        }
+    }
+}
+
+/* The timer with which a component completes a call stands in the row of that call. */
+function indexTimers(run) {
+    for (let i = run.kind.indexOf(KIND.TIMER); i >= 0 && run.eventRow.size > 0; i = run.kind.indexOf(KIND.TIMER, i + 1)) {
+        if (run.eventRow.has(run.cause[i]) && run.what[run.whatOf[i]].label === 'step') {
+            run.eventRow.set(i, run.eventRow.get(run.cause[i]));
+        }
+    }
 }
 
 /* --------------------------------------------------------------------------------- in words */
@@ -323,7 +346,7 @@ function subjectOf(run, index) {
 function peerOf(run, index) {
     const what = run.what[run.whatOf[index]], peer = run.peer[index];
     const arrow = what.kind === 'RECEIVE' ? '← ' : '→ ';
-    const lost = what.kind === 'LOST' ? `lost: ${what.reason}` : '';
+    const lost = what.kind === 'LOST' ? `lost: ${what.reason}${what.link ? `, on the link n${what.link[0]} -> n${what.link[1]}` : ''}` : '';
     const corrupt = what.kind === 'RECEIVE' ? what.reason : '';
     return [peer >= 0 ? `${arrow}n${peer}` : '', lost || corrupt].filter(Boolean).join(' ');
 }

@@ -241,6 +241,21 @@ typedef struct quality_rule {
     link_quality quality;
 } quality_rule;
 
+/* A call of world_set_quality() or world_begin_quality(). */
+typedef struct quality_change {
+    uint32_t from, to, mask;
+    uint32_t id; /* 0: it is permanent */
+    link_quality quality;
+} quality_change;
+
+/* While changes of the quality last that will end: the rules before the first of them, and all
+ * changes since then. Otherwise both are empty. */
+typedef struct quality_history {
+    quality_rule *rules;
+    quality_change *changes;
+    uint32_t rule_count, change_count;
+} quality_history;
+
 /* What a link remembers about a pair (from, to), if one of its features needs it. */
 typedef struct pair_state {
     int64_t last_arrival; /* FIFO */
@@ -341,6 +356,7 @@ struct world {
     quality_rule *qualities; /* see link_rules.c */
     uint32_t quality_count, quality_capacity;
     map quality_index; /* pattern -> index of its rule */
+    quality_history quality_history;
     map pairs;         /* pair -> pair_state */
     map transmitters;  /* pair, with NOBODY for an uplink or downlink */
     map waiting;       /* transmitter and index -> waiting_message */
@@ -536,6 +552,11 @@ static inline int64_t local_now(const world *w, uint32_t node)
     return LIKELY(w->clocks == NULL) ? w->g.now : clock_local(w, node, w->g.now);
 }
 
+static inline bool has_monotonic_clock(const world *w, uint32_t component)
+{
+    return w->stack[component].algorithm->assumes & DASIM_MONOTONIC_CLOCK;
+}
+
 /* ---------------------------------------------------------------------------- records */
 
 void observers_init(world *w); /* there are none yet */
@@ -562,6 +583,7 @@ static ALWAYS_INLINE uint64_t emit(world *w, record_kind kind, uint32_t componen
         r.peer = peer;
         r.type = type;
         r.size = size;
+        r.hop = (route_hop){0};
         r.kind = (uint16_t)kind;
         r.reason = (uint8_t)reason;
         r.component = (uint8_t)component;
@@ -578,7 +600,13 @@ static ALWAYS_INLINE uint64_t emit(world *w, record_kind kind, uint32_t componen
 /* LINK_BIT of each key that has an effect beyond the latency, and another bit for the matrix. If it
  * is 0, messages take the fast path. */
 uint32_t link_features(const link_quality *quality);
+/* The sender's record of a message that is lost on the link from -> to. `to` is NOBODY if no link
+ * is to blame. */
+void link_lose(world *w, const event *head, const void *body, record_reason reason, uint32_t from,
+               uint32_t to);
 /* The rule for a link, if there is more than the one for all links. */
+/* Keeps the entries that still fit. */
+void history_resize(quality_history *h, uint32_t rule_count, uint32_t change_count);
 const quality_rule *rule_of(const world *w, uint32_t from, uint32_t to);
 void rules_init(world *w);
 /* After each change of the rules: notes whether links differ, or have more than a latency. */
@@ -628,8 +656,9 @@ void timer_arm(world *w, uint32_t node, core *c, uint32_t component, uint32_t ti
 void timer_disarm(world *w, core *c, uint32_t component, uint32_t timer);
 /* Was the timer neither disarmed nor armed again since this event was scheduled? */
 bool timer_is_valid(const world *w, const event *e);
-/* Schedules all timers of a node again, after its clock has changed. */
-void timers_move(world *w, uint32_t node, bool is_step);
+/* Schedules all timers of a node again, after its clock has changed. `before`: what the clock
+ * showed before the change. */
+void timers_move(world *w, uint32_t node, int64_t before);
 /* Frees memory of the slabs if most of it is unused. */
 void events_compact(world *w);
 

@@ -1,0 +1,66 @@
+/* Faults of the network that a scenario chooses or ends while it runs. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+/* Each node sends a message to each other one at 10, 20, ... 50 ms. Node 2 is the leader. */
+static char *scenario_with(const char *fault_list)
+{
+    return g_strdup_printf(
+        "local a = algorithm { name = 'a', messages = { M = 'm' }, state = { leader = false, n = 0 "
+        "},"
+        "on_boot = function(me) me.leader = me.id == 2 me:arm('t', '10ms') end,"
+        "on_timer = { t = function(me) me:broadcast('M') me.n = me.n + 1 "
+        "if me.n < 5 then me:arm('t', '10ms') end end }, on_message = { M = function() end } }\n"
+        "return scenario { nodes = 4, run = a {}, duration = '60ms', faults = { %s } }",
+        fault_list);
+}
+
+/* A restored world must continue in the same way. */
+static void expect_losses(const char *fault_list, guint expected)
+{
+    char *text = scenario_with(fault_list);
+    char *trace = trace_of(text, TRACE_TEXT, 0), *restored = trace_of(text, TRACE_TEXT, 40);
+    guint count = 0;
+    for (const char *at = trace; (at = strstr(at, " lost: ")); at++) {
+        count++;
+    }
+    cr_expect_eq(count, expected, "%s: %u", fault_list, count);
+    cr_expect_str_eq(trace, restored);
+    free(trace);
+    free(restored);
+    g_free(text);
+}
+
+#define LOSE(at, options) "at('" at "', set_links({ loss = '100%' }, { " options " })),"
+
+Test (network_faults, a_change_of_links_ends_and_leaves_the_others) {
+    expect_losses(LOSE("5ms", "lasts = '10ms'"), 12);
+    expect_losses(LOSE("5ms", "lasts = '20ms'") LOSE("15ms", "lasts = '20ms'"), 36);
+    expect_losses(LOSE("5ms", "lasts = '30ms'") LOSE("15ms", "lasts = '1ms'"), 36);
+    expect_losses(LOSE("5ms", "lasts = '30ms'") LOSE("15ms", "from = 1"), 36 + 6);
+    expect_losses(LOSE("1ms", "from = 1, to = 2") LOSE("5ms", "to = 2, lasts = '30ms'"), 9 + 2);
+}
+
+Test (network_faults, the_groups_of_a_partition_can_have_roles_and_random_nodes) {
+    expect_losses("at('45ms', partition({ leader() }))", 6);
+    expect_losses("at('45ms', partition({ leader() }, { 0, 1, 2, 3 }))", 6);
+    expect_losses("at('45ms', partition({ leader(), 2 }))", 6);
+    expect_losses("every('10ms', partition({ random_node(), leader() }, { lasts = '5ms' }))", 40);
+    expect_losses("at('45ms', partition({ random_node() }, { random_node() }, { leader() }))", 12);
+    expect_losses(
+        "when({ timer = 't', node = 1 }, nth(4), partition({ self() }, { lasts = '5ms' }))", 6);
+}
+
+Test (network_faults, a_partition_that_lacks_a_member_does_not_happen) {
+    char *text =
+        scenario_with("at('1ms', crash(2)), at('2ms', partition({ last() }, { leader() }))");
+    outcome o = perform(text, 1, NULL);
+    GString *summary = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, summary);
+    cr_expect(strstr(summary->str, "it found no node with the role leader"), "%s", summary->str);
+    g_string_free(summary, TRUE);
+    outcome_clear(&o);
+    g_free(text);
+}
