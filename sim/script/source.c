@@ -119,16 +119,29 @@ static size_t start_of_line(const source *s, int line)
     return at;
 }
 
-bool source_has_member(const source *s, int line, const char *name)
+static bool finds_member(const source *s, int line, const char *name, bool is_called)
 {
-    token t, dot;
+    token t, dot, member, open;
     for (size_t at = start_of_line(s, line); next(s, at, &t) && source_line(s, t.at) == line;
          at = t.at + t.size) {
-        if (t.is_name && is(s, &t, name) && next(s, t.at + t.size, &dot) && is(s, &dot, ".")) {
+        if (t.is_name && is(s, &t, name) && next(s, t.at + t.size, &dot) && is(s, &dot, ".") &&
+            (!is_called ||
+             (next(s, dot.at + 1, &member) && next(s, member.at + member.size, &open) &&
+              (is(s, &open, "{") || is(s, &open, "("))))) {
             return true;
         }
     }
     return false;
+}
+
+bool source_has_member(const source *s, int line, const char *name)
+{
+    return finds_member(s, line, name, false);
+}
+
+bool source_calls_member(const source *s, int line, const char *name)
+{
+    return finds_member(s, line, name, true);
 }
 
 bool source_finds_call(const source *s, int line, const char *name, char function[64])
@@ -265,6 +278,41 @@ bool source_assigns_quantity(const source *s, const char *name)
             g_ascii_isdigit(s->text[value.at + 1])) {
             return true;
         }
+    }
+    return false;
+}
+
+/* `~=`, `<=` and `>=` are two tokens each. */
+static bool is_comparison(const source *s, const token *t)
+{
+    return is(s, t, "==") || is(s, t, "<") || is(s, t, ">") ||
+           (is(s, t, "=") && t->at > 0 && strchr("~<>", s->text[t->at - 1]));
+}
+
+bool source_counts_to(const source *s, unsigned number)
+{
+    char digits[16];
+    g_snprintf(digits, sizeof digits, "%u", number);
+    token t, last = {0}, after;
+    for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
+        if (is(s, &t, digits) && next(s, t.at + t.size, &after) && !is(s, &after, "*") &&
+            (is_comparison(s, &last) || (is(s, &last, ",") && is(s, &after, "do")))) {
+            return true;
+        }
+        last = t;
+    }
+    return false;
+}
+
+bool source_makes_text(const source *s, const char *text)
+{
+    token t, last = {0};
+    for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
+        if (t.is_string && t.size == strlen(text) + 2 &&
+            memcmp(s->text + t.at + 1, text, t.size - 2) == 0 && !is_comparison(s, &last)) {
+            return true;
+        }
+        last = t;
     }
     return false;
 }

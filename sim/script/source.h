@@ -25,6 +25,8 @@ size_t source_table(const source *s, int line, const char *name);
 
 /* Returns true if `line` contains `name.` and something: the scenario uses a member of `name`. */
 bool source_has_member(const source *s, int line, const char *name);
+/* The same if this member is called: `name.member {` or `name.member(`. */
+bool source_calls_member(const source *s, int line, const char *name);
 /* Finds FUNCTION(name) in the line, and copies FUNCTION; false: the line does not contain that. */
 bool source_finds_call(const source *s, int line, const char *name, char function[64]);
 
@@ -50,6 +52,10 @@ size_t source_repeated_key(const source *s, size_t *first, size_t *second);
 bool source_assigns(const source *s, const char *name);
 /* The same if the value is a string that begins with a digit: name = "5ms". */
 bool source_assigns_quantity(const source *s, const char *name);
+/* Returns true if the source compares a value with this number, or a loop ends at it. */
+bool source_counts_to(const source *s, unsigned number);
+/* Returns true if this string is in the source at another place than after == or ~=. */
+bool source_makes_text(const source *s, const char *text);
 /* Returns true if it contains `name = function`, `function name(` or `function object:name(`. */
 bool source_defines(const source *s, const char *name);
 /* Returns true if a local variable or a parameter of this name is visible at `offset`. */

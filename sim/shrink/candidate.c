@@ -4,6 +4,7 @@
 #include "drive/memory_clients.h"
 #include "drive/programs.h"
 #include "drive/request_clients.h"
+#include "script/source.h"
 #include "shrink/draft.h"
 #include "shrink/plan.h"
 
@@ -38,11 +39,37 @@ static void find_parts(candidate *c, const scenario *of)
     }
 }
 
+static bool has_own_property(const source *file)
+{
+    static const char name[] = "property";
+    bool has = false;
+    for (size_t at = 0, size; !has && (size = source_next_call(file, &at)) > 0; at += size) {
+        has = size == strlen(name) && memcmp(file->text + at, name, size) == 0;
+    }
+    return has;
+}
+
+/* An algorithm that waits for the answers of others often fails on one node, even if it is right.
+ * A property such as `#run.DONE ~= 4` is violated with any other number of nodes. If no run of the
+ * scenario works, no comparison of runs shows this, so the text decides. */
+static uint32_t min_nodes(const scenario *of, const char *text)
+{
+    const source file = {text, strlen(text)};
+    uint32_t nodes = of->world.nodes;
+    bool has_algorithm = source_table(&file, 1, "algorithm") != SOURCE_NOWHERE;
+    if ((has_algorithm || has_own_property(&file)) &&
+        (source_counts_to(&file, nodes) || source_counts_to(&file, nodes - 1))) {
+        return nodes;
+    }
+    return has_algorithm || of->process_count == 0 ? 2 : 1;
+}
+
 candidate candidate_new(const scenario *of, const char *text, uint64_t seed)
 {
     candidate c = {.text = g_strdup(text),
                    .plan = g_array_new(FALSE, FALSE, sizeof(planned)),
                    .nodes = of->world.nodes,
+                   .nodes_min = min_nodes(of, text),
                    .written_nodes = of->world.nodes,
                    .seed = seed};
     if (of->workload.make == lock_clients_make) {
@@ -203,7 +230,7 @@ static bool move_parts(candidate *c, uint32_t node)
 
 bool candidate_remove_node(candidate *c, uint32_t node, GPtrArray *pool)
 {
-    if (c->nodes == 1 || candidate_has_client(c, node) || candidate_has_fault(c, node) ||
+    if (c->nodes <= c->nodes_min || candidate_has_client(c, node) || candidate_has_fault(c, node) ||
         !move_parts(c, node) || !plan_remove_node(c->plan, node, c->nodes, pool)) {
         return false;
     }

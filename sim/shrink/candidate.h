@@ -13,8 +13,9 @@ typedef struct candidate {
     GArray *clients; /* uint32_t: nodes with a client, ascending; NULL: the workload has no list */
     GArray *parts;   /* const char *, interned: what stands in the list at parts_path; NULL: none */
     uint32_t nodes;
-    uint64_t entries; /* of each client; 0: there are no such clients, or they have no limit */
-    bool is_isolated; /* `entries` is the number for all clients together */
+    uint32_t nodes_min; /* with fewer nodes, the scenario can fail for another reason */
+    uint64_t entries;   /* of each client; 0: there are no such clients, or they have no limit */
+    bool is_isolated;   /* `entries` is the number for all clients together */
     uint64_t seed;
     const char *entries_path; /* "workload.entries"; NULL: there is no such key */
     const char *parts_path;   /* "processes", or "workload" for programs { ... } */
@@ -44,7 +45,8 @@ bool candidate_has_client(const candidate *c, uint32_t node);
 /* Does a fault act on the node? */
 bool candidate_has_fault(const candidate *c, uint32_t node);
 
-/* Removes the node; those with higher IDs move down. Returns false if a client or a fault needs it.
+/* Removes the node; those with higher IDs move down. Returns false if a client or a fault needs it,
+ * or if there are only `nodes_min`.
  * `pool` keeps memory of the plan. */
 bool candidate_remove_node(candidate *c, uint32_t node, GPtrArray *pool);
 
