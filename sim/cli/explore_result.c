@@ -19,6 +19,9 @@ static void append_failure(const exploration *x, GString *text)
                            module_error_words(f->error), module_function_name(f->function),
                            f->node);
     append_visible(text, f->text);
+    if (f->error == MODULE_CHECK && f->line > 0) {
+        g_string_append_printf(text, " (line %d)", (int)f->line);
+    }
     g_string_append_c(text, '\n');
     if (x->options.is_anonymous) {
         g_string_append(

@@ -227,7 +227,13 @@ static bool is_request(const fault *f)
 
 bool client_programs_take(const scenario *s, const fault *f)
 {
-    return s->process_count == 0 && s->workload.make == NULL && is_request(f);
+    return s->process_count == 0 && s->workload.make == NULL && is_request(f) &&
+           !client_programs_are_over(s, f);
+}
+
+bool client_programs_are_over(const scenario *s, const fault *f)
+{
+    return f->trigger == TRIGGER_AT && s->duration >= 0 && f->at > s->duration;
 }
 
 static int by_time(const void *a, const void *b)
@@ -257,7 +263,7 @@ static void read_requests(const scenario *s, client_program *programs)
     GPtrArray *requests = g_ptr_array_new();
     for (guint i = 0; i < s->faults->len; i++) {
         fault *f = &g_array_index(s->faults, fault, i);
-        if (is_request(f)) {
+        if (is_request(f) && !client_programs_are_over(s, f)) {
             g_ptr_array_add(requests, f);
         }
     }

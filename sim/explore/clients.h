@@ -19,6 +19,8 @@ const char *client_programs_read(scenario *s, const world *w, uint32_t entries,
                                  client_program *programs);
 /* Does the search contain this fault of the scenario, because it is what a client does? */
 bool client_programs_take(const scenario *s, const fault *f);
+/* Is it planned for a time after `duration`? Then it happens in no run. */
+bool client_programs_are_over(const scenario *s, const fault *f);
 void client_programs_clear(client_program *programs, uint32_t nodes);
 
 client_action lock_action(const world *w, uint32_t resource, bool releases, time_bounds time,

@@ -77,13 +77,15 @@ static void add_election(const exploration *x, scenario *s)
     }
 }
 
-/* Takes from the scenario what the search has left out. */
-static void leave_out(const exploration *x, scenario *s)
+/* Takes from the scenario what the search has left out. `keeps_requests`: but no requests. */
+static void leave_out(const exploration *x, scenario *s, bool keeps_requests)
 {
     links_leave_out(&s->world.network);
     g_array_set_size(s->rules, 0);
     for (guint i = s->faults->len; i-- > 0;) {
-        if (!client_programs_take(s, &g_array_index(s->faults, fault, i))) {
+        const fault *f = &g_array_index(s->faults, fault, i);
+        bool can_request = f->action.kind == ACTION_REQUEST || f->action.kind == ACTION_CALL;
+        if (!client_programs_take(s, f) && !(keeps_requests && can_request)) {
             g_array_remove_index(s->faults, i);
         }
     }
@@ -135,7 +137,7 @@ static char *words_for(const exploration *x, uint64_t seed, const char *violated
 }
 
 static scenario *load_again(const exploration *x, scenario_files *files, uint64_t seed,
-                            catalogue *modules)
+                            catalogue *modules, bool keeps_requests)
 {
     GArray *settings = g_array_new(FALSE, FALSE, sizeof(scenario_setting));
     for (guint i = 0; i < x->scenario->params->len; i++) {
@@ -149,7 +151,7 @@ static scenario *load_again(const exploration *x, scenario_files *files, uint64_
                                      (const scenario_setting *)(const void *)settings->data,
                                      settings->len, seed, modules, NULL);
     if (s) {
-        leave_out(x, s);
+        leave_out(x, s, keeps_requests);
     }
     g_array_free(settings, TRUE);
     return s;
@@ -169,11 +171,12 @@ static void note_cases(const exploration *x, const run_result *r)
 
 /* The first of the random runs that violates this property; `wanted` is NULL: any. Returns its
  * description, or NULL if there is none. */
-static char *violating_run(const exploration *x, catalogue *modules, const char *wanted)
+static char *violating_run(const exploration *x, catalogue *modules, const char *wanted,
+                           bool keeps_requests)
 {
     const run_options options = {.events = RANDOM_EVENTS, .interrupted = x->options.interrupted};
     scenario_files *files = scenario_files_new();
-    scenario *s = load_again(x, files, 1, modules);
+    scenario *s = load_again(x, files, 1, modules, keeps_requests);
     char *words = NULL;
     for (uint64_t seed = 1; s && seed <= RANDOM_RUNS && words == NULL; seed++) {
         run_result *r = run_scenario(s, seed, &options, NULL);
@@ -185,7 +188,7 @@ static char *violating_run(const exploration *x, catalogue *modules, const char 
         run_result_free(r);
         if (!s->serves_all_seeds) {
             scenario_free(s);
-            s = load_again(x, files, seed + 1, modules);
+            s = load_again(x, files, seed + 1, modules, keeps_requests);
         }
     }
     scenario_free(s);
@@ -195,6 +198,8 @@ static char *violating_run(const exploration *x, catalogue *modules, const char 
 
 /* --------------------------------------------------------------------------------------- public */
 
+static const char requests_left_out[] = "some requests or functions in `faults` are left out";
+
 /* Why a search that has seen all its states is no proof. */
 static const char *gap_of(const exploration *x)
 {
@@ -202,12 +207,31 @@ static const char *gap_of(const exploration *x)
     return r->starts == 0 ? "the state in which the nodes start is beyond the bound"
            : r->transitions == 0
                ? "nothing happens after the start: no client requests anything, and no node acts"
-           : x->leaves_out_requests ? "some requests or functions in `faults` are left out"
+           : x->leaves_out_requests ? requests_left_out
+           : x->config.network.shape.kind == TOPOLOGY_RANDOM
+               ? "each seed has another random_graph, and only one was searched; give its links "
+                 "with edges { ... }"
            : x->scenario->has_drawn
                ? "the scenario itself draws random numbers, and only those of one "
                  "seed were tried"
            : r->is_partial ? "not all random numbers were tried, but they matter"
                            : NULL;
+}
+
+/* Without the request that starts it, even a right algorithm does not reach its goal. So such a
+ * violation counts only if a run with all requests has it, too. */
+static bool can_lack_requests(const exploration *x, catalogue *modules)
+{
+    const char *violated = explore_violated(x);
+    const property *known = violated ? property_find(violated) : NULL;
+    if (!x->leaves_out_requests || !violated || (known && !known->liveness) ||
+        x->scenario->workload.make || x->scenario->process_count > 0) {
+        return false;
+    }
+    char *words = violating_run(x, modules, violated, true);
+    bool can = words == NULL;
+    g_free(words);
+    return can;
 }
 
 /* If the order of the steps cannot be repeated, another run may violate the same. */
@@ -219,7 +243,7 @@ static char *repeat_violation(exploration *x, catalogue *modules)
         text = that_fails(x, modules, counterexample_text(x, x->scenario, i));
     }
     if (text == NULL && x->result.repeats == x->result.steps->len) { /* the run has an end */
-        char *words = violating_run(x, modules, violated ? violated : an_assertion);
+        char *words = violating_run(x, modules, violated ? violated : an_assertion, false);
         g_strlcpy(x->witness, words ? words : "", sizeof x->witness);
         doubt(x, words ? ""
                  : has_random_steps(x)
@@ -234,7 +258,7 @@ static char *repeat_violation(exploration *x, catalogue *modules)
 static void look_for_gaps(exploration *x, catalogue *modules)
 {
     x->case_seeds = g_new0(uint64_t, x->scenario->cases->len);
-    char *words = violating_run(x, modules, NULL);
+    char *words = violating_run(x, modules, NULL, false);
     const char *gap = gap_of(x);
     if (words) {
         g_snprintf(x->doubt, sizeof x->doubt, "%s, which this search does not contain", words);
@@ -246,6 +270,10 @@ static void look_for_gaps(exploration *x, catalogue *modules)
 
 char *explore_confirm(exploration *x, catalogue *modules)
 {
+    if (x->result.steps && can_lack_requests(x, modules)) {
+        doubt(x, requests_left_out);
+        return NULL;
+    }
     if (x->result.steps) {
         return repeat_violation(x, modules);
     }

@@ -180,6 +180,9 @@ static void note_left_out(exploration *x)
     x->leaves_out_faults = s->rules->len > 0;
     for (guint i = 0; i < s->faults->len; i++) {
         const fault *f = &g_array_index(s->faults, fault, i);
+        if (client_programs_are_over(s, f)) {
+            continue;
+        }
         bool is_taken = client_programs_take(s, f);
         x->leaves_out_faults |= !is_taken;
         /* The function of call() can request something, too. */
