@@ -10,6 +10,8 @@
 #define ASSIGNMENT "Lua has no += or ++; write x = x + 1"
 #define COMMENT "a comment begins with --"
 #define ENTRY "write an entry of a table as key = value, without quotation marks around the key"
+#define MISSING_END                                                                                \
+    "is an `end` missing? Each if, for and function needs one, and `else if` needs two"
 #define UNIT "write a value with a unit in quotation marks, such as \"5ms\" or \"10%\""
 
 /* The first rule that fits counts. */
@@ -36,6 +38,12 @@ static const struct {
     {"symbol near ','", "%,", UNIT},
     {"symbol near ')'", "%)", UNIT},
     {"<eof> expected near 'end'", "", "there is one `end` too many"},
+    {"symbol near ','", "end,", MISSING_END},
+    {"symbol near '}'", "end}", MISSING_END},
+    {"'then' expected near '{'", "", "write if ... then ... end, without braces"},
+    {"'do' expected near '{'", "", "write a loop with do ... end, without braces"},
+    {"syntax error near 'end'", "thencontinueend",
+     "Lua has no continue; put the rest of the loop into an `if`"},
     {"syntax error", "elif", "write elseif instead of elif"},
 };
 

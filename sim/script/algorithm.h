@@ -103,6 +103,10 @@ typedef struct me_handle {
 void me_open(lua_State *L, lua_component *c);
 extern const luaL_Reg me_methods[];
 
+/* The line of `key` in algorithm { ... }, or of the entry `name` of its table. `name` can be NULL.
+ * If the source has no such entry, it is the line of the table around it. */
+int algorithm_line(lua_State *L, const algorithm_declaration *d, const char *key, const char *name);
+
 /* Checks, when the file has been read, that handlers change nothing outside of the state of their
  * node, and makes the tables that they use constant. */
 void constants_protect(lua_State *L);

@@ -49,9 +49,9 @@ static int run_functions(lua_State *L)
         }
         lua_pop(L, 1);
     }
-    luaL_error(L, "%s.on_any has returned true %d times; is there an endless loop?",
-               c->algorithm.name, AGAIN_MAX);
-    return 0;
+    fail_at(L, algorithm_line(L, c->declaration, "on_any", NULL),
+            "%s.on_any has returned true %d times; is there an endless loop?", c->algorithm.name,
+            AGAIN_MAX);
 }
 
 static void carry_out_one(lua_component *c, dasim_node *self, const effect *e)

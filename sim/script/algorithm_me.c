@@ -130,7 +130,8 @@ static void add_fields(lua_State *L, const lua_component *c, const shape *s, lua
     for (uint32_t i = 0; i < s->count; i++) {
         const char *name = s->parts[i].name;
         if (lua_getfield(L, names, name) == LUA_TNUMBER) { /* but a field can hide a method */
-            fail_at(L, line_of_caller(L),
+            fail_at(L,
+                    algorithm_line(L, c->declaration, first == STABLE ? "stable" : "state", name),
                     "%s: `me` already has %s; choose another name for the field", c->algorithm.name,
                     name);
         }

@@ -109,6 +109,20 @@ static const char *service_with(const char *name)
     return *service;
 }
 
+int algorithm_line(lua_State *L, const algorithm_declaration *d, const char *key, const char *name)
+{
+    const source *text = &script_of(L)->text;
+    size_t inside = source_table(text, d->line, "algorithm");
+    size_t table = inside == SOURCE_NOWHERE ? inside : source_key(text, inside, key);
+    if (table == SOURCE_NOWHERE || source_line(text, inside) != d->line) {
+        return d->line;
+    }
+    inside = source_inside(text, table);
+    size_t entry =
+        name && inside != SOURCE_NOWHERE ? source_key(text, inside, name) : SOURCE_NOWHERE;
+    return source_line(text, entry == SOURCE_NOWHERE ? table : entry);
+}
+
 /* `known` are the names that the table could contain. Pops the table. */
 static void refuse_rest(const builder *b, int table, const char *key, const name_set *known)
 {
@@ -117,22 +131,26 @@ static void refuse_rest(const builder *b, int table, const char *key, const name
         lua_rawgeti(b->L, -1, 1);
         const char *name = lua_tostring(b->L, -1);
         const char *service = known->count == 0 ? service_with(name) : NULL;
+        int line = algorithm_line(b->L, b->d, key, name);
+        if (service && strcmp(key, "on_indication") == 0) {
+            fail_at(b->L, line, "%s.%s: %.60s belongs to the service %s; write uses = { \"%s\" }",
+                    b->d->algorithm.name, key, name, service, service);
+        }
         if (service) {
-            fail_at(b->L, b->d->line,
+            fail_at(b->L, line,
                     "%s.%s: %.60s belongs to the service %s, but the algorithm provides %s; write "
                     "provides = \"%s\"",
                     b->d->algorithm.name, key, name, service, b->d->algorithm.provides, service);
         }
-        fail_at(b->L, b->d->line, "%s.%s: there is no %.60s; the names are %s%s",
-                b->d->algorithm.name, key, name, name_set_words(known, words),
-                did_you_mean(name, known->list, hint));
+        fail_at(b->L, line, "%s.%s: there is no %.60s; the names are %s%s", b->d->algorithm.name,
+                key, name, name_set_words(known, words), did_you_mean(name, known->list, hint));
     }
     lua_settop(b->L, table - 1);
 }
 
 G_GNUC_NORETURN static void fail_missing(const builder *b, const char *key, const char *name)
 {
-    fail_at(b->L, b->d->line,
+    fail_at(b->L, algorithm_line(b->L, b->d, key, NULL),
             "%s has no handler for %s; write %s = { %s = function(me, m) ... end }",
             b->d->algorithm.name, name, key, name);
 }
@@ -142,17 +160,21 @@ static void connect_messages(const builder *b)
     lua_component *c = b->c;
     name_set known = {0};
     int table = copy_handlers(b->L, b->d->on_message);
+    const char *missing = NULL;
     c->message = script_allocate(b->L, (b->d->message_count + 1) * sizeof *c->message);
     for (uint32_t i = 0; i < b->d->message_count; i++) {
         const char *name = c->algorithm.messages[i].name;
         name_set_add(&known, name);
         c->message[i].function = take_function(b->L, table, name);
         c->message[i].input = input_of(b, &c->messages[i]);
-        if (c->message[i].function == LUA_NOREF) {
-            fail_missing(b, "on_message", name);
+        if (c->message[i].function == LUA_NOREF && missing == NULL) {
+            missing = name;
         }
     }
-    refuse_rest(b, table, "on_message", &known);
+    refuse_rest(b, table, "on_message", &known); /* first: it can be the missing one, misspelt */
+    if (missing) {
+        fail_missing(b, "on_message", missing);
+    }
 }
 
 /* accepts = { TOKEN = function(me, m) return not me.is_busy end } */

@@ -43,6 +43,7 @@ typedef struct search {
     data_search data;
     const char *reader;     /* name of the algorithm whose handlers are searched; NULL: observers */
     const shape *fields[2]; /* of `me` */
+    bool is_property;       /* the observers are those of property() */
     int read, tables;
     const char *global; /* the first global variable of the scenario that a handler reads */
 } search;
@@ -108,6 +109,87 @@ static void check_comparison(const search *s, const fact *f)
             advice ? " == " : "", advice ? advice : "");
 }
 
+/* The names that a field of an algorithm in Lua can have; NULL: it is no one_of(). */
+static const char *const *choices_of(const script *of, const char *name)
+{
+    const shape *field = NULL;
+    for (guint i = 0; i < of->components->len && field == NULL; i++) {
+        const lua_component *c = of->components->pdata[i];
+        field = shape_member(&c->state, name);
+        field = field ? field : shape_member(&c->stable, name);
+    }
+    return field && field->kind == SHAPE_CHOICE ? (const char *const *)field->values : NULL;
+}
+
+/* The operation of the stack that has this name in any case of its letters; NULL: there is none. */
+static const char *operation_like(const script *of, const char *name)
+{
+    char capitals[128] = "";
+    for (size_t i = 0; name[i] && i + 1 < sizeof capitals; i++) {
+        capitals[i] = name[i] >= 'a' && name[i] <= 'z' ? (char)(name[i] - 'a' + 'A') : name[i];
+    }
+    const world_config *world = &of->out->world;
+    for (uint32_t i = 0; i < 2 * world->stack_size; i++) {
+        for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
+            const dasim_message *o = operation_of(world->stack[i / 2].algorithm, i % 2, op);
+            if (o && strcmp(o->name, capitals) == 0) {
+                return o->name;
+            }
+        }
+    }
+    return NULL;
+}
+
+static bool is_message(const script *of, const char *name)
+{
+    bool is = false;
+    for (guint i = 0; i < of->components->len; i++) {
+        const algorithm_declaration *d = ((lua_component *)of->components->pdata[i])->declaration;
+        for (uint32_t k = 0; k < d->message_count; k++) {
+            is |= strcmp(d->messages[k].name, name) == 0;
+        }
+    }
+    return is;
+}
+
+/* If a property looks for something that cannot be, it holds in every run. Its tables have no
+ * declared types, so only a comparison that resembles a right one counts. */
+static void check_property_comparison(lua_State *L, const fact *f)
+{
+    const script *of = script_of(L);
+    if (g_strcmp0(f->object, "run") == 0 && g_ascii_isupper(*f->name) &&
+        operation_like(of, f->name) &&
+        (f->with == COMPARED_NUMBER || f->with == COMPARED_EMPTY_TABLE)) {
+        fail_at(L, f->line,
+                "run.%s is a list, so it is never equal to %s; write #run.%s for its length",
+                f->name, f->with == COMPARED_NUMBER ? "a number" : "{}", f->name);
+    }
+    if (f->with != COMPARED_TEXT) {
+        return;
+    }
+    char hint[96];
+    const char *const *choices = choices_of(of, f->name);
+    if (choices && did_you_mean(f->text, choices, hint)[0] && !g_strv_contains(choices, f->text) &&
+        !source_makes_text(&of->text, f->text)) {
+        fail_at(L, f->line, "%s is never \"%.60s\", which is not one of its values%s", f->name,
+                f->text, hint);
+    }
+    if (strcmp(f->name, "name") != 0) {
+        return;
+    }
+    const char *operation = operation_like(of, f->text);
+    if (operation && strcmp(operation, f->text) != 0 && !source_makes_text(&of->text, f->text)) {
+        fail_at(L, f->line, "no operation has the name \"%.60s\"; did you mean '%s'?", f->text,
+                operation);
+    }
+    if (!operation && is_message(of, f->text) && of->record_callbacks->len == 0) {
+        fail_at(L, f->line,
+                "%s is a message, but `run` contains only requests and indications; to see the "
+                "nodes when it arrives, give property() the option { at = { received = \"%s\" } }",
+                f->text, f->text);
+    }
+}
+
 static void check_assignment(const search *s, const fact *f)
 {
     lua_State *L = s->data.L;
@@ -162,6 +244,8 @@ static void on_fact(data_search *data, const fact *f)
                 "this function uses %s, through which it could change the variable %s, which an "
                 "algorithm reads; write `local %s`",
                 f->name, s->global, s->global);
+    } else if (s->is_property && f->kind == FACT_COMPARES) {
+        check_property_comparison(L, f);
     } else if (s->reader == NULL) {
         return;
     } else if (f->kind == FACT_COMPARES) {
@@ -237,9 +321,11 @@ static void search_observers(search *s, const script *of)
     for (guint i = 0; i < of->functions->len; i++) {
         data_search_visit(&s->data, g_array_index(of->functions, planned_call, i).function);
     }
+    s->is_property = true;
     for (guint i = 0; i < of->out->properties->len; i++) {
         data_search_visit(&s->data, property_function(of->out->properties->pdata[i]));
     }
+    s->is_property = false;
     for (guint i = 0; i < of->out->measures->len; i++) {
         data_search_visit(&s->data, property_function(of->out->measures->pdata[i]));
     }

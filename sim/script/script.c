@@ -180,6 +180,11 @@ static int find_global(lua_State *L)
                 "function(%s)",
                 name, name);
     }
+    if (strcmp(name, "m") == 0 && script_of(L)->algorithms->len > 0) {
+        fail_at(L, line_of_caller(L),
+                "unknown name \"m\"; a message or request is the second parameter of its handler: "
+                "write function(me, m)");
+    }
     if (did_you_mean_own(script_of(L), name, hint)[0] == '\0' && hint_for_foreign_name(name)) {
         g_snprintf(hint, sizeof hint, "; in Lua, write %s", hint_for_foreign_name(name));
     }
@@ -191,8 +196,10 @@ static int find_global(lua_State *L)
         if (stack_push_unknown_service(L, name)) {
             return 1;
         }
-        fail_at(L, line_of_caller(L), "no algorithm provides the service %s. %s",
-                quote(name, size, found), PLUGIN_PATH_HINT);
+        if (source_calls_member(&script_of(L)->text, line_of_caller(L), name)) {
+            fail_at(L, line_of_caller(L), "no algorithm provides the service %s. %s",
+                    quote(name, size, found), PLUGIN_PATH_HINT);
+        }
     }
     fail_at(L, line_of_caller(L), "unknown name %s%s", quote(name, size, found), hint);
 }
