@@ -21,6 +21,9 @@ static void append_failure(const exploration *x, GString *text)
                            f->node);
     append_visible(text, f->text);
     mark_false_verdicts(text, from);
+    if (f->error == MODULE_CHECK && f->line > 0) {
+        g_string_append_printf(text, " (line %d)", (int)f->line);
+    }
     g_string_append_c(text, '\n');
     if (x->options.is_anonymous) {
         g_string_append(
