@@ -19,8 +19,10 @@
  * Promises: after a client has requested an election, all nodes name the highest node.
  *
  * At the start there is no leader. With a failure detector, suspected nodes are left out of the
- * ring, and messages about them are discarded. With `patience`, a node starts again if no ELECTED
- * arrives.
+ * ring, and messages about them are not forwarded. A node that returns can be suspected for
+ * longer by some nodes than by others. So its ELECTION waits for the end of the suspicion, its
+ * predecessor starts an election, and it does not accept a lower leader. With `patience`, a node
+ * starts again if no ELECTED arrives.
  */
 #include <dasim.h>
 
@@ -59,11 +61,17 @@ static const dasim_param params[] = {
 enum timer { NO_LEADER };
 enum use { DETECTOR }; /* the service that it uses */
 
+/* What this node knows about another one, if there is a failure detector. */
+typedef struct peer {
+    bool suspected;
+    bool is_held; /* an ELECTION with its ID waits for the end of the suspicion */
+} peer;
+
 typedef struct state {
     uint32_t leader; /* DASIM_NO_NODE: not known */
     bool takes_part; /* has sent or forwarded ELECTION, and not received ELECTED since */
     bool leads;
-    bool suspected[]; /* [node]: by the failure detector, if there is one */
+    peer peers[]; /* [node] */
 } state;
 
 static const dasim_field state_fields[] = {
@@ -72,14 +80,14 @@ static const dasim_field state_fields[] = {
      .help = "this node takes part in an election"},
     {"leads", DASIM_BOOL, offsetof(state, leads), .role = "leader",
      .help = "this node is the leader"},
-    {"suspected", DASIM_BOOL, offsetof(state, suspected), DASIM_PER_NODE,
+    {"suspected", DASIM_BOOL, offsetof(state, peers), DASIM_PER_NODE, sizeof(peer),
      .help = "the failure detector suspects the node"},
     {0},
 };
 
 static size_t state_size(const dasim_config *config)
 {
-    return sizeof(state) + config->nodes;
+    return sizeof(state) + config->nodes * sizeof(peer);
 }
 
 /* ---- the ring */
@@ -125,14 +133,20 @@ static uint32_t neighbour(dasim_node *self, uint32_t node)
     return dasim_ring_node(self, position < fixed ? position : tail[position - fixed]);
 }
 
-static void pass_on(dasim_node *self, enum message type, uint32_t node)
+/* Returns the next node on the ring that is not suspected. */
+static uint32_t successor(dasim_node *self)
 {
     const state *my = self->state;
     uint32_t to = neighbour(self, self->id);
-    while (to != self->id && my->suspected[to]) {
+    while (to != self->id && my->peers[to].suspected) {
         to = neighbour(self, to);
     }
-    dasim_send(self, to, type, &(candidate){node}, sizeof(candidate));
+    return to;
+}
+
+static void pass_on(dasim_node *self, enum message type, uint32_t node)
+{
+    dasim_send(self, successor(self), type, &(candidate){node}, sizeof(candidate));
 }
 
 /* ---- the election */
@@ -175,15 +189,34 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     }
 }
 
-/* Starts an election if the leader is suspected, or a higher node is no longer suspected. */
+static void on_election(dasim_node *self, uint32_t node)
+{
+    const state *my = self->state;
+    if (node > self->id) {
+        take_part(self, node);
+    } else if (node == self->id) {
+        follow(self, node);
+        pass_on(self, ELECTED, node);
+    } else if (!my->takes_part) {
+        take_part(self, self->id);
+    }
+}
+
+/* Starts an election if the leader is suspected, or if a suspicion ends for a higher node or for
+ * the successor, which has missed the last ELECTED. */
 static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const void *arg,
                           size_t size)
 {
     (void)from, (void)size;
     state *my = self->state;
     uint32_t node = *(const uint32_t *)arg;
-    my->suspected[node] = op == DASIM_SUSPECT;
-    bool matters = op == DASIM_SUSPECT ? node == my->leader : node > my->leader;
+    bool was_held = my->peers[node].is_held;
+    my->peers[node] = (peer){.suspected = op == DASIM_SUSPECT};
+    if (was_held) {
+        on_election(self, node);
+    }
+    bool matters =
+        op == DASIM_SUSPECT ? node == my->leader : node > my->leader || node == successor(self);
     if (matters && !my->takes_part) {
         take_part(self, self->id);
     }
@@ -191,23 +224,17 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
 
 static void on_message(dasim_node *self, const dasim_envelope *message)
 {
-    const state *my = self->state;
+    state *my = self->state;
     uint32_t node = ((const candidate *)message->body)->node;
-    if (my->suspected[node]) {
-        return; /* otherwise the message would never stop */
-    }
-    if (message->type == ELECTED) {
-        if (node != self->id) {
-            follow(self, node);
-            pass_on(self, ELECTED, node);
-        }
+    if (my->peers[node].suspected) { /* if the node is down, the message would never stop */
+        my->peers[node].is_held |= message->type == ELECTION;
+    } else if (message->type == ELECTION) {
+        on_election(self, node);
+    } else if (node < self->id) { /* the election has left this node out */
+        take_part(self, self->id);
     } else if (node > self->id) {
-        take_part(self, node);
-    } else if (node == self->id) {
         follow(self, node);
         pass_on(self, ELECTED, node);
-    } else if (!my->takes_part) {
-        take_part(self, self->id);
     }
 }
 
@@ -223,7 +250,13 @@ DASIM_ALGORITHM(
         .description =
             "ELECTION carries IDs around a ring in one direction. Each node forwards higher IDs,\n"
             "and replaces lower ones by its own. If an ID returns to its node, that node is the\n"
-            "leader, and ELECTED announces it around the ring.",
+            "leader, and ELECTED announces it around the ring.\n"
+            "At the start there is no leader: a client must call the election. With a failure\n"
+            "detector, the ring leaves out suspected nodes, and includes them again when they "
+            "return.\n"
+            "A message to a crashed node is lost before the suspicion, so crashes also need "
+            "`patience`.\n"
+            "The costs are for links with `fifo`: otherwise an election can take place twice.",
         .provides = DASIM_ELECTION,
         .uses = (const dasim_use[]){[DETECTOR] = {DASIM_DETECTOR, .optional = true}, {0}},
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,

@@ -28,7 +28,7 @@ mutant chang_roberts__follows_itself one_leader_per_term \
     's/follow(self, node);/follow(self, self->id);/'
 # The lowest ID wins instead of the highest.
 mutant chang_roberts__swallows_the_higher agreement_on_leader \
-    's/} else if (node > self->id) {/} else if (node < self->id) {/'
+    's/^    if (node > self->id) {/    if (node < self->id) {/'
 # The first node does not forward the result.
 mutant chang_roberts__does_not_pass_on_the_news agreement_on_leader \
-    '/if (node != self->id) {/,/}/s/pass_on(self, ELECTED, node);//'
+    '/else if (node > self->id) {/,/}/s/pass_on(self, ELECTED, node);//'

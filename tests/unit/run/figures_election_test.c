@@ -278,3 +278,26 @@ Test (figures_ring, a_rotated_ring_costs_the_same) {
     cr_expect_eq(sum, rotated);
     scenario_free(s);
 }
+
+/* The nodes learn at different times that a node is up again. */
+static void expect_agreement_on_ring(const char *keys, const char *faults)
+{
+    scenario *s = scenario_of(
+        "return scenario { nodes = 4, duration = '2s', settle = '1s', %s "
+        "run = election.chang_roberts { failure_detector = failure_detector.heartbeat {} }, "
+        "faults = { %s } }",
+        keys, faults);
+    run_result_free(run_once(s));
+    scenario_free(s);
+}
+
+Test (figures_ring, a_node_that_returns_is_included_again) {
+    /* Its ELECTION arrives before its HEARTBEAT. */
+    expect_agreement_on_ring("late = { 3 },",
+                             "at('500ms', elect(0)), at('1s', join(3), elect(3)), "
+                             "delay('HEARTBEAT', nth(1), '10ms', { from = 3 , to = 0 })");
+    /* It is not the highest node. */
+    expect_agreement_on_ring("late = { 1 },", "at('500ms', elect(0)), at('1s', join(1))");
+    /* The election leaves it out, but ELECTED does not. */
+    expect_agreement_on_ring("late = { 3 },", "at('500ms', elect(0)), at('503ms', join(3))");
+}
