@@ -32,6 +32,7 @@ typedef struct leader_agreement {
     bool is_noticed;    /* a client has called an election after it */
     GArray *relapses;   /* relapse, since the last fault or call of an election */
     bool has_begun;     /* an election was called, has sent messages, or named a leader */
+    record join;        /* the last late start, if no election was called after it; else number 0 */
 } leader_agreement;
 
 static void *make(const property *p, const world *w)
@@ -71,7 +72,13 @@ static void on_record(void *state, const world *w, const record *r)
     }
     self->has_begun |=
         step == LEADER_NAMED || (r->kind == RECORD_SEND && is_election(w, r->component));
-    bool is_call = r->kind == RECORD_REQUEST && r->type == DASIM_ELECT;
+    bool is_call =
+        r->kind == RECORD_REQUEST && r->type == DASIM_ELECT && is_election(w, r->component);
+    if (is_call) {
+        self->join.number = 0;
+    } else if (r->kind == RECORD_BOOT && r->type == 0 && r->at > 0) {
+        self->join = *r;
+    }
     self->is_noticed |= is_call;
     self->has_begun |= is_call;
     if (self->relapses->len > 0 &&
@@ -164,6 +171,23 @@ static void judge_relapses(const leader_agreement *self, const world *w, run_end
     }
 }
 
+/* Says so if no client has called the election that the nodes need. */
+static void append_missing_call(GString *reason, const leader_agreement *self, const world *w)
+{
+    bool is_top = is_election(w, world_config_of(w)->stack_size - 1); /* elect() needs this */
+    if (!self->has_begun) {
+        g_string_append(reason, is_top ? "; nobody has called an election, for example with "
+                                         "at(\"1ms\", elect(0)) in `faults`"
+                                       : "; the algorithm above has not called an election");
+    } else if (is_top && self->join.number > 0 && self->join.at == self->last.at) {
+        uint32_t node = self->join.node;
+        g_string_append_printf(reason,
+                               ", when node %" PRIu32 " joined without calling an election: "
+                               "write join(%" PRIu32 "), elect(%" PRIu32 ")",
+                               node, node, node);
+    }
+}
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     const leader_agreement *self = state;
@@ -182,13 +206,10 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     if (since.record == self->last.record) {
         bool is_unnoticed = since.record == self->crash && !self->is_noticed &&
                             self->crashed == leadership_of(self->history, wrong);
-        g_string_append_printf(reason, "; this has not changed since %s%s%s",
+        g_string_append_printf(reason, "; this has not changed since %s%s",
                                duration_format(since.at).text,
-                               is_unnoticed ? ", and no client has called an election" : "",
-                               self->has_begun
-                                   ? ""
-                                   : "; nobody has called an election, for example with "
-                                     "at(\"1ms\", elect(0)) in `faults`");
+                               is_unnoticed ? ", and no client has called an election" : "");
+        append_missing_call(reason, self, w);
     }
     *result = finding_at_end(end, since.record, since.at, reason);
 }

@@ -209,6 +209,11 @@ void world_clock_rate(world *w, uint32_t node, int64_t ppb)
     set_drift(w, node, ppb);
 }
 
+int64_t world_clock_drift(const world *w, uint32_t node)
+{
+    return w->clocks ? w->clocks[node].rate : 0;
+}
+
 int64_t world_local_time(const world *w, uint32_t node)
 {
     return local_now(w, node);

@@ -66,6 +66,24 @@ static char *pause_words(const node_pause *pause, int64_t timeout)
     return g_string_free(text, FALSE);
 }
 
+/* Timeouts are in local time. NULL: the slowest message and its answer are in time even on the
+ * fastest clock. */
+static char *drift_words(const world *w, int64_t slowest, int64_t timeout)
+{
+    uint32_t fastest = 0;
+    for (uint32_t node = 1; node < world_nodes(w); node++) {
+        fastest = world_clock_drift(w, node) > world_clock_drift(w, fastest) ? node : fastest;
+    }
+    int64_t actual = (int64_t)((double)timeout / (1 + (double)world_clock_drift(w, fastest) / 1e9));
+    if (slowest < actual / 2) {
+        return NULL;
+    }
+    return g_strdup_printf("the slowest message took %s, and the fast clock of node %" PRIu32
+                           " shortens a timeout of %s to %s",
+                           duration_format(slowest).text, fastest, duration_format(timeout).text,
+                           duration_format(actual).text);
+}
+
 /* A component can have timeouts that its declaration does not show. Then the reader must decide. */
 static char *slow_words(const component_config *c, const run_result *r)
 {
@@ -81,8 +99,11 @@ static char *slow_words(const component_config *c, const run_result *r)
                                d->jump.node, duration_format(d->step).text,
                                duration_format(d->jump.at).text, duration_format(timeout).text);
     }
-    if (slowest == 0 || (timeout > 0 && slowest < timeout / 2)) {
+    if (slowest == 0) {
         return NULL;
+    }
+    if (timeout > 0 && slowest < timeout / 2) {
+        return drift_words(r->world, slowest, timeout);
     }
     GString *text = g_string_new(NULL);
     g_string_append_printf(text, "the slowest message took %s", duration_format(slowest).text);

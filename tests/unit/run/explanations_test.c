@@ -13,6 +13,8 @@
 #define MEMORY(algorithm, faults)                                                                  \
     "return scenario { nodes = 3, run = memory." algorithm ", duration = '600ms', settle = '3s', " \
     "workload = memory_clients { think = '10ms', writes = '50%' }, faults = { " faults " } }"
+#define ELECTION(algorithm, more)                                                                  \
+    "return scenario { nodes = 3, run = election." algorithm ", duration = '2s', " more " }"
 #define RAFT "replicated { log = log.raft {} }"
 
 /* The summary without its line breaks, followed by the JSON object. */
@@ -72,6 +74,29 @@ Test (explanations, a_broken_promise_names_what_the_algorithm_relied_on) {
     expect_words(MEMORY("write_invalidate { durable = true }",
                         "at('101ms', crash(0, { lasts = '20ms' }))"),
                  "write_invalidate assumes that every message arrives; ", true);
+}
+
+#define DRIFTING(drift)                                                                            \
+    "links = { latency = '40ms' }, faults = { at(0, set_drift(1, '" drift "')), "                  \
+    "at('1ms', elect(1)), at('1s', crash(2)), at('1s', crash(1)) }"
+
+Test (explanations, a_fast_clock_that_makes_a_timeout_too_short_is_named) {
+    expect_words(ELECTION("bully {}", DRIFTING("40%")),
+                 "the slowest message took 40.0 ms, and the fast clock of node 1 shortens a "
+                 "timeout of 100 ms to 71.4 ms",
+                 true);
+    expect_words(ELECTION("bully {}", DRIFTING("20%")), "fast clock", false);
+}
+
+Test (explanations, a_missing_call_of_an_election_is_named) {
+#define JOINS(more) "late = { 2 }, faults = { at('1ms', elect(0)), at('1s', join(2)" more ") }"
+    expect_words(ELECTION("bully {}", JOINS("")),
+                 "since 1.00 s, when node 2 joined without calling an election: write join(2), "
+                 "elect(2)",
+                 true);
+    expect_words(ELECTION("bully {}", JOINS(", elect(2)")), "\"exit_status\":0", true);
+    expect_words(LOCK("coordinator { election = election.chang_roberts {} }", ""),
+                 "the algorithm above has not called an election", true);
 }
 
 Test (explanations, json_names_the_faults_that_did_not_happen) {
