@@ -18,14 +18,17 @@
  *           i of 0 .. n-1 suspects it wrongly: ELECTION (n-1-i)(n-i)/2, and as many OK; the highest
  *           node answers each ELECTION with n-1 COORDINATOR, together (n-1-i)(2n-1-i), or n-1 if
  *           i = n-1. If all nodes suspect it at the same time, itself included: 2n(n-1).
+ *           If delays differ, an ELECTION can arrive after the COORDINATOR, and starts another
+ *           election; without `terms`, the number of messages then grows exponentially with n.
  * Assumes:  every message arrives exactly once; the timeout is longer than two message delays; some
  *           node detects the crash of the leader. Nodes can crash and recover, but without
- *           `patience` no node crashes between its OK and its COORDINATOR.
+ *           `patience` no node crashes between its OK and its COORDINATOR. Recoveries during an
+ *           election need `terms`, and all recoveries with `terms` need `contest`.
  * Promises: at some time after the last fault, all live nodes name the highest of them. With
  *           `terms`, no term has two leaders, whatever happens to messages and nodes.
  *
  * At the start, all nodes know that the highest ID leads. The plain version trusts every OK and
- * every COORDINATOR. These parameters make it fault-tolerant; each works without the others:
+ * every COORDINATOR. These parameters make it fault-tolerant:
  *  - `terms` number the leaders and survive crashes, so that nodes ignore old messages. A leader of
  *    the latest term, and a node that receives heartbeats from it, do not start an election because
  *    of an ELECTION message, which can be old. Otherwise every late ELECTION message starts another
@@ -335,7 +338,12 @@ DASIM_ALGORITHM(
             "also starts an election. Without a failure detector, no node notices that the leader\n"
             "has crashed: a client must call the election.\n"
             "The promise needs more than the list below. Without `patience`, no node may crash\n"
-            "during an election.",
+            "during an election. Without `terms`, no node may recover during an election. With\n"
+            "`terms`, a node that recovers needs `contest` to learn the latest term. A node that\n"
+            "joins late takes the highest node for the leader: a client must call an election.\n"
+            "The costs are for equal delays. If delays differ and the leader is up, each late "
+            "ELECTION\n"
+            "starts another election: 20 nodes can send a million messages. `terms` prevents this.",
         .provides = DASIM_ELECTION,
         .uses = (const dasim_use[]){[DETECTOR] = {DASIM_DETECTOR, .optional = true}, {0}},
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES,

@@ -14,9 +14,9 @@
  * Cost:     one message per interval for each link and direction: n(n-1) if all nodes have links.
  * Assumes:  nothing. If interval + the largest difference of two delays < timeout, no suspicion is
  *           wrong.
- * Promises: every crashed node is suspected by all others, at the latest `timeout` after its last
- *           heartbeat has arrived. Suspicions are only correct if the timeout is long enough; with
- *           `grow`, it is at some time.
+ * Promises: every crashed node is suspected by its neighbours, at the latest `timeout` after its
+ *           last heartbeat has arrived. Suspicions are only correct if the timeout is long enough;
+ *           with `grow`, it is at some time.
  */
 #include <dasim.h>
 
@@ -37,7 +37,7 @@ static const dasim_param params[] = {
     [TIMEOUT] = {"timeout", DASIM_DURATION, 200 * DASIM_MS, 1, HOUR,
                  "a node is suspected if no heartbeat arrives for this time", .timely = true},
     [GROW] = {"grow", DASIM_DURATION, 0, 0, HOUR,
-              "each wrong suspicion makes the timeout for that node longer by this time"},
+              "each suspicion that ends makes the timeout for that node longer by this time"},
     {0},
 };
 
@@ -156,7 +156,8 @@ DASIM_ALGORITHM(
             "node from which none has arrived for the timeout is suspected. When a heartbeat\n"
             "arrives from it again, the suspicion ends, and the timeout for it can become longer.\n"
             "A live node is suspected, too, if heartbeats are lost, if a clock jumps, or if\n"
-            "`timeout` is not longer than `interval` plus the largest difference of two delays.",
+            "`timeout` is not longer than `interval` plus the largest difference of two delays.\n"
+            "Only neighbours are monitored, even with routing; the cost below is for `full()`.",
         .provides = DASIM_DETECTOR,
         .costs = (const dasim_cost[]){{"messages per interval", "n*(n-1)", "always"}, {0}},
         .messages = messages, .state = state_fields, .params = params,

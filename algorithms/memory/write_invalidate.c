@@ -619,7 +619,8 @@ DASIM_ALGORITHM(
             "invalidates all copies, and then the owner transfers the page. The requester\n"
             "confirms before the manager serves the next fault of this page.\n"
             "With `durable`, a crashed node must recover. `give_up_after` is wrong if so many\n"
-            "INVALIDATE messages to a live node, or their answers, are lost.",
+            "INVALIDATE messages to a live node, or their answers, are lost.\n"
+            "The promises need `confirm` and `acknowledge`; switch them off to see why.",
         .provides = DASIM_MEMORY, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
         .promises = (const char *const[]){"coherent", "every_access_completed", "linearizable",
                                           "sequentially_consistent", "single_writer_or_readers",

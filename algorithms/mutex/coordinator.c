@@ -618,7 +618,8 @@ DASIM_ALGORITHM(
             "The promises need more than the list below. A crashed node must recover, unless an\n"
             "election replaces it as coordinator and a timeout or lease ends its request. A new\n"
             "coordinator needs `epochs`. A lease needs clocks that drift by at most `drift`.\n"
-            "`alive_timeout` is wrong if all messages of a live holder are lost for this time.",
+            "`alive_timeout` is wrong if all messages of a live holder are lost for this time.\n"
+            "Clients call an election only with `request_timeout`.",
         .provides = DASIM_MUTEX,
         .uses = (const dasim_use[]){[ELECTION] = {DASIM_ELECTION, .optional = true}, {0}},
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
