@@ -6,6 +6,8 @@
 -- has received it (`ask = true`). Gray, 1978.
 local dies = param("dies", "before", "before the DECISION, after_one of them, or never")
 local ask = param("ask", false, "a node without a decision asks the others after 4s")
+assert(dies == "before" or dies == "after_one" or dies == "never",
+       "dies must be before, after_one or never")
 
 local function decide(me, commit)
   if me.phase ~= "committed" and me.phase ~= "aborted" then

@@ -1,10 +1,13 @@
 -- Three-phase commit never blocks. What does it do when the network is divided?
 --
 -- If a node waits too long, it decides alone: it commits if it has received PRECOMMIT, and aborts
--- otherwise. That is right if the other nodes are dead, and wrong if they are only cut off. Skeen,
--- 1981.
+-- otherwise. In a partition, the two sides can then decide differently. Skeen, 1981. His protocol
+-- survives crashes, because the live nodes first exchange their phases under a new coordinator.
+-- This one does not: `fault = "crash"` shows that they decide differently without that exchange.
 local fault = param("fault", "partition", "partition, crash, or none")
 local nodes = param("nodes", 4)
+assert(fault == "partition" or fault == "crash" or fault == "none",
+       "fault must be partition, crash or none")
 
 local function decide(me, commit)
   if me.phase == "committed" or me.phase == "aborted" then return end

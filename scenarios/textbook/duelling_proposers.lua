@@ -76,7 +76,8 @@ local faults = { at(0, request(0, "PROPOSE", { value = 10 })) }
 if rivals then faults[#faults + 1] = at(offset, request(2, "PROPOSE", { value = 12 })) end
 if slow > 0 * second then faults[#faults + 1] = delay("ACCEPT", each(), slow) end
 
-local fails = rivals and timeout < 5 * second or slow > 0 * second and rivals
+-- A proposer needs 2 s to collect the promises. The border of 3.5 s is that for the default offset.
+local fails = timeout <= 2 * second or rivals and (timeout <= 3.5 * second or slow > 0 * second)
 return scenario {
   nodes = 3, duration = "1000s", settle = "1ns", run = paxos {}, links = { latency = "1s" },
   faults = faults,

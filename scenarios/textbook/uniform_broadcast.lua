@@ -60,10 +60,13 @@ if die then
     when("DATA", crash(0), crash(1)),
   }
 end
+local nodes = param("nodes", 5)
+local is_safe = uniform and nodes > 3 -- the majority must survive
 return scenario {
-  nodes = param("nodes", 5), duration = "60s", run = reliable {}, links = { latency = "1s" },
+  nodes = nodes, duration = "60s", run = reliable {}, links = { latency = "1s" },
   faults = faults,
   expect = {
-    agreement = "holds", uniform_agreement = (uniform or not die) and "holds" or "violated",
+    agreement = "holds",
+    uniform_agreement = (is_safe or not die or nodes < 3) and "holds" or "violated",
   },
 }
