@@ -255,7 +255,8 @@ enum {
                                     * Dwork, N. Lynch, L. Stockmeyer, JACM 35(2), 1988 */
     /* dasim fulfils this one: dasim_clock() and the timers of the module ignore steps of the clock
      * of the node, as CLOCK_MONOTONIC does. They still drift, and the clock goes on while the node
-     * is down. For modules that measure only durations. */
+     * is down. For modules that measure only durations. A scenario can take this clock away, with
+     * clocks = { monotonic = false }. */
     DASIM_MONOTONIC_CLOCK = 256
 };
 

@@ -210,7 +210,8 @@ static void append_assumptions(GString *text, const dasim_algorithm *a)
         g_string_append(text, "  clients that only read can hold a resource together\n");
     }
     if (a->assumes & DASIM_MONOTONIC_CLOCK) {
-        g_string_append(text, "  it uses a monotonic clock: step_clock() does not affect it\n");
+        g_string_append(text, "  it uses a monotonic clock: step_clock() affects it only with\n"
+                              "  clocks = { monotonic = false }\n");
     }
     heading(text, "Promises");
     for (const char *const *promise = a->promises; promise && *promise; promise++) {

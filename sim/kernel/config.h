@@ -153,6 +153,7 @@ typedef struct clock_config {
     distribution sync_error; /* ns, added to the measured offset */
     int64_t sync_step;       /* ns; a larger offset is corrected by a step; 0: never */
     int64_t sync_slew;       /* ppb; maximum change of the rate to correct an offset; 0: 500,000 */
+    bool lacks_monotonic;    /* steps also affect components with DASIM_MONOTONIC_CLOCK */
 } clock_config;
 
 /* ------------------------------------------------------------------------------------ world */

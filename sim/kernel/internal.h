@@ -554,7 +554,8 @@ static inline int64_t local_now(const world *w, uint32_t node)
 
 static inline bool has_monotonic_clock(const world *w, uint32_t component)
 {
-    return w->stack[component].algorithm->assumes & DASIM_MONOTONIC_CLOCK;
+    return (w->stack[component].algorithm->assumes & DASIM_MONOTONIC_CLOCK) &&
+           !w->config.clocks.lacks_monotonic;
 }
 
 /* ---------------------------------------------------------------------------- records */

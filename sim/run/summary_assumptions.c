@@ -93,8 +93,9 @@ static char *slow_words(const component_config *c, const run_result *r)
         return pause_words(&pause, timeout);
     }
     const disturbances *d = breaches_disturbances(r->breaches);
-    if (timeout > 0 && d->step >= timeout / 2 && d->step > slowest &&
-        !(c->algorithm->assumes & DASIM_MONOTONIC_CLOCK)) {
+    bool sees_steps = !(c->algorithm->assumes & DASIM_MONOTONIC_CLOCK) ||
+                      world_config_of(r->world)->clocks.lacks_monotonic;
+    if (sees_steps && timeout > 0 && d->step >= timeout / 2 && d->step > slowest) {
         return g_strdup_printf("the clock of node %" PRIu32
                                " jumped by %s at %s, and a timeout is %s",
                                d->jump.node, duration_format(d->step).text,

@@ -1,5 +1,5 @@
 /* clocks = { offset =, drift =, wander = { every =, by = }, sync = { every =, error =, step =,
- * slew = } } */
+ * slew = }, monotonic = } */
 #include "script/script.h"
 
 /* A period, greater than 0. */
@@ -59,7 +59,7 @@ static void check_drift(lua_State *L, const location *p, const distribution *dri
 
 void clocks_read(const reader *r, scenario *out)
 {
-    static const char *const keys[] = {"offset", "drift", "wander", "sync", NULL};
+    static const char *const keys[] = {"offset", "drift", "wander", "sync", "monotonic", NULL};
     clock_config *clocks = &out->world.clocks;
     const distribution none = {DISTRIBUTION_FIXED, 0, 0, INT64_MIN, INT64_MAX, NULL};
     clocks->offset = clocks->drift = clocks->wander = clocks->sync_error = none;
@@ -76,5 +76,8 @@ void clocks_read(const reader *r, scenario *out)
     }
     wander_read(&table, clocks);
     sync_read(&table, clocks);
+    bool has_monotonic = true;
+    read_switch(&table, "monotonic", &has_monotonic);
+    clocks->lacks_monotonic = !has_monotonic;
     lua_pop(r->L, 1);
 }

@@ -18,8 +18,9 @@
 #define RAFT "replicated { log = log.raft {} }"
 
 /* The summary without its line breaks, followed by the JSON object. */
-static void expect_words_of(outcome o, const char *words, bool present)
+static void expect_words(const char *scenario_text, const char *words, bool present)
 {
+    outcome o = perform(scenario_text, 1, NULL);
     GString *summary = g_string_new(NULL), *all = g_string_new(NULL);
     summary_append(o.scenario, o.result, false, summary);
     for (const char *c = summary->str; *c; c++) {
@@ -32,11 +33,6 @@ static void expect_words_of(outcome o, const char *words, bool present)
     g_string_free(summary, TRUE);
     g_string_free(all, TRUE);
     outcome_clear(&o);
-}
-
-static void expect_words(const char *scenario_text, const char *words, bool present)
-{
-    expect_words_of(perform(scenario_text, 1, NULL), words, present);
 }
 
 Test (explanations, a_fault_that_lasts_is_named_even_if_another_one_came_first) {
@@ -78,20 +74,15 @@ Test (explanations, a_broken_promise_names_what_the_algorithm_relied_on) {
                  "write_invalidate assumes that every message arrives; ", true);
 }
 
-#define STEPPED LOCK(WATCHED(""), "at('310ms', step_clock(0, '1s'))")
+#define STEPPED(clocks) LOCK(WATCHED("") ", clocks = " clocks, "at('310ms', step_clock(0, '1s'))")
 
 Test (explanations, a_step_of_the_clock_is_named_if_the_algorithm_sees_it) {
-    outcome o = {.scenario = scenario_of_text(STEPPED, 1)};
-    dasim_algorithm detector = *o.scenario->world.stack[0].algorithm;
-    detector.assumes &= ~(uint32_t)DASIM_MONOTONIC_CLOCK;
-    o.scenario->world.stack[0].algorithm = &detector;
-    o.result = run_scenario(o.scenario, 1, NULL, NULL);
-    expect_words_of(o, "the clock of node 0 jumped by 1.00 s at 310 ms, and a timeout is 200 ms",
-                    true);
+    expect_words(STEPPED("{ monotonic = false }"),
+                 "the clock of node 0 jumped by 1.00 s at 310 ms, and a timeout is 200 ms", true);
 }
 
 Test (explanations, a_step_of_the_clock_does_not_affect_a_monotonic_clock) {
-    expect_words(STEPPED, "violated", false);
+    expect_words(STEPPED("{}"), "violated", false);
     expect_words(LOCK(REPEATING, "drop('REQUEST', nth(1)), at('9ms', step_clock(all(), '-9s'))"),
                  "every_request_granted holds", true);
 }
