@@ -336,15 +336,24 @@ static const lock_span *wait_of_blocker(const why *y, const lock_span *wait,
     }
     uint64_t end = wait->last > 0 ? wait->last - 1 : UINT64_MAX;
     const lock_span *now = waiting_at(y, blocker->node, blocker->client, false, y->number);
-    return now ? now : waiting_at(y, blocker->node, blocker->client, false, end);
+    const lock_span *next = now ? now : waiting_at(y, blocker->node, blocker->client, false, end);
+    return next && ends_after(blocker, next->first) ? next : NULL; /* else it has released before */
+}
+
+static bool is_acquire(const record *r)
+{
+    return r->kind == RECORD_REQUEST && request_acquires(r->type);
 }
 
 /* Several processes of the node can wait. That of the record has begun to wait with it, with its
- * cause, or directly before its request. */
+ * cause, or directly before its request, which can also be the cause. */
 static const lock_span *wait_of_record(const why *y, const record *r)
 {
-    uint64_t begins =
-        r->kind == RECORD_REQUEST && request_acquires(r->type) ? r->number - 1 : r->cause;
+    record cause;
+    bool is_requested = r->cause > 0 && y->find(y->context, r->cause, &cause) && is_acquire(&cause);
+    uint64_t begins = is_acquire(r)                           ? r->number - 1
+                      : is_requested && !wait_from(y, &cause) ? r->cause - 1
+                                                              : r->cause;
     const lock_span *found = NULL;
     for (guint i = first_after(y, r->number - 1); i < y->count; i++) {
         const lock_span *lock = lock_at(y, i);
@@ -356,20 +365,40 @@ static const lock_span *wait_of_record(const why *y, const record *r)
     return found ? found : waiting_at(y, r->node, 0, true, r->number);
 }
 
+/* Returns true if there is a record during which all these intervals last. */
+static bool have_common_record(const lock_span *const *locks, int count)
+{
+    uint64_t begins = 0;
+    for (int i = 0; i < count; i++) {
+        begins = MAX(begins, locks[i]->first);
+    }
+    for (int i = 0; i < count; i++) {
+        if (!ends_after(locks[i], begins)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The chain also returns to a client if clients only take turns. They wait for each other only if
+ * they all wait and hold at the same time. */
 void why_append_waits(const why *y, GString *text)
 {
-    const lock_span *seen[WAITS_FOLLOWED];
+    const lock_span *seen[2 * WAITS_FOLLOWED]; /* each wait, and its blocker */
     record r;
     const lock_span *wait = y->find(y->context, y->number, &r) ? wait_of_record(y, &r) : NULL;
-    for (int count = 0; wait && count < WAITS_FOLLOWED; count++) {
-        for (int i = 0; i < count; i++) {
+    for (int count = 0; wait && count < 2 * WAITS_FOLLOWED; count += 2) {
+        for (int i = 0; i < count; i += 2) {
             if (seen[i] == wait) {
-                g_string_append(text, "and so on: these clients wait for each other\n");
+                if (have_common_record(seen + i, count - i)) {
+                    g_string_append(text, "and so on: these clients wait for each other\n");
+                }
                 return;
             }
         }
-        seen[count] = wait;
         const lock_span *blocker = append_wait(y, wait, text);
+        seen[count] = wait;
+        seen[count + 1] = blocker;
         wait = blocker && ends_after(blocker, y->number) ? wait_of_blocker(y, wait, blocker) : NULL;
     }
 }

@@ -151,6 +151,17 @@ Test (why, a_deadlock_is_followed_once_around_the_cycle) {
                  "and so on: these clients wait for each other\n");
 }
 
+Test (why, clients_that_take_turns_do_not_wait_for_each_other) {
+    expect_waits("10A1 11G1 12A2 13R1 14A1 15G2 16R2 17G1", 5,
+                 "n1 waits for resource 0 from " S "14 s (#5) to " S "17 s (#8)\n"
+                 "  held by n2 from " S "15 s (#6) to " S "16 s (#7)\n"
+                 "n2 waits for resource 0 from " S "12 s (#3) to " S "15 s (#6)\n"
+                 "  held by n1 from " S "11 s (#2) to " S "13 s (#4)\n");
+    expect_waits("10A1 11G1 12A2 13R1 14A1 15G2 16R2 17G1", 3,
+                 "n2 waits for resource 0 from " S "12 s (#3) to " S "15 s (#6)\n"
+                 "  held by n1 from " S "11 s (#2) to " S "13 s (#4)\n");
+}
+
 Test (why, a_reader_waits_for_a_writer_in_front_and_not_for_other_readers) {
     expect_waits("10O1 11G1 12A2 13O3", 4,
                  "n3 waits for resource 0 from " S "13 s (#4) to the end\n"
