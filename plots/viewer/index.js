@@ -230,7 +230,7 @@ function indexLinks(run, i, begin, end, open) {
         begin(cut, i, { what: 'cut', node: from, peer: to });
     } else if (reason === 'join') {
         end('partition', i);
-    } else if (reason === 'heal' && (from >= 0 || to >= 0)) {
+    } else if (reason === 'mend' || (reason === 'heal' && (from >= 0 || to >= 0))) {
         end(cut, i);
     } else if (reason === 'heal') {
         [...open.keys()].filter((key) => key.startsWith('cut') || key === 'partition')

@@ -71,6 +71,9 @@ function linksInWords(run, index) {
         const why = reason === 'partition' ? ': the partition has all nodes in one group' : '';
         return { who: 'The network', text: `is ${wasSplit ? 'no longer' : 'not'} split${why}`, tone: wasSplit ? 'good' : 'quiet' };
     }
+    if (reason === 'mend') {
+        return { who: 'The cut of all links', text: 'ends, but other faults of the network remain', tone: 'good' };
+    }
     const isNetwork = from < 0 && to < 0, isMany = !isNetwork && (from < 0 || to < 0);
     const text = agree(reason === 'heal' ? 'works again' : reason === 'cut' ? 'is cut' : 'changes', isMany);
     return { who: isNetwork ? 'The network' : capitalised(linkInWords(from, to, nameOfNode)), text, tone: reason === 'heal' ? 'good' : 'lost' };

@@ -202,7 +202,10 @@ void world_mend(world *w, uint32_t from, uint32_t to)
     if (cut && *cut) {
         *cut = 0;
         w->g.cuts--;
-        links_changed(w, from, to, REASON_HEAL);
+        /* Without nodes, REASON_HEAL would say that all cuts and the partition end. */
+        bool others_remain = w->g.cuts > 0 || w->g.partitioned;
+        links_changed(w, from, to,
+                      from == NOBODY && to == NOBODY && others_remain ? REASON_MEND : REASON_HEAL);
     }
 }
 

@@ -41,7 +41,7 @@ static void follow_links(world *w, const record *r)
         map_clear(&w->cuts);
         w->g.cuts = 0;
         w->g.partitioned = 0;
-    } else if (r->reason == REASON_HEAL) {
+    } else if (r->reason == REASON_HEAL || r->reason == REASON_MEND) {
         follow_cut(w, r, false);
     }
     w->blocked = w->g.cuts > 0 || w->g.partitioned;

@@ -97,7 +97,7 @@ static void on_record(void *self, const world *w, const record *r)
         hit_by_loss(h, w, r);
         break;
     case RECORD_LINKS:
-        if (r->reason == REASON_HEAL || r->reason == REASON_JOIN) {
+        if (r->reason == REASON_HEAL || r->reason == REASON_JOIN || r->reason == REASON_MEND) {
             break;
         }
         hit(h, w, record_reason_name(r->reason), r->node);

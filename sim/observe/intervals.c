@@ -366,7 +366,7 @@ static void on_links(intervals *x, const record *r)
         close_all(x, KIND(INTERVAL_PARTITIONED), NOBODY, r->at, r->number);
     } else if (r->reason == REASON_HEAL && r->node == NOBODY && r->peer == NOBODY) {
         close_all(x, NETWORK_KINDS, NOBODY, r->at, r->number);
-    } else if (r->reason == REASON_HEAL) {
+    } else if (r->reason == REASON_HEAL || r->reason == REASON_MEND) {
         close_one(x, cut, r);
     }
 }
