@@ -330,7 +330,8 @@ static void end(void *self, const world *w, const export_end *how)
     nest_all(c);
     for (size_t i = 0; i < how->verdict_count; i++) {
         const export_verdict *v = &how->verdicts[i];
-        if (v->record > 0) {
+        if (v->verdict == VERDICT_VIOLATED && v->record > 0 &&
+            window_overlaps(c->window, v->at, v->at)) {
             open_event(c, 'i', 1, 0, v->at);
             g_string_append_printf(c->out.text, ",\"s\":\"g\",\"name\":\"violated: %s\"",
                                    v->property);
