@@ -440,11 +440,12 @@ void append_markdown_code(GString *out, const char *text, gboolean in_table)
     g_free(plain);
 }
 
-/* "%%{init: ...}%%" would set options, and '<' begins an HTML element. */
+/* "%%{init: ...}%%" would set options, '<' begins an HTML element, and "\\n" a new line. */
 static gboolean in_mermaid(const char *text, gsize i)
 {
     char c = text[i], next = text[i + 1];
-    return c == '#' || c == ';' || c == '<' || (c == '%' && (next == '%' || next == '{'));
+    return c == '#' || c == ';' || c == '<' || c == '\\' ||
+           (c == '%' && (next == '%' || next == '{'));
 }
 
 void append_mermaid(GString *out, const char *text)
@@ -462,7 +463,17 @@ static gboolean in_plantuml(const char *text, gsize i)
            (c == last && strchr("*/_-\"[", c));
 }
 
+/* The PlantUML of Debian 12 ends with an exception at "&#92;" and "&#36;". */
 void append_plantuml(GString *out, const char *text)
 {
-    append_without(out, text, in_plantuml, "&#", ";");
+    char *plain = visible_text(text);
+    for (gsize i = 0; plain[i]; i++) {
+        if (in_plantuml(plain, i)) {
+            g_string_append_printf(out, strchr("\\$", plain[i]) ? "<U+%04X>" : "&#%u;",
+                                   (unsigned)plain[i]);
+        } else {
+            g_string_append_c(out, plain[i]);
+        }
+    }
+    g_free(plain);
 }

@@ -182,7 +182,8 @@ Test (escape, gnuplot_and_tex_read_text) {
 Test (escape, diagrams_show_text) {
     CHECK({append_mermaid, "a; b #c <d> %%{init}%%", "a#59; b #35;c #60;d> #37;#37;{init}#37;%"},
           {append_plantuml, "%getenv(\"A\") <img:x> /' \\n [[a]] 5 % b",
-           "&#37;getenv(\"A\") &#60;img:x> /&#39; &#92;n [&#91;a]] 5 % b"});
+           "&#37;getenv(\"A\") &#60;img:x> /&#39; <U+005C>n [&#91;a]] 5 % b"},
+          {append_plantuml, "$a", "<U+0024>a"}, {append_mermaid, "a\nb", "a#92;nb"});
 }
 
 Test (escape, file_names_have_no_folder) {
