@@ -1,9 +1,10 @@
 /*
  * Sequence diagrams for PlantUML (https://plantuml.com/sequence-diagram) and Mermaid
  * (https://mermaid.js.org/syntax/sequenceDiagram.html). There is an arrow for each message that
- * arrives or is lost, and a note for each indication to a client, crash, pause and recovery. A last
- * note counts the messages that are still in flight. They suit short parts of a run: after 200
- * lines, the rest is only counted.
+ * arrives or is lost, and a note for each indication to a client, crash, pause, recovery, change of
+ * links and note. A last note counts the messages that are still in flight. They suit short parts
+ * of a run: after 200 lines, the rest is only counted. If a run has more than 26 nodes, the first
+ * 26 that occur in the selected part have a lane.
  */
 #include "export/export.h"
 #include "export/lines.h"
@@ -14,14 +15,17 @@
 
 enum { LINES_MAX = 200, NODES_MAX = 26 };
 
+/* SELECTED: by its nodes and its type. ENDED: the same, and a copy has arrived or was lost. */
+enum message_state { MESSAGE_OTHER, MESSAGE_SELECTED, MESSAGE_ENDED };
+
 typedef struct sequence {
     lines out;
     bool is_mermaid;
-    uint32_t nodes;
+    uint32_t lanes[NODES_MAX], lane_count; /* the nodes that are declared */
     uint64_t written, others;
     GString *body;
     const window *window;
-    map in_flight; /* number of the SEND -> int64_t: 1 if its nodes and its type are selected */
+    map sent; /* number of the SEND -> int64_t: message_state */
 } sequence;
 
 static void append_words(sequence *s, const char *text)
@@ -29,23 +33,61 @@ static void append_words(sequence *s, const char *text)
     (s->is_mermaid ? append_mermaid : append_plantuml)(s->out.text, text);
 }
 
+static bool has_lane(const sequence *s, uint32_t node)
+{
+    for (uint32_t i = 0; i < s->lane_count; i++) {
+        if (s->lanes[i] == node) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_lane(sequence *s, uint32_t node)
+{
+    if (!has_lane(s, node)) {
+        s->lanes[s->lane_count++] = node;
+        g_string_append_printf(s->out.text, "%sparticipant n%u\n", s->is_mermaid ? "  " : "", node);
+    }
+}
+
+/* Returns false if there is no room for both nodes, which can be the same. */
+static bool add_lanes(sequence *s, uint32_t a, uint32_t b)
+{
+    if (s->lane_count + !has_lane(s, a) + (a != b && !has_lane(s, b)) > NODES_MAX) {
+        return false;
+    }
+    add_lane(s, a);
+    add_lane(s, b);
+    return true;
+}
+
+/* NOBODY: the note is about the whole run, and stands on the first lane. */
+static void begin_note(sequence *s, uint32_t node)
+{
+    if (s->lane_count == 0) {
+        add_lane(s, 0);
+    }
+    g_string_append_printf(s->out.text, s->is_mermaid ? "  Note over n%u: " : "note over n%u : ",
+                           node == NOBODY ? s->lanes[0] : node);
+}
+
 static void *begin(FILE *file, const world *w, const export_about *about, bool is_mermaid)
 {
     sequence *s = g_new0(sequence, 1);
     lines_init(&s->out, file);
     s->is_mermaid = is_mermaid;
-    s->nodes = MIN(world_nodes(w), NODES_MAX);
     s->body = g_string_new(NULL);
     s->window = about->window;
-    map_init(&s->in_flight, sizeof(int64_t));
+    map_init(&s->sent, sizeof(int64_t));
     g_string_append(s->out.text, is_mermaid ? "sequenceDiagram\n" : "@startuml\ntitle ");
     if (is_mermaid) {
         g_string_append(s->out.text, "  %% ");
     }
     append_words(s, *about->question ? about->question : about->scenario);
     g_string_append_printf(s->out.text, " (seed %" G_GUINT64_FORMAT ")\n", about->seed);
-    for (uint32_t node = 0; node < s->nodes; node++) {
-        g_string_append_printf(s->out.text, "%sparticipant n%u\n", is_mermaid ? "  " : "", node);
+    for (uint32_t node = 0; world_nodes(w) <= NODES_MAX && node < world_nodes(w); node++) {
+        add_lane(s, node);
     }
     return s;
 }
@@ -81,18 +123,46 @@ static void arrow(sequence *s, const world *w, const record *r)
     g_string_append_printf(s->out.text, "%sn%u%sn%u%s: ", s->is_mermaid ? "  " : "", from, line, to,
                            s->is_mermaid ? "" : " ");
     append_type(s, w, r);
-    if (is_lost) {
-        g_string_append_printf(s->out.text, ", lost: %s", record_reason_name(r->reason));
+    if (r->reason != REASON_NONE) {
+        g_string_append_printf(s->out.text, is_lost ? ", lost: %s" : ", %s",
+                               record_reason_name(r->reason));
     }
     g_string_append_c(s->out.text, '\n');
 }
 
+static void append_end_of_link(sequence *s, const char *before, uint32_t node)
+{
+    g_string_append(s->out.text, before);
+    if (node == NOBODY) {
+        g_string_append(s->out.text, "all");
+    } else {
+        g_string_append_printf(s->out.text, "n%u", node);
+    }
+}
+
+/* "links from n0 to all: cut", "links: partition{group=[0 0 1]}" */
+static void append_links(sequence *s, const world *w, const record *r)
+{
+    g_string_append(s->out.text, "links");
+    if (r->node != NOBODY || r->peer != NOBODY) {
+        append_end_of_link(s, " from ", r->node);
+        append_end_of_link(s, " to ", r->peer);
+    }
+    g_string_append_printf(s->out.text, ": %s", record_reason_name(r->reason));
+    append_type(s, w, r);
+}
+
 static void note(sequence *s, const world *w, const record *r)
 {
-    g_string_append_printf(s->out.text, "%s over n%u%s: ", s->is_mermaid ? "  Note" : "note",
-                           r->node, s->is_mermaid ? "" : " ");
+    begin_note(s, r->node);
     if (r->kind == RECORD_INDICATION) {
         append_type(s, w, r);
+    } else if (r->kind == RECORD_LINKS) {
+        append_links(s, w, r);
+    } else if (r->kind == RECORD_NOTE) {
+        g_string_assign(s->body, "note: ");
+        record_append_body(w, r, s->body);
+        append_words(s, s->body->str);
     } else {
         g_string_append(s->out.text, r->kind == RECORD_CRASH    ? "crashes"
                                      : r->kind == RECORD_PAUSE  ? "is paused"
@@ -107,34 +177,44 @@ static bool is_message(const record *r)
     return r->kind == RECORD_RECEIVE || r->kind == RECORD_LOST;
 }
 
-static bool is_drawn(const sequence *s, const world *w, const record *r)
+static bool is_note(const world *w, const record *r)
 {
-    bool is_note = r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE || r->kind == RECORD_RESUME ||
-                   (r->kind == RECORD_BOOT && r->type == 1) ||
-                   (r->kind == RECORD_INDICATION && world_is_heard(w, r->component));
-    return r->node < s->nodes && (is_note || (is_message(r) && r->peer < s->nodes));
+    return r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE || r->kind == RECORD_RESUME ||
+           r->kind == RECORD_LINKS || (r->kind == RECORD_NOTE && r->reason != REASON_AGREE) ||
+           (r->kind == RECORD_BOOT && r->type == 1) ||
+           (r->kind == RECORD_INDICATION && world_is_heard(w, r->component));
 }
 
-/* As in the table of messages: its SEND can select a message, and it can end after the window. */
+/* As in the table of messages: its SEND can select a message, and it can end after the window. So
+ * can each further copy. Only drawn messages are kept for that, so that the memory has a limit. */
 static bool selects_message(sequence *s, const world *w, const record *end)
 {
-    int64_t is_selected;
-    return map_take(&s->in_flight, end->cause, &is_selected) && end->at >= s->window->from &&
-           (is_selected || window_concerns(s->window, w, end));
+    int64_t state;
+    if (!map_take(&s->sent, end->cause, &state)) {
+        return false;
+    }
+    bool is_selected = end->at >= s->window->from &&
+                       (state != MESSAGE_OTHER || window_concerns(s->window, w, end));
+    if (is_selected && state != MESSAGE_OTHER && s->written < LINES_MAX) {
+        map_put(&s->sent, end->cause, MESSAGE_ENDED);
+    }
+    return is_selected;
 }
 
 static void on_record(void *self, const world *w, const record *r, bool selected)
 {
     sequence *s = self;
     if (r->kind == RECORD_SEND && r->at <= s->window->until) {
-        map_put(&s->in_flight, r->number, window_concerns(s->window, w, r));
+        map_put(&s->sent, r->number,
+                window_concerns(s->window, w, r) ? MESSAGE_SELECTED : MESSAGE_OTHER);
     } else if (is_message(r)) {
         selected |= selects_message(s, w, r);
     }
-    if (!selected || !(is_message(r) || is_drawn(s, w, r))) {
+    if (!selected || !(is_message(r) || is_note(w, r))) {
         return;
     }
-    if (!is_drawn(s, w, r) || s->written == LINES_MAX) {
+    if (s->written == LINES_MAX ||
+        (r->node != NOBODY && !add_lanes(s, is_message(r) ? r->peer : r->node, r->node))) {
         s->others++;
         return;
     }
@@ -143,10 +223,10 @@ static void on_record(void *self, const world *w, const record *r, bool selected
     lines_done(&s->out);
 }
 
-static void count_selected(void *count, uint64_t number, int64_t is_selected)
+static void count_in_flight(void *count, uint64_t number, int64_t state)
 {
     (void)number;
-    *(uint64_t *)count += (uint64_t)is_selected;
+    *(uint64_t *)count += state == MESSAGE_SELECTED;
 }
 
 static void end(void *self, const world *w, const export_end *how)
@@ -154,27 +234,24 @@ static void end(void *self, const world *w, const export_end *how)
     (void)w;
     sequence *s = self;
     uint64_t in_flight = 0;
-    map_each(&s->in_flight, count_selected, &in_flight);
-    map_clear(&s->in_flight);
+    map_each(&s->sent, count_in_flight, &in_flight);
+    map_clear(&s->sent);
     if (in_flight > 0) {
+        begin_note(s, NOBODY);
         g_string_append_printf(s->out.text,
-                               "%s over n0%s: %" G_GUINT64_FORMAT
-                               " %s in flight at the end of the run\n",
-                               s->is_mermaid ? "  Note" : "note", s->is_mermaid ? "" : " ",
+                               "%" G_GUINT64_FORMAT " %s in flight at the end of the run\n",
                                in_flight, plural_of(in_flight, "message is", "messages are"));
     }
     if (s->others > 0) {
+        begin_note(s, NOBODY);
         g_string_append_printf(s->out.text,
-                               "%s over n0%s: %" G_GUINT64_FORMAT
-                               " more %s left out (%d at most, of %d nodes)\n",
-                               s->is_mermaid ? "  Note" : "note", s->is_mermaid ? "" : " ",
+                               "%" G_GUINT64_FORMAT " more %s left out (%d at most, of %d nodes)\n",
                                s->others, plural_of(s->others, "line is", "lines are"), LINES_MAX,
                                NODES_MAX);
     }
     if (export_cut(how)) {
-        g_string_append_printf(s->out.text,
-                               "%s over n0%s: cut here: ", s->is_mermaid ? "  Note" : "note",
-                               s->is_mermaid ? "" : " ");
+        begin_note(s, NOBODY);
+        g_string_append(s->out.text, "cut here: ");
         append_words(s, export_cut(how));
         g_string_append_c(s->out.text, '\n');
     }

@@ -128,7 +128,7 @@ static void append_event(shiviz *s, const world *w, const record *r)
     if (r->peer != NOBODY) {
         append_unsigned(s->out.text, r->kind == RECORD_RECEIVE ? " from n" : " to n", r->peer);
     }
-    if (r->kind == RECORD_LOST) {
+    if (r->kind == RECORD_RECEIVE && r->reason != REASON_NONE) {
         g_string_append_printf(s->out.text, " (%s)", record_reason_name(r->reason));
     }
     g_string_append_c(s->out.text, '\n');
