@@ -101,8 +101,12 @@ static void add_names_of(GPtrArray *names, const dasim_algorithm *a)
 
 static GPtrArray *names_of(const world_config *config)
 {
-    static const char *const of_clients[] = {"WAITS",   "HOLDS",      "QUITS",      "JOINS",
-                                             "REFUSES", "RECOVERING", "STABLE_LOST"};
+    static const char *const of_clients[] = {"WAITS",       "HOLDS",         "QUITS",
+                                             "JOINS",       "REFUSES",       "CONTINUES",
+                                             "REPEATS",     "ENDED",         "RECOVERING",
+                                             "STABLE_LOST", "UNSYNCED_LOST", "STABLE_TORN"};
+    static const record_reason of_links[] = {REASON_CUT,  REASON_PARTITION, REASON_HEAL,
+                                             REASON_JOIN, REASON_MEND,      REASON_QUALITY};
     GPtrArray *names = g_ptr_array_new();
     for (record_kind kind = RECORD_BOOT; kind < RECORD_KINDS; kind++) {
         add_name(names, record_kind_name(kind));
@@ -110,10 +114,35 @@ static GPtrArray *names_of(const world_config *config)
     for (size_t i = 0; i < G_N_ELEMENTS(of_clients); i++) {
         add_name(names, of_clients[i]);
     }
+    for (size_t i = 0; i < G_N_ELEMENTS(of_links); i++) {
+        add_name(names, record_reason_name(of_links[i]));
+    }
     for (uint32_t i = 0; i < config->stack_size; i++) {
         add_names_of(names, config->stack[i].algorithm);
     }
     return names;
+}
+
+/* A trace in text writes "bully:LEADER". Returns "LEADER" if the algorithm has this name, else NULL. */
+static const char *type_within(const char *word, const char *algorithm)
+{
+    size_t length = strlen(algorithm);
+    return strncmp(word, algorithm, length) == 0 && word[length] == ':' ? word + length + 1 : NULL;
+}
+
+static bool is_type_of_algorithm(const char *word, const world_config *config)
+{
+    bool found = false;
+    for (uint32_t i = 0; !found && i < config->stack_size; i++) {
+        const char *type = type_within(word, config->stack[i].algorithm->name);
+        GPtrArray *names = g_ptr_array_new();
+        add_names_of(names, config->stack[i].algorithm);
+        for (guint k = 0; type && !found && k < names->len; k++) {
+            found = strcmp(type, names->pdata[k]) == 0;
+        }
+        g_ptr_array_free(names, TRUE);
+    }
+    return found;
 }
 
 static char *error_of_type(const char *found, const GPtrArray *names)
@@ -141,7 +170,8 @@ char *window_error(const window *x, const world_config *config)
     GPtrArray *names = names_of(config);
     char *error = NULL;
     for (guint i = 0; error == NULL && i < x->types->len; i++) {
-        error = error_of_type(x->types->pdata[i], names);
+        const char *word = x->types->pdata[i];
+        error = is_type_of_algorithm(word, config) ? NULL : error_of_type(word, names);
     }
     g_ptr_array_free(names, TRUE);
     return error;
@@ -179,9 +209,13 @@ static bool has_type(const window *x, const world *w, const record *r)
     if (x->types->len == 0) { /* usual, and names take time */
         return true;
     }
-    const char *type = record_type_name(w, r), *kind = record_kind_name(r->kind);
+    const char *type =
+        r->kind == RECORD_LINKS ? record_reason_name(r->reason) : record_type_name(w, r);
+    const char *kind = record_kind_name(r->kind), *algorithm = record_component_name(w, r);
     for (guint i = 0; i < x->types->len; i++) {
-        if (strcmp(x->types->pdata[i], type) == 0 || strcmp(x->types->pdata[i], kind) == 0) {
+        const char *word = x->types->pdata[i];
+        const char *within = algorithm ? type_within(word, algorithm) : NULL;
+        if (strcmp(within ? within : word, type) == 0 || strcmp(word, kind) == 0) {
             return true;
         }
     }

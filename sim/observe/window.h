@@ -23,8 +23,8 @@ bool window_is_whole(const window *x);
 
 /* Adds a list such as "0,3,5..7" to the nodes. Returns false if it is invalid. */
 bool window_add_nodes(window *x, const char *list);
-/* Adds "REQUEST,CRASH": names of messages, operations and timers (record_type_name) or kinds of
- * records (record_kind_name). */
+/* Adds "REQUEST,CRASH": names of messages, operations and timers (record_type_name), also as
+ * "bully:LEADER"; changes of links, such as "cut"; or kinds of records (record_kind_name). */
 void window_add_types(window *x, const char *list);
 /* Returns NULL if the world has these nodes and types; otherwise an error message, which the caller
  * frees. */
