@@ -157,6 +157,7 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
                            .memory = confine_memory_size(),
                            .interrupted = &cli_signal};
     for (size_t i = 0; i < o->traces.count; i++) {
+        o->traces.all[i].chaos = o->chaos;
         observers[i] = writing_observer(&o->traces.all[i]);
     }
     if (confine_memory_is_limited()) {

@@ -5,6 +5,7 @@
 #include "base/hints.h"
 #include "run/about.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 /* No run writes gigabytes unless the user asks for it. The help text names this size. */
@@ -48,8 +49,13 @@ bool cli_window_fits(const window *x, const world_config *config)
 bool cli_window_fits_end(const window *x, int64_t ended_at)
 {
     if (x->from > ended_at) {
-        complain("--from %s: the run had ended at %s", duration_format(x->from).text,
-                 duration_format(ended_at).text);
+        if (strcmp(duration_format(x->from).text, duration_format(ended_at).text) == 0) {
+            complain("--from %" PRId64 " ns: the run had ended at %" PRId64 " ns", x->from,
+                     ended_at);
+        } else {
+            complain("--from %s: the run had ended at %s", duration_format(x->from).text,
+                     duration_format(ended_at).text);
+        }
     }
     return x->from <= ended_at;
 }
@@ -333,8 +339,14 @@ static void begin_live(void *self, const scenario *s, const world *w, uint64_t s
     writing *x = self;
     export_about about = run_about(s, seed);
     source_file *files = files_that_fit(&about, x->limit);
-    about.files = files;
-    writing_begin(x, w, about);
+    export_about written = about;
+    char *settings = x->chaos ? g_strdup_printf("%s%s--chaos=%s", about.settings,
+                                                *about.settings ? " " : "", x->chaos)
+                              : g_strdup(about.settings);
+    written.files = files;
+    written.settings = settings;
+    writing_begin(x, w, written);
+    g_free(settings);
     g_free(files);
     run_about_clear(&about);
 }

@@ -40,6 +40,7 @@ typedef struct writing {
     const exporter *as;
     const window *window;
     bool is_open, without_state, is_full;
+    const char *chaos;  /* the value of --chaos of a live run; NULL: none */
     void *self;         /* the state of the exporter, between begin and end */
     uint64_t limit;     /* bytes; the run ends when the file has this size */
     uint64_t unchecked; /* bytes that can have been written since the size was checked */

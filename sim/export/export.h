@@ -22,7 +22,8 @@ typedef struct export_about {
     const char *scenario; /* name of the file, without folders */
     const char *question; /* its first comment; "" */
     const char *settings; /* all parameters with their values, as words of a shell:
-                           * "nodes=6 loss=1%"; "" */
+                           * "nodes=6 loss=1%"; "". With random faults, the last word is
+                           * "--chaos=KINDS" */
     uint64_t seed;
     const window *window; /* the selected part; not NULL; valid until exporter.end() */
     int64_t warm_up;      /* ns; metrics ignore this time */

@@ -62,7 +62,10 @@ scenario *scenario_load_recorded(const source_file *recorded, size_t count, cons
 {
     int given = 0;
     char **words = NULL;
-    g_shell_parse_argv(settings, &given, &words, NULL); /* fails if there are none */
+    g_shell_parse_argv(settings, &given, &words, NULL);                /* fails if there are none */
+    if (given > 0 && g_str_has_prefix(words[given - 1], "--chaos=")) { /* it is no parameter */
+        given--;
+    }
     scenario_setting *list = g_new0(scenario_setting, (gsize)given + 1);
     for (int i = 0; i < given; i++) {
         char *equals = strchr(words[i], '=');
