@@ -67,11 +67,16 @@ function recordDifferences(index) {
     ].filter(([, a, b]) => a !== b);
 }
 
+/* A trace of --no-state has none. */
+function haveStates() {
+    return app.runs.every((run) => run.slots > 0);
+}
+
 /* The same for the fields of all nodes after this record, if both runs have the same fields. */
 function stateDifferences(index) {
     const [a, b] = app.runs, found = [];
     const names = (run) => run.fields.map((f) => `${f.component}.${f.name}.${f.count}`).join();
-    if (names(a) !== names(b) || index >= Math.max(a.count, b.count)) {
+    if (!haveStates() || names(a) !== names(b) || index >= Math.max(a.count, b.count)) {
         return found;
     }
     for (let node = 0; node < Math.min(a.nodes, b.nodes); node++) {
@@ -93,7 +98,7 @@ function differencesBlock(index) {
     const rows = [...recordDifferences(index), ...stateDifferences(index)];
     const number = app.run.number[Math.min(index, app.run.count - 1)];
     return h('div.differences', h('h2', `Differences at record #${number}`),
-        rows.length === 0 ? h('p.quiet', 'Nothing: the record and the state of every node are equal.')
+        rows.length === 0 ? h('p.quiet', haveStates() ? 'Nothing: the record and the state of every node are equal.' : 'Nothing: the records are equal.')
             : h('table', h('thead', h('tr', h('th', ''), app.runs.map((run) => h('th', run.side)))),
                 h('tbody', rows.slice(0, DIFFERENCES_LISTED_MAX).map(([what, a, b]) => h('tr', h('th', what), h('td.mono', a), h('td.mono', b))))),
         rows.length > DIFFERENCES_LISTED_MAX && h('p.quiet', 'and more'));

@@ -120,7 +120,8 @@ static void add_parameters(GString *json, const dasim_param *params, const int64
     g_string_append_c(json, ']');
 }
 
-static void add_stack(GString *json, const world *w)
+/* Without states there are no fields: the page would show all of them as 0. */
+static void add_stack(GString *json, const world *w, bool has_states)
 {
     const world_config *config = world_config_of(w);
     g_string_append(json, ",\n\"stack\":[");
@@ -133,8 +134,8 @@ static void add_stack(GString *json, const world *w)
         g_string_append_c(json, ',');
         add_key(json, "service", a->provides);
         g_string_append(json, a->assumes & DASIM_FIFO ? ",\"fifo\":true" : "");
-        add_fields(json, w, "state", a->state);
-        add_fields(json, w, "stable", a->stable);
+        add_fields(json, w, "state", has_states ? a->state : NULL);
+        add_fields(json, w, "stable", has_states ? a->stable : NULL);
         add_parameters(json, a->params, config->stack[i].params);
         g_string_append_c(json, '}');
     }
@@ -315,7 +316,7 @@ void html_describe(html_run *h, const world *w, const export_end *how)
     add_key(json, "status", run_status_name(how->status));
     g_string_append_c(json, ',');
     add_key(json, "explanation", how->explanation);
-    add_stack(json, w);
+    add_stack(json, w, h->has_states);
     add_what(json, h);
     add_verdicts(json, how);
     add_cases(json, how);

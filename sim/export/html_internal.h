@@ -53,6 +53,7 @@ struct html_run {
     int64_t from, until; /* of the window */
     uint64_t seed, kept, changed;
     size_t spans;
+    bool has_states;
     /* JSON: [{"name": ..., "text": ...}], the scenario first, then its data files */
     GString *files;
     GString *about; /* JSON; filled by html_run_end */

@@ -223,6 +223,7 @@ html_run *html_run_new(const world *w, const export_about *about)
     h->question = g_strdup(about->question);
     h->settings = g_strdup(about->settings);
     h->seed = about->seed;
+    h->has_states = !about->without_state;
     h->from = about->window->from;
     h->until = about->window->until;
     h->files = g_string_new(NULL);
