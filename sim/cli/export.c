@@ -21,6 +21,7 @@ static bool open_outputs(const arguments *a, const window *seen, writings *x, in
     *status = EXIT_USAGE;
     if (as && writing_fits(as, seen)) {
         *status = writing_open(&x->all[0], "-", as, seen);
+        x->all[0].without_state = arguments_value(a, "no-state") != NULL;
     }
     x->count = *status == EXIT_AS_EXPECTED;
     return x->count > 0;
