@@ -123,7 +123,7 @@ static GPtrArray *names_of(const world_config *config)
     return names;
 }
 
-/* A trace in text writes "bully:LEADER". Returns "LEADER" if the algorithm has this name, else NULL. */
+/* Returns "LEADER" for the word "bully:LEADER" and the algorithm "bully"; otherwise NULL. */
 static const char *type_within(const char *word, const char *algorithm)
 {
     size_t length = strlen(algorithm);
