@@ -37,7 +37,9 @@ static const struct {
     {"5 * ms", "1.5s", "case.lua:2: userdata 1.5s"},
     {"5 * ms", "0", "case.lua:2: userdata 0ns"},
     {"1 * percent", "5ppm", "case.lua:2: userdata 5ppm"},
-    {"5", "7.0", "case.lua:1: --set x=\"7.0\": the value must be an integer"},
+    {"5", "7.0",
+     "case.lua:1: --set x=\"7.0\": the value must be an integer, like the default; a default such "
+     "as 1.0 allows fractions"},
     {"5", "9223372036854775808",
      "case.lua:1: --set x=\"9223372036854775808\": the value must be an integer"},
     {"5", " 7", "case.lua:1: --set x=\" 7\": the value must be an integer"},
