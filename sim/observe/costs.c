@@ -53,16 +53,17 @@ static bool has_parts(const costs *c)
 
 int64_t costs_next(const costs *c)
 {
-    return !has_parts(c)                  ? INT64_MAX
-           : c->begin.kind == CUT_MISSING ? c->warm_up + part_of(c)
-           : c->end.kind == CUT_MISSING   ? c->duration
-                                          : INT64_MAX;
+    return !has_parts(c)    ? INT64_MAX
+           : c->passed == 0 ? c->warm_up + part_of(c)
+           : c->passed == 1 ? c->duration
+                            : INT64_MAX;
 }
 
-void costs_pass(costs *c, int64_t now, const message_count *sent)
+void costs_pass(costs *c, int64_t now, bool is_busy, const message_count *sent)
 {
     for (int64_t next = costs_next(c); next < now; next = costs_next(c)) {
-        take(c, c->begin.kind == CUT_MISSING ? &c->begin : &c->end, CUT_AT_TIME, next, sent);
+        take_better(c, c->passed++ == 0 ? &c->begin : &c->end,
+                    is_busy ? CUT_AT_TIME : CUT_AT_IDLE_TIME, next, sent);
     }
 }
 
@@ -95,11 +96,11 @@ void costs_complete(costs *c, uint64_t client, bool is_early)
     c->is_last_completed |= !is_early && client == c->last_client;
 }
 
-void costs_end(costs *c, bool have_finished, const message_count *sent)
+void costs_end(costs *c, bool have_finished, bool is_busy, const message_count *sent)
 {
     c->is_steady = has_parts(c) && !have_finished;
     if (c->is_steady) {
-        costs_pass(c, INT64_MAX, sent);
+        costs_pass(c, INT64_MAX, is_busy, sent);
     }
 }
 

@@ -16,7 +16,8 @@
  *
  * - If clients request until the `duration`, it begins in the first tenth after the warm-up, and
  *   ends in the last tenth, each time just before the first request that finds no other in
- *   progress; if there is none in this tenth, before the first request, or else with the tenth.
+ *   progress. If this tenth has none: with the tenth, if no request is in progress then; otherwise
+ *   before its first request, or else with the tenth.
  * - If they finish earlier, it begins with such a request, too, but lasts until the end. If more
  *   than half of the requests come before it, the measured part is that between the first request
  *   and the last one. With fewer than two requests there is none.
@@ -42,6 +43,7 @@ typedef enum cut_kind {
     CUT_MISSING,
     CUT_AT_TIME,
     CUT_AT_REQUEST,
+    CUT_AT_IDLE_TIME,   /* no request is in progress */
     CUT_AT_IDLE_REQUEST /* no other request is in progress: the best place */
 } cut_kind;
 
@@ -63,6 +65,7 @@ typedef struct costs {
     uint64_t ended;            /* all completed requests since the warm-up */
     bool is_steady;            /* clients have requested until the duration */
     costs_cut begin, end;      /* in the first and in the last tenth */
+    uint32_t passed;           /* how many of these two tenths have ended */
     costs_cut first, idle, last;
     uint64_t last_client;
     bool is_last_completed;
@@ -74,9 +77,9 @@ void costs_init(costs *c, uint32_t components, uint32_t messages, int64_t warm_u
 void costs_clear(costs *c);
 
 /* When to call costs_pass() next: before the first record after this time is counted. INT64_MAX:
- * never. */
+ * never. `is_busy`: requests are in progress. */
 int64_t costs_next(const costs *c);
-void costs_pass(costs *c, int64_t now, const message_count *sent);
+void costs_pass(costs *c, int64_t now, bool is_busy, const message_count *sent);
 
 /* A client requests something after the warm-up. `others`: other requests are in progress. `sent`:
  * the messages until now. */
@@ -85,7 +88,7 @@ void costs_request(costs *c, uint64_t client, int64_t at, bool others, const mes
  * warm-up. */
 void costs_complete(costs *c, uint64_t client, bool is_early);
 /* The run ends. `have_finished`: the clients had no more requests before the duration. */
-void costs_end(costs *c, bool have_finished, const message_count *sent);
+void costs_end(costs *c, bool have_finished, bool is_busy, const message_count *sent);
 
 /* True if requests were completed, but too few to divide messages by them. */
 bool costs_are_unknown(const costs *c);

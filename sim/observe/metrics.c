@@ -224,11 +224,21 @@ static void on_service(metrics *m, const record *r)
     }
 }
 
+static bool lock_is_busy(const metrics *m)
+{
+    return m->has_lock && map_count(&m->uses) > 0;
+}
+
+static bool memory_is_busy(const metrics *m)
+{
+    return m->accesses && accesses_open(m->accesses) > 0;
+}
+
 /* Not inline: it happens twice in a run. */
 static NOINLINE void pass_part(metrics *m, int64_t now)
 {
-    costs_pass(&m->lock_costs, now, m->messages);
-    costs_pass(&m->memory_costs, now, m->messages);
+    costs_pass(&m->lock_costs, now, lock_is_busy(m), m->messages);
+    costs_pass(&m->memory_costs, now, memory_is_busy(m), m->messages);
     m->part_ends_at = MIN(costs_next(&m->lock_costs), costs_next(&m->memory_costs));
 }
 
@@ -404,8 +414,8 @@ void metrics_end(metrics *m, int64_t worked_until)
             count->measured += m->following == 0 ? count->following : 0;
         }
     }
-    costs_end(&m->lock_costs, have_ended, m->messages);
-    costs_end(&m->memory_costs, have_ended, m->messages);
+    costs_end(&m->lock_costs, have_ended, lock_is_busy(m), m->messages);
+    costs_end(&m->memory_costs, have_ended, memory_is_busy(m), m->messages);
     measured_work_end(m, worked_until);
 }
 

@@ -220,6 +220,18 @@ Test (measured_part, a_rate_contains_the_whole_time_of_a_fault) {
     }
 }
 
+/* All clients request about once in a second. The last tenth begins within such a group of
+ * requests, and contains no other group. */
+Test (measured_part, does_not_end_within_a_group_of_requests) {
+    outcome o = perform(
+        "return scenario { nodes = 5, run = mutex.ricart_agrawala {}, links = { latency = '1ms' }, "
+        "warm_up = '1s', duration = '10s', workload = lock_clients { think = '1s', hold = '10ms' } "
+        "}",
+        1, NULL);
+    expect_metric(o.result->metrics, "messages_per_entry", "8.000", "2(n-1)");
+    outcome_clear(&o);
+}
+
 /* Requests are in progress when the warm-up ends: a part of their messages was sent before. */
 Test (measured_part, an_entry_costs_the_same_with_a_warm_up) {
     const char *text =
