@@ -108,7 +108,14 @@ bool store_begin(store *s, GError **error)
         store_set_error(s, error);
         return false;
     }
-    s->in_transaction = s->in_transaction || store_execute(s, store_statement(s, sql), error);
+    if (s->in_transaction) {
+        return true;
+    }
+    s->in_transaction = store_execute(s, store_statement(s, sql), error);
+    if (s->in_transaction && !store_has_its_cells(s, error)) {
+        sqlite3_exec(s->db, "ROLLBACK", NULL, NULL, NULL);
+        s->in_transaction = false;
+    }
     return s->in_transaction;
 }
 

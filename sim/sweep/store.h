@@ -50,6 +50,9 @@ void store_remove_if_unused(const char *file);
 /* Returns the ID of the cell with these facts, and adds it if it is new. */
 int64_t store_cell(store *s, const char *file, const cell_facts *facts, const char *label,
                    const char *settings, GError **error);
+/* Marks these cells of store_cell() (int64_t) as the current versions among those with the same
+ * parameters. This can change their IDs. */
+bool store_make_current(store *s, GArray *cells, GError **error);
 /* Calls on_seed() for each run of the cell, with or without a result. */
 bool store_seeds(store *s, int64_t cell, void (*on_seed)(void *context, uint64_t seed, bool failed),
                  void *context, GError **error);

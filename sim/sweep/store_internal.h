@@ -15,6 +15,7 @@ struct store {
     GHashTable *statements;           /* prepared statements, by the address of their text */
     GHashTable *properties, *metrics; /* name -> ID; empty if the database is only read */
     GHashTable *keys;                 /* ID of a cell -> digest_value, of store_cell() */
+    int64_t data_version;             /* of SQLite, when these IDs were last checked */
     store_contents contents;
 };
 
@@ -27,5 +28,9 @@ sqlite3_stmt *store_statement(store *s, const char *sql);
 bool store_execute(store *s, sqlite3_stmt *statement, GError **error);
 /* Does nothing if the database has a metric with this name. */
 bool store_add_metric(store *s, const metric_kind *kind, GError **error);
+/* The ID that a query of one row returns; -1 and an error if there is no row. */
+int64_t store_find_id(store *s, sqlite3_stmt *statement, GError **error);
+/* Returns false and an error if another process has given one of the cells a new ID. */
+bool store_has_its_cells(store *s, GError **error);
 
 #endif

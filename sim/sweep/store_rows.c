@@ -31,8 +31,7 @@ static bool set_hash(store *s, hashed_table which, int64_t id, uint64_t seed, GE
 
 /* --------------------------------------------------------------------------------------- cells */
 
-/* The ID that a query of one row returns; -1 and an error if there is no row. */
-static int64_t find_id(store *s, sqlite3_stmt *statement, GError **error)
+int64_t store_find_id(store *s, sqlite3_stmt *statement, GError **error)
 {
     int64_t id = -1;
     if (sqlite3_step(statement) == SQLITE_ROW) {
@@ -51,7 +50,7 @@ static int64_t make_latest(store *s, int64_t sweep, GError **error)
     static const char last_sql[] = "SELECT max(id) FROM sweeps";
     static const char *const move_sql[] = {"UPDATE sweeps SET id = ?2 WHERE id = ?1",
                                            "UPDATE cells SET sweep = ?2 WHERE sweep = ?1"};
-    int64_t last = find_id(s, store_statement(s, last_sql), error);
+    int64_t last = store_find_id(s, store_statement(s, last_sql), error);
     if (last < 0 || last == sweep) {
         return last;
     }
@@ -84,7 +83,7 @@ static int64_t add_sweep(store *s, const char *file, const cell_facts *facts, GE
     }
     bind_digest(find, 1, facts->scenario);
     bind_text(find, 2, DASIM_VERSION);
-    int64_t sweep = find_id(s, find, error);
+    int64_t sweep = store_find_id(s, find, error);
     sweep = sweep >= 0 ? make_latest(s, sweep, error) : -1;
     return sweep >= 0 && set_hash(s, HASHED_SWEEPS, sweep, 0, error) ? sweep : -1;
 }
@@ -99,7 +98,7 @@ static bool add_properties(store *s, const cell_facts *facts, GError **error)
         const char *name = facts->properties->pdata[i];
         bind_text(add, 1, name);
         bind_text(find, 1, name);
-        int64_t id = store_execute(s, add, error) ? find_id(s, find, error) : -1;
+        int64_t id = store_execute(s, add, error) ? store_find_id(s, find, error) : -1;
         if (id < 0) {
             return false;
         }
@@ -160,7 +159,7 @@ int64_t store_cell(store *s, const char *file, const cell_facts *facts, const ch
         return -1;
     }
     bind_digest(find, 1, facts->key);
-    int64_t cell = find_id(s, find, error);
+    int64_t cell = store_find_id(s, find, error);
     if (cell < 0 || !add_details(s, cell, facts, error) || !add_properties(s, facts, error) ||
         !set_hash(s, HASHED_CELLS, cell, 0, error)) {
         return -1;
@@ -322,7 +321,7 @@ static void add_own_metrics(store *s, const result *r)
                                  .less_is_better = true};
         sqlite3_stmt *find = store_statement(s, find_sql);
         bind_text(find, 1, name);
-        int64_t id = store_add_metric(s, &row, NULL) ? find_id(s, find, NULL) : 0;
+        int64_t id = store_add_metric(s, &row, NULL) ? store_find_id(s, find, NULL) : 0;
         g_hash_table_insert(s->metrics, g_strdup(name), GSIZE_TO_POINTER((gsize)MAX(id, 0)));
     }
 }

@@ -158,7 +158,7 @@ static bool open_cells(execution *x)
             return fail_with(s, error);
         }
     }
-    return commit(x);
+    return store_make_current(s->store, s->cells, &error) ? commit(x) : fail_with(s, error);
 }
 
 static void set_precision(execution *x)
