@@ -91,6 +91,7 @@ READ_OF_MEMORY(messages_per_write, messages_per(m, ACCESS_WRITE))
 READ_OF_MEMORY(read_time, times_of(accesses_time(m->accesses, ACCESS_READ)))
 READ_OF_MEMORY(write_time, times_of(accesses_time(m->accesses, ACCESS_WRITE)))
 READ(response, m->responses != NULL, times_of(m->response))
+READ(unanswered, m->responses != NULL, count_of(responses_unanswered(m->responses, m->warm_up)))
 READ(time_to_recover, true, times_of(recovery_time(m->recovery)))
 READ(not_recovered, true, count_of(recovery_missing(m->recovery)))
 READ_OF_ELECTION(leaders_declared, count_of(m->leaders))
@@ -183,6 +184,9 @@ static metric_kind kinds[64 + OWN_METRICS_MAX] = {
     {"response_ns", "response time",
      "from a request to the indication that answers it, if the algorithm declares `answers`",
      DURATION, LESS, .read = response},
+    {"unanswered", "unanswered requests",
+     "requests that have no answer at the end of the run; the response time leaves them out", COUNT,
+     LESS, .line = LINE_WITH_OTHERS, .read = unanswered},
 };
 
 const metric_kind *metric_all(void)

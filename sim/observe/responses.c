@@ -19,6 +19,7 @@ struct responses {
     uint32_t nodes, resources;
     uint64_t stray_answers;
     origins *origins;
+    GArray *crashed;  /* int64_t: times of the requests that a crash has ended */
     GHashTable *open; /* node, component and request -> GArray of request *, the oldest first */
 };
 
@@ -60,6 +61,7 @@ responses *responses_new(const world *w)
         x->nodes = config->nodes;
         x->resources = config->resources;
         x->origins = origins_new();
+        x->crashed = g_array_new(FALSE, FALSE, sizeof(int64_t));
         x->open = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, free_requests);
     }
     return x;
@@ -69,6 +71,7 @@ void responses_free(responses *x)
 {
     if (x) {
         origins_free(x->origins);
+        g_array_free(x->crashed, TRUE);
         g_hash_table_destroy(x->open);
         g_free(x);
     }
@@ -185,10 +188,20 @@ static bool take_request(responses *x, const record *r, uint32_t answered, origi
 
 /* -------------------------------------------------------------------------------------- records */
 
-static gboolean is_of_node(void *key, void *requests, void *node)
+static void on_crash(responses *x, uint32_t node)
 {
-    (void)requests;
-    return (uint32_t)(*(const uint64_t *)key >> 32) == *(const uint32_t *)node;
+    GHashTableIter each;
+    void *key, *value;
+    g_hash_table_iter_init(&each, x->open);
+    while (g_hash_table_iter_next(&each, &key, &value)) {
+        GArray *requests = value;
+        if ((uint32_t)(*(const uint64_t *)key >> 32) == node) {
+            for (guint i = 0; i < requests->len; i++) {
+                g_array_append_vals(x->crashed, &request_at(requests, i)->at, 1);
+            }
+            g_array_set_size(requests, 0);
+        }
+    }
 }
 
 bool responses_on_record(responses *x, const record *r, int64_t *since)
@@ -197,8 +210,7 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
     bool begins = r->kind == RECORD_REQUEST && a;
     origin of = origins_record(x->origins, r, begins);
     if (r->kind == RECORD_CRASH) {
-        uint32_t node = r->node;
-        g_hash_table_foreach_remove(x->open, is_of_node, &node);
+        on_crash(x, r->node);
     } else if (begins && operation_answers(a, r->type) > 0) {
         on_request(x, r);
     } else if (r->kind == RECORD_INDICATION && a && r->type >= DASIM_OWN) {
@@ -212,4 +224,22 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
 uint64_t responses_stray_answers(const responses *x)
 {
     return x->stray_answers;
+}
+
+uint64_t responses_unanswered(const responses *x, int64_t from)
+{
+    GHashTableIter each;
+    void *value;
+    uint64_t count = 0;
+    for (guint i = 0; i < x->crashed->len; i++) {
+        count += g_array_index(x->crashed, int64_t, i) >= from;
+    }
+    g_hash_table_iter_init(&each, x->open);
+    while (g_hash_table_iter_next(&each, NULL, &value)) {
+        const GArray *requests = value;
+        for (guint i = 0; i < requests->len; i++) {
+            count += request_at(requests, i)->at >= from;
+        }
+    }
+    return count;
 }

@@ -103,6 +103,8 @@ bool analysis_quantile(const analysis_values *v, int index, estimate *e);
  * Cells that differ in only one parameter form a group. The values of this parameter are compared.
  * Runs with the same seed are pairs, so only seeds that all cells of the group have are used. */
 
+/* Appends a paragraph if two cells differ only as "1s" and "1000ms" do. */
+void analysis_explain_equal_cells(const analysis *a, GString *out);
 /* Why the cell takes no part: it has "stalled", "unexpected", "failed" or "incomplete" runs, so its
  * means can look too good. NULL: it does. */
 const char *analysis_excluded(const analysis_cell *c);

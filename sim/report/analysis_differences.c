@@ -1,6 +1,9 @@
 /* Finds out in what the cells of a sweep differ, and names each cell after that. */
 #include "report/analysis.h"
 
+#include "script/units.h"
+#include "text/escape.h"
+
 #include <string.h>
 
 static void add_parameter(analysis_cell *c, const char *name, const char *value)
@@ -129,4 +132,41 @@ void analysis_find_differences(analysis *a)
             c->label = g_strdup("defaults");
         }
     }
+}
+
+/* The same text for "1s" and "1000ms", and for "0" and "0%". */
+static char *values_of(const analysis_cell *c)
+{
+    GString *text = g_string_new(NULL);
+    for (guint i = 0; i < c->parameters->len; i++) {
+        const char *word = c->parameters->pdata[i];
+        char buffer[32];
+        quantity q;
+        if (quantity_parse(word, &q, NULL) == UNITS_FINE) {
+            word = q.value == 0 ? "0" : quantity_format(q, buffer);
+        }
+        g_string_append_printf(text, "%s\n", word);
+    }
+    return g_string_free(text, FALSE);
+}
+
+void analysis_explain_equal_cells(const analysis *a, GString *out)
+{
+    GHashTable *labels = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    const char *first = NULL;
+    for (guint i = 0; first == NULL && i < a->cells->len; i++) {
+        const analysis_cell *c = a->cells->pdata[i];
+        char *values = values_of(c);
+        first = g_hash_table_lookup(labels, values);
+        g_hash_table_insert(labels, values, c->label);
+        if (first) {
+            g_string_append(out, "\nTwo cells have the same values in different spellings: ");
+            append_markdown_code(out, first, FALSE);
+            g_string_append(out, " and ");
+            append_markdown_code(out, c->label, FALSE);
+            g_string_append(out, ".\nThey stay separate, because the scenario receives each value "
+                                 "as it is written.\n");
+        }
+    }
+    g_hash_table_destroy(labels);
 }

@@ -19,23 +19,28 @@ static double relative_width(estimate e)
     return half < size ? half / (size - half) : INFINITY;
 }
 
-/* --seeds can end before --precision is reached. Names the widest interval. */
+/* --seeds can end before --precision is reached. Names the widest interval. A mean of 0 has no
+ * relative width; it is named only if all other means are precise enough. */
 static void append_imprecise(const analysis *a, const sweep_options *o, GString *text)
 {
     const double wanted = o->precision_ppm / 1e6;
     const analysis_metric *worst = NULL;
     guint worst_cell = 0;
     double width = wanted * 1.000001;
+    bool is_zero = false;
     for (guint i = 0; o->precision_ppm > 0 && i < a->metrics->len; i++) {
         const analysis_metric *m = a->metrics->pdata[i];
         for (guint cell = 0; cell < a->cells->len; cell++) {
-            double here = analysis_has_values(&m->cells[cell])
-                              ? relative_width(analysis_mean(&m->cells[cell]))
-                              : 0;
-            if (here > width && g_strv_contains(sweep_precise_metrics(o), m->kind->name)) {
+            if (!analysis_has_values(&m->cells[cell]) ||
+                !g_strv_contains(sweep_precise_metrics(o), m->kind->name)) {
+                continue;
+            }
+            estimate e = analysis_mean(&m->cells[cell]);
+            if (e.value == 0 ? worst == NULL : relative_width(e) > width) {
                 worst = m;
                 worst_cell = cell;
-                width = here;
+                is_zero = e.value == 0;
+                width = is_zero ? width : relative_width(e);
             }
         }
     }
@@ -43,10 +48,14 @@ static void append_imprecise(const analysis *a, const sweep_options *o, GString 
         const analysis_cell *c = a->cells->pdata[worst_cell];
         g_string_append_printf(text, "\nprecision of %g %% not reached: %s ", wanted * 100,
                                worst->kind->title);
-        g_string_append_printf(text, isfinite(width) ? "%.2g %%" : "unknown", width * 100);
-        g_string_append_printf(text, " after %u run%s%s%s; more --seeds are needed\n",
-                               c->seeds->len, plural_s(c->seeds->len), *c->label ? " of " : "",
-                               c->label);
+        g_string_append_printf(text,
+                               is_zero           ? "is still 0"
+                               : isfinite(width) ? "%.2g %%"
+                                                 : "unknown",
+                               width * 100);
+        g_string_append_printf(text, " after %u run%s%s%s; %s\n", c->seeds->len,
+                               plural_s(c->seeds->len), *c->label ? " of " : "", c->label,
+                               is_zero ? "0 has no relative precision" : "more --seeds are needed");
     }
 }
 
@@ -85,6 +94,13 @@ static void append_heading(const sweep *s, const analysis *a, const sweep_option
     }
     append_other_runs(a, p->skipped + p->finished, text);
     g_string_append(text, s->interrupted ? "; interrupted\n" : "\n");
+    uint64_t seed = grid_seed(o->grid, 0);
+    if (o->grid->seed_count == 1 && seed > 1) {
+        g_string_append_printf(text,
+                               "  only seed %" PRIu64
+                               "; for that many seeds, write --seeds 1..%" PRIu64 "\n",
+                               seed, seed);
+    }
     if (s->earlier_failures > 0) {
         g_string_append(text,
                         "  runs that failed in an earlier sweep are repeated only with --retry\n");

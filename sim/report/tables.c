@@ -58,6 +58,32 @@ static bool is_partial(const analysis *a, const analysis_metric *m, guint cell)
            analysis_mean(&m->cells[cell]).runs < c->seeds->len;
 }
 
+static const analysis_metric *find_metric(const analysis *a, const char *name)
+{
+    for (guint i = 0; i < a->metrics->len; i++) {
+        const analysis_metric *m = a->metrics->pdata[i];
+        if (strcmp(m->kind->name, name) == 0) {
+            return m;
+        }
+    }
+    return NULL;
+}
+
+/* The share of the requests that this metric leaves out because they have no answer. */
+static double unanswered_share(const analysis *a, const analysis_metric *m, guint cell)
+{
+    const GArray *times = m->cells[cell].runs;
+    const GArray *counts = times && g_str_equal(m->kind->name, "response_ns")
+                               ? find_metric(a, "unanswered")->cells[cell].runs
+                               : NULL;
+    double answered = 0, unanswered = 0;
+    for (guint i = 0; counts && i < counts->len; i++) {
+        answered += (double)g_array_index(times, observation, i).denominator;
+        unanswered += (double)g_array_index(counts, observation, i).numerator;
+    }
+    return unanswered > 0 && answered > 0 ? unanswered / (answered + unanswered) : 0;
+}
+
 /* "20.4 ± 3.5", or "20.4 ± 3.5 from 8 runs" if the other runs have no value. */
 static char *mean_text(const analysis *a, const analysis_metric *m, guint cell, number_unit unit)
 {
@@ -71,6 +97,11 @@ static char *mean_text(const analysis *a, const analysis_metric *m, guint cell, 
     if (is_partial(a, m, cell)) {
         g_string_append_printf(text, " from %" PRIu64 " run%s", e.runs, plural_s(e.runs));
     }
+    double percent = 100 * unanswered_share(a, m, cell);
+    if (percent > 0) {
+        g_string_append_printf(text, percent < 10 ? ", %.2g %% unanswered" : ", %.0f %% unanswered",
+                               percent);
+    }
     g_free(mean);
     return g_string_free(text, FALSE);
 }
@@ -82,17 +113,6 @@ static void add_quantile(text_table *t, const analysis_values *v, int index, num
 }
 
 /* -------------------------------------------------------------------------------------- cells */
-
-static const analysis_metric *find_metric(const analysis *a, const char *name)
-{
-    for (guint i = 0; i < a->metrics->len; i++) {
-        const analysis_metric *m = a->metrics->pdata[i];
-        if (strcmp(m->kind->name, name) == 0) {
-            return m;
-        }
-    }
-    return NULL;
-}
 
 static bool has_values(const analysis *a, const analysis_metric *m)
 {
@@ -258,7 +278,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
 {
     GArray *columns = cell_columns(a, names);
     text_table *t = cell_table(a, columns);
-    bool has_partial = false;
+    bool has_partial = false, has_unanswered = false;
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];
         text_table_add(t, report_cell_name(c->label));
@@ -267,6 +287,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
             const cell_column *column = &g_array_index(columns, cell_column, k);
             const analysis_values *v = &column->metric->cells[i];
             text_table_take(t, mean_text(a, column->metric, i, column->unit));
+            has_unanswered |= unanswered_share(a, column->metric, i) > 0;
             has_partial |= is_partial(a, column->metric, i);
             if (column->has_quantiles) {
                 add_quantile(t, v, 0, column->unit);
@@ -284,7 +305,13 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
                         "and comparisons leave these\nout, so a cell can look good because its "
                         "worst runs have no value.\n");
     }
+    if (has_unanswered) {
+        g_string_append(
+            out, "\nunanswered: requests that had no answer at the end of their run. The response "
+                 "time leaves them\nout, so a cell can look good because it loses requests.\n");
+    }
     explain_stalled(a, out);
+    analysis_explain_equal_cells(a, out);
     explain_unmeasured(a, out);
 }
 

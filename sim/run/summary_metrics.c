@@ -76,6 +76,19 @@ static void put_stray_answers(page *p, uint64_t count, const char *source)
     }
 }
 
+/* "396 of 2,029 requests, which the response time leaves out" */
+static void put_unanswered(page *p, const metrics *m)
+{
+    uint64_t count = responses_unanswered(m->responses, m->warm_up);
+    if (count > 0) {
+        put_label(p, "unanswered");
+        append_grouped(p->text, count);
+        g_string_append(p->text, " of ");
+        append_count(p->text, count + histogram_count(m->response), "request", "requests");
+        g_string_append(p->text, ", which the response time leaves out\n");
+    }
+}
+
 /* "3 completed, 2 reads and 1 write, 85.106 per second" */
 static void put_accesses(page *p, const metrics *m)
 {
@@ -348,6 +361,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
         put_accesses(p, m);
     }
     if (m->responses) {
+        put_unanswered(p, m);
         put_stray_answers(p, responses_stray_answers(m->responses), "service");
     }
     put_messages(p, s, m);
