@@ -3,6 +3,8 @@
  * in each millisecond. Otherwise each step happens at its time, and those at the same time follow
  * each other closely. A timer expires as long after its tick as it was armed after one.
  *
+ * A process that sleeps before a call does so in its turn, so this step is later by that time.
+ *
  * If several steps of a node happen at the same instant, before its messages to itself arrive, the
  * node pauses until the last one: then it handles all of them at once, in their order.
  */
@@ -123,7 +125,8 @@ static bool schedule_make(schedule *s, const exploration *x, const attempt_kind 
     s->at = g_new0(int64_t, count + 1);
     bool is_possible = tick == 0 || order_ticks(x, s->gap, a, s->at);
     for (guint i = nodes; i < count; i++) {
-        s->at[i] = tick == 0 ? (int64_t)(i - nodes + 1) * ms : s->at[i] + step_at(x, i)->at * tick;
+        int64_t after = (1 + (step_at(x, i)->slept + ms - 1) / ms) * ms;
+        s->at[i] = tick == 0 ? s->at[i - 1] + after : s->at[i] + step_at(x, i)->at * tick;
     }
     s->at[count] = s->at[count - 1] + MAX(tick, ms);
     return is_possible;
@@ -167,6 +170,16 @@ static const client_action *action_at(const exploration *x, const search_step *s
     return index == UINT32_MAX ? NULL : &x->clients[s->node].actions[index];
 }
 
+/* Returns false if the client keeps the resource that it acquires in this action. */
+static bool releases_later(const client_program *p, uint32_t index)
+{
+    bool releases = false;
+    for (uint32_t i = index + 1; i < p->count; i++) {
+        releases |= p->actions[i].releases && p->actions[i].resource == p->actions[index].resource;
+    }
+    return releases;
+}
+
 /* What the client of the node does from step `from` to step `to`. Returns false if it does nothing.
  */
 static bool append_life(const exploration *x, const schedule *t, uint32_t node, guint from,
@@ -174,7 +187,7 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
 {
     int64_t now = from > 0 ? t->at[from] : 0;
     bool acts = false;
-    uint32_t held = 0;
+    uint32_t held = 0, kept = 0; /* a bit for each resource; kept: it is never released */
     for (guint i = from; i < to; i++) {
         const search_step *s = step_at(x, i);
         const client_action *a = s->node == node ? action_at(x, s) : NULL;
@@ -190,7 +203,9 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
         }
         if (s->node == node && s->is_granted) {
             now = handled_at(x, t, i); /* p:lock() returns */
-            held |= UINT32_C(1) << x->clients[node].actions[s->action].resource;
+            uint32_t bit = UINT32_C(1) << x->clients[node].actions[s->action].resource;
+            held |= bit;
+            kept = releases_later(&x->clients[node], s->action) ? kept & ~bit : kept | bit;
         }
     }
     if (to < x->result.steps->len) { /* a process that has ended does not return */
@@ -199,7 +214,7 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
         g_string_append(out, ") return end");
         return acts;
     }
-    for (; held != 0; held &= held - 1) {
+    for (held &= ~kept; held != 0; held &= held - 1) {
         append_call(out, &now, t->at[to], "unlock", (uint32_t)__builtin_ctz(held), false);
     }
     return acts;

@@ -21,9 +21,11 @@ static void append_steps(const exploration *x, uint32_t process, uint32_t repeat
 {
     GString *entry = g_string_new(NULL);
     if (at > 0) {
-        bool is_whole = at % 1000000 == 0;
-        g_string_append_printf(entry, "%" G_GINT64_FORMAT " * %s, ",
-                               at / (is_whole ? 1000000 : 1000), is_whole ? "ms" : "us");
+        int64_t unit = at % 1000000 == 0 ? 1000000 : at % 1000 == 0 ? 1000 : 1;
+        g_string_append_printf(entry, "%" G_GINT64_FORMAT " * %s, ", at / unit,
+                               unit == 1      ? "ns"
+                               : unit == 1000 ? "us"
+                                              : "ms");
     }
     append_lua_string(entry, scenario_process_name(x->scenario, process));
     if (repeats > 1) {
@@ -46,7 +48,8 @@ char *process_order_of(const exploration *x, const int64_t *at)
         }
         repeats++;
         if (at || i + 1 == steps->len || !next->is_call || next->process != s->process) {
-            append_steps(x, s->process, repeats, at ? at[i] : 0, out, &line);
+            append_steps(x, s->process, repeats,
+                         at ? at[i] - (x->options.times.tick == 0 ? s->slept : 0) : 0, out, &line);
             repeats = 0;
         }
     }

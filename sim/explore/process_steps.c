@@ -5,6 +5,7 @@
 #include <string.h>
 
 enum { POSITIONS_MAX = 1 << 20, RESTS_MAX = 100000 };
+#define SLEEP_MAX INT64_C(86400000000000) /* a day: the sum for all steps of a run must fit */
 
 /* What makes a position different from others. */
 typedef struct identity {
@@ -64,12 +65,19 @@ static const char *unknown_words(const operation *o)
                : "does something that a search does not know";
 }
 
+/* In ns. A random time is not known, and counts as 0. */
+static int64_t sleep_of(const operation *o)
+{
+    return o->time.kind == DISTRIBUTION_FIXED ? CLAMP(o->time.a, 0, SLEEP_MAX) : 0;
+}
+
 /* Gives the process an answer, 0 to start it, and continues it until its next call. */
 static operation resume(process_steps *p, uint32_t process, uint32_t given)
 {
     answer last = {.kind = given ? ANSWER_DONE : ANSWER_START};
     operation next;
     uint32_t rests = 0, size;
+    p->slept = 0;
     if (given) {
         const process_answer *a = numbers_bytes(p->answers, given, &size);
         last.value = (uint64_t)a->call.value;
@@ -81,6 +89,8 @@ static operation resume(process_steps *p, uint32_t process, uint32_t given)
         next = (operation){OPERATION_END, .timeout = -1};
         scenario_resume(p->scenario, p->world, process, &last, &next, p->actions);
         last = (answer){.kind = ANSWER_DONE};
+        p->slept += next.kind == OPERATION_SLEEP ? sleep_of(&next) : 0;
+        p->slept = MIN(p->slept, SLEEP_MAX);
     } while ((next.kind == OPERATION_SLEEP || next.kind == OPERATION_NOTE) && ++rests < RESTS_MAX);
     if (p->actions->len > 0 || scenario_process_surprises(p->scenario, process) > 0) {
         process_steps_refuse(p, process, "uses the time, random numbers or act()");
@@ -186,6 +196,12 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
     return number;
 }
 
+/* A position and an answer; before the first position, the process. */
+static uint64_t sleep_key(uint32_t process, uint32_t before, uint32_t given)
+{
+    return before ? (uint64_t)before << 32 | given : process + 1;
+}
+
 /* The process as a number after this answer; 0: it is over, or cannot be searched. */
 static uint32_t advance(process_steps *p, uint32_t process, uint32_t before, uint32_t given)
 {
@@ -196,6 +212,9 @@ static uint32_t advance(process_steps *p, uint32_t process, uint32_t before, uin
         return 0;
     }
     const operation next = resume(p, process, given);
+    if (p->slept > 0) {
+        *(int64_t *)map_at(&p->sleeps, sleep_key(process, before, given)) = p->slept;
+    }
     if (p->positions->len > POSITIONS_MAX) {
         process_steps_refuse(p, process, "can do too many different things");
     } else if (p->error[0] == '\0' && changes_variables(p, process)) {
@@ -221,6 +240,12 @@ uint32_t process_steps_start(process_steps *p, uint32_t process)
         p->has_started[process] = true;
     }
     return p->first[process];
+}
+
+int64_t process_steps_slept(process_steps *p, uint32_t process, uint32_t number, uint32_t given)
+{
+    const int64_t *slept = map_find(&p->sleeps, sleep_key(process, number / 2, given));
+    return slept ? *slept : 0;
 }
 
 int64_t process_steps_result(const process_steps *p, uint32_t given)
@@ -295,6 +320,7 @@ process_steps *process_steps_new(scenario *s, const char **reason)
                          .openings = g_array_new(FALSE, TRUE, sizeof(opening))};
     g_array_set_size(p->positions, 1);
     map_init(&p->after, sizeof(uint64_t));
+    map_init(&p->sleeps, sizeof(int64_t));
     for (uint32_t i = 0; i < p->count; i++) {
         p->nodes[i] = s->processes[i].node;
         for (uint32_t k = 0; k < i; k++) {
@@ -327,6 +353,7 @@ void process_steps_free(process_steps *p)
         g_array_free(p->openings, TRUE);
         g_free(p->missing);
         map_clear(&p->after);
+        map_clear(&p->sleeps);
         g_free(p);
     }
 }
@@ -408,8 +435,8 @@ const char *process_steps_failure(const process_steps *p, uint32_t number)
 
 uint64_t process_steps_memory(const process_steps *p)
 {
-    return p == NULL
-               ? 0
-               : p->positions->len * sizeof(position) + numbers_memory(p->identities) +
-                     numbers_memory(p->calls) + numbers_memory(p->answers) + map_bytes(&p->after);
+    return p == NULL ? 0
+                     : p->positions->len * sizeof(position) + numbers_memory(p->identities) +
+                           numbers_memory(p->calls) + numbers_memory(p->answers) +
+                           map_bytes(&p->after) + map_bytes(&p->sleeps);
 }

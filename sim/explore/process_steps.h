@@ -87,6 +87,8 @@ int64_t process_steps_result(const process_steps *p, uint32_t answer);
 /* What the process becomes when it receives this answer; it has no effect if the process does not
  * wait for it. */
 uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t answer);
+/* How long it then sleeps before its next call, in ns. With `number` 0: before its first call. */
+int64_t process_steps_slept(process_steps *p, uint32_t process, uint32_t number, uint32_t answer);
 
 /* Does the process wait for a mutex, the lock of a file, or a resource? */
 bool process_steps_waits_for_lock(const process_steps *p, uint32_t number);

@@ -52,6 +52,8 @@ struct process_steps {
     uint64_t repeated;   /* calls that processes have made again, to come back to a position */
     bool is_endless;
     map after;     /* position and answer -> the process as a number */
+    map sleeps;    /* see sleep_key() -> int64_t, ns; only if the process sleeps */
+    int64_t slept; /* ns, since the latest answer that a process has received */
     char *missing; /* see process_steps_missing() */
     char error[240];
 };

@@ -126,6 +126,7 @@ typedef struct search_step {
     uint32_t process; /* its index, ... */
     uint32_t was;     /* ... what it was before, as a number ... */
     uint32_t answer;  /* ... and the answer to its call; 0: it waits, or there is none */
+    int64_t slept;    /* ns for which it sleeps before the call */
     uint32_t woken;   /* bit i: process i has waited, and receives its answer now */
 } search_step;
 

@@ -15,6 +15,7 @@ typedef struct story {
     uint64_t late[SEARCH_NODES_MAX];      /* timers that have expired while their node paused */
     process_steps *processes;             /* NULL: there are none */
     uint32_t numbers_of_processes[SEARCH_PROCESSES_MAX];
+    int64_t slept[SEARCH_PROCESSES_MAX]; /* ns, before the next call of each process */
 } story;
 
 static search_message *message_at(const story *s, guint i)
@@ -133,6 +134,7 @@ static void begin_call(story *s, uint32_t node, uint32_t call, search_step *step
     step->process = process_steps_find(s->processes, node, c->call.process);
     uint32_t *number = &s->numbers_of_processes[step->process];
     step->was = *number;
+    step->slept = s->slept[step->process];
     *number = process_steps_view(s->processes, *number)->next == PROCESS_CALLS ? *number + 1 : 0;
 }
 
@@ -144,7 +146,11 @@ static void tell_answers(story *s, const node_result *r, search_step *step)
         bool is_own = step->is_call && a.process == step->process;
         step->answer = is_own ? a.answer : step->answer;
         step->woken |= (uint32_t)(process_waits(*number) && !is_own) << a.process;
-        *number = process_steps_hear(s->processes, *number, a.answer);
+        const uint32_t before = *number;
+        *number = process_steps_hear(s->processes, before, a.answer);
+        if (*number != before) {
+            s->slept[a.process] = process_steps_slept(s->processes, a.process, before, a.answer);
+        }
     }
 }
 
@@ -245,6 +251,7 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
     memcpy(s.nodes, from->first, from->n * sizeof *s.nodes);
     for (uint32_t i = 0; s.processes && i < process_steps_count(s.processes); i++) {
         s.numbers_of_processes[i] = process_steps_start(s.processes, i);
+        s.slept[i] = process_steps_slept(s.processes, i, 0, 0);
     }
     for (; state > 1; state = g_array_index(from->origins, origin, state).state) {
         g_array_append_val(path, state);
