@@ -57,6 +57,28 @@ cases.time_wait = {
   end,
 }
 
+-- The connection has ended, but both descriptors are still open. The accepted socket no longer uses
+-- its port. The socket of the client does, because the client has chosen its port.
+cases.port_of_an_ended_connection = {
+  server = function(p)
+    local l = listener(p, 80)
+    local s = p:accept(l)
+    p:close(l)
+    assert(p:read(s) == "")
+    expect_error("EADDRINUSE", p:bind(stream(p), 80))
+    assert(p:shutdown(s, "write"))
+    p:sleep("100ms")
+    assert(p:bind(stream(p), 80))
+  end,
+  client = function(p)
+    local s = stream(p)
+    p:sleep("10ms")
+    assert(p:bind(s, 5000) and p:connect(s, 1, 80) and p:shutdown(s, "write"))
+    p:sleep("5s") -- longer than TIME_WAIT
+    expect_error("EADDRINUSE", p:bind(stream(p), 5000))
+  end,
+}
+
 -- A port stays in use although the node closes more connections than it can remember: first those
 -- of one other port, then those of ephemeral ports.
 cases.time_wait_of_many = {

@@ -61,14 +61,16 @@ socket *port_find(dasim_node *self, uint32_t type, uint32_t port, uint32_t phase
 }
 
 /* Does another socket, or a closed connection, use the port? Two sockets can share it if both have
- * SO_REUSEADDR and none listens. */
+ * SO_REUSEADDR and none listens. As in Linux, a stream whose connection has ended uses its port
+ * only if it has received the port from BIND. */
 static bool port_is_taken(dasim_node *self, uint32_t type, uint32_t port, bool reuses)
 {
     const state *my = self->state;
     bool is_stream = type == DASIM_SOCKET_STREAM;
     for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
         const socket *s = &my->sockets[i];
-        if (socket_has_port(s, type, port) && !(reuses && s->reuses && s->phase != LISTENING)) {
+        bool uses = socket_has_port(s, type, port) && (s->phase != CLOSED || s->keeps_port);
+        if (uses && !(reuses && s->reuses && s->phase != LISTENING)) {
             return true;
         }
     }
@@ -191,6 +193,7 @@ int64_t socket_bind(dasim_node *self, const dasim_call *c, socket *s, const uint
         }
     }
     s->port = port;
+    s->keeps_port = true;
     port_bind_any(self, s);
     return 0;
 }
