@@ -557,7 +557,7 @@ __attribute__((noreturn)) static void api_leave(dasim_node *self, const char *re
 {
     char text[sizeof((module_failure *)NULL)->text];
     handler_of(self);
-    snprintf(text, sizeof text, "%s", reason);
+    snprintf(text, sizeof text, "%s", reason ? reason : "it called dasim_leave() without a reason");
     module_abandon(MODULE_CRASH, text);
 }
 
