@@ -98,6 +98,8 @@ bool process_steps_is_kill(const process_steps *p, uint32_t answer);
 /* What the process becomes when it receives this answer. Any but a kill has no effect if the
  * process does not wait for it. */
 uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t answer);
+/* How long it then sleeps before its next call, in ns. With `number` 0: before its first call. */
+int64_t process_steps_slept(process_steps *p, uint32_t process, uint32_t number, uint32_t answer);
 
 /* Does the process wait for a mutex, the lock of a file, or a resource? */
 bool process_steps_waits_for_lock(const process_steps *p, uint32_t number);
