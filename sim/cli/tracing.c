@@ -7,6 +7,7 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <unistd.h>
 
 /* No run writes gigabytes unless the user asks for it. The help text names this size. */
 #define TRACE_LIMIT INT64_C(500000000)
@@ -141,6 +142,13 @@ int writing_open(writing *x, const char *file, const exporter *as, const window 
 {
     *x = (writing){.as = as, .window = seen};
     int status = output_open(&x->out, file);
+    if (status == EXIT_AS_EXPECTED && as->is_binary && isatty(fileno(x->out.file))) {
+        complain("%s is a binary format and is not written to a terminal; name a file, or use a "
+                 "pipe",
+                 as->extension);
+        output_drop(&x->out);
+        status = EXIT_USAGE;
+    }
     x->is_open = status == EXIT_AS_EXPECTED;
     return status;
 }

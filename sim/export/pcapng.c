@@ -373,6 +373,7 @@ const exporter export_pcapng = {
     .name = "pcapng",
     .extension = ".pcapng",
     .title = "for Wireshark: messages as packets; plots/dasim.lua decodes them",
+    .is_binary = true,
     .begin = begin,
     .on_record = on_record,
     .end = end,
