@@ -106,7 +106,7 @@ static void put_explanation(page *p, const char *explanation, style how)
 void summary_append_verdicts(const GArray *verdicts, run_status status, const char *explanation,
                              bool colour, GString *text)
 {
-    page p = {text, colour};
+    page p = {.text = text, .colour = colour};
     size_t width = LABEL_WIDTH;
     bool is_failure = status == RUN_CHECK || status == RUN_CRASH || status == RUN_CALLBACK;
     if (explanation && is_failure) {
@@ -283,11 +283,15 @@ static void append_command(const scenario *s, const run_result *r, GString *text
     }
 }
 
-static void put_fault_label(page *p, int line)
+typedef struct short_label {
+    char text[40];
+} short_label;
+
+static short_label fault_label(int line)
 {
-    char label[40];
-    g_snprintf(label, sizeof label, "fault in line %d", line);
-    put_label(p, label);
+    short_label label;
+    g_snprintf(label.text, sizeof label.text, "fault in line %d", line);
+    return label;
 }
 
 /* A verdict says nothing about a fault that did not happen. */
@@ -301,11 +305,23 @@ static void put_missed_faults(page *p, const run_result *r)
             g_string_append_c(p->text, '\n');
             return;
         }
-        put_fault_label(p, missed.line);
+        put_label(p, fault_label(missed.line).text);
         put(p, YELLOW, "did not happen");
         append_missed_reason(p->text, &missed, r);
         g_string_append_c(p->text, '\n');
     }
+}
+
+/* A fault has done less than the reader expects. Frees the details. */
+static void put_harmless(page *p, const char *label, const char *head, char *details)
+{
+    char *words = g_strconcat(head, details, NULL);
+    keep_remark(p, "harmless_fault", label, words);
+    put_label(p, label);
+    put(p, YELLOW, head);
+    g_string_append_printf(p->text, "%s\n", details);
+    g_free(words);
+    g_free(details);
 }
 
 /* An algorithm that never calls dasim_sync() has no disk. */
@@ -314,11 +330,10 @@ static void put_unused_disk(page *p, const scenario *s, const run_result *r)
     for (guint i = 0; i < s->faults->len && !world_has_synced(r->world); i++) {
         const fault *f = &g_array_index(s->faults, fault, i);
         if (f->action.kind == ACTION_DISK) {
-            put_fault_label(p, f->line);
-            put(p, YELLOW, "had no effect");
-            g_string_append(
-                p->text,
-                ": no algorithm with stable storage has called me:sync() or dasim_sync()\n");
+            put_harmless(
+                p, fault_label(f->line).text, "had no effect",
+                g_strdup(
+                    ": no algorithm with stable storage has called me:sync() or dasim_sync()"));
             return;
         }
     }
@@ -329,22 +344,41 @@ static void put_harmless_crashes(page *p, const run_result *r)
 {
     uint32_t node = world_kept_unsynced(r->world);
     if (node != NOBODY) {
-        put_label(p, "stable storage");
-        put(p, YELLOW, "nothing was lost");
-        g_string_append_printf(p->text,
-                               " in a crash of node %" PRIu32
-                               ": it had not called me:sync() or dasim_sync() before\n",
-                               node);
+        put_harmless(p, "stable storage", "nothing was lost",
+                     g_strdup_printf(" in a crash of node %" PRIu32
+                                     ": it had not called me:sync() or dasim_sync() before",
+                                     node));
     }
     node = world_crashed_in_sync(r->world);
     if (node != NOBODY) {
-        put_label(p, "stable storage");
-        put(p, YELLOW, "a slow sync was completed");
-        g_string_append_printf(p->text,
-                               ", and its messages were sent, although node %" PRIu32
-                               " crashed during it\n",
-                               node);
+        put_harmless(p, "stable storage", "a slow sync was completed",
+                     g_strdup_printf(", and its messages were sent, although node %" PRIu32
+                                     " crashed during it",
+                                     node));
     }
+}
+
+static void put_remarks(page *p, const scenario *s, const run_result *r)
+{
+    put_unused_disk(p, s, r);
+    put_harmless_crashes(p, r);
+    put_assumptions(p, s, r);
+}
+
+static void clear_remark(void *data)
+{
+    remark *each = data;
+    g_free(each->label);
+    g_free(each->text);
+}
+
+GArray *summary_remarks(const scenario *s, const run_result *r)
+{
+    page p = {.text = g_string_new(NULL), .remarks = g_array_new(FALSE, FALSE, sizeof(remark))};
+    g_array_set_clear_func(p.remarks, clear_remark);
+    put_remarks(&p, s, r);
+    g_string_free(p.text, TRUE);
+    return p.remarks;
 }
 
 /* One record starts on_boot of all components, so it needs a name for any but the first of them. */
@@ -372,9 +406,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
     }
     g_string_append(p->text, r->no_events_left ? "; no events are left\n" : "\n");
     put_missed_faults(p, r);
-    put_unused_disk(p, s, r);
-    put_harmless_crashes(p, r);
-    put_assumptions(p, s, r);
+    put_remarks(p, s, r);
     if (expects_nothing(r->verdicts)) {
         put_label(p, "exit status 0");
         put_wrapped_as(
@@ -403,7 +435,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
 
 void summary_append(const scenario *s, const run_result *r, bool colour, GString *text)
 {
-    page p = {text, colour};
+    page p = {.text = text, .colour = colour};
     gsize from = text->len;
     put_scenario(&p, s, r);
     mark_false_verdicts(text, from);

@@ -187,8 +187,9 @@ char *likely_cause(const scenario *s, const run_result *r)
 }
 
 /* Frees the words. */
-static void put_remark(page *p, const char *label, char *words)
+static void put_remark(page *p, const char *kind, const char *label, char *words)
 {
+    keep_remark(p, kind, label, words);
     put_label(p, label);
     put_wrapped_as(p, YELLOW, words, LABEL_WIDTH + 2);
     g_string_append_c(p->text, '\n');
@@ -201,7 +202,7 @@ static void put_assumption(page *p, const dasim_algorithm *a, const assumption *
     char *assumed = assumption_words(a, kind);
     char *words = g_strdup_printf("%s; %s", assumed, breach);
     char *label = g_strdup_printf("%s assumes that", a->name);
-    put_remark(p, label, words);
+    put_remark(p, "broken_assumption", label, words);
     g_free(label);
     g_free(assumed);
 }
@@ -220,7 +221,7 @@ static void put_refused(page *p, const run_result *r)
             g_strdup_printf("the %s from node %" PRIu32 " (record %" PRIu64 ") has arrived at node "
                             "%" PRIu32 ", but `accepts` of %s still returns false for it",
                             record_type_name(r->world, &m), m.node, m.number, m.peer, name);
-        put_remark(p, "not accepted", words);
+        put_remark(p, "not_accepted", "not accepted", words);
     }
 }
 
@@ -233,7 +234,7 @@ static void put_disturbances(page *p, const scenario *s, const run_result *r, ui
     const component_config *c = &s->world.stack[component];
     const disturbances *d = breaches_disturbances(r->breaches);
     if (d->suspicion.number > 0 && d->suspicion.component == component) {
-        put_remark(p, "wrong suspicion",
+        put_remark(p, "wrong_suspicion", "wrong suspicion",
                    g_strdup_printf("%s on node %" PRIu32 " suspected node %" PRIu32
                                    " at %s, although that node was up",
                                    c->algorithm->name, d->suspicion.node, d->suspected,
@@ -241,7 +242,7 @@ static void put_disturbances(page *p, const scenario *s, const run_result *r, ui
     }
     if (d->lost_stable.number > 0 && c->algorithm->stable_size &&
         !(component_assumes(c) & DASIM_NO_CRASH)) {
-        put_remark(p, "stable storage",
+        put_remark(p, "lost_storage", "stable storage",
                    g_strdup_printf("node %" PRIu32 " lost it at %s, and %s can need it",
                                    d->lost_stable.node, duration_format(d->lost_stable.at).text,
                                    c->algorithm->name));

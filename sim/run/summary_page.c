@@ -62,6 +62,16 @@ static void put_word(page *p, const char *word)
     g_string_append(p->text, word);
 }
 
+void keep_remark(page *p, const char *kind, const char *label, const char *words)
+{
+    if (p->remarks) {
+        page plain = {.text = g_string_new(NULL)};
+        put_word(&plain, words);
+        remark kept = {kind, g_strdup(label), g_string_free(plain.text, FALSE)};
+        g_array_append_val(p->remarks, kept);
+    }
+}
+
 void put_wrapped(page *p, const char *words, int indent)
 {
     put_wrapped_as(p, PLAIN, words, indent);
