@@ -107,7 +107,7 @@ static const char *expected_words(kind wanted, dimension d)
     case KIND_QUANTITY:
         return dimension_expected(d);
     default:
-        return "a string";
+        return "a string in UTF-8";
     }
 }
 
@@ -212,10 +212,12 @@ static int make_param(lua_State *L)
     const char *setting = setting_of(s, name);
     if (setting == NULL) {
         lua_pushvalue(L, 2);
-    } else if (strlen(setting) > VALUE_MAX || !g_utf8_validate(setting, -1, NULL) ||
-               !push_setting(L, setting, wanted, d)) {
-        bool is_fraction = wanted == KIND_WHOLE && strlen(setting) <= VALUE_MAX &&
-                           strchr(setting, '.') && push_setting(L, setting, KIND_NUMBER, d);
+    } else if (strlen(setting) > VALUE_MAX) {
+        fail_at(L, line_of_caller(L), "--set %s: the value has %zu bytes, but must have at most %d",
+                name, strlen(setting), VALUE_MAX);
+    } else if (!g_utf8_validate(setting, -1, NULL) || !push_setting(L, setting, wanted, d)) {
+        bool is_fraction = wanted == KIND_WHOLE && strchr(setting, '.') &&
+                           push_setting(L, setting, KIND_NUMBER, d);
         fail_at(L, line_of_caller(L), "--set %s=%s: the value must be %s%s", name,
                 quote(setting, strlen(setting), found), expected_words(wanted, d),
                 is_fraction ? ", like the default; a default such as 1.0 allows fractions" : "");

@@ -56,7 +56,7 @@ static const struct {
      "case.lua:1: --set x=\"soon\": the value must be a duration such as \"250ms\""},
     {"\"1%\"", "1ms",
      "case.lua:1: --set x=\"1ms\": the value must be a ratio such as \"1%\" or \"50ppm\""},
-    {"\"text\"", "\xFF", "case.lua:1: --set x=\"\xFF\": the value must be a string"},
+    {"\"text\"", "\xFF", "case.lua:1: --set x=\"\xFF\": the value must be a string in UTF-8"},
     {"{}", NULL,
      "case.lua:1: argument 2 of param() is a table, but must be the default: a number, true or "
      "false, a string, or a value with a unit"},
@@ -77,8 +77,18 @@ Test (params, a_setting_has_the_type_of_the_default) {
 Test (params, a_setting_must_be_text) {
     const scenario_setting one_setting = {"x", "\xFF"};
     cr_expect_null(load_with("return param(\"x\", \"text\")", &one_setting, 1));
-    cr_expect(g_str_has_suffix(load_message, "the value must be a string"), "%s", load_message);
+    cr_expect(g_str_has_suffix(load_message, "the value must be a string in UTF-8"), "%s",
+              load_message);
     cr_expect(g_utf8_validate(load_message, -1, NULL));
+}
+
+Test (params, a_setting_that_is_too_long_is_called_so) {
+    char *text = g_strnfill(1001, 'a');
+    const scenario_setting one_setting = {"x", text};
+    cr_expect_null(load_with("return param(\"x\", \"text\")", &one_setting, 1));
+    cr_expect_str_eq(load_message,
+                     "case.lua:1: --set x: the value has 1001 bytes, but must have at most 1000");
+    g_free(text);
 }
 
 Test (params, parameters_are_listed_in_the_order_of_the_file) {
