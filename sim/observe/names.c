@@ -240,6 +240,24 @@ static void append_call(const world *w, const record *r, GString *text, const st
     }
 }
 
+/* The name of the error in the answer to a system call, or in the CLOSE of a transport. A word of
+ * shared memory can be negative, so an access that has failed has no descriptor. */
+static void append_error(const world *w, const record *r, GString *text, const style *s)
+{
+    const dasim_algorithm *algorithm = algorithm_of(w, r);
+    const dasim_call *call = r->body;
+    if (r->kind != RECORD_INDICATION || algorithm == NULL || r->size < sizeof *call) {
+        return;
+    }
+    bool can_fail = algorithm_provides(algorithm, DASIM_CHANNEL)
+                        ? !dasim_is_access(r->type) || call->descriptor < 0
+                        : algorithm_provides(algorithm, DASIM_TRANSPORT) && r->type == DASIM_CLOSE;
+    const char *name = can_fail ? call_error_name(call->value) : NULL;
+    if (name) {
+        g_string_append_printf(text, s->json ? ",\"error\":\"%s\"" : " error=%s", name);
+    }
+}
+
 static void append_bytes(const record *r, GString *text, uint32_t max)
 {
     const unsigned char *bytes = r->body;
@@ -283,6 +301,14 @@ static void append_short_text(const record *r, GString *text)
 }
 
 /* ------------------------------------------------------------------------------- public */
+
+const char *call_error_name(int64_t value)
+{
+#define ERROR_NAME(name, number) [number] = #name,
+    static const char *const names[] = {DASIM_ERRORS(ERROR_NAME)};
+#undef ERROR_NAME
+    return value < 0 && value > -(int64_t)G_N_ELEMENTS(names) ? names[-value] : NULL;
+}
 
 char *record_text(const record *r)
 {
@@ -364,6 +390,7 @@ void record_append_body(const world *w, const record *r, GString *text)
     } else if (fields) {
         append_fields(w, r, text, &plain, fields, UINT64_MAX);
         append_call(w, r, text, &plain);
+        append_error(w, r, text, &plain);
         append_process(r, text, &plain);
     } else if (r->body && is_text(r)) {
         append_short_text(r, text);
@@ -399,6 +426,7 @@ void record_append_json(const world *w, const record *r, GString *text)
         g_string_append_c(text, '{');
         append_fields(w, r, text, &json, fields, UINT64_MAX);
         append_call(w, r, text, &json);
+        append_error(w, r, text, &json);
         append_process(r, text, &json);
         g_string_append_c(text, '}');
     } else if (is_text(r)) {

@@ -49,4 +49,7 @@ void append_grouped(GString *text, uint64_t value);
 /* Appends duration_format(ns): "1.50 ms". */
 void append_duration(GString *text, int64_t ns);
 
+/* "ETIMEDOUT" for -110, the result of a system call; NULL: the value is no known error. */
+const char *call_error_name(int64_t value);
+
 #endif

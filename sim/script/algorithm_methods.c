@@ -241,13 +241,16 @@ static int me_has(lua_State *L)
 
 enum { TEXT_MAX = 250 };
 
+/* The kernel takes strings of C. So a zero byte becomes U+FFFD, as which traces print it anyway. */
 static uint32_t text_of(lua_State *L, lua_component *c, int index)
 {
     size_t size;
     const char *text = sandbox_tostring(L, index, &size);
     uint32_t first = c->bytes->len;
-    size = MIN(size, TEXT_MAX);
-    g_byte_array_append(c->bytes, (const guint8 *)text, (guint)size);
+    for (size_t i = 0; i < size && c->bytes->len - first < TEXT_MAX; i++) {
+        g_byte_array_append(c->bytes, (const guint8 *)(text[i] ? text + i : "\uFFFD"),
+                            text[i] ? 1 : 3);
+    }
     g_byte_array_append(c->bytes, (const guint8 *)"", 1);
     lua_pop(L, 1);
     return first;

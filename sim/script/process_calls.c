@@ -3,6 +3,7 @@
  * knows it. */
 #include "script/process_calls.h"
 
+#include "observe/names.h"
 #include "sandbox/sandbox.h"
 
 #include <inttypes.h>
@@ -25,21 +26,12 @@ struct call_state {
 
 /* ----------------------------------------------------------------------------------- errors */
 
-typedef struct error_name {
-    int number;
-    const char *name;
-} error_name;
-
-#define ERROR_NAME(name, number) {number, #name},
-static const error_name error_names[] = {DASIM_ERRORS(ERROR_NAME)};
-
 /* "EAGAIN" for a negative value */
 static const char *name_of_error(int64_t value, char unknown[32])
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(error_names); i++) {
-        if (error_names[i].number == -value) {
-            return error_names[i].name;
-        }
+    const char *name = call_error_name(value);
+    if (name) {
+        return name;
     }
     snprintf(unknown, 32, "E%lld", (long long)-value);
     return unknown;

@@ -30,6 +30,23 @@ Test (trace_words, a_negative_value_in_a_memory_has_its_sign) {
     }
 }
 
+Test (trace_words, a_failed_call_names_its_error_but_a_negative_word_is_none) {
+    static const char text[] =
+        "return scenario { nodes = 1, run = channel.shared_memory {}, processes = {"
+        "process(0, function(p) local m, s = p:mutex('m'), p:attach('s', 'rw')"
+        "p:lock(m) p:try_lock(m) p:unlock(m) p:write(s, 0, -1) p:read(s, 0) end) } }";
+    expect_in_trace(text, TRACE_TEXT, "value=-11 flags=2 error=EAGAIN}", true);
+    expect_in_trace(text, TRACE_JSON_LINES, ",\"error\":\"EAGAIN\"}", true);
+    expect_in_trace(text, TRACE_TEXT, "EPERM", false);
+}
+
+Test (trace_words, a_note_of_an_algorithm_continues_after_a_zero_byte) {
+    expect_in_trace(
+        "local a = algorithm { name = 'a', on_boot = function(me) me:note('a\\0b') end }"
+        "return scenario { nodes = 1, run = a {}, duration = '1s' }",
+        TRACE_TEXT, "a\uFFFDb", true);
+}
+
 #define ROUTE(fault)                                                                               \
     "return scenario { nodes = 4, topology = line(), routing = 'shortest', "                       \
     "run = mutex.coordinator {}, workload = lock_clients { clients = { 3 }, entries = 1, "         \
