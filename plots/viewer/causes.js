@@ -59,6 +59,19 @@ function isInFuture(run, future, index) {
     return isEvent(run, index) && index >= future.from[run.node[index]];
 }
 
+/* A process can end or begin to wait without a record. Then the cause of its PROCESS record is only the last record
+ * before, and belongs to it only if node and time are the same. The EXIT of a process follows that record. Returns -1 if
+ * the step is not known. `dasim show --why` has the same rule (sim/observe/why.c). */
+function stepOfProcess(run, index) {
+    const since = Math.round(parseFloat(fieldOf(run, index, 'since')) * 1e9), labelOf = (i) => run.what[run.whatOf[i]].label;
+    const isOwn = (i) => i >= 0 && run.node[i] === run.node[index] && run.at[i] === since;
+    const next = indexOfRecord(run, run.causeNumber[index] + 1);
+    if (labelOf(index) === 'ENDED' && isOwn(next) && run.kind[next] === KIND.REQUEST && labelOf(next) === 'EXIT') {
+        return next;
+    }
+    return isOwn(run.cause[index]) ? run.cause[index] : -1;
+}
+
 /* The record before this one in the chain of causes; -1: none. A client releases a resource and requests
  * the next one as reactions to the same event, which is the cause of both. But it could not send the
  * request before the release, so the chain leads through the release. `dasim show --why` has the same rule

@@ -12,7 +12,24 @@ function differsAt(a, b, index) {
         (a.skew ? a.skew[index] : 0) !== (b.skew ? b.skew[index] : 0) || bodyOf(a, index) !== bodyOf(b, index);
 }
 
-/* The first difference; null if the runs are equal. */
+/* Both runs have states, with the same fields. */
+function haveSameFields(a, b) {
+    const names = (run) => run.fields.map((f) => `${f.component}.${f.name}.${f.count}`).join();
+    return a.slots > 0 && b.slots > 0 && names(a) === names(b);
+}
+
+/* The index of the first record that changes the state of the node in another way; Infinity: there is none. */
+function firstOtherChange({ changes: a }, { changes: b }, node) {
+    const indexOf = (changes, i) => (i < changes.start[node + 1] ? changes.index[i] : Infinity);
+    for (let i = a.start[node], k = b.start[node]; ; i++, k++) {
+        const first = indexOf(a, i), second = indexOf(b, k);
+        if (first !== second || first === Infinity || a.slot[i] !== b.slot[k] || a.value[i] !== b.value[k] || a.exact.get(i) !== b.exact.get(k)) {
+            return Math.min(first, second);
+        }
+    }
+}
+
+/* The first record that differs or, if there is none, after which a state differs; null if the runs are equal. */
 function findDifference(a, b) {
     const max = Math.max(a.count, b.count);
     for (let index = 0; index < max; index++) {
@@ -20,14 +37,23 @@ function findDifference(a, b) {
             return { index };
         }
     }
-    return null;
+    let index = Infinity;
+    for (let node = haveSameFields(a, b) ? Math.min(a.nodes, b.nodes) : 0; node-- > 0;) {
+        index = Math.min(index, firstOtherChange(a, b, node));
+    }
+    return index < max ? { index, isOfState: true } : null;
 }
 
 function differenceInWords() {
     const [a, b] = app.runs, difference = app.difference;
     if (!difference) {
-        return a.about.digest === b.about.digest || !(isPartOfRun(a) || isPartOfRun(b)) ? h('span.good', '✓ the two runs are equal, record by record')
+        const isWhole = !(isPartOfRun(a) || isPartOfRun(b));
+        const limit = !haveSameFields(a, b) ? '; their states are not compared' : isWhole ? '' : '; their states are compared only in this part';
+        return a.about.digest === b.about.digest || isWhole ? h('span.good', `✓ the two runs are equal, record by record${limit}`)
             : h('span.bad', '✕ the two runs differ, but not in this part');
+    }
+    if (difference.isOfState) {
+        return h('span.bad', '✕ ', firstDifferenceLink(), h('span.quiet', '  the records are equal, but the states of the nodes are not'));
     }
     const of = (run) => difference.index < run.count
         ? `${formatTime(run.at[difference.index])} ${run.node[difference.index] >= 0 ? `n${run.node[difference.index]} ` : ''}` +
@@ -67,16 +93,10 @@ function recordDifferences(index) {
     ].filter(([, a, b]) => a !== b);
 }
 
-/* A trace of --no-state has none. */
-function haveStates() {
-    return app.runs.every((run) => run.slots > 0);
-}
-
 /* The same for the fields of all nodes after this record, if both runs have the same fields. */
 function stateDifferences(index) {
     const [a, b] = app.runs, found = [];
-    const names = (run) => run.fields.map((f) => `${f.component}.${f.name}.${f.count}`).join();
-    if (!haveStates() || names(a) !== names(b) || index >= Math.max(a.count, b.count)) {
+    if (!haveSameFields(a, b) || index >= Math.max(a.count, b.count)) {
         return found;
     }
     for (let node = 0; node < Math.min(a.nodes, b.nodes); node++) {
@@ -98,7 +118,7 @@ function differencesBlock(index) {
     const rows = [...recordDifferences(index), ...stateDifferences(index)];
     const number = app.run.number[Math.min(index, app.run.count - 1)];
     return h('div.differences', h('h2', `Differences at record #${number}`),
-        rows.length === 0 ? h('p.quiet', haveStates() ? 'Nothing: the record and the state of every node are equal.' : 'Nothing: the records are equal.')
+        rows.length === 0 ? h('p.quiet', haveSameFields(...app.runs) ? 'Nothing: the record and the state of every node are equal.' : 'Nothing: the records are equal.')
             : h('table', h('thead', h('tr', h('th', ''), app.runs.map((run) => h('th', run.side)))),
                 h('tbody', rows.slice(0, DIFFERENCES_LISTED_MAX).map(([what, a, b]) => h('tr', h('th', what), h('td.mono', a), h('td.mono', b))))),
         rows.length > DIFFERENCES_LISTED_MAX && h('p.quiet', 'and more'));

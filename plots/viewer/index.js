@@ -88,6 +88,9 @@ function indexCauses(run) {
     run.cause = new Int32Array(run.count);
     for (let i = 0; i < run.count; i++) {
         run.cause[i] = run.causeNumber[i] > 0 ? indexOfRecord(run, run.causeNumber[i]) : -1;
+        if (run.kind[i] === KIND.PROCESS) {
+            run.cause[i] = stepOfProcess(run, i);
+        }
     }
 }
 

@@ -172,8 +172,9 @@ function whyBlock(run, index) {
         h('h2', 'Why: the chain of causes'),
         chain.length > 0 ? h('ol.chain', chain.slice(0, CHAIN_MAX).map((i) => h('li', line(i))),
             chain.length > CHAIN_MAX && h('li.quiet', 'and so on'))
-            : h('p.quiet', run.causeNumber[index] > 0 ? `#${run.causeNumber[index]}, which is not in this page`
-                : 'No cause: the scenario made it happen.'),
+            : h('p.quiet', run.kind[index] === KIND.PROCESS ? 'This page has no record of the last step of the process.'
+                : run.causeNumber[index] > 0 ? `#${run.causeNumber[index]}, which is not in this page`
+                    : 'No cause: the scenario made it happen.'),
         effects.length > 0 && h('h2', 'Effects'),
         effects.length > 0 && h('p', effects.map((i, k) => [k > 0 && ' · ', recordLink(run, i, `#${run.number[i]} ${run.what[run.whatOf[i]].kind}`)]),
             effects.length === EFFECTS_MAX && h('span.quiet', ' and more')),

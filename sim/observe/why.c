@@ -10,7 +10,9 @@
 #include "base/plural.h"
 #include "plugin/plugin.h"
 
+#include <dasim_channel.h>
 #include <inttypes.h>
+#include <string.h>
 
 enum { WAITS_FOLLOWED = 16, BLOCKERS_NAMED = 16 };
 
@@ -116,8 +118,33 @@ static const lock_span *wait_from(const why *y, const record *r)
     return NULL;
 }
 
+/* A process can end or begin to wait without a record. Then the `cause` of its PROCESS record is
+ * only the last record before, and belongs to it only if node and time are the same. The EXIT of a
+ * process follows that record. Returns 0 if the step is not known. The HTML page has the same rule
+ * (plots/viewer/causes.js). */
+static uint64_t step_of_process(const why *y, const record *r)
+{
+    process_body body;
+    record step;
+    if (r->size < sizeof body || r->cause == 0) {
+        return 0;
+    }
+    memcpy(&body, r->body, sizeof body);
+    if (r->type == PROCESS_ENDED && y->find(y->context, r->cause + 1, &step) &&
+        step.node == r->node && step.at == body.since && step.kind == RECORD_REQUEST &&
+        step.type == DASIM_EXIT && step.size == sizeof(dasim_call) &&
+        memcmp(step.body, &body.index, sizeof body.index) == 0) { /* its field `process` */
+        return step.number;
+    }
+    bool is_missing = !y->find(y->context, r->cause, &step);
+    return is_missing || (step.node == r->node && step.at == body.since) ? r->cause : 0;
+}
+
 static uint64_t cause_of(const why *y, const record *r)
 {
+    if (r->kind == RECORD_PROCESS) {
+        return step_of_process(y, r);
+    }
     const lock_span *wait = wait_from(y, r);
     for (guint i = wait ? first_after(y, r->number - 1) : 0; i > 0; i--) {
         const lock_span *lock = lock_at(y, i - 1);
@@ -391,7 +418,17 @@ void why_append_waits(const why *y, GString *text)
 {
     const lock_span *seen[2 * WAITS_FOLLOWED]; /* each wait, and its blocker */
     record r;
-    const lock_span *wait = y->find(y->context, y->number, &r) ? wait_of_record(y, &r) : NULL;
+    if (!y->find(y->context, y->number, &r)) {
+        return;
+    }
+    if (r.kind == RECORD_PROCESS && step_of_process(y, &r) != r.cause) {
+        g_string_append_printf(text,
+                               "#%" PRIu64 " is only the last record before the time `since`; "
+                               "it need not be a cause\n",
+                               r.cause);
+    }
+    bool has_ended = r.kind == RECORD_PROCESS && r.type == PROCESS_ENDED;
+    const lock_span *wait = has_ended ? NULL : wait_of_record(y, &r);
     for (int count = 0; wait && count < 2 * WAITS_FOLLOWED; count += 2) {
         for (int i = 0; i < count; i += 2) {
             if (seen[i] == wait) {

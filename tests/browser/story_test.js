@@ -10,7 +10,7 @@ const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('readRun', 'indexRun', 'mainViolation', 'explain', 'explanationInWords', 'placesOfViolations', 'entriesOf', 'tellRecords', 'momentOf',
     'placeInRun', 'systemAt', 'flightsAt', 'rowNames', 'situationInWords', 'nameOfObject', 'lastSteps', 'objectsShown', 'isDown', 'waitsAt', 'chainOf',
-    'indexOfRecord', 'messagesInWords', 'ownerOf');
+    'indexOfRecord', 'messagesInWords', 'ownerOf', 'findDifference');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(`scenarios/${scenario}.lua`, path.join(work, `story-${path.basename(scenario)}.html`), ...options));
@@ -341,6 +341,23 @@ function faultsWithoutEffectAreToldTruly() {
     equal(run.faults, [], 'a partition with one group is not drawn');
 }
 
-module.exports = { childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
+function endsHaveTheirOwnCauses() {
+    const run = runOfText('ended', `return scenario { nodes = 3, run = channel.mailbox {}, links = { latency = "1ms" }, processes = {
+        process(0, function(p) p:send(1, "a") p:sleep("5ms") end), process(1, function(p) p:receive() p:receive() end),
+        process(2, function(p) p:sleep("3ms") end) } }`);
+    const causeOf = (back) => viewer.chainOf(run, run.count - back, 1).map((i) => `n${run.node[i]} ${run.what[run.whatOf[i]].label}`);
+    equal([3, 2, 1].map(causeOf), [['n0 EXIT'], ['n1 INPUT'], []], 'the last record of a process has no step of another process as its cause');
+}
+
+function statesAreCompared() {
+    const runWith = (value, ...options) => runOfText('states', `local a = algorithm { name = "a", state = { s = 0 },
+        on_boot = function(me) me.s = me.id == 1 and ${value} or 7 end } return scenario { nodes = 3, run = a {}, duration = "1s" }`, ...options);
+    const differenceTo = (...other) => viewer.findDifference(runWith(1), runWith(...other));
+    equal([differenceTo(2), differenceTo(0)], Array(2).fill({ index: 1, isOfState: true }), 'runs with equal records differ where their states do');
+    equal([differenceTo(1), differenceTo(2, '--no-state')], [null, null], 'equal or missing states are no difference');
+}
+
+module.exports = { endsHaveTheirOwnCauses, statesAreCompared,
+    childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
     violationsAreExplained, surprisesComeFirst, storyIsComplete, operationsAreToldTruly, callsAreToldTruly, processesHaveTheirNames, effectsAreToldTruly, locksAreFollowed, objectsAreFollowed, lateMessagesAreShown };
