@@ -117,7 +117,7 @@ static void withdraw_contradictions(checking *c)
 static void judge(checking *c)
 {
     const export_end *end = native_end(c->trace);
-    run_end how = end_of_status(end->status);
+    run_end how = end_of_status(export_last_status(end));
     how.has_events = end->has_events;
     checker_finish(c->checker, c->world, how, c->verdicts);
     withdraw_contradictions(c);

@@ -85,10 +85,12 @@ typedef struct export_end {
     uint64_t events;
     const char *digest; /* 32 hexadecimal digits; "" if unknown */
     run_status status;
-    const char *explanation; /* why the run ended before its workload was complete; or NULL */
-    bool settled;            /* the run lasted long enough to check liveness */
-    bool has_events;         /* events were pending at the end */
-    int64_t worked_until;    /* ns, see metrics_end() */
+    bool has_late_error;      /* a function of the scenario failed after the last record */
+    run_status status_before; /* that error; the verdicts depend on this status */
+    const char *explanation;  /* why the run ended before its workload was complete; or NULL */
+    bool settled;             /* the run lasted long enough to check liveness */
+    bool has_events;          /* events were pending at the end */
+    int64_t worked_until;     /* ns, see metrics_end() */
     const export_verdict *verdicts;
     size_t verdict_count;
     const export_case *cases;
@@ -99,11 +101,17 @@ typedef struct export_end {
     size_t missed_fault_count;
 } export_end;
 
+/* The status at the last record. */
+static inline run_status export_last_status(const export_end *how)
+{
+    return how->has_late_error ? how->status_before : how->status;
+}
+
 /* Why the output does not contain all that could have happened; NULL: the run was not ended early.
  * Exporters write this after the last record if their format has a place for it. */
 static inline const char *export_cut(const export_end *how)
 {
-    return how->status == RUN_DONE ? NULL : how->explanation;
+    return export_last_status(how) == RUN_DONE ? NULL : how->explanation;
 }
 
 typedef struct exporter {

@@ -90,6 +90,8 @@ export_end run_end_of(const scenario *s, const run_result *r)
         .events = r->events,
         .digest = sum,
         .status = r->status,
+        .has_late_error = r->has_late_error,
+        .status_before = r->status_before,
         .explanation = r->explanation,
         .settled = r->settled,
         .has_events = !r->no_events_left,

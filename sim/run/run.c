@@ -445,6 +445,8 @@ static void finish(execution *x)
         /* Perhaps of a property that was checked only now. If a module has failed, that is the
          * cause: for example, the nodes after it have not started and have no state. */
         if (error && r->status != RUN_CHECK && r->status != RUN_CRASH) {
+            r->has_late_error = end.settled;
+            r->status_before = r->status;
             end_by_scenario(x, error);
         }
     }

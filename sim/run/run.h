@@ -69,10 +69,12 @@ typedef struct run_result {
     int exit_status; /* of `dasim run`: 0 as expected, 1 a property is violated, or not violated as
                         * expected, 2 a callback failed, 3 inconclusive */
     uint64_t events, records, faults;
-    int64_t ended_at;     /* ns */
-    int64_t worked_until; /* ns; for metrics_end() */
-    bool settled;         /* the second phase took place */
-    bool no_events_left;  /* the run ended because of that */
+    int64_t ended_at;         /* ns */
+    int64_t worked_until;     /* ns; for metrics_end() */
+    bool has_late_error;      /* a function of the scenario failed after the last record */
+    run_status status_before; /* that error */
+    bool settled;             /* the second phase took place */
+    bool no_events_left;      /* the run ended because of that */
     digest_value digest;
     char *suffered; /* {"on":["crash"],"hits":{"crash":{"holding":2}}}, see observe/fault_hits.h;
                      * NULL without chaos */
