@@ -11,6 +11,7 @@
 #include "export/in_flight.h"
 #include "export/lines.h"
 #include "observe/intervals.h"
+#include "observe/local_locks.h"
 #include "observe/names.h"
 #include "text/digits.h"
 #include "text/escape.h"
@@ -28,7 +29,8 @@ typedef struct mark {
     uint64_t record;
     const char *name;   /* borrowed */
     const char *prefix; /* "send ", "waiting", ... */
-    bool is_instant, is_lock;
+    int32_t process;    /* of a lock within the node */
+    bool is_instant, is_lock, is_local;
 } mark;
 
 typedef struct chrome {
@@ -36,6 +38,8 @@ typedef struct chrome {
     GArray *marks;   /* mark */
     GArray *sent_at; /* int64_t: time of each SEND, by number of the record */
     intervals *intervals;
+    local_locks *locks;
+    GHashTable *lock_names; /* by `resource`: the last name of a lock within a node, as JSON */
     const window *window;
     in_flight *messages;
     uint64_t marks_size; /* bytes of the file that `marks` will need, about */
@@ -122,7 +126,8 @@ static void add_mark(chrome *c, mark m)
     g_array_append_val(c->marks, m);
 }
 
-static void on_interval(void *self, const interval *ended)
+/* `lock`: the name of a lock within a node; NULL for other intervals. */
+static void add_interval(void *self, const interval *ended, const char *lock)
 {
     chrome *c = self;
     bool is_lock = ended->kind == INTERVAL_WAITING || ended->kind == INTERVAL_HOLDING;
@@ -137,9 +142,23 @@ static void on_interval(void *self, const interval *ended)
                   .record = ended->first,
                   .prefix = interval_name(ended->kind),
                   .name = "",
-                  .is_lock = is_lock};
+                  .process = ended->client,
+                  .is_lock = is_lock,
+                  .is_local = lock != NULL};
         add_mark(c, m);
+        if (lock) {
+            GString *name = g_string_new(NULL);
+            append_json_string(name, lock);
+            c->marks_size += name->len + sizeof ",\"process\":0";
+            g_hash_table_insert(c->lock_names, GUINT_TO_POINTER(m.resource),
+                                g_string_free(name, FALSE));
+        }
     }
+}
+
+static void on_interval(void *self, const interval *ended)
+{
+    add_interval(self, ended, NULL);
 }
 
 static void *begin(FILE *file, const world *w, const export_about *about)
@@ -149,6 +168,8 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     c->marks = g_array_new(FALSE, FALSE, sizeof(mark));
     c->sent_at = g_array_new(FALSE, TRUE, sizeof(int64_t));
     c->intervals = intervals_new(w, on_interval, c);
+    c->locks = local_locks_new(add_interval, c);
+    c->lock_names = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     c->messages = in_flight_new(about->window, count, c);
     c->window = about->window;
     c->nodes = world_nodes(w);
@@ -206,6 +227,7 @@ static void on_record(void *self, const world *w, const record *r, bool selected
     chrome *c = self;
     const char *prefix = prefix_of(r);
     intervals_record(c->intervals, r);
+    local_locks_record(c->locks, w, r);
     on_message(c, w, r, selected);
     if (selected && prefix && r->node != NOBODY) {
         mark m = {.node = r->node,
@@ -248,12 +270,19 @@ static void slice(chrome *c, const mark *m, int64_t to)
     g_string_append(c->out.text, ",\"name\":\"");
     g_string_append(c->out.text, m->prefix);
     g_string_append(c->out.text, m->name);
-    if (m->is_lock && c->many_locks) {
+    if (m->is_local) {
+        const char *name = g_hash_table_lookup(c->lock_names, GUINT_TO_POINTER(m->resource));
+        g_string_append_c(c->out.text, ' ');
+        g_string_append_len(c->out.text, name + 1, (gssize)strlen(name) - 2); /* without quotes */
+    } else if (m->is_lock && c->many_locks) {
         g_string_append_c(c->out.text, ' ');
         lines_number(&c->out, m->resource);
     }
     g_string_append(c->out.text, "\",\"args\":{\"record\":");
     lines_number(&c->out, m->record);
+    if (m->is_local) {
+        append_signed(c->out.text, ",\"process\":", m->process);
+    }
     g_string_append_c(c->out.text, '}');
     close_event(c);
 }
@@ -326,6 +355,7 @@ static void end(void *self, const world *w, const export_end *how)
     (void)w;
     chrome *c = self;
     intervals_end(c->intervals, how->ended_at);
+    local_locks_end(c->locks, how->ended_at);
     in_flight_end(c->messages, how->ended_at);
     nest_all(c);
     for (size_t i = 0; i < how->verdict_count; i++) {
@@ -349,6 +379,8 @@ static void end(void *self, const world *w, const export_end *how)
     g_string_append(c->out.text, "\n]}\n");
     lines_clear(&c->out);
     intervals_free(c->intervals);
+    local_locks_free(c->locks);
+    g_hash_table_destroy(c->lock_names);
     g_array_free(c->marks, TRUE);
     g_array_free(c->sent_at, TRUE);
     g_free(c);

@@ -1,16 +1,18 @@
 /*
- * The table of intervals: waiting for a lock and holding it; late, crashed, paused and partitioned
- * nodes; links that are cut. An interval is selected if it overlaps the selected time and its node
- * is selected. Selected types of records do not matter.
+ * The table of intervals: waiting for a resource or a lock within a node, and holding it; late,
+ * crashed, paused and partitioned nodes; links that are cut. An interval is selected if it overlaps
+ * the selected time and its node is selected. Selected types of records do not matter.
  */
 #include "observe/intervals.h"
 #include "export/csv.h"
 #include "export/export.h"
+#include "observe/local_locks.h"
 
 typedef struct table {
     csv *csv;
     const window *window;
     intervals *intervals;
+    local_locks *locks;
 } table;
 
 static bool is_selected(const table *t, const interval *ended)
@@ -21,7 +23,8 @@ static bool is_selected(const table *t, const interval *ended)
             (ended->kind == INTERVAL_CUT && window_has_node(t->window, ended->peer)));
 }
 
-static void on_interval(void *self, const interval *ended)
+/* `lock`: the name of a lock within a node; NULL for other intervals. */
+static void add_row(void *self, const interval *ended, const char *lock)
 {
     const table *t = self;
     csv *c = t->csv;
@@ -32,32 +35,39 @@ static void on_interval(void *self, const interval *ended)
     csv_word(c, interval_name(ended->kind));
     csv_node(c, ended->node);
     csv_node(c, ended->kind == INTERVAL_CUT ? ended->peer : NOBODY);
-    csv_node(c, is_lock ? ended->resource : NOBODY);
+    csv_node(c, is_lock && lock == NULL ? ended->resource : NOBODY);
     csv_node(c, ended->client < 0 ? NOBODY : (uint32_t)ended->client);
     csv_time(c, ended->from);
     csv_time(c, ended->to);
     csv_record(c, ended->first);
     csv_record(c, ended->last);
     csv_node(c, ended->kind == INTERVAL_PARTITIONED ? ended->resource : NOBODY);
+    csv_text(c, lock ? lock : "");
     csv_row(c);
+}
+
+static void on_interval(void *self, const interval *ended)
+{
+    add_row(self, ended, NULL);
 }
 
 static void *begin(FILE *file, const world *w, const export_about *about)
 {
     table *t = g_new0(table, 1);
     t->csv = csv_new(file, "kind,node,peer,resource,process,from_ns,from_s,to_ns,to_s,first_record,"
-                           "last_record,node_group");
+                           "last_record,node_group,lock");
     t->window = about->window;
     t->intervals = intervals_new(w, on_interval, t);
+    t->locks = local_locks_new(add_row, t);
     return t;
 }
 
 static void on_record(void *self, const world *w, const record *r, bool selected)
 {
-    (void)w;
     (void)selected;
     table *t = self;
     intervals_record(t->intervals, r);
+    local_locks_record(t->locks, w, r);
 }
 
 static void end(void *self, const world *w, const export_end *how)
@@ -66,6 +76,8 @@ static void end(void *self, const world *w, const export_end *how)
     table *t = self;
     intervals_end(t->intervals, how->ended_at);
     intervals_free(t->intervals);
+    local_locks_end(t->locks, how->ended_at);
+    local_locks_free(t->locks);
     csv_cut(t->csv, export_cut(how));
     csv_close(t->csv);
     g_free(t);

@@ -221,6 +221,7 @@ static void on_end_of_message(diagram *d, const record *r, bool selected)
     if (message && message->fate == MESSAGE_IN_FLIGHT) {
         message->to = r->at;
         message->fate = r->kind == RECORD_LOST ? MESSAGE_LOST : MESSAGE_ARRIVED;
+        message->is_changed = r->kind == RECORD_RECEIVE && r->reason != REASON_NONE;
         widen(&d->picture, r->at);
     }
 }

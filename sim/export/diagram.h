@@ -36,7 +36,7 @@ typedef enum diagram_style {
     DIAGRAM_UNSTARTED,
     DIAGRAM_CRASHED,
     DIAGRAM_VIOLATION, /* the line at its time */
-    DIAGRAM_MARK,      /* the box with its text */
+    DIAGRAM_MARK,      /* the box with its text; also a square on a changed message */
     DIAGRAM_MESSAGE,
     DIAGRAM_SECOND_TYPE, /* of messages, if there is no room for their names */
     DIAGRAM_THIRD_TYPE,

@@ -131,6 +131,15 @@ static diagram_style style_of(const drawing *d, const message_arrow *message)
     return DIAGRAM_MESSAGE + (d->types[0] ? type : 0);
 }
 
+/* The square is near the end of the arrow, because its label is in the middle. */
+static void mark_change(drawing *d, const segment *path)
+{
+    const int64_t size = 45;
+    int64_t x = (path->x1 + 3 * path->x2) / 4, y = (path->y1 + 3 * path->y2) / 4;
+    diagram_rectangle(d, DIAGRAM_MARK, &(box){x - size, y - size, x + size, y + size});
+    d->needs_legend[DIAGRAM_MARK] = true;
+}
+
 void diagram_draw_arrows(drawing *d)
 {
     for (guint i = 0; i < d->picture->arrows->len; i++) {
@@ -141,6 +150,9 @@ void diagram_draw_arrows(drawing *d)
             diagram_cross(d, path->x2, path->y2);
         }
         d->needs_legend[style] = true;
+        if (arrow_at(d, i)->is_changed) {
+            mark_change(d, path);
+        }
     }
 }
 

@@ -377,6 +377,7 @@ static int64_t draw_legend(drawing *d)
                  {DIAGRAM_FOURTH_TYPE, d->types[3]},
                  {DIAGRAM_LATE, "late: at least 5 times the usual delay"},
                  {DIAGRAM_LOST, "lost"},
+                 {DIAGRAM_MARK, "arrives changed or corrupt"},
                  {DIAGRAM_IN_FLIGHT, "in flight at the end"},
                  {DIAGRAM_WAITING, has_one          ? "waits"
                                    : d->has_numbers ? "waits for a resource (number)"

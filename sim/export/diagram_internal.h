@@ -17,7 +17,8 @@ typedef struct message_arrow {
     message_fate fate;
     bool is_selected; /* by its sender, receiver and type */
     bool is_late;
-    bool is_merged; /* an earlier arrow with the same ends shows its name, too */
+    bool is_changed; /* it arrives with other content than was sent */
+    bool is_merged;  /* an earlier arrow with the same ends shows its name, too */
 } message_arrow;
 
 typedef struct violation_mark {

@@ -335,7 +335,10 @@ static void on_record(void *self, const world *w, const record *r, bool selected
             next->is_known = true;
         }
         if (selected) {
-            add_packet(p, w, r, r->peer, r->node, false);
+            next = add_packet(p, w, r, r->peer, r->node, false);
+            if (r->reason != REASON_NONE) {
+                next->comment = g_strdup_printf("RECEIVE: %s", record_reason_name(r->reason));
+            }
         }
     } else if (r->kind == RECORD_LOST) {
         on_lost(p, w, r, selected);
