@@ -335,7 +335,10 @@ static void on_record(void *self, const world *w, const record *r, bool selected
             next->is_known = true;
         }
         if (selected) {
-            add_packet(p, w, r, r->peer, r->node, false);
+            next = add_packet(p, w, r, r->peer, r->node, false);
+            if (r->reason != REASON_NONE) {
+                next->comment = g_strdup_printf("RECEIVE: %s", record_reason_name(r->reason));
+            }
         }
     } else if (r->kind == RECORD_LOST) {
         on_lost(p, w, r, selected);
@@ -373,6 +376,7 @@ const exporter export_pcapng = {
     .name = "pcapng",
     .extension = ".pcapng",
     .title = "for Wireshark: messages as packets; plots/dasim.lua decodes them",
+    .is_binary = true,
     .begin = begin,
     .on_record = on_record,
     .end = end,
