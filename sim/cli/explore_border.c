@@ -74,7 +74,10 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
     }
     const char *reason = x->doubt[0] ? x->doubt : explore_limit(x);
     if (verdict_of(x) == BORDER_UNKNOWN && reason) {
-        g_string_append_printf(text, "\n      %s", reason);
+        g_string_append(text, "\n      ");
+        gsize from = text->len;
+        append_visible(text, reason);
+        mark_false_verdicts(text, from);
     }
     g_string_append_c(text, '\n');
     print(r, text->str);

@@ -31,14 +31,14 @@ static void append_failure(const exploration *x, GString *text)
     }
 }
 
-/* The error with which a process fails. */
-static void append_error(const exploration *x, GString *text)
+/* A line with `words`, which can contain text of the scenario. */
+static void append_line(const char *before, const char *words, const char *after, GString *text)
 {
-    g_string_append(text, "  ");
+    g_string_append(text, before);
     gsize from = text->len;
-    append_visible(text, process_steps_failure(x->options.processes, x->result.raised));
+    append_visible(text, words);
     mark_false_verdicts(text, from);
-    g_string_append_c(text, '\n');
+    g_string_append_printf(text, "%s\n", after);
 }
 
 static void append_inconclusive(const search_extent *e, GString *text)
@@ -257,14 +257,16 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     if (r->end == SEARCH_FAILED) {
         append_failure(x, text);
     } else if (r->end == SEARCH_RAISES) {
-        append_error(x, text);
+        append_line("  ", process_steps_failure(x->options.processes, r->raised), "", text);
+    } else if (x->reason) {
+        append_line("  ", x->reason, "", text);
     } else if (r->end == SEARCH_RACES) {
         g_string_append(text,
                         "  If this is part of a lock of your own, use p:attach(..., { atomic = "
                         "true }) for such a word.\n");
     }
     if (x->doubt[0]) {
-        g_string_append_printf(text, "\nThis proves nothing: %s.\n", x->doubt);
+        append_line("\nThis proves nothing: ", x->doubt, ".", text);
     } else if (x->witness[0]) {
         g_string_append_printf(text, "\nNo scenario can show exactly this run, but %s, too.\n",
                                x->witness);

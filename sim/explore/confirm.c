@@ -10,6 +10,7 @@
 #include "text/escape.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum { RANDOM_RUNS = 32, RANDOM_EVENTS = 5000, REPEATED_EVENTS = 100000, SEEDS_MAX = 512 };
@@ -30,9 +31,34 @@ static bool has_random_steps(const exploration *x)
     return has;
 }
 
+/* The error names a line of `draft`, which the user never sees. */
+static char *with_original_line(const scenario *s, const char *error, const char *draft)
+{
+    size_t size = strlen(s->file);
+    if (!g_str_has_prefix(error, s->file) || error[size] != ':' ||
+        !g_ascii_isdigit(error[size + 1])) {
+        return g_strdup(error);
+    }
+    const source_file *file = &g_array_index(s->sources, source_file, 0);
+    char *rest, *original = g_strndup(file->bytes ? file->bytes : "", file->bytes ? file->size : 0);
+    int line = draft_original_line(draft, (int)strtol(error + size + 1, &rest, 10), original);
+    g_free(original);
+    return line > 0 ? g_strdup_printf("%s:%d%s", s->file, line, rest)
+                    : g_strconcat(s->file, rest, NULL);
+}
+
+/* Only the scenario knows why its own property is false. */
+static void keep_reason(exploration *x, const char *reason)
+{
+    if (x->result.end == SEARCH_JUDGED && scenario_owns(x->result.property)) {
+        g_free(x->reason);
+        x->reason = g_strdup(reason);
+    }
+}
+
 /* Returns the scenario with a seed with which it fails as the search says, or NULL. Takes `text`,
- * which can be NULL. */
-static char *that_fails(const exploration *x, catalogue *modules, char *text)
+ * which can be NULL. If a function of the scenario fails and `*error` is NULL, sets it. */
+static char *that_fails(exploration *x, catalogue *modules, char *text, char **error)
 {
     const uint64_t seeds = has_random_steps(x) ? SEEDS_MAX : 1;
     trial t = {.file = x->scenario->file,
@@ -53,6 +79,11 @@ static char *that_fails(const exploration *x, catalogue *modules, char *text)
         g_free(seed);
         text = next;
         same = text && trial_fails(&t, text, NULL);
+    }
+    if (same) {
+        keep_reason(x, t.reason);
+    } else if (text && t.error && *error == NULL) {
+        *error = with_original_line(x->scenario, t.error, text);
     }
     trial_end(&t);
     if (!same) {
@@ -118,6 +149,18 @@ static const char *violated_in(const exploration *x, const run_result *r, const 
     return name;
 }
 
+/* The reason of this violation, or the error of a function of the scenario; NULL: there is none. */
+static const char *detail_of(const run_result *r, const char *violated)
+{
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (v->property->name == violated) {
+            return scenario_owns(v->property) ? v->finding.reason : NULL;
+        }
+    }
+    return r->status == RUN_CALLBACK ? r->explanation : NULL;
+}
+
 /* "`dasim run lock.lua --seed 4` violates mutual_exclusion" */
 static char *words_for(const exploration *x, uint64_t seed, const char *violated)
 {
@@ -170,9 +213,9 @@ static void note_cases(const exploration *x, const run_result *r)
 }
 
 /* The first of the random runs that violates this property; `wanted` is NULL: any. Returns its
- * description, or NULL if there is none. */
+ * description, or NULL if there is none. `detail` can be NULL; it gets a copy of detail_of(). */
 static char *violating_run(const exploration *x, catalogue *modules, const char *wanted,
-                           bool keeps_requests)
+                           bool keeps_requests, char **detail)
 {
     const run_options options = {.events = RANDOM_EVENTS, .interrupted = x->options.interrupted};
     scenario_files *files = scenario_files_new();
@@ -183,6 +226,9 @@ static char *violating_run(const exploration *x, catalogue *modules, const char 
         const char *violated = r ? violated_in(x, r, wanted) : NULL;
         if (violated) {
             words = words_for(x, seed, violated);
+        }
+        if (violated && detail) {
+            *detail = g_strdup(detail_of(r, violated));
         }
         note_cases(x, r);
         run_result_free(r);
@@ -228,7 +274,7 @@ static bool can_lack_requests(const exploration *x, catalogue *modules)
         x->scenario->workload.make || x->scenario->process_count > 0) {
         return false;
     }
-    char *words = violating_run(x, modules, violated, true);
+    char *words = violating_run(x, modules, violated, true, NULL);
     bool can = words == NULL;
     g_free(words);
     return can;
@@ -238,33 +284,42 @@ static bool can_lack_requests(const exploration *x, catalogue *modules)
 static char *repeat_violation(exploration *x, catalogue *modules)
 {
     const char *violated = explore_violated(x);
-    char *text = NULL;
+    char *text = NULL, *error = NULL, *reason = NULL;
     for (uint32_t i = 0; !text && i < COUNTEREXAMPLES; i++) {
-        text = that_fails(x, modules, counterexample_text(x, x->scenario, i));
+        text = that_fails(x, modules, counterexample_text(x, x->scenario, i), &error);
     }
     if (text == NULL && x->result.repeats == x->result.steps->len) { /* the run has an end */
-        char *words = violating_run(x, modules, violated ? violated : an_assertion, false);
+        char *words = violating_run(x, modules, violated ? violated : an_assertion, false, &reason);
+        keep_reason(x, reason);
         g_strlcpy(x->witness, words ? words : "", sizeof x->witness);
         doubt(x, words ? ""
                  : has_random_steps(x)
                      ? "it needs certain random numbers, and no seed that was tried "
                        "draws them"
                      : "no run of the scenario could repeat this violation");
+        if (error && !words) {
+            g_snprintf(x->doubt, sizeof x->doubt,
+                       "a function of the scenario fails in this run: %s", error);
+        }
         g_free(words);
     }
+    g_free(error);
+    g_free(reason);
     return text;
 }
 
 static void look_for_gaps(exploration *x, catalogue *modules)
 {
     x->case_seeds = g_new0(uint64_t, x->scenario->cases->len);
-    char *words = violating_run(x, modules, NULL, false);
+    char *detail = NULL, *words = violating_run(x, modules, NULL, false, &detail);
     const char *gap = gap_of(x);
     if (words) {
-        g_snprintf(x->doubt, sizeof x->doubt, "%s, which this search does not contain", words);
+        g_snprintf(x->doubt, sizeof x->doubt, "%s, which this search does not contain%s%s", words,
+                   detail ? ": " : "", detail ? detail : "");
     } else if (gap) {
         doubt(x, gap);
     }
+    g_free(detail);
     g_free(words);
 }
 

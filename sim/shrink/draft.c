@@ -422,6 +422,23 @@ char *draft_set_comment(const char *text, const char *comment)
     return replaced(text, begin, end, comment);
 }
 
+int draft_original_line(const char *text, int line, const char *original)
+{
+    char **new = g_strsplit(text, "\n", -1), **old = g_strsplit(original, "\n", -1);
+    int found = 0, equal = 0; /* equal lines keep their order */
+    if (line >= 1 && (guint)line <= g_strv_length(new)) {
+        for (int i = 0; i < line; i++) {
+            equal += g_str_equal(new[i], new[line - 1]);
+        }
+        for (int i = 0; old[i] && found == 0; i++) {
+            found = g_str_equal(old[i], new[line - 1]) && --equal == 0 ? i + 1 : 0;
+        }
+    }
+    g_strfreev(new);
+    g_strfreev(old);
+    return found;
+}
+
 char *draft_prepend(const char *text, const char *lines)
 {
     size_t begin, end = find_comment(text, &begin);

@@ -18,6 +18,8 @@
 char *draft_value(const char *text, const char *path);
 /* The line of the key, from 1; 0: there is no such key, or no such table. */
 int draft_line(const char *text, const char *path);
+/* The line of `original` that has become this line of the draft; 0: the line is new or changed. */
+int draft_original_line(const char *text, int line, const char *original);
 /* Gives the key another value; `value` is NULL: removes the key. */
 char *draft_set(const char *text, const char *path, const char *value);
 /* The same for a number that can come from a parameter or a local variable: then it changes there,

@@ -17,6 +17,7 @@ void trial_end(trial *t)
     scenario_files_free(t->files);
     g_hash_table_destroy(t->refused);
     g_free(t->reason);
+    g_free(t->error);
 }
 
 scenario *trial_load(trial *t, const char *text, GError **error)
@@ -173,6 +174,9 @@ bool trial_fails(trial *t, const char *text, const run_options *options)
     run_result *result = s ? run_scenario(s, t->seed, &choices, NULL) : NULL;
     bool fails = result && fails_again(t, result);
     t->runs += result != NULL;
+    g_free(t->error);
+    t->error =
+        result && !fails && result->status == RUN_CALLBACK ? g_strdup(result->explanation) : NULL;
     if (fails) {
         g_free(key);
     } else {
