@@ -13,7 +13,7 @@ enum { LINKS_MAX = 1 << 20 };
 typedef struct component_breaches {
     uint64_t losses, crashes;
     record loss, crash, overtaken; /* number 0: there is none */
-    bool needs_order, is_detector;
+    bool needs_order, is_detector, has_request;
     bool needs_receiver; /* its parameters let it survive crashes, but not their lost messages */
     map links;           /* from and to -> record of the last SEND that has arrived */
 } component_breaches;
@@ -170,18 +170,26 @@ static void on_record(void *self, const world *w, const record *r)
         on_lost(self, r);
     } else if (r->kind == RECORD_RECEIVE) {
         on_receive(self, r);
+    } else if (r->kind == RECORD_REQUEST) {
+        b->components[r->component].has_request = true;
     }
 }
 
 observer breaches_observer(breaches *b)
 {
     uint32_t records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) |
-                       RECORDS(RECORD_RESUME) | RECORDS(RECORD_SLOW) | RECORDS(RECORD_CLOCK);
+                       RECORDS(RECORD_RESUME) | RECORDS(RECORD_SLOW) | RECORDS(RECORD_CLOCK) |
+                       RECORDS(RECORD_REQUEST);
     for (uint32_t i = 0; i < b->count; i++) {
         records |= b->components[i].needs_order ? RECORDS(RECORD_RECEIVE) : 0;
         records |= b->components[i].is_detector ? RECORDS(RECORD_INDICATION) : 0;
     }
     return (observer){b, on_record, records};
+}
+
+bool breaches_has_request(const breaches *b, uint32_t component)
+{
+    return b->components[component].has_request;
 }
 
 bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record *first)

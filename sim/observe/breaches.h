@@ -20,6 +20,9 @@ observer breaches_observer(breaches *b);
  * a CRASH, or the RECEIVE of a message that another one has overtaken. */
 bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record *first);
 
+/* Returns true if the component has received a request, from a client or from another component. */
+bool breaches_has_request(const breaches *b, uint32_t component);
+
 typedef struct node_pause {
     uint32_t node;       /* NOBODY: no node was paused */
     int64_t from, until; /* until INT64_MAX: it has not continued */

@@ -226,8 +226,51 @@ static void put_disturbances(page *p, const scenario *s, const run_result *r, ui
     }
 }
 
+/* A lock or a memory does nothing without requests. Other algorithms can act by themselves, so
+ * they count only if no node has sent a message. */
+static bool lacks_requests(const scenario *s, const run_result *r, uint32_t component)
+{
+    const dasim_algorithm *a = s->world.stack[component].algorithm;
+    bool takes_requests = false, holds = false;
+    for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
+        takes_requests |= operation_of(a, true, op) != NULL;
+    }
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        holds |= g_array_index(r->verdicts, run_verdict, i).finding.verdict == VERDICT_HOLDS;
+    }
+    bool is_silent =
+        r->metrics && r->metrics->sent == 0 && s->warm_up == 0 && s->process_count == 0;
+    return takes_requests && holds && r->breaches &&
+           !breaches_has_request(r->breaches, component) &&
+           (algorithm_provides(a, DASIM_MUTEX) || algorithm_provides(a, DASIM_MEMORY) ||
+            (is_silent && component + 1 == s->world.stack_size));
+}
+
+/* Without this line, such a run would look like a test that was passed. */
+static void put_missing_requests(page *p, const scenario *s, const run_result *r)
+{
+    uint32_t i = s->world.stack_size;
+    while (i > 0 && !lacks_requests(s, r, i - 1)) {
+        i--;
+    }
+    if (i == 0) {
+        return;
+    }
+    const dasim_algorithm *a = s->world.stack[i - 1].algorithm;
+    bool has_clients = s->workload.make || s->process_count > 0 || i < s->world.stack_size;
+    const char *advice = has_clients ? ""
+                         : algorithm_provides(a, DASIM_MUTEX)
+                             ? "; add clients, for example workload = lock_clients { entries = 5 }"
+                             : "; add a workload, processes, or a request in `faults`";
+    put_remark(
+        p, "no requests",
+        g_strdup_printf("%s has not received any request, so \"holds\" says little about it%s",
+                        a->name, advice));
+}
+
 void put_assumptions(page *p, const scenario *s, const run_result *r)
 {
+    put_missing_requests(p, s, r);
     put_refused(p, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;

@@ -515,6 +515,37 @@ Test (summary, of_the_assumptions_only_those_that_the_run_has_broken_are_named) 
     "process(0, { name = 'ann' }, function(p) " first " end),\n"                                   \
     "process(" nodes " - 1, { name = 'bob' }, function(p) " second " end) } }"
 
+#define WAVE(boot, faults)                                                                         \
+    "local a = algorithm { name = 'a', requests = { START = {} }, messages = { M = {} },\n"        \
+    "  on_request = { START = function() end }, on_message = { M = function() end },\n"            \
+    "  on_boot = function(me) " boot " end }\n"                                                    \
+    "property('fine', 'all is fine', function() end)\n"                                            \
+    "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { " faults " } }"
+
+Test (summary, says_that_properties_hold_without_any_request) {
+    static const struct {
+        const char *scenario, *name; /* NULL: there is no remark */
+    } cases[] = {
+        {"return scenario { nodes = 2, run = mutex.token_ring {}, duration = '10ms' }",
+         "token_ring"},
+        {"return scenario { nodes = 2, run = memory.write_update {}, duration = '1s' }",
+         "write_update"},
+        {PROCESSES("2", "mutex.lamport {}", "p:sleep('1ms')", ""), "lamport"},
+        {PROCESSES("2", "mutex.lamport {}", "p:lock(0) p:unlock(0)", ""), NULL},
+        {WAVE("", ""), "a"},
+        {WAVE("", "at('1ms', request(0, 'START'))"), NULL},
+        {WAVE("me:broadcast('M')", ""), NULL},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = summary_of(cases[i].scenario);
+        char *words =
+            g_strdup_printf("no requests             %s", cases[i].name ? cases[i].name : "");
+        cr_expect_eq(strstr(text, words) != NULL, cases[i].name != NULL, "case %zu:\n%s", i, text);
+        g_free(words);
+        g_free(text);
+    }
+}
+
 Test (summary, names_a_message_that_is_never_accepted) {
     char *text = summary_of(
         "local a = algorithm { name = 'shy', provides = 'mutex', messages = { ASK = {} },\n"
