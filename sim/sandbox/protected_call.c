@@ -273,9 +273,10 @@ bool sandbox_load(sandbox *s, const char *file, const char *text, size_t size, G
     sandbox_set_error(s, SANDBOX_ERROR_SOURCE, &found);
     size_t place = strlen(file);
     bool has_place = g_str_has_prefix(found->message, file) && found->message[place] == ':';
-    const char *hint = has_place ? syntax_hint(found->message + place + 1, text, size) : NULL;
-    g_set_error(error, SANDBOX_ERROR, found->code, "%s%s%s", found->message, hint ? "; " : "",
-                hint ? hint : "");
+    char *words = has_place ? syntax_error(found->message + place + 1, text, size) : NULL;
+    g_set_error(error, SANDBOX_ERROR, found->code, "%s%s%s", words ? file : found->message,
+                words ? ":" : "", words ? words : "");
+    g_free(words);
     g_error_free(found);
     return false;
 }

@@ -107,9 +107,10 @@ void sandbox_where(lua_State *lua, char where[static SANDBOX_WHERE_MAX]);
 /* Checks a source before the parser reads it. Moves *text and *size past a byte order mark and the
  * content of a #! line. */
 bool source_check(const char *file, const char **text, size_t *size, GError **error);
-/* The correct form for an error of the parser, or NULL. `message` begins with the line number. */
-const char *syntax_hint(const char *message, const char *text, size_t size);
-/* The same for an error of running code: "; " and the correct form, or "". */
+/* An error of the parser with the line of its cause and the correct form, if they are known. Both
+ * `message` and the result begin with the line number. The result is for g_free(). */
+char *syntax_error(const char *message, const char *text, size_t size);
+/* For an error of running code: "; " and the correct form, or "". */
 const char *run_time_hint(const char *message);
 
 /* Each of these defines its globals. */

@@ -105,7 +105,7 @@ static char *line_without_blanks(const char *text, size_t size, long number)
     return g_string_free(line, FALSE);
 }
 
-const char *syntax_hint(const char *message, const char *text, size_t size)
+static const char *syntax_hint(const char *message, const char *text, size_t size)
 {
     char *words;
     long number = strtol(message, &words, 10);
@@ -117,6 +117,71 @@ const char *syntax_hint(const char *message, const char *text, size_t size)
     }
     g_free(line);
     return hint || near == NULL ? hint : hint_for_token(words, near + strlen(" near '"));
+}
+
+/* Does the line end with `//` and words that cannot be code? */
+static bool has_foreign_comment(const char *line)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
+    static const char *const code[] = {"and", "or", "break", "goto", "repeat", NULL};
+    char quote = 0;
+    for (; *line && (quote || strncmp(line, "//", 2) != 0); line++) {
+        if (!quote && strncmp(line, "--", 2) == 0)
+            return false;
+        quote = *line == quote ? 0 : !quote && strchr("\"'", *line) ? *line : quote;
+    }
+    if (*line == '\0' || strpbrk(line, "=({\""))
+        return false;
+    const char *first = line + 2 + strspn(line + 2, " \t"), *end = first + strspn(first, letters);
+    const char *second = end + strspn(end, " \t");
+    char *word = g_strndup(second, strspn(second, letters)), *token = g_strconcat(word, "'", NULL);
+    bool has = end > first && *word && !is_keyword(token) && !g_strv_contains(code, word);
+    g_free(word);
+    g_free(token);
+    return has;
+}
+
+/* Lua reads such a comment as a division, and often stops only in the next line that is not empty.
+ * Returns the line of the comment; 0: there is none. */
+static long line_of_foreign_comment(const char *text, size_t size, long stop)
+{
+    long found = 0;
+    size_t at = 0;
+    for (long number = 1; at < size && number <= stop; number++) {
+        const char *end = memchr(text + at, '\n', size - at);
+        size_t length = end ? (size_t)(end - text) - at : size - at;
+        char *line = g_strndup(text + at, length);
+        const char *start = line + strspn(line, " \t\r");
+        if (has_foreign_comment(start))
+            found = number;
+        else if (number < stop && *start && strncmp(start, "--", 2) != 0)
+            found = 0;
+        g_free(line);
+        at += length + 1;
+    }
+    return found;
+}
+
+char *syntax_error(const char *message, const char *text, size_t size)
+{
+    static const char stray[] = ": break outside loop at line ";
+    char *words;
+    long line = strtol(message, &words, 10);
+    if (g_str_has_prefix(words, stray)) /* Lua notices it only at the end of the function */
+        return g_strdup_printf("%ld: `break` is not in a loop; to leave a function, write return",
+                               strtol(words + strlen(stray), NULL, 10));
+    static const char jump[] = " for <goto> at line ";
+    const char *place = g_str_has_prefix(words, ": no visible label") ? strstr(words, jump) : NULL;
+    if (place)
+        return g_strdup_printf("%ld%.*s for <goto>", strtol(place + strlen(jump), NULL, 10),
+                               (int)(place - words), words);
+    long comment = strstr(words, " near ") && !strstr(words, "near '//'")
+                       ? line_of_foreign_comment(text, size, line)
+                       : 0;
+    if (comment > 0)
+        return g_strdup_printf("%ld: // divides, and " COMMENT, comment);
+    const char *hint = syntax_hint(message, text, size);
+    return g_strconcat(message, hint ? "; " : "", hint ? hint : "", NULL);
 }
 
 const char *run_time_hint(const char *message)

@@ -107,7 +107,8 @@ static const source_case SOURCES[] = {
     {"x = = 1", 0, "a.lua:1: unexpected symbol near '='"},
     {"return 1 +", 0, "a.lua:1: unexpected symbol near <eof>"},
     {"local x <const> = 1 x = 2", 0, "a.lua:1: attempt to assign to const variable 'x'"},
-    {"break", 0, "a.lua:1: break outside loop at line 1"},
+    {"break", 0, "a.lua:1: `break` is not in a loop"},
+    {"goto next\n\nreturn 1", 0, "a.lua:1: no visible label 'next' for <goto>"},
 };
 
 Test (sandbox_source, sources_are_text_and_errors_have_a_line) {
