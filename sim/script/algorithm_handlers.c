@@ -141,6 +141,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     c->current.of[BLOCK_STABLE] = self->stable;
     c->current.of[BLOCK_INPUT] = (unsigned char *)(uintptr_t)input;
     c->current.sender = sender;
+    c->current.only_reads = what.accepts != NULL;
     c->keeps_stable = context.can_crash && c->stable_size > 0;
     if (what.is_boot) {
         shape_fill(&c->state, self->state, 0);

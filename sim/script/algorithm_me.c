@@ -26,6 +26,7 @@ static void push_neighbours(lua_State *L, const lua_component *c)
 static void push_constant(lua_State *L, const lua_component *c, lua_Integer which)
 {
     if (which == ME_NEIGHBOURS) {
+        refuse_in_accepts(L, &c->current, "use me.neighbours");
         push_neighbours(L, c);
         return;
     }
@@ -116,6 +117,7 @@ static int me_set(lua_State *L)
         fail_field(L, lua_upvalueindex(1),
                    "is not a field of `me` that can be changed: declare it in state = { ... }");
     }
+    refuse_in_accepts(L, &c->current, "change the state");
     lua_Integer which = lua_tointeger(L, -1);
     bool is_stable = which >= STABLE;
     const shape *s = is_stable ? &c->stable.parts[which - STABLE] : &c->state.parts[which];

@@ -9,7 +9,7 @@
 
 /* The component whose handler runs; `example`: how to call the method, which has up to `max`
  * arguments. */
-static lua_component *component_at(lua_State *L, int max, const char *example)
+static lua_component *component_to_read(lua_State *L, int max, const char *example)
 {
     const me_handle *h = lua_type(L, 1) == LUA_TUSERDATA ? lua_touserdata(L, 1) : NULL;
     if (h == NULL || h->head.kind != HANDLE_ME) {
@@ -22,6 +22,18 @@ static lua_component *component_at(lua_State *L, int max, const char *example)
         fail_count(L, example);
     }
     return h->component;
+}
+
+/* The same for a method that needs the world, which a function of `accepts` cannot use. */
+static lua_component *component_at(lua_State *L, int max, const char *example)
+{
+    lua_component *c = component_to_read(L, max, example);
+    if (c->current.only_reads) {
+        char attempt[40];
+        snprintf(attempt, sizeof attempt, "call %.*s()", (int)strcspn(example, "("), example);
+        refuse_in_accepts(L, &c->current, attempt);
+    }
+    return c;
 }
 
 /* ----------------------------------------------------------------------------------- effects */
@@ -168,6 +180,25 @@ static int me_disarm(lua_State *L)
     return 0;
 }
 
+/* The kernel checks the argument, too, but it does not know the line. */
+static void check_argument(lua_State *L, const lua_component *c, const dasim_algorithm *a,
+                           bool is_request, uint32_t op, const void *argument)
+{
+    const dasim_message *o = operation_of(a, is_request, op);
+    const dasim_config config = {.nodes = c->self->nodes, .resources = c->self->resources};
+    char error[200];
+    if (operation_check(a, is_request, op, argument, o->size, &config, error, sizeof error)) {
+        return;
+    }
+    const dasim_field *id = &o->fields[0];
+    if (id->type == DASIM_NODE) {
+        fail_at(L, line_of_caller(L),
+                "%s.%s is missing or nobody, but must be a node from 0 to %u, as in { %s = me.id }",
+                o->name, id->name, config.nodes - 1, id->name);
+    }
+    fail_at(L, line_of_caller(L), "%s", error);
+}
+
 /* Finds the operation `name` and writes its argument. */
 static void operation_effect(lua_State *L, lua_component *c, const dasim_algorithm *a,
                              shape *const *shapes, int name, effect_kind kind, uint32_t to)
@@ -189,6 +220,9 @@ static void operation_effect(lua_State *L, lua_component *c, const dasim_algorit
     }
     uint32_t size = operation_of(a, is_request, op)->size;
     uint32_t first = body_of(L, c, name + 1, shapes[op], size);
+    if (op < DASIM_OWN) {
+        check_argument(L, c, a, is_request, op, c->bytes->data + first);
+    }
     effect *e = add(L, c, kind);
     e->to = to;
     e->type = op;
@@ -234,7 +268,7 @@ static int me_request(lua_State *L)
 
 static int me_has(lua_State *L)
 {
-    const lua_component *c = component_at(L, 1, "me:has(\"election\")");
+    const lua_component *c = component_to_read(L, 1, "me:has(\"election\")");
     lua_pushboolean(L, c->lower[service_at(L, c, 2)] != NULL);
     return 1;
 }
@@ -299,7 +333,7 @@ static int me_sync(lua_State *L)
 static int me_check(lua_State *L)
 {
     static const char example[] = "me:check(not me.inside, \"two tokens\")";
-    lua_component *c = component_at(L, 2, example);
+    lua_component *c = component_to_read(L, 2, example);
     if (lua_isnone(L, 2)) {
         fail_count(L, example);
     }

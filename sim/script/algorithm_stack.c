@@ -231,6 +231,11 @@ static void connect_operations(const builder *b, const dasim_algorithm *a, bool 
             const shape *s = is_request ? shape_of_operation(b, o, b->c->own_requests, a->requests)
                                         : shape_of_operation(b, o, NULL, NULL);
             handlers[op].input = input_of(b, s);
+        } else if (operation_find(a, is_request, o->name) != op) {
+            const char *list = is_request ? "requests" : "indications";
+            fail_at(b->L, algorithm_line(b->L, b->d, is_request ? list : "uses", o->name),
+                    "%s.%s: the service that it provides already has %s; do not declare it again",
+                    a->name, list, o->name);
         } else if (!is_rare(op, o->name)) {
             fail_missing(b, key, o->name);
         }

@@ -35,6 +35,7 @@ enum { HEADER_SIZE = 4 + 1 + 1 + 6 + 3 + 8 + 8 };
 /* Types of constants. */
 enum {
     TYPE_NIL = 0x00,
+    TYPE_BOOLEAN = 0x01, /* the lower four bits */
     TYPE_INTEGER = 0x03,
     TYPE_FLOAT = 0x13,
     TYPE_SHORT_STRING = 0x04,
@@ -52,7 +53,7 @@ typedef struct input {
 typedef struct text {
     const char *bytes; /* not terminated */
     size_t size;
-    bool is_nil, is_number; /* of a constant */
+    bool is_nil, is_number, is_boolean; /* of a constant */
 } text;
 
 /* A local variable, while the instructions from `first` to `end` - 1 run. */
@@ -116,7 +117,8 @@ static text *take_constants(input *in, size_t *count)
     text *constants = lua_newuserdatauv(in->L, (*count + 1) * sizeof *constants, 0);
     for (size_t i = 0; i < *count; i++) {
         unsigned char type = *take(in, 1);
-        constants[i] = (text){.is_nil = type == TYPE_NIL};
+        constants[i] =
+            (text){.is_nil = type == TYPE_NIL, .is_boolean = (type & 0xF) == TYPE_BOOLEAN};
         if (type == TYPE_SHORT_STRING || type == TYPE_LONG_STRING) {
             constants[i] = take_string(in);
         } else if (type == TYPE_INTEGER || type == TYPE_FLOAT) {
@@ -223,6 +225,16 @@ static size_t jump_target(const body *b, size_t n)
     enum { OFFSET = (1 << 24) - 1 };
     uint32_t i = n < b->count ? instruction(b, n) : 0;
     return (i & 0x7F) == OP_JMP ? n + 1 + (i >> 7) - OFFSET : 0;
+}
+
+/* In `(x and me.y) == false`, the value does not always come from the instruction before. */
+static bool is_jump_target(const body *b, size_t target)
+{
+    size_t n = 0;
+    while (n < b->count && jump_target(b, n) != target) {
+        n++;
+    }
+    return n < b->count;
 }
 
 /* Does the code from `first` to `end` - 1 end with a value in this register? */
@@ -463,6 +475,9 @@ static void read_code(const input *in, const body *code, const variable *variabl
                                 code->constants[b]);
             } else if (b < code->constant_count && code->constants[b].is_number) {
                 read_comparison(in, code, n, a, COMPARED_NUMBER, none);
+            } else if (b < code->constant_count && code->constants[b].is_boolean &&
+                       !is_jump_target(code, n)) {
+                read_comparison(in, code, n, a, COMPARED_BOOLEAN, none);
             }
             break;
         case OP_SELF:
@@ -477,8 +492,11 @@ static void read_code(const input *in, const body *code, const variable *variabl
                 read_comparison(in, code, n - 2, a, COMPARED_EMPTY_TABLE, none);
             }
             break;
-        case OP_EQI:
+        case OP_EQI: /* B is the number + 127 */
             read_comparison(in, code, n, a, COMPARED_NUMBER, none);
+            if (b < 127 && !is_jump_target(code, n)) {
+                read_comparison(in, code, n, a, COMPARED_NEGATIVE, none);
+            }
             break;
         case OP_TEST:
             if (!chooses_value(code, n, a)) {

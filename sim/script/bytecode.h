@@ -27,6 +27,8 @@ typedef enum fact_kind {
 typedef enum compared {
     COMPARED_TEXT,
     COMPARED_NUMBER,
+    COMPARED_NEGATIVE, /* a small negative number; there is also a fact with COMPARED_NUMBER */
+    COMPARED_BOOLEAN,
     COMPARED_NIL,
     COMPARED_EMPTY_TABLE,
     COMPARED_AS_CONDITION

@@ -230,13 +230,20 @@ bool call_during_run(script *s, const world *w, GArray *actions, int arguments,
     GError *error = NULL;
     s->world = w;
     s->actions = actions;
+    s->nil_field = NULL;
     sandbox_use_stream(s->box, random);
     bool fine = sandbox_call(s->box, arguments, 0, instructions, &error);
     sandbox_use_stream(s->box, NULL);
     s->world = NULL;
     s->actions = NULL;
     if (!fine) {
-        script_fail(s, error, "");
+        char hint[200] = "";
+        if (s->nil_field && strstr(error->message, " nil")) {
+            g_snprintf(hint, sizeof hint,
+                       "; node %u is down, so its field %.60s is nil: first test run.nodes[%u].up",
+                       s->down_node, s->nil_field, s->down_node);
+        }
+        script_fail(s, error, hint);
         g_error_free(error);
     }
     return fine;

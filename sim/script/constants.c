@@ -97,7 +97,9 @@ static void check_comparison(const search *s, const fact *f)
         return;
     }
     bool is_possible =
-        (f->with == COMPARED_AS_CONDITION && field->kind == SHAPE_SWITCH) ||
+        ((f->with == COMPARED_AS_CONDITION || f->with == COMPARED_BOOLEAN) &&
+         field->kind == SHAPE_SWITCH) ||
+        (f->with == COMPARED_NEGATIVE && field->kind != SHAPE_NODE) ||
         (f->with == COMPARED_NUMBER && (field->kind == SHAPE_NUMBER || field->kind == SHAPE_NODE));
     if (is_possible || !is_about_node(s, f)) {
         return;
@@ -110,6 +112,8 @@ static void check_comparison(const search *s, const fact *f)
     static const char *const results[] =
         {[COMPARED_TEXT] = "so it is never a text",
          [COMPARED_NUMBER] = "so it is never a number",
+         [COMPARED_NEGATIVE] = "so it is never negative",
+         [COMPARED_BOOLEAN] = "so it is never equal to true or false",
          [COMPARED_NIL] = "so it is never nil",
          [COMPARED_EMPTY_TABLE] =
              "but never equal to {}; use # for the length of a list, and count() for a per_node",
@@ -139,10 +143,10 @@ static const char *operation_like(const script *of, const char *name)
     for (size_t i = 0; name[i] && i + 1 < sizeof capitals; i++) {
         capitals[i] = name[i] >= 'a' && name[i] <= 'z' ? (char)(name[i] - 'a' + 'A') : name[i];
     }
-    const world_config *world = &of->out->world;
-    for (uint32_t i = 0; i < 2 * world->stack_size; i++) {
+    const world_config *config = &of->out->world;
+    for (uint32_t i = 0; i < 2 * config->stack_size; i++) {
         for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
-            const dasim_message *o = operation_of(world->stack[i / 2].algorithm, i % 2, op);
+            const dasim_message *o = operation_of(config->stack[i / 2].algorithm, i % 2, op);
             if (o && strcmp(o->name, capitals) == 0) {
                 return o->name;
             }
@@ -188,12 +192,12 @@ static void check_property_comparison(lua_State *L, const fact *f)
     if (strcmp(f->name, "name") != 0) {
         return;
     }
-    const char *operation = operation_like(of, f->text);
-    if (operation && strcmp(operation, f->text) != 0 && !source_makes_text(&of->text, f->text)) {
+    const char *similar = operation_like(of, f->text);
+    if (similar && strcmp(similar, f->text) != 0 && !source_makes_text(&of->text, f->text)) {
         fail_at(L, f->line, "no operation has the name \"%.60s\"; did you mean '%s'?", f->text,
-                operation);
+                similar);
     }
-    if (!operation && is_message(of, f->text) && of->record_callbacks->len == 0) {
+    if (!similar && is_message(of, f->text) && of->record_callbacks->len == 0) {
         fail_at(L, f->line,
                 "%s is a message, but `run` contains only requests and indications; to see the "
                 "nodes when it arrives, give property() the option { at = { received = \"%s\" } }",

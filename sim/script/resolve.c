@@ -84,6 +84,13 @@ static void resolve_role(lua_State *L, const action_plan *plan, const target_pla
     char words[200], hint[96];
     collect_roles(script_of(L)->out, &roles);
     to->role = find_name(&roles, from->role);
+    if (to->role == NULL && script_of(L)->components->len > 0 && target_role(from->role)) {
+        fail_at(L, plan->line,
+                "%s(): no algorithm has a role %s; a node has it while a field %s = false of "
+                "`state` is true, "
+                "or while a field with one_of() has the value \"%s\"",
+                plan->name, from->role, from->role, from->role);
+    }
     if (to->role == NULL) {
         fail_at(L, plan->line, "%s(): no algorithm has a role %.40s; the roles are %s%s",
                 plan->name, from->role, name_set_words(&roles, words),

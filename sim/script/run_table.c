@@ -219,6 +219,8 @@ static int state_get(lua_State *L, script *s, uint32_t node, state_field f)
                                    : world_state(s->world, node, f.component),
                        SIZE_MAX);
     } else {
+        s->nil_field = f.fields[f.index].name;
+        s->down_node = node;
         lua_pushnil(L);
     }
     return 1;

@@ -188,6 +188,10 @@ static int find_global(lua_State *L)
     if (did_you_mean_own(script_of(L), name, hint)[0] == '\0' && hint_for_foreign_name(name)) {
         g_snprintf(hint, sizeof hint, "; in Lua, write %s", hint_for_foreign_name(name));
     }
+    if (hint[0] == '\0' &&
+        source_ends_with_division(&script_of(L)->text, line_of_caller(L), name)) {
+        g_strlcpy(hint, "; // divides, and a comment begins with --", sizeof hint);
+    }
     if (hint[0] == '\0' && did_you_mean_method(name, hint)[0] == '\0' &&
         did_you_mean_algorithm(L, name, hint)[0] == '\0') {
         did_you_mean(name, (const char *const *)script_of(L)->names->pdata, hint);

@@ -227,6 +227,8 @@ struct script {
     int watching_line;                      /* of the last such function that was called */
     bool hides_states;                      /* a trace does not contain them at this record */
     bool lacks_states;                      /* it needs states that the trace does not contain */
+    const char *nil_field;  /* the last field that it has read of a node that is down; NULL: none */
+    uint32_t down_node;     /* this node */
     int shared_data;        /* reference in Lua's registry, see shared_data.c; 0: there is none */
     int64_t shared_credit;  /* entries of tables that its checksums may still visit */
     int outer_data;         /* as `shared_data`: all that these functions reach, in a search */

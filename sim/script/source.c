@@ -134,6 +134,18 @@ static bool finds_member(const source *s, int line, const char *name, bool is_ca
     return false;
 }
 
+bool source_ends_with_division(const source *s, int line, const char *name)
+{
+    token t, last = {0}, before = {0};
+    for (size_t at = start_of_line(s, line), end = start_of_line(s, line + 1);
+         next(s, at, &t) && t.at < end; at = t.at + t.size) {
+        before = last;
+        last = t;
+    }
+    return is(s, &last, name) && is(s, &before, "/") && before.at > 0 &&
+           s->text[before.at - 1] == '/';
+}
+
 bool source_has_member(const source *s, int line, const char *name)
 {
     return finds_member(s, line, name, false);

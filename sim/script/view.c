@@ -30,6 +30,10 @@ bool view_is_valid(lua_State *L, int index)
 unsigned char *view_bytes(lua_State *L, const view *v)
 {
     unsigned char *bytes = v->block == BLOCK_OWN ? v->own : v->current->of[v->block];
+    if (bytes == NULL && v->shape->kind == SHAPE_RECORD && v->shape->count == 0) {
+        static unsigned char no_fields[1]; /* a message without fields has no body */
+        return no_fields;
+    }
     if (bytes == NULL) {
         fail_at(L, line_of_caller(L), "this value exists only while a handler runs");
     }
@@ -50,10 +54,23 @@ unsigned char *view_bytes(lua_State *L, const view *v)
     return bytes;
 }
 
+void refuse_in_accepts(lua_State *L, const blocks *current, const char *attempt)
+{
+    if (current->only_reads) {
+        fail_at(L, line_of_caller(L),
+                "a function in `accepts` cannot %s: it may only read the state and the message; do "
+                "this in a handler",
+                attempt);
+    }
+}
+
 unsigned char *view_bytes_to_change(lua_State *L, const view *v)
 {
     if (v->block == BLOCK_INPUT) {
         fail_at(L, line_of_caller(L), "a message cannot be changed; copy the value to a variable");
+    }
+    if (v->block != BLOCK_OWN) {
+        refuse_in_accepts(L, v->current, "change the state");
     }
     return view_bytes(L, v);
 }

@@ -19,7 +19,11 @@ typedef struct blocks {
     unsigned char *of[BLOCK_OWN];
     uint32_t nodes;
     uint32_t sender; /* m.from */
+    bool only_reads; /* the function is one of `accepts` */
 } blocks;
+
+/* Raises an error if a function of `accepts` runs. `attempt`: "change the state". */
+void refuse_in_accepts(lua_State *L, const blocks *current, const char *attempt);
 
 /* Creates the metatables for views of this shape and of its parts. `current` must live as long as
  * the scenario. */

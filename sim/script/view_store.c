@@ -226,6 +226,35 @@ static void store_list(lua_State *L, int index, const char *name, const shape *s
     leaf_set(s->used, bytes, at, (int64_t)count);
 }
 
+/* Is it the member that gets the sender of the message `v`? */
+static bool takes_sender(const shape *member, const view *v)
+{
+    return v->block == BLOCK_INPUT && member->kind == SHAPE_NODE &&
+           strcmp(member->name, "from") == 0;
+}
+
+/* Members are matched by their names. If none matches, the result has only defaults. These are
+ * right for an operation of a lock with one resource: me:indicate("GRANTED", m). */
+static void refuse_unrelated(lua_State *L, const char *name, const shape *s, const view *v)
+{
+    bool has_one_resource = script_of(L)->out->world.resources <= 1;
+    const char *lacking = NULL;
+    for (uint32_t i = 0; i < s->count; i++) {
+        const char *member = s->parts[i].name;
+        if (shape_member(v->shape, member) || takes_sender(&s->parts[i], v)) {
+            return;
+        }
+        bool is_of_lock = strcmp(member, "resource") == 0 || strcmp(member, "fencing") == 0;
+        lacking = lacking || (is_of_lock && has_one_resource) ? lacking : member;
+    }
+    if (lacking) {
+        fail_at(L, line_of_caller(L),
+                "%s has no field in common with %s, so nothing would be copied; name the fields, "
+                "as in { %s = ... }",
+                shape_words(v->shape), name, lacking);
+    }
+}
+
 void value_store(lua_State *L, int index, const char *name, const shape *s, unsigned char *bytes,
                  uint32_t at, uint32_t nodes)
 {
@@ -241,12 +270,12 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
             list_fail_full(L, name, s);
         }
         if (s->kind == SHAPE_RECORD) {
+            refuse_unrelated(L, name, s, v);
             shape_fill(s, bytes, at);
         }
         shape_assign(s, bytes, at, v->shape, from, v->at);
-        for (uint32_t i = 0; v->block == BLOCK_INPUT && s->kind == SHAPE_RECORD && i < s->count;
-             i++) {
-            if (strcmp(s->parts[i].name, "from") == 0 && s->parts[i].kind == SHAPE_NODE) {
+        for (uint32_t i = 0; s->kind == SHAPE_RECORD && i < s->count; i++) {
+            if (takes_sender(&s->parts[i], v)) {
                 leaf_set(&s->parts[i], bytes, at, v->current->sender);
             }
         }

@@ -117,6 +117,16 @@ Test (services, a_call_and_its_result_have_the_same_name_and_fields) {
     expect_field(output, "value", DASIM_I64, offsetof(dasim_call, value));
 }
 
+Test (services, nobody_is_not_shown_as_a_number) {
+    const dasim_algorithm election = {.provides = DASIM_ELECTION};
+    const dasim_config config = {.nodes = 2, .resources = 1};
+    const dasim_leader none = {.leader = DASIM_NO_NODE};
+    char error[200];
+    cr_expect_not(operation_check(&election, false, DASIM_LEADER, &none, sizeof none, &config,
+                                  error, sizeof error));
+    cr_expect_str_eq(error, "it sent LEADER for nobody, but the nodes are 0 to 1");
+}
+
 Test (services, arguments_of_declared_operations_fit_their_size) {
     const dasim_config config = {.nodes = 3, .resources = 1};
     char error[200];

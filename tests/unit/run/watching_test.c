@@ -49,5 +49,5 @@ Test (watching, nobody_is_not_shown_as_a_number) {
                "on_request = { ELECT = function() end }, "
                "on_boot = function(me) me:indicate('LEADER', { leader = nobody }) end }\n"
                "return scenario { nodes = 2, run = a {}, duration = '1s' }",
-               "it sent LEADER for nobody, but the nodes are 0 to 1");
+               ":1: LEADER.leader is missing or nobody, but must be a node from 0 to 1");
 }
