@@ -87,9 +87,9 @@ static int report_all(const arguments *a, const char *const *names)
                 append_sweep(s, g_array_index(sweeps, int64_t, i), compare, names, varied, text);
         }
         if (status == EXIT_AS_EXPECTED) {
-            const char *file = arguments_value(a, "out");
-            bool fits = can_compare(varied, compare) && cli_extension_fits(file, "Markdown");
-            status = fits ? write_report(text, file) : EXIT_USAGE;
+            const char *out = arguments_value(a, "out");
+            bool fits = can_compare(varied, compare) && cli_extension_fits(out, "Markdown");
+            status = fits ? write_report(text, out) : EXIT_USAGE;
         }
         g_ptr_array_free(varied, TRUE);
         g_array_free(sweeps, TRUE);
