@@ -286,7 +286,7 @@ static void put_missing_requests(page *p, const scenario *s, const run_result *r
                              ? "; add clients, for example workload = lock_clients { entries = 5 }"
                              : "; add a workload, processes, or a request in `faults`";
     put_remark(
-        p, "no requests",
+        p, "no_requests", "no requests",
         g_strdup_printf("%s has not received any request, so \"holds\" says little about it%s",
                         a->name, advice));
 }
