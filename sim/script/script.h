@@ -284,6 +284,8 @@ typedef struct language_function {
 
 /* Adds functions to the table on top of the Lua stack. The last one is empty. */
 void functions_open(lua_State *L, const language_function *functions);
+/* Makes all global names of the language, in a new sandbox. */
+void language_open(script *s);
 
 extern const language_function param_functions[], network_functions[], matrix_functions[],
     workload_functions[], memory_workload_functions[], request_workload_functions[],

@@ -1,0 +1,248 @@
+/* The global names of a scenario: those of the language, which it cannot replace, and the hints
+ * for names that do not exist. */
+#include "script/script.h"
+
+#include "sandbox/sandbox.h"
+#include "script/algorithm.h"
+#include "script/hints.h"
+
+#include <lauxlib.h>
+#include <string.h>
+
+/* ---------------------------------------------------------------------------- unknown names */
+
+static int by_text(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+/* Collects the names of all globals, for "did you mean". */
+static void collect_names(script *s)
+{
+    lua_State *L = s->L;
+    lua_pushglobaltable(L);
+    for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) {
+        if (lua_type(L, -2) == LUA_TSTRING) {
+            g_ptr_array_add(s->names, g_strdup(lua_tostring(L, -2)));
+        }
+    }
+    lua_pop(L, 1);
+    g_ptr_array_sort(s->names, by_text); /* all names are different */
+    g_ptr_array_add(s->names, NULL);
+}
+
+/* A field of the state without `me.`, or a message without quotation marks. */
+static const char *did_you_mean_own(const script *s, const char *name, char hint[96])
+{
+    hint[0] = '\0';
+    for (guint i = 0; i < s->algorithms->len; i++) {
+        const algorithm_declaration *d = s->algorithms->pdata[i];
+        const shape *const parts[] = {&d->state, &d->stable};
+        for (uint32_t k = 0; k < d->message_count; k++) {
+            if (strcmp(d->messages[k].name, name) == 0) {
+                g_snprintf(hint, 96, "; write \"%.60s\", with quotation marks", name);
+            }
+        }
+        for (uint32_t k = 0; k < 2 * MAX(parts[0]->count, parts[1]->count); k++) {
+            const shape *block = parts[k % 2];
+            if (k / 2 < block->count && strcmp(block->parts[k / 2].name, name) == 0) {
+                g_snprintf(hint, 96, "; did you mean me.%.60s?", name);
+            }
+        }
+    }
+    return hint;
+}
+
+/* Names of Python, C and Java. The most similar name of dasim would mislead. */
+static const char *hint_for_foreign_name(const char *name)
+{
+    static const char *const forms[][2] = {
+        {"True", "true"},
+        {"False", "false"},
+        {"None", "nil"},
+        {"null", "nil"},
+        {"NULL", "nil"},
+        {"len", "#list"},
+        {"range", "for i = 1, 3 do ... end"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(forms); i++) {
+        if (strcmp(name, forms[i][0]) == 0) {
+            return forms[i][1];
+        }
+    }
+    return NULL;
+}
+
+/* __index of the globals: first calls that of the sandbox, then reports an unknown name. */
+static int find_global(lua_State *L)
+{
+    char found[128], hint[96];
+    size_t size;
+    lua_settop(L, 2);
+    lua_pushvalue(L, lua_upvalueindex(1));
+    lua_pushvalue(L, 1);
+    lua_pushvalue(L, 2);
+    lua_call(L, 2, 1);
+    if (!lua_isnil(L, -1) || lua_type(L, 2) != LUA_TSTRING) {
+        return 1;
+    }
+    const char *name = lua_tolstring(L, 2, &size);
+    if (stack_push_service(L, name)) {
+        return 1;
+    }
+    char function[64];
+    if (strcmp(name, "p") == 0 &&
+        source_finds_call(&script_of(L)->text, line_of_caller(L), name, function)) {
+        fail_at(L, line_of_caller(L),
+                "unknown name \"p\"; dasim calls the function of a process: write process(0, %s), "
+                "without (p)",
+                function);
+    }
+    if (strcmp(name, "me") == 0 || strcmp(name, "p") == 0) {
+        fail_at(L, line_of_caller(L),
+                "unknown name \"%s\"; it is the first parameter of the function: write "
+                "function(%s)",
+                name, name);
+    }
+    if (strcmp(name, "m") == 0 && script_of(L)->algorithms->len > 0) {
+        fail_at(L, line_of_caller(L),
+                "unknown name \"m\"; a message or request is the second parameter of its handler: "
+                "write function(me, m)");
+    }
+    if (did_you_mean_own(script_of(L), name, hint)[0] == '\0' && hint_for_foreign_name(name)) {
+        g_snprintf(hint, sizeof hint, "; in Lua, write %s", hint_for_foreign_name(name));
+    }
+    if (hint[0] == '\0' &&
+        source_ends_with_division(&script_of(L)->text, line_of_caller(L), name)) {
+        g_strlcpy(hint, "; // divides, and a comment begins with --", sizeof hint);
+    }
+    if (hint[0] == '\0' && did_you_mean_method(name, hint)[0] == '\0' &&
+        did_you_mean_algorithm(L, name, hint)[0] == '\0') {
+        did_you_mean(name, (const char *const *)script_of(L)->names->pdata, hint);
+    }
+    if (hint[0] == '\0' && source_has_member(&script_of(L)->text, line_of_caller(L), name)) {
+        if (stack_push_unknown_service(L, name)) {
+            return 1;
+        }
+        if (source_calls_member(&script_of(L)->text, line_of_caller(L), name)) {
+            fail_at(L, line_of_caller(L), "no algorithm provides the service %s. %s",
+                    quote(name, size, found), PLUGIN_PATH_HINT);
+        }
+    }
+    fail_at(L, line_of_caller(L), "unknown name %s%s", quote(name, size, found), hint);
+}
+
+/* -------------------------------------------------------------------------------- new names */
+
+/* The variable that a process creates by `answer = p:receive()` belongs to all processes, also on
+ * other nodes. Variables that the scenario has declared are no mistake. */
+static void remember_global(lua_State *L, process_handle *h)
+{
+    if (h && h->global == NULL && lua_type(L, 2) == LUA_TSTRING) {
+        h->global = g_strdup_printf(
+            "%s (line %d): all processes share the variable %.60s; write `local %.60s`", h->name,
+            line_of_caller(L), lua_tostring(L, 2), lua_tostring(L, 2));
+    }
+}
+
+/* __newindex of the globals. Upvalue: the language. */
+static int add_global(lua_State *L)
+{
+    lua_settop(L, 3);
+    lua_pushvalue(L, 2);
+    if (lua_type(L, 2) == LUA_TSTRING && lua_rawget(L, lua_upvalueindex(1)) != LUA_TNIL) {
+        fail_at(L, line_of_caller(L),
+                "%s is a name of the language and cannot be changed; choose another name, or write "
+                "local %s",
+                lua_tostring(L, 2), lua_tostring(L, 2));
+    }
+    lua_settop(L, 3);
+    remember_global(L, script_of(L)->running);
+    lua_rawset(L, 1);
+    return 0;
+}
+
+/* ----------------------------------------------------------------------------- the language */
+
+/* Moves the language behind the globals: a scenario cannot replace a part of it by mistake. */
+static void protect_language(script *s)
+{
+    lua_State *L = s->L;
+    lua_pushglobaltable(L);
+    lua_newtable(L);
+    int globals = lua_gettop(L) - 1, language = globals + 1;
+    for (lua_pushnil(L); lua_next(L, globals); lua_pop(L, 1)) {
+        lua_pushvalue(L, -2);
+        lua_pushvalue(L, -2);
+        lua_rawset(L, language);
+    }
+    for (lua_pushnil(L); lua_next(L, language); lua_pop(L, 1)) {
+        lua_pushvalue(L, -2);
+        lua_pushnil(L);
+        lua_rawset(L, globals);
+    }
+    lua_newtable(L);
+    if (lua_getmetatable(L, globals)) {
+        lua_getfield(L, -1, "__index");
+        lua_pushcclosure(L, find_global, 1);
+        lua_setfield(L, language + 1, "__index");
+        lua_pushvalue(L, language);
+        lua_setfield(L, -2, "__index");
+        lua_pushvalue(L, language);
+        lua_pushcclosure(L, add_global, 1);
+        lua_setfield(L, -2, "__newindex");
+        lua_pop(L, 1);
+    }
+    lua_setmetatable(L, language);
+    lua_pop(L, 2);
+}
+
+/* Argument checks that all functions of the language have in common. */
+static int call_language(lua_State *L)
+{
+    const language_function *f = lua_touserdata(L, lua_upvalueindex(1));
+    int given = lua_gettop(L);
+    if (f->only_in_file) {
+        only_in_file(L, f->name);
+    }
+    if (f->example && (given < f->min || given > f->max)) {
+        fail_count(L, f->example);
+    }
+    sandbox_open_constants(L);
+    return f->make(L);
+}
+
+void functions_open(lua_State *L, const language_function *functions)
+{
+    for (; functions->name; functions++) {
+        lua_pushlightuserdata(L, (void *)functions);
+        lua_pushcclosure(L, call_language, 1);
+        lua_setfield(L, -2, functions->name);
+    }
+}
+
+void language_open(script *s)
+{
+    static void (*const parts[])(lua_State *) = {
+        handles_open, run_open,     distributions_open,   topology_open, stack_open,
+        targets_open, actions_open, process_methods_open, shapes_open,
+    };
+    static const language_function *const functions[] = {
+        param_functions,     network_functions,         matrix_functions,
+        workload_functions,  memory_workload_functions, request_workload_functions,
+        pattern_functions,   fault_functions,           callback_functions,
+        property_functions,  process_functions,         experiment_functions,
+        algorithm_functions, external_functions,
+    };
+    lua_checkstack(s->L, 20);
+    lua_pushglobaltable(s->L);
+    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
+        parts[i](s->L);
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(functions); i++) {
+        functions_open(s->L, functions[i]);
+    }
+    lua_pop(s->L, 1);
+    collect_names(s);
+    protect_language(s);
+}
