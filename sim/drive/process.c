@@ -292,8 +292,7 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
     process_change(s, &s->processes[id], PHASE_RUNNING, s->processes[id].holds);
     for (;;) {
         next = (operation){.timeout = -1};
-        process_runs(self, w, id);
-        self->config.resume(self->config.context, w, id, &last, &next);
+        process_resume(self, w, id, &last, &next);
         if (next.kind < OPERATION_UNLOCK) {
             block(self, w, id, &next);
             return;

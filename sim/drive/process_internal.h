@@ -80,9 +80,10 @@ typedef struct process_loop {
     uint64_t has_looked;            /* since that step */
     uint64_t can_change;            /* the same as in a period, for the last step */
     uint64_t repeats;               /* process_repeats() at the last step */
-    int64_t now;                    /* time of the last step ... */
-    uint64_t steps_now;             /* ... number of steps before it at the same time ... */
-    uint64_t position_now;          /* ... and the position after STEPS_AT_INSTANT of them */
+    uint64_t watched;      /* remaining steps in which its effect on other loops is checked */
+    int64_t now;           /* time of the last step ... */
+    uint64_t steps_now;    /* ... number of steps before it at the same time ... */
+    uint64_t position_now; /* ... and the position after STEPS_AT_INSTANT of them */
 } process_loop;
 
 typedef struct process {
@@ -138,6 +139,7 @@ typedef struct process_state {
     uint64_t spinners;  /* PREEMPT_PRIORITIES: how often a process has spun */
     uint64_t runs; /* how often functions that can change variables of Lua have continued: those of
                     * processes outside of a known loop, and of the scenario */
+    uint64_t loops_interact; /* a loop has changed a variable of Lua that another loop has */
     last_change change;
     uint32_t endless;          /* ID + 1 of a process that does not let the time advance; 0: none */
     uint32_t has_left_request; /* see processes_have_left_request() */
@@ -191,8 +193,9 @@ bool polling_can_wake(const processes *self, const world *w, uint32_t id);
 
 /* ------------------------------------------------------------------------- process_repeat.c */
 
-/* The function of the process continues. */
-void process_runs(const processes *self, const world *w, uint32_t id);
+/* Continues the function of the process until its next operation. */
+void process_resume(const processes *self, world *w, uint32_t id, const answer *last,
+                    operation *next);
 /* The process has done something that can matter to others. */
 void process_has_changed(const processes *self, world *w, uint32_t id);
 void process_host_has_changed(const processes *self, world *w, uint32_t host);

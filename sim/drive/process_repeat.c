@@ -12,7 +12,10 @@
  * process_polling.c adds loops that read under a lock.
  *
  * Processes also share variables of Lua, which a function can change without a step. So after a
- * function outside of a loop has continued, the position must be the same again.
+ * function outside of a loop has continued, the position must be the same again. A loop can also
+ * set such a variable and reset it in each period, and another loop can see that much later. So
+ * when all processes seem stuck, each loop is watched for one period. If it changes the position of
+ * another one, no loop of the run is certain.
  *
  * A component can change its answer because time passes, for example when a lease ends. It reads
  * the clock for this, which nobody sees; but the durations are among its parameters. So a loop that
@@ -99,11 +102,38 @@ static bool has_lasted(const processes *self, const world *w, uint32_t id)
            world_now(w) - process_loop_since(self, w, id).at > self->patience;
 }
 
-void process_runs(const processes *self, const world *w, uint32_t id)
+/* A checksum of the positions of other loops. To limit the time, it has only the next few. */
+static uint64_t other_loops(const processes *self, const process_state *s, uint32_t id)
+{
+    enum { OTHERS_MAX = 16 };
+    uint64_t sum = 0;
+    for (uint32_t i = 1, count = 0; i < self->count && count < OTHERS_MAX; i++) {
+        uint32_t other = (id + i) % self->count;
+        if (s->processes[other].loop.looks.length > 0 && process_is_alive(&s->processes[other])) {
+            sum += self->config.position(self->config.context, other);
+            count++;
+        }
+    }
+    return sum;
+}
+
+void process_resume(const processes *self, world *w, uint32_t id, const answer *last,
+                    operation *next)
 {
     process_state *s = process_state_of(self, w);
     const process_loop *l = &s->processes[id].loop;
+    bool is_watched = l->watched > 0 && l->looks.length > 0;
+    uint64_t before = is_watched ? other_loops(self, s, id) : 0;
     s->runs += l->looks.length == 0 && l->steps.length == 0;
+    self->config.resume(self->config.context, w, id, last, next);
+    s->loops_interact |= is_watched && other_loops(self, s, id) != before;
+}
+
+static void watch_loops(const processes *self, process_state *s)
+{
+    for (uint32_t id = 0; id < self->count; id++) {
+        s->processes[id].loop.watched = s->processes[id].loop.looks.length;
+    }
 }
 
 void processes_variables_changed(const processes *self, const world *w)
@@ -233,9 +263,11 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
     search(self, w, id, &l->steps, STEPS_MIN, STEPS_MAX, reach);
     follow_orbit(self, id, &l->orbit, l->steps.steps);
     l->orbit.unseen += o->kind == OPERATION_ASK || o->kind == OPERATION_HEAR;
+    l->watched -= l->watched > 0;
     bool repeated = l->repeats;
     l->repeats = process_repeats(self, w, id);
     if (l->repeats && !repeated && processes_are_stuck(self, w)) {
+        watch_loops(self, process_state_of(self, w));
         world_stop(w); /* so that the run looks for its end now */
     }
 }
@@ -284,7 +316,7 @@ bool process_repeats(const processes *self, const world *w, uint32_t id)
     const process_state *s = process_state_of(self, w);
     const process *p = &s->processes[id];
     return p->loop.looks.length > 0 && process_is_alive(p) && p->loop.looks.runs == s->runs &&
-           is_unchanged(self, w, id) && has_lasted(self, w, id);
+           !s->loops_interact && is_unchanged(self, w, id) && has_lasted(self, w, id);
 }
 
 bool process_cycles(const processes *self, const world *w, uint32_t id)

@@ -30,6 +30,11 @@
 #define POLLS(inside)                                                                              \
     FLAG "repeat p:lock(x) local v = p:read(c, 0) " inside " p:unlock(x) until v == 1"
 #define SETS(lock) FLAG "p:sleep('2s') " lock " p:write(c, 0, 1) p:unlock(x)"
+#define BLINKS(lock, unlock)                                                                       \
+    FLAG "local on, stop p:fork(function(p) repeat " lock " on = true " unlock                     \
+         " p:sleep('5us') " lock " on = false " unlock " p:sleep('994us') until stop end) "        \
+         "p:sleep('500us') repeat " lock " stop = on " unlock                                      \
+         " p:sleep('500us') p:sleep('500us') until stop"
 #define LISTENS "local l = p:socket('internet', 'stream') p:bind(l, 80) p:listen(l, 1) "
 #define CLOSES CONNECTS "p:read(s) p:close(s)"
 #define BINDS_AGAIN                                                                                \
@@ -139,6 +144,11 @@ static const struct ending {
      VERDICT_INCONCLUSIVE, "not ended"},
     {"the same, if it begins while the loop sleeps with the mutex", MEMORY ", duration = '2005ms'",
      A(POLLS("p:sleep('30ms')")) B(SETS("while not p:try_lock(x) do p:sleep('9us') end")),
+     VERDICT_INCONCLUSIVE, "not ended"},
+    {"a loop that sets a variable under a mutex, and resets it; another one sees it late",
+     MEMORY ", duration = '400ms'", A(BLINKS("p:lock(x)", "p:unlock(x)")), VERDICT_INCONCLUSIVE,
+     "not ended"},
+    {"the same without a mutex", MEMORY ", duration = '400ms'", A(BLINKS("", "")),
      VERDICT_INCONCLUSIVE, "not ended"},
     {"a loop that does not notice the end of a pipe", PIPES ", preempt = true",
      A("local r, w = p:pipe() p:close(w) while p:read(r) do end"), VERDICT_VIOLATED,
