@@ -4,6 +4,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdint.h>
+#include <time.h>
 #include <unistd.h>
 
 static bool transfer(ssize_t (*call)(int, void *, size_t), int socket, void *bytes, size_t size)
@@ -43,6 +44,15 @@ bool transfer_receive(int socket, void *bytes, size_t size)
     return transfer(read, socket, bytes, size);
 }
 
+#ifndef __wasm__
+static int64_t now_ms(void)
+{
+    struct timespec t = {0};
+    clock_gettime(CLOCK_MONOTONIC, &t);
+    return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
+}
+#endif
+
 bool transfer_wait(int socket, int ms)
 {
 #ifdef __wasm__ /* a page has no other process */
@@ -51,7 +61,10 @@ bool transfer_wait(int socket, int ms)
 #else
     struct pollfd one = {.fd = socket, .events = POLLIN};
     int ready;
-    while ((ready = poll(&one, 1, ms)) < 0 && errno == EINTR) {
+    /* A signal must not start the time again: those of run/module_watch.c never stop. */
+    for (int64_t end = now_ms() + ms; (ready = poll(&one, 1, ms)) < 0 && errno == EINTR;) {
+        int64_t left = end - now_ms();
+        ms = left > 0 ? (int)left : 0;
     }
     return ready != 0;
 #endif
