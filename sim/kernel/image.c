@@ -111,7 +111,6 @@ static void part_disks(cursor *c, world *w)
     }
 }
 
-/* Measures, writes or reads all parts in order. */
 static void part_history(cursor *c, quality_history *h)
 {
     uint32_t rules = (uint32_t)prefix(c, h->rule_count);
@@ -120,6 +119,7 @@ static void part_history(cursor *c, quality_history *h)
     bytes(c, h->changes, h->change_count * sizeof *h->changes);
 }
 
+/* Measures, writes or reads all parts in order. */
 static void walk(world *w, cursor *c)
 {
     bytes(c, &w->g, sizeof w->g);

@@ -249,7 +249,7 @@ typedef struct quality_change {
 } quality_change;
 
 /* While changes of the quality last that will end: the rules before the first of them, and all
- * changes since then. Otherwise both are empty. */
+ * changes since then that can still matter. Otherwise both are empty. */
 typedef struct quality_history {
     quality_rule *rules;
     quality_change *changes;
@@ -605,9 +605,9 @@ uint32_t link_features(const link_quality *quality);
  * is to blame. */
 void link_lose(world *w, const event *head, const void *body, record_reason reason, uint32_t from,
                uint32_t to);
-/* The rule for a link, if there is more than the one for all links. */
 /* Keeps the entries that still fit. */
 void history_resize(quality_history *h, uint32_t rule_count, uint32_t change_count);
+/* The rule for a link, if there is more than the one for all links. */
 const quality_rule *rule_of(const world *w, uint32_t from, uint32_t to);
 void rules_init(world *w);
 /* After each change of the rules: notes whether links differ, or have more than a latency. */

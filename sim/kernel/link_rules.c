@@ -161,6 +161,27 @@ void history_resize(quality_history *h, uint32_t rule_count, uint32_t change_cou
     h->change_count = change_count;
 }
 
+/* `later` is permanent. Returns true if `earlier` can never have an effect again. */
+static bool replaces(const quality_change *later, const quality_change *earlier)
+{
+    return earlier->id == 0 && (earlier->mask & ~later->mask) == 0 &&
+           (later->from == NOBODY || later->from == earlier->from) &&
+           (later->to == NOBODY || later->to == earlier->to);
+}
+
+/* The end of a change applies the whole history again, so the history must not grow with time. */
+static void add_to_history(quality_history *h, const quality_change *c)
+{
+    uint32_t kept = c->id == 0 ? 0 : h->change_count;
+    for (uint32_t i = kept; i < h->change_count; i++) {
+        if (!replaces(c, &h->changes[i])) {
+            h->changes[kept++] = h->changes[i];
+        }
+    }
+    history_resize(h, h->rule_count, kept + 1);
+    h->changes[kept] = *c;
+}
+
 static void apply_and_keep(world *w, const quality_change *c)
 {
     quality_history *h = &w->quality_history;
@@ -169,8 +190,7 @@ static void apply_and_keep(world *w, const quality_change *c)
         memcpy(h->rules, w->qualities, h->rule_count * sizeof *h->rules);
     }
     if (h->rule_count > 0) {
-        history_resize(h, h->rule_count, h->change_count + 1);
-        h->changes[h->change_count - 1] = *c;
+        add_to_history(h, c);
     }
     apply(w, c);
 }

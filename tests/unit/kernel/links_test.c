@@ -99,6 +99,35 @@ Test (links, a_message_leaves_the_queue_when_its_transmission_begins) {
     world_free(w);
 }
 
+/* `expected` gets only the permanent changes. */
+Test (links, a_long_change_keeps_only_those_later_changes_that_still_matter) {
+    enum { NODES = 3, ROUND = 16 * 3 };
+    world_config c = plain(NODES);
+    const char *error;
+    world *w = world_new(&c, &error), *expected = world_new(&c, &error);
+    const uint32_t masks[] = {LINK_BIT(LINK_LOSS), LINK_BIT(LINK_DUPLICATE),
+                              LINK_BIT(LINK_LOSS) | LINK_BIT(LINK_DUPLICATE)};
+    world_begin_quality(w, 1, NOBODY, NOBODY, LINK_BIT(LINK_FIFO), &(link_quality){.fifo = true});
+    size_t size = 0;
+    for (uint32_t i = 0; i < 8 * ROUND; i++) {
+        uint32_t n = i * 29 % ROUND, from = n % 4 - 1, to = n / 4 % 4 - 1; /* 0 - 1 is NOBODY */
+        const link_quality q = {.loss = i + 1, .duplicate = i + 1};
+        world_begin_quality(w, 2, to, from, masks[2], &(link_quality){0});
+        world_set_quality(w, from, to, masks[n / 16], &q);
+        world_set_quality(expected, from, to, masks[n / 16], &q);
+        world_end_quality(w, 2);
+        for (uint32_t link = 0; link < NODES * NODES; link++) {
+            const link_quality *a = world_quality(w, link / NODES, link % NODES);
+            const link_quality *b = world_quality(expected, link / NODES, link % NODES);
+            cr_assert(a->fifo && a->loss == b->loss && a->duplicate == b->duplicate, "%u", i);
+        }
+        size = i == 2 * ROUND - 1 ? world_image_size(w) : size;
+    }
+    cr_expect_leq(world_image_size(w), size);
+    world_free(expected);
+    world_free(w);
+}
+
 static void no_room(world *w)
 {
     world_set_quality(w, NOBODY, NOBODY, LINK_BIT(LINK_QUEUE), &(link_quality){.queue_limit = 1});
