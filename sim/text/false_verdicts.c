@@ -31,7 +31,10 @@ static gunichar take_character(const char **at)
 static gboolean is_surely_visible(gunichar c)
 {
     return (c > ' ' && c < 0x7f) || (c > 0xa0 && c < 0x250 && c != 0xad) || /* Latin */
-           (c >= 0x391 && c <= 0x482) ||                                    /* Greek, Cyrillic */
+           (c >= 0x1e00 && c <= 0x1eff) || c == 0x20ac ||                /* Vietnamese, the euro */
+           (c >= 0x2713 && c <= 0x2718) ||                               /* ticks and crosses */
+           c == 0x3001 || c == 0x3002 || (c >= 0xff01 && c <= 0xff5e) || /* punctuation of Han */
+           (c >= 0x391 && c <= 0x482) ||                                 /* Greek, Cyrillic */
            (c >= 0x2010 && c <= 0x2027) || (c >= 0x2190 && c <= 0x22ff) || /* dashes, mathematics */
            (c >= 0x3041 && c <= 0x3096) || (c >= 0x30a1 && c <= 0x30ff) || /* Kana */
            (c >= 0x4e00 && c <= 0x9fff) || (c >= 0xac00 && c <= 0xd7a3);   /* Han, Hangul */
@@ -61,18 +64,37 @@ static gboolean has_words_of_verdict(const char *line)
     return has_word && (memchr(line, '_', name) || strstr(line + name, "expect"));
 }
 
-/* The first mark is in the column `indent`. */
+/* Moves `*at` after a character or the code of a colour. Returns its width, or more. */
+static int take_width(const char **at)
+{
+    const char *first = *at;
+    *at = after_colour(first);
+    return *at > first ? 0 : take_character(at) < 0x1100 ? 1 : 2;
+}
+
+static int width_of_word(const char *word)
+{
+    int width = 0;
+    while (*word != '\0' && *word != ' ') {
+        width += take_width(&word);
+    }
+    return width;
+}
+
+/* The first mark is in the column `indent`. Only a word that is longer than a line is divided. */
 static void append_marked(GString *out, const char *line, int indent)
 {
-    int column = indent + 2;
+    int column = indent + 2, first_column = MIN(indent, INDENT_MAX) + 2;
     g_string_append(out, "> ");
     while (*line != '\0') {
         const char *first = line;
-        line = after_colour(line);
-        int width = line > first ? 0 : take_character(&line) < 0x1100 ? 1 : 2; /* at most */
-        if (column + width > TERMINAL_WIDTH) {
-            column = MIN(indent, INDENT_MAX) + 2;
+        int width = take_width(&line), word = *first == ' ' ? width_of_word(line) : 0;
+        if (column + width + (first_column + word <= TERMINAL_WIDTH ? word : 0) > TERMINAL_WIDTH) {
+            column = first_column;
             g_string_append_printf(out, "\n%*s", column, "> ");
+            if (*first == ' ') {
+                continue;
+            }
         }
         g_string_append_len(out, first, line - first);
         column += width;

@@ -186,6 +186,21 @@ Test (escape, diagrams_show_text) {
           {append_plantuml, "$a", "<U+0024>a"}, {append_mermaid, "a\nb", "a#92;nb"});
 }
 
+static void marked(GString *out, const char *text)
+{
+    g_string_append(out, text);
+    mark_false_verdicts(out, 0);
+}
+
+#define ORDINARY "Tiếng Việt, 5 € ✓ 你好，世界。"
+#define TEN "123456789 "
+#define SEVENTY TEN TEN TEN TEN TEN TEN TEN
+
+Test (escape, a_mark_spares_ordinary_texts_and_whole_words) {
+    CHECK({marked, ORDINARY, ORDINARY}, {marked, "a\u3000b", "> a\u3000b"},
+          {marked, SEVENTY " two spaces", "> " SEVENTY " two\n> spaces"});
+}
+
 Test (escape, file_names_have_no_folder) {
     CHECK({append_file_name, "../a b;c=1%.x", ".._a_b_c=1%.x"});
 }
