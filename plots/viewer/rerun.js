@@ -107,10 +107,10 @@ function readSettings(words) {
 }
 
 /* The version that made this run. Its settings (--set) are written into the text as the defaults of their
- * parameters, so that the text says what the run does; `settings` keeps those for which that is impossible. */
+ * parameters, so that the text says what the run does; `settings` keeps those for which that is impossible,
+ * and --chaos. */
 function versionOf(about) {
     const settings = readSettings(about.settings), files = about.files.map(({ name, text }) => ({ name, text }));
-    delete settings['--chaos']; // no parameter: the simulator of the page draws no random faults
     for (const [name, value] of Object.entries(settings)) {
         const places = paramPlaces(files[0].text, name);
         const literals = places.map(({ literal }) => (literal.kind === 'string' ? `"${value}"` : value));

@@ -8,7 +8,7 @@
  *
  * request: { files: [{ name, text }],     the scenario, then its data files, as in run.about.files
  *            seed: '1',                   a string, because a seed can have 64 bits
- *            settings: { name: value },   for param()
+ *            settings: { name: value },   for param(); the name '--chaos' is that option
  *            maxRecords: 200000,          the run ends there
  *            onlyVerdicts: false }        true: in the background, with verdicts, but without records
  * reply:   { about, columns,              for readRun()

@@ -338,15 +338,10 @@ static void begin_live(void *self, const scenario *s, const world *w, uint64_t s
 {
     writing *x = self;
     export_about about = run_about(s, seed);
+    run_about_add_chaos(&about, x->chaos);
     source_file *files = files_that_fit(&about, x->limit);
-    export_about written = about;
-    char *settings = x->chaos ? g_strdup_printf("%s%s--chaos=%s", about.settings,
-                                                *about.settings ? " " : "", x->chaos)
-                              : g_strdup(about.settings);
-    written.files = files;
-    written.settings = settings;
-    writing_begin(x, w, written);
-    g_free(settings);
+    about.files = files;
+    writing_begin(x, w, about);
     g_free(files);
     run_about_clear(&about);
 }

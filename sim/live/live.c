@@ -1,12 +1,14 @@
 #include "live/live.h"
 
+#include "drive/chaos.h"
 #include "export/html.h"
 #include "run/about.h"
 #include "run/summary.h"
 
 static scenario_files *files;
 static char *scenario_name;
-static GArray *settings; /* scenario_setting */
+static GArray *settings;  /* scenario_setting */
+static const char *chaos; /* value of --chaos; NULL: none */
 static window whole;
 static html_run *run;
 static unsigned char *columns;
@@ -28,6 +30,10 @@ void live_add_file(const char *name, const char *bytes, uint32_t size)
 
 void live_set(const char *name, const char *value)
 {
+    if (g_str_equal(name, "--chaos")) {
+        chaos = value;
+        return;
+    }
     settings = settings ? settings : g_array_new(FALSE, FALSE, sizeof(scenario_setting));
     scenario_setting setting = {name, value};
     g_array_append_val(settings, setting);
@@ -39,6 +45,7 @@ static void begin(void *self, const scenario *s, const world *w, uint64_t seed)
 {
     (void)self;
     export_about about = run_about(s, seed);
+    run_about_add_chaos(&about, chaos);
     window_init(&whole);
     about.window = &whole;
     about.without_state = !with_records;
@@ -103,7 +110,9 @@ bool live_run(uint64_t seed, uint64_t max_records, bool only_verdicts)
     with_records = !only_verdicts;
     records_max = max_records;
     const run_observer observer = {NULL, begin, on_record, end, why_full};
-    const run_options options = {.observers = &observer, .observer_count = 1};
+    const run_options options = {.observers = &observer,
+                                 .observer_count = 1,
+                                 .chaos = chaos ? chaos_kinds(chaos, &s->world) : 0};
     run_result *result = run_scenario(s, seed, &options, &error);
     if (result == NULL) {
         return fail(error);

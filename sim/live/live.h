@@ -18,7 +18,7 @@
 #endif
 
 /* Before live_run(): the files of the scenario, itself first, and values for its parameters. The
- * texts of live_set() must stay valid. */
+ * texts of live_set() must stay valid. The name "--chaos" sets that option of `dasim run`. */
 LIVE_EXPORT("live_add_file") void live_add_file(const char *name, const char *text, uint32_t size);
 LIVE_EXPORT("live_set") void live_set(const char *name, const char *value);
 

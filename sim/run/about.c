@@ -43,6 +43,15 @@ export_about run_about(const scenario *s, uint64_t seed)
     };
 }
 
+void run_about_add_chaos(export_about *about, const char *chaos)
+{
+    if (chaos) {
+        char *before = (char *)(uintptr_t)about->settings;
+        about->settings = g_strdup_printf("%s%s--chaos=%s", before, *before ? " " : "", chaos);
+        g_free(before);
+    }
+}
+
 void run_about_clear(export_about *about)
 {
     g_free((char *)(uintptr_t)about->scenario);

@@ -8,6 +8,8 @@
 
 /* The caller sets `window` and `without_state`. */
 export_about run_about(const scenario *s, uint64_t seed);
+/* Adds the value of --chaos to the settings. NULL: the run has none. */
+void run_about_add_chaos(export_about *about, const char *chaos);
 void run_about_clear(export_about *about);
 
 export_end run_end_of(const scenario *s, const run_result *r);

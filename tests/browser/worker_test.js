@@ -110,6 +110,9 @@ function settingsAreUsed() {
         'the page sets parameters, and seeds with 64 bits');
     equal([abouts[3].digest, abouts[3].verdicts, replies[3].columns.length], [abouts[0].digest, abouts[0].verdicts, 0],
         'a run for its verdicts alone has no columns');
+    const chaotic = run({ files, settings: { nodes: 5, '--chaos': 'delay' } }), about = JSON.parse(chaotic.about ?? '{}');
+    equal([chaotic.error, about.settings, /chaos: /.test(chaotic.report), about.digest === abouts[1].digest],
+        [undefined, 'nodes=5 --chaos=delay', true, false], 'the page draws the faults of --chaos');
     const unknown = run({ files, settings: { nods: 5 } }).error;
     claim(/nods/.test(unknown) && /nodes/.test(unknown), 'an unknown parameter is an error', unknown);
 }
