@@ -248,7 +248,7 @@ typedef struct quality_change {
 } quality_change;
 
 /* While changes of the quality last that will end: the rules before the first of them, and all
- * changes since then. Otherwise both are empty. */
+ * changes since then that can still matter. Otherwise both are empty. */
 typedef struct quality_history {
     quality_rule *rules;
     quality_change *changes;

@@ -118,7 +118,6 @@ Test (services, a_call_and_its_result_have_the_same_name_and_fields) {
 }
 
 Test (services, nobody_is_not_shown_as_a_number) {
-    const dasim_algorithm election = {.provides = DASIM_ELECTION};
     const dasim_config config = {.nodes = 2, .resources = 1};
     const dasim_leader none = {.leader = DASIM_NO_NODE};
     char error[200];

@@ -280,13 +280,13 @@ Test (figures_ring, a_rotated_ring_costs_the_same) {
 }
 
 /* The nodes learn at different times that a node is up again. */
-static void expect_agreement_on_ring(const char *keys, const char *faults)
+static void expect_agreement_on_ring(const char *keys, const char *planned)
 {
     scenario *s = scenario_of(
         "return scenario { nodes = 4, duration = '2s', settle = '1s', %s "
         "run = election.chang_roberts { failure_detector = failure_detector.heartbeat {} }, "
         "faults = { %s } }",
-        keys, faults);
+        keys, planned);
     run_result_free(run_once(s));
     scenario_free(s);
 }
