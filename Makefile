@@ -72,8 +72,10 @@ WARNINGS := -Wall -Wextra -Wno-missing-field-initializers -Wshadow -Wstrict-prot
 INSTRUMENTS := $(if $(SANITIZE),-fsanitize=$(SANITIZE) -fno-sanitize-recover=all \
                    -fno-omit-frame-pointer) $(if $(COVERAGE),--coverage -fprofile-update=atomic)
 # No contraction of a*b+c: results must not depend on the processor. No vectors for the members of
-# structures: to put them together takes longer than to store them one by one.
-COMMON := -std=gnu17 $(WARNINGS) $(CFLAGS) -ffp-contract=off -fno-tree-slp-vectorize $(INSTRUMENTS) -MMD -MP -Iinclude
+# structures: to put them together takes longer than to store them one by one. Each function begins
+# a cache line: otherwise a change in one function moves the others, and the speed by up to 3 %.
+COMMON := -std=gnu17 $(WARNINGS) $(CFLAGS) -ffp-contract=off -fno-tree-slp-vectorize \
+          -falign-functions=64 $(INSTRUMENTS) -MMD -MP -Iinclude
 HOST_CFLAGS = $(COMMON) -Isim -DDASIM_VERSION='"$(VERSION)"' \
     $(if $(strip $(INSTRUMENTS)),-DDASIM_INSTRUMENTED) $(HASH_CFLAGS) \
     $(if $(filter $(MAIN),$<),-include $(BUILD_DIR)/commit.h) \
