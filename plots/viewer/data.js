@@ -167,13 +167,13 @@ function readChanges(run, columns) {
     const changes = {
         start, exact: new Map(),
         index: new Uint32Array(n), slot: new Uint32Array(n), value: new Float64Array(n),
-        isLate: new Uint8Array(n),
+        isEarlier: new Uint8Array(n), /* made before that record, by one that is not in the page */
     };
     for (let i = 0, at = 0; i < n; i++) {
         const to = next[node[i]]++;
         at += index[i] >>> 1;
         changes.index[to] = at;
-        changes.isLate[to] = index[i] & 1;
+        changes.isEarlier[to] = index[i] & 1;
         changes.slot[to] = slot[i];
         changes.value[to] = value[i];
         if (exact.has(i)) {

@@ -44,12 +44,14 @@ function stateAt(run, node, index) {
 
 /* Slots that changed with the record: slot -> value before. */
 function changedAt(run, node, index) {
-    const { start, index: indices, slot, isLate } = run.changes;
+    const { start, index: indices, slot, isEarlier } = run.changes;
     const changed = new Map();
     const from = firstAtLeast(indices, index, start[node], start[node + 1]);
     const before = index > 0 ? stateAt(run, node, index - 1) : { values: new Float64Array(run.slots), exact: new Map() };
     for (let i = from; i < start[node + 1] && indices[i] === index; i++) {
-        if (!isLate[i]) {
+        if (isEarlier[i]) {
+            applyChanges(run, before, i, i + 1);
+        } else {
             changed.set(slot[i], before.exact.get(slot[i]) ?? before.values[slot[i]]);
         }
     }

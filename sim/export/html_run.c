@@ -1,7 +1,8 @@
 /*
  * Each selected record becomes a few numbers. Most are differences to the previous record, because
- * small numbers need fewer bytes. Records that are not selected also change nodes and begin or end
- * intervals; the page shows this at the last selected record before them.
+ * small numbers need fewer bytes. Records that are not selected also begin or end intervals, which
+ * the page shows at the last selected record before them. Their changes of nodes appear with the
+ * next selected record, so that the states after each record are those of the whole run.
  */
 #include "export/html_internal.h"
 
@@ -174,7 +175,7 @@ static void put_changes(html_run *h, const change *all, size_t count)
     html_collector *c = h->collector;
     for (size_t i = 0; i < count; i++) {
         const change *next = &all[i];
-        uint64_t index = index_of(h, next->record);
+        uint64_t index = kept_before(h, next->record);
         put(h, COLUMN_CHANGE_PLACE,
             (index - c->last_index) * 2 + (was_kept(h, next->record) ? 0 : 1));
         put(h, COLUMN_CHANGE_NODE, next->node);

@@ -10,7 +10,7 @@ const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('readRun', 'indexRun', 'mainViolation', 'explain', 'explanationInWords', 'placesOfViolations', 'entriesOf', 'tellRecords', 'momentOf',
     'placeInRun', 'systemAt', 'flightsAt', 'rowNames', 'situationInWords', 'nameOfObject', 'lastSteps', 'objectsShown', 'isDown', 'waitsAt', 'chainOf',
-    'indexOfRecord', 'messagesInWords', 'ownerOf', 'findDifference');
+    'indexOfRecord', 'messagesInWords', 'ownerOf', 'findDifference', 'stateAt', 'changedAt');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(`scenarios/${scenario}.lua`, path.join(work, `story-${path.basename(scenario)}.html`), ...options));
@@ -349,6 +349,18 @@ function endsHaveTheirOwnCauses() {
     equal([3, 2, 1].map(causeOf), [['n0 EXIT'], ['n1 INPUT'], []], 'the last record of a process has no step of another process as its cause');
 }
 
+function partsHaveTheStatesOfTheRun() {
+    const part = (...options) => runOf('lecture/20_two_clients_one_lock', ...options), whole = part();
+    const statesAt = (run, index) => Array.from({ length: run.nodes }, (_, node) =>
+        [[...viewer.stateAt(run, node, index).values], [...viewer.changedAt(run, node, index)]]);
+    for (const options of [['--until', '0'], ['--from', '5ms', '--until', '20ms'], ['--type', 'GRANT'], ['--node', '0']]) {
+        const run = part(...options), numbers = [...run.number];
+        claim(run.count > 0 && run.count < whole.count, `${options.join(' ')} selects a part`);
+        equal(numbers.map((_, index) => statesAt(run, index)), numbers.map((number) => statesAt(whole, number - 1)),
+            `${options.join(' ')}: after each record, the states and their changes are those of the whole run`);
+    }
+}
+
 function statesAreCompared() {
     const runWith = (value, ...options) => runOfText('states', `local a = algorithm { name = "a", state = { s = 0 },
         on_boot = function(me) me.s = me.id == 1 and ${value} or 7 end } return scenario { nodes = 3, run = a {}, duration = "1s" }`, ...options);
@@ -357,7 +369,7 @@ function statesAreCompared() {
     equal([differenceTo(1), differenceTo(2, '--no-state')], [null, null], 'equal or missing states are no difference');
 }
 
-module.exports = { endsHaveTheirOwnCauses, statesAreCompared,
+module.exports = { endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
     childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
     violationsAreExplained, surprisesComeFirst, storyIsComplete, operationsAreToldTruly, callsAreToldTruly, processesHaveTheirNames, effectsAreToldTruly, locksAreFollowed, objectsAreFollowed, lateMessagesAreShown };
