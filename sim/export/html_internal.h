@@ -20,8 +20,8 @@ typedef enum html_column {
     COLUMN_BODY,  /* 0: none; 1: the same as that of its cause; else length of its text + 2 */
     COLUMN_TEXT,  /* the texts of all bodies, UTF-8 */
     COLUMN_CHANGE_PLACE, /* 2 * (index of the record whose handling made the change, minus that of
-                          * the previous change), + 1 if an earlier record, which is not in the page,
-                          * made it. After the last record, the index is the number of records */
+                          * the previous change), + 1 if an earlier record, which is not in the
+                          * page, made it. After the last record, the index is that of no record */
     COLUMN_CHANGE_NODE,
     COLUMN_CHANGE_SLOT,  /* change.slot */
     COLUMN_CHANGE_VALUE, /* signed: the new value */
