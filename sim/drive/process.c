@@ -58,6 +58,12 @@ process_host *process_host_at(const processes *self, process_state *s, uint32_t 
     return (process_host *)(void *)&s->processes[self->count] + host;
 }
 
+process_host *process_host_of(const processes *self, const world *w, uint32_t id)
+{
+    process_state *s = process_state_of(self, w);
+    return process_host_at(self, s, self->host_of[process_node(self, s, id)]);
+}
+
 bool process_is_alive(const process *p)
 {
     return p->phase != PHASE_NEW && p->phase != PHASE_OVER && p->phase != PHASE_DEAD;

@@ -169,6 +169,8 @@ uint32_t process_index(const processes *self, const process_state *s, uint32_t i
  * 0 at first. */
 uint32_t process_next(const processes *self, const process_state *s, uint32_t node, uint32_t *i);
 process_host *process_host_at(const processes *self, process_state *s, uint32_t host);
+/* The same for the node of a process. */
+process_host *process_host_of(const processes *self, const world *w, uint32_t id);
 /* False if it has not started, is over or dead. */
 bool process_is_alive(const process *p);
 

@@ -17,17 +17,12 @@
 
 enum { RETURNS_MIN = 16 }; /* more than a period has */
 
-static process_host *host_of(const processes *self, process_state *s, uint32_t id)
-{
-    return process_host_at(self, s, self->host_of[process_node(self, s, id)]);
-}
-
 /* From now on, others can notice the loops of the node that poll. */
 static void end_polling(const processes *self, world *w, uint32_t id)
 {
     process_state *s = process_state_of(self, w);
     uint32_t i = 0, other;
-    host_of(self, s, id)->has_tried = true;
+    process_host_of(self, w, id)->has_tried = true;
     while ((other = process_next(self, s, process_node(self, s, id), &i)) != NOBODY) {
         if (s->processes[other].loop.polling.returns == RETURNS_MIN) {
             process_has_changed(self, w, other);
@@ -42,7 +37,7 @@ void polling_begin_step(const processes *self, world *w, uint32_t id, const oper
     bool posts = o->kind == OPERATION_CALL && o->call == DASIM_POST;
     s->processes[id].loop.polling.is_plain = (waits || posts) && o->size == 0;
     if (waits && (o->timeout >= 0 || o->flags & DASIM_WAIT_TRY) &&
-        !host_of(self, s, id)->has_tried) {
+        !process_host_of(self, w, id)->has_tried) {
         end_polling(self, w, id);
     }
 }
@@ -66,7 +61,7 @@ bool polling_take_answer(const processes *self, const world *w, uint32_t id,
     now->returns = MIN(now->returns + !takes, RETURNS_MIN);
     const processes_config *c = &self->config;
     return now->returns == RETURNS_MIN && p->loop.steps.length > 0 &&
-           !host_of(self, s, id)->has_tried && !(c->serves && c->serves(c->context, id));
+           !process_host_of(self, w, id)->has_tried && !(c->serves && c->serves(c->context, id));
 }
 
 bool polling_can_wake(const processes *self, const world *w, uint32_t id)

@@ -55,12 +55,6 @@ enum { ORBIT_STEPS = 4096, ORBIT_SEARCH_MIN = 64, ORBIT_SEARCH_MAX = 4096, STEPS
 /* Different answers: so few can come at any time. Of more, none may be new. */
 enum { ORBIT_ANSWERS_FEW = 44, ORBIT_ANSWERS_MAX = ORBIT_ANSWER_BITS / 2 };
 
-static process_host *host_of(const processes *self, const world *w, uint32_t id)
-{
-    process_state *s = process_state_of(self, w);
-    return process_host_at(self, s, self->host_of[process_node(self, s, id)]);
-}
-
 void process_host_has_changed(const processes *self, world *w, uint32_t host)
 {
     process_state *s = process_state_of(self, w);
@@ -90,8 +84,9 @@ static bool is_unchanged(const processes *self, const world *w, uint32_t id)
     const process_state *s = process_state_of(self, w);
     const process_loop *l = &s->processes[id].loop;
     return l->looks.reach == REACH_NOTHING ||
-           (l->looks.reach == REACH_NODE ? l->node_changes == host_of(self, w, id)->change.count
-                                         : l->changes == s->change.count);
+           (l->looks.reach == REACH_NODE
+                ? l->node_changes == process_host_of(self, w, id)->change.count
+                : l->changes == s->change.count);
 }
 
 /* The answers of components would have changed by now if time alone could change them. */
@@ -257,7 +252,7 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
         process_state_of(self, w)->runs += l->looks.length > 0;
         l->looks = (process_period){.reach = reach};
         l->changes = process_state_of(self, w)->change.count;
-        l->node_changes = host_of(self, w, id)->change.count;
+        l->node_changes = process_host_of(self, w, id)->change.count;
     }
     search(self, w, id, &l->looks, LOOKS_MIN, LOOKS_MAX, reach);
     search(self, w, id, &l->steps, STEPS_MIN, STEPS_MAX, reach);
@@ -329,7 +324,8 @@ last_change process_loop_since(const processes *self, const world *w, uint32_t i
 {
     const process_state *s = process_state_of(self, w);
     const process_loop *l = &s->processes[id].loop;
-    last_change change = l->looks.reach == REACH_NODE ? host_of(self, w, id)->change : s->change;
+    last_change change =
+        l->looks.reach == REACH_NODE ? process_host_of(self, w, id)->change : s->change;
     return l->looks.reach == REACH_NOTHING ? l->rests : l->began.at > change.at ? l->began : change;
 }
 
