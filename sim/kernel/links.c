@@ -3,7 +3,7 @@
  *
  * In this order: a missing link, cut or partition; a rule of the scenario; loss; the queues for
  * transmission (uplink, link); the delay (a random draw, the base of the pair, the matrix);
- * reordering; FIFO; the queue of the downlink. If nodes forward messages, each link of the way does
+ * reordering; FIFO; the queue of the downlink; FIFO again. If nodes forward messages, each link of the way does
  * the same again, except the rules of the scenario.
  *
  * Random draws depend on source, destination and the number of messages that the source has sent
@@ -261,6 +261,13 @@ static int64_t reordering_delay(const transmission *t)
     return delay > 0 ? delay : 0;
 }
 
+/* FIFO: returns a time from `at` on that comes after `*last`, and stores it there. */
+static int64_t keep_order(const world *w, int64_t *last, int64_t at)
+{
+    int64_t earliest = duration_after(*last, w->config.shuffle_ties);
+    return *last = at < earliest ? earliest : at;
+}
+
 static int64_t arrival_time(const transmission *t, int64_t leaves)
 {
     int64_t latency = draw_latency(t->w, &t->rule->quality.delay, t->from, t->to, t->n);
@@ -269,12 +276,7 @@ static int64_t arrival_time(const transmission *t, int64_t leaves)
         return arrival;
     }
     arrival = duration_after(duration_after(arrival, constant_delay(t)), reordering_delay(t));
-    if (has(t, LINK_FIFO)) {
-        int64_t earliest = duration_after(t->pair->last_arrival, t->w->config.shuffle_ties);
-        arrival = arrival < earliest ? earliest : arrival;
-        t->pair->last_arrival = arrival;
-    }
-    return arrival;
+    return has(t, LINK_FIFO) ? keep_order(t->w, &t->pair->last_arrival, arrival) : arrival;
 }
 
 /* Flips one bit of the body of a pending message. */
@@ -294,9 +296,13 @@ static void schedule_arrival(const transmission *t, const event *head, const voi
                              int64_t leaves)
 {
     event part;
-    if (UNLIKELY(t->to != head->node || has(t, LINK_DOWNLINK))) {
+    bool has_downlink = has(t, LINK_DOWNLINK);
+    if (has(t, LINK_FIFO)) {
+        has_downlink = t->pair->had_downlink |= has_downlink;
+    }
+    if (UNLIKELY(t->to != head->node || has_downlink)) {
         part = *head;
-        part.kind = has(t, LINK_DOWNLINK) ? EVENT_DOWNLINK : EVENT_RELAY;
+        part.kind = has_downlink ? EVENT_DOWNLINK : EVENT_RELAY;
         part.kind |= head->kind & EVENT_FLAGS;
         part.position = t->to;
         part.number = (uint32_t)t->n;
@@ -459,6 +465,10 @@ void link_continue(world *w, const event *head, const void *body)
     if (at < 0) {
         link_lose(w, head, body, REASON_QUEUE, from, to);
         return;
+    }
+    if (quality->fifo) {
+        pair_state *pair = map_at(&w->pairs, pair_key(from, to));
+        at = keep_order(w, &pair->last_passed, at);
     }
     event next = *head;
     next.kind = (to == head->node ? EVENT_MESSAGE : EVENT_RELAY) | (head->kind & EVENT_FLAGS);

@@ -340,6 +340,46 @@ Test (links, a_full_downlink_loses_messages_when_they_reach_it) {
     world_free(w);
 }
 
+static void expect_order_of_sending(world *w, uint32_t count)
+{
+    run_all(w);
+    cr_assert_eq(seen_count(RECORD_RECEIVE, 0), count);
+    for (uint32_t i = 1; i < count; i++) {
+        const record *before = &seen_nth(RECORD_RECEIVE, 0, i - 1)->r;
+        cr_expect_lt(before->cause, seen_nth(RECORD_RECEIVE, 0, i)->r.cause);
+    }
+    world_free(w);
+}
+
+Test (links, fifo_holds_when_a_downlink_ends) {
+    world_config c = limited(2, 0);
+    c.network.usual.bytes_per_second = 0;
+    c.network.usual.downlink = 1000;
+    c.network.usual.fifo = true;
+    at(0, send_from_all);
+    at(5 * ms, send_from_all);
+    world *w = begin(&c);
+    world_run(w, 3 * ms, UINT64_MAX);
+    world_set_quality(w, NOBODY, NOBODY, LINK_BIT(LINK_DOWNLINK), &(link_quality){0});
+    expect_order_of_sending(w, 2);
+}
+
+Test (links, fifo_holds_if_messages_pass_a_downlink_in_the_same_nanosecond) {
+    world_config c = limited(2, 0);
+    c.network.usual.bytes_per_second = 0;
+    c.network.usual.downlink = 1000;
+    c.network.usual.fifo = c.shuffle_ties = true;
+    at(0, send_from_all);
+    for (int i = 0; i < 8; i++) {
+        at((5 + i) * ms, send_from_all);
+    }
+    world *w = begin(&c);
+    world_run(w, 3 * ms, UINT64_MAX);
+    world_set_quality(w, NOBODY, NOBODY, LINK_BIT(LINK_DOWNLINK),
+                      &(link_quality){.downlink = INT64_MAX});
+    expect_order_of_sending(w, 9);
+}
+
 /* ------------------------------------------------------------------------------- forwarding */
 
 static world_config forwarding(uint32_t nodes, topology_kind kind)
