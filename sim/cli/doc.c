@@ -126,8 +126,10 @@ static void append_conditions(GString *text, const dasim_cost *declared)
     }
 }
 
-static void append_costs(GString *text, const dasim_cost *declared, bool is_lock)
+static void append_costs(GString *text, const dasim_algorithm *a)
 {
+    const dasim_cost *declared = a->costs;
+    bool is_lock = algorithm_provides(a, DASIM_MUTEX);
     if (declared == NULL || declared->metric == NULL) {
         return;
     }
@@ -141,6 +143,10 @@ static void append_costs(GString *text, const dasim_cost *declared, bool is_lock
         g_string_append_printf(text, "  %-*s %-16s %s\n", width, c->metric, c->formula, c->when);
     }
     append_conditions(text, declared);
+    if (a->params && a->params->name) {
+        g_string_append(text, "  Parameters have their defaults, unless a line names them; "
+                              "other values can cost more or less.\n");
+    }
     g_string_append(text, "  A message from a node to itself costs nothing.");
     g_string_append(text, is_lock ? " The means of a run can therefore be lower,\n"
                                     "  for example if a client runs on the node of the "
@@ -248,7 +254,7 @@ static void append_algorithm(GString *text, const dasim_algorithm *a, const char
     append_uses(text, "Uses", a->uses, false);
     append_uses(text, "Can use", a->uses, true);
     append_assumptions(text, a);
-    append_costs(text, a->costs, algorithm_provides(a, DASIM_MUTEX));
+    append_costs(text, a);
     append_params(text, a->params);
     append_messages(text, "Messages", a->messages);
     append_messages(text, "Requests", a->requests);
