@@ -193,12 +193,11 @@ static void on_crash(accesses *a, uint32_t node)
     a->of_node[node] = (node_accesses){0};
 }
 
-access_event accesses_on_record(accesses *a, const record *r, uint64_t *access)
+access_event accesses_on_record(accesses *a, const record *r)
 {
     access_event event = ACCESS_OTHER;
     bool is_access =
         r->component == a->component && r->body != NULL && r->size >= sizeof(dasim_access);
-    *access = is_access ? access_of(r) : 0;
     switch ((record_kind)r->kind) {
     case RECORD_SEND:
         on_send(a, r);

@@ -28,8 +28,8 @@ typedef struct accesses accesses;
  * and the messages that belong to them, are not counted. */
 accesses *accesses_new(const world *w, int64_t warm_up);
 void accesses_free(accesses *a);
-/* Says whether the record begins or completes a counted access; if so, *access identifies it. */
-access_event accesses_on_record(accesses *a, const record *r, uint64_t *access);
+/* Says whether the record begins or completes a counted access. */
+access_event accesses_on_record(accesses *a, const record *r);
 
 uint64_t accesses_open(const accesses *a); /* in progress */
 uint64_t accesses_asked(const accesses *a, access_kind kind);

@@ -29,7 +29,7 @@ static void take(const costs *c, costs_cut *cut, cut_kind kind, int64_t at,
     for (uint32_t i = 0; i < c->messages; i++) {
         before[i] = sent[i].sent;
     }
-    *cut = (costs_cut){kind, at, c->requests, c->completed, c->ended, before};
+    *cut = (costs_cut){kind, at, 0, c->requests, c->completed, c->ended, before};
 }
 
 static void take_better(const costs *c, costs_cut *cut, cut_kind kind, int64_t at,
@@ -69,7 +69,7 @@ void costs_pass(costs *c, int64_t now, bool is_busy, const message_count *sent)
 
 /* ------------------------------------------------------------------------------------- requests */
 
-void costs_request(costs *c, uint64_t client, int64_t at, bool others, const message_count *sent)
+void costs_request(costs *c, int64_t at, uint64_t others, const message_count *sent)
 {
     cut_kind kind = others ? CUT_AT_REQUEST : CUT_AT_IDLE_REQUEST;
     if (c->warm_up == 0) {
@@ -83,17 +83,34 @@ void costs_request(costs *c, uint64_t client, int64_t at, bool others, const mes
     if (!others && c->idle.kind == CUT_MISSING) {
         take(c, &c->idle, kind, at, sent);
     }
-    take(c, c->requests == 0 ? &c->first : &c->last, kind, at, sent);
+    if (c->requests == 0 || others == c->first.others) {
+        costs_cut *cut = c->requests == 0 ? &c->first : &c->last;
+        take(c, cut, kind, at, sent);
+        cut->others = others;
+    }
     c->requests++;
-    c->last_client = client;
-    c->is_last_completed = false;
 }
 
-void costs_complete(costs *c, uint64_t client, bool is_early)
+void costs_complete(costs *c, int64_t at, bool is_early)
 {
-    c->ended++;
+    if (c->ended++ == 0 && is_early) {
+        c->early_end = at;
+    }
     c->completed += !is_early;
-    c->is_last_completed |= !is_early && client == c->last_client;
+}
+
+/* Chooses one of the limits in costs.h if the cost in the measured part is beyond it. */
+static void keep_within_limits(costs *c, const message_count *sent)
+{
+    unsigned __int128 in_part = costs_messages(c, sent), completed = costs_completed(c);
+    /* Messages of the request that ended last before `first` can be sent after it. */
+    uint64_t fewest = c->completed, most = c->ended - c->first.ended + 1;
+    c->divisor = fewest;
+    unsigned __int128 all = costs_messages(c, sent);
+    c->divisor = completed == 0                       ? (fewest + most) / 2
+                 : in_part * fewest > all * completed ? fewest
+                 : in_part * most < all * completed   ? most
+                                                      : 0;
 }
 
 void costs_end(costs *c, bool have_finished, bool is_busy, const message_count *sent)
@@ -101,6 +118,8 @@ void costs_end(costs *c, bool have_finished, bool is_busy, const message_count *
     c->is_steady = has_parts(c) && !have_finished;
     if (c->is_steady) {
         costs_pass(c, INT64_MAX, is_busy, sent);
+    } else if (c->completed > 1 && c->first.kind == CUT_AT_REQUEST) {
+        keep_within_limits(c, sent);
     }
 }
 
@@ -109,7 +128,8 @@ void costs_end(costs *c, bool have_finished, bool is_busy, const message_count *
 /* The beginning of the measured part; NULL: that of the run. */
 static const costs_cut *begin_of(const costs *c)
 {
-    bool is_idle = c->idle.kind != CUT_MISSING && c->idle.requests <= c->requests / 2;
+    bool is_idle =
+        !c->divisor && c->idle.kind != CUT_MISSING && c->idle.requests <= c->requests / 2;
     return c->is_steady ? &c->begin : c->requests == 0 ? NULL : is_idle ? &c->idle : &c->first;
 }
 
@@ -117,21 +137,17 @@ static const costs_cut *begin_of(const costs *c)
 static const costs_cut *end_of(const costs *c)
 {
     const costs_cut *begin = begin_of(c);
-    return c->is_steady ? &c->end : begin && begin->kind == CUT_AT_REQUEST ? &c->last : NULL;
+    bool is_busy = !c->divisor && begin && begin->kind == CUT_AT_REQUEST;
+    return c->is_steady ? &c->end : is_busy ? &c->last : NULL;
 }
 
 uint64_t costs_completed(const costs *c)
 {
-    const costs_cut *begin = begin_of(c);
-    if (c->is_steady) {
-        return c->end.ended - begin->ended;
+    const costs_cut *begin = begin_of(c), *end = end_of(c);
+    if (end) {
+        return end->kind == CUT_MISSING ? 0 : end->ended - begin->ended;
     }
-    return c->completed - (begin ? begin->completed : 0) - (end_of(c) && c->is_last_completed);
-}
-
-uint64_t costs_ended(const costs *c)
-{
-    return c->ended;
+    return c->divisor ? c->divisor : c->completed - (begin ? begin->completed : 0);
 }
 
 bool costs_are_unknown(const costs *c)
@@ -139,13 +155,19 @@ bool costs_are_unknown(const costs *c)
     return c->completed > 0 && costs_completed(c) == 0;
 }
 
-int64_t costs_time(const costs *c, int64_t total)
+costs_rate costs_rate_of(const costs *c, int64_t total, bool is_whole)
 {
-    const costs_cut *begin = begin_of(c), *end = end_of(c);
-    int64_t time = end                            ? end->at - begin->at
-                   : begin && begin->requests > 0 ? total - (begin->at - c->warm_up)
-                                                  : total;
-    return MAX(time, 0); /* `total` can end before the first request, if none was completed */
+    if (c->is_steady && !is_whole) {
+        return (costs_rate){costs_completed(c), MAX(c->end.at - c->begin.at, 0)};
+    }
+    costs_rate whole = {c->ended, total};
+    if (is_whole || c->early_end == 0 || c->ended < 2) {
+        return whole;
+    }
+    /* Only a part of the time of the first request is after the warm-up, so `whole` is too high. */
+    costs_rate rest = {c->ended - 1, total - (c->early_end - c->warm_up)};
+    bool is_lower = (__int128)rest.completed * whole.time < (__int128)whole.completed * rest.time;
+    return is_lower ? rest : whole;
 }
 
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent)

@@ -8,7 +8,8 @@
  * If a run goes on after its clients have ended, the measured part ends with the last completed
  * entry or access, and with the messages that follow from it: those that were in flight then, and
  * those that nodes sent because of them, but not because of a timer. Messages that follow from each
- * other without end, such as a token that circulates, do not count.
+ * other without end, such as a token that circulates, do not count, even if a later fault or
+ * a random loss ends them.
  *
  * It begins with the run or, if there is a warm-up, after it. Requests can be in progress at that
  * time, and a part of their messages was sent before. So that this makes no difference on average,
@@ -20,9 +21,14 @@
  *   before its first request, or else with the tenth.
  * - If they finish earlier, it begins with such a request, too, but lasts until the end. If more
  *   than half of the requests come before it, the measured part is that between the first request
- *   and the last one. With fewer than two requests there is none.
+ *   and the last one that finds as many others in progress. With fewer than two requests there is
+ *   none. Such a part can be untypical, because clients finish at different times. But the true
+ *   cost lies between all messages divided by the completed requests with, and without, those from
+ *   the warm-up. If the cost in the part is beyond one of these limits, the limit counts.
  *
- * Messages, time and completed requests are all counted in this part.
+ * Messages and completed requests are counted in this part. So is the time if clients request until
+ * the `duration`; otherwise it lasts until the end, from the end of the warm-up or of a request
+ * that was then in progress.
  */
 #ifndef DASIM_OBSERVE_COSTS_H
 #define DASIM_OBSERVE_COSTS_H
@@ -51,6 +57,7 @@ typedef enum cut_kind {
 typedef struct costs_cut {
     cut_kind kind;
     int64_t at;
+    uint64_t others; /* requests in progress */
     uint64_t requests, completed, ended;
     uint64_t *sent; /* by message */
 } costs_cut;
@@ -67,8 +74,8 @@ typedef struct costs {
     costs_cut begin, end;      /* in the first and in the last tenth */
     uint32_t passed;           /* how many of these two tenths have ended */
     costs_cut first, idle, last;
-    uint64_t last_client;
-    bool is_last_completed;
+    int64_t early_end; /* of the first completed request, if it is from the warm-up; else 0 */
+    uint64_t divisor;  /* not 0: all messages since `first` count, for so many requests */
 } costs;
 
 /* `messages`: number of message types; `duration`: -1 or INT64_MAX: none. */
@@ -81,25 +88,29 @@ void costs_clear(costs *c);
 int64_t costs_next(const costs *c);
 void costs_pass(costs *c, int64_t now, bool is_busy, const message_count *sent);
 
-/* A client requests something after the warm-up. `others`: other requests are in progress. `sent`:
+/* A client requests something after the warm-up. `others`: requests that are in progress. `sent`:
  * the messages until now. */
-void costs_request(costs *c, uint64_t client, int64_t at, bool others, const message_count *sent);
-/* The request of this client is completed. `is_early`: it was made before the end of the
+void costs_request(costs *c, int64_t at, uint64_t others, const message_count *sent);
+/* A request is completed. `is_early`: it was made before the end of the
  * warm-up. */
-void costs_complete(costs *c, uint64_t client, bool is_early);
+void costs_complete(costs *c, int64_t at, bool is_early);
 /* The run ends. `have_finished`: the clients had no more requests before the duration. */
 void costs_end(costs *c, bool have_finished, bool is_busy, const message_count *sent);
 
 /* True if requests were completed, but too few to divide messages by them. */
 bool costs_are_unknown(const costs *c);
-/* Completed requests, time in ns, and messages of type `message`: all about the same part of the
- * run. `total`: from the warm-up to the end of the measured part. */
+/* Completed requests, and messages of type `message`: both about the same part of the run. */
 uint64_t costs_completed(const costs *c);
-int64_t costs_time(const costs *c, int64_t total);
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent);
-/* All requests that were completed after the warm-up, also outside of that part. */
-uint64_t costs_ended(const costs *c);
 /* Messages of all types. */
 uint64_t costs_messages(const costs *c, const message_count *sent);
+
+typedef struct costs_rate {
+    uint64_t completed;
+    int64_t time; /* ns */
+} costs_rate;
+
+/* `total`: from the warm-up to the end of the measured part. `is_whole`: for all this time. */
+costs_rate costs_rate_of(const costs *c, int64_t total, bool is_whole);
 
 #endif

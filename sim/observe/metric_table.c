@@ -35,11 +35,10 @@ static metric_value rate_of(const metrics *m, const costs *c)
 {
     int64_t span = metrics_span(m);
     bool is_whole = m->warm_up > 0 && m->first_fault_at - m->warm_up < span;
-    uint64_t completed = is_whole ? costs_ended(c) : costs_completed(c);
-    unsigned __int128 billion = (unsigned __int128)completed * 1000000000;
+    costs_rate rate = costs_rate_of(c, span, is_whole);
+    unsigned __int128 billion = (unsigned __int128)rate.completed * 1000000000;
     bool fits = billion <= INT64_MAX;
-    int64_t time = is_whole ? span : costs_time(c, span);
-    return (metric_value){fits ? (int64_t)billion : INT64_MAX, fits ? time : 0, NULL};
+    return (metric_value){fits ? (int64_t)billion : INT64_MAX, fits ? rate.time : 0, NULL};
 }
 
 static metric_value messages_for(const metrics *m, const costs *c)

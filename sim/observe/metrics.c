@@ -55,6 +55,7 @@ void metrics_complete_at(metrics *m, int64_t at)
     m->end = MAX(m->end, at);
     m->completed_at = at;
     m->completions++;
+    m->is_cut_short = false;
     measured_work_completed(m, 0, at);
 }
 
@@ -95,6 +96,9 @@ static void on_lost(metrics *m, const record *r)
     }
     if (recent_take(&m->in_flight, r->cause, &sent_at)) {
         m->following -= sent_at >= 0;
+        if (sent_at > m->clients_end_at && m->following == 0) {
+            m->is_cut_short |= r->reason == REASON_LOSS || r->reason == REASON_CORRUPT;
+        }
         remember_lost(m, r->cause, sent_at);
     }
     m->lost++;
@@ -178,18 +182,17 @@ static void count_agreement(metrics *m, int64_t now)
 
 static void on_access(metrics *m, const record *r)
 {
-    uint64_t access;
-    switch (accesses_on_record(m->accesses, r, &access)) {
+    switch (accesses_on_record(m->accesses, r)) {
     case ACCESS_REQUESTED:
         m->is_of_timer = false;
-        costs_request(&m->memory_costs, access, r->at, accesses_open(m->accesses) > 1, m->messages);
+        costs_request(&m->memory_costs, r->at, accesses_open(m->accesses) - 1, m->messages);
         break;
     case ACCESS_COMPLETED:
-        costs_complete(&m->memory_costs, access, false);
+        costs_complete(&m->memory_costs, r->at, false);
         metrics_complete_at(m, r->at);
         break;
     case ACCESS_EARLY_COMPLETED:
-        costs_complete(&m->memory_costs, access, true);
+        costs_complete(&m->memory_costs, r->at, true);
         break;
     case ACCESS_OTHER:
         break;
@@ -264,6 +267,7 @@ static NOINLINE void on_other(metrics *m, const record *r)
 {
     if (is_fault(r)) {
         m->first_fault_at = MIN(m->first_fault_at, r->at);
+        m->is_cut_short |= r->at > m->clients_end_at && m->following > 0;
     }
     switch ((record_kind)r->kind) {
     case RECORD_LOST:
@@ -425,7 +429,7 @@ void metrics_end(metrics *m, int64_t worked_until)
         message_count *count = &m->messages[i];
         if (m->completions > 0 && count->completion == m->completions) {
             count->measured = count->sent - count->since;
-            count->measured += m->following == 0 ? count->following : 0;
+            count->measured += m->following == 0 && !m->is_cut_short ? count->following : 0;
         }
     }
     costs_end(&m->lock_costs, have_ended, lock_is_busy(m), m->messages);

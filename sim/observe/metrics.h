@@ -80,6 +80,7 @@ typedef struct metrics {
     recent_entry *lost_first; /* the same for the last lost messages, which can have a copy */
     uint64_t following;       /* of them, those that follow from what clients did */
     bool is_of_timer;         /* so do the messages that are sent now */
+    bool is_cut_short;        /* they have met a fault after the end of all clients */
     uint64_t completions;     /* of entries and accesses */
     int64_t duration;         /* of the scenario */
     leadership *election;     /* NULL: none */

@@ -32,12 +32,6 @@ static uint64_t client_of(const metrics *m, uint32_t node, uint32_t resource)
     return (uint64_t)node * m->resources + resource;
 }
 
-/* Identifies an entry in progress. */
-static uint64_t entry_of(const metrics *m, uint32_t node, uint32_t resource)
-{
-    return m->together > 1 ? node : client_of(m, node, resource);
-}
-
 static void on_acquire(metrics *m, const record *r, uint32_t resource)
 {
     uint64_t client = client_of(m, r->node, resource);
@@ -50,8 +44,7 @@ static void on_acquire(metrics *m, const record *r, uint32_t resource)
     if (map_count(&m->uses) > others) { /* it has no request yet */
         bool begins = m->together == 1 || m->requests_of[r->node].open == 0;
         if (r->at >= m->warm_up && begins) {
-            costs_request(&m->lock_costs, entry_of(m, r->node, resource), r->at, others > 0,
-                          m->messages);
+            costs_request(&m->lock_costs, r->at, others, m->messages);
         }
         if (m->requests_of[r->node].open++ == 0) {
             m->requests_of[r->node].since = r->at;
@@ -178,7 +171,7 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     }
     if (r->at >= m->warm_up && (m->together == 1 || of_node->held == m->together)) {
         bool is_early = use.requested_at < m->warm_up;
-        costs_complete(&m->lock_costs, entry_of(m, r->node, resource), is_early);
+        costs_complete(&m->lock_costs, r->at, is_early);
         if (!is_early) {
             complete_entry(m, r);
             histogram_add(m->waiting, granted_at - since);

@@ -77,7 +77,7 @@ static const totals table[] = {
      "0A0 0G0 0R0 0A0 0G0 0R0 0A0 0G0 0R0 0A1 0G1 0R1 1000000000A2", 0, 0, 0, 5, 4, "0.000",
      "4.000", 533333},
     {"a node that waits since the warm-up has no entries", 10, "5A1 20A0 20G0 21R0", 0, 0, 0, 1, 1,
-     "", "", 500000},
+     "", "90909090.909", 500000},
 };
 
 Test (metrics, are_defined_as_in_the_literature) {

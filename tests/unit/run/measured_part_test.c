@@ -24,6 +24,12 @@
 #define BEATS                                                                                      \
     "on_boot = function(me) me:arm('beat', '1ms') end, on_timer = { beat = function(me) "          \
     "me:broadcast('GRANT') me:arm('beat', '20ms') end }"
+#define RING                                                                                       \
+    "return scenario { nodes = 4, run = mutex.token_ring {}, workload = lock_clients { hold = "    \
+    "'1ms', entries = 5 }, "
+#define VISITS                                                                                     \
+    "local function visits(count, think, hold) return function(p) for i = 1, count do "            \
+    "p:sleep(think) p:lock(0) p:sleep(hold) p:unlock(0) end end end "
 
 static const struct {
     const char *claim, *text, *entries, *per_second, *messages;
@@ -70,7 +76,25 @@ static const struct {
      "links = { latency = '1ms' }, workload = lock_clients { clients = { 1, 2, 3, 4, 5, 6, 7, 8, "
      "9, "
      "10 }, hold = '10ms', entries = 5 } }",
-     "1", "", ""},
+     "1", "83.333", ""},
+    {"a token that circulates after the last entry costs nothing, even if a crash stops it",
+     WATCHED RING "faults = { at('2s', crash(3)) } }", "20", "500.000", "1.050"},
+    {"nor if it is lost by chance", WATCHED RING "links = { loss = '0.1%' }, duration = '10s' }",
+     "20", "500.000", "1.050"},
+    {"a request that ends after the warm-up takes no time from the others",
+     "return scenario { nodes = 3, warm_up = '25ms', run = mutex.ricart_agrawala {}, workload = "
+     "lock_clients { isolated = true, hold = '10ms', entries = 8 } }",
+     "5", "83.333", "4.000"},
+    {"clients that finish early change neither 2(n-1) nor 1/(E+T)",
+     VISITS "local all = {} for k = 0, 20 do all[k + 1] = process(k, visits(k < 2 and 20 or 3, 0, "
+            "'10ms')) end return scenario { nodes = 21, warm_up = '100ms', preempt = false, run = "
+            "mutex.ricart_agrawala {}, processes = all }",
+     "68", "90.909", "40.000"},
+    {"the busy time after the warm-up counts, not only the quiet time that follows",
+     VISITS "return scenario { nodes = 3, warm_up = '100ms', preempt = false, run = "
+            "mutex.suzuki_kasami {}, processes = { process(1, visits(100, 0, '10ms')), process(2, "
+            "visits(100, 0, '10ms')), process(0, visits(250, '1s', 0)) } }",
+     "440", "1.765", "1.310"},
 };
 
 Test (measured_part, ends_with_the_duration_or_the_last_entry) {
