@@ -3,8 +3,8 @@
  *
  * In this order: a missing link, cut or partition; a rule of the scenario; loss; the queues for
  * transmission (uplink, link); the delay (a random draw, the base of the pair, the matrix);
- * reordering; FIFO; the queue of the downlink; FIFO again. If nodes forward messages, each link of the way does
- * the same again, except the rules of the scenario.
+ * reordering; FIFO; the queue of the downlink; FIFO again. If nodes forward messages, each link of
+ * the way does the same again, except the rules of the scenario.
  *
  * Random draws depend on source, destination and the number of messages that the source has sent
  * before, so links need no memory for them. A pair_state exists only for pairs whose links must
