@@ -376,6 +376,9 @@ static uint64_t api_random(dasim_node *self, uint64_t bound)
 {
     handler *h = enter(self);
     uint64_t subject = (uint64_t)h->component << 32 | h->node;
+    if (h->function == ON_TIMER && bound != 1) {
+        running->g.timer_drew_at = running->g.now;
+    }
     return choose(running, PURPOSE_NODE, subject, draws_of(running, h->core)[h->component]++,
                   bound);
 }

@@ -142,6 +142,11 @@ record_reason link_block(const world *w, uint32_t from, uint32_t to)
     return w->g.cuts > 0 && is_cut(w, from, to) ? REASON_CUT : REASON_NONE;
 }
 
+int64_t world_timer_drew_at(const world *w)
+{
+    return w->g.timer_drew_at;
+}
+
 message_luck world_luck(const world *w)
 {
     return w->g.luck;

@@ -289,6 +289,8 @@ typedef struct message_luck {
     uint64_t sent, lost;
 } message_luck;
 message_luck world_luck(const world *w);
+/* The last time at which the handler of a timer drew one of several random values; 0: never. */
+int64_t world_timer_drew_at(const world *w);
 /* The SEND, without its body, of the first message of the component that a link or a fault has
  * duplicated; its number is 0 if there is none. */
 const record *world_first_duplicate(const world *w, uint32_t component);

@@ -160,6 +160,13 @@ bool settling_misses_timeout(const session *s, int64_t last_change)
            waited < load_patience(&s->scenario->world) && world_look_ahead(s->world).has_timers;
 }
 
+bool settling_sees_overload(const session *s)
+{
+    enum { MESSAGES = 12 };
+    int64_t waited = world_now(s->world) - session_last_progress(s);
+    return world_look_ahead(s->world).has_busy_node && world_backlog(s->world) > waited / MESSAGES;
+}
+
 bool settling_has_been_quiet(const session *s)
 {
     int64_t now = world_now(s->world), round = settling_round_end(s) - now;
@@ -257,7 +264,7 @@ bool progress_watch_round(progress_watch *p, const session *s)
     return has_ended || !must_wait(p, s);
 }
 
-static bool has_waiting_client(const session *s, uint32_t node)
+bool settling_client_waits(const session *s, uint32_t node)
 {
     bool waits = false;
     for (uint32_t i = 0; i < s->load_count; i++) {
@@ -271,10 +278,10 @@ static void append_waiting(const session *s, GString *text)
 {
     uint32_t count = 0, named = 0, nodes = world_nodes(s->world);
     for (uint32_t node = 0; node < nodes; node++) {
-        count += has_waiting_client(s, node);
+        count += settling_client_waits(s, node);
     }
     for (uint32_t node = 0; node < nodes && named < MIN(count, NODES_NAMED_MAX); node++) {
-        if (has_waiting_client(s, node)) {
+        if (settling_client_waits(s, node)) {
             bool is_last = ++named == count;
             g_string_append_printf(text, "%s%" PRIu32,
                                    named == 1 ? (count == 1 ? "; a client of node "
@@ -343,6 +350,9 @@ char *progress_watch_words(const progress_watch *p, const session *s)
                                "; since then clients have acquired a resource and lost it "
                                "at least %" PRIu64 " time%s",
                                setbacks(s) - p->setbacks, plural_s(setbacks(s) - p->setbacks));
+    } else if (settling_sees_overload(s)) {
+        g_string_append_printf(text, "; a node is overloaded: it needs %s for the events that wait",
+                               duration_format(world_backlog(s->world)).text);
     } else if (p->repeat) {
         g_string_append_printf(text, "; only %s repeat", p->repeat);
     }

@@ -68,6 +68,8 @@ char *progress_watch_words(const progress_watch *p, const session *s);
  * anything do not matter any more. It includes all events that wait at busy nodes: `settle` limits
  * this phase, even if their number grows in each round. */
 int64_t settling_round_end(const session *s);
+/* Does a client of this node wait for a service? */
+bool settling_client_waits(const session *s, uint32_t node);
 /* Will a client that holds something still take a step, for example its release? */
 bool settling_awaits_client(const session *s);
 /* The time of the last progress or disturbance, if faults stop now. */
@@ -75,6 +77,9 @@ int64_t settling_last_change(const session *s);
 /* Clients wait, and a component can still wait for a time that follows from its parameters, such as
  * the end of a lease. Only a `settle` of the scenario can be so short. `last_change`: see above. */
 bool settling_misses_timeout(const session *s, int64_t last_change);
+/* So many events wait at a node that a few more messages take longer than the clients have waited.
+ * If it receives more events than it can handle, this remains so, however long the run is. */
+bool settling_sees_overload(const session *s);
 /* Nothing has changed for so long that the second phase can be short. */
 bool settling_has_been_quiet(const session *s);
 

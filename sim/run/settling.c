@@ -139,6 +139,71 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
     return true;
 }
 
+static bool is_active(const world *w, uint32_t node)
+{
+    return world_is_up(w, node) && !world_is_paused(w, node);
+}
+
+static bool reaches_majority(const world *w, uint32_t node)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; is_active(w, node) && i < world_nodes(w); i++) {
+        count += i == node || (is_active(w, i) && world_is_reachable(w, node, i) &&
+                               world_is_reachable(w, i, node));
+    }
+    return count > world_nodes(w) / 2;
+}
+
+/* No answer can arrive before a timeout: all links are too slow, or a node has a long queue. */
+static bool answers_are_late(const execution *x)
+{
+    const world *w = x->session->world;
+    const network_config *network = &x->scenario->world.network;
+    int64_t fastest = distribution_sample(&network->usual.delay, 0);
+    for (uint32_t i = 0; i < network->rule_count; i++) {
+        fastest = MIN(fastest, distribution_sample(&network->rules[i].quality.delay, 0));
+    }
+    int64_t patience = load_patience(&x->scenario->world);
+    return (patience > 0 && fastest > patience / 2) || world_backlog(w) > x->scenario->settle / 2;
+}
+
+/* Timers still expire and draw their next time, as those of candidates do after a split vote. */
+static bool repeats_elections(const execution *x)
+{
+    const world *w = x->session->world;
+    int64_t drew_at = world_timer_drew_at(w);
+    return has_election(x->scenario) && world_look_ahead(w).has_timers && drew_at > 0 &&
+           world_now(w) - drew_at <= x->scenario->settle / 2;
+}
+
+/* Each further attempt can succeed, unless a node that needs a leader is in a minority: a node with
+ * a waiting client or, if no client waits, any active node. */
+static bool can_elect(const execution *x)
+{
+    const session *s = x->session;
+    bool can = !answers_are_late(x), clients_wait = !session_is_idle(s);
+    for (uint32_t node = 0; can && node < world_nodes(s->world); node++) {
+        bool needs = clients_wait ? settling_client_waits(s, node) : is_active(s->world, node);
+        can = !needs || reaches_majority(s->world, node);
+    }
+    return can;
+}
+
+/* Why the nodes can still complete what is missing, although their rounds were quiet. NULL: they
+ * cannot. To be freed. */
+static char *why_still_at_work(const execution *x)
+{
+    if (repeats_elections(x)) {
+        return x->scenario->has_settle || !can_elect(x)
+                   ? NULL
+                   : g_strdup("elections with random timeouts still go on, and the next one can "
+                              "succeed: set `settle` to the time that they may take");
+    }
+    return x->is_blocked && !session_is_idle(x->session) && settling_sees_overload(x->session)
+               ? progress_watch_words(&x->progress, x->session)
+               : NULL;
+}
+
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers. */
 static void run_settling(execution *x)
 {
@@ -172,6 +237,11 @@ static void run_settling(execution *x)
         execution_end_early(x, RUN_SHORT,
                             g_strdup_printf("`settle` = %s is too short for what is still pending",
                                             duration_format(x->scenario->settle).text));
+    }
+    char *at_work = x->result->status == RUN_DONE ? why_still_at_work(x) : NULL;
+    if (at_work) {
+        x->unseen.is_short = true;
+        execution_end_early(x, RUN_SHORT, at_work);
     }
     if (x->outlives_clients && is_cut(x, rounds) && !x->result->no_events_left &&
         !x->only_repeats && world_now(x->session->world) < end && x->result->status == RUN_DONE) {

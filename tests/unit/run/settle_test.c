@@ -87,6 +87,41 @@ Test (settle, a_short_one_does_not_blame_an_election_for_the_service_time) {
     outcome_clear(&o);
 }
 
+static void expect_accesses(const char *parameters, const char *keys, verdict expected)
+{
+    char *text =
+        g_strdup_printf("return scenario { run = memory.replicated { log = log.raft { %s } }, "
+                        "workload = memory_clients { accesses = 3, writes = '50%%' }, %s }",
+                        parameters, keys);
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_access_completed")->finding.verdict, expected, "%s", text);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (settle, random_elections_are_no_violation_while_the_next_one_can_succeed) {
+#define FIVE(rest) "nodes = 5, links = { latency = '10ms' }, " rest
+    expect_accesses("spread = '3ms'", FIVE(""), VERDICT_INCONCLUSIVE);
+    expect_accesses("spread = '3ms'", FIVE("settle = '60s'"), VERDICT_HOLDS);
+    expect_accesses("spread = '1us'", FIVE("faults = { at(0, crash(0)) }"), VERDICT_INCONCLUSIVE);
+    expect_accesses("spread = 0", FIVE(""), VERDICT_VIOLATED);
+    expect_accesses("", FIVE("faults = { at(0, crash(0), crash(1), crash(2)) }"), VERDICT_VIOLATED);
+    expect_accesses("", FIVE("faults = { at(0, partition({ 0, 1 }, { 2, 3, 4 })) }"),
+                    VERDICT_VIOLATED);
+    expect_accesses("", "nodes = 3, links = { latency = '400ms' }", VERDICT_VIOLATED);
+}
+
+Test (settle, an_answer_in_a_growing_queue_is_not_missing_for_ever) {
+    outcome o = perform(
+        "return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '10ms' }, "
+        "service_time = '50ms', workload = lock_clients { hold = '1ms', entries = 9 }, "
+        "settle = '1s' }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, VERDICT_INCONCLUSIVE);
+    cr_expect(strstr(o.result->explanation, "a node is overloaded"), "%s", o.result->explanation);
+    outcome_clear(&o);
+}
+
 /* Correct algorithms that are still at work when `settle` ends. */
 Test (settle, a_short_one_violates_nothing_that_is_only_slow) {
     static const char *const cases[] = {
