@@ -8,6 +8,10 @@
  * that was sent after the cut of its sender, before its own cut; such a message arrives after its
  * own cut, but overtakes the MARKER, so the node records it as in flight; or a message that was
  * sent before the cut arrives after the MARKER. Only messages of the component itself count.
+ *
+ * No record shows when a node stores its state. A node can send its MARKER in a later handler than
+ * that of SNAPSHOT or of the first MARKER that it receives. If it sends other messages in between,
+ * the snapshot is right only if it stores its state late, too: the verdict is inconclusive.
  */
 #include "check/operations.h"
 #include "check/safety.h"
@@ -26,14 +30,16 @@ static const operation_names of_snapshots = {requests, indications, .without_val
 typedef struct snapshot {
     uint32_t nodes, component, marker; /* marker: the message type */
     uint32_t complete;                 /* nodes that have sent RECORDED */
-    uint64_t cuts[]; /* [node]: number of its first SEND of a MARKER, 0: none; then, for each
-                      * receiver and sender, the state of the channel */
+    uint32_t late_node; /* 1 + the first node that sent its MARKER after such messages; 0: none */
+    int64_t late_at;    /* when it sent this MARKER */
+    uint64_t cuts[];    /* [node]: number of its first SEND of a MARKER, 0: none; then, for each
+                      * receiver and sender, the state of the channel; then see start_of() */
 } snapshot;
 
 static size_t arrays(const world *w)
 {
     size_t nodes = world_nodes(w);
-    return (nodes + nodes * nodes) * sizeof(uint64_t);
+    return (2 * nodes + nodes * nodes) * sizeof(uint64_t);
 }
 
 static uint32_t find_marker(const dasim_algorithm *a)
@@ -77,10 +83,40 @@ static uint64_t *channel(snapshot *self, uint32_t receiver, uint32_t sender)
     return &self->cuts[self->nodes + (size_t)receiver * self->nodes + sender];
 }
 
+/* The record of the first SNAPSHOT or MARKER that the node has received; 0: none. SENT_AFTER_START:
+ * a later handler has sent another message than a MARKER. */
+#define SENT_AFTER_START UINT64_MAX
+static uint64_t *start_of(snapshot *self, uint32_t node)
+{
+    return channel(self, self->nodes, node);
+}
+
+static void on_start(snapshot *self, const record *r)
+{
+    uint64_t *started = start_of(self, r->node);
+    *started = *started == 0 ? r->number : *started;
+}
+
+/* Before the cut of the sender. */
+static void on_send(snapshot *self, const record *r)
+{
+    uint64_t *started = start_of(self, r->node);
+    if (r->type == self->marker) {
+        self->cuts[r->node] = r->number;
+        if (*started == SENT_AFTER_START && self->late_node == 0) {
+            self->late_node = 1 + r->node;
+            self->late_at = r->at;
+        }
+    } else if (*started != 0 && *started != r->cause && r->peer != r->node) {
+        *started = SENT_AFTER_START;
+    }
+}
+
 static bool on_receive(snapshot *self, const record *r, finding *v)
 {
     uint64_t cut = self->cuts[r->peer], *state = channel(self, r->node, r->peer);
     if (r->type == self->marker) {
+        on_start(self, r);
         if (*state != CHANNEL_MARKED && *state > r->cause) {
             v->reason = g_strdup_printf("the snapshot contains a message from node %" PRIu32
                                         " to node %" PRIu32 " that was sent after it: the message "
@@ -114,8 +150,8 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         return false;
     }
     if (r->kind == RECORD_SEND) {
-        if (r->type == self->marker && self->cuts[r->node] == 0) {
-            self->cuts[r->node] = r->number;
+        if (self->cuts[r->node] == 0) {
+            on_send(self, r);
         }
         return false;
     }
@@ -128,6 +164,9 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     if (direction == DIRECTION_REQUEST && self->complete >= self->nodes) { /* the next one */
         self->complete = 0;
         memset(self->cuts, 0, arrays(w));
+    }
+    if (direction == DIRECTION_REQUEST) {
+        on_start(self, r);
     }
     return false;
 }
@@ -144,6 +183,12 @@ static void finish(void *state, const world *w, finding *result)
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason = g_strdup("a node has RECORDED, but no node has sent a MARKER, so the cut "
                                   "is not known");
+    } else if (self->late_node > 0) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        result->reason = g_strdup_printf(
+            "the snapshot had reached node %" PRIu32 ", but it sent other messages before its "
+            "MARKER at %s; if it had already recorded its state, the snapshot is wrong",
+            self->late_node - 1, duration_format(self->late_at).text);
     }
 }
 
@@ -161,9 +206,9 @@ const property consistent_cut = {
     .name = "consistent_cut",
     .statement = "a snapshot has all messages in flight, and none from its future",
     .detail = "Only the order of messages is judged, not the values that nodes record. The cut of\n"
-              "a node is the first message with the name MARKER that it sends. So a node that\n"
-              "records its state earlier, and sends other messages before its MARKER, can have a\n"
-              "wrong snapshot although the property holds.",
+              "a node is the first message with the name MARKER that it sends. If a node\n"
+              "receives SNAPSHOT or a MARKER, and later handlers send other messages before its\n"
+              "own MARKER, its cut is not known: the verdict is inconclusive.",
     .reference = "K. M. Chandy, L. Lamport, \"Distributed Snapshots: Determining Global States of "
                  "Distributed Systems\", ACM Transactions on Computer Systems 3(1), 1985",
     .operations = &of_snapshots,

@@ -127,6 +127,32 @@ Test (instances, a_message_does_not_overtake_a_marker_that_is_sent_after_it) {
     outcome_clear(&o);
 }
 
+static verdict cut_if_node_sends(const char *immediately, const char *later)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'consistent_cut' }, "
+        "requests = { SNAPSHOT = {} }, indications = { RECORDED = {} }, "
+        "messages = { MARKER = {}, MONEY = {} }, "
+        "on_message = { MARKER = function() end, MONEY = function() end }, "
+        "on_timer = { t = function(me) for _, m in ipairs { %s } do me:broadcast(m) end end }, "
+        "on_request = { SNAPSHOT = function(me) me:arm('t', '5ms') "
+        "for _, m in ipairs { %s } do me:broadcast(m) end end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { "
+        "at('1ms', request(0, 'SNAPSHOT'), request(1, 'SNAPSHOT')) } }",
+        later, immediately);
+    outcome o = perform(text, 1, NULL);
+    verdict result = verdict_of(&o, "consistent_cut")->finding.verdict;
+    outcome_clear(&o);
+    g_free(text);
+    return result;
+}
+
+Test (instances, a_message_before_a_late_marker_leaves_the_cut_unknown) {
+    cr_expect_eq(cut_if_node_sends("", "'MONEY', 'MARKER'"), VERDICT_INCONCLUSIVE);
+    cr_expect_eq(cut_if_node_sends("", "'MARKER', 'MONEY'"), VERDICT_HOLDS);
+    cr_expect_eq(cut_if_node_sends("'MONEY', 'MARKER'", "'MONEY'"), VERDICT_HOLDS);
+}
+
 Test (instances, the_final_read_waits_for_a_delayed_message) {
     outcome o = perform(
         "local a = algorithm { name = 'a', provides = 'set', promises = { 'every_value_read' },\n"
