@@ -11,6 +11,10 @@
  * a new token, which counts when it arrives. A copy counts as a second token when a node accepts it
  * although the original has arrived, too.
  *
+ * Such a message is probably a new token if it is the first of its sender, or if only its fields
+ * differ from the last one. But it can be a copy with a counter of attempts. So if a token exists,
+ * the verdict is at best inconclusive.
+ *
  * A token with an old epoch also counts while it is in flight.
  *
  * The state is not flat: the number of messages in flight has no limit.
@@ -25,15 +29,22 @@ typedef struct token_message {
     uint32_t from, to, resource;
 } token_message;
 
+typedef struct last_message {
+    uint64_t hash; /* of its body; 0: there is none */
+    uint32_t to;
+} last_message;
+
 typedef struct tokens {
     role_field holder;
     uint32_t resources;
-    bool *has;         /* [node][resource]: as read last */
-    uint32_t *count;   /* by resource: number of nodes that have a token */
-    GArray *in_flight; /* token_message, in the order of their SENDs */
-    bool changed;      /* a token was added after the last count */
-    uint32_t node;     /* whose handler ran last; its field is not read yet. NOBODY: none */
-    bool booting;      /* ... because the node started */
+    bool *has;               /* [node][resource]: as read last */
+    uint32_t *count;         /* by resource: number of nodes that have a token */
+    GArray *in_flight;       /* token_message, in the order of their SENDs */
+    last_message *last_sent; /* [node][resource] */
+    finding doubt;           /* about the first message that is probably a second token */
+    bool changed;            /* a token was added after the last count */
+    uint32_t node;           /* whose handler ran last; its field is not read yet. NOBODY: none */
+    bool booting;            /* ... because the node started */
     uint32_t
         received;    /* ... because it received the token of this resource; NO_TOKEN: it did not */
     uint64_t record; /* of that event */
@@ -65,6 +76,7 @@ static void start(void *state, const world *w)
     self->holder = role_token_holder(config);
     self->resources = config->resources;
     self->has = g_new0(bool, (gsize)world_nodes(w) * config->resources);
+    self->last_sent = g_new0(last_message, (gsize)world_nodes(w) * config->resources);
     self->count = g_new0(uint32_t, config->resources);
     self->in_flight = g_array_new(FALSE, FALSE, sizeof(token_message));
     self->node = NOBODY;
@@ -76,6 +88,8 @@ static void clear(void *state)
     tokens *self = state;
     g_array_free(self->in_flight, TRUE);
     g_free(self->has);
+    g_free(self->last_sent);
+    g_free(self->doubt.reason);
     g_free(self->count);
 }
 
@@ -114,17 +128,56 @@ static uint32_t token_of(const tokens *self, const world *w, const record *r)
                : NO_TOKEN;
 }
 
+/* The number of tokens of the resource. */
+static uint32_t count_tokens(const tokens *self, uint32_t resource)
+{
+    uint32_t found = self->count[resource];
+    for (guint i = 0; i < self->in_flight->len; i++) {
+        found += message_at(self, i)->resource == resource && is_first_of_group(self, i);
+    }
+    return found;
+}
+
+/* Remembers the message. Returns true if it can repeat the last one of its sender: it is equal, or
+ * it goes to another node, for which its fields can differ. */
+static bool follows_last(tokens *self, const record *r, uint32_t resource)
+{
+    last_message *last = &self->last_sent[(size_t)r->node * self->resources + resource];
+    last_message new = {UINT64_C(0xcbf29ce484222325), r->peer}; /* FNV-1a */
+    for (size_t i = 0; r->body && i < r->size; i++) {
+        new.hash = (new.hash ^ ((const unsigned char *)r->body)[i]) * UINT64_C(0x100000001b3);
+    }
+    bool follows = last->hash != 0 && (last->hash == new.hash || last->to != new.to);
+    *last = new;
+    return follows;
+}
+
+static void note_doubt(tokens *self, const record *r, uint32_t resource)
+{
+    if (self->doubt.reason == NULL && count_tokens(self, resource) > 0) {
+        char *reason = g_strdup_printf(
+            "at %s node %" PRIu32 " sent a token that it did not have, while resource %" PRIu32
+            " had one; the message is not equal to its last one, so it can be a second token",
+            duration_format(r->at).text, r->node, resource);
+        self->doubt = (finding){VERDICT_INCONCLUSIVE, r->number, r->at, reason};
+    }
+}
+
 /* If the sender does not have the token, the message is a copy of an earlier one. */
 static void on_send(tokens *self, const record *r, uint32_t resource)
 {
     bool *has = &self->has[(size_t)r->node * self->resources + resource];
     token_message new = {r->number, r->number, r->node, r->peer, resource};
+    bool is_repeated = follows_last(self, r, resource);
     if (*has) {
         *has = false;
         self->count[resource]--;
     } else if (self->received == resource) {
         self->received = NO_TOKEN;
     } else if (!self->booting) {
+        if (!is_repeated) {
+            note_doubt(self, r, resource);
+        }
         new.group = 0;
         for (guint i = 0; i < self->in_flight->len; i++) {
             const token_message *old = message_at(self, i);
@@ -160,16 +213,6 @@ static void on_lost(tokens *self, const record *r)
 }
 
 /* --------------------------------------------------------------------------------- counting */
-
-/* The number of tokens of the resource. */
-static uint32_t count_tokens(const tokens *self, uint32_t resource)
-{
-    uint32_t found = self->count[resource];
-    for (guint i = 0; i < self->in_flight->len; i++) {
-        found += message_at(self, i)->resource == resource && is_first_of_group(self, i);
-    }
-    return found;
-}
 
 /* "resource 0 has 2 tokens at 5.00 ms: at node 1 and in flight from node 2 to node 3" */
 static char *places_of_tokens(const tokens *self, const world *w, uint32_t resource, uint32_t count)
@@ -256,7 +299,11 @@ static bool step(void *state, const world *w, const record *r, finding *v)
 
 static void finish(void *state, const world *w, finding *result)
 {
-    check_node(state, w, result);
+    tokens *self = state;
+    if (!check_node(self, w, result) && self->doubt.reason) {
+        *result = self->doubt;
+        self->doubt.reason = NULL;
+    }
 }
 
 static const safety_rule rule = {
@@ -272,7 +319,9 @@ const property single_token = {
     .name = "single_token",
     .statement = "each resource has at most one token, at a node or in flight",
     .detail = "If a node sends a token that it does not have, the message can repeat an earlier\n"
-              "one. So it counts as another token only when its receiver holds it or sends it on.",
+              "one. So it counts as another token only when its receiver holds it or sends it on.\n"
+              "If that does not happen, the verdict is inconclusive if a token exists and the\n"
+              "message is the first of its sender, or only its fields differ from the last one.",
     .reference = "G. Le Lann, \"Distributed Systems: Towards a Formal Approach\", IFIP Congress "
                  "1977",
     .reads_state = true,

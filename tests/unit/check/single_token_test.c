@@ -170,6 +170,16 @@ static void send_ask(record_script *h, int64_t at, uint32_t from, uint32_t to, u
                             .body = &body});
 }
 
+Test (single_token, a_new_message_beside_the_token_is_no_copy) {
+    static const judged_case cases[] = {
+        {"its receiver discards it", "0B0 0H0 5A2 5Sa2>3 6Ta 7A1", VERDICT_INCONCLUSIVE, 3, 5,
+         "at 5 ns node 2 sent a token that it did not have, while resource 0 had one; the message "
+         "is not equal to its last one, so it can be a second token"},
+        HOLDS("the old token is lost", "0B0 0Sa0>1 1La 5A2 5Sb2>3 6Tb 6H3 7A1"),
+    };
+    expect_all(cases, G_N_ELEMENTS(cases));
+}
+
 Test (single_token, a_token_belongs_to_the_resource_in_its_message) {
     record_script h = begin();
     play(&h, "0B0 0H0.0 0H0.1 1A0");
