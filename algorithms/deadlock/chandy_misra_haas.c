@@ -14,11 +14,14 @@
  * and FREE from holders, and WAITS from nodes that wait. It sends them HOLDER when the holder
  * changes.
  *
+ * A client can stop waiting after a timeout (GIVE_UP). The lock below keeps the request, but it is
+ * no edge of the graph until the client waits for it again (WAIT_AGAIN).
+ *
  * Cost:     one PROBE for each edge: n messages and the time nT for a cycle of n; n*n if all nodes
  *           search at the same time. For the homes: HELD, FREE and WAITS per entry, and for each
  *           grant a HOLDER for each waiting node.
  * Assumes:  every message arrives exactly once, in the order of sending; no node crashes. Each node
- *           has one client, which releases nothing while it waits, and waits until it is granted.
+ *           has one client, which releases nothing while it waits.
  * Promises: those of the lock below. At least one node in each lasting cycle detects it. The cycle
  *           may have ended when it is reported.
  *
@@ -91,6 +94,20 @@ static const dasim_message messages[] = {
     {0},
 };
 
+enum request { GIVE_UP = DASIM_OWN, WAIT_AGAIN };
+
+static const dasim_field resource_fields[] = {
+    FIELD(dasim_lock, resource, DASIM_U32, "index of the resource"),
+    {0},
+};
+
+static const dasim_message requests[] = {
+    {"GIVE_UP", sizeof(dasim_lock), resource_fields,
+     "the client no longer waits, but the request of the node remains"},
+    {"WAIT_AGAIN", sizeof(dasim_lock), resource_fields, "the client waits for this request again"},
+    {0},
+};
+
 enum param { DELAY, NUMBERED, PREEMPT };
 
 static const dasim_param params[] = {
@@ -112,9 +129,10 @@ enum use { LOCK }; /* the service that it uses */
 typedef struct resource_state {
     uint64_t grant; /* number of the grant: of this client, or of the holder for which it waits */
     int64_t search_at; /* wanted: when to search for a cycle, or NEVER */
-    uint32_t holder;   /* wanted: the holder, or DASIM_NO_NODE if it is unknown */
+    uint32_t holder;   /* is_requested: the holder, or DASIM_NO_NODE if it is unknown */
     bool wanted, held;
-    bool unused[2];
+    bool is_requested; /* from the lock below; also after the client has given up */
+    bool unused;
 } resource_state;
 
 typedef struct state {
@@ -139,6 +157,7 @@ static const dasim_field state_fields[] = {
     {"waits", DASIM_U32, offsetof(state, waits),
      .help = "number of resources for which the client waits"},
     {"wanted", DASIM_BOOL, OF_RESOURCE(wanted), .help = "the client waits for it"},
+    {"requested", DASIM_BOOL, OF_RESOURCE(is_requested), .help = "the lock below has a request"},
     {"held", DASIM_BOOL, OF_RESOURCE(held), .help = "the client holds it"},
     {"search_at", DASIM_TIME, OF_RESOURCE(search_at), .help = "when the node searches for a cycle"},
     {"holder", DASIM_NODE, OF_RESOURCE(holder), .help = "holder for which the client waits"},
@@ -334,7 +353,7 @@ static void on_waits(dasim_node *self, uint32_t from, const waits_message *m)
 static void on_holder(dasim_node *self, const holder_message *m)
 {
     resource_state *s = state_of(self, m->resource);
-    if (s->wanted) { /* otherwise it was granted in the meantime */
+    if (s->is_requested) { /* otherwise it was granted in the meantime */
         s->holder = m->holder;
         s->grant = m->grant;
         s->search_at = dasim_clock(self) + self->params[DELAY];
@@ -357,9 +376,16 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     state *my = self->state;
     uint32_t resource = ((const dasim_lock *)arg)->resource;
     resource_state *s = state_of(self, resource);
+    if (op == GIVE_UP || op == WAIT_AGAIN) {
+        my->waits -= s->wanted;
+        s->wanted = s->is_requested && op == WAIT_AGAIN;
+        my->waits += s->wanted;
+        restart_searches(self);
+        return;
+    }
     if (op == DASIM_ACQUIRE) {
         waits_message m = {resource};
-        s->wanted = true;
+        s->wanted = s->is_requested = true;
         s->holder = DASIM_NO_NODE;
         my->waits++;
         dasim_send(self, home_of(self, resource), WAITS, &m, sizeof m);
@@ -378,13 +404,13 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
     state *my = self->state;
     uint32_t resource = ((const dasim_lock *)arg)->resource;
     resource_state *s = state_of(self, resource);
-    if (op == DASIM_GRANTED && s->wanted) {
+    if (op == DASIM_GRANTED && s->is_requested) {
         held_message m = {resource, 0, ++my->grants};
-        s->wanted = false;
+        my->waits -= s->wanted;
+        s->wanted = s->is_requested = false;
         s->held = true;
         s->holder = DASIM_NO_NODE;
         s->grant = m.grant;
-        my->waits--;
         dasim_send(self, home_of(self, resource), HELD, &m, sizeof m);
         restart_searches(self);
     } else if (op == DASIM_LOST && s->held) {
@@ -426,7 +452,7 @@ DASIM_ALGORITHM(
                    DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"deadlock_detected", "mutual_exclusion", NULL},
         .costs = (const dasim_cost[]){{"probes of one search", "n", "worst"}, {0}},
-        .messages = messages, .state = state_fields, .params = params,
+        .messages = messages, .requests = requests, .state = state_fields, .params = params,
         .timers = (const char *const[]){[SEARCH] = "look", NULL}, .state_size = state_size,
         .on_boot = on_boot, .on_request = on_request, .on_indication = on_indication,
         .on_message = on_message, .on_timer = on_timer);

@@ -6,6 +6,8 @@
  */
 #include "drive/process_internal.h"
 
+#include <string.h>
+
 static node_lock *lock_of(const processes *self, process_state *s, uint32_t node, uint32_t resource)
 {
     node_lock *locks = (node_lock *)(void *)process_host_at(self, s, self->hosts);
@@ -21,6 +23,19 @@ static void send(const processes *self, world *w, uint32_t node, uint32_t op, ui
 {
     dasim_lock lock = {.resource = resource};
     world_request(w, node, self->mutex, op, &lock, sizeof lock);
+}
+
+/* A request remains although no process waits for it. A lock that must know who waits, such as a
+ * deadlock detector, declares the requests GIVE_UP and WAIT_AGAIN with a dasim_lock. */
+static void send_if_declared(const processes *self, world *w, uint32_t node, const char *name,
+                             uint32_t resource)
+{
+    const dasim_message *all = world_config_of(w)->stack[self->mutex].algorithm->requests;
+    for (uint32_t i = 0; all && all[i].name; i++) {
+        if (strcmp(all[i].name, name) == 0 && all[i].size == sizeof(dasim_lock)) {
+            send(self, w, node, DASIM_OWN + i, resource);
+        }
+    }
 }
 
 /* Requests the resource for the node, if a process waits and there is no request yet. */
@@ -68,6 +83,9 @@ void process_lock(const processes *self, world *w, uint32_t id, uint32_t resourc
     *(lock->last ? &s->processes[lock->last - 1].next : &lock->first) = id + 1;
     lock->last = id + 1;
     record_step(self, w, id, CLIENT_WAITS, resource, lock->is_requested);
+    if (lock->is_requested && lock->first == id + 1) {
+        send_if_declared(self, w, process_node(self, s, id), "WAIT_AGAIN", resource);
+    }
     request_if_needed(self, w, process_node(self, s, id), resource);
 }
 
@@ -81,8 +99,13 @@ static void remove_from_queue(process_state *s, node_lock *lock, uint32_t id)
 void process_leave_queue(const processes *self, world *w, uint32_t id, uint32_t resource)
 {
     process_state *s = process_state_of(self, w);
-    remove_from_queue(s, lock_of(self, s, process_node(self, s, id), resource), id);
+    uint32_t node = process_node(self, s, id);
+    node_lock *lock = lock_of(self, s, node, resource);
+    remove_from_queue(s, lock, id);
     record_step(self, w, id, CLIENT_QUITS, resource, true);
+    if (lock->is_requested && lock->first == 0) {
+        send_if_declared(self, w, node, "GIVE_UP", resource);
+    }
 }
 
 bool process_unlock(const processes *self, world *w, uint32_t id, uint32_t resource)

@@ -123,3 +123,23 @@ Test (figures_deadlock, without_waiting_clients_an_entry_costs_three_messages) {
     cr_expect_eq(sent(&o, DETECTOR, PROBE), 0);
     outcome_clear(&o);
 }
+
+/* Node 0 gives up at 15 ms. From 20 ms on, node 1 waits for it. */
+static void expect_with_timeout(const char *then, const char *verdicts)
+{
+    outcome o = load(
+        "return scenario { nodes = 2, resources = 2, links = { latency = '1ms' }, processes = {\n"
+        "process(0, function(p) p:lock(0) p:sleep('10ms') p:lock(1, { timeout = '5ms' })\n"
+        "  p:sleep('100ms') %s p:unlock(0) end),\n"
+        "process(1, function(p) p:lock(1) p:sleep('20ms') p:lock(0) p:unlock(0) p:unlock(1) end) },"
+        "run = mutex.chandy_misra_haas { delay = '10ms', mutex = mutex.coordinator {} },\n"
+        "expect = { no_phantom_deadlock = 'holds', deadlock_detected = 'holds', %s } }",
+        then, verdicts);
+    outcome_clear(&o);
+}
+
+Test (figures_deadlock, a_client_that_has_given_up_is_in_no_cycle_until_it_waits_again) {
+    expect_with_timeout("", "no_deadlock = 'holds'");
+    expect_with_timeout("p:lock(1)", "no_deadlock = 'violated', every_process_ends = 'violated', "
+                                     "every_request_granted = 'any'");
+}
