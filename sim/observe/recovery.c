@@ -49,6 +49,7 @@ struct recovery {
     uint64_t waiting;      /* after the last record */
     int64_t stalled_since; /* the last answer, release or first request; known only after a fault */
     leadership *election;
+    int64_t agreed_at; /* the last time at which an agreement on a leader closed faults */
     bool has_latent;
     fault latent;
     int64_t last_fault; /* time of the last fault; -1: none */
@@ -185,16 +186,36 @@ static bool is_watching(const recovery *y)
     return y->has_latent || y->open->len > 0 || y->unconfirmed->len > 0;
 }
 
+static void reopen_faults(recovery *y)
+{
+    for (guint i = 0; i < y->unconfirmed->len; i++) {
+        const closed_fault *closed = &g_array_index(y->unconfirmed, closed_fault, i);
+        fault open = {y->agreed_at - closed->took, closed->record};
+        g_array_append_val(y->open, open);
+    }
+    g_array_set_size(y->unconfirmed, 0);
+}
+
+/* An agreement counts only if it still exists after the last event of its instant, or until a new
+ * fault. */
 static void on_election(recovery *y, const record *r)
 {
     dasim_leader named;
+    if (r->at > y->agreed_at || is_fault(r)) {
+        confirm_faults(y, 0);
+    }
     bool begins = leadership_begins(y->election, r);
     for (guint i = 0; begins && i < y->open->len; i++) {
         g_array_index(y->open, fault, i).since = r->at;
     }
-    if (leadership_record(y->election, r, &named) != LEADER_OTHER && !is_needed(y)) {
+    if (leadership_record(y->election, r, &named) == LEADER_OTHER) {
+        return;
+    }
+    if (is_needed(y)) {
+        reopen_faults(y);
+    } else {
+        y->agreed_at = r->at;
         close_faults(y, r->at, r->number);
-        confirm_faults(y, 0);
     }
 }
 

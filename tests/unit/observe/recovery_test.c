@@ -263,6 +263,8 @@ Test (recovery, of_an_election_ends_when_all_live_nodes_name_the_same_live_node)
          14},
         {"a partition causes no election", AGREED "5Q0 20H0", 0, 0, 0, 0},
         {"nobody needs a leader yet", "0B0 0B1 0B2 5X2 90A0 95N0.1 97N1.1", 1, 0, 7, 7},
+        {"they agree only between two events of one instant",
+         AGREED "5X4 9N3.3 9N0.3 9N1.3 9N2.3 9N2.2 20N2.3", 1, 0, 15, 15},
         {"the only node that disagrees crashes", AGREED "5P0 6N0.1 9X0", 1, 0, 3, 3},
     };
     EXPECT_ALL(&stub_election, all);
