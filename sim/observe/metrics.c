@@ -102,11 +102,39 @@ static void on_lost(metrics *m, const record *r)
     count_of(m, r)->lost++;
 }
 
+typedef struct slow_message {
+    int64_t sent_at, delay;
+} slow_message;
+
+/* If queues grow, each message is slower than all before it. Then only the last entry changes. */
+static NOINLINE void add_slowest(metrics *m, int64_t sent_at, int64_t delay)
+{
+    enum { SLOW_MESSAGES_MAX = 1 << 16 };
+    slow_message message = {sent_at, delay};
+    m->slowest = delay;
+    g_array_set_size(m->slow_messages, MIN(m->slow_messages->len, SLOW_MESSAGES_MAX));
+    g_array_append_val(m->slow_messages, message);
+}
+
+int64_t metrics_slowest_until(const metrics *m, int64_t until)
+{
+    int64_t slowest = 0;
+    for (guint i = 0; i < m->slow_messages->len; i++) {
+        const slow_message *each = &g_array_index(m->slow_messages, slow_message, i);
+        slowest = each->sent_at <= until ? each->delay : slowest;
+    }
+    return slowest;
+}
+
 /* The first copy of a duplicated message that arrives determines the delay. */
 static ALWAYS_INLINE void add_delay(metrics *m, const record *r, int64_t sent_at)
 {
     m->is_of_timer = sent_at < 0; /* the handler of this message runs now */
-    histogram_add(m->delay, r->at - (sent_at < 0 ? ~sent_at : sent_at));
+    int64_t delay = r->at - (sent_at < 0 ? ~sent_at : sent_at);
+    histogram_add(m->delay, delay);
+    if (delay > m->slowest) {
+        add_slowest(m, r->at - delay, delay);
+    }
 }
 
 /* The message has been in flight for long, or is a copy. */
@@ -352,6 +380,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     m->first_fault_at = INT64_MAX;
     recent_init(&m->in_flight);
     measured_work_begin(m);
+    m->slow_messages = g_array_new(FALSE, FALSE, sizeof(slow_message));
     m->waiting = histogram_new();
     m->synchronisation = histogram_new();
     m->holding = histogram_new();
@@ -384,6 +413,7 @@ void metrics_free(metrics *m)
     }
     metric_clear_own(m);
     recovery_free(m->recovery);
+    g_array_free(m->slow_messages, TRUE);
     responses_free(m->responses);
     measured_work_free(m);
     accesses_free(m->accesses);

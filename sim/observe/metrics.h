@@ -83,6 +83,8 @@ typedef struct metrics {
     uint64_t completions;     /* of entries and accesses */
     int64_t duration;         /* of the scenario */
     leadership *election;     /* NULL: none */
+    GArray *slow_messages;    /* those that were slower than all that arrived before them */
+    int64_t slowest;          /* the delay of the last of them */
     int64_t disagreed_at;     /* -1: all live nodes name the same live node */
     int64_t agreed_at;        /* an agreement that is not counted yet; INT64_MAX: none */
     uint32_t lock;            /* component; everything below is about it */
@@ -116,6 +118,8 @@ void metrics_end(metrics *m, int64_t worked_until);
 int64_t metrics_span(const metrics *m);
 /* For each component and type of message, in that order, including unused types. */
 const message_count *metrics_messages(const metrics *m, uint32_t *count);
+/* The longest delay of the messages that were sent until this time and have arrived. */
+int64_t metrics_slowest_until(const metrics *m, int64_t until);
 /* Completed entries of a node. */
 uint64_t metrics_entries_of(const metrics *m, uint32_t node);
 /* Jain's fairness index of the entries per node, in millionths: 10^6 means that all nodes that

@@ -115,7 +115,9 @@ static char *drift_words(const world *w, int64_t slowest, int64_t timeout)
 static char *slow_words(const component_config *c, const run_result *r, moment_of_run until)
 {
     node_pause pause = breaches_longest_pause(r->breaches);
-    int64_t slowest = histogram_max(r->metrics->delay), timeout = component_timeout(c);
+    int64_t slowest =
+        MIN(histogram_max(r->metrics->delay), metrics_slowest_until(r->metrics, until.at));
+    int64_t timeout = component_timeout(c);
     if (pause.node != NOBODY && pause.from <= until.at && pause.until - pause.from > timeout) {
         return pause_words(&pause, timeout);
     }

@@ -129,6 +129,14 @@ Test (explanations, a_step_of_the_clock_that_moves_no_timeout_is_named) {
                  "moved no timeout", false);
 }
 
+Test (explanations, a_slow_message_after_the_violation_is_not_named) {
+    expect_words("return scenario { nodes = 3, run = election.bully { timeout = '5ms' }, "
+                 "links = { latency = '10ms' }, duration = '2s', faults = { at('1ms', elect(0)), "
+                 "at('1s', set_links({ latency = '70ms' }), elect(1)) }, "
+                 "expect = { one_leader_per_term = 'holds' } }",
+                 "the slowest message took 10.0 ms", true);
+}
+
 #define DRIFTING(drift)                                                                            \
     "links = { latency = '40ms' }, faults = { at(0, set_drift(1, '" drift "')), "                  \
     "at('1ms', elect(1)), at('1s', crash(2)), at('1s', crash(1)) }"
