@@ -35,12 +35,17 @@ typedef struct spare_list {
 } spare_list;
 static _Thread_local spare_list spares, spare_constants;
 
+size_t block_unused_before(size_t size)
+{
+    size_t before = in_pages(size) - size;
+    return before < NEAR_BYTES ? before : NEAR_BYTES;
+}
+
 /* A spare block of this size, filled with zeros; NULL: there is none. What a wrong module has
  * written shortly before the block must not change the next run either. */
 static unsigned char *take_spare(size_t size)
 {
-    size_t before = in_pages(size) - size;
-    before = before < NEAR_BYTES ? before : NEAR_BYTES;
+    size_t before = block_unused_before(size);
     for (int i = 0; i < SPARE_BLOCKS; i++) {
         if (spares.all[i].block && spares.all[i].size == size) {
             unsigned char *block = spares.all[i].block;

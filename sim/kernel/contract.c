@@ -105,7 +105,8 @@ static ALWAYS_INLINE bool has_stack_left(const world *w)
 /* True if enter() only has to count the call. */
 static ALWAYS_INLINE bool is_usual_call(const world *w, const dasim_node *self)
 {
-    return (LIKELY(w->handler.checks == CHECKS_NONE) || processor_flags() == 0) &&
+    return (LIKELY(w->handler.checks == CHECKS_NONE) ||
+            (w->handler.checks == CHECKS_PROCESSOR && processor_flags() == 0)) &&
            self == &w->view->self && w->handler.calls_left != 1 && has_stack_left(w);
 }
 
@@ -115,6 +116,9 @@ COLD static void enter_with_checks(dasim_node *self)
         module_check_processor(running);
     }
     handler *h = handler_of(self);
+    if (h->checks == CHECKS_FULL) {
+        guard_check_kernel_data(h->world);
+    }
     if (--h->calls_left == 0 || !has_stack_left(h->world)) {
         end_calls(h);
     }
@@ -262,7 +266,7 @@ static NOINLINE void send_with_checks(dasim_node *self, uint32_t to, uint32_t ty
         if (LIKELY(may_send(h))) {
             link_send(h->world, to, type, body, (uint32_t)size);
         }
-        h->in_module = true;
+        handler_continue(h);
     }
 }
 
@@ -278,7 +282,7 @@ static void api_send(dasim_node *self, uint32_t to, uint32_t type, const void *b
     h->calls_left--;
     h->in_module = false;
     link_send(w, to, type, body, (uint32_t)size);
-    h->in_module = true;
+    h->in_module = true; /* a usual call is in no full check */
 }
 
 static void api_broadcast(dasim_node *self, uint32_t type, const void *body, size_t size)
@@ -293,7 +297,7 @@ static void api_broadcast(dasim_node *self, uint32_t type, const void *body, siz
             link_send(h->world, to, type, body, (uint32_t)size);
         }
     }
-    h->in_module = true;
+    handler_continue(h);
 }
 
 static const uint32_t *api_neighbours(dasim_node *self, uint32_t *count)
@@ -350,7 +354,7 @@ static void api_arm(dasim_node *self, uint32_t timer, int64_t after)
         int64_t deadline = duration_after(clock_of(h), after > 0 ? after : 0);
         h->in_module = false;
         timer_arm(h->world, h->node, h->core, h->component, timer, deadline, h->world->cause);
-        h->in_module = true;
+        handler_continue(h);
     }
 }
 
@@ -360,7 +364,7 @@ static void api_disarm(dasim_node *self, uint32_t timer)
     if (is_timer(self, timer)) {
         h->in_module = false;
         timer_disarm(h->world, h->core, h->component, timer);
-        h->in_module = true;
+        handler_continue(h);
     }
 }
 
@@ -376,8 +380,10 @@ static uint64_t api_random(dasim_node *self, uint64_t bound)
 {
     handler *h = enter(self);
     uint64_t subject = (uint64_t)h->component << 32 | h->node;
-    return choose(running, PURPOSE_NODE, subject, draws_of(running, h->core)[h->component]++,
-                  bound);
+    uint64_t value =
+        choose(running, PURPOSE_NODE, subject, draws_of(running, h->core)[h->component]++, bound);
+    handler_continue(h);
+    return value;
 }
 
 /* ------------------------------------------------------------- requests and indications */
@@ -453,7 +459,7 @@ static void api_request(dasim_node *self, uint32_t service, uint32_t op, const v
     } else if (can_pass(self, l->lower[service], true, op, arg, size)) {
         h->in_module = false;
         call_push(h->world, h->node, l->lower[service], true, op, arg, size);
-        h->in_module = true;
+        handler_continue(h);
     }
 }
 
@@ -463,7 +469,7 @@ static void api_indicate(dasim_node *self, uint32_t op, const void *arg, size_t 
     if (LIKELY(!h->crashes) && can_pass(self, h->component, false, op, arg, size)) {
         h->in_module = false;
         call_push(h->world, h->node, h->component, false, op, arg, size);
-        h->in_module = true;
+        handler_continue(h);
     }
 }
 
@@ -506,7 +512,7 @@ static void emit_note(handler *h, const char *text, int size, record_reason reas
     h->in_module = false;
     emit(h->world, RECORD_NOTE, h->component, h->node, NOBODY, NOBODY, h->world->cause, text,
          (uint32_t)size, reason);
-    h->in_module = true;
+    handler_continue(h);
 }
 
 static void api_note(dasim_node *self, const char *format, ...)
@@ -550,7 +556,7 @@ static bool api_sync(dasim_node *self)
         emit(h->world, RECORD_NOTE, h->component, h->node, NOBODY, NOBODY, h->world->cause, text,
              sizeof text - 1, REASON_NONE);
     }
-    h->in_module = true;
+    handler_continue(h);
     return good;
 }
 

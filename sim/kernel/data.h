@@ -220,6 +220,7 @@ typedef enum guarded_part {
     GUARDED_AFTER_STATE,
     GUARDED_BEFORE_STABLE,
     GUARDED_AFTER_STABLE,
+    GUARDED_KERNEL_DATA, /* of the node, before its first state */
     GUARDED_COMPONENTS_BELOW,
     GUARDED_INPUT, /* and the module_view */
     GUARDED_STATE, /* these two only in `accepts` */

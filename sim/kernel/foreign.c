@@ -239,8 +239,11 @@ static void leave(const foreign_module *m)
 {
     ((heap *)(void *)FOREIGN_WINDOW->heap)->error = errno;
     running->handler.in_module = false;
+    if (UNLIKELY(running->handler.checks == CHECKS_FULL)) {
+        guard_check_kernel_data(running);
+    }
     foreign_end_line(running);
-    running->handler.in_module = true;
+    handler_continue(&running->handler);
     if (UNLIKELY(running->checks_all)) {
         heap_watch_end();
         heap_check(running, FOREIGN_WINDOW->heap);

@@ -11,6 +11,8 @@
  *   after `accepts`. The first handlers of a run have it, then fewer and fewer, down to one of
  *   SKIPPED_MAX: a handler that makes a mistake often makes it soon. With world_check_all_writes(),
  *   and in a search through all runs, all have it.
+ * - The timers and counters of a node are before its state. The kernel changes them if the handler
+ *   calls it, so a full check compares them before each such call and copies them again after it.
  * - To read the flags of the processor (base/processor.h) costs 5 % of a short handler. So this is
  *   a part of the full check. Only C libraries under test have it after each handler: they can call
  *   fesetround(). A last check follows when the kernel returns to its caller.
@@ -134,11 +136,14 @@ __attribute__((noinline)) static void remember(guarded_bytes *g, const unsigned 
     }
 }
 
-/* Remembers what is near [begin, end), but inside of the block, as `before` and the next one. */
-static void remember_near(guarded_bytes *before, const unsigned char *block, size_t size,
+/* Remembers what is near [begin, end), as `part` and the next one. The unused bytes before the
+ * block count only with world_check_all_writes(): they would slow down short runs. */
+static void remember_near(world *w, guarded_part part, const unsigned char *block, size_t size,
                           const unsigned char *begin, const unsigned char *end)
 {
+    guarded_bytes *before = &w->guarded[part];
     size_t first = (size_t)(begin - block), left = (size_t)(block + size - end);
+    first += w->checks_all ? block_unused_before(size) : 0;
     first = first < NEAR_BYTES ? first : NEAR_BYTES;
     remember(before, begin - first, first);
     remember(before + 1, end, left < NEAR_BYTES ? left : NEAR_BYTES);
@@ -152,7 +157,21 @@ static uint32_t skipped_after(uint32_t checks)
     return skipped < SKIPPED_MAX ? (uint32_t)skipped : SKIPPED_MAX;
 }
 
-/* The timers and counters of the node itself may change: the kernel does it for the handler. */
+void guard_remember_kernel_data(world *w)
+{
+    const size_t end = w->stack[0].state_offset - GUARD_BEFORE;
+    const size_t size = end < NEAR_BYTES ? end : NEAR_BYTES;
+    remember(&w->guarded[GUARDED_KERNEL_DATA], (unsigned char *)w->handler.core + end - size, size);
+}
+
+/* An earlier handler without a full check can have written to the unused bytes around the state. If
+ * this one wrote the same values again, the comparison would find nothing. */
+static void clear_gaps(const handler *h)
+{
+    memset((unsigned char *)h->core + h->info->state_offset - GUARD_BEFORE, 0, GUARD_BEFORE);
+    memset(h->state_end + GUARD_AFTER, 0, READABLE_AFTER_STATE - GUARD_AFTER);
+}
+
 void guard_remember(world *w, const void *input, size_t size)
 {
     const handler *h = &w->handler;
@@ -161,7 +180,9 @@ void guard_remember(world *w, const void *input, size_t size)
     const uint32_t first = w->stack[0].state_offset - GUARD_BEFORE;
     w->g.unchecked = w->checks_all || steps_have_begun(w) ? 0 : skipped_after(w->g.fully_checked);
     w->g.fully_checked++;
-    remember_near(&w->guarded[GUARDED_BEFORE_NODE], w->nodes, nodes_bytes(w), node,
+    clear_gaps(h);
+    guard_remember_kernel_data(w);
+    remember_near(w, GUARDED_BEFORE_NODE, w->nodes, nodes_bytes(w), node,
                   h->state_end + GUARD_AFTER);
     const uint32_t below = l->state_offset - first;
     const uint32_t size_below = w->checks_all || below < BELOW_MAX ? below : BELOW_MAX;
@@ -172,7 +193,7 @@ void guard_remember(world *w, const void *input, size_t size)
     if (w->stable_stride > 0) {
         const unsigned char *stable =
             w->stable + (size_t)h->node * w->stable_stride + l->stable_offset;
-        remember_near(&w->guarded[GUARDED_BEFORE_STABLE], w->stable, stable_bytes(w), stable,
+        remember_near(w, GUARDED_BEFORE_STABLE, w->stable, stable_bytes(w), stable,
                       stable + l->stable_size + (l->stable_size > 0 ? GUARD_AFTER : 0));
     }
     if (l->stable_size > 0) {
@@ -256,10 +277,25 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
     module_fail(w, MODULE_WRITE, text, 0, NOBODY);
 }
 
+/* The kernel needs these data to end the run, so they get their old values back. */
+void guard_check_kernel_data(world *w)
+{
+    const guarded_bytes *g = &w->guarded[GUARDED_KERNEL_DATA];
+    const unsigned char *at = changed_byte(g->from, g->copy, g->size);
+    if (at) {
+        memcpy((unsigned char *)(uintptr_t)g->from, g->copy, g->size);
+        report_write(w, at, GUARDED_KERNEL_DATA);
+        guard_remember_kernel_data(w);
+    }
+}
+
 void guard_check(world *w)
 {
     guarded_part part;
     module_check_processor(w);
+    if (w->handler.checks == CHECKS_FULL) {
+        guard_check_kernel_data(w);
+    }
     const unsigned char *at = w->handler.checks == CHECKS_FULL || !guard_holds(w->handler.state_end)
                                   ? find_write(w, &part)
                                   : NULL;

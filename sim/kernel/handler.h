@@ -53,6 +53,10 @@ static inline handler_checks usual_checks(const world *w)
 
 void guard_remember(world *w, const void *input, size_t size); /* before a full check */
 void guard_check(world *w);                                    /* a finding ends the run */
+/* In a full check, before and after a function of dasim.h, which can change the data that the
+ * kernel has about the node. */
+void guard_check_kernel_data(world *w);
+void guard_remember_kernel_data(world *w);
 /* What a module has done that used an address near the blocks of the nodes; NULL: it is not. */
 const char *guard_explain_address(const world *w, const void *address);
 void view_reserve(world *w, size_t input); /* makes `view`, with room for an input of this size */
@@ -157,7 +161,16 @@ static ALWAYS_INLINE void handler_begin(world *w, core *c, uint32_t node, uint32
     h->in_module = true;
 }
 
-/* After it. */
+/* After the kernel has changed the world for the running handler. */
+static ALWAYS_INLINE void handler_continue(handler *h)
+{
+    if (UNLIKELY(h->checks == CHECKS_FULL)) {
+        guard_remember_kernel_data(h->world);
+    }
+    h->in_module = true;
+}
+
+/* After the handler. */
 static ALWAYS_INLINE void handler_end(world *w)
 {
     handler *h = &w->handler;

@@ -54,6 +54,8 @@ void *block_move(unsigned char *block, size_t size, uintptr_t to);
 /* The same for memory that modules can read, but not write. It gets a copy of `bytes`. */
 void *constant_new(const void *bytes, size_t size);
 void constant_free(const void *block, size_t size);
+/* Bytes before a block of this size where a write does not crash; at most NEAR_BYTES. */
+size_t block_unused_before(size_t size);
 /* Is the address in the block, or in the unusable pages around it? */
 bool block_is_near(const unsigned char *block, size_t size, const void *address);
 
