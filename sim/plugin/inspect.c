@@ -127,7 +127,8 @@ static bool inspect_memory(const report *r, const elf_file *e)
     if (bytes > 0) {
         return refuse(r,
                       "the module has %" G_GUINT64_FORMAT " bytes of static or global variables; "
-                      "keep the data of an algorithm in its state",
+                      "keep the data of an algorithm in its state, and make constants const, as in "
+                      "`static const char *const names[]`",
                       bytes);
     }
     return true;

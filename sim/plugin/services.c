@@ -310,6 +310,25 @@ bool operation_has_valid_id(const dasim_message *o, const void *arg, const dasim
     return false;
 }
 
+/* If `reserved` is not 0, the member after it has a wrong value: the module has
+ * written {node, term}, or has not set all members. */
+static bool has_clear_reserved(const operation *o, const void *arg, char *error, size_t error_size)
+{
+    _Static_assert(offsetof(dasim_lock, reserved) == offsetof(dasim_leader, reserved), "one place");
+    const dasim_field *fields = o->message.fields;
+    uint32_t reserved = 0;
+    if (fields == lock_fields || fields == grant_fields || fields == leader_fields) {
+        memcpy(&reserved, (const char *)arg + offsetof(dasim_lock, reserved), sizeof reserved);
+    }
+    if (reserved != 0) {
+        snprintf(error, error_size,
+                 "it sent %s with reserved = %" PRIu32 ", but this member must be 0; write %s x = "
+                 "{.%s = ...}",
+                 o->message.name, reserved, o->type, fields[0].name);
+    }
+    return reserved == 0;
+}
+
 static bool is_known_call_valid(const operation *o, const void *arg, size_t size,
                                 const dasim_config *config, char *error, size_t error_size)
 {
@@ -327,7 +346,8 @@ static bool is_known_call_valid(const operation *o, const void *arg, size_t size
         return false;
     }
     return o->type == NULL || has_text ||
-           operation_has_valid_id(&o->message, arg, config, "it sent", error, error_size);
+           (operation_has_valid_id(&o->message, arg, config, "it sent", error, error_size) &&
+            has_clear_reserved(o, arg, error, error_size));
 }
 
 bool operation_check(const dasim_algorithm *a, bool is_request, uint32_t op, const void *arg,
@@ -339,6 +359,14 @@ bool operation_check(const dasim_algorithm *a, bool is_request, uint32_t op, con
     }
     const char *kind = is_request ? "request" : "indication";
     const dasim_message *o = operation_of(a, is_request, op);
+    const dasim_message *own = is_request ? a->requests : a->indications;
+    if (op >= DASIM_OWN && own && own->name == NULL) { /* as after [DECIDE] = {...} */
+        snprintf(error, error_size,
+                 "it sent %s %" PRIu32 ", but entry 0 of .%ss is empty, which ends the list; the "
+                 "index of an entry is its number minus DASIM_OWN",
+                 kind, op, kind);
+        return false;
+    }
     if (o == NULL) {
         snprintf(error, error_size, "it sent %s %" PRIu32 ", but the %ss of %s are: ", kind, op,
                  kind, a->provides);

@@ -5,7 +5,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
 {
     (void)arg, (void)size;
     dasim_lock lock;
-    lock.resource = 0;
+    lock.resource = lock.reserved = 0;
     if (op == DASIM_ACQUIRE && self->id == 0) {
         dasim_indicate(self, DASIM_GRANTED, &lock, sizeof lock);
     }

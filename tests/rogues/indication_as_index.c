@@ -1,0 +1,18 @@
+/* Uses the number of an indication as its index, as it is right for messages.
+ *
+ * page: it sent indication 64, but entry 0 of .indications is empty, which ends the list
+ * status: 1
+ */
+#include <dasim.h>
+
+enum { DONE = DASIM_OWN };
+
+static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t size)
+{
+    (void)op, (void)arg, (void)size;
+    dasim_indicate(self, DONE, NULL, 0);
+}
+
+DASIM_ALGORITHM(.name = "indication_as_index", .title = "a rogue", .provides = DASIM_MUTEX,
+                .on_request = on_request,
+                .indications = (const dasim_message[]){[DONE] = {"DONE"}, {0}});
