@@ -130,14 +130,15 @@ static bool is_searched(const exploration *x, const run_verdict *v)
     return explore_extent(x, v->property) && !(v->property == &bounded_bypass && v->as_expected);
 }
 
-static const char an_assertion[] = "an assertion";
+/* In place of a property: an assertion, a module or a function of the scenario fails. */
+static const char a_failure[] = "a failure";
 
 /* The property that the run violates; NULL: none. `wanted`: only this one counts. If it is NULL and
  * the run violates several, one that was searched. */
 static const char *violated_in(const exploration *x, const run_result *r, const char *wanted)
 {
     bool has_failed = r->status == RUN_CHECK || r->status == RUN_CRASH || r->status == RUN_CALLBACK;
-    const char *name = has_failed && (!wanted || wanted == an_assertion) ? an_assertion : NULL;
+    const char *name = has_failed && (!wanted || wanted == a_failure) ? a_failure : NULL;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
         bool is_violated = v->finding.verdict == VERDICT_VIOLATED;
@@ -167,15 +168,23 @@ static char *words_for(const exploration *x, uint64_t seed, const char *violated
     const scenario *s = x->scenario;
     GString *text = g_string_new(NULL);
     bool is_changed = x->leaves_out_faults || x->links.left_out || x->options.elects;
-    g_string_printf(text, "%s`dasim run %s --seed %" PRIu64, is_changed ? "without faults, " : "",
-                    s->file, seed);
+    g_string_printf(text, "%s`dasim run ", is_changed ? "without faults, " : "");
+    append_shell_file(text, s->file);
+    for (char **folder = s->path; *folder; folder++) {
+        append_shell_option(text, "plugin-path", *folder);
+    }
+    g_string_append_printf(text, " --seed %" PRIu64, seed);
     for (guint i = 0; i < s->params->len; i++) {
         const scenario_param *p = &g_array_index(s->params, scenario_param, i);
         if (p->is_set) {
             append_shell_setting(text, p->name, p->value);
         }
     }
-    g_string_append_printf(text, "` violates %s", violated);
+    if (violated == a_failure) {
+        g_string_append(text, "` fails");
+    } else {
+        g_string_append_printf(text, "` violates %s", violated);
+    }
     return g_string_free(text, FALSE);
 }
 
@@ -289,7 +298,7 @@ static char *repeat_violation(exploration *x, catalogue *modules)
         text = that_fails(x, modules, counterexample_text(x, x->scenario, i), &error);
     }
     if (text == NULL && x->result.repeats == x->result.steps->len) { /* the run has an end */
-        char *words = violating_run(x, modules, violated ? violated : an_assertion, false, &reason);
+        char *words = violating_run(x, modules, violated ? violated : a_failure, false, &reason);
         keep_reason(x, reason);
         g_strlcpy(x->witness, words ? words : "", sizeof x->witness);
         doubt(x, words ? ""

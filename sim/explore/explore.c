@@ -195,6 +195,7 @@ static void note_left_out(exploration *x)
 bool explore_prepare(exploration *x, scenario *s, GError **error)
 {
     x->scenario = s;
+    crashes_catch(x->options.interrupted, 0); /* a new world asks the modules for their sizes */
     if (!check_nodes(x, error) || !check_functions(s, error)) {
         return false;
     }

@@ -203,7 +203,7 @@ const char *module_null_reason(void)
     if (h->formats_note) {
         return "; does dasim_note() have %s for a number?";
     }
-    if (h->has_no_list == running->cause) {
+    if (h->function != ACCEPTS && h->has_no_list == running->cause) {
         return "; dasim_neighbours() returns NULL if there is no topology";
     }
     if (h->input_size > 0 || h->function == ON_BOOT || h->function == ON_TIMER) {

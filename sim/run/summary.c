@@ -409,6 +409,16 @@ GArray *summary_remarks(const scenario *s, const run_result *r)
     return p.remarks;
 }
 
+/* The record for --stop-at; 0: there is none. No record starts `accepts`, so gdb can stop in it
+ * only when it fails: at its crash, or at the next record, which reports the failure. */
+static uint64_t record_to_stop_at(const module_failure *f)
+{
+    if (f->function != ACCEPTS) {
+        return f->record;
+    }
+    return f->error == MODULE_WRITE || f->error == MODULE_LOOP ? 0 : f->record + 1;
+}
+
 /* One record starts on_boot of all components, so it needs a name for any but the first of them. */
 static void append_stop(const scenario *s, const module_failure *f, GString *text)
 {
@@ -417,7 +427,7 @@ static void append_stop(const scenario *s, const module_failure *f, GString *tex
         needs_name |= s->world.stack[i].algorithm->on_boot != NULL;
     }
     g_string_append_printf(text, "add --stop-at %" PRIu64 "%s%s to this command\n",
-                           needs_name ? f->cause : f->record, needs_name ? ":" : "",
+                           needs_name ? f->cause : record_to_stop_at(f), needs_name ? ":" : "",
                            needs_name ? s->world.stack[f->component].algorithm->name : "");
 }
 
@@ -453,7 +463,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
         append_command(s, r, p->text);
         g_string_append_c(p->text, '\n');
         const module_failure *failure = world_failure(r->world);
-        if (failure && failure->record > 0 && *s->stack[failure->component].file &&
+        if (failure && record_to_stop_at(failure) > 0 && *s->stack[failure->component].file &&
             !external_is_used(s)) {
             put_label(p, "to see it in gdb");
             append_stop(s, failure, p->text);
