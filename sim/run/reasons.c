@@ -27,7 +27,7 @@ char *stuck_words(const session *s)
                            s->scenario->world.stack[last.component].algorithm->name, last.node);
 }
 
-/* A typical first mistake: every message causes several others. */
+/* Typical first mistakes: every message causes several others, or a timer has no time. */
 char *flood_words(const session *s)
 {
     const message_flood f = world_flood(s->world);
@@ -35,9 +35,14 @@ char *flood_words(const session *s)
     if (f.messages < f.pending / 2) {
         return g_strdup_printf("stopped because %" PRIu64 " events are pending", f.pending);
     }
+    module_failure last;
+    bool by_timer = world_last_handler(s->world, &last) && last.function == ON_TIMER;
     return g_strdup_printf("stopped because of a flood: %" PRIu64 " %s messages of %s are in "
-                           "flight; does a node answer each of them with several others?",
-                           f.messages, a->messages[f.type].name, a->name);
+                           "flight; %s",
+                           f.messages, a->messages[f.type].name, a->name,
+                           by_timer
+                               ? "the last handler was on_timer: is the time of a timer too short?"
+                               : "does a node answer each of them with several others?");
 }
 
 /* What has failed, and where. */

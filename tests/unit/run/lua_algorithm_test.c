@@ -66,6 +66,19 @@ static void fails(const char *body, const char *expected)
 
 #define VALUE(text) "me:check(false, " text ")"
 
+Test (lua_algorithm, a_flood_of_messages_from_a_timer_names_the_timer) {
+    const run_options little = {.memory = 1 << 20};
+    outcome o =
+        perform("local function tick(me) me:broadcast('M') me:arm('t', 0 * ms) end\n"
+                "return scenario { nodes = 2, duration = '1s', links = { latency = '1ms' },\n"
+                "  run = algorithm { name = 'x', messages = { M = 'm' }, on_boot = tick,\n"
+                "    on_timer = { t = tick }, on_message = { M = function() end } } {} }",
+                1, &little);
+    cr_expect(strstr(o.result->explanation, "in flight; the last handler was on_timer"), "%s",
+              o.result->explanation);
+    outcome_clear(&o);
+}
+
 Test (lua_algorithm, fields_begin_with_their_defaults) {
     gives(VALUE("me.n .. tostring(me.on) .. tostring(me.t) .. tostring(me.who) .. me.role"),
           "5true3msnobodyidle");
