@@ -15,13 +15,14 @@ typedef struct call {
     lua_component *component;
     lua_handler handler;
     bool is_boot, recovering;
-    bool *accepts; /* not NULL: the handler only says whether it accepts the message */
+    bool is_in_any; /* the handler has returned, and on_any runs */
+    bool *accepts;  /* not NULL: the handler only says whether it accepts the message */
 } call;
 
 /* Runs in the protected call. Calls the handler, and then on_any until it does not return true. */
 static int run_functions(lua_State *L)
 {
-    const call *what = lua_touserdata(L, 1);
+    call *what = lua_touserdata(L, 1);
     const lua_component *c = what->component;
     sandbox_works_for(L, c->declaration->line);
     if (what->handler.function != LUA_NOREF) {
@@ -41,6 +42,7 @@ static int run_functions(lua_State *L)
     if (c->any.function == LUA_NOREF) {
         return 0;
     }
+    what->is_in_any = true;
     for (int i = 0; i < AGAIN_MAX; i++) {
         lua_rawgeti(L, LUA_REGISTRYINDEX, c->any.function);
         lua_rawgeti(L, LUA_REGISTRYINDEX, c->me);
@@ -111,15 +113,21 @@ static void carry_out(lua_component *c, dasim_node *self)
 }
 
 /* For a search through all runs, this is a failure of the module: it then shows the steps. */
-static void fail(lua_component *c, dasim_node *self, world *w, GError *error)
+static void fail(const call *what, dasim_node *self, world *w, GError *error)
 {
+    const lua_component *c = what->component;
     script *s = c->script;
     if (steps_have_begun(w)) {
         self->api->fail(self, error->message, 0);
     } else if (s->failure == NULL) {
-        char where[128];
-        g_snprintf(where, sizeof where, " (%s on node %" PRIu32 " at %s)", c->algorithm.name,
-                   self->id, duration_format(world_now(w)).text);
+        char where[192];
+        module_failure running;
+        world_last_handler(w, &running);
+        g_snprintf(where, sizeof where,
+                   " (%s in %s on node %" PRIu32 " at %s, after record %" PRIu64 ")",
+                   c->algorithm.name,
+                   what->is_in_any ? "on_any" : module_function_name(running.function), self->id,
+                   duration_format(world_now(w)).text, world_records(w));
         script_fail(s, error, where);
     }
     g_error_free(error);
@@ -160,7 +168,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     memset(c->current.of, 0, sizeof c->current.of);
     carry_out(c, self); /* also what the function did before an error: it helps to find the cause */
     if (!fine) {
-        fail(c, self, context.world, error);
+        fail(&what, self, context.world, error);
     }
     g_array_set_size(c->effects, 0);
     g_byte_array_set_size(c->bytes, 0);

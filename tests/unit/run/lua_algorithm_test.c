@@ -55,7 +55,7 @@ static void fails(const char *body, const char *expected)
 {
     char *found = explanation_of(body);
     const char *words = strstr(found, ":4: ");
-    char *where = strstr(found, " (x on node 1 at 0)");
+    char *where = strstr(found, " (x in on_boot on node 1 at 0, after record ");
     cr_expect_not_null(where, "%s", found);
     if (where) {
         *where = '\0';
