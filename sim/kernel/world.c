@@ -293,6 +293,11 @@ void world_stop(world *w)
 
 /* -------------------------------------------------------------------------------- reading */
 
+int64_t world_timer_drew_at(const world *w)
+{
+    return w->g.timer_drew_at;
+}
+
 int64_t world_now(const world *w)
 {
     return w->g.now;
