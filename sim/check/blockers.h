@@ -31,6 +31,7 @@ typedef struct blocked_call {
     bool has_object;     /* for the object that the call names */
     char *condition;     /* of this monitor; NULL: none */
     bool is_of_server;   /* it waits for a client or a message, from any process */
+    bool needs_room;     /* it writes, and waits until another process reads */
     moment_of_run since; /* it began to wait, or the last process that could have helped left */
 } blocked_call;
 

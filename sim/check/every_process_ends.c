@@ -3,7 +3,8 @@
  * decided.
  *
  * p:serve() marks a process that is meant to wait forever. It may wait for a request, which comes
- * from outside of the scenario, but not for something that a process in a deadlock holds.
+ * from outside of the scenario, but not for something that a process in a deadlock holds, nor for
+ * room that no reader will make.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
@@ -371,17 +372,30 @@ static bool could_serve(const process_graph *g)
 /* The records do not say whether the scenario has a duration, so the words fit both cases. */
 #define SET_DURATION "set a `duration` longer than this run"
 
+/* Has the process waited only for the smaller part of the run? Then it can be a client that has
+ * received many answers, and the end of the run has stopped its server. */
+static bool waits_briefly(const process_graph *g, const process *p)
+{
+    int64_t last = 0;
+    for (guint i = 0; i < g->processes->len; i++) {
+        last = MAX(last, process_at(g, i)->body.since);
+    }
+    return p->body.since > last / 2;
+}
+
 /* How can processes that have not ended do so? */
 static const char *advice(const process_graph *g)
 {
     uint32_t future = 0;
-    bool continues = false, cycles = false, waits = false;
+    bool continues = false, cycles = false, waits = false, was_served = false;
     for (guint i = 0; i < g->processes->len; i++) {
         const process *p = process_at(g, i);
         bool does_more = p->step == PROCESS_CONTINUES && !p->body.cycles;
         continues |= does_more && !is_paused(g, p);
         cycles |= !p->body.serves && p->body.cycles;
-        waits |= !p->body.serves && !p->body.cycles && !is_paused(g, p);
+        bool is_client = !p->body.serves && !p->body.cycles && !is_paused(g, p);
+        waits |= is_client;
+        was_served = was_served || (is_client && waits_briefly(g, p));
         future |= p->body.future;
     }
     return continues ? "; " SET_DURATION ", or call p:serve() in processes that are meant to go on"
@@ -393,6 +407,7 @@ static const char *advice(const process_graph *g)
                ? "; some processes only repeat the same steps: call p:serve() in those that are "
                  "meant to go on"
            : future & FUTURE_RESUME ? "; the run ended before the end of a pause: " SET_DURATION
+           : was_served             ? "; " SET_DURATION
            : waits ? "; the processes that could end this wait only repeat the same steps, so a "
                      "longer run probably changes nothing"
                    : "";

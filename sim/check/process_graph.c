@@ -27,7 +27,6 @@ process_graph *process_graph_new(const world *w)
     map_init(&g->by_index, sizeof(uint64_t));
     g->nodes = world_nodes(w);
     g->continuing = g_new0(uint32_t, g->nodes + 1u);
-    g->opening = g_new0(uint32_t, g->nodes + 1u);
     g->paused = g_new0(moment_of_run, g->nodes);
     return g;
 }
@@ -43,7 +42,6 @@ void process_graph_free(process_graph *g)
     map_clear(&g->by_number);
     map_clear(&g->by_index);
     g_free(g->continuing);
-    g_free(g->opening);
     g_free(g->paused);
     g_free(g);
 }
@@ -181,10 +179,12 @@ const process *ended_holder(const process_graph *g, const process *p)
     return NULL;
 }
 
-/* A process that continues has opened the semaphore or the monitor, or can still do so. */
+/* A process that continues has opened the semaphore or the monitor, or can still do so: one that
+ * repeats its steps can leave its loop if anything new happens, also on another node. */
 static bool has_user(const process_graph *g, const process *p)
 {
-    bool has = !g->only_users && g->opening[p->node] > 0;
+    bool is_new = g->opening > 0 || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
+    bool has = !g->only_users && is_new && g->continuing[p->node] > 0;
     for (guint i = 0; i < p->blocked.processes->len && !has; i++) {
         uint32_t index = g_array_index(p->blocked.processes, uint32_t, i);
         const process *user = find(g->processes, &g->by_index, key_of(p->node, index));
@@ -204,7 +204,7 @@ static bool waits_for_any(const process *p)
 static bool can_leave_loop(const process_graph *g, const process *p)
 {
     uint32_t by = p->blocked.scope == BLOCKED_BY_NODE ? p->node : g->nodes;
-    return g->opening[g->nodes] > 0 || (p->body.future & FUTURE_FAULT) ||
+    return g->opening > 0 || (p->body.future & FUTURE_FAULT) ||
            (p->body.awaits == AWAITS_ANSWER && g->continuing[by] > 0);
 }
 
@@ -241,18 +241,18 @@ static void mark(process_graph *g, process *p)
     p->continues = true;
     g->continuing[p->node]++;
     g->continuing[g->nodes]++;
-    g->opening[p->node] += !p->body.cycles;
-    g->opening[g->nodes] += !p->body.cycles;
+    g->opening += !p->body.cycles;
 }
 
 void process_graph_reduce(process_graph *g, bool requests_come)
 {
     memset(g->continuing, 0, (g->nodes + 1u) * sizeof *g->continuing);
-    memset(g->opening, 0, (g->nodes + 1u) * sizeof *g->opening);
+    g->opening = 0;
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
-        bool is_request = p->step == PROCESS_REPEATS || (p->body.awaits == AWAITS_ANSWER &&
-                                                         p->blocked.scope != BLOCKED_BY_OWNERS);
+        bool is_request = p->step == PROCESS_REPEATS ||
+                          (p->body.awaits == AWAITS_ANSWER &&
+                           p->blocked.scope != BLOCKED_BY_OWNERS && !p->blocked.needs_room);
         bool can = p->step == PROCESS_CONTINUES || (requests_come && p->body.serves && is_request);
         p->continues = false;
         if ((can && !is_frozen(g, p)) || (p->body.future & FUTURE_END)) {

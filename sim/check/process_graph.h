@@ -40,10 +40,10 @@ typedef struct process_graph {
     map ended_by_number;     /* -> position + 1 */
     map by_number, by_index; /* of the process; of its node and its index there -> position + 1 */
     uint32_t nodes;
-    uint32_t *continuing; /* by node: processes that can continue; then the sum */
-    uint32_t *opening; /* the same, those of them that do not only repeat the same steps: they can
+    uint32_t *continuing;  /* by node: processes that can continue; then the sum */
+    uint32_t opening;      /* those of all nodes that do not only repeat the same steps: they can
                            * open any semaphore or monitor, and change any variable, later */
-    bool only_users;   /* nevertheless, only those that have opened it already can signal it */
+    bool only_users;       /* nevertheless, only those that have opened it already can signal it */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_final;         /* a node that is paused now is never resumed */
 } process_graph;

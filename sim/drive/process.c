@@ -103,6 +103,9 @@ void process_answer(const processes *self, world *w, uint32_t id, uint64_t value
     if (!p->is_idle) {
         process_has_changed(self, w, id);
         p->loop.has_looked = false;
+        if (p->kind == OPERATION_ASK || p->kind == OPERATION_HEAR) { /* a service can count */
+            p->loop.used_at = p->loop.steps.steps;
+        }
         p->loop.polling = p->loop.polling.is_plain ? p->loop.polling : (process_polling){0};
     }
     process_change(s, p, PHASE_READY, p->holds);
@@ -256,10 +259,12 @@ static bool serves_nobody(const processes *self, const world *w, uint32_t id)
 {
     const process *all = process_state_of(self, w)->processes;
     const processes_config *c = &self->config;
-    bool is_so = c->serves && !c->has_duration && all[id].kind == OPERATION_CALL &&
-                 c->serves(c->context, id);
+    operation_kind kind = (operation_kind)all[id].kind;
+    bool is_call = kind == OPERATION_CALL || kind == OPERATION_FORK || kind == OPERATION_AWAIT;
+    bool is_so = c->serves && !c->has_duration && is_call && c->serves(c->context, id);
     for (uint32_t i = 0; is_so && i < self->count; i++) {
-        is_so = !process_is_alive(&all[i]) || c->serves(c->context, i);
+        is_so =
+            !process_is_alive(&all[i]) || c->serves(c->context, i) || process_is_of_round(&all[i]);
     }
     return is_so;
 }
@@ -272,7 +277,8 @@ static void end_step(const processes *self, world *w, uint32_t id, answer last)
     load_counts *counts = &process_state_of(self, w)->counts;
     bool is_idle =
         process_state_of(self, w)->processes[id].is_idle || last.kind == ANSWER_TIMED_OUT;
-    bool cycles = process_cycles(self, w, id) || serves_nobody(self, w, id);
+    bool cycles = process_cycles(self, w, id) || serves_nobody(self, w, id) ||
+                  process_is_of_round(&process_state_of(self, w)->processes[id]);
     is_idle |= !cycles && !self->config.has_duration && process_wanders(self, w, id);
     if (!is_idle && !cycles) {
         load_progress(&self->load, w);
@@ -418,7 +424,8 @@ void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data)
     if (p->phase == PHASE_STARTING || p->phase == PHASE_READY) {
         int64_t more = process_must_wait(self, w, id);
         if (more > 0) {
-            if (!process_repeats(self, w, id)) { /* it will have its turn, so the run goes on */
+            /* It will have its turn, so the run goes on, unless all turns have been idle. */
+            if (!process_repeats(self, w, id) && s->counts.idle_steps <= IDLE_STEPS_MAX) {
                 s->counts.idle_at = world_now(w);
             }
             process_wake(self, w, id, more);

@@ -187,6 +187,7 @@ uint32_t processes_kill(const processes *p, world *w, const char *name);
 typedef struct process_status {
     process_step step; /* WAITS: for an answer, without a timeout */
     bool cycles;       /* see process_body */
+    bool is_of_round;  /* a short child of a server that forks in each of its rounds */
     process_awaits awaits;
     operation_kind kind; /* of its last operation that blocks */
     uint32_t object;     /* LOCK: the resource; CALL, ASK, HEAR: the component; AWAIT: as in the

@@ -48,6 +48,7 @@ void process_call(const processes *self, world *w, uint32_t id, const operation 
                        .flags = o->flags,
                        .size = (uint32_t)o->size};
     p->known |= 1u << o->object;
+    p->loop.has_descriptor = o->descriptor >= 0;
     if (!process_send(self, w, process_node(self, s, id), o->object, o->call, call, o->text)) {
         call = (dasim_call){.process = call.process, .descriptor = -1, .value = -DASIM_ENOSYS};
         take_answer(self, w, id, &call);
@@ -115,6 +116,16 @@ static uint64_t taken_by(uint32_t op, const dasim_call *reply)
     return reply->value < 0 ? 0 : op == DASIM_WAIT ? object : op == DASIM_POST ? -object : 0;
 }
 
+/* The call has taken data, room or a part of a semaphore, and a later one can find that nothing is
+ * left. A p:wait() without a timeout would then only block. */
+static bool uses_up(const process *p, uint32_t op, const dasim_call *reply)
+{
+    bool can_fail = p->until >= 0 || reply->flags & DASIM_WAIT_TRY;
+    return op == DASIM_WAIT ? reply->value >= 0 && can_fail
+                            : reply->value > 0 && (op == DASIM_INPUT ||
+                                                   (op == DASIM_OUTPUT && p->loop.has_descriptor));
+}
+
 void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t component,
                        uint32_t op, const dasim_call *reply, size_t size)
 {
@@ -132,6 +143,7 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
         p->is_idle |= polling_take_answer(self, w, id, reply);
         p->loop.can_change &= !is_final(op, reply);
         p->loop.orbit.unseen += taken_by(op, reply);
+        p->loop.used_at = uses_up(p, op, reply) ? p->loop.steps.steps : p->loop.used_at;
         take_answer(self, w, id, reply);
     } else if (p->kind == OPERATION_FORK && op == DASIM_FORK) {
         process_on_fork(self, w, id, reply->value);

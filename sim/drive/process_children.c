@@ -243,6 +243,8 @@ void process_die(const processes *self, world *w, uint32_t id)
 /* All components have accepted the fork: the child starts, and the parent continues. */
 static void start_child(const processes *self, world *w, uint32_t parent, uint32_t child)
 {
+    enum { STEPS_BEFORE_ROUNDS = 1000 }; /* until then, a server may still start its workers */
+    const processes_config *c = &self->config;
     process_state *s = process_state_of(self, w);
     process *p = &s->processes[child];
     if (!s->processes[parent].has_forked) {
@@ -254,6 +256,8 @@ static void start_child(const processes *self, world *w, uint32_t parent, uint32
     self->config.forked(self->config.context, parent, child);
     process_answer(self, w, parent, child);
     process_start(self, w, child);
+    p->loop.is_of_round = c->serves && !c->has_duration && c->serves(c->context, parent) &&
+                          s->processes[parent].loop.steps.steps > STEPS_BEFORE_ROUNDS;
 }
 
 /* While the parent waits, its `object` is the number of missing answers, and its `value` is the

@@ -193,7 +193,8 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
                                     : process_repeats(self, w, id) ? PROCESS_REPEATS
                                     : waits                        ? PROCESS_WAITS
                                                                    : PROCESS_CONTINUES,
-                            .cycles = process_cycles(self, w, id),
+                            .cycles = process_cycles_for_ever(self, w, id),
+                            .is_of_round = process_is_of_round(p),
                             .kind = (operation_kind)p->kind,
                             .object = p->object,
                             .call = p->call,

@@ -85,10 +85,13 @@ typedef struct process_loop {
     uint64_t has_looked;            /* since that step */
     uint64_t can_change;            /* the same as in a period, for the last step */
     uint64_t repeats;               /* process_repeats() at the last step */
-    uint64_t watched;      /* remaining steps in which its effect on other loops is checked */
-    int64_t now;           /* time of the last step ... */
-    uint64_t steps_now;    /* ... number of steps before it at the same time ... */
-    uint64_t position_now; /* ... and the position after STEPS_AT_INSTANT of them */
+    uint64_t used_at;               /* the last of `steps` that has used something up; 0: none */
+    uint64_t has_descriptor; /* the last call; a mailbox has none, and always takes a message */
+    uint64_t is_of_round;    /* it is a child that a server has forked in one of many rounds */
+    uint64_t watched;        /* remaining steps in which its effect on other loops is checked */
+    int64_t now;             /* time of the last step ... */
+    uint64_t steps_now;      /* ... number of steps before it at the same time ... */
+    uint64_t position_now;   /* ... and the position after STEPS_AT_INSTANT of them */
 } process_loop;
 
 typedef struct process {
@@ -220,6 +223,11 @@ bool process_stops_time(const processes *self, world *w, uint32_t id);
 bool process_repeats(const processes *self, const world *w, uint32_t id);
 /* The process repeats its last steps as long as it receives the same answers. */
 bool process_cycles(const processes *self, const world *w, uint32_t id);
+/* The process cycles, and only something else than its own steps can end that. */
+bool process_cycles_for_ever(const processes *self, const world *w, uint32_t id);
+/* The process is a short child of a server that forks in each of its rounds. Its steps count as
+ * those of the server. */
+bool process_is_of_round(const process *p);
 /* The process would cycle if no random numbers were drawn. */
 bool process_wanders(const processes *self, const world *w, uint32_t id);
 /* The last change that could have ended this loop. */

@@ -128,6 +128,16 @@ void process_count_step(const processes *self, world *w, uint32_t id, bool only_
     }
 }
 
+/* If a process always lost its priority after the same number of steps, that could always be at
+ * the same line of its loop, for example while its flag stops all others. */
+static uint32_t spins_allowed(const process_state *s, world *w)
+{
+    enum { FIXED_TURNS = 64, MORE_MAX = 256 };
+    return SPINS_MAX + (s->spinners < FIXED_TURNS
+                            ? 0
+                            : (uint32_t)world_choose(w, PURPOSE_CHANGE, 1, s->spinners, MORE_MAX));
+}
+
 /* In ns. With many processes they ask less often, because each of them looks at all others. */
 static int64_t ask_again_after(const processes *self)
 {
@@ -257,7 +267,7 @@ int64_t process_must_wait(const processes *self, world *w, uint32_t id)
     }
     if (longest > 0) {
         p->spins = 0;
-    } else if (p->spins >= SPINS_MAX && others_wait) {
+    } else if (p->spins >= SPINS_MAX && others_wait && p->spins >= spins_allowed(s, w)) {
         p->spins = 0;
         p->priority = -(int64_t)++s->spinners;
         return process_must_wait(self, w, id);

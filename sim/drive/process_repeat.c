@@ -331,6 +331,19 @@ bool process_cycles(const processes *self, const world *w, uint32_t id)
            process_is_alive(p);
 }
 
+bool process_cycles_for_ever(const processes *self, const world *w, uint32_t id)
+{
+    const process_loop *l = &process_state_of(self, w)->processes[id].loop;
+    uint64_t period = l->steps.length > 0 ? l->steps.length : ORBIT_STEPS;
+    return process_cycles(self, w, id) && (l->used_at == 0 || l->steps.steps - l->used_at > period);
+}
+
+bool process_is_of_round(const process *p)
+{
+    enum { SHORT_STEPS = 1000 };
+    return p->loop.is_of_round && p->loop.steps.steps < SHORT_STEPS;
+}
+
 bool process_wanders(const processes *self, const world *w, uint32_t id)
 {
     const process *p = &process_state_of(self, w)->processes[id];

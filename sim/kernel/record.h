@@ -139,7 +139,8 @@ typedef struct process_body {
     uint32_t object, holder;
     uint32_t line;   /* of the scenario */
     uint32_t serves; /* 1: it is meant to wait forever */
-    uint32_t cycles; /* 1: it has made the same steps again and again, with the same answers */
+    uint32_t cycles; /* 1: it has made the same steps again and again, with the same answers, and
+                      * they use up nothing whose end it could notice */
     uint32_t future; /* process_future */
 } process_body;
 

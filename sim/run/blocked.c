@@ -94,8 +94,9 @@ static bool only_servers_are_left(const progress_watch *p, const session *s)
         process_status status;
         only = !process_status_of(s->processes, s->world, i, &status) ||
                status.step == PROCESS_ENDED ||
-               (scenario_process_serves(s->scenario, i) &&
-                (status.step == PROCESS_CONTINUES || status.kind == OPERATION_CALL));
+               ((scenario_process_serves(s->scenario, i) || status.is_of_round) &&
+                (status.step == PROCESS_CONTINUES || status.kind == OPERATION_CALL ||
+                 status.kind == OPERATION_FORK || status.kind == OPERATION_AWAIT));
     }
     return only;
 }

@@ -92,7 +92,8 @@ static void report(const session *s, uint32_t process, const process_status *sta
                          .object = status->object,
                          .holder = status->holder,
                          .line = (uint32_t)scenario_process_line(of, process),
-                         .serves = scenario_process_serves(of, process),
+                         .serves = scenario_process_serves(of, process) ||
+                                   (status->is_of_round && status->step == PROCESS_CONTINUES),
                          .cycles = status->cycles,
                          .future = has_ended ? 0 : future};
     /* A request follows immediately, but other waits leave no record. */

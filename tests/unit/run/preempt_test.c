@@ -114,6 +114,25 @@ Test (preempt, with_priorities_a_timeout_is_only_as_probable_as_the_waits_are_lo
 }
 
 /* The causes of a step are the earlier steps of the same process, although all take equal times. */
+Test (preempt, with_priorities_a_loop_is_not_always_stopped_at_the_same_line) {
+    outcome o = perform(
+        "local function polite(me) return function(p)\n"
+        "  local m, d = p:attach('l', 'rw', { atomic = true }), p:attach('d', 'rw')\n"
+        "  for _ = 1, 5 do\n"
+        "    p:write(m, me, 1)\n"
+        "    while p:read(m, 1 - me) == 1 do p:write(m, me, 0) p:write(m, me, 1) end\n"
+        "    p:write(d, 0, p:read(d, 0) + 1)\n"
+        "    p:write(m, me, 0)\n"
+        "  end\n"
+        "end end\n"
+        "return scenario { nodes = 1, run = channel.shared_memory {}, preempt = 'priorities',\n"
+        "  events = 500000, processes = { process(0, polite(0)), process(0, polite(1)) } }",
+        4, NULL);
+    cr_expect_gt(o.result->events, 10000, "both processes must have been in the loop");
+    cr_expect_eq(o.result->exit_status, 0);
+    outcome_clear(&o);
+}
+
 Test (preempt, the_cause_of_a_step_is_the_last_step_of_the_same_process) {
     char *trace = trace_of("local function body(p) local m = p:attach('a', 'rw')\n"
                            "for i = 1, 5 do p:write(m, p:read(m, 0), i) end end\n"

@@ -1,0 +1,80 @@
+/* Processes that repeat their steps, and those that wait for them: what is certain about them? */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+#define ON(node, body) "process(" #node ", function(p) " body " end),\n"
+#define WAITS ON(0, "p:wait(p:semaphore('done', 0))")
+#define POSTS " p:post(p:semaphore('done', 0))"
+#define PAUSES " do p:sleep('1ms') end"
+#define SHORT "duration = '200ms',"
+
+static void expect_verdict(const char *keys, const char *list, verdict expected, const char *words)
+{
+    char *text = g_strdup_printf(
+        "return scenario { nodes = 2, run = { channel.shared_memory {}, channel.pipe {}, "
+        "channel.mailbox {} }, %s processes = {\n%s} }",
+        keys, list);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "every_process_ends")->finding;
+    cr_expect_eq(f->verdict, expected, "%s: %s", list, f->reason);
+    cr_expect(f->reason && strstr(f->reason, words), "%s: %s", list, f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (servers, a_loop_that_uses_something_up_can_end_and_post_later) {
+    static const char *const lists[] =
+        {WAITS ON(0, "local s = p:semaphore('s', 999) while p:try_wait(s)" PAUSES POSTS),
+         WAITS ON(0, "local r, w = p:pipe() p:write(w, ('x'):rep(999)) p:close(w) "
+                     "while p:read(r, 1) ~= ''" PAUSES POSTS),
+         WAITS ON(0,
+                  "local r, w = p:pipe() p:nonblock(w, true) while p:write(w, 'x')" PAUSES POSTS)};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict(SHORT, lists[i], VERDICT_INCONCLUSIVE, "set a `duration` longer");
+    }
+}
+
+Test (servers, a_loop_can_be_ended_from_another_node_and_post_later) {
+    expect_verdict(SHORT,
+                   WAITS ON(0, "repeat until p:receive({ timeout = '1ms' })" POSTS)
+                       ON(1, "p:sleep('1s') p:send(0, 'stop')"),
+                   VERDICT_INCONCLUSIVE, "set a `duration` longer");
+}
+
+Test (servers, neither_heartbeats_nor_another_node_can_post) {
+    expect_verdict(SHORT, WAITS ON(0, "p:serve() while p:send(1, 'x')" PAUSES), VERDICT_VIOLATED,
+                   "waits for semaphore done");
+    expect_verdict(SHORT, WAITS ON(1, "for _ = 1, 999" PAUSES), VERDICT_VIOLATED,
+                   "waits for semaphore done");
+}
+
+#define TICKS                                                                                      \
+    ON(0, "p:serve() local a, b = p:semaphore('a', 0), p:semaphore('b', 0) while "                 \
+          "p:post(a)" PAUSES)
+
+Test (servers, a_client_that_was_served_until_the_end_needs_a_longer_run) {
+    expect_verdict(SHORT,
+                   TICKS ON(0, "local a = p:semaphore('a', 0) for _ = 1, 999 do p:wait(a) end"),
+                   VERDICT_INCONCLUSIVE, "; set a `duration` longer than this run");
+    expect_verdict(SHORT, TICKS ON(0, "p:wait(p:semaphore('b', 0))"), VERDICT_INCONCLUSIVE,
+                   "a longer run probably changes nothing");
+}
+
+#define PAIR(child)                                                                                \
+    ON(0, "p:serve() local r, w = p:pipe() local r2, w2 = p:pipe() local much = ('x'):rep(70000) " \
+          "p:fork(function(c) c:serve() " child " end) p:write(w2, much) p:read(r)")
+
+Test (servers, may_wait_for_room_only_if_a_reader_can_continue) {
+    expect_verdict("", PAIR("c:write(w, much) c:read(r2)"), VERDICT_VIOLATED,
+                   "waits in p:write(pipe 6), whose other end p1.1 has open");
+    expect_verdict("", PAIR("c:receive() c:read(r2)"), VERDICT_HOLDS, "serving: p1");
+}
+
+Test (servers, a_run_ends_if_a_server_forks_in_each_round) {
+    expect_verdict("events = 1000000,",
+                   ON(0, "p:serve() while true do p:fork(function(c) c:sleep('1ms') end) p:wait() "
+                         "end"),
+                   VERDICT_HOLDS, "serving: p1");
+}
