@@ -45,7 +45,7 @@
 #include <string.h>
 
 /* Steps before the first search, and steps of a loop. */
-enum { LOOKS_MIN = 128, LOOKS_MAX = 32, STEPS_MIN = 64, STEPS_MAX = 8 };
+enum { LOOKS_MIN = 128, LOOKS_MAX = 32, STEPS_MIN = 64, STEPS_MAX = 32 };
 
 /* A process that makes so many steps at the same time, and is then in a loop, will not let the time
  * advance. */

@@ -78,3 +78,10 @@ Test (servers, a_run_ends_if_a_server_forks_in_each_round) {
                          "end"),
                    VERDICT_HOLDS, "serving: p1");
 }
+
+Test (servers, a_loop_of_a_dozen_steps_is_known_to_repeat) {
+    expect_verdict("duration = '20s',",
+                   WAITS ON(0, "p:serve() local m = p:monitor('m') while true do p:sleep('100ms') "
+                               "for _ = 1, 4 do p:enter(m) p:signal(m, 'c') p:leave(m) end end"),
+                   VERDICT_VIOLATED, "waits for semaphore done");
+}
