@@ -45,7 +45,7 @@
 #include <string.h>
 
 /* Steps before the first search, and steps of a loop. */
-enum { LOOKS_MIN = 128, LOOKS_MAX = 32, STEPS_MIN = 64, STEPS_MAX = 8 };
+enum { LOOKS_MIN = 128, LOOKS_MAX = 32, STEPS_MIN = 64, STEPS_MAX = 32 };
 
 /* A process that makes so many steps at the same time, and is then in a loop, will not let the time
  * advance. */
@@ -329,6 +329,19 @@ bool process_cycles(const processes *self, const world *w, uint32_t id)
     const process *p = &process_state_of(self, w)->processes[id];
     return (p->loop.steps.length > 0 || (p->loop.orbit.returns && !p->loop.orbit.draws)) &&
            process_is_alive(p);
+}
+
+bool process_cycles_for_ever(const processes *self, const world *w, uint32_t id)
+{
+    const process_loop *l = &process_state_of(self, w)->processes[id].loop;
+    uint64_t period = l->steps.length > 0 ? l->steps.length : ORBIT_STEPS;
+    return process_cycles(self, w, id) && (l->used_at == 0 || l->steps.steps - l->used_at > period);
+}
+
+bool process_is_of_round(const process *p)
+{
+    enum { SHORT_STEPS = 1000 };
+    return p->loop.is_of_round && p->loop.steps.steps < SHORT_STEPS;
 }
 
 bool process_wanders(const processes *self, const world *w, uint32_t id)
