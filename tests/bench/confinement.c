@@ -4,7 +4,8 @@
  * On a shared machine, two long runs in turn differ by more than the 3 % that are to be measured.
  * So they run at the same time on one processor, where the same disturbances hit both, and their
  * processor times are compared (after Bulej et al., "Duet Benchmarking", ICPE 2020). A last figure
- * compares a program with itself: it shows the error of the method.
+ * compares a program with itself: it shows the noise that remains. It does not show differences
+ * between builds: two builds of the same source have differed by 3 %.
  */
 #define _GNU_SOURCE
 #include "bench.h"
@@ -109,8 +110,8 @@ void measure_confinement(void)
                  (const char *[]){"tests/bench/locks.lua", "--set", "entries=15000", NULL});
     measure_long("a long run of PHOLD takes longer by",
                  (const char *[]){"tests/bench/phold.lua", "--plugin-path", modules, NULL});
-    figure_add("the error of the method: two equal runs differ by",
-               percent_added(coordinator, false), "%", NO_AIM, 0);
+    figure_add("noise: two runs of the same program differ by", percent_added(coordinator, false),
+               "%", NO_AIM, 0);
     remove(trace);
     g_free(trace);
     g_free(modules);
