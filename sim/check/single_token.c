@@ -19,6 +19,7 @@
  *
  * The state is not flat: the number of messages in flight has no limit.
  */
+#include "base/digest.h"
 #include "check/lock_history.h"
 #include "check/roles.h"
 #include "check/safety.h"
@@ -143,10 +144,7 @@ static uint32_t count_tokens(const tokens *self, uint32_t resource)
 static bool follows_last(tokens *self, const record *r, uint32_t resource)
 {
     last_message *last = &self->last_sent[(size_t)r->node * self->resources + resource];
-    last_message new = {UINT64_C(0xcbf29ce484222325), r->peer}; /* FNV-1a */
-    for (size_t i = 0; r->body && i < r->size; i++) {
-        new.hash = (new.hash ^ ((const unsigned char *)r->body)[i]) * UINT64_C(0x100000001b3);
-    }
+    last_message new = {digest_of(r->body, r->body ? r->size : 0).low, r->peer};
     bool follows = last->hash != 0 && (last->hash == new.hash || last->to != new.to);
     *last = new;
     return follows;

@@ -5,9 +5,9 @@
 #include "explore/judge.h"
 #include "explore/process_steps.h"
 #include "run/run.h"
+#include "run/summary.h"
 #include "shrink/draft.h"
 #include "shrink/trial.h"
-#include "text/escape.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -165,21 +165,9 @@ static const char *detail_of(const run_result *r, const char *violated)
 /* "`dasim run lock.lua --seed 4` violates mutual_exclusion" */
 static char *words_for(const exploration *x, uint64_t seed, const char *violated)
 {
-    const scenario *s = x->scenario;
-    GString *text = g_string_new(NULL);
     bool is_changed = x->leaves_out_faults || x->links.left_out || x->options.elects;
-    g_string_printf(text, "%s`dasim run ", is_changed ? "without faults, " : "");
-    append_shell_file(text, s->file);
-    for (char **folder = s->path; *folder; folder++) {
-        append_shell_option(text, "plugin-path", *folder);
-    }
-    g_string_append_printf(text, " --seed %" PRIu64, seed);
-    for (guint i = 0; i < s->params->len; i++) {
-        const scenario_param *p = &g_array_index(s->params, scenario_param, i);
-        if (p->is_set) {
-            append_shell_setting(text, p->name, p->value);
-        }
-    }
+    GString *text = g_string_new(is_changed ? "without faults, `" : "`");
+    summary_append_command(x->scenario, seed, false, text);
     if (violated == a_failure) {
         g_string_append(text, "` fails");
     } else {

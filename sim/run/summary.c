@@ -256,24 +256,28 @@ static void put_values_read(page *p, const run_result *r)
 
 /* --------------------------------------------------------------------------- end of the run */
 
-/* The command that repeats this run. */
-static void append_command(const scenario *s, const run_result *r, GString *text)
+void summary_append_command(const scenario *s, uint64_t seed, bool is_untrusted, GString *text)
 {
     g_string_append(text, "dasim run ");
     append_shell_file(text, s->file);
     for (char **folder = s->path; *folder; folder++) {
-        g_string_append(text, " --plugin-path ");
-        append_shell_word(text, *folder);
+        append_shell_option(text, "plugin-path", *folder);
     }
     g_string_append(text, external_is_used(s) ? " --programs" : "");
-    g_string_append(text, r->is_untrusted ? " --untrusted" : "");
-    g_string_append_printf(text, " --seed %" PRIu64, r->seed);
+    g_string_append(text, is_untrusted ? " --untrusted" : "");
+    g_string_append_printf(text, " --seed %" PRIu64, seed);
     for (guint i = 0; i < s->params->len; i++) {
         const scenario_param *param = &g_array_index(s->params, scenario_param, i);
         if (param->is_set) {
             append_shell_setting(text, param->name, param->value);
         }
     }
+}
+
+/* The command that repeats this run. */
+static void append_command(const scenario *s, const run_result *r, GString *text)
+{
+    summary_append_command(s, r->seed, r->is_untrusted, text);
     bool is_first = true;
     for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
         if (r->chaos >> kind & 1) {
