@@ -86,10 +86,17 @@ int __wrap_memcmp(const void *a, const void *b, size_t size)
     return memcmp(a, b, size);
 }
 
-/* In the locale "C", this is strcmp. */
+void sandbox_check_string_order(sandbox *s, sandbox_order_check check)
+{
+    s->check_order = check;
+}
+
+/* In the locale "C", this is strcmp. An error is possible here, as in every comparison. */
 int __wrap_strcoll(const char *a, const char *b)
 {
     spend(2 + strlen(a) / 16);
+    if (sandbox_running && sandbox_running->check_order)
+        sandbox_running->check_order(sandbox_running->running, a, b);
     return strcmp(a, b);
 }
 

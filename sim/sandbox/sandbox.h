@@ -67,6 +67,10 @@ sandbox *sandbox_of(lua_State *lua);
 /* A pointer for the host, at first NULL. The sandbox does not own it. */
 void sandbox_set_host(sandbox *s, void *host);
 void *sandbox_host(const sandbox *s);
+/* `check` is called before Lua compares two strings with < or <=. It may raise an error; otherwise
+ * it must not use the state. */
+typedef void (*sandbox_order_check)(lua_State *lua, const char *a, const char *b);
+void sandbox_check_string_order(sandbox *s, sandbox_order_check check);
 
 /* Compiles Lua source and pushes the function. On an error it pushes nothing. The source may begin
  * with a byte order mark or with a line that starts with #, and may have CRLF line ends. Messages

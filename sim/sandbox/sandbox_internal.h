@@ -29,8 +29,9 @@ typedef enum sandbox_end {
 struct sandbox {
     lua_State *lua;
     void *host;
-    struct lua_string *equal_name; /* "__eq", which Lua never frees */
-    lua_CFunction assertion;       /* assert(), whatever name the script gives to it */
+    sandbox_order_check check_order; /* NULL: none */
+    struct lua_string *equal_name;   /* "__eq", which Lua never frees */
+    lua_CFunction assertion;         /* assert(), whatever name the script gives to it */
 
     lua_State *running; /* the thread that runs now or ran last; at first `lua` */
     bool is_open;       /* a protected call is in progress */

@@ -4,6 +4,7 @@
 #include "script/script.h"
 
 #include "kernel/steps.h"
+#include "sandbox/sandbox.h"
 
 #include <lauxlib.h>
 #include <string.h>
@@ -233,6 +234,30 @@ static int is_at_most(lua_State *L)
     return 1;
 }
 
+static bool is_quantity(const char *text, quantity *q)
+{
+    enum { LENGTH_MAX = 40 };
+    return strnlen(text, LENGTH_MAX) < LENGTH_MAX && quantity_parse(text, q, NULL) == UNITS_FINE &&
+           q->dimension != DIMENSION_NUMBER;
+}
+
+/* For Lua, "5ms" > "10ms". */
+static void refuse_wrong_order(lua_State *L, const char *left, const char *right)
+{
+    quantity a, b;
+    if (!is_quantity(left, &a) || !is_quantity(right, &b) || a.dimension != b.dimension) {
+        return;
+    }
+    int order = strcmp(left, right);
+    if ((order < 0) != (a.value < b.value) || (order > 0) != (a.value > b.value)) {
+        luaL_checkstack(L, LUA_MINSTACK, "comparison");
+        fail_at(L, line_of_caller(L),
+                "Lua compares the strings \"%s\" and \"%s\" by their letters, not by their values; "
+                "write one of them as a product, such as 10 * ms",
+                left, right);
+    }
+}
+
 /* "5ms", "a distribution": without addresses. */
 static int as_text(lua_State *L)
 {
@@ -287,6 +312,7 @@ void handles_open(lua_State *L)
         }
         lua_rawsetp(L, LUA_REGISTRYINDEX, &keys[kind]);
     }
+    sandbox_check_string_order(sandbox_of(L), refuse_wrong_order);
     const char *name;
     quantity q;
     for (size_t i = 0; (i = unit_constant(i, &name, &q)) > 0;) {
