@@ -308,6 +308,10 @@ static int me_agree(lua_State *L)
     }
     const location p = argument_of(L, "me:agree", 1);
     int64_t value = take_integer(L, 2, &p, INT64_MIN, INT64_MAX);
+    if (!lua_isstring(L, 3)) { /* nil, or all tables, would be one subject */
+        const location second = argument_of(L, "me:agree", 2);
+        fail_value(L, 3, &second, "", "a string or a number that names the subject");
+    }
     size_t size;
     const char *subject = sandbox_tostring(L, 3, &size);
     if (memchr(subject, '\0', size)) {

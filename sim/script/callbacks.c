@@ -199,8 +199,8 @@ static int make_now(lua_State *L)
 const language_function callback_functions[] = {
     {"on", make_on, true, 2, 2, "on(\"GRANT\", function(e) ... end)"},
     {"act", make_act},
-    {"state", make_state},
-    {"now", make_now},
+    {"state", make_state, false, 0, 3, "state(0, \"holder\") or state(0, \"holder\", index)"},
+    {"now", make_now, false, 0, 0, "now()"},
     {NULL},
 };
 

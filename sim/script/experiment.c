@@ -180,6 +180,6 @@ static int make_scenario(lua_State *L)
 }
 
 const language_function experiment_functions[] = {
-    {"scenario", make_scenario, true},
+    {"scenario", make_scenario, true, 0, 1, "scenario { ... }"},
     {NULL},
 };

@@ -15,6 +15,9 @@ static int make_for_service(lua_State *L, const char *service)
     static const char *const keys[] = {"command", NULL};
     location p;
     only_in_file(L, "external");
+    if (lua_gettop(L) > 1) {
+        fail_count(L, "external { ... }");
+    }
     reader r = reader_of_argument(L, 1, "external", keys, false);
     reader_need(&r, "command", "\"python3 lock.py\"", &p);
     const char *command = take_text(L, -1, &p), *folder = script_of(L)->folder;

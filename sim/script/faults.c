@@ -178,7 +178,7 @@ static int make_drop(lua_State *L)
 /* duplicate("GRANT", nth(1), ["5ms",] [{ from =, to = }]) */
 static int make_duplicate(lua_State *L)
 {
-    bool has_delay = lua_gettop(L) > 2 && lua_type(L, 3) != LUA_TTABLE;
+    bool has_delay = lua_gettop(L) > 3 || (lua_gettop(L) == 3 && lua_type(L, 3) != LUA_TTABLE);
     rule_plan *rule = make_rule(L, "duplicate", has_delay ? 3 : 2);
     location p = argument_of(L, "duplicate", 3);
     rule->what.duplicate = true;
@@ -369,7 +369,7 @@ const language_function fault_functions[] = {
     {"at", make_at, true},
     {"every", make_every, true},
     {"when", make_when, true},
-    {"chaos", make_chaos, true},
+    {"chaos", make_chaos, true, 0, 1, "chaos { ... }"},
     {"delay", make_delay, true, 3, 4, "delay(\"GRANT\", nth(1), \"5s\")"},
     {"change", make_change, true, 3, 4,
      "change(\"TOLD\", nth(1), { attack = false }, { from = 2 })"},

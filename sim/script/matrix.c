@@ -189,6 +189,6 @@ void matrix_take(lua_State *L, int index, const location *p, scenario *out)
 }
 
 const language_function matrix_functions[] = {
-    {"matrix", make_matrix, true},
+    {"matrix", make_matrix, true, 0, 2, "matrix(\"file.csv\", { unit = \"ms\" })"},
     {NULL},
 };

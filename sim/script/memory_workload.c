@@ -167,8 +167,8 @@ static int make_programs(lua_State *L)
 }
 
 const language_function memory_workload_functions[] = {
-    {"memory_clients", make_memory_clients, true},
-    {"programs", make_programs, true},
+    {"memory_clients", make_memory_clients, true, 0, 1, "memory_clients { ... }"},
+    {"programs", make_programs, true, 0, 1, "programs { ... }"},
     {"read", make_read, true, 1, 1, "read(0)"},
     {"write", make_write, true, 2, 2, "write(0, 1)"},
     {"wait", make_wait, true, 1, 1, "wait(\"5ms\")"},

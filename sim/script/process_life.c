@@ -113,7 +113,7 @@ static int ask_wait(lua_State *L)
         return call_ask(L, &memory_forms[is_monitor ? MEMORY_WAIT_CONDITION : MEMORY_WAIT]);
     }
     method_check_count(L, 0, 2, "p:wait(), p:wait(child) or p:wait(child, { timeout = 0 })");
-    if (lua_istable(L, lua_gettop(L))) {
+    if (lua_gettop(L) == 3 || lua_istable(L, lua_gettop(L))) {
         o.timeout = method_timeout(L, lua_gettop(L), "p:wait");
         lua_pop(L, 1);
     }

@@ -52,6 +52,6 @@ static int make_request_clients(lua_State *L)
 }
 
 const language_function request_workload_functions[] = {
-    {"request_clients", make_request_clients, true},
+    {"request_clients", make_request_clients, true, 0, 1, "request_clients { ... }"},
     {NULL},
 };

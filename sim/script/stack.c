@@ -171,6 +171,9 @@ static int make_component(lua_State *L)
     if (lua_gettop(L) == 0) {
         lua_newtable(L);
     }
+    if (lua_gettop(L) > 1) {
+        fail_count(L, "all parameters of the algorithm in one table");
+    }
     reader r = reader_of_argument(L, 1, a->name, component_keys(L, a), false);
     component *c = script_allocate(L, sizeof *c);
     *c = (component){.algorithm = a, .line = r.line, .depth = 1};

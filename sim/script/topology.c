@@ -89,6 +89,9 @@ static uint32_t take_end(const reader *edge, size_t number)
 static int make_edges(lua_State *L)
 {
     only_in_file(L, "edges");
+    if (lua_gettop(L) > 1) {
+        fail_count(L, "edges { {0, 1}, {1, 2} }");
+    }
     reader r = reader_of_argument(L, 1, "edges", NULL, true);
     size_t count = lua_rawlen(L, 1);
     if (count > EDGES_MAX) {

@@ -204,6 +204,6 @@ static int make_lock_clients(lua_State *L)
 }
 
 const language_function workload_functions[] = {
-    {"lock_clients", make_lock_clients, true},
+    {"lock_clients", make_lock_clients, true, 0, 1, "lock_clients { ... }"},
     {NULL},
 };
