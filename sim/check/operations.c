@@ -22,13 +22,27 @@ static const dasim_message *find_one(const dasim_algorithm *a, bool is_request,
     return NULL;
 }
 
-bool operations_has_field(const dasim_message *o, const char *name)
+static const dasim_field *field_called(const dasim_message *o, const char *name)
 {
     const dasim_field *f = o->fields;
     while (f && f->name && strcmp(f->name, name) != 0) {
         f++;
     }
-    return f && f->name;
+    return f && f->name ? f : NULL;
+}
+
+bool operations_has_field(const dasim_message *o, const char *name)
+{
+    return field_called(o, name) != NULL;
+}
+
+static bool has_too_many_fields(const dasim_message *o)
+{
+    uint32_t count = 0;
+    while (o->fields && o->fields[count].name) {
+        count++;
+    }
+    return count > PARTS_MAX;
 }
 
 /* Does this field only say how many values of another one are in use? */
@@ -45,14 +59,14 @@ static bool is_counter(const dasim_field *fields, const char *name)
 static value_fields fields_named(const dasim_message *o, const char *name)
 {
     value_fields found = {0};
-    bool has_members = !operations_has_field(o, name);
+    const dasim_field *whole = field_called(o, name);
     for (uint32_t i = 0; o->fields && i < PARTS_MAX && o->fields[i].name; i++) {
         const dasim_field *f = &o->fields[i];
         const char *rest = g_str_has_prefix(f->name, name) ? f->name + strlen(name) : "?";
-        bool is_part =
-            *rest == '\0' || strcmp(rest, "_count") == 0 || (has_members && *rest == '_');
+        bool is_part = whole ? f == whole || (field_is_list(whole) && strcmp(rest, "_count") == 0)
+                             : *rest == '_';
         if (is_part && !is_counter(o->fields, f->name)) {
-            found.is_list |= found.parts != 0 || f->count > 1 || f->used != NULL;
+            found.is_list |= found.parts != 0 || field_is_list(f);
             found.has_names |= f->values != NULL;
             found.parts |= UINT64_C(1) << i;
         }
@@ -65,7 +79,7 @@ static bool is_all(const dasim_field *fields, value_fields value)
 {
     bool is = true;
     for (uint32_t i = 0; fields && fields[i].name; i++) {
-        is &= (i < PARTS_MAX && value.parts >> i & 1) || strcmp(fields[i].name, "index") == 0 ||
+        is &= (value.parts >> i & 1) || strcmp(fields[i].name, "index") == 0 ||
               is_counter(fields, fields[i].name);
     }
     return is;
@@ -74,6 +88,9 @@ static bool is_all(const dasim_field *fields, value_fields value)
 bool operations_find_value(const dasim_message *o, value_fields *found)
 {
     *found = fields_named(o, "value");
+    if (has_too_many_fields(o)) {
+        return false;
+    }
     if (found->parts != 0 || is_all(o->fields, *found)) {
         return true;
     }
@@ -92,6 +109,18 @@ bool operations_find_value(const dasim_message *o, value_fields *found)
     return false;
 }
 
+/* Nested lists are read with their unused entries, so only those of the same size can be equal.
+ * Returns that size; 0 for a value of one field. */
+static uint64_t fixed_size(const operation_reader *r, const dasim_field *fields, uint64_t parts)
+{
+    uint64_t size = 0;
+    for (uint64_t left = parts & (parts - 1) ? parts : 0; left != 0; left &= left - 1) {
+        const dasim_field *f = &fields[__builtin_ctzll(left)];
+        size += f->used ? 0 : field_count(f, r->nodes, r->resources);
+    }
+    return size;
+}
+
 /* Returns false if the property cannot compare the values. */
 static bool find_values(operation_reader *r, const operation_names *names)
 {
@@ -103,7 +132,9 @@ static bool find_values(operation_reader *r, const operation_names *names)
     /* Two operations without a value are about the same thing. */
     r->has_no_value = !names->without_value && a->parts == 0 && b->parts == 0;
     are_clear &= b->parts != 0 || (a->parts == 0 && !names->only_indications);
-    return are_clear && !(are_compared && a->is_list != b->is_list);
+    bool are_alike = a->is_list == b->is_list && fixed_size(r, r->request->fields, a->parts) ==
+                                                     fixed_size(r, r->indication->fields, b->parts);
+    return are_clear && (are_alike || !are_compared);
 }
 
 /* A property that read only one of two such indications would give false verdicts. */
@@ -144,6 +175,11 @@ char *operations_missing(const world_config *config, const operation_names *name
         return g_strdup_printf("the algorithm has both indications %s and %s, but the property "
                                "can read only one; give the other one another name",
                                names->indications[0], names->indications[1]);
+    }
+    if (r.request && r.indication &&
+        (has_too_many_fields(r.request) || has_too_many_fields(r.indication))) {
+        return g_strdup_printf("the property can read at most %d fields of %s and %s", PARTS_MAX,
+                               r.request->name, r.indication->name);
     }
     if (r.request && r.indication) {
         return g_strdup_printf("the property cannot compare the values of %s and %s; each needs a "

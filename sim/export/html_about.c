@@ -82,7 +82,7 @@ static void add_fields(GString *json, const world *w, const char *key, const das
         g_string_append_printf(json, ",\"type\":\"%s\",\"count\":%" PRIu32 ",\"array\":%s,",
                                type_names[fields[i].type],
                                field_count(&fields[i], nodes, resources),
-                               fields[i].count > 1 ? "true" : "false");
+                               field_is_list(&fields[i]) ? "true" : "false");
         add_key(json, "help", fields[i].help);
         if (fields[i].used) {
             g_string_append_c(json, ',');

@@ -6,6 +6,11 @@ bool field_is_from_clock(const dasim_field *field)
     return field->type == DASIM_TIME || field->type == DASIM_STAMP;
 }
 
+bool field_is_list(const dasim_field *field)
+{
+    return field->count > 1 || field->used != NULL;
+}
+
 uint32_t field_stride(const dasim_field *field)
 {
     return field->stride ? field->stride : field_type_size(field->type);

@@ -359,6 +359,7 @@ bool world_is_replay(const world *w); /* it follows the records of a trace */
 int64_t field_value(const void *block, const dasim_field *field, uint32_t offset, uint32_t index);
 void field_set(void *block, const dasim_field *field, uint32_t offset, uint32_t index,
                int64_t value);
+bool field_is_list(const dasim_field *field);       /* even if it has room for only one value */
 uint32_t field_stride(const dasim_field *field);    /* bytes from one value to the next */
 bool field_is_from_clock(const dasim_field *field); /* DASIM_TIME or DASIM_STAMP */
 uint32_t field_count(const dasim_field *field, uint32_t nodes, uint32_t resources);

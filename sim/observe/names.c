@@ -172,7 +172,7 @@ static void append_fields(const world *w, const record *r, GString *text, const 
         g_string_append(text, s->before_name);
         g_string_append(text, fields[i].name);
         g_string_append(text, s->after_name);
-        if (fields[i].count > 1) {
+        if (field_is_list(&fields[i])) {
             append_array(text, s, r, &fields[i], offset, count);
         } else {
             append_value(text, s, &fields[i], field_value(r->body, &fields[i], offset, 0));

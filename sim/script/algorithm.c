@@ -239,7 +239,7 @@ static dasim_message *read_messages(const reader *r, const char *key, shape **sh
             messages[i].help = script_keep(L, take_text(L, -1, &member));
             (*shapes)[i] = (shape){.kind = SHAPE_RECORD};
         } else {
-            shape_take_record(L, -1, &member, messages[i].name, &(*shapes)[i]);
+            shape_take_record(L, -1, &member, messages[i].name, true, &(*shapes)[i]);
             if (lua_rawgeti(L, -1, 1) == LUA_TSTRING) {
                 messages[i].help = script_keep(L, take_text(L, -1, &member));
             }
@@ -460,7 +460,7 @@ static int make_algorithm(lua_State *L)
     shape *const shapes[] = {&d->state, &d->stable};
     for (int i = 0; i < 2; i++) {
         bool given = reader_get(&r, blocks_of[i], &p);
-        shape_take_record(L, given ? -1 : lua_gettop(L) + 1, &p, blocks_of[i], shapes[i]);
+        shape_take_record(L, given ? -1 : lua_gettop(L) + 1, &p, blocks_of[i], false, shapes[i]);
         lua_pop(L, given);
     }
     d->on_boot = read_function(&r, "on_boot");

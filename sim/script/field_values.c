@@ -61,7 +61,7 @@ state_field state_field_find(lua_State *L, const world_config *config, const cha
 
 int field_first_index(const dasim_field *field)
 {
-    return field->count > 1 && field->count < DASIM_PER_NODE;
+    return field_is_list(field) && field->count < DASIM_PER_NODE;
 }
 
 /* Pushes `count` values from number `first` on as a table whose first index is `base`. */
@@ -89,7 +89,7 @@ void field_push_all(lua_State *L, const world_config *config, const dasim_field 
             values_push(L, field, block, offset, i * nodes, nodes, 0);
             lua_rawseti(L, -2, i);
         }
-    } else if (field->count > 1) {
+    } else if (field_is_list(field)) {
         values_push(L, field, block, offset, 0, count, field_first_index(field));
     } else if (count > 0) {
         field_push(L, field, field_value(block, field, offset, 0));

@@ -50,42 +50,14 @@ void field_push(lua_State *L, const dasim_field *field, int64_t value)
     }
 }
 
-/* Sets a field of a message: a value, or a table if the field is an array; nodes and resources are
- * numbered from 0, as for property(). Elements after the end of the message, and those that are not
- * in use, are left out. */
-static void set_field(lua_State *L, const world *w, const record *r, const dasim_field *fields,
-                      uint32_t which)
-{
-    const world_config *config = world_config_of(w);
-    const dasim_field *field = &fields[which];
-    uint32_t offset = field_offset(fields, which, config->nodes, config->resources);
-    uint32_t count =
-        field_present(r->body, r->size, fields, which, config->nodes, config->resources);
-    bool is_list = field->count > 1;
-    if (is_list) {
-        lua_newtable(L);
-    }
-    for (uint32_t i = 0; i < count; i++) {
-        sandbox_charge(L, 5);
-        field_push(L, field, field_value(r->body, field, offset, i));
-        if (is_list) {
-            lua_rawseti(L, -2, (lua_Integer)i + field_first_index(field));
-        } else {
-            lua_setfield(L, -2, field->name);
-        }
-    }
-    if (is_list) {
-        lua_setfield(L, -2, field->name);
-    }
-}
-
 static void set_body(lua_State *L, const world *w, const record *r)
 {
     const dasim_field *fields = r->body && r->size > 0 ? record_fields(w, r) : NULL;
     if (fields) {
         lua_newtable(L);
         for (uint32_t i = 0; fields[i].name; i++) {
-            set_field(L, w, r, fields, i);
+            field_push_all(L, world_config_of(w), fields, i, r->body, r->size);
+            lua_setfield(L, -2, fields[i].name);
         }
         lua_setfield(L, -2, "body");
     }

@@ -8,7 +8,8 @@
 #include <lauxlib.h>
 #include <string.h>
 
-enum { ENTRIES_MAX = 1 << 20, CHOICES_MAX = 255, BLOCK_MAX = 1 << 28 };
+enum { ENTRIES_MAX = 1 << 20, CHOICES_MAX = 255 };
+enum { DEPTH_MAX = 16 }; /* all functions on shapes are recursive */
 
 typedef struct shape_handle {
     handle head;
@@ -34,16 +35,36 @@ static const dasim_type types[] = {
     [SHAPE_NODE] = DASIM_NODE,  [SHAPE_CHOICE] = DASIM_U8,
 };
 
-void shape_take(lua_State *L, int index, const location *p, const char *name, shape *out)
+static void take_record(lua_State *L, int index, const location *p, const char *name, bool has_text,
+                        uint32_t depth, shape *out);
+
+/* `depth`: the number of values around `s`. One declaration can be used many times, so even a short
+ * scenario can describe a very large tree. */
+static void check_depth(lua_State *L, const shape *s, uint32_t depth, int line)
+{
+    sandbox_charge(L, 2);
+    if (depth > DEPTH_MAX) {
+        fail_at(L, line,
+                "a field is nested more than %d levels deep; does its table contain itself?",
+                DEPTH_MAX);
+    }
+    for (uint32_t i = 0; i < shape_part_count(s); i++) {
+        check_depth(L, &s->parts[i], depth + 1, line);
+    }
+}
+
+static void take_shape(lua_State *L, int index, const location *p, const char *name, uint32_t depth,
+                       shape *out)
 {
     const shape_handle *h = handle_at(L, index, HANDLE_SHAPE);
     *out = (shape){.name = name};
     sandbox_charge(L, 10);
+    check_depth(L, h ? &h->shape : out, depth, location_line(L, p));
     if (h) {
         *out = h->shape;
         out->name = name;
     } else if (lua_type(L, index) == LUA_TTABLE) {
-        shape_take_record(L, index, p, name, out);
+        take_record(L, index, p, name, false, depth, out);
         if (out->count == 0) {
             fail_value(L, index, p, "",
                        "a table of fields; for a list write list(100, 0), for a value "
@@ -77,7 +98,8 @@ void shape_take(lua_State *L, int index, const location *p, const char *name, sh
     out->type = shape_is_leaf(out) ? types[out->kind] : DASIM_I64;
 }
 
-void shape_take_record(lua_State *L, int index, const location *p, const char *name, shape *out)
+static void take_record(lua_State *L, int index, const location *p, const char *name, bool has_text,
+                        uint32_t depth, shape *out)
 {
     *out = (shape){.name = name, .kind = SHAPE_RECORD};
     if (lua_isnoneornil(L, index)) {
@@ -87,12 +109,21 @@ void shape_take_record(lua_State *L, int index, const location *p, const char *n
         fail_value(L, index, p, "", "a table { ... }");
     }
     index = lua_absindex(L, index);
+    luaL_checkstack(L, 8, "nested fields");
     size_t count = sandbox_keys(L, index);
     int keys = lua_gettop(L);
     out->parts = script_allocate(L, (count + 1) * sizeof *out->parts);
     for (size_t i = 1; i <= count; i++) {
         lua_rawgeti(L, keys, (lua_Integer)i);
-        if (lua_isinteger(L, -1) && lua_tointeger(L, -1) == 1) { /* the text of a message */
+        if (lua_isinteger(L, -1)) {
+            lua_Integer position = lua_tointeger(L, -1);
+            if (lua_rawget(L, index) != LUA_TSTRING || position != 1 || !has_text) {
+                char found[128];
+                fail_at(L, location_line(L, p),
+                        "%s contains %s without a name; a field needs a name and a default, as in "
+                        "{ count = 0 }",
+                        name ? name : "the record", describe(L, -1, found));
+            }
             lua_pop(L, 1);
             continue;
         }
@@ -108,15 +139,21 @@ void shape_take_record(lua_State *L, int index, const location *p, const char *n
         lua_rawget(L, index);
         reader r = {L, index, p->line, SOURCE_NOWHERE, name ? name : "a record"};
         const location member = {.table = &r, .name = key, .line = location_line(L, p)};
-        shape_take(L, -1, &member, script_keep(L, key), &out->parts[out->count++]);
+        take_shape(L, -1, &member, script_keep(L, key), depth + 1, &out->parts[out->count++]);
         lua_pop(L, 2);
     }
     lua_pop(L, 1);
 }
 
+void shape_take_record(lua_State *L, int index, const location *p, const char *name, bool has_text,
+                       shape *out)
+{
+    take_record(L, index, p, name, has_text, 0, out);
+}
+
 void shape_copy(lua_State *L, const shape *from, shape *to)
 {
-    uint32_t parts = from->kind == SHAPE_RECORD ? from->count : from->parts ? 1 : 0;
+    uint32_t parts = shape_part_count(from);
     *to = *from;
     to->metatable = 0;
     if (parts > 0) {
@@ -141,8 +178,8 @@ static void take_message(lua_State *L, shape *list, const shape *messages, uint3
         names[i < 255 ? i : 254] = messages[i].name;
     }
     if (i == count) {
-        fail_at(L, line_of_caller(L), "list(%u, \"%s\"): the algorithm has no such message%s",
-                list->count, list->message, did_you_mean(list->message, names, hint));
+        fail_at(L, list->line, "list(%u, \"%s\"): the algorithm has no such message%s", list->count,
+                list->message, did_you_mean(list->message, names, hint));
     }
     const shape *message = &messages[i];
     shape *entry = script_allocate(L, sizeof *entry);
@@ -157,20 +194,32 @@ static void take_message(lua_State *L, shape *list, const shape *messages, uint3
     list->message = NULL;
 }
 
-void shape_complete(lua_State *L, shape *s, uint32_t nodes, const shape *messages, uint32_t count)
+static void complete(lua_State *L, shape *s, uint32_t nodes, const shape *messages, uint32_t count,
+                     uint32_t depth)
 {
+    if (s->message && depth > DEPTH_MAX) {
+        fail_at(
+            L, s->line,
+            "list(%u, \"%s\") is nested more than %d levels deep; does the message contain itself?",
+            s->count, s->message, DEPTH_MAX);
+    }
     if (s->message) {
         take_message(L, s, messages, count);
     }
     s->count = s->kind == SHAPE_ROW ? nodes : s->count;
-    uint32_t parts = s->kind == SHAPE_RECORD ? s->count : s->parts ? 1 : 0;
+    uint32_t parts = shape_part_count(s);
     for (uint32_t i = 0; i < parts; i++) {
-        shape_complete(L, &s->parts[i], nodes, messages, count);
+        complete(L, &s->parts[i], nodes, messages, count, depth + 1);
     }
     if (s->kind == SHAPE_LIST && s->used == NULL) {
         s->used = script_allocate(L, sizeof *s->used);
         *s->used = (shape){.kind = SHAPE_NUMBER, .type = DASIM_U32};
     }
+}
+
+void shape_complete(lua_State *L, shape *s, uint32_t nodes, const shape *messages, uint32_t count)
+{
+    complete(L, s, nodes, messages, count, 0);
 }
 
 /* --------------------------------------------------------------------------------- functions */
@@ -187,14 +236,14 @@ static int make_per_node(lua_State *L)
 {
     location p = argument_of(L, "per_node", 1);
     shape *entry = script_allocate(L, sizeof *entry);
-    shape_take(L, 1, &p, NULL, entry);
+    take_shape(L, 1, &p, NULL, 1, entry);
     new_shape(L, SHAPE_ROW)->parts = entry;
     return 1;
 }
 
 static bool has_list(const shape *s)
 {
-    uint32_t parts = s->kind == SHAPE_RECORD ? s->count : s->parts ? 1 : 0;
+    uint32_t parts = shape_part_count(s);
     bool found = s->kind == SHAPE_LIST;
     for (uint32_t i = 0; i < parts && !found; i++) {
         found = has_list(&s->parts[i]);
@@ -210,9 +259,10 @@ static int make_list(lua_State *L)
     const char *text = lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "";
     if (g_ascii_isupper(text[0])) {
         list.message = script_keep(L, text);
+        list.line = what.line;
     } else {
         list.parts = script_allocate(L, sizeof *list.parts);
-        shape_take(L, 2, &what, NULL, list.parts);
+        take_shape(L, 2, &what, NULL, 1, list.parts);
         if (has_list(list.parts)) {
             fail_at(L, what.line, "a list cannot contain lists");
         }

@@ -41,6 +41,7 @@ struct shape {
     shape *parts;
     shape *used;         /* of a list: a leaf, how many entries are in use. The others are 0 */
     const char *message; /* of a list whose entries are messages, until shape_complete() */
+    int line;            /* in which such a list is declared */
     uint32_t moves; /* how often such a value was replaced, or entries of the list have moved: older
                           * views are no longer valid */
     int metatable;  /* of views of such a value; see view.c */
@@ -53,11 +54,17 @@ static inline bool shape_is_leaf(const shape *s)
     return s->kind <= SHAPE_CHOICE;
 }
 
-/* Reads the declaration at `index`: a default value, per_node(...), list(...), one_of(...), or a
- * table of them, which is a record. The shape belongs to the scenario. */
-void shape_take(lua_State *L, int index, const location *p, const char *name, shape *out);
-/* The same for a table whose keys are the members, except [1]. An absent table (nil) has none. */
-void shape_take_record(lua_State *L, int index, const location *p, const char *name, shape *out);
+/* The length of `parts`. */
+static inline uint32_t shape_part_count(const shape *s)
+{
+    return s->kind == SHAPE_RECORD ? s->count : s->parts != NULL;
+}
+
+/* Reads the table at `index`, whose keys are the members of a record; nil has none. A member is a
+ * default value, per_node(...), list(...), one_of(...), or another record. `has_text`: [1] can be a
+ * string, the text of a message. The shape belongs to the scenario. */
+void shape_take_record(lua_State *L, int index, const location *p, const char *name, bool has_text,
+                       shape *out);
 /* Finishes a shape when the number of nodes is known. `messages` are records, for lists of
  * messages; their entries have the additional member `from`. */
 void shape_complete(lua_State *L, shape *s, uint32_t nodes, const shape *messages, uint32_t count);
@@ -76,6 +83,9 @@ void shape_of_fields(lua_State *L, const dasim_message *m, uint32_t nodes, uint3
 int64_t leaf_get(const shape *leaf, const unsigned char *block, uint32_t at);
 void leaf_set(const shape *leaf, unsigned char *block, uint32_t at, int64_t value);
 
+/* The number of members or entries that a value has: at most `count`, whatever its bytes are. */
+uint32_t shape_length(const shape *s, const unsigned char *block, uint32_t at);
+
 /* The member of a record; NULL: there is none. */
 const shape *shape_member(const shape *of, const char *name);
 
@@ -87,10 +97,11 @@ void shape_fill(const shape *s, unsigned char *block, uint32_t at);
 void shape_clear(const shape *s, unsigned char *block, uint32_t at);
 /* Sets all bits of the value. */
 void shape_mark(const shape *s, unsigned char *block, uint32_t at);
-/* Copies a value. Members are matched by their names; those that `from` lacks keep their values. */
+/* Copies a value. Both shapes come from the same declaration. */
 void shape_assign(const shape *to, unsigned char *to_block, uint32_t to_at, const shape *from,
                   const unsigned char *from_block, uint32_t from_at);
-/* Returns true if the values are equal. */
+/* Returns true if a scenario sees the same values in both. The member `from`, which a message gets
+ * in a list, counts only if both have it. */
 bool shape_equal(const shape *a, const unsigned char *a_block, uint32_t a_at, const shape *b,
                  const unsigned char *b_block, uint32_t b_at);
 

@@ -13,7 +13,8 @@ enum { BLOCK_MAX = 1 << 28 };
 typedef void (*leaf_visitor)(void *context, shape *leaf, uint64_t values, const char *path,
                              const char *used);
 
-/* `by_node`: the values are those of one per_node(). */
+/* `by_node`: the values are those of one per_node(). `used`: the field with the length of the list
+ * around them; NULL: there is no list; "": no length is the number of these values. */
 static void visit(shape *s, uint64_t values, bool by_node, const char *path, const char *used,
                   leaf_visitor visitor, void *context)
 {
@@ -30,9 +31,11 @@ static void visit(shape *s, uint64_t values, bool by_node, const char *path, con
         visitor(context, s->used, values, count_name, used);
         used = used || values > 1 ? "" : count_name;
     }
-    uint32_t parts = s->kind == SHAPE_RECORD ? s->count : 1;
-    by_node = s->kind == SHAPE_ROW ? values == 1 : s->kind == SHAPE_RECORD && by_node;
-    for (uint32_t i = 0; i < parts; i++) {
+    by_node = s->kind == SHAPE_ROW ? values == 1 && !used : s->kind == SHAPE_RECORD && by_node;
+    if (s->kind == SHAPE_ROW && used) {
+        used = "";
+    }
+    for (uint32_t i = 0; i < shape_part_count(s); i++) {
         uint64_t times = s->kind == SHAPE_RECORD ? 1 : s->count;
         visit(&s->parts[i], MIN(values * times, (uint64_t)BLOCK_MAX), by_node, name, used, visitor,
               context);
@@ -175,6 +178,12 @@ void leaf_set(const shape *leaf, unsigned char *block, uint32_t at, int64_t valu
     memcpy(block + leaf->offset + (size_t)at * leaf->stride, &value, field_type_size(leaf->type));
 }
 
+uint32_t shape_length(const shape *s, const unsigned char *block, uint32_t at)
+{
+    uint32_t used = s->kind == SHAPE_LIST ? (uint32_t)leaf_get(s->used, block, at) : s->count;
+    return MIN(used, s->count);
+}
+
 static void write_all(const shape *s, unsigned char *block, uint32_t at, bool initial)
 {
     if (shape_is_leaf(s)) {
@@ -233,62 +242,73 @@ void shape_assign(const shape *to, unsigned char *to_block, uint32_t to_at, cons
         leaf_set(to, to_block, to_at, leaf_get(from, from_block, from_at));
         return;
     }
-    if (to->kind == SHAPE_RECORD) {
-        for (uint32_t i = 0; i < to->count; i++) {
-            const shape *same = shape_member(from, to->parts[i].name);
-            if (same) {
-                shape_assign(&to->parts[i], to_block, to_at, same, from_block, from_at);
-            }
-        }
-        return;
-    }
-    uint32_t count = to->count;
     if (to->kind == SHAPE_LIST) {
-        count = (uint32_t)leaf_get(from->used, from_block, from_at);
-        leaf_set(to->used, to_block, to_at, count);
+        leaf_set(to->used, to_block, to_at, shape_length(from, from_block, from_at));
     }
     for (uint32_t i = 0; i < to->count; i++) {
-        if (i < count) {
+        if (to->kind == SHAPE_RECORD) {
+            shape_assign(&to->parts[i], to_block, to_at, &from->parts[i], from_block, from_at);
+        } else {
             shape_assign(to->parts, to_block, to_at * to->count + i, from->parts, from_block,
                          from_at * from->count + i);
-        } else {
-            shape_clear(to->parts, to_block, to_at * to->count + i);
         }
     }
+}
+
+/* For a scenario, a node is a number, unless it is nobody. */
+static shape_kind kind_in_lua(const shape *leaf, int64_t value)
+{
+    return leaf->kind == SHAPE_NODE && value != DASIM_NO_NODE ? SHAPE_NUMBER : leaf->kind;
+}
+
+static bool leaves_equal(const shape *a, int64_t a_value, const shape *b, int64_t b_value)
+{
+    const char *a_name = field_value_name(&(dasim_field){.values = a->values}, a_value);
+    const char *b_name = field_value_name(&(dasim_field){.values = b->values}, b_value);
+    if (a_name || b_name) {
+        return g_strcmp0(a_name, b_name) == 0;
+    }
+    return a_value == b_value && kind_in_lua(a, a_value) == kind_in_lua(b, b_value);
+}
+
+static bool records_equal(const shape *a, const unsigned char *a_block, uint32_t a_at,
+                          const shape *b, const unsigned char *b_block, uint32_t b_at)
+{
+    bool equal = a->count - (shape_member(a, "from") != NULL) ==
+                 b->count - (shape_member(b, "from") != NULL);
+    for (uint32_t i = 0; i < a->count && equal; i++) {
+        const shape *same = shape_member(b, a->parts[i].name);
+        equal = same ? shape_equal(&a->parts[i], a_block, a_at, same, b_block, b_at)
+                     : strcmp(a->parts[i].name, "from") == 0;
+    }
+    return equal;
 }
 
 bool shape_equal(const shape *a, const unsigned char *a_block, uint32_t a_at, const shape *b,
                  const unsigned char *b_block, uint32_t b_at)
 {
+    if (shape_is_leaf(a) && shape_is_leaf(b)) {
+        return leaves_equal(a, leaf_get(a, a_block, a_at), b, leaf_get(b, b_block, b_at));
+    }
     if (a->kind != b->kind) {
         return false;
     }
-    if (shape_is_leaf(a)) {
-        return leaf_get(a, a_block, a_at) == leaf_get(b, b_block, b_at);
+    if (a->kind == SHAPE_RECORD) {
+        return records_equal(a, a_block, a_at, b, b_block, b_at);
     }
-    uint32_t count = a->count;
-    if (a->kind == SHAPE_LIST) {
-        count = (uint32_t)leaf_get(a->used, a_block, a_at);
-        if (count != (uint32_t)leaf_get(b->used, b_block, b_at)) {
-            return false;
-        }
+    uint32_t length = shape_length(a, a_block, a_at);
+    bool equal = length == shape_length(b, b_block, b_at);
+    for (uint32_t i = 0; i < length && equal; i++) {
+        equal = shape_equal(a->parts, a_block, a_at * a->count + i, b->parts, b_block,
+                            b_at * b->count + i);
     }
-    for (uint32_t i = 0; i < count; i++) {
-        bool is_record = a->kind == SHAPE_RECORD;
-        const shape *part = is_record ? shape_member(b, a->parts[i].name) : b->parts;
-        if (part == NULL || !shape_equal(&a->parts[is_record ? i : 0], a_block,
-                                         is_record ? a_at : a_at * a->count + i, part, b_block,
-                                         is_record ? b_at : b_at * b->count + i)) {
-            return false;
-        }
-    }
-    return true;
+    return equal;
 }
 
 void shape_replaced(const shape *s)
 {
     ((shape *)(uintptr_t)s)->moves++;
-    for (uint32_t i = 0; !shape_is_leaf(s) && i < (s->kind == SHAPE_RECORD ? s->count : 1); i++) {
+    for (uint32_t i = 0; i < shape_part_count(s); i++) {
         if (!shape_is_leaf(&s->parts[i])) {
             shape_replaced(&s->parts[i]);
         }

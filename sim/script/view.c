@@ -219,11 +219,18 @@ static int row_count(lua_State *L)
     }
     const unsigned char *bytes = view_bytes(L, v);
     bool has_test = !lua_isnoneornil(L, 2);
-    if (has_test && !lua_isfunction(L, 2)) {
+    if ((has_test && !lua_isfunction(L, 2)) || lua_gettop(L) > 2) {
         fail_at(L, line_of_caller(L),
                 "count() takes nothing or a function, for example count(function(n) return n == 1 "
                 "end)");
     }
+    const shape *entry = v->shape->parts;
+    if (!has_test && !shape_is_leaf(entry)) {
+        fail_at(L, line_of_caller(L),
+                "the values of %s are tables, so count() needs a function that tests each of them",
+                shape_words(v->shape));
+    }
+    const int64_t none = entry->kind == SHAPE_NODE ? DASIM_NO_NODE : 0;
     lua_Integer count = 0;
     sandbox_charge(L, v->shape->count / 4);
     for (uint32_t i = 0; i < v->shape->count; i++) {
@@ -235,7 +242,7 @@ static int row_count(lua_State *L)
             count += lua_toboolean(L, -1);
             lua_pop(L, 1);
         } else {
-            count += shape_is_leaf(v->shape->parts) && leaf_get(v->shape->parts, bytes, at) != 0;
+            count += leaf_get(entry, bytes, at) != none;
         }
     }
     lua_pushinteger(L, count);
@@ -274,9 +281,10 @@ static int row_is_at_most(lua_State *L)
 {
     const view *a = view_at(L, 1), *b = view_at(L, 2);
     bool fits = a && b && a->shape->kind == SHAPE_ROW && b->shape->kind == SHAPE_ROW &&
-                shape_is_leaf(a->shape->parts) && shape_is_leaf(b->shape->parts);
+                a->shape->count == b->shape->count && shape_is_leaf(a->shape->parts) &&
+                a->shape->parts->kind == b->shape->parts->kind;
     if (!fits) {
-        fail_at(L, line_of_caller(L), "<= compares two values of per_node()");
+        fail_at(L, line_of_caller(L), "<= compares two values of per_node() with the same type");
     }
     const unsigned char *left = view_bytes(L, a), *right = view_bytes(L, b);
     bool holds = true;
@@ -337,7 +345,7 @@ static int next_entry(lua_State *L)
     lua_Integer i = index_after(L, v->shape);
     lua_settop(L, 1);
     const unsigned char *bytes = view_bytes(L, v);
-    uint32_t count = v->shape->kind == SHAPE_LIST ? list_used(v, bytes) : v->shape->count;
+    uint32_t count = shape_length(v->shape, bytes, v->at);
     if (i >= (lua_Integer)count) {
         return 0;
     }
@@ -366,7 +374,7 @@ static int as_text(lua_State *L)
     const view *v = lua_touserdata(L, 1);
     const unsigned char *bytes = view_bytes(L, v);
     bool is_record = v->shape->kind == SHAPE_RECORD;
-    uint32_t count = v->shape->kind == SHAPE_LIST ? list_used(v, bytes) : v->shape->count;
+    uint32_t count = shape_length(v->shape, bytes, v->at);
     luaL_checkstack(L, 8, "nested values");
     lua_settop(L, 1);
     lua_pushstring(L, "{");
@@ -425,7 +433,7 @@ void view_prepare(lua_State *L, shape *s, const blocks *current)
     if (s->kind == SHAPE_LIST) {
         prepare_list(L, s, current);
     }
-    for (uint32_t i = 0; i < (s->kind == SHAPE_RECORD ? s->count : 1); i++) {
+    for (uint32_t i = 0; i < shape_part_count(s); i++) {
         view_prepare(L, &s->parts[i], current);
     }
     lua_newtable(L);

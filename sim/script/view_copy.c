@@ -52,9 +52,9 @@ void value_push_copy(lua_State *L, const shape *s, const unsigned char *bytes, u
         return;
     }
     bool is_list = s->kind == SHAPE_LIST;
-    uint32_t count = is_list ? (uint32_t)leaf_get(s->used, bytes, at) : s->count;
+    uint32_t count = shape_length(s, bytes, at);
     lua_createtable(L, (int)count, 0);
-    for (uint32_t i = 0; i < MIN(count, s->count); i++) {
+    for (uint32_t i = 0; i < count; i++) {
         value_push_copy(L, s->parts, bytes, at * s->count + i);
         lua_rawseti(L, -2, (lua_Integer)i + is_list);
     }

@@ -36,8 +36,6 @@ const char *shape_words(const shape *s);
 /* "NAME is VALUE, but must be EXPECTED". */
 G_GNUC_NORETURN void value_refuse(lua_State *L, int index, const char *name, const char *hint,
                                   const char *format, ...) G_GNUC_PRINTF(5, 6);
-/* Reports a key of the table at `index` that is not a member. */
-void record_refuse_unknown(lua_State *L, int index, const char *name, const shape *s);
 G_GNUC_NORETURN void list_fail_full(lua_State *L, const char *name, const shape *s);
 /* The value at `index` for a leaf. */
 int64_t leaf_take(lua_State *L, int index, const char *name, const shape *s, uint32_t nodes);

@@ -22,7 +22,7 @@ static const view *list_at(lua_State *L, const char *method, int max)
 
 uint32_t list_used(const view *v, const unsigned char *bytes)
 {
-    return (uint32_t)leaf_get(v->shape->used, bytes, v->at);
+    return shape_length(v->shape, bytes, v->at);
 }
 
 int list_add(lua_State *L)
@@ -136,48 +136,53 @@ int list_copy(lua_State *L)
     return 1;
 }
 
+/* The value at `index` as an entry of the list. The bytes stay on the stack. */
+static const unsigned char *take_entry(lua_State *L, int index, const view *list)
+{
+    const shape *s = list->shape;
+    unsigned char *bytes = lua_newuserdatauv(L, s->alone_size, 0);
+    value_store(L, index, shape_words(s), s->alone, bytes, 0, list->current->nodes);
+    return bytes;
+}
+
+/* Of a record, only the members count that argument 2 has. */
+static bool entry_matches(lua_State *L, const shape *list, const unsigned char *bytes, uint32_t at,
+                          const unsigned char *wanted)
+{
+    const shape *entry = list->parts;
+    if (entry->kind != SHAPE_RECORD) {
+        return shape_equal(entry, bytes, at, list->alone, wanted, 0);
+    }
+    bool matches = true;
+    for (uint32_t i = 0; i < entry->count && matches; i++) {
+        lua_pushstring(L, entry->parts[i].name);
+        matches = lua_rawget(L, 2) == LUA_TNIL ||
+                  shape_equal(&entry->parts[i], bytes, at, &list->alone->parts[i], wanted, 0);
+        lua_pop(L, 1);
+    }
+    return matches;
+}
+
 /* list:find(3), list:find { term = 3 }: the first entry that is equal or has these members, and its
- * place. */
+ * index. */
 int list_find(lua_State *L)
 {
     const view *v = list_at(L, "find", 1);
     const unsigned char *bytes = view_bytes(L, v);
-    const shape *entry = v->shape->parts;
+    const shape *s = v->shape, *entry = s->parts;
     uint32_t used = list_used(v, bytes);
     lua_settop(L, 2);
     sandbox_open_constant(L, 2);
+    if (entry->kind == SHAPE_RECORD && lua_type(L, 2) != LUA_TTABLE) {
+        value_refuse(L, 2, "argument 1 of find()", "",
+                     "a table of fields, for example { term = 3 }");
+    }
+    const unsigned char *wanted = shape_is_leaf(entry) ? NULL : take_entry(L, 2, v);
+    int64_t value = wanted ? 0 : leaf_take(L, 2, shape_words(s), entry, v->current->nodes);
     for (uint32_t i = 0; i < used; i++) {
-        uint32_t at = v->at * v->shape->count + i;
-        bool same = true;
-        sandbox_charge(L, 4);
-        if (shape_is_leaf(entry)) {
-            same = leaf_get(entry, bytes, at) ==
-                   leaf_take(L, 2, shape_words(v->shape), entry, v->current->nodes);
-        } else if (lua_type(L, 2) != LUA_TTABLE) {
-            value_refuse(L, 2, "argument 1 of find()", "",
-                         "a table of fields, for example { term = 3 }");
-        } else {
-            uint32_t matched = 0, given = 0;
-            for (uint32_t m = 0; m < entry->count && same; m++) {
-                const shape *part = &entry->parts[m];
-                lua_pushstring(L, part->name);
-                if (lua_rawget(L, 2) != LUA_TNIL) {
-                    matched++;
-                    same = shape_is_leaf(part) &&
-                           leaf_get(part, bytes, at) ==
-                               leaf_take(L, 3, part->name, part, v->current->nodes);
-                }
-                lua_settop(L, 2);
-            }
-            for (lua_pushnil(L); same && lua_next(L, 2); lua_pop(L, 1)) {
-                given++;
-            }
-            if (same && given > matched) {
-                record_refuse_unknown(L, 2, shape_words(v->shape), entry);
-            }
-        }
-        lua_settop(L, 2);
-        if (same) {
+        uint32_t at = v->at * s->count + i;
+        sandbox_charge(L, 4 + s->alone_size / 64);
+        if (wanted ? entry_matches(L, s, bytes, at, wanted) : leaf_get(entry, bytes, at) == value) {
             view_push_part(L, v, bytes, entry, at);
             lua_pushinteger(L, (lua_Integer)i + 1);
             return 2;

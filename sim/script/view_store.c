@@ -85,32 +85,9 @@ int64_t leaf_take(lua_State *L, int index, const char *name, const shape *s, uin
     }
 }
 
-static bool are_alike(const shape *a, const shape *b)
-{
-    if (a->kind != b->kind) {
-        return false;
-    }
-    if (a->kind == SHAPE_CHOICE) {
-        return a->values == b->values;
-    }
-    if (a->kind == SHAPE_RECORD) {
-        for (uint32_t i = 0; i < a->count; i++) {
-            for (uint32_t j = 0; j < b->count; j++) {
-                if (strcmp(a->parts[i].name, b->parts[j].name) == 0 &&
-                    !are_alike(&a->parts[i], &b->parts[j])) {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-    return shape_is_leaf(a) || are_alike(a->parts, b->parts);
-}
-
 /* Reports a key of the table at `index` that is not a member. */
-void record_refuse_unknown(lua_State *L, int index, const char *name, const shape *s)
+static void record_refuse_unknown(lua_State *L, int index, const shape *s)
 {
-    (void)name;
     size_t count = sandbox_keys(L, index);
     for (size_t i = 1; i <= count; i++) {
         lua_rawgeti(L, -1, (lua_Integer)i);
@@ -149,7 +126,7 @@ static void store_record(lua_State *L, int index, const char *name, const shape 
         given++;
     }
     if (given > found) {
-        record_refuse_unknown(L, index, name, s);
+        record_refuse_unknown(L, index, s);
     }
     if (found < s->count) {
         refuse_hidden_values(L, index, name);
@@ -230,7 +207,7 @@ static void store_list(lua_State *L, int index, const char *name, const shape *s
 static bool takes_sender(const shape *member, const view *v)
 {
     return v->block == BLOCK_INPUT && member->kind == SHAPE_NODE &&
-           strcmp(member->name, "from") == 0;
+           strcmp(member->name, "from") == 0 && !shape_member(v->shape, "from");
 }
 
 /* Members are matched by their names. If none matches, the result has only defaults. These are
@@ -255,6 +232,62 @@ static void refuse_unrelated(lua_State *L, const char *name, const shape *s, con
     }
 }
 
+static const char *kind_words(const shape *s)
+{
+    return s->kind == SHAPE_RECORD ? "a table of fields"
+           : s->kind == SHAPE_ROW  ? "a table with a value for nodes"
+                                   : "a list of entries";
+}
+
+/* Copies the value that `from` refers to. Its declaration can differ at any depth, so each part is
+ * checked as if it came from a table. */
+static void store_view(lua_State *L, const view *from, const unsigned char *from_bytes,
+                       const char *name, const shape *s, unsigned char *bytes, uint32_t at)
+{
+    const shape *given = from->shape;
+    if (shape_is_leaf(s) && s->kind == given->kind && s->type == given->type &&
+        s->values == given->values) {
+        leaf_set(s, bytes, at, leaf_get(given, from_bytes, from->at));
+        return;
+    }
+    if (shape_is_leaf(s) || shape_is_leaf(given)) {
+        value_push_copy(L, given, from_bytes, from->at);
+        value_store(L, lua_gettop(L), name, s, bytes, at, from->current->nodes);
+        lua_pop(L, 1);
+        return;
+    }
+    if (s->kind != given->kind) {
+        fail_at(L, line_of_caller(L), "%s is %s, but must be %s", name, kind_words(given),
+                kind_words(s));
+    }
+    uint32_t length = shape_length(given, from_bytes, from->at);
+    if (s->kind != SHAPE_RECORD && length > s->count) {
+        list_fail_full(L, name, s);
+    }
+    view part = *from;
+    for (uint32_t i = 0; s->kind == SHAPE_RECORD && i < s->count; i++) {
+        const shape *member = &s->parts[i];
+        part.shape = shape_member(given, member->name);
+        if (part.shape) {
+            store_view(L, &part, from_bytes, member->name, member, bytes, at);
+        } else {
+            shape_fill(member, bytes, at);
+        }
+    }
+    for (uint32_t i = 0; s->kind != SHAPE_RECORD && i < s->count; i++) {
+        part.shape = given->parts;
+        part.at = from->at * given->count + i;
+        if (i < length) {
+            store_view(L, &part, from_bytes, name, s->parts, bytes, at * s->count + i);
+        } else {
+            (s->kind == SHAPE_LIST ? shape_clear : shape_fill)(s->parts, bytes, at * s->count + i);
+        }
+    }
+    if (s->kind == SHAPE_LIST) {
+        leaf_set(s->used, bytes, at, length);
+    }
+}
+
 void value_store(lua_State *L, int index, const char *name, const shape *s, unsigned char *bytes,
                  uint32_t at, uint32_t nodes)
 {
@@ -264,16 +297,11 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
     }
     sandbox_charge(L, s->count);
     const view *v = view_at(L, index);
-    if (v && are_alike(s, v->shape)) {
-        const unsigned char *from = view_bytes(L, v);
-        if (s->kind == SHAPE_LIST && list_used(v, from) > s->count) {
-            list_fail_full(L, name, s);
-        }
+    if (v && v->shape->kind == s->kind) {
         if (s->kind == SHAPE_RECORD) {
             refuse_unrelated(L, name, s, v);
-            shape_fill(s, bytes, at);
         }
-        shape_assign(s, bytes, at, v->shape, from, v->at);
+        store_view(L, v, view_bytes(L, v), name, s, bytes, at);
         for (uint32_t i = 0; s->kind == SHAPE_RECORD && i < s->count; i++) {
             if (takes_sender(&s->parts[i], v)) {
                 leaf_set(&s->parts[i], bytes, at, v->current->sender);
@@ -282,10 +310,7 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
         return;
     }
     if (lua_type(L, index) != LUA_TTABLE) {
-        value_refuse(L, index, name, "",
-                     s->kind == SHAPE_RECORD ? "a table of fields"
-                     : s->kind == SHAPE_ROW  ? "a table with a value for nodes"
-                                             : "a list of entries");
+        value_refuse(L, index, name, "", "%s", kind_words(s));
     }
     luaL_checkstack(L, 8, "nested tables");
     lua_pushvalue(L, index);
@@ -302,7 +327,7 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
 /* Is `part` the shape `s`, or inside it? */
 static bool is_within(const shape *part, const shape *s)
 {
-    uint32_t count = shape_is_leaf(s) ? 0 : s->kind == SHAPE_RECORD ? s->count : 1;
+    uint32_t count = shape_part_count(s);
     bool found = part == s;
     for (uint32_t i = 0; i < count && !found; i++) {
         found = is_within(part, &s->parts[i]);
@@ -313,7 +338,7 @@ static bool is_within(const shape *part, const shape *s)
 /* The number of tables that can be inside each other in such a value. */
 static uint32_t depth_of(const shape *s)
 {
-    uint32_t count = shape_is_leaf(s) ? 0 : s->kind == SHAPE_RECORD ? s->count : 1, depth = 0;
+    uint32_t count = shape_part_count(s), depth = 0;
     for (uint32_t i = 0; i < count; i++) {
         depth = MAX(depth, 1 + depth_of(&s->parts[i]));
     }
@@ -416,7 +441,9 @@ const uint32_t *nodes_of_value(lua_State *L, int index, const char *name, const 
         for (uint32_t i = 0; i < entries; i++) {
             int64_t value = leaf_get(v->shape->parts, bytes, v->at * v->shape->count + i);
             if (is_list || value) {
-                list[(*count)++] = is_list ? (uint32_t)value : i;
+                list[(*count)++] = !is_list                   ? i
+                                   : value == (uint32_t)value ? (uint32_t)value
+                                                              : current->nodes;
             }
         }
     } else if (all && all->plan.target.kind == TARGET_ANY) {

@@ -179,7 +179,7 @@ static void write_value(GString *out, const shape *s, const unsigned char *bytes
         return;
     }
     bool is_record = s->kind == SHAPE_RECORD, is_empty = true;
-    uint32_t count = s->kind == SHAPE_LIST ? (uint32_t)leaf_get(s->used, bytes, at) : s->count;
+    uint32_t count = shape_length(s, bytes, at);
     for (uint32_t i = 0; i < count; i++) {
         const shape *part = &s->parts[is_record ? i : 0];
         uint32_t part_at = is_record ? at : at * s->count + i;

@@ -48,6 +48,41 @@ Test (operation_values, a_value_can_have_records_or_an_entry_for_each_node) {
     judge_log("agreement", rows, "0", "{ [0] = 7, [1] = me.id }", "APPLIED [7 1]");
 }
 
+Test (operation_values, nested_values_are_compared_completely) {
+    const char *const rows[] = {"0", "list(2, per_node(0))"};
+    const char *const records[] = {"0", "list(2, { a = 0, b = per_node(0) })"};
+    judge_log("agreement", rows, "0", "{ { [1] = 5 } }", NULL);
+    judge_log("agreement", rows, "0", "{ { [1] = me.id } }", "v=[0 1 0 0]");
+    judge_log("agreement", rows, "0", "me.id == 0 and {} or { {} }", "v_count=[1]");
+    judge_log("agreement", records, "0", "{ { b = { [1] = me.id } } }", "v_b=[0 1 0 0]");
+}
+
+Test (operation_values, a_field_called_value_count_is_no_part_of_a_number) {
+    const char *const types[] = {"0", "0, value = 0, value_count = 0"};
+    judge_log("agreement", types, "0", "0, value = 7, value_count = me.id", NULL);
+}
+
+static void cannot_compare(const char *proposed, const char *decided, const char *reason)
+{
+    char *text = g_strdup_printf(
+        "local many = {} for i = 1, 70 do many['f' .. i] = 0 end\n"
+        "return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a', "
+        "promises = { 'validity' }, on_request = { PROPOSE = function() end }, "
+        "requests = { PROPOSE = { value = %s } }, indications = { DECIDE = { value = %s } } } {} }",
+        proposed, decided);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "validity")->finding;
+    cr_assert_eq(f->verdict, VERDICT_INCONCLUSIVE);
+    cr_expect_not_null(strstr(f->reason, reason), "%s", f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (operation_values, values_that_cannot_be_compared_completely_are_inconclusive) {
+    cannot_compare("many", "many", "at most 64 fields");
+    cannot_compare("per_node(list(2, 0))", "per_node(list(3, 0))", "cannot compare the values");
+}
+
 Test (operation_values, names_are_compared_and_shown_instead_of_their_numbers) {
     const char *const names[] = {"one_of('a', 'b')", "one_of('b', 'a')"};
     const char *const nodes[] = {"nobody", "nobody"};

@@ -1,0 +1,89 @@
+/* Fields of algorithms in Lua that are nested, or copied and compared between two declarations. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+/* `body` is the function on_boot of node 0. `expected` is a part of the error that ends the run;
+ * NULL: there is none. */
+static void boot(const char *declarations, const char *body, const char *expected)
+{
+    char *text = g_strdup_printf(
+        "return scenario { nodes = 3, duration = '1s', run = algorithm { name = 'a', %s,\n"
+        "on_boot = function(me) if me.id == 0 then %s end end } {} }",
+        declarations, body);
+    outcome o = perform(text, 1, NULL);
+    const char *found = o.result->explanation;
+    cr_expect(expected ? found && strstr(found, expected) : found == NULL, "%s: %s", body,
+              found ? found : "no error");
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (lua_fields, a_list_within_a_copied_value_must_fit) {
+    const char *state = "state = { a = { v = list(9, 0) }, b = { v = list(2, 0) } }";
+    boot(state, "me.a.v = { 1, 2 } me.b = me.a assert(me.b.v[2] == 2)", NULL);
+    boot(state, "me.a.v = { 1, 2, 3 } me.b = me.a", "v is full: it has room for 2 entries");
+}
+
+Test (lua_fields, members_that_a_copy_lacks_get_their_defaults_at_any_depth) {
+    boot("state = { a = list(2, { x = 0 }), b = list(2, { x = 0, y = 7 }) }",
+         "me.b = { { y = 1 } } me.a = { { x = 3 }, { x = 4 } } me.b = me.a "
+         "assert(me.b[1].y == 7 and me.b[2].y == 7 and me.b[2].x == 4)",
+         NULL);
+}
+
+Test (lua_fields, names_are_copied_and_compared_instead_of_their_numbers) {
+    const char *state =
+        "state = { a = per_node(one_of('x', 'y', 'z')), b = per_node(one_of('y', 'x')) }";
+    boot(state, "assert(me.a ~= me.b) me.b = me.a assert(me.b[2] == 'x' and me.a == me.b)", NULL);
+    boot(state, "me.a[1] = 'z' me.b = me.a", "b is \"z\", but must be one of");
+}
+
+Test (lua_fields, equality_is_symmetric_and_agrees_with_that_of_the_entries) {
+    boot("state = { a = { x = 0 }, b = { x = 0, y = 1 } }", "assert(me.a ~= me.b and me.b ~= me.a)",
+         NULL);
+    boot("state = { a = list(2, 0), b = list(2, nobody) }",
+         "me.a:add(1) me.b:add(1) assert(me.a == me.b)", NULL);
+}
+
+Test (lua_fields, a_message_in_a_list_of_another_message_keeps_its_sender) {
+    boot("messages = { M = { x = 0 }, ALL = { v = list(2, 'M') } }, state = { kept = list(2, 'M') "
+         "}, "
+         "on_message = { M = function() end, ALL = function(me, m) me.kept:add(m.v[1]) "
+         "error('from ' .. me.kept[1].from) end }",
+         "me:send(1, 'ALL', { v = { { from = 2 } } })", "from 2");
+}
+
+Test (lua_fields, find_compares_nested_values) {
+    boot("state = { a = list(3, per_node(0)) }",
+         "me.a = { { 4 }, { 5 } } assert(select(2, me.a:find { 5 }) == 2 and not me.a:find { 6 })",
+         NULL);
+    boot("state = { a = list(3, { x = 0, seen = per_node(0) }) }",
+         "me.a = { { x = 1 }, { x = 2, seen = { 5 } } } assert(me.a:find { seen = { 5 } }.x == 2)",
+         NULL);
+    boot("state = { a = list(3, { term = 0 }) }", "me.a:find { tern = 1 }", "did you mean 'term'?");
+}
+
+Test (lua_fields, count_counts_node_0_but_not_nobody) {
+    boot("state = { a = per_node(nobody) }", "me.a[1] = 0 assert(me.a:count() == 1)", NULL);
+    boot("state = { a = per_node({ x = 1 }) }", "me.a:count()", "count() needs a function");
+}
+
+Test (lua_fields, a_large_number_in_a_list_of_receivers_is_no_node) {
+    boot("messages = { M = 'm' }, on_message = { M = function() end }, state = { a = list(1, 0) }",
+         "me.a:add((1 << 32) + 1) me:send(me.a, 'M')", "contains an unknown node");
+}
+
+Test (lua_fields, a_list_with_room_for_one_entry_is_a_list_for_observers) {
+    char *trace =
+        trace_of("on('M', function(e) assert(#e.body.v == 0) end)\n"
+                 "property('p', 'p', function(run) assert(run.nodes[0].v[1] == 4) end)\n"
+                 "return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a',\n"
+                 "messages = { M = { v = list(1, 0) } }, state = { v = list(1, 0) },\n"
+                 "on_boot = function(me) me.v:add(4) me:broadcast('M') end,\n"
+                 "on_message = { M = function() end } } {} }",
+                 TRACE_TEXT, 0);
+    cr_expect_not_null(strstr(trace, "v=[]"), "%s", trace);
+    free(trace);
+}
