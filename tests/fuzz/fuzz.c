@@ -39,6 +39,7 @@ static const target targets[] = {
     {"traces", "input.dtrace", try_trace, 500},
     {"modules", "coordinator.so", try_module, 50}, /* modules are never unloaded */
     {"scenarios", "input.lua", try_scenario, 500},
+    {"calls", "input.lua", try_calls, 500},
     {"data", "input.csv", try_data, 500},
     {0},
 };

@@ -26,6 +26,7 @@ bool try_rows(input *in); /* a database with correct checksums; the corpus is a 
 bool try_trace(input *in);
 bool try_module(input *in);
 bool try_scenario(input *in);
+bool try_calls(input *in); /* the corpus is scenarios that make random calls */
 bool try_data(input *in);
 
 /* Checks that a refusal has a message of one line. Returns `accepted`. */

@@ -12,12 +12,13 @@ enum {
     NODES_MAX = 100,
     EVENTS_MAX = 2000,
     INSTRUCTIONS = 1000000,
+    CALLS_INSTRUCTIONS = 50000000,
     TRACE_MAX = 1 << 26,
     HANDLER_MS = 200
 };
 
 /* Like dasim run --trace and --json. */
-static run_result *run_traced(input *in, scenario *s, GError **error)
+static run_result *run_traced(input *in, scenario *s, uint64_t seed, GError **error)
 {
     const exporter *const *formats = export_all();
     size_t count = 0;
@@ -35,7 +36,7 @@ static run_result *run_traced(input *in, scenario *s, GError **error)
                                  .observer_count = 1,
                                  .events = EVENTS_MAX,
                                  .handler_ms = HANDLER_MS};
-    run_result *r = run_scenario(s, 1, &options, error);
+    run_result *r = run_scenario(s, seed, &options, error);
     if (r) {
         GString *text = g_string_new(NULL);
         summary_append(s, r, true, text);
@@ -47,21 +48,27 @@ static run_result *run_traced(input *in, scenario *s, GError **error)
     return r;
 }
 
-static bool run_file(input *in, const char *file, catalogue *modules)
+static bool run_seed(input *in, const char *file, catalogue *modules, uint64_t seed,
+                     uint64_t instructions)
 {
     GError *error = NULL;
-    scenario_limit_instructions(INSTRUCTIONS);
-    scenario *s = scenario_load(file, NULL, 0, 1, modules, &error);
+    scenario_limit_instructions(instructions);
+    scenario *s = scenario_load(file, NULL, 0, seed, modules, &error);
     if (s == NULL || s->world.nodes > NODES_MAX) {
         input_end(s != NULL, error);
         scenario_free(s);
         return s != NULL;
     }
-    run_result *r = run_traced(in, s, &error);
+    run_result *r = run_traced(in, s, seed, &error);
     g_assert(r == NULL || r->status != RUN_CRASH || modules != input_modules());
     run_result_free(r);
     scenario_free(s);
     return input_end(r != NULL, error);
+}
+
+static bool run_file(input *in, const char *file, catalogue *modules)
+{
+    return run_seed(in, file, modules, 1, INSTRUCTIONS);
 }
 
 static void write_text(input *in)
@@ -79,6 +86,14 @@ bool try_scenario(input *in)
 {
     write_text(in);
     return run_file(in, in->file, input_modules());
+}
+
+/* A damaged scenario ends at its first error. These ones catch errors, and so make hundreds of
+ * wrong calls. The seed is the number of the input. */
+bool try_calls(input *in)
+{
+    input_write(in, input_pick(in));
+    return run_seed(in, in->file, input_modules(), in->number, CALLS_INSTRUCTIONS);
 }
 
 /* Scenarios that read the data in both ways. */
