@@ -189,7 +189,9 @@ void take_distribution(lua_State *L, int index, const location *p, dimension d, 
         return;
     }
     if (h->dimension != d && h->dimension != DIMENSION_NUMBER) {
-        fail_value(L, index, p, "", "%s, or a distribution of such values", dimension_expected(d));
+        char words[160];
+        fail_at(L, location_line(L, p), "each value of %s is %s, but must be %s",
+                location_words(p, words), dimension_expected(h->dimension), dimension_expected(d));
     }
     *out = h->distribution;
     if (!negative) {

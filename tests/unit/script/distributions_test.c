@@ -71,8 +71,8 @@ static const struct {
      "argument 2 of weibull() is nan, but must be a number from 0.01 to 100"},
     {"pareto(\"1ms\", 0.001)",
      "pareto(): the shape is not within 0.01 .. 100; write for example pareto(\"1ms\", 1.5)"},
-    {"exponential(\"2ppm\")", "links.latency is a distribution, but must be a duration such as "
-                              "\"250ms\", or a distribution of such values"},
+    {"exponential(\"2ppm\")", "each value of links.latency is a ratio such as \"1%\" or \"50ppm\", "
+                              "but must be a duration such as \"250ms\""},
     {"empirical { \"1ms\" }", "empirical() has 1 value, but needs 2 to 1000000"},
     {"empirical { \"1ms\", \"2ppm\" }",
      "entry 2 of empirical is \"2ppm\", but must be a duration such as \"250ms\""},
