@@ -88,13 +88,29 @@ void data_open(lua_State *L, int index, const location *p, data *d)
     if (g_path_is_absolute(d->name) || d->name[0] == '\0') {
         fail_value(L, index, p, "", "a path relative to the folder of the scenario");
     }
+    data_check_closed(L);
     gsize size = 0;
-    const char *text = load(L, index, p, d->name, &size);
-    keep_source(L, d->name, text, size);
+    const char *text = d->text = load(L, index, p, d->name, &size);
+    script_of(L)->open_data_line = MAX(location_line(L, p), 1);
     if (strlen(text) != size) {
         fail_value(L, index, p, "", "a text file without zero bytes");
     }
     d->at = strncmp(text, "\xEF\xBB\xBF", 3) == 0 ? text + 3 : text;
+}
+
+void data_close(const data *d)
+{
+    script_of(d->L)->open_data_line = 0;
+    keep_source(d->L, d->name, d->text, strlen(d->text));
+}
+
+void data_check_closed(lua_State *L)
+{
+    if (script_of(L)->open_data_line > 0) {
+        fail_at(L, script_of(L)->open_data_line,
+                "a data file is invalid, so the scenario cannot continue; remove pcall() to see "
+                "the error");
+    }
 }
 
 static bool exists(const script *s, const char *name)
@@ -214,7 +230,8 @@ void data_fail_words(const data *d, const char *found, const char *expected)
 void data_fail(const data *d, const cell *c, const char *expected)
 {
     char found[128];
-    data_fail_words(d, quote(c->text, c->size, found), expected);
+    bool is_table = g_str_has_suffix(d->name, ".csv"); /* another file can contain a password */
+    data_fail_words(d, is_table ? quote(c->text, c->size, found) : "other text", expected);
 }
 
 int64_t data_number(const data *d, const cell *c, int64_t unit, const char *expected)

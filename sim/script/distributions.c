@@ -204,6 +204,7 @@ static distribution_table *table_of_file(lua_State *L, distribution_handle *h, c
     for (size_t i = 0; data_next(&again, &c); i++) {
         table->value[i] = value_of_cell(&again, &c, unit, &h->dimension);
     }
+    data_close(&d);
     return table;
 }
 

@@ -18,13 +18,13 @@ static int make_for_service(lua_State *L, const char *service)
     reader r = reader_of_argument(L, 1, "external", keys, false);
     reader_need(&r, "command", "\"python3 lock.py\"", &p);
     const char *command = take_text(L, -1, &p), *folder = script_of(L)->folder;
-    data_keep_program(L, -1, &p);
     if (external_launcher < 0 && !files_missing(script_of(L)->files)) { /* a trace needs no run */
         fail_at(L, r.line,
                 "%s%sexternal starts programs: allow it with `dasim run --programs` or `dasim "
                 "sweep --programs`; verify and explore cannot start programs",
                 service ? service : "", service ? "." : "");
     }
+    data_keep_program(L, -1, &p);
     external_algorithm *a = script_allocate(L, sizeof *a);
     size_t folder_size = strlen(folder) + 1;
     a->start_size = folder_size + strlen(command) + 1;

@@ -43,6 +43,9 @@ static cell *read_names(data *d, uint32_t *count)
             data_fail(d, &c, "at most 2000 names of places");
         }
     }
+    if (*count == 0) {
+        data_fail_words(d, "the end of the file", "the name of a place");
+    }
     cell *names = script_allocate(d->L, *count * sizeof *names);
     for (uint32_t i = 0; i < *count && data_next(&again, &names[i]); i++) {
         for (uint32_t k = 0; k < i; k++) {
@@ -164,6 +167,7 @@ static int make_matrix(lua_State *L)
     cell *names;
     data_open(L, 1, &p, &d);
     h->matrix = read_matrix(&d, &options, &names);
+    data_close(&d);
     h->names = copy_names(L, names, h->matrix->places);
     if (has_options) {
         read_places(&r, h);

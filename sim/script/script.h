@@ -206,6 +206,7 @@ struct script {
     uint64_t argument_sum;    /* its tables_checksum() after the call */
     int line;                 /* to which the present checks belong; 0: the one that is executed */
     bool unreadable;          /* the current error is about a file that cannot be read */
+    int open_data_line;       /* of a data_open() without its data_close(); 0: there is none */
     bool loaded;              /* the file has run; now only its functions run */
     GPtrArray *partitions;    /* uint16_t[nodes], all different, in the pool */
     GArray *record_callbacks; /* record_callback */
