@@ -154,6 +154,20 @@ static const char *reason_against(const identity *id)
                                     : NULL;
 }
 
+/* SQLite keeps results in these files, and removes them when it no longer needs them. */
+static bool is_part_of_database(const char *file)
+{
+    static const char *const ends[] = {"-wal", "-shm", "-journal", NULL};
+    char *path = target_of(file), *end = strrchr(path, '-');
+    bool is_part = end && g_strv_contains(ends, end);
+    if (is_part) {
+        *end = '\0';
+        is_part = cli_is_database(path);
+    }
+    g_free(path);
+    return is_part;
+}
+
 char *cli_writes(const char *file)
 {
     identity id;
@@ -166,7 +180,9 @@ char *cli_writes(const char *file)
         return g_strdup(file);
     }
     if (identify(file, &id)) {
-        const char *reason = reason_against(&id);
+        const char *reason = is_part_of_database(file)
+                                 ? "this name belongs to the database beside it"
+                                 : reason_against(&id);
         if (reason) {
             complain("%s: %s; choose another file for this output", file, reason);
             g_free(id.name);

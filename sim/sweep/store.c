@@ -7,7 +7,6 @@
 #include "check/property.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -427,39 +426,6 @@ static void fail_opening(store *s, store_mode mode, GError **error)
     g_free(folder);
 }
 
-/* Opening a pipe would wait for another process. Each hard link to a database has its own log, so
- * two sweeps would overwrite each other's runs. A hard link in the place of a log would destroy the
- * file that it belongs to. */
-static bool can_use(const char *name, const char *end, bool is_written, GError **error)
-{
-    struct stat status;
-    char *file = g_strconcat(name, end, NULL);
-    const char *reason = NULL;
-    if (stat(file, &status) == 0 && !S_ISDIR(status.st_mode)) { /* else SQLite says what is wrong */
-        reason = !S_ISREG(status.st_mode) ? "this is not a regular file"
-                 : is_written && status.st_nlink > 1
-                     ? "this file has several names (hard links), so writing to it could destroy "
-                       "data; replace it with a copy"
-                     : NULL;
-    }
-    if (reason) {
-        g_set_error(error, STORE_ERROR, STORE_ERROR_FILE, "%s: %s", file, reason);
-    }
-    g_free(file);
-    return reason == NULL;
-}
-
-/* SQLite keeps its other files beside the target of a link. Readers write to FILE-shm, too. */
-static bool can_use_files(const char *file, bool writes, GError **error)
-{
-    char *real = g_file_test(file, G_FILE_TEST_IS_SYMLINK) ? realpath(file, NULL) : NULL;
-    const char *name = real ? real : file;
-    bool can = can_use(file, "", writes, error) && can_use(name, "-journal", writes, error) &&
-               can_use(name, "-wal", writes, error) && can_use(name, "-shm", true, error);
-    free(real);
-    return can;
-}
-
 store *store_open(const char *file, store_mode mode, GError **error)
 {
     static const int flags[] = {
@@ -473,7 +439,7 @@ store *store_open(const char *file, store_mode mode, GError **error)
                     "results.db");
         return NULL;
     }
-    if (file && !can_use_files(file, mode != STORE_READ, error)) {
+    if (file && !store_can_use_files(file, mode != STORE_READ, error)) {
         return NULL;
     }
     store *s = g_new0(store, 1);

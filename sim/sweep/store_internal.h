@@ -20,6 +20,10 @@ struct store {
     store_contents contents;
 };
 
+/* Returns false and an error if SQLite would wait or destroy data when it opens this database. This
+ * process must not have it open: closing any descriptor of a file releases the locks on it. */
+bool store_can_use_files(const char *file, bool writes, GError **error);
+
 /* Begins a transaction unless there is one. */
 bool store_begin(store *s, GError **error);
 /* Prepares the statement only the first time. `sql` must be static. NULL is an error in every

@@ -1,0 +1,106 @@
+/* The files of a database: FILE, and FILE-wal, FILE-shm and FILE-journal beside it. SQLite finds
+ * them only by their names, and uses or removes whatever has such a name. */
+#include "sweep/store_internal.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+/* Opening a pipe would wait for another process. Each hard link to a database has its own log, so
+ * two sweeps would overwrite each other's runs. A hard link in the place of a log would destroy the
+ * file that it belongs to. */
+static bool can_use(const char *name, const char *end, bool is_written, GError **error)
+{
+    struct stat status;
+    char *file = g_strconcat(name, end, NULL);
+    const char *reason = NULL;
+    if (stat(file, &status) == 0 && !S_ISDIR(status.st_mode)) { /* else SQLite says what is wrong */
+        reason = !S_ISREG(status.st_mode) ? "this is not a regular file"
+                 : is_written && status.st_nlink > 1
+                     ? "this file has several names (hard links), so writing to it could destroy "
+                       "data; replace it with a copy"
+                     : NULL;
+    }
+    if (reason) {
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FILE, "%s: %s", file, reason);
+    }
+    g_free(file);
+    return reason == NULL;
+}
+
+static bool read_start(const char *file, void *bytes, size_t size)
+{
+    int fd = open(file, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) {
+        return false;
+    }
+    bool is_complete = read(fd, bytes, size) == (ssize_t)size;
+    close(fd);
+    return is_complete;
+}
+
+/* A writer would remove a file of the user, such as "lab-journal" beside the database "lab". The
+ * files of SQLite begin with `magic`, or with zeros while they are incomplete. */
+static bool can_replace(const char *name, const char *end, const char *magic, GError **error)
+{
+    char start[3], *file = g_strconcat(name, end, NULL);
+    bool can = !read_start(file, start, sizeof start) || memcmp(start, magic, sizeof start) == 0 ||
+               memcmp(start, "\0\0\0", sizeof start) == 0;
+    if (!can) {
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
+                    "%s: the database needs this name, so this file would be lost; rename it",
+                    file);
+    }
+    g_free(file);
+    return can;
+}
+
+/* The header says so after the last writer has closed the database. */
+static bool is_complete_without_log(const char *name)
+{
+    enum { WRITE_VERSION_OFFSET = 18, WITHOUT_LOG = 1 };
+    char header[WRITE_VERSION_OFFSET + 1];
+    return read_start(name, header, sizeof header) && header[WRITE_VERSION_OFFSET] == WITHOUT_LOG;
+}
+
+/* SQLite would apply the log of a killed sweep to a backup that has replaced its database. Another
+ * sweep can begin or end meanwhile, so the same log must exist before and after the header is read. */
+static bool log_fits(const char *name, GError **error)
+{
+    enum { LOG_HEADER_SIZE = 32 };
+    struct stat status;
+    char *file = g_strconcat(name, "-wal", NULL);
+    int log = open(file, O_RDONLY | O_CLOEXEC);
+    bool is_old = log >= 0 && is_complete_without_log(name) && fstat(log, &status) == 0 &&
+                  S_ISREG(status.st_mode) && status.st_nlink > 0 &&
+                  status.st_size > LOG_HEADER_SIZE;
+    if (is_old) {
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
+                    "%s: this file belongs to an earlier database of the same name; remove it to "
+                    "use %s as it is now",
+                    file, name);
+    }
+    if (log >= 0) {
+        close(log);
+    }
+    g_free(file);
+    return !is_old;
+}
+
+/* SQLite keeps its other files beside the target of a link. Readers write to FILE-shm, too. */
+bool store_can_use_files(const char *file, bool writes, GError **error)
+{
+    char *real = g_file_test(file, G_FILE_TEST_IS_SYMLINK) ? realpath(file, NULL) : NULL;
+    const char *name = real ? real : file;
+    bool can = can_use(file, "", writes, error) && can_use(name, "-journal", writes, error) &&
+               can_use(name, "-wal", writes, error) && can_use(name, "-shm", true, error);
+    if (can && writes) {
+        can = can_replace(name, "-journal", "\xd9\xd5\x05", error) &&
+              can_replace(name, "-wal", "\x37\x7f\x06", error);
+    }
+    can = can && log_fits(name, error);
+    free(real);
+    return can;
+}
