@@ -1,10 +1,11 @@
 /*
- * What the commands share: their description, options, exit statuses, output files. Each command is
+ * What the commands share: their description, options, output files. Each command is
  * a file with a `const command`, which commands.c lists in a group.
  */
 #ifndef DASIM_CLI_CLI_H
 #define DASIM_CLI_CLI_H
 
+#include "base/exit_status.h"
 #include "confine/confine.h"
 #include "script/scenario.h"
 #include "script/units.h"
@@ -13,16 +14,6 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <sys/types.h>
-
-enum {
-    EXIT_AS_EXPECTED = 0,
-    EXIT_VIOLATED = 1,
-    EXIT_USAGE = 2,
-    EXIT_INCONCLUSIVE = 3,
-    EXIT_FILE = 4,
-    EXIT_FAILED = 5,
-    EXIT_BUG = 70
-};
 
 /* An option: `--name`, `--name VALUE` or `--name=VALUE`. -h stands for --help, -o for --out. */
 typedef struct option {

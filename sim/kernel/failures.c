@@ -13,6 +13,8 @@
  */
 #include "kernel/handler.h"
 
+#include "base/exit_status.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -21,7 +23,6 @@ enum { STACK_UNUSED = 4096 }; /* the whole stack has only 1 MiB */
 #else
 enum { STACK_UNUSED = 1 << 20 };
 #endif
-enum { STATUS_FAILED = 1 };
 
 world *running;
 static uint32_t current_job; /* see modules_job() */
@@ -235,7 +236,7 @@ _Noreturn static void end_without_stack(const world *w)
             w->config.stack[h->component].algorithm->name, module_error_words(MODULE_CRASH),
             module_function_name(h->function), h->node, duration_format(w->g.now).text,
             w->g.records);
-    _Exit(STATUS_FAILED);
+    _Exit(EXIT_VIOLATED);
 }
 
 void module_abandon(module_error error, const char *text)

@@ -1,5 +1,7 @@
 #include "observe/verdict.h"
 
+#include "base/exit_status.h"
+
 #include <string.h>
 
 const expectation *expectation_find(const expectation *all, size_t count, const char *property)
@@ -78,10 +80,10 @@ run_outcome verdict_outcome(verdict found, expected_verdict expected)
 
 int run_outcome_exit_status(run_outcome outcome)
 {
-    static const int statuses[] = {[OUTCOME_AS_EXPECTED] = 0,
-                                   [OUTCOME_INCONCLUSIVE] = 3,
-                                   [OUTCOME_MISSED] = 1,
-                                   [OUTCOME_VIOLATED] = 1,
-                                   [OUTCOME_INVALID] = 2};
+    static const int statuses[] = {[OUTCOME_AS_EXPECTED] = EXIT_AS_EXPECTED,
+                                   [OUTCOME_INCONCLUSIVE] = EXIT_INCONCLUSIVE,
+                                   [OUTCOME_MISSED] = EXIT_VIOLATED,
+                                   [OUTCOME_VIOLATED] = EXIT_VIOLATED,
+                                   [OUTCOME_INVALID] = EXIT_USAGE};
     return statuses[outcome];
 }

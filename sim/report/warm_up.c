@@ -2,6 +2,7 @@
  * resource, or by node and tag. */
 #include "report/warm_up.h"
 
+#include "base/exit_status.h"
 #include "base/map.h"
 #include "observe/responses.h"
 #include "plugin/plugin.h"
@@ -119,8 +120,8 @@ bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
         g_array_sort(c.requests, by_time);
         g_ptr_array_add(w->runs, c.requests);
         w->unexpected_seed = w->unexpected == 0 ? seed : w->unexpected_seed;
-        w->unexpected += r->exit_status == 1;
-        w->inconclusive += r->exit_status == 3;
+        w->unexpected += r->exit_status == EXIT_VIOLATED;
+        w->inconclusive += r->exit_status == EXIT_INCONCLUSIVE;
     } else {
         g_array_free(c.requests, TRUE);
     }

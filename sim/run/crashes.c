@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* REG_RIP */
 #include "run/crashes.h"
 
+#include "base/exit_status.h"
 #include "base/processor.h"
 #include "confine/confine.h"
 #include "kernel/world.h"
@@ -174,15 +175,15 @@ static void on_crash(int number, siginfo_t *info, void *context)
         module_abandon(MODULE_CRASH, text);
     }
     if (had_flags_of_module(context)) {
-        end_with(1,
+        end_with(EXIT_VIOLATED,
                  "dasim: a module has changed flags of the processor, so this run has no result; "
                  "`dasim verify` names the handler\n");
     }
     for (int i = 0; i < CAUGHT; i++) {
         if (caught[i] == number && before[i].sa_handler == SIG_DFL && number != SIGTRAP) {
-            end_with(70, "dasim: a bug in dasim: it crashed while no handler of a module was "
-                         "running. (A module that writes to wrong addresses can also be the "
-                         "reason.)\n");
+            end_with(EXIT_BUG, "dasim: a bug in dasim: it crashed while no handler of a module was "
+                               "running. (A module that writes to wrong addresses can also be the "
+                               "reason.)\n");
         } else if (caught[i] == number) { /* a sanitizer reports it, or a debugger */
             sigaction(number, &before[i], NULL);
             raise(number);

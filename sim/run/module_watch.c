@@ -2,6 +2,7 @@
  * signal. Debuggers pass SIGURG on without a word. */
 #include "run/module_watch.h"
 
+#include "base/exit_status.h"
 #include "kernel/world.h"
 #include "run/crashes.h"
 
@@ -15,7 +16,6 @@
 #include <unistd.h>
 
 enum { LOOK_US = 50000, LOOKS_MIN = 10, SLEEPS_MAX = 4, ANSWER_US = 500000 /* processor time */ };
-enum { STATUS_FAILED = 1, STATUS_INCONCLUSIVE = 3 };
 
 static int status_file = -1; /* /proc/self/stat, which describes the main thread */
 static pid_t process;        /* that has opened it */
@@ -89,7 +89,7 @@ static void end_if_in_module(void)
                 ": it has blocked the signals of dasim, so this run has no result\n",
                 world_config_of(modules_world())->stack[where.component].algorithm->name,
                 module_error_words(MODULE_LOOP), module_function_name(where.function), where.node);
-        _exit(STATUS_FAILED);
+        _exit(EXIT_VIOLATED);
     }
 }
 
@@ -103,7 +103,7 @@ static void end_if_at_limit(void)
     last = job;
     if (looks >= looks_max) {
         dprintf(STDERR_FILENO, "dasim: stopped: a module has not returned within the time limit\n");
-        _exit(STATUS_INCONCLUSIVE);
+        _exit(EXIT_INCONCLUSIVE);
     }
 }
 

@@ -11,6 +11,8 @@
  */
 #include "sandbox/sandbox_internal.h"
 
+#include "base/exit_status.h"
+
 #include <lauxlib.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -268,7 +270,7 @@ static int on_panic(lua_State *lua)
 {
     const char *text = lua_tostring(lua, -1);
     fprintf(stderr, "dasim: a bug: Lua error outside of the sandbox: %s\n", text ? text : "?");
-    exit(70);
+    exit(EXIT_BUG);
 }
 
 void safe_copy(lua_State *lua, lua_CFunction open, const char *const *names)

@@ -4,6 +4,7 @@
  */
 #include "sandbox/self_test.h"
 
+#include "base/exit_status.h"
 #include "sandbox/lua_wraps.h"
 #include "sandbox/safe_power.h"
 #include "sandbox/sandbox.h"
@@ -83,5 +84,5 @@ void sandbox_self_test(void)
             "dasim: a bug: Lua was linked such that %s cannot be replaced; link the library "
             "that the Makefile builds, liblua.a in the build folder\n",
             mistake);
-    exit(70);
+    exit(EXIT_BUG);
 }

@@ -6,6 +6,7 @@
  */
 #include "sweep/dispatcher.h"
 
+#include "base/exit_status.h"
 #include "sweep/run_watch.h"
 
 #include <signal.h>
@@ -196,7 +197,7 @@ static char *reason_of(const dispatcher *d, int status, failure_kind *kind)
         return g_strdup_printf("more than %" G_GUINT64_FORMAT " MiB of memory",
                                d->limits.memory >> 20);
     }
-    if (WIFEXITED(status) && WEXITSTATUS(status) == 70) {
+    if (WIFEXITED(status) && WEXITSTATUS(status) == EXIT_BUG) {
         return g_strdup("a bug in dasim, or a module that writes to wrong addresses");
     }
     if (WIFEXITED(status)) {

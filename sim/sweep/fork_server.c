@@ -2,6 +2,7 @@
  * with its parent: on Linux by a signal, on other systems when its socket is closed. */
 #include "sweep/fork_server.h"
 
+#include "base/exit_status.h"
 #include "script/external.h"
 #include "sweep/passing.h"
 #include "sweep/run_watch.h"
@@ -78,8 +79,9 @@ static void send_error(int socket, GByteArray *out, const grid *g, uint32_t cell
     char *text =
         *label ? g_strdup_printf("%s (with %s)", error->message, label) : g_strdup(error->message);
     guint begin = frame_begin(out, FRAME_ERROR);
-    frame_put_number(out,
-                     g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_UNREADABLE) ? 4 : 2);
+    frame_put_number(out, g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_UNREADABLE)
+                              ? EXIT_FILE
+                              : EXIT_USAGE);
     frame_put_text(out, text);
     frame_end(out, begin);
     send_frame(socket, out);

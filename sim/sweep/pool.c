@@ -2,6 +2,8 @@
  * lost, and the fork server has reported its exit status. */
 #include "sweep/pool.h"
 
+#include "base/exit_status.h"
+
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
@@ -54,7 +56,7 @@ static bool take_error(frame *f, char **error, int *status)
 
 static bool fail_lost_server(char **error, int *status)
 {
-    *status = 70;
+    *status = EXIT_BUG;
     *error = g_strdup(
         "the process that loads the scenario has ended unexpectedly; run the same command again");
     return false;

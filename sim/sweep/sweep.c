@@ -2,6 +2,7 @@
  * it reports the cells. Then the database tells which runs are missing. */
 #include "sweep/sweep.h"
 
+#include "base/exit_status.h"
 #include "sweep/precision.h"
 
 #include "observe/names.h"
@@ -43,7 +44,7 @@ static bool fail(sweep *s, int status, char *error)
 
 static bool fail_with(sweep *s, GError *error)
 {
-    int status = g_error_matches(error, STORE_ERROR, STORE_ERROR_FOREIGN) ? 2 : 4;
+    int status = g_error_matches(error, STORE_ERROR, STORE_ERROR_FOREIGN) ? EXIT_USAGE : EXIT_FILE;
     fail(s, status, g_strdup(error->message));
     g_error_free(error);
     return false;
@@ -68,7 +69,7 @@ static bool on_result(void *context, uint32_t cell, const result *r, const void 
     if (!store_result(x->sweep->store, id, r, packed, size, &error)) {
         return fail_with(x->sweep, error);
     }
-    x->sweep->progress.unexpected += r->run.exit_status == 1;
+    x->sweep->progress.unexpected += r->run.exit_status == EXIT_VIOLATED;
     x->sweep->progress.events += r->run.events;
     return ++x->uncommitted < COMMIT_RUNS || commit(x);
 }
@@ -242,7 +243,7 @@ static bool cells_differ(execution *x)
         g_hash_table_insert(seen, key, label);
     }
     g_hash_table_destroy(seen);
-    return error == NULL || fail(x->sweep, 2, error);
+    return error == NULL || fail(x->sweep, EXIT_USAGE, error);
 }
 
 static bool plan(execution *x)
@@ -253,7 +254,7 @@ static bool plan(execution *x)
     sweep_server_config(x->options, &config);
     x->pool = x->options->pool ? x->options->pool : pool_new(&config);
     if (x->pool == NULL) {
-        return fail(x->sweep, 4,
+        return fail(x->sweep, EXIT_FILE,
                     g_strdup_printf("no process can be started: %s", g_strerror(errno)));
     }
     if (!pool_plan(x->pool, on_cell, x, &error, &status)) {
@@ -264,7 +265,7 @@ static bool plan(execution *x)
         x->options->on_loaded();
     }
     bool (*are_known)(const char *const *names) = x->options->are_known;
-    return are_known == NULL || are_known(x->options->metrics) || fail(x->sweep, 2, NULL);
+    return are_known == NULL || are_known(x->options->metrics) || fail(x->sweep, EXIT_USAGE, NULL);
 }
 
 /* ----------------------------------------------------------------------------------------- run */
@@ -299,7 +300,7 @@ static bool run_all(execution *x)
     start(x);
     while (!work_is_over(x->work) && !is_interrupted(x)) {
         if (!wait_for_runs(x, &error)) {
-            return error ? fail(x->sweep, 4, error) : false;
+            return error ? fail(x->sweep, EXIT_FILE, error) : false;
         }
         gint64 now = g_get_monotonic_time();
         if (now - x->committed_at > COMMIT_US && !commit(x)) {
@@ -318,7 +319,7 @@ static void check_precision(execution *x)
 {
     const precision *p = &x->precision;
     if (p->looks > 0 && !p->has_values && work_failures(x->work) == 0 && !x->sweep->interrupted) {
-        fail(x->sweep, 2,
+        fail(x->sweep, EXIT_USAGE,
              g_strdup(x->options->metrics
                           ? "--precision: no run has a value of this --metric; choose another one"
                           : "--precision: no run has times of clients; choose a --metric, for "
@@ -395,5 +396,8 @@ int sweep_exit_status(sweep *s)
         sqlite3_reset(row);
     }
     sqlite3_finalize(row);
-    return failed ? 5 : unexpected ? 1 : inconclusive ? 3 : 0;
+    return failed         ? EXIT_FAILED
+           : unexpected   ? EXIT_VIOLATED
+           : inconclusive ? EXIT_INCONCLUSIVE
+                          : EXIT_AS_EXPECTED;
 }
