@@ -4,6 +4,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdint.h>
+#include <string.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -45,6 +46,15 @@ bool transfer_receive(int socket, void *bytes, size_t size)
 }
 
 #ifndef __wasm__
+void transfer_try_complaint(const char *line)
+{
+    enum { WAIT_MS = 200 };
+    struct pollfd errors = {.fd = STDERR_FILENO, .events = POLLOUT};
+    if (poll(&errors, 1, WAIT_MS) > 0) {
+        transfer_send(STDERR_FILENO, line, strlen(line));
+    }
+}
+
 static int64_t now_ms(void)
 {
     struct timespec t = {0};

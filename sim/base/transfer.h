@@ -12,4 +12,8 @@ bool transfer_receive(int socket, void *bytes, size_t size);
 /* Returns false if neither bytes nor the end have arrived after this time. */
 bool transfer_wait(int socket, int ms);
 
+/* Writes a short line to standard error, unless that is a pipe that stays full for a moment. For
+ * code that must be able to end the process afterwards. */
+void transfer_try_complaint(const char *line);
+
 #endif

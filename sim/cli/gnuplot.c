@@ -43,12 +43,16 @@ static int write_file(const figure *f, const char *extension, const char *bytes,
 {
     output o;
     char *file = file_name(f, extension);
-    /* The folder can come from a stranger, and the helper that writes images is not confined. */
-    bool is_link = g_file_test(file, G_FILE_TEST_IS_SYMLINK);
-    if (is_link) {
+    /* The folder can come from a stranger. The helper that writes images is not confined, and no
+     * interrupt would end its wait for a named pipe. */
+    int status = EXIT_FILE;
+    if (g_file_test(file, G_FILE_TEST_IS_SYMLINK)) {
         complain("%s is a link; dasim plot does not write through links", file);
+    } else if (cli_is_special(file) && !g_file_test(file, G_FILE_TEST_IS_DIR)) {
+        complain("%s is a pipe or a device; dasim plot writes figures only to regular files", file);
+    } else {
+        status = output_open(&o, file);
     }
-    int status = is_link ? EXIT_FILE : output_open(&o, file);
     if (status == EXIT_AS_EXPECTED) {
         fwrite(bytes, 1, size, o.file);
         status = output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;
@@ -118,7 +122,8 @@ static bool link_data(const figure *f, const char *workplace, const char *name)
     char *folder = g_path_is_absolute(f->folder) ? g_strdup("/") : g_get_current_dir();
     char *data = g_build_filename(folder, f->folder, name, NULL);
     char *link = g_build_filename(workplace, name, NULL);
-    bool fine = symlink(data, link) == 0;
+    /* gnuplot would wait for a named pipe */
+    bool fine = !g_file_test(data, G_FILE_TEST_IS_REGULAR) || symlink(data, link) == 0;
     g_free(link);
     g_free(data);
     g_free(folder);

@@ -8,6 +8,9 @@
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
 
 enum { OPEN_FILES_MAX = 256 };
 
@@ -36,6 +39,25 @@ void helper_restore_signals(void *unused)
     signal(SIGXFSZ, SIG_DFL); /* cli_begin() */
 }
 
+#ifdef __linux__
+static int parent_socket; /* in a helper */
+
+static void on_parent_end(int number)
+{
+    (void)number;
+    dup2(parent_socket, STDERR_FILENO); /* its other end is closed, so each write fails */
+}
+
+/* A helper ignores interrupts. If standard error is a full pipe, it would never end. */
+static void be_silent_after_parent(int socket)
+{
+    struct sigaction action = {.sa_handler = on_parent_end, .sa_flags = SA_RESTART};
+    parent_socket = socket;
+    sigaction(SIGRTMIN, &action, NULL);
+    prctl(PR_SET_PDEATHSIG, SIGRTMIN);
+}
+#endif
+
 int helper_start(void (*serve)(int socket))
 {
     int ends[2];
@@ -52,6 +74,9 @@ int helper_start(void (*serve)(int socket))
                 close(file);
             }
         }
+#ifdef __linux__
+        be_silent_after_parent(ends[1]);
+#endif
         serve(ends[1]);
         _exit(0);
     }

@@ -8,6 +8,7 @@
 #include "cli/page.h"
 #include "text/escape.h"
 
+#include "base/transfer.h"
 #include "cli/helper.h"
 #include "cli/launcher.h"
 #include "run/module_watch.h"
@@ -399,12 +400,6 @@ bool cli_colour(void)
            (terminal == NULL || strcmp(terminal, "dumb") != 0);
 }
 
-static void write_words(const char *words)
-{
-    ssize_t written = write(STDERR_FILENO, words, strlen(words));
-    (void)written;
-}
-
 static volatile sig_atomic_t is_starting;
 
 void cli_set_starting(bool is)
@@ -432,11 +427,12 @@ static void on_signal(int number)
     if (count == 1) {
         cli_signal = number;
     } else if (count == WARNS) {
-        write_words("dasim: interrupted, and writing the results; one more interrupt abandons "
-                    "them\n");
+        transfer_try_complaint(
+            "dasim: interrupted, and writing the results; one more interrupt abandons "
+            "them\n");
     } else if (count == ABANDONS) {
         remove_unfinished();
-        write_words("dasim: interrupted again; the results are lost\n");
+        transfer_try_complaint("dasim: interrupted again; the results are lost\n");
         signal(cli_signal, SIG_DFL); /* the process ends as by the signal that was caught first */
         raise(cli_signal);
     }
@@ -445,7 +441,7 @@ static void on_signal(int number)
 void cli_abandon(const char *words, int status)
 {
     remove_unfinished();
-    write_words(words);
+    transfer_try_complaint(words);
     _exit(status);
 }
 
@@ -464,7 +460,8 @@ static void on_no_time(int number)
                     EXIT_INCONCLUSIVE);
     }
     cli_signal = number;
-    write_words("dasim: stopped: it needs more processor time than this process may have\n");
+    transfer_try_complaint(
+        "dasim: stopped: it needs more processor time than this process may have\n");
 }
 
 /* After this message GLib would raise a signal, which other threads than the main one block. */

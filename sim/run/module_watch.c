@@ -3,6 +3,7 @@
 #include "run/module_watch.h"
 
 #include "base/exit_status.h"
+#include "base/transfer.h"
 #include "kernel/world.h"
 #include "run/crashes.h"
 
@@ -84,11 +85,13 @@ static void end_if_in_module(void)
     uint64_t step;
     module_failure where;
     if (is_in_module(&step, &where)) {
-        dprintf(STDERR_FILENO,
-                "dasim: %s %s %s on node %" PRIu32
-                ": it has blocked the signals of dasim, so this run has no result\n",
-                world_config_of(modules_world())->stack[where.component].algorithm->name,
-                module_error_words(MODULE_LOOP), module_function_name(where.function), where.node);
+        char line[512];
+        snprintf(line, sizeof line,
+                 "dasim: %s %s %s on node %" PRIu32
+                 ": it has blocked the signals of dasim, so this run has no result\n",
+                 world_config_of(modules_world())->stack[where.component].algorithm->name,
+                 module_error_words(MODULE_LOOP), module_function_name(where.function), where.node);
+        transfer_try_complaint(line);
         _exit(EXIT_VIOLATED);
     }
 }
@@ -102,7 +105,7 @@ static void end_if_at_limit(void)
     looks = job != 0 && job == last ? looks + 1 : 0;
     last = job;
     if (looks >= looks_max) {
-        dprintf(STDERR_FILENO, "dasim: stopped: a module has not returned within the time limit\n");
+        transfer_try_complaint("dasim: stopped: a module has not returned within the time limit\n");
         _exit(EXIT_INCONCLUSIVE);
     }
 }
