@@ -51,11 +51,11 @@ static bool read_number(const arguments *a, const char *name, uint64_t max, uint
     return true;
 }
 
-/* "my_lock.counterexample.lua", in the current folder. */
-static char *default_name(const arguments *a, uint64_t seed)
+/* "my_lock.counterexample.lua": in the current folder, or beside a scenario that has data files. */
+static char *default_name(const arguments *a, uint64_t has_data)
 {
-    (void)seed;
-    char *base = g_path_get_basename(a->words->pdata[0]);
+    const char *file = a->words->pdata[0];
+    char *base = has_data ? g_strdup(file) : g_path_get_basename(file);
     char *end = g_str_has_suffix(base, ".lua") ? strrchr(base, '.') : NULL;
     if (end) {
         *end = '\0';
@@ -79,10 +79,12 @@ static void append_command(GString *text, const char *verb, const char *file, co
 }
 
 /* Writes the run that was found as a scenario. Returns the exit status. */
-static int write_counterexample(const arguments *a, const char *scenario_text, GString *text)
+static int write_counterexample(const arguments *a, const scenario *s, const char *scenario_text,
+                                GString *text)
 {
     char *name;
-    int status = late_output_write(scenario_text, strlen(scenario_text), 0, &name);
+    int status =
+        late_output_write(scenario_text, strlen(scenario_text), s->data_files->len > 0, &name);
     if (status == EXIT_AS_EXPECTED && g_file_test(name, G_FILE_TEST_IS_REGULAR)) {
         g_string_append(text, "\nThe same as a scenario: ");
         append_command(text, "run", name, a);
@@ -164,7 +166,7 @@ static int explore(exploration *x, const arguments *a, const scenario *s, catalo
     if (run == NULL && explore_verdict_of(x) == EXPLORE_VIOLATED && x->witness[0] == '\0') {
         g_string_append(text, "\nNo scenario can show this run, because it never ends.\n");
     }
-    int status = run ? write_counterexample(a, run, text) : EXIT_AS_EXPECTED;
+    int status = run ? write_counterexample(a, s, run, text) : EXIT_AS_EXPECTED;
     const char *out = arguments_value(a, "out");
     bool prints_scenario = run && out && cli_is_stdout(out); /* its comment contains the steps */
     g_free(run);
@@ -235,7 +237,9 @@ static int explore_file(exploration *x, const arguments *a, catalogue *modules)
     GError *error = NULL;
     int status = EXIT_USAGE;
     scenario *s = cli_load(a->words->pdata[0], a, modules, 1, &status);
-    if (s && explore_prepare(x, s, &error) && explore_set_bounds(x, a, &error)) {
+    if (s && !late_output_fits_data(s)) {
+        status = EXIT_USAGE;
+    } else if (s && explore_prepare(x, s, &error) && explore_set_bounds(x, a, &error)) {
         status = explore(x, a, s, modules);
     } else if (s) {
         complain("%s", error->message);

@@ -14,7 +14,7 @@ enum { TEXT_MAX = 1 << 30 };
 /* To the helper; the text follows. It answers with the exit status, and with the number of the name
  * that it has chosen. */
 typedef struct request {
-    uint64_t size, seed;
+    uint64_t size, variant;
 } request;
 
 static const arguments *given;
@@ -22,10 +22,10 @@ static late_name *usual_name;
 static int helper = -1; /* its socket; -1: this process writes the output itself */
 
 /* "a.lua" for 1, "a.2.lua" for 2; always that of --out if there is one. */
-static char *name_of(uint64_t seed, int number)
+static char *name_of(uint64_t variant, int number)
 {
     const char *out = arguments_value(given, "out");
-    char *first = out ? g_strdup(out) : usual_name(given, seed);
+    char *first = out ? g_strdup(out) : usual_name(given, variant);
     if (number == 1) {
         return first;
     }
@@ -60,10 +60,10 @@ static bool reserve(const char *name, const char *text, bool *is_new)
 static int write_here(const char *text, request r, int *number)
 {
     bool is_new = false;
-    char *name = name_of(r.seed, *number = 1);
+    char *name = name_of(r.variant, *number = 1);
     while (arguments_value(given, "out") == NULL && !reserve(name, text, &is_new)) {
         g_free(name);
-        name = name_of(r.seed, ++*number);
+        name = name_of(r.variant, ++*number);
     }
     output o;
     int status = output_open_as(&o, name, usual_name ? OUTPUT_SCENARIO : OUTPUT_OTHER);
@@ -122,6 +122,26 @@ void late_output_begin(const arguments *a, unsigned access, late_name *usual)
     cli_confine_reading(a, access | WRITES_LATE, helper < 0 && !cli_is_stdout(out) ? out : NULL);
 }
 
+bool late_output_fits_data(const scenario *s)
+{
+    const char *out = arguments_value(given, "out");
+    if (s->data_files->len == 0 || out == NULL || is_written_in_place(out)) {
+        return true;
+    }
+    char *from = g_path_get_dirname(s->file), *to = g_path_get_dirname(out);
+    char *real_from = realpath(from, NULL), *real_to = realpath(to, NULL);
+    bool fits = g_strcmp0(real_from, real_to) == 0;
+    if (!fits) {
+        complain("%s reads data files in its folder, so --out must name a file in the same folder",
+                 s->file);
+    }
+    free(real_from);
+    free(real_to);
+    g_free(from);
+    g_free(to);
+    return fits;
+}
+
 static int ask_helper(const char *text, request r, int *number)
 {
     int reply[2];
@@ -136,11 +156,11 @@ static int ask_helper(const char *text, request r, int *number)
     return reply[0];
 }
 
-int late_output_write(const char *text, size_t size, uint64_t seed, char **name)
+int late_output_write(const char *text, size_t size, uint64_t variant, char **name)
 {
     int number = 1;
-    const request r = {size, seed};
+    const request r = {size, variant};
     int status = helper < 0 ? write_here(text, r, &number) : ask_helper(text, r, &number);
-    *name = status == EXIT_AS_EXPECTED ? name_of(seed, number) : NULL;
+    *name = status == EXIT_AS_EXPECTED ? name_of(variant, number) : NULL;
     return status;
 }

@@ -1,6 +1,8 @@
 /* dasim: finds the command and runs it. */
 #include "cli/help.h"
 
+#include "text/escape.h"
+
 #include <string.h>
 
 #ifndef DASIM_COMMIT /* the Makefile asks git; a source archive has none */
@@ -36,8 +38,11 @@ static int complain_unknown(const char *word)
     GPtrArray *names = command_names();
     const char *near = nearest_name(word, (const char *const *)names->pdata, names->len);
     if (g_str_has_suffix(word, ".lua") || g_str_has_suffix(word, ".dtrace")) {
+        GString *file = g_string_new(NULL);
+        append_shell_file(file, word);
         complain("a command is missing before the file; write dasim %s %s",
-                 g_str_has_suffix(word, ".lua") ? "run" : "view", word);
+                 g_str_has_suffix(word, ".lua") ? "run" : "view", file->str);
+        g_string_free(file, TRUE);
     } else if (near) {
         complain("unknown command '%s'; did you mean '%s'?", word, near);
     } else {

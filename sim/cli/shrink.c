@@ -38,23 +38,6 @@ static bool take_runs(const arguments *a, uint64_t *runs)
     return true;
 }
 
-/* A scenario finds its data files in its own folder. */
-static bool fits_data(const scenario *s, const char *out)
-{
-    char *from = g_path_get_dirname(s->file), *to = g_path_get_dirname(out);
-    char *real_from = realpath(from, NULL), *real_to = realpath(to, NULL);
-    bool fits = s->data_files->len == 0 || g_strcmp0(real_from, real_to) == 0;
-    if (!fits) {
-        complain("%s reads data files in its folder, so --out must name a file in the same folder",
-                 s->file);
-    }
-    free(real_from);
-    free(real_to);
-    g_free(from);
-    g_free(to);
-    return fits;
-}
-
 /* --------------------------------------------------------------------------------------- output */
 
 static void append_count(GString *text, uint64_t count, const char *singular, const char *plural)
@@ -173,7 +156,8 @@ static int shrink_file(const arguments *a, uint64_t seed, uint64_t runs)
     scenario *s = cli_load_for_run(file, a, modules, &seed, &status);
     char *name = out ? g_strdup(out) : default_name(a, seed);
     if (s) {
-        status = fits_data(s, name) && knows_property(s, violated) ? EXIT_AS_EXPECTED : EXIT_USAGE;
+        status =
+            late_output_fits_data(s) && knows_property(s, violated) ? EXIT_AS_EXPECTED : EXIT_USAGE;
     }
     if (s && status == EXIT_AS_EXPECTED && !g_file_test(name, G_FILE_TEST_EXISTS)) {
         status = cli_check_output(name, OUTPUT_SCENARIO); /* its folder can be read-only */

@@ -420,12 +420,14 @@ static char *comment_of(const exploration *x, const scenario *s)
     char *base = g_path_get_basename(s->file), *name = visible_text(base);
     violation v;
     explore_violation(x, &v);
+    char *question = visible_text(v.question);
     GString *out = g_string_new(NULL);
     g_string_printf(out,
                     "-- How can %s? The shortest run of %s, found by `dasim explore`.\n\n"
                     "-- %s:\n",
-                    v.question, name, heading_of(x));
+                    question, name, heading_of(x));
     explore_append_steps(x, "-- ", false, out);
+    g_free(question);
     g_free(name);
     g_free(base);
     return g_string_free(out, FALSE);

@@ -174,7 +174,10 @@ void explore_append_steps(const exploration *x, const char *indent, bool has_lin
                 g_string_append_printf(text, "%-9s",
                                        duration_format(step->at * x->options.times.tick).text);
             }
-            append_step(x, step, has_lines, text);
+            GString *words = g_string_new(NULL);
+            append_step(x, step, has_lines, words);
+            append_visible(text, words->str); /* a line end would end a comment of Lua */
+            g_string_free(words, TRUE);
             g_string_append_c(text, '\n');
         }
     }

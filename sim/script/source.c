@@ -428,6 +428,17 @@ size_t source_next_call(const source *s, size_t *at)
     return 0;
 }
 
+size_t source_next_long_string(const source *s, size_t *at)
+{
+    for (token t; next(s, *at, &t); *at = t.at + t.size) {
+        if (t.is_string && s->text[t.at] == '[') {
+            *at = t.at;
+            return t.size;
+        }
+    }
+    return 0;
+}
+
 /* One pass, so that deep tables need no more time than flat ones. */
 size_t source_repeated_key(const source *s, size_t *first, size_t *second)
 {

@@ -68,6 +68,8 @@ bool source_passes_other(const source *s, int line, const char *name);
 /* Moves `*at` to the next `name(` that is no method or field. Returns the size of the name; 0:
  * there is none. */
 size_t source_next_call(const source *s, size_t *at);
+/* The same for the next string in long brackets. The size includes the brackets. */
+size_t source_next_long_string(const source *s, size_t *at);
 
 /* Offset of the default in `param("name", default)`; SOURCE_NOWHERE if there is no such call. */
 size_t source_param(const source *s, const char *name);

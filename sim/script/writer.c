@@ -158,7 +158,7 @@ static void write_leaf(GString *out, const shape *s, int64_t value)
     const char *name =
         field_value_name(&(dasim_field){.type = s->type, .values = s->values}, value);
     if (name) {
-        g_string_append_printf(out, "\"%s\"", name);
+        append_lua_string(out, name);
     } else if (s->type == DASIM_BOOL) {
         g_string_append(out, value ? "true" : "false");
     } else if (s->type == DASIM_TIME) {

@@ -3,6 +3,7 @@
 #include "script/scenario.h"
 #include "script/source.h"
 #include "script/units.h"
+#include "text/escape.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -232,12 +233,8 @@ static char *lua_value(const char *setting, bool is_string)
     if (!is_string && (is_number || is_switch)) {
         return g_strdup(setting);
     }
-    GString *text = g_string_new("\"");
-    for (; *setting; setting++) {
-        g_string_append(text, strchr("\"\\\n", *setting) ? "\\" : "");
-        g_string_append_c(text, *setting);
-    }
-    g_string_append_c(text, '"');
+    GString *text = g_string_new(NULL);
+    append_lua_string(text, setting);
     return g_string_free(text, FALSE);
 }
 
@@ -287,9 +284,43 @@ static char *with_preempt(const char *text, const char *value)
     return changed;
 }
 
+/* Long brackets have no escapes. So a string that needs some gets quotes. */
+static void append_long_string(GString *out, const char *string, size_t size)
+{
+    size_t begin = out->len, bracket = strspn(string + 1, "=") + 2;
+    append_lua_code(out, string, size);
+    if (out->len - begin == size || size < 2 * bracket) {
+        return;
+    }
+    GString *value = g_string_new_len(string + bracket, (gssize)(size - 2 * bracket));
+    g_string_replace(value, "\r\n", "\n", 0); /* as Lua does; it also skips a first line end */
+    g_string_truncate(out, begin);
+    append_lua_string(out, value->str + (value->str[0] == '\n'));
+    for (const char *at = value->str; (at = strchr(at, '\n')) != NULL; at++) {
+        g_string_append_c(out, '\n'); /* later lines keep their numbers */
+    }
+    g_string_free(value, TRUE);
+}
+
+/* The same scenario without characters that a terminal obeys. */
+static char *printable(const char *text)
+{
+    static const char byte_order_mark[] = "\xEF\xBB\xBF";
+    source s = source_of(text);
+    GString *out = g_string_new(g_str_has_prefix(text, byte_order_mark) ? byte_order_mark : "");
+    size_t copied = out->len, size;
+    for (size_t at = source_start(&s); (size = source_next_long_string(&s, &at)) > 0; at = copied) {
+        append_lua_code(out, text + copied, at - copied);
+        append_long_string(out, text + at, size);
+        copied = at + size;
+    }
+    append_lua_code(out, text + copied, s.size - copied);
+    return g_string_free(out, FALSE);
+}
+
 char *draft_with_settings(const char *text, const GArray *params)
 {
-    char *now = g_strdup(text);
+    char *now = printable(text);
     for (guint i = 0; i < params->len; i++) {
         const scenario_param *p = &g_array_index(params, scenario_param, i);
         if (!p->is_set) {

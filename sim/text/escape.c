@@ -156,18 +156,31 @@ static void append_shell_bytes(GString *out, const char *word)
     g_string_append(out, is_printed ? shell_bytes_end : "'");
 }
 
+/* Hidden characters become \ddd, except those in `kept`. Those in `quoted` get a backslash. */
+static void append_lua(GString *out, const char *text, gsize size, const char *kept,
+                       const char *quoted)
+{
+    gunichar c;
+    for (gsize length; size > 0; text += length, size -= length) {
+        length = read_character(text, size, &c);
+        gboolean is_escaped = is_hidden(c) && !strchr(kept, *text);
+        g_string_append(out, strchr(quoted, *text) ? "\\" : "");
+        for (gsize i = 0; i < length; i++) {
+            g_string_append_printf(out, is_escaped ? "\\%03u" : "%c", (guchar)text[i]);
+        }
+    }
+}
+
 void append_lua_string(GString *out, const char *text)
 {
     g_string_append_c(out, '"');
-    for (; *text; text++) {
-        const char *escaped = *text == '"' ? "\\\"" : *text == '\\' ? "\\\\" : NULL;
-        if (escaped) {
-            g_string_append(out, escaped);
-        } else {
-            g_string_append_printf(out, g_ascii_iscntrl(*text) ? "\\%03u" : "%c", (guchar)*text);
-        }
-    }
+    append_lua(out, text, strlen(text), "", "\"\\");
     g_string_append_c(out, '"');
+}
+
+void append_lua_code(GString *out, const char *code, gsize size)
+{
+    append_lua(out, code, size, "\t\n\v\f\r", "");
 }
 
 static const char unquoted[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"

@@ -35,6 +35,8 @@ void append_json_bytes(GString *out, const char *bytes, gsize size);
 
 /* A string of Lua, with its quotes. */
 void append_lua_string(GString *out, const char *text);
+/* Lua code without long strings. It keeps its meaning and its white space, including line ends. */
+void append_lua_code(GString *out, const char *code, gsize size);
 
 /* A word of a shell command, quoted if necessary. A shell gets the same bytes. */
 void append_shell_word(GString *out, const char *word);
