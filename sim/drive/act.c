@@ -425,7 +425,9 @@ static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fau
         request(f, w, node, &a->request, p);
         break;
     default:
-        world_clock_rate(w, node, a->amount);
+        if (!a->keeps_larger || ABS(a->amount) > ABS(world_clock_own_drift(w, node))) {
+            world_clock_rate(w, node, a->amount);
+        }
     }
 }
 

@@ -190,6 +190,12 @@ static void add_quality(const link_rule *links, uint32_t mask, int64_t lasts, GA
     g_array_append_val(out, f);
 }
 
+/* Index 0 is the rule for all links. Later rules win over earlier ones. */
+static link_rule rule_at(const network_config *network, uint32_t index)
+{
+    return index == 0 ? (link_rule){NOBODY, NOBODY, network->usual} : network->rules[index - 1];
+}
+
 static uint64_t probability_in(const link_quality *q, link_key_id key)
 {
     return key == LINK_LOSS        ? q->loss
@@ -209,9 +215,8 @@ static void add_chance(link_key_id key, drawn d, int64_t end, const network_conf
                                              {DISTRIBUTION_EXPONENTIAL, d.lasts, 0, 0, INT64_MAX,
                                               NULL}}};
     bool has_higher = false;
-    for (uint32_t i = 0; i <= network->rule_count; i++) { /* later rules win over earlier ones */
-        link_rule links =
-            i == 0 ? (link_rule){NOBODY, NOBODY, network->usual} : network->rules[i - 1];
+    for (uint32_t i = 0; i <= network->rule_count; i++) {
+        link_rule links = rule_at(network, i);
         bool is_higher = probability_in(&links.quality, key) > p;
         links.quality = is_higher ? links.quality : faulty;
         has_higher |= is_higher;
@@ -221,13 +226,37 @@ static void add_chance(link_key_id key, drawn d, int64_t end, const network_conf
     }
 }
 
-static void add_delays(drawn d, GArray *out)
+/* Raises the minimum of `faulty` until none of its quantiles is below that of `own`. Returns false
+ * if `own` has longer delays in its upper half: a minimum there would make the link more regular. */
+static bool raise_above(distribution *faulty, const distribution *own)
 {
-    const link_rule links = {NOBODY,
-                             NOBODY,
-                             {.delay = {DISTRIBUTION_EXPONENTIAL, d.amount / 10, 0, 0, INT64_MAX,
-                                        NULL}}};
-    add_quality(&links, LINK_BIT(LINK_LATENCY), 0, out);
+    enum { STEPS = 64 };
+    const uint64_t step = UINT64_MAX / STEPS;
+    for (uint64_t i = 0; i + 1 < STEPS; i++) {
+        int64_t longest = distribution_sample(own, (i + 1) * step);
+        if (distribution_sample(faulty, i * step) < longest) {
+            faulty->min = longest;
+        }
+    }
+    return faulty->min <= distribution_sample(own, UINT64_MAX / 2) &&
+           distribution_sample(faulty, UINT64_MAX) >= distribution_sample(own, UINT64_MAX);
+}
+
+/* Longer delays, for ever. A link keeps its own if they are worse. */
+static void add_delays(drawn d, const network_config *network, GArray *out)
+{
+    bool has_changes = false;
+    for (uint32_t i = 0; i <= network->rule_count; i++) {
+        link_rule links = rule_at(network, i);
+        distribution faulty = {DISTRIBUTION_EXPONENTIAL, d.amount / 10, 0, 0, INT64_MAX, NULL};
+        if (raise_above(&faulty, &links.quality.delay)) {
+            links.quality.delay = faulty;
+            has_changes = true;
+        }
+        if (has_changes) {
+            add_quality(&links, LINK_BIT(LINK_LATENCY), 0, out);
+        }
+    }
 }
 
 static void add_drifts(uint64_t seed, int64_t end, GArray *out)
@@ -236,7 +265,10 @@ static void add_drifts(uint64_t seed, int64_t end, GArray *out)
         int64_t ppm = (int64_t)draw(seed, CHAOS_DRIFT, 8 + 2 * i, 2001) - 1000;
         int64_t at = (int64_t)draw(seed, CHAOS_DRIFT, 9 + 2 * i, (uint64_t)end);
         fault f = {.trigger = TRIGGER_AT, .at = at, .until = INT64_MAX, .times = 1};
-        f.action = (action){.kind = ACTION_DRIFT, .who.kind = TARGET_RANDOM, .amount = ppm * PPM};
+        f.action = (action){.kind = ACTION_DRIFT,
+                            .who.kind = TARGET_RANDOM,
+                            .keeps_larger = true,
+                            .amount = ppm * PPM};
         g_array_append_val(out, f);
     }
 }
@@ -274,7 +306,7 @@ void chaos_draw(uint32_t kinds, uint64_t seed, const network_config *network, GA
         } else if (kind == CHAOS_DRIFT) {
             add_drifts(seed, end, out);
         } else if (kind == CHAOS_DELAY) {
-            add_delays(d, out);
+            add_delays(d, network, out);
         } else {
             add_chance(keys[kind], d, end, network, out);
         }

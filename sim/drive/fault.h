@@ -74,7 +74,8 @@ typedef struct action {
     disk_config disk;
     bool both, in_broadcast;
     uint32_t sends;
-    bool immediately; /* with in_broadcast: directly after the last of `sends` messages */
+    bool immediately;  /* with in_broadcast: directly after the last of `sends` messages */
+    bool keeps_larger; /* DRIFT: a clock that drifts more than `amount` does not change */
     int64_t amount;
     int64_t lasts;          /* ns until the fault ends; 0: it does not end */
     const uint16_t *groups; /* PARTITION: by node; NULL: two random groups */

@@ -216,6 +216,11 @@ int64_t world_clock_drift(const world *w, uint32_t node)
     return w->clocks ? w->clocks[node].rate : 0;
 }
 
+int64_t world_clock_own_drift(const world *w, uint32_t node)
+{
+    return w->clocks ? w->clocks[node].drift : 0;
+}
+
 int64_t world_local_time(const world *w, uint32_t node)
 {
     return local_now(w, node);

@@ -448,9 +448,10 @@ void world_slow(world *w, uint32_t node,
  * what the handler has stored and indicated has happened. What it does afterwards has no effect. */
 void world_crash_in_broadcast(world *w, uint32_t node, uint32_t sends, bool immediately,
                               stable_loss loss);
-void world_clock_step(world *w, uint32_t node, int64_t by);  /* ns */
-void world_clock_rate(world *w, uint32_t node, int64_t ppb); /* new drift */
-int64_t world_clock_drift(const world *w, uint32_t node);    /* ppb, with corrections */
+void world_clock_step(world *w, uint32_t node, int64_t by);   /* ns */
+void world_clock_rate(world *w, uint32_t node, int64_t ppb);  /* new drift */
+int64_t world_clock_drift(const world *w, uint32_t node);     /* ppb, with corrections */
+int64_t world_clock_own_drift(const world *w, uint32_t node); /* without them */
 /* The local time without the steps of the clock. Not for a world that replays a trace. */
 int64_t world_steady_time(const world *w, uint32_t node);
 
