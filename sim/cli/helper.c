@@ -51,9 +51,9 @@ static void on_parent_end(int number)
 /* A helper ignores interrupts. If standard error is a full pipe, it would never end. */
 static void be_silent_after_parent(int socket)
 {
-    struct sigaction action = {.sa_handler = on_parent_end, .sa_flags = SA_RESTART};
+    struct sigaction silence = {.sa_handler = on_parent_end, .sa_flags = SA_RESTART};
     parent_socket = socket;
-    sigaction(SIGRTMIN, &action, NULL);
+    sigaction(SIGRTMIN, &silence, NULL);
     prctl(PR_SET_PDEATHSIG, SIGRTMIN);
 }
 #endif

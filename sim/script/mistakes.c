@@ -9,6 +9,7 @@
  *   scenario(t) t.seed = 2  the change is too late
  */
 #include "script/bytecode.h"
+#include "script/data.h"
 #include "script/script.h"
 
 #include <string.h>
@@ -131,6 +132,7 @@ static void refuse_late_change(lua_State *L)
 
 int find_mistakes(lua_State *L)
 {
+    data_check_closed(L);
     refuse_late_change(L);
     refuse_repeated_key(L);
     bytecode_read(L, on_fact, L);

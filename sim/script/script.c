@@ -4,7 +4,6 @@
 
 #include "check/property.h"
 #include "script/algorithm.h"
-#include "script/data.h"
 #include "script/files.h"
 #include "script/hints.h"
 #include "sandbox/sandbox.h"
@@ -170,12 +169,6 @@ static bool check_result(const script *s, GError **error)
     return false;
 }
 
-static int check_data(lua_State *L)
-{
-    data_check_closed(L);
-    return 0;
-}
-
 static int protect(lua_State *L)
 {
     constants_protect(L);
@@ -190,10 +183,6 @@ static bool run_file(script *s, GError **error)
     if (ran) {
         lua_pushvalue(s->L, -1);
         ran = sandbox_call(s->box, 0, 1, SANDBOX_LOAD_INSTRUCTIONS, &cause);
-    }
-    if (ran) {
-        lua_pushcfunction(s->L, check_data);
-        ran = sandbox_call(s->box, 0, 0, SANDBOX_LOAD_INSTRUCTIONS, &cause);
     }
     if (ran) {
         lua_pushcfunction(s->L, find_mistakes);
