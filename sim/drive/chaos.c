@@ -252,6 +252,10 @@ static void add_delays(drawn d, const network_config *network, GArray *out)
         if (raise_above(&faulty, &links.quality.delay)) {
             links.quality.delay = faulty;
             has_changes = true;
+        } else if (links.quality.delay.kind == DISTRIBUTION_EMPIRICAL) {
+            /* dasim shrink could not write a fault that restores a table */
+            faulty.min = distribution_sample(&links.quality.delay, UINT64_MAX);
+            links.quality.delay = faulty;
         }
         if (has_changes) {
             add_quality(&links, LINK_BIT(LINK_LATENCY), 0, out);
