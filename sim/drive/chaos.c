@@ -227,7 +227,7 @@ static void add_chance(link_key_id key, drawn d, int64_t end, const network_conf
 }
 
 /* Raises the minimum of `faulty` until none of its quantiles is below that of `own`. Returns false
- * if `own` has longer delays in its upper half: a minimum there would make the link more regular. */
+ * if `own` has longer delays in its upper half: a minimum there would hide their variation. */
 static bool raise_above(distribution *faulty, const distribution *own)
 {
     enum { STEPS = 64 };

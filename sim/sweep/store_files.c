@@ -66,7 +66,7 @@ static bool is_complete_without_log(const char *name)
 }
 
 /* SQLite would apply the log of a killed sweep to a backup that has replaced its database. Another
- * sweep can begin or end meanwhile, so the same log must exist before and after the header is read. */
+ * sweep can begin or end meanwhile, so the log must exist before and after the header is read. */
 static bool log_fits(const char *name, GError **error)
 {
     enum { LOG_HEADER_SIZE = 32 };
