@@ -1,5 +1,7 @@
 #include "check/roles.h"
 
+#include "base/service.h"
+
 #include <string.h>
 
 static role_field find_in(const world_config *config, uint32_t component, const char *role)
@@ -48,6 +50,23 @@ bool role_is_set(const world *w, const role_field *f, uint32_t node, uint32_t in
 {
     return index < f->values &&
            field_value(world_state(w, node, f->component), f->field, f->offset, index) != 0;
+}
+
+uint32_t role_next_change(const world *w, const role_field *f, uint32_t node, const bool *known,
+                          uint32_t from, uint32_t end)
+{
+    const unsigned char *state = world_state(w, node, f->component);
+    size_t index = from, stride = field_stride(f->field);
+    if (field_type_size(f->field->type) == 1) { /* the usual case needs no calls */
+        while (index < end && state[f->offset + index * stride] == known[index]) {
+            index++;
+        }
+    }
+    while (index < end &&
+           (field_value(state, f->field, f->offset, (uint32_t)index) != 0) == known[index]) {
+        index++;
+    }
+    return (uint32_t)index;
 }
 
 uint32_t message_token(const world_config *config, uint32_t component, uint32_t type,

@@ -20,6 +20,10 @@ bool role_sends_token(const dasim_algorithm *a);
 /* "token_holder" of the highest component that has messages with a token, too. */
 role_field role_token_holder(const world_config *config);
 bool role_is_set(const world *w, const role_field *f, uint32_t node, uint32_t index);
+/* The first index from `from` on for which role_is_set() differs from known[index]; `end` if there
+ * is none before it. No record says which values a handler has written, so all must be compared. */
+uint32_t role_next_change(const world *w, const role_field *f, uint32_t node, const bool *known,
+                          uint32_t from, uint32_t end);
 
 #define NO_TOKEN UINT32_MAX
 

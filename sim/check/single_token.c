@@ -20,32 +20,45 @@
  * The state is not flat: the number of messages in flight has no limit.
  */
 #include "base/digest.h"
+#include "base/map.h"
 #include "check/lock_history.h"
 #include "check/roles.h"
 #include "check/safety.h"
 
-/* A message that carries a token. Messages of the same group carry the same token. */
+/* A token in flight. Several messages can carry it: the original and its copies. */
+typedef struct sent_token {
+    uint64_t first; /* record: the SEND of the original */
+    uint32_t from, to;
+    uint32_t messages; /* number of those that are not lost */
+} sent_token;
+
 typedef struct token_message {
-    uint64_t number, group; /* records: its SEND; the first SEND of the group */
-    uint32_t from, to, resource;
+    uint64_t first; /* of its sent_token */
+    uint32_t resource;
 } token_message;
 
 typedef struct last_message {
-    uint64_t hash; /* of its body; 0: there is none */
+    uint32_t hash; /* of its body; 0: there is none */
     uint32_t to;
 } last_message;
+
+/* The tokens of one resource. Both arrays are NULL until one of them is sent. */
+typedef struct resource_tokens {
+    uint32_t holders;        /* number of nodes that have a token */
+    GArray *in_flight;       /* sent_token, in the order of their SENDs */
+    last_message *last_sent; /* by node */
+} resource_tokens;
 
 typedef struct tokens {
     role_field holder;
     uint32_t resources;
-    bool *has;               /* [node][resource]: as read last */
-    uint32_t *count;         /* by resource: number of nodes that have a token */
-    GArray *in_flight;       /* token_message, in the order of their SENDs */
-    last_message *last_sent; /* [node][resource] */
-    finding doubt;           /* about the first message that is probably a second token */
-    bool changed;            /* a token was added after the last count */
-    uint32_t node;           /* whose handler ran last; its field is not read yet. NOBODY: none */
-    bool booting;            /* ... because the node started */
+    bool *has; /* [node][resource]: as read last */
+    resource_tokens *by_resource;
+    map messages;  /* number of the SEND -> token_message, until it arrives or is lost */
+    finding doubt; /* about the first message that is probably a second token */
+    GArray *added; /* uint32_t: resources with a new token since the last count */
+    uint32_t node; /* whose handler ran last; its field is not read yet. NOBODY: none */
+    bool booting;  /* ... because the node started */
     uint32_t
         received;    /* ... because it received the token of this resource; NO_TOKEN: it did not */
     uint64_t record; /* of that event */
@@ -77,9 +90,9 @@ static void start(void *state, const world *w)
     self->holder = role_token_holder(config);
     self->resources = config->resources;
     self->has = g_new0(bool, (gsize)world_nodes(w) * config->resources);
-    self->last_sent = g_new0(last_message, (gsize)world_nodes(w) * config->resources);
-    self->count = g_new0(uint32_t, config->resources);
-    self->in_flight = g_array_new(FALSE, FALSE, sizeof(token_message));
+    self->by_resource = g_new0(resource_tokens, config->resources);
+    map_init(&self->messages, sizeof(token_message));
+    self->added = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     self->node = NOBODY;
     self->received = NO_TOKEN;
 }
@@ -87,39 +100,30 @@ static void start(void *state, const world *w)
 static void clear(void *state)
 {
     tokens *self = state;
-    g_array_free(self->in_flight, TRUE);
+    for (uint32_t r = 0; r < self->resources; r++) {
+        if (self->by_resource[r].in_flight) {
+            g_array_free(self->by_resource[r].in_flight, TRUE);
+            g_free(self->by_resource[r].last_sent);
+        }
+    }
+    g_free(self->by_resource);
+    map_clear(&self->messages);
+    g_array_free(self->added, TRUE);
     g_free(self->has);
-    g_free(self->last_sent);
     g_free(self->doubt.reason);
-    g_free(self->count);
 }
 
 /* -------------------------------------------------------------------------------- in flight */
 
-static token_message *message_at(const tokens *self, guint i)
+static uint32_t count_in_flight(const tokens *self, uint32_t resource)
 {
-    return &g_array_index(self->in_flight, token_message, i);
+    const GArray *in_flight = self->by_resource[resource].in_flight;
+    return in_flight ? in_flight->len : 0;
 }
 
-/* NULL: the message has arrived, was lost or never counted. */
-static token_message *find_message(const tokens *self, uint64_t number)
+static sent_token *token_at(const tokens *self, uint32_t resource, guint index)
 {
-    for (guint i = 0; i < self->in_flight->len; i++) {
-        if (message_at(self, i)->number == number) {
-            return message_at(self, i);
-        }
-    }
-    return NULL;
-}
-
-static bool is_first_of_group(const tokens *self, guint index)
-{
-    for (guint i = 0; i < index; i++) {
-        if (message_at(self, i)->group == message_at(self, index)->group) {
-            return false;
-        }
-    }
-    return true;
+    return &g_array_index(self->by_resource[resource].in_flight, sent_token, index);
 }
 
 static uint32_t token_of(const tokens *self, const world *w, const record *r)
@@ -132,19 +136,15 @@ static uint32_t token_of(const tokens *self, const world *w, const record *r)
 /* The number of tokens of the resource. */
 static uint32_t count_tokens(const tokens *self, uint32_t resource)
 {
-    uint32_t found = self->count[resource];
-    for (guint i = 0; i < self->in_flight->len; i++) {
-        found += message_at(self, i)->resource == resource && is_first_of_group(self, i);
-    }
-    return found;
+    return self->by_resource[resource].holders + count_in_flight(self, resource);
 }
 
 /* Remembers the message. Returns true if it can repeat the last one of its sender: it is equal, or
  * it goes to another node, for which its fields can differ. */
 static bool follows_last(tokens *self, const record *r, uint32_t resource)
 {
-    last_message *last = &self->last_sent[(size_t)r->node * self->resources + resource];
-    last_message new = {digest_of(r->body, r->body ? r->size : 0).low, r->peer};
+    last_message *last = &self->by_resource[resource].last_sent[r->node];
+    last_message new = {(uint32_t)digest_of(r->body, r->body ? r->size : 0).low | 1, r->peer};
     bool follows = last->hash != 0 && (last->hash == new.hash || last->to != new.to);
     *last = new;
     return follows;
@@ -161,52 +161,69 @@ static void note_doubt(tokens *self, const record *r, uint32_t resource)
     }
 }
 
-/* If the sender does not have the token, the message is a copy of an earlier one. */
-static void on_send(tokens *self, const record *r, uint32_t resource)
+/* The message carries the last token that is in flight between the same nodes, if there is one. */
+static void add_message(tokens *self, const record *r, uint32_t resource)
 {
-    bool *has = &self->has[(size_t)r->node * self->resources + resource];
-    token_message new = {r->number, r->number, r->node, r->peer, resource};
-    bool is_repeated = follows_last(self, r, resource);
+    for (guint i = count_in_flight(self, resource); i-- > 0;) {
+        sent_token *token = token_at(self, resource, i);
+        if (token->from == r->node && token->to == r->peer) {
+            token->messages++;
+            *(token_message *)map_at(&self->messages, r->number) =
+                (token_message){token->first, resource};
+            return;
+        }
+    }
+}
+
+/* Takes the token from the node. Returns false if the node does not have it. */
+static bool take_token(tokens *self, uint32_t node, uint32_t resource)
+{
+    bool *has = &self->has[(size_t)node * self->resources + resource];
     if (*has) {
         *has = false;
-        self->count[resource]--;
-    } else if (self->received == resource) {
+        self->by_resource[resource].holders--;
+        return true;
+    }
+    if (self->received == resource) {
         self->received = NO_TOKEN;
-    } else if (!self->booting) {
-        if (!is_repeated) {
-            note_doubt(self, r, resource);
-        }
-        new.group = 0;
-        for (guint i = 0; i < self->in_flight->len; i++) {
-            const token_message *old = message_at(self, i);
-            if (old->from == new.from && old->to == new.to && old->resource == resource) {
-                new.group = old->group;
-            }
-        }
+        return true;
     }
-    if (new.group > 0) {
-        g_array_append_val(self->in_flight, new);
-        self->changed = true;
-    }
+    return self->booting;
 }
 
-static void on_receive(tokens *self, const record *r, uint32_t resource)
+/* If the sender does not have the token, the message is a copy of an earlier one. */
+static void on_send(tokens *self, const world *w, const record *r, uint32_t resource)
 {
-    const token_message *message = find_message(self, r->cause);
-    uint64_t group = message ? message->group : 0;
-    self->received = resource;
-    for (guint i = self->in_flight->len; message && i-- > 0;) {
-        if (message_at(self, i)->group == group) {
-            g_array_remove_index(self->in_flight, i);
-        }
+    resource_tokens *all = &self->by_resource[resource];
+    if (all->in_flight == NULL) {
+        all->in_flight = g_array_new(FALSE, FALSE, sizeof(sent_token));
+        all->last_sent = g_new0(last_message, world_nodes(w));
     }
+    bool is_repeated = follows_last(self, r, resource);
+    if (take_token(self, r->node, resource)) {
+        sent_token token = {.first = r->number, .from = r->node, .to = r->peer};
+        g_array_append_val(all->in_flight, token);
+        g_array_append_val(self->added, resource);
+    } else if (!is_repeated) {
+        note_doubt(self, r, resource);
+    }
+    add_message(self, r, resource);
 }
 
-static void on_lost(tokens *self, const record *r)
+/* A token is in flight until one of its messages arrives, or all of them are lost. */
+static void end_message(tokens *self, const record *r)
 {
-    const token_message *message = find_message(self, r->cause);
-    if (message) {
-        g_array_remove_index(self->in_flight, (guint)(message - message_at(self, 0)));
+    token_message message;
+    if (!map_take(&self->messages, r->cause, &message)) {
+        return;
+    }
+    for (guint i = count_in_flight(self, message.resource); i-- > 0;) {
+        sent_token *token = token_at(self, message.resource, i);
+        if (token->first == message.first &&
+            (r->kind == RECORD_RECEIVE || --token->messages == 0)) {
+            g_array_remove_index(self->by_resource[message.resource].in_flight, i);
+            return;
+        }
     }
 }
 
@@ -225,30 +242,31 @@ static char *places_of_tokens(const tokens *self, const world *w, uint32_t resou
             separator = " and ";
         }
     }
-    for (guint i = 0; i < self->in_flight->len; i++) {
-        const token_message *message = message_at(self, i);
-        if (message->resource == resource && is_first_of_group(self, i)) {
-            g_string_append_printf(text, "%sin flight from node %" PRIu32 " to node %" PRIu32,
-                                   separator, message->from, message->to);
-            separator = " and ";
-        }
+    for (guint i = 0; i < count_in_flight(self, resource); i++) {
+        const sent_token *token = token_at(self, resource, i);
+        g_string_append_printf(text, "%sin flight from node %" PRIu32 " to node %" PRIu32,
+                               separator, token->from, token->to);
+        separator = " and ";
     }
     return g_string_free(text, FALSE);
 }
 
-/* Called after each new token, so it must be fast. */
+/* Reports the lowest resource that has several tokens. */
 static bool find_violation(tokens *self, const world *w, finding *v)
 {
-    self->changed = false;
-    for (uint32_t r = 0; r < self->resources; r++) {
-        uint32_t found = count_tokens(self, r);
-        if (found > 1) {
-            *v = (finding){VERDICT_VIOLATED, self->record, self->at,
-                           places_of_tokens(self, w, r, found)};
-            return true;
+    uint32_t lowest = NO_TOKEN;
+    for (guint i = 0; i < self->added->len; i++) {
+        uint32_t resource = g_array_index(self->added, uint32_t, i);
+        if (count_tokens(self, resource) > 1) {
+            lowest = MIN(lowest, resource);
         }
     }
-    return false;
+    g_array_set_size(self->added, 0);
+    if (lowest != NO_TOKEN) {
+        *v = (finding){VERDICT_VIOLATED, self->record, self->at,
+                       places_of_tokens(self, w, lowest, count_tokens(self, lowest))};
+    }
+    return lowest != NO_TOKEN;
 }
 
 /* Reads the field of the node whose handler ran last. Returns true at a violation. */
@@ -257,15 +275,20 @@ static bool check_node(tokens *self, const world *w, finding *v)
     if (self->node == NOBODY) {
         return false;
     }
-    for (uint32_t r = 0; r < self->resources; r++) {
-        bool *before = &self->has[(size_t)self->node * self->resources + r];
-        bool now = role_is_set(w, &self->holder, self->node, r);
-        self->changed |= now && !*before;
-        self->count[r] += now - (uint32_t)*before;
-        *before = now;
+    bool *has = &self->has[(size_t)self->node * self->resources];
+    uint32_t r = role_next_change(w, &self->holder, self->node, has, 0, self->resources);
+    while (r < self->resources) {
+        has[r] = !has[r];
+        if (has[r]) {
+            self->by_resource[r].holders++;
+            g_array_append_val(self->added, r);
+        } else {
+            self->by_resource[r].holders--;
+        }
+        r = role_next_change(w, &self->holder, self->node, has, r + 1, self->resources);
     }
     self->node = NOBODY;
-    return self->changed && find_violation(self, w, v);
+    return self->added->len > 0 && find_violation(self, w, v);
 }
 
 static bool step(void *state, const world *w, const record *r, finding *v)
@@ -275,9 +298,9 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     uint32_t resource = is_message ? token_of(self, w, r) : NO_TOKEN;
     if (r->kind == RECORD_SEND || r->kind == RECORD_LOST) {
         if (resource != NO_TOKEN && r->kind == RECORD_SEND) {
-            on_send(self, r, resource);
+            on_send(self, w, r, resource);
         } else if (resource != NO_TOKEN) {
-            on_lost(self, r);
+            end_message(self, r);
         }
         return false;
     }
@@ -290,7 +313,8 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     self->booting = r->kind == RECORD_BOOT;
     self->received = NO_TOKEN;
     if (resource != NO_TOKEN) {
-        on_receive(self, r, resource);
+        self->received = resource;
+        end_message(self, r);
     }
     return false;
 }

@@ -27,7 +27,7 @@ typedef struct sharing {
     record last; /* the event whose handler ran last. The rights of its node are not read yet; node
                   * NOBODY: there is none */
     departures *left;   /* nodes that have lost a right */
-    page_users users[]; /* by page; then the rights that were read last, as bytes: [node][page] */
+    page_users users[]; /* by page; then the values of known_values() */
 } sharing;
 
 static bool applies(const world_config *config)
@@ -42,7 +42,7 @@ static uint32_t pages_of(const world_config *config)
 
 static size_t arrays(const world *w)
 {
-    return pages_of(world_config_of(w)) * (sizeof(page_users) + world_nodes(w));
+    return pages_of(world_config_of(w)) * (sizeof(page_users) + 2 * sizeof(bool) * world_nodes(w));
 }
 
 static void start(void *state, const world *w)
@@ -61,28 +61,26 @@ static void clear(void *state)
     departures_free(((sharing *)state)->left);
 }
 
-static uint8_t *rights_of(sharing *self, uint32_t node, uint32_t page)
+/* By page: the field "reader" (MAY_READ) or "writer" (MAY_WRITE) of the node, as read last. */
+static bool *known_values(sharing *self, uint32_t node, uint8_t right)
 {
-    uint8_t *rights = (uint8_t *)(self->users + self->pages);
-    return &rights[(size_t)node * self->pages + page];
+    bool *all = (bool *)(self->users + self->pages);
+    return &all[(2 * (size_t)node + (right == MAY_WRITE)) * self->pages];
 }
 
 /* MAY_READ | MAY_WRITE for a writer. */
-static uint8_t read_rights(const sharing *self, const world *w, uint32_t node, uint32_t page)
+static uint8_t rights_of(sharing *self, uint32_t node, uint32_t page)
 {
-    if (!world_is_up(w, node)) {
-        return 0;
-    }
-    return role_is_set(w, &self->writer, node, page)   ? MAY_READ | MAY_WRITE
-           : role_is_set(w, &self->reader, node, page) ? MAY_READ
-                                                       : 0;
+    return known_values(self, node, MAY_WRITE)[page]  ? MAY_READ | MAY_WRITE
+           : known_values(self, node, MAY_READ)[page] ? MAY_READ
+                                                      : 0;
 }
 
 /* The first node except `other` that has the right. */
 static uint32_t find_node(sharing *self, uint32_t page, uint8_t right, uint32_t other)
 {
     uint32_t node = 0;
-    while (node < self->nodes && (node == other || !(*rights_of(self, node, page) & right))) {
+    while (node < self->nodes && (node == other || !(rights_of(self, node, page) & right))) {
         node++;
     }
     return node;
@@ -105,7 +103,7 @@ static bool conflicts(sharing *self, uint32_t page, finding *v)
     if (self->users[page].writers > 0 && self->users[page].readers > 1) {
         uint32_t writer = find_node(self, page, MAY_WRITE, NOBODY);
         uint32_t other = find_node(self, page, MAY_READ, writer);
-        report(self, page, writer, other, *rights_of(self, other, page) & MAY_WRITE, v);
+        report(self, page, writer, other, rights_of(self, other, page) & MAY_WRITE, v);
         return true;
     }
     return false;
@@ -123,13 +121,18 @@ static bool conflicts_with_lost(sharing *self, uint32_t page, uint8_t right, fin
     return other != NOBODY;
 }
 
-static bool change_right(sharing *self, uint32_t page, uint8_t new, finding *v)
+/* Reads the rights for one page. Returns true at a violation. */
+static bool check_page(sharing *self, const world *w, uint32_t page, finding *v)
 {
-    uint8_t *right = rights_of(self, self->last.node, page), old = *right;
+    uint32_t node = self->last.node;
+    bool is_up = world_is_up(w, node);
+    uint8_t old = rights_of(self, node, page);
+    known_values(self, node, MAY_READ)[page] = is_up && role_is_set(w, &self->reader, node, page);
+    known_values(self, node, MAY_WRITE)[page] = is_up && role_is_set(w, &self->writer, node, page);
+    uint8_t new = rights_of(self, node, page);
     page_users *p = &self->users[page];
     p->readers += (uint32_t)((new &MAY_READ) != 0) - (uint32_t)((old & MAY_READ) != 0);
     p->writers += (uint32_t)((new &MAY_WRITE) != 0) - (uint32_t)((old & MAY_WRITE) != 0);
-    *right = new;
     if (old & ~new) {
         lock_user user = {self->last.node, page, .reads = !(old & MAY_WRITE)};
         departures_add(self->left, &self->last, user);
@@ -137,15 +140,33 @@ static bool change_right(sharing *self, uint32_t page, uint8_t new, finding *v)
     return (new & ~old) && (conflicts(self, page, v) || conflicts_with_lost(self, page, new, v));
 }
 
+/* The first page from `from` on for which this right can have changed; `pages` if there is none. */
+static uint32_t next_change(sharing *self, const world *w, uint8_t right, uint32_t from)
+{
+    uint32_t node = self->last.node;
+    if (!world_is_up(w, node)) {
+        return from;
+    }
+    return role_next_change(w, right == MAY_READ ? &self->reader : &self->writer, node,
+                            known_values(self, node, right), from, self->pages);
+}
+
 /* Reads the rights of the node whose handler ran last. Returns true at a violation. */
 static bool check_node(sharing *self, const world *w, finding *v)
 {
-    bool is_violated = false;
-    for (uint32_t i = 0; self->last.node != NOBODY && i < self->pages && !is_violated; i++) {
-        uint8_t new = read_rights(self, w, self->last.node, i);
-        is_violated = new != *rights_of(self, self->last.node, i) && change_right(self, i, new, v);
+    if (self->last.node == NOBODY) {
+        return false;
     }
-    return is_violated;
+    uint32_t read = next_change(self, w, MAY_READ, 0), written = next_change(self, w, MAY_WRITE, 0);
+    while (MIN(read, written) < self->pages) {
+        uint32_t page = MIN(read, written);
+        if (check_page(self, w, page, v)) {
+            return true;
+        }
+        read = read == page ? next_change(self, w, MAY_READ, page + 1) : read;
+        written = written == page ? next_change(self, w, MAY_WRITE, page + 1) : written;
+    }
+    return false;
 }
 
 static bool step(void *state, const world *w, const record *r, finding *v)

@@ -128,3 +128,12 @@ Test (figures_token, an_isolated_request_waits_at_most_one_round) {
         }
     }
 }
+
+/* If each new token made the check count those of all resources, this would take minutes. */
+Test (figures_token, thousands_of_tokens_in_flight_are_checked) {
+    outcome o = load("return scenario { nodes = 4, resources = %d, run = mutex.token_ring {}, "
+                     "workload = lock_clients { think = 0, hold = '1ms', entries = 1 }, "
+                     "expect = { single_token = 'holds' } }",
+                     4000);
+    outcome_clear(&o);
+}
