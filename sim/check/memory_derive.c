@@ -13,6 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* A round that has begun can exceed the effort by this number of units for each step. With few
+ * chains, that is enough to finish it. With thousands, a round can take minutes, and is cut. */
+enum { RESERVE_PER_STEP = 256 };
+
 /* Steps of one kind, sorted by group. */
 typedef struct listing {
     uint32_t *steps;
@@ -173,7 +177,7 @@ static bool order_later_writes(derivation *d, uint32_t value)
     if (first == end || (v->writer == NO_STEP && !is_known_initial(v))) {
         return false;
     }
-    for (uint32_t c = 0; c < o->chain_count; c++) {
+    for (uint32_t c = 0; c<o->chain_count && * d->effort> 0; c++) {
         uint32_t next = first_write_after(d, c, v->object, v->writer);
         for (uint32_t i = first; next != NO_STEP && i < end; i++) {
             uint32_t read = d->reads.steps[i];
@@ -192,7 +196,7 @@ static bool derive_once(derivation *d)
 {
     memory_order *o = d->o;
     bool is_new = false;
-    for (uint32_t i = 0; i < o->step_count; i++) {
+    for (uint32_t i = 0; i<o->step_count && * d->effort> 0; i++) {
         if (!o->steps[i].is_write) {
             is_new |= order_earlier_writes(d, i);
             spend(d->effort, 4 * (uint64_t)o->chain_count);
@@ -251,7 +255,7 @@ static uint32_t pass(progress *p, uint32_t chain)
 }
 
 /* Passes all steps, each after those that must precede it, and thereby computes `before`. Returns
- * false if steps wait for each other. */
+ * false if steps wait for each other. Ends early if no effort is left. */
 static bool close_rows(progress *p, uint64_t *effort)
 {
     memory_order *o = p->o;
@@ -263,6 +267,9 @@ static bool close_rows(progress *p, uint64_t *effort)
         for (uint32_t c = 0; c < o->chain_count; c++) {
             while (o->first[c] + p->passed[c] < o->first[c + 1] &&
                    may_pass(p, c, memory_row(o, o->direct, o->first[c] + p->passed[c]))) {
+                if (*effort == 0) {
+                    return true;
+                }
                 spend(effort, 2 + (uint64_t)pass(p, c) * (1 + o->chain_count / 8));
                 passed++;
                 moved = true;
@@ -374,7 +381,11 @@ static void report_cycle(derivation *d, const progress *p)
 
 bool memory_order_derive(memory_order *o, uint64_t *effort)
 {
-    derivation d = {.o = o, .effort = effort};
+    if (o->is_too_large) {
+        return true;
+    }
+    uint64_t reserve = (uint64_t)RESERVE_PER_STEP * o->step_count, left = *effort + reserve;
+    derivation d = {.o = o, .effort = &left};
     progress p = {o, g_new(uint32_t, o->chain_count + 1), g_new(uint32_t, o->chain_count + 1)};
     bool possible = o->contradiction->len == 0;
     list_by_group(&d.writes, o, true);
@@ -386,12 +397,13 @@ bool memory_order_derive(memory_order *o, uint64_t *effort)
     }
     order_reads(&d);
     for (bool more = possible; more;) {
-        possible = close_rows(&p, effort);
+        possible = close_rows(&p, &left);
         if (!possible) {
             report_cycle(&d, &p);
         }
-        more = possible && *effort > 0 && derive_once(&d);
+        more = possible && left > reserve && derive_once(&d);
     }
+    *effort = left - MIN(left, reserve);
     g_free(p.passed);
     g_free(p.blocker);
     g_free(d.writes.steps);

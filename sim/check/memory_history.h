@@ -42,6 +42,7 @@ typedef enum memory_model {
 enum { MEMORY_ACCESSES_MAX = 1 << 22, MEMORY_PASTS_MAX = 1 << 24 /* 256 MiB */ };
 
 typedef struct memory_history {
+    const world *world;
     uint32_t component, objects;
     GArray *accesses; /* memory_access, in the order of their requests */
     map *clients;     /* node and tag -> ID of the client */
@@ -71,7 +72,7 @@ const memory_access *memory_history_accesses(const memory_history *h, uint32_t *
  *
  * The result is inconclusive if that would take more than `effort` units of work; a second is
  * enough for one or two hundred million. Adds the units that were used to *spent, unless it is
- * NULL.
+ * NULL. If the world is interrupted, only a small history is still decided.
  */
 void memory_history_judge(const memory_history *h, memory_model model, uint64_t effort,
                           uint64_t *spent, finding *result);

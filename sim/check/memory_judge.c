@@ -13,6 +13,9 @@
 
 enum { READS_MIN = 16, ACCESSES_NAMED_MAX = 8 };
 
+/* After an interrupt, all attempts together may still look at this number of accesses. */
+enum { ACCESSES_AFTER_INTERRUPT = 1 << 20 };
+
 /* ---------------------------------------------------------------------------------- judging */
 
 /* Accesses that one order must explain. */
@@ -27,8 +30,10 @@ typedef struct part {
                            * last one. 0: not known */
     uint64_t clients;     /* number of clients in the whole history */
     uint64_t *effort;
-    uint32_t explained; /* at least this many reads can be explained */
-    uint32_t refused;   /* this many reads cannot; UINT32_MAX: not known */
+    const world *world;
+    uint64_t *late_accesses; /* those of all attempts since an interrupt */
+    uint32_t explained;      /* at least this many reads can be explained */
+    uint32_t refused;        /* this many reads cannot; UINT32_MAX: not known */
 } part;
 
 static int by_end(const void *a, const void *b)
@@ -38,9 +43,10 @@ static int by_end(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
-static memory_order *order_of(const part *p, uint32_t reads, uint64_t slack)
+static memory_order *order_of(const part *p, uint32_t reads, uint64_t slack, uint64_t effort)
 {
-    return memory_order_new(p->accesses, p->count, p->reads[reads - 1]->done, slack, p->ties);
+    return memory_order_new(p->accesses, p->count, p->reads[reads - 1]->done, slack, p->ties,
+                            effort);
 }
 
 /* Uses at most `effort`. */
@@ -48,17 +54,19 @@ static memory_answer attempt(part *p, uint32_t reads, uint64_t slack, uint64_t e
 {
     uint64_t left = effort;
     memory_answer answer = MEMORY_UNKNOWN;
+    *p->late_accesses += world_is_interrupted(p->world) ? p->count : 0;
+    if (*p->late_accesses > ACCESSES_AFTER_INTERRUPT) {
+        return MEMORY_UNKNOWN;
+    }
     if (slack == 0) { /* then all accesses are to one object, or ties are decided by causes */
         answer = memory_zones_judge(p->accesses, p->count, p->reads[reads - 1]->done, p->ties);
         if (answer != MEMORY_UNKNOWN) {
             return answer;
         }
     }
-    memory_order *o = order_of(p, reads, slack);
-    if (!o->is_too_large) {
-        answer = memory_order_derive(o, &left) ? memory_order_search(o, &left, NULL)
-                                               : MEMORY_CONTRADICTORY;
-    }
+    memory_order *o = order_of(p, reads, slack, effort);
+    answer =
+        memory_order_derive(o, &left) ? memory_order_search(o, &left, NULL) : MEMORY_CONTRADICTORY;
     memory_order_free(o);
     *p->effort -= effort - left;
     return answer;
@@ -187,7 +195,7 @@ static char *sentence(const part *p, memory_model model)
     const memory_access *last = p->reads[p->refused - 1];
     GString *text = g_string_new(NULL);
     uint64_t effort = *p->effort / 4;
-    memory_order *o = order_of(p, p->refused, p->slack);
+    memory_order *o = order_of(p, p->refused, p->slack, effort);
     g_string_append_printf(text, "node %" PRIu32 " read %" PRId64 " from object %" PRIu32 " at %s",
                            last->node, (int64_t)last->value, last->object,
                            duration_format(last->done_at).text);
@@ -196,7 +204,9 @@ static char *sentence(const part *p, memory_model model)
     if (is_derived && why->len == 1 && g_array_index(why, memory_precedence, 0).access == last) {
         g_string_append(text, ", a value that no client wrote to this object");
     } else {
-        g_string_append_printf(text, ", but no order %s explains this", name_of_order(p, model));
+        bool is_earliest = p->explained + 1 >= p->refused;
+        g_string_append_printf(text, ", but no order %s explains %s", name_of_order(p, model),
+                               is_earliest ? "this" : "all reads up to this one");
         if (is_derived) {
             append_contradiction(text, why);
         }
@@ -210,7 +220,7 @@ static char *sentence(const part *p, memory_model model)
 typedef struct judgement {
     const memory_history *h;
     memory_model model;
-    uint64_t effort;
+    uint64_t effort, late_accesses; /* see part */
     finding *result;
     uint32_t explained, of; /* reads of the first part without a result */
     bool is_linearizable;   /* all parts so far */
@@ -269,7 +279,9 @@ static void judge_parts(judgement *j, bool by_object, uint64_t slack, memory_tie
                   .first = j->first,
                   .last = j->last,
                   .clients = map_count(j->h->clients),
-                  .effort = &j->effort};
+                  .effort = &j->effort,
+                  .world = j->h->world,
+                  .late_accesses = &j->late_accesses};
         for (uint32_t k = 0; k < p.count; k++) {
             if (!p.accesses[k]->is_write && p.accesses[k]->done != MEMORY_NEVER) {
                 reads[p.read_count++] = p.accesses[k];
@@ -325,10 +337,11 @@ void memory_history_judge(const memory_history *h, memory_model model, uint64_t 
     *result = (finding){.verdict = VERDICT_HOLDS};
     judge(&j);
     if (result->verdict == VERDICT_INCONCLUSIVE) {
-        result->reason = g_strdup_printf("the search reached its limit: of %" PRIu32
-                                         " reads that one order must "
+        const char *why =
+            j.late_accesses > ACCESSES_AFTER_INTERRUPT ? "was interrupted" : "reached its limit";
+        result->reason = g_strdup_printf("the search %s: of %" PRIu32 " reads that one order must "
                                          "explain, it explained only the first %" PRIu32,
-                                         j.of, j.explained);
+                                         why, j.of, j.explained);
     } else if (result->verdict == VERDICT_HOLDS && h->is_full) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason =

@@ -7,6 +7,8 @@
 
 /* `direct` and `before` need at most 64 MiB each. */
 static const uint64_t cells_max = UINT64_C(1) << 24;
+/* memory_order_derive() needs at least one unit of effort for this number of cells. */
+enum { CELLS_PER_EFFORT = 8 };
 
 /* Returns false for a write that may have no effect, and for a read that is omitted. */
 static bool is_certain(const memory_access *a, uint64_t until)
@@ -179,11 +181,12 @@ static void set_direct(memory_order *o, layout *l, uint32_t index, uint32_t earl
     }
 }
 
-static void set_order(memory_order *o, layout *l, uint64_t slack, memory_ties ties)
+static void set_order(memory_order *o, layout *l, uint64_t slack, memory_ties ties, uint64_t effort)
 {
     o->chain_count = l->lengths->len;
     o->step_count = l->steps->len;
-    o->is_too_large = (uint64_t)o->chain_count * o->step_count > cells_max;
+    o->is_too_large = (uint64_t)o->chain_count * o->step_count > cells_max ||
+                      (uint64_t)(o->chain_count / CELLS_PER_EFFORT) * o->step_count > effort;
     if (o->is_too_large) {
         return;
     }
@@ -223,7 +226,7 @@ static void find_writers(memory_order *o)
 }
 
 memory_order *memory_order_new(const memory_access *const *accesses, uint32_t count, uint64_t until,
-                               uint64_t slack, memory_ties ties)
+                               uint64_t slack, memory_ties ties, uint64_t effort)
 {
     memory_order *o = g_new0(memory_order, 1);
     layout l = {.chains = map_new(),
@@ -234,7 +237,7 @@ memory_order *memory_order_new(const memory_access *const *accesses, uint32_t co
     o->contradiction = g_array_new(FALSE, FALSE, sizeof(memory_precedence));
     collect_values(o, accesses, count, until);
     add_steps(&l, o, accesses, count, until, unfinished);
-    set_order(o, &l, slack, ties);
+    set_order(o, &l, slack, ties, effort);
     if (!o->is_too_large) {
         find_writers(o);
     }

@@ -77,9 +77,10 @@ typedef enum memory_ties {
 
 /* `accesses` are in the order of their requests. Reads that end after record `until` are omitted.
  * An access that ended more than `slack` records before the request of another one precedes it: 0
- * for real time, MEMORY_NEVER for no such condition. `ties` counts only for real time. */
+ * for real time, MEMORY_NEVER for no such condition. `ties` counts only for real time. The order
+ * is too large if `effort` is clearly not enough to derive it. */
 memory_order *memory_order_new(const memory_access *const *accesses, uint32_t count, uint64_t until,
-                               uint64_t slack, memory_ties ties);
+                               uint64_t slack, memory_ties ties, uint64_t effort);
 void memory_order_free(memory_order *o);
 
 static inline uint32_t *memory_row(const memory_order *o, uint32_t *rows, uint32_t index)

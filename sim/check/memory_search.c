@@ -325,7 +325,7 @@ static void end(search *s)
 
 memory_answer memory_order_search(const memory_order *o, uint64_t *effort, GArray *witness)
 {
-    if (o->is_too_large) {
+    if (o->is_too_large || *effort == 0) { /* without effort, `before` can be incomplete */
         return MEMORY_UNKNOWN;
     }
     search s = {.o = o, .effort = effort};

@@ -256,3 +256,36 @@ Test (memory_load, the_search_ends_at_its_limit) {
     finding_clear(&f);
     simulated_free(s);
 }
+
+Test (memory_load, after_an_interrupt_only_a_small_history_is_decided) {
+    static const volatile sig_atomic_t interrupted = 1;
+    const load_case small = {.kind = &sequenced, .nodes = 8, .accesses = 1000};
+    const load_case large = {.kind = &central, .nodes = 8, .accesses = 1100000};
+    for (int is_large = 0; is_large < 2; is_large++) {
+        simulated *s = simulated_new(is_large ? &large : &small);
+        finding f;
+        world_set_interrupt(s->h.world, &interrupted);
+        memory_history_judge(s->h.self, MEMORY_LINEARIZABLE, MEMORY_EFFORT, NULL, &f);
+        cr_assert_eq(f.verdict, is_large ? VERDICT_INCONCLUSIVE : VERDICT_VIOLATED);
+        cr_expect_eq(strstr(f.reason, "was interrupted") != NULL, is_large, "%s", f.reason);
+        finding_clear(&f);
+        simulated_free(s);
+    }
+}
+
+/* Each of the accesses has its own client, and the last one reads an old value. */
+Test (memory_load, a_violation_is_reported_even_if_its_order_is_too_large) {
+    enum { CLIENTS = 5000 };
+    simulated *s = simulated_new(&(load_case){.kind = &central, .nodes = 1});
+    for (uint32_t i = 1; i <= CLIENTS; i++) {
+        s->is_write[0] = i < CLIENTS;
+        s->open[0] = (dasim_access){.tag = i, .value = i % CLIENTS};
+        report(s, 0, true);
+        report(s, 0, false);
+    }
+    finding f;
+    memory_history_judge(s->h.self, MEMORY_LINEARIZABLE, MEMORY_EFFORT, NULL, &f);
+    cr_expect_eq(f.verdict, VERDICT_VIOLATED);
+    finding_clear(&f);
+    simulated_free(s);
+}
