@@ -22,8 +22,8 @@
  *           grant a HOLDER for each waiting node.
  * Assumes:  every message arrives exactly once, in the order of sending; no node crashes. Each node
  *           has one client, which releases nothing while it waits.
- * Promises: those of the lock below. At least one node in each lasting cycle detects it. The cycle
- *           may have ended when it is reported.
+ * Promises: those of the lock below. At least one node in each lasting cycle detects it. Not
+ *           no_phantom_deadlock: a client can give up after its node has forwarded the PROBE.
  *
  * A release and a grant can be faster than a PROBE. Then each edge existed when the PROBE followed
  * it, but not all of them at the same time. In the paper this cannot happen, because probes use the
@@ -446,7 +446,9 @@ DASIM_ALGORITHM(
             "Requests and grants pass through to the lock below. A node that has waited for the\n"
             "delay sends a PROBE to the holder of the resource. If the holder waits itself, it\n"
             "forwards the PROBE to the next holder. If the PROBE returns to its first sender,\n"
-            "there is a cycle: DEADLOCK.",
+            "there is a cycle: DEADLOCK. This can be a phantom deadlock if a client has stopped\n"
+            "waiting since its node forwarded the PROBE. `numbered` prevents this only if no\n"
+            "timeout and no `preempt` ends a wait.",
         .provides = DASIM_MUTEX, .uses = (const dasim_use[]){[LOCK] = {DASIM_MUTEX}, {0}},
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_FIFO | DASIM_NO_CRASH |
                    DASIM_MONOTONIC_CLOCK,

@@ -143,3 +143,24 @@ Test (figures_deadlock, a_client_that_has_given_up_is_in_no_cycle_until_it_waits
     expect_with_timeout("p:lock(1)", "no_deadlock = 'violated', every_process_ends = 'violated', "
                                      "every_request_granted = 'any'");
 }
+
+/* Node 1 forwards the PROBE of node 0 at about 62 ms; it returns 20 ms later. */
+static void expect_if_node_gives_up(int at_ms, const char *expected)
+{
+    outcome o = load(
+        "return scenario { nodes = 2, resources = 2, preempt = false, processes = {\n"
+        "process(0, function(p) p:lock(0) p:sleep('10ms') p:lock(1) p:unlock(1) p:unlock(0) end),\n"
+        "process(1, function(p) p:lock(1) p:sleep('40ms')\n"
+        "  p:lock(0, { timeout = %d * ms - p:now() }) p:sleep('50ms') p:unlock(1) end) },\n"
+        "links = { latency = '1ms' }, faults = { delay('PROBE', nth(2), '20ms') },\n"
+        "run = mutex.chandy_misra_haas { numbered = true, mutex = mutex.coordinator {} },\n"
+        "expect = { no_phantom_deadlock = '%s' } }",
+        at_ms, expected);
+    outcome_clear(&o);
+}
+
+Test (figures_deadlock, a_timeout_causes_a_phantom_only_while_the_forwarded_probe_is_in_flight) {
+    expect_if_node_gives_up(55, "holds");
+    expect_if_node_gives_up(75, "violated");
+    expect_if_node_gives_up(90, "holds");
+}
