@@ -6,6 +6,7 @@
 #include "cli/tracing.h"
 
 #include "export/diagram.h"
+#include "export/in_flight.h"
 #include "observe/names.h"
 
 #include <string.h>
@@ -140,9 +141,8 @@ static void on_record(void *self, const world *w, const record *r)
 
 static bool open_table(trace_figures *t)
 {
-    const exporter *format = export_find("csv-in-flight");
     char *file = g_build_filename(t->job->folder, GNUPLOT_TABLE, NULL);
-    t->job->status = writing_open(&t->in_flight, file, format, &t->seen);
+    t->job->status = writing_open(&t->in_flight, file, &export_in_flight_figure, &t->seen);
     g_free(file);
     return t->job->status == EXIT_AS_EXPECTED;
 }

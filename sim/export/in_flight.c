@@ -137,6 +137,12 @@ void in_flight_record(in_flight *f, const world *w, const record *r)
     }
 }
 
+int64_t in_flight_sent_at(const in_flight *f, uint64_t number)
+{
+    const sent_message *message = map_find(&f->sent, number);
+    return message ? message->at : -1;
+}
+
 uint64_t in_flight_pending(const in_flight *f)
 {
     return f->pending;

@@ -18,9 +18,14 @@ in_flight *in_flight_new(const window *seen,
                          void (*report)(void *context, int64_t at, uint64_t messages),
                          void *context);
 void in_flight_record(in_flight *f, const world *w, const record *r);
+/* The time of the SEND with this number; -1 if the first copy of the message ended long ago. */
+int64_t in_flight_sent_at(const in_flight *f, uint64_t number);
 /* The number of rows that are not reported yet, at most. */
 uint64_t in_flight_pending(const in_flight *f);
 void in_flight_end(in_flight *f, int64_t at); /* the run ends: reports the rest and frees it */
+
+/* The format csv-in-flight, but with only as many rows as a figure can show. */
+extern const struct exporter export_in_flight_figure;
 
 /* The keys of a map from the numbers of SEND records, ascending: uint64_t. The caller frees it. */
 GArray *in_flight_numbers(const map *sent);
