@@ -52,7 +52,7 @@ static int export_two(const arguments *a)
     if (as && strcmp(as->name, "html") != 0) {
         complain("two traces need --to html; --to %s takes one trace", as->name);
     } else if (as) {
-        status = cli_page(a, &seen, name ? name : "-", &written);
+        status = cli_page(a, &seen, INT64_MAX, name ? name : "-", &written);
     }
     window_clear(&seen);
     return status;

@@ -38,10 +38,15 @@ void cli_read_simulator(bool is_view)
     g_free(modules);
 }
 
+static const char page_is_full[] = "the page has reached its size limit: select a part of the run, "
+                                   "use --no-state, or set --trace-limit";
+
 typedef struct collection {
     html_run *run;
     const window *window;
     bool without_state;
+    uint64_t limit; /* bytes of memory for the run */
+    bool is_full;
 } collection;
 
 bool cli_is_scenario(const char *file)
@@ -67,8 +72,29 @@ bool cli_runs_as_scenario(const char *file)
 
 static void collect(void *self, const world *w, const record *r)
 {
-    const collection *c = self;
+    collection *c = self;
     html_run_record(c->run, w, r, window_selects(c->window, w, r));
+    c->is_full = html_run_memory(c->run) >= c->limit;
+}
+
+static void collect_live(void *self, const world *w, const record *r)
+{
+    const collection *c = self;
+    collect(self, w, r);
+    if (c->is_full) {
+        world_halt(w);
+    }
+}
+
+static const char *reason_to_stop(const void *self)
+{
+    const collection *c = self;
+    return c->is_full ? page_is_full : NULL;
+}
+
+static char *why_full(void *self)
+{
+    return g_strdup(reason_to_stop(self));
 }
 
 static void begin(void *self, const scenario *s, const world *w, uint64_t seed)
@@ -93,7 +119,7 @@ static void end(void *self, const scenario *s, const run_result *r)
 static void run_collected(scenario *s, uint64_t seed, collection *c, int *status)
 {
     GError *error = NULL;
-    run_observer collector = {.self = c, .begin = begin, .on_record = collect, .end = end};
+    run_observer collector = {c, begin, collect_live, end, why_full};
     run_options options = {.observers = &collector,
                            .observer_count = 1,
                            .interrupted = &cli_signal};
@@ -104,7 +130,8 @@ static void run_collected(scenario *s, uint64_t seed, collection *c, int *status
         g_error_free(error);
         return;
     }
-    *status = cli_window_fits_end(c->window, r->ended_at) ? EXIT_AS_EXPECTED : EXIT_USAGE;
+    *status =
+        c->is_full || cli_window_fits_end(c->window, r->ended_at) ? EXIT_AS_EXPECTED : EXIT_USAGE;
     run_result_free(r);
 }
 
@@ -154,7 +181,8 @@ static bool read_trace(const char *file, collection *c, int *status)
         about.without_state = c->without_state || !native_has_states(t);
         c->run = html_run_new(w, &about);
         world_observe(w, &(observer){c, collect});
-        *status = reading_replay(t, file, NULL, 0);
+        *status = reading_replay_until(t, file, reason_to_stop, c);
+        c->is_full = native_end(t)->explanation == page_is_full; /* else nothing is missing */
         html_run_end(c->run, w, native_end(t));
     }
     native_close(t);
@@ -189,12 +217,15 @@ static int write_page(html_run **runs, size_t count, const GString *lessons, con
     return status;
 }
 
-int cli_page(const arguments *a, const window *seen, const char *out, bool *written)
+int cli_page(const arguments *a, const window *seen, int64_t limit, const char *out, bool *written)
 {
+    *written = false;
+    if (!arguments_quantity(a, "trace-limit", DIMENSION_BYTES, &limit)) {
+        return EXIT_USAGE;
+    }
     if (arguments_value(a, "lessons") && a->words->len > 1 && !has_simulator) {
         complain("the page itself runs the lessons after the first one, and needs the simulator "
                  "for this: run `make live`");
-        *written = false;
         return EXIT_USAGE;
     }
     html_run *runs[2] = {NULL, NULL};
@@ -205,9 +236,15 @@ int cli_page(const arguments *a, const window *seen, const char *out, bool *writ
     for (guint i = 0; *written && i < a->words->len; i++) {
         int result;
         const char *file = a->words->pdata[i];
-        collection c = {.window = seen, .without_state = arguments_value(a, "no-state") != NULL};
+        collection c = {.window = seen,
+                        .without_state = arguments_value(a, "no-state") != NULL,
+                        .limit = (uint64_t)limit};
         *written = cli_runs_as_scenario(file) ? run_file(file, a, lessons, &c, &result)
                                               : read_trace(file, &c, &result);
+        if (c.is_full && result == EXIT_AS_EXPECTED) {
+            complain("%s: %s", file, page_is_full);
+            result = EXIT_INCONCLUSIVE;
+        }
         status = result == EXIT_AS_EXPECTED ? status : result;
         if (c.run) {
             runs[count++] = c.run;

@@ -18,7 +18,8 @@ bool cli_runs_as_scenario(const char *file);
  * --lessons of many scenarios. `out`: the file; NULL: the one of late_output_begin(). A scenario
  * runs with --seed and --set. Returns the exit status; if it is not EXIT_AS_EXPECTED, the error has
  * been reported. *written is true if there is a page: that of a damaged trace shows the records
- * before the damage. */
-int cli_page(const arguments *a, const window *seen, const char *out, bool *written);
+ * before the damage.
+ * A run is cut when it needs `limit` bytes of memory, or those of --trace-limit. */
+int cli_page(const arguments *a, const window *seen, int64_t limit, const char *out, bool *written);
 
 #endif

@@ -274,17 +274,39 @@ native_trace *reading_open(const char *file, world **w, int *status)
     return t;
 }
 
+typedef struct stop_condition {
+    const char *(*reason)(const void *context);
+    const void *context;
+} stop_condition;
+
+static const char *reason_to_stop(const void *context)
+{
+    const stop_condition *condition = context;
+    if (cli_signal) { /* without cli_catch_signals() it is always 0 */
+        return "interrupted before the end of the trace";
+    }
+    return condition->reason(condition->context);
+}
+
+int reading_replay_until(native_trace *t, const char *file,
+                         const char *(*reason)(const void *context), const void *context)
+{
+    GError *error = NULL;
+    const stop_condition condition = {reason, context};
+    native_set_stop(t, reason_to_stop, &condition);
+    bool is_valid = native_replay(t, &error);
+    native_set_stop(t, NULL, NULL);
+    return reading_status(t, file, is_valid ? NULL : error);
+}
+
 typedef struct outputs {
     const writing *all;
     size_t count;
 } outputs;
 
-static const char *reason_to_stop(const void *context)
+static const char *failed_output(const void *context)
 {
     const outputs *o = context;
-    if (cli_signal) { /* without cli_catch_signals() it is always 0 */
-        return "interrupted before the end of the trace";
-    }
     for (size_t i = 0; i < o->count; i++) {
         if (ferror(o->all[i].out.file)) {
             return "another output can no longer be written";
@@ -295,12 +317,7 @@ static const char *reason_to_stop(const void *context)
 
 int reading_replay(native_trace *t, const char *file, const writing *all, size_t count)
 {
-    GError *error = NULL;
-    const outputs o = {all, count};
-    native_set_stop(t, reason_to_stop, &o);
-    bool is_valid = native_replay(t, &error);
-    native_set_stop(t, NULL, NULL);
-    return reading_status(t, file, is_valid ? NULL : error);
+    return reading_replay_until(t, file, failed_output, &(outputs){all, count});
 }
 
 int reading_status(const native_trace *t, const char *file, GError *error)

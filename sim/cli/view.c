@@ -11,6 +11,8 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
+enum { PAGE_LIMIT = 100000000 }; /* bytes: about three million records */
+
 static const option options[] = {
     {"out", "FILE", "write the page to FILE, and do not open it"},
     {"lessons", NULL, "one page with all these scenarios, to go through them in class"},
@@ -18,6 +20,7 @@ static const option options[] = {
     {"set", "NAME=VALUE", "set a param() of the scenario; may be repeated"},
     PROGRAMS_OPTION,
     {"no-state", NULL, "without the states of nodes; the page is smaller"},
+    {"trace-limit", "SIZE", "cut a run when it has this size before compression (default: 100MB)"},
     WINDOW_OPTIONS,
     {0},
 };
@@ -105,7 +108,7 @@ static int write_to_out(const arguments *a, const window *seen)
     bool written;
     late_output_begin(a, command_view.access, NULL);
     sandbox_self_test();
-    return cli_page(a, seen, NULL, &written);
+    return cli_page(a, seen, PAGE_LIMIT, NULL, &written);
 }
 
 /* Returns the exit status. */
@@ -124,7 +127,7 @@ static int write_and_open(const arguments *a, const window *seen)
     char *folder = g_path_get_dirname(page_file);
     cli_confine_reading(a, command_view.access, folder);
     sandbox_self_test();
-    int status = cli_page(a, seen, page_file, &written);
+    int status = cli_page(a, seen, PAGE_LIMIT, page_file, &written);
     if (written) {
         announce(page_file, &status);
     }

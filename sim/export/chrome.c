@@ -6,6 +6,9 @@
  *
  * The slices of a thread must be nested, but a node can hold several locks at overlapping times. A
  * slice that would end after the slice that encloses it is divided there into two.
+ *
+ * To limit the memory, a long run is nested and written in parts. A slice that is open at the end
+ * of a part is divided there, too.
  */
 #include "export/export.h"
 #include "export/in_flight.h"
@@ -21,6 +24,7 @@
 enum { INSTANT = 1000 }; /* ns */
 /* The names are written before --trace-limit is checked. Further threads have only a number. */
 enum { NAMED_NODES = 4096 };
+enum { PART_MARKS = 1 << 17 };
 
 /* A slice of a thread. */
 typedef struct mark {
@@ -35,8 +39,9 @@ typedef struct mark {
 
 typedef struct chrome {
     lines out;
-    GArray *marks;   /* mark */
-    GArray *sent_at; /* int64_t: time of each SEND, by number of the record */
+    GArray *marks;    /* mark: those of the present part */
+    size_t marks_max; /* the part ends with the instant at which it has this number of marks */
+    int64_t part_from, last_at; /* times: the beginning of the part; the last record */
     intervals *intervals;
     local_locks *locks;
     GHashTable *lock_names; /* by `resource`: the last name of a lock within a node, as JSON */
@@ -95,8 +100,8 @@ static void add_names(chrome *c, const export_about *about)
 /* An arrow from a SEND to its RECEIVE. The viewer connects it to the slices at both ends. */
 static void flow(chrome *c, const record *r, const char *name)
 {
-    int64_t sent = g_array_index(c->sent_at, int64_t, r->cause);
-    for (int end = 0; end < 2; end++) {
+    int64_t sent = in_flight_sent_at(c->messages, r->cause);
+    for (int end = 0; sent >= 0 && end < 2; end++) {
         open_event(c, end ? 'f' : 's', 1, end ? r->node : r->peer, end ? r->at : sent);
         g_string_append(c->out.text, ",\"cat\":\"message\",\"id\":");
         lines_number(&c->out, r->number);
@@ -133,11 +138,13 @@ static void add_interval(void *self, const interval *ended, const char *lock)
     bool is_lock = ended->kind == INTERVAL_WAITING || ended->kind == INTERVAL_HOLDING;
     bool is_drawn = is_lock || ended->kind == INTERVAL_CRASHED || ended->kind == INTERVAL_PAUSED ||
                     ended->kind == INTERVAL_UNSTARTED;
-    if (is_drawn && ended->from < ended->to && window_overlaps(c->window, ended->from, ended->to) &&
+    /* Earlier parts have the beginning of the interval, if it was reported as open. */
+    int64_t from = ended->kind == INTERVAL_UNSTARTED ? ended->from : MAX(ended->from, c->part_from);
+    if (is_drawn && from < ended->to && window_overlaps(c->window, ended->from, ended->to) &&
         window_has_node(c->window, ended->node)) {
         mark m = {.node = ended->node,
                   .resource = ended->resource,
-                  .from = ended->from,
+                  .from = from,
                   .to = ended->to,
                   .record = ended->first,
                   .prefix = interval_name(ended->kind),
@@ -166,7 +173,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     chrome *c = g_new0(chrome, 1);
     lines_init(&c->out, file);
     c->marks = g_array_new(FALSE, FALSE, sizeof(mark));
-    c->sent_at = g_array_new(FALSE, TRUE, sizeof(int64_t));
+    c->marks_max = PART_MARKS;
     c->intervals = intervals_new(w, on_interval, c);
     c->locks = local_locks_new(add_interval, c);
     c->lock_names = g_hash_table_new_full(NULL, NULL, NULL, g_free);
@@ -209,26 +216,15 @@ static const char *prefix_of(const record *r)
     }
 }
 
-static void on_message(chrome *c, const world *w, const record *r, bool selected)
+static void add_record(chrome *c, const world *w, const record *r, bool selected)
 {
-    in_flight_record(c->messages, w, r);
-    if (r->kind == RECORD_SEND) {
-        if (c->sent_at->len <= r->number) {
-            g_array_set_size(c->sent_at, (guint)(r->number + 1));
-        }
-        g_array_index(c->sent_at, int64_t, r->number) = r->at;
-    } else if (r->kind == RECORD_RECEIVE && selected) {
-        flow(c, r, record_type_name(w, r));
-    }
-}
-
-static void on_record(void *self, const world *w, const record *r, bool selected)
-{
-    chrome *c = self;
     const char *prefix = prefix_of(r);
     intervals_record(c->intervals, r);
     local_locks_record(c->locks, w, r);
-    on_message(c, w, r, selected);
+    in_flight_record(c->messages, w, r);
+    if (r->kind == RECORD_RECEIVE && selected) {
+        flow(c, r, record_type_name(w, r));
+    }
     if (selected && prefix && r->node != NOBODY) {
         mark m = {.node = r->node,
                   .from = r->at,
@@ -350,6 +346,37 @@ static void nest_all(chrome *c)
     g_array_free(ends, TRUE);
 }
 
+/* --------------------------------------------------------------------------------------- parts */
+
+/* Writes all slices before time `at`, which is later than all records so far. */
+static void end_part(chrome *c, int64_t at)
+{
+    guint ended = c->marks->len;
+    for (guint i = 0; i < ended; i++) {
+        mark *m = &g_array_index(c->marks, mark, i);
+        m->to = MIN(m->to, at);
+    }
+    intervals_report_open(c->intervals, at);
+    local_locks_report_open(c->locks, at);
+    /* Divided slices remain a small share of the file, even if very many are open. */
+    c->marks_max = MAX(PART_MARKS, 8 * (size_t)(c->marks->len - ended));
+    nest_all(c);
+    g_array_set_size(c->marks, 0);
+    g_hash_table_remove_all(c->lock_names);
+    c->marks_size = 0;
+    c->part_from = at;
+}
+
+static void on_record(void *self, const world *w, const record *r, bool selected)
+{
+    chrome *c = self;
+    if (c->marks->len >= c->marks_max && r->at > c->last_at) {
+        end_part(c, r->at);
+    }
+    c->last_at = r->at;
+    add_record(c, w, r, selected);
+}
+
 static void end(void *self, const world *w, const export_end *how)
 {
     (void)w;
@@ -382,7 +409,6 @@ static void end(void *self, const world *w, const export_end *how)
     local_locks_free(c->locks);
     g_hash_table_destroy(c->lock_names);
     g_array_free(c->marks, TRUE);
-    g_array_free(c->sent_at, TRUE);
     g_free(c);
 }
 

@@ -44,6 +44,10 @@ static void on_interval(void *self, const interval *found)
     if (is_drawn && has_bars(d, found->node) &&
         window_overlaps(d->window, found->from, found->to)) {
         g_array_append_val(d->picture.intervals, *found);
+        if (found->kind == INTERVAL_LEADING) { /* the bar says when the node has this role */
+            d->has_role[found->node] = true;
+            d->picture.roles[found->node] = NULL;
+        }
     }
 }
 
@@ -254,11 +258,22 @@ static void follow_role(diagram *d, const world *w, uint32_t node)
     }
 }
 
+/* Keeps the bars that begin first, and one more for limit_bars(). */
+static void drop_late_bars(picture *p)
+{
+    g_array_sort(p->intervals, interval_compare);
+    p->left_out_bars += p->intervals->len - (BARS_MAX + 1);
+    g_array_set_size(p->intervals, BARS_MAX + 1);
+}
+
 void diagram_record(diagram *d, const world *w, const record *r, bool selected)
 {
     bool is_start = r->kind == RECORD_BOOT && r->at == 0;
     if (!d->has_begun && r->at >= d->window->from) {
         begin(d);
+    }
+    if (d->picture.intervals->len > 4 * BARS_MAX) {
+        drop_late_bars(&d->picture);
     }
     intervals_record(d->watch, r);
     local_locks_record(d->locks, w, r);
@@ -347,7 +362,7 @@ static void limit_bars(picture *p)
         p->ended_at = MIN(p->ended_at, from);
         p->last = MIN(p->last, from);
     }
-    p->left_out_bars = p->intervals->len - BARS_MAX;
+    p->left_out_bars += p->intervals->len - BARS_MAX;
     p->left_out_from = from;
     g_array_set_size(p->intervals, BARS_MAX);
 }
@@ -372,12 +387,6 @@ void diagram_end(diagram *d, const export_end *how)
         const export_name *name = &how->names[i];
         picture_name copy = {name->node, name->process, name->since, visible_text(name->name)};
         g_array_append_val(p->names, copy);
-    }
-    for (guint i = 0; i < p->intervals->len; i++) { /* a bar says when the node leads */
-        const interval *next = &g_array_index(p->intervals, interval, i);
-        if (next->kind == INTERVAL_LEADING) {
-            p->roles[next->node] = NULL;
-        }
     }
     g_array_sort(p->intervals, interval_compare);
     add_violations(d, how);

@@ -224,7 +224,7 @@ static void end(void *state, const world *w, const export_end *how)
 static uint64_t size(const void *state)
 {
     const html *self = state;
-    return html_run_size(self->run);
+    return html_run_memory(self->run);
 }
 
 const exporter export_html = {

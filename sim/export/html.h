@@ -16,6 +16,8 @@ typedef struct html_run html_run;
 html_run *html_run_new(const world *w, const export_about *about);
 /* See exporter.on_record in export.h. */
 void html_run_record(html_run *h, const world *w, const record *r, bool selected);
+/* Bytes that the records so far need in memory. Only before html_run_end(). */
+uint64_t html_run_memory(const html_run *h);
 /* The run is over; the world is not needed any more. */
 void html_run_end(html_run *h, const world *w, const export_end *how);
 void html_run_free(html_run *h); /* NULL is allowed */

@@ -13,13 +13,19 @@
 #include <inttypes.h>
 #include <string.h>
 
+/* Consecutive records that are in the page. */
+typedef struct kept_range {
+    uint64_t first;        /* number of the first record */
+    uint32_t index, count; /* its index in the page; number of records */
+} kept_range;
+
 typedef struct html_collector {
     changes *changes;
     intervals *intervals;
-    GArray *ended;       /* interval, those that the page cannot draw from records */
-    GHashTable *known;   /* key of an html_what -> its index in `what` + 1 */
-    GArray *kept_before; /* uint32_t, by number of a record: records before it in the page */
-    int64_t *skew;       /* by node: local minus simulated time at its last record */
+    GArray *ended;     /* interval, those that the page cannot draw from records */
+    GHashTable *known; /* key of an html_what -> its index in `what` + 1 */
+    GArray *ranges;    /* kept_range, ascending */
+    int64_t *skew;     /* by node: local minus simulated time at its last record */
     GString *text;
     uint64_t last_number, last_index;
     int64_t last_at;
@@ -36,16 +42,32 @@ static void put(html_run *h, html_column column, uint64_t value)
 
 static void note_kept(html_run *h, uint64_t number)
 {
-    GArray *kept_before = h->collector->kept_before;
-    uint32_t kept = (uint32_t)h->kept;
-    g_array_set_size(kept_before, (guint)number);
-    g_array_append_val(kept_before, kept);
+    GArray *ranges = h->collector->ranges;
+    kept_range *last = ranges->len > 0 ? &g_array_index(ranges, kept_range, ranges->len - 1) : NULL;
+    if (last && last->first + last->count == number) {
+        last->count++;
+    } else {
+        kept_range new = {number, (uint32_t)h->kept, 1};
+        g_array_append_val(ranges, new);
+    }
 }
 
+/* The number of records in the page that precede this record. */
 static uint32_t kept_before(const html_run *h, uint64_t number)
 {
-    const GArray *all = h->collector->kept_before;
-    return number < all->len ? g_array_index(all, uint32_t, number) : (uint32_t)h->kept;
+    const GArray *ranges = h->collector->ranges;
+    uint32_t kept = 0;
+    for (guint low = 0, high = ranges->len; low < high;) {
+        guint middle = low + (high - low) / 2;
+        const kept_range *range = &g_array_index(ranges, kept_range, middle);
+        if (range->first < number) {
+            kept = range->index + (uint32_t)MIN(number - range->first, range->count);
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return kept;
 }
 
 static bool was_kept(const html_run *h, uint64_t number)
@@ -167,6 +189,7 @@ static void put_record(html_run *h, const world *w, const record *r)
     }
     c->last_number = r->number;
     c->last_at = r->at;
+    note_kept(h, r->number);
     h->kept++;
 }
 
@@ -240,7 +263,7 @@ html_run *html_run_new(const world *w, const export_about *about)
     c->intervals = intervals_new(w, on_interval, c);
     c->ended = g_array_new(FALSE, FALSE, sizeof(interval));
     c->known = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
-    c->kept_before = g_array_new(FALSE, TRUE, sizeof(uint32_t));
+    c->ranges = g_array_new(FALSE, FALSE, sizeof(kept_range));
     c->skew = g_new0(int64_t, world_nodes(w));
     c->text = g_string_new(NULL);
     c->last_key = UINT64_MAX;
@@ -264,7 +287,6 @@ void html_run_record(html_run *h, const world *w, const record *r, bool selected
         put_changes(h, found, count);
     }
     intervals_record(c->intervals, r);
-    note_kept(h, r->number);
     if (selected) {
         put_record(h, w, r);
     }
@@ -276,7 +298,7 @@ static void free_collector(html_collector *c)
     intervals_free(c->intervals);
     g_array_free(c->ended, TRUE);
     g_hash_table_destroy(c->known);
-    g_array_free(c->kept_before, TRUE);
+    g_array_free(c->ranges, TRUE);
     g_free(c->skew);
     g_string_free(c->text, TRUE);
     g_free(c);
@@ -302,6 +324,13 @@ uint64_t html_run_size(const html_run *h)
         size += h->columns[i].size;
     }
     return size;
+}
+
+uint64_t html_run_memory(const html_run *h)
+{
+    const html_collector *c = h->collector;
+    return html_run_size(h) + (uint64_t)c->ended->len * sizeof(interval) +
+           (uint64_t)c->ranges->len * sizeof(kept_range);
 }
 
 const char *html_run_about(const html_run *h)

@@ -416,6 +416,15 @@ void intervals_record(intervals *x, const record *r)
     }
 }
 
+void intervals_report_open(const intervals *x, int64_t at)
+{
+    GArray *all = select_open(x, ALL_KINDS, NOBODY);
+    for (guint i = 0; i < all->len; i++) {
+        report(x, &g_array_index(all, interval, i), at, 0);
+    }
+    g_array_free(all, TRUE);
+}
+
 void intervals_end(intervals *x, int64_t at)
 {
     for (uint32_t node = 0; node < x->nodes; node++) {

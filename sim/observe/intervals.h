@@ -49,6 +49,9 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
                          void *self);
 void intervals_free(intervals *x); /* NULL is allowed */
 void intervals_record(intervals *x, const record *r);
+/* Reports all open intervals as if the run ended at time `at`, but leaves them open.
+ * INTERVAL_UNSTARTED is not among them. */
+void intervals_report_open(const intervals *x, int64_t at);
 /* The run ends at time `at`: reports all intervals that are still open. */
 void intervals_end(intervals *x, int64_t at);
 

@@ -199,10 +199,15 @@ void local_locks_record(local_locks *l, const world *w, const record *r)
     }
 }
 
-void local_locks_end(local_locks *l, int64_t at)
+void local_locks_report_open(const local_locks *l, int64_t at)
 {
     for (guint i = 0; i < l->open->len; i++) {
         report(l, &g_array_index(l->open, local_lock, i), at, 0);
     }
+}
+
+void local_locks_end(local_locks *l, int64_t at)
+{
+    local_locks_report_open(l, at);
     g_array_set_size(l->open, 0);
 }

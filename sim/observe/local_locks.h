@@ -17,6 +17,8 @@ local_locks *local_locks_new(void (*on_lock)(void *self, const interval *ended, 
                              void *self);
 void local_locks_free(local_locks *l); /* NULL is allowed */
 void local_locks_record(local_locks *l, const world *w, const record *r);
+/* Reports all open intervals as if the run ended at time `at`, but leaves them open. */
+void local_locks_report_open(const local_locks *l, int64_t at);
 /* The run ends at time `at`: reports all intervals that are still open. */
 void local_locks_end(local_locks *l, int64_t at);
 
