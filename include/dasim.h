@@ -257,7 +257,10 @@ enum {
      * of the node, as CLOCK_MONOTONIC does. They still drift, and the clock goes on while the node
      * is down. For modules that measure only durations. A scenario can take this clock away, with
      * clocks = { monotonic = false }. */
-    DASIM_MONOTONIC_CLOCK = 256
+    DASIM_MONOTONIC_CLOCK = 256,
+    /* For this module, a node that joins late starts like one that has lost its stable storage in a
+     * crash: on_boot has `recovering`, because the other nodes have run without it. */
+    DASIM_JOIN_IS_RECOVERY = 512
 };
 
 /* A message that has arrived. */

@@ -221,11 +221,13 @@ static void on_boot(dasim_node *self, bool recovering)
     state *my = self->state;
     stable *kept = self->stable;
     my->leader = DASIM_NO_NODE;
-    if (recovering) {
+    uint32_t highest = self->nodes - 1;
+    if (self->params[TERMS] && kept->term == 0) { /* all nodes know the first term */
+        kept->term = self->nodes + (uint64_t)highest;
+    }
+    if (recovering) { /* or it joins late */
         start_election(self);
     } else {
-        uint32_t highest = self->nodes - 1;
-        kept->term = self->params[TERMS] ? self->nodes + (uint64_t)highest : 0;
         follow(self, highest, kept->term);
     }
 }
@@ -340,14 +342,15 @@ DASIM_ALGORITHM(
             "The promise needs more than the list below. Without `patience`, no node may crash\n"
             "during an election. Without `terms`, no node may recover during an election. With\n"
             "`terms`, a node that recovers needs `contest` to learn the latest term. A node that\n"
-            "joins late takes the highest node for the leader: a client must call an election.\n"
+            "joins late starts an election, and needs the same as a node that recovers.\n"
             "This is the form of the algorithm in the textbook of Coulouris et al., section 15.3.\n"
             "The costs are for equal delays. If delays differ and the leader is up, each late "
             "ELECTION\n"
             "starts another election: 20 nodes can send a million messages. `terms` prevents this.",
         .provides = DASIM_ELECTION,
         .uses = (const dasim_use[]){[DETECTOR] = {DASIM_DETECTOR, .optional = true}, {0}},
-        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_MONOTONIC_CLOCK,
+        .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_MONOTONIC_CLOCK |
+                   DASIM_JOIN_IS_RECOVERY,
         .promises = (const char *const[]){"agreement_on_leader", NULL},
         .costs =
             (const dasim_cost[]){

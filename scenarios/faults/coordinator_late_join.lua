@@ -2,8 +2,8 @@
 --
 -- The highest node. At first node 3 does not exist, and the others elect node 2. Node 3 joins at
 -- 300 ms, declares itself leader and asks all nodes in a new epoch, while node 2 holds the
--- resource. Node 2 notices the other coordinator, stops coordinating and starts an election, which
--- node 3 wins.
+-- resource. Node 2 receives the message COORDINATOR, accepts node 3 as the leader and stops
+-- coordinating.
 
 return scenario {
   nodes = 4,

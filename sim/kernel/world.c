@@ -223,6 +223,16 @@ uint64_t world_choose(world *w, uint32_t purpose, uint64_t subject, uint64_t n, 
 
 /* --------------------------------------------------------------------------------- boot */
 
+static bool is_late(const world_config *config, uint32_t node)
+{
+    for (uint32_t i = 0; i < config->late_count; i++) {
+        if (config->late[i] == node) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void node_boot(world *w, uint32_t node, bool recovering)
 {
     core *c = core_of(w, node);
@@ -238,8 +248,10 @@ void node_boot(world *w, uint32_t node, bool recovering)
             guard_set(stable_end_of(w, node, &w->stack[i]));
         }
         if (w->stack[i].algorithm->on_boot) {
+            bool joins = (w->stack[i].algorithm->assumes & DASIM_JOIN_IS_RECOVERY) &&
+                         is_late(&w->config, node);
             handler_begin(w, c, node, i, ON_BOOT, NULL, 0);
-            w->stack[i].algorithm->on_boot(&w->view->self, recovering);
+            w->stack[i].algorithm->on_boot(&w->view->self, recovering || joins);
             handler_end(w);
         }
     }
@@ -249,16 +261,6 @@ void node_boot(world *w, uint32_t node, bool recovering)
         }
     }
     w->cause = cause;
-}
-
-static bool is_late(const world_config *config, uint32_t node)
-{
-    for (uint32_t i = 0; i < config->late_count; i++) {
-        if (config->late[i] == node) {
-            return true;
-        }
-    }
-    return false;
 }
 
 static void start_nodes(world *w, void *context)

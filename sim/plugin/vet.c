@@ -20,7 +20,7 @@ enum {
     BODY_MAX = 65536, /* bytes */
     VALUES_MAX = 1 << 24,
     HEAP_MAX = 1 << 30, /* bytes */
-    FLAGS = 2 * DASIM_MONOTONIC_CLOCK - 1
+    FLAGS = 2 * DASIM_JOIN_IS_RECOVERY - 1
 };
 
 char vet_position[96];

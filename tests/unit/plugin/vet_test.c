@@ -220,7 +220,7 @@ Test (vet, an_algorithm_has_a_name_a_title_and_a_service) {
     REFUSED("two services are called mutex", p.also[0] = "mutex");
     REFUSED("the algorithm provides mutex and election; at most one can be a service of dasim.h",
             p.also[1] = DASIM_ELECTION);
-    REFUSED(".assumes is 0x200, which contains an unknown flag", p.a.assumes = 0x200);
+    REFUSED(".assumes is 0x400, which contains an unknown flag", p.a.assumes = 0x400);
     REFUSED(".losses_max needs DASIM_RELIABLE in .assumes, and .crashes_max needs DASIM_NO_CRASH",
             (p.a.assumes = DASIM_FIFO, p.a.losses_max = 1));
 }

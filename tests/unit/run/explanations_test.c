@@ -151,13 +151,21 @@ Test (explanations, a_fast_clock_that_makes_a_timeout_too_short_is_named) {
 
 Test (explanations, a_missing_call_of_an_election_is_named) {
 #define JOINS(more) "late = { 2 }, faults = { at('1ms', elect(0)), at('1s', join(2)" more ") }"
-    expect_words(ELECTION("bully {}", JOINS("")),
+    expect_words(ELECTION("chang_roberts {}", JOINS("")),
                  "since 1.00 s, when node 2 joined without calling an election: write join(2), "
                  "elect(2)",
                  true);
     expect_words(ELECTION("bully {}", JOINS(", elect(2)")), "\"exit_status\":0", true);
     expect_words(LOCK("coordinator { election = election.chang_roberts {} }", ""),
                  "the algorithm above has not called an election", true);
+}
+
+Test (explanations, a_node_of_bully_that_joins_late_starts_an_election) {
+    expect_words(ELECTION("bully {}", JOINS("")), "\"exit_status\":0", true);
+    expect_words(ELECTION("bully { terms = true }", JOINS("")), "\"exit_status\":0", true);
+    expect_words(ELECTION("bully { terms = true }",
+                          "late = { 1, 2 }, faults = { at('1s', join(1)) }"),
+                 "\"exit_status\":0", true);
 }
 
 #define MEASURED(more)                                                                             \
