@@ -13,8 +13,8 @@
 
 enum { READS_MIN = 16, ACCESSES_NAMED_MAX = 8 };
 
-/* After an interrupt, all attempts together may still look at this number of accesses. */
-enum { ACCESSES_AFTER_INTERRUPT = 1 << 20 };
+/* The effort of all attempts after an interrupt. Their preparation counts, too. */
+enum { LATE_EFFORT_MAX = 1 << 24, EFFORT_PER_ACCESS = 64 };
 
 /* ---------------------------------------------------------------------------------- judging */
 
@@ -31,9 +31,9 @@ typedef struct part {
     uint64_t clients;     /* number of clients in the whole history */
     uint64_t *effort;
     const world *world;
-    uint64_t *late_accesses; /* those of all attempts since an interrupt */
-    uint32_t explained;      /* at least this many reads can be explained */
-    uint32_t refused;        /* this many reads cannot; UINT32_MAX: not known */
+    uint64_t *late_effort; /* that of all attempts since an interrupt */
+    uint32_t explained;    /* at least this many reads can be explained */
+    uint32_t refused;      /* this many reads cannot; UINT32_MAX: not known */
 } part;
 
 static int by_end(const void *a, const void *b)
@@ -52,12 +52,16 @@ static memory_order *order_of(const part *p, uint32_t reads, uint64_t slack, uin
 /* Uses at most `effort`. */
 static memory_answer attempt(part *p, uint32_t reads, uint64_t slack, uint64_t effort)
 {
+    bool is_late = world_is_interrupted(p->world);
+    if (is_late) {
+        *p->late_effort += (uint64_t)EFFORT_PER_ACCESS * p->count;
+        if (*p->late_effort >= LATE_EFFORT_MAX) {
+            return MEMORY_UNKNOWN;
+        }
+        effort = MIN(effort, LATE_EFFORT_MAX - *p->late_effort);
+    }
     uint64_t left = effort;
     memory_answer answer = MEMORY_UNKNOWN;
-    *p->late_accesses += world_is_interrupted(p->world) ? p->count : 0;
-    if (*p->late_accesses > ACCESSES_AFTER_INTERRUPT) {
-        return MEMORY_UNKNOWN;
-    }
     if (slack == 0) { /* then all accesses are to one object, or ties are decided by causes */
         answer = memory_zones_judge(p->accesses, p->count, p->reads[reads - 1]->done, p->ties);
         if (answer != MEMORY_UNKNOWN) {
@@ -69,6 +73,7 @@ static memory_answer attempt(part *p, uint32_t reads, uint64_t slack, uint64_t e
         memory_order_derive(o, &left) ? memory_order_search(o, &left, NULL) : MEMORY_CONTRADICTORY;
     memory_order_free(o);
     *p->effort -= effort - left;
+    *p->late_effort += is_late ? effort - left : 0;
     return answer;
 }
 
@@ -220,7 +225,7 @@ static char *sentence(const part *p, memory_model model)
 typedef struct judgement {
     const memory_history *h;
     memory_model model;
-    uint64_t effort, late_accesses; /* see part */
+    uint64_t effort, late_effort; /* see part */
     finding *result;
     uint32_t explained, of; /* reads of the first part without a result */
     bool is_linearizable;   /* all parts so far */
@@ -281,7 +286,7 @@ static void judge_parts(judgement *j, bool by_object, uint64_t slack, memory_tie
                   .clients = map_count(j->h->clients),
                   .effort = &j->effort,
                   .world = j->h->world,
-                  .late_accesses = &j->late_accesses};
+                  .late_effort = &j->late_effort};
         for (uint32_t k = 0; k < p.count; k++) {
             if (!p.accesses[k]->is_write && p.accesses[k]->done != MEMORY_NEVER) {
                 reads[p.read_count++] = p.accesses[k];
@@ -338,7 +343,7 @@ void memory_history_judge(const memory_history *h, memory_model model, uint64_t 
     judge(&j);
     if (result->verdict == VERDICT_INCONCLUSIVE) {
         const char *why =
-            j.late_accesses > ACCESSES_AFTER_INTERRUPT ? "was interrupted" : "reached its limit";
+            j.late_effort >= LATE_EFFORT_MAX ? "was interrupted" : "reached its limit";
         result->reason = g_strdup_printf("the search %s: of %" PRIu32 " reads that one order must "
                                          "explain, it explained only the first %" PRIu32,
                                          why, j.of, j.explained);

@@ -77,7 +77,7 @@ native_trace *reading_open(const char *file, world **w, int *status);
  * EXIT_AS_EXPECTED. It ends early after a signal, or if one of the `count` outputs can no longer be
  * written; writing_close() reports that. */
 int reading_replay(native_trace *t, const char *file, const writing *outputs, size_t count);
-/* The same, but it ends early after a signal, or when `reason` returns a text; see native_set_stop(). */
+/* The same, but it ends early after a signal, or when `reason` returns a text. */
 int reading_replay_until(native_trace *t, const char *file,
                          const char *(*reason)(const void *context), const void *context);
 /* Reports the error of a replay, which it frees, or else the damage of the trace. Returns the exit

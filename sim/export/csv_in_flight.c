@@ -2,8 +2,8 @@
  * new number, and one each for the beginning and the end of the selected time.
  *
  * The table for a figure has only the first EXACT_ROWS of these rows. Later rows form groups, which
- * are at most 1/COLUMNS of the figure wide. Only the lowest, the highest and the last row of a group
- * are written. So the table grows with the logarithm of the time. */
+ * are at most 1/COLUMNS of the figure wide. Only the lowest, the highest and the last row of a
+ * group are written. So the table grows with the logarithm of the time. */
 #include "export/csv.h"
 #include "export/export.h"
 #include "export/in_flight.h"

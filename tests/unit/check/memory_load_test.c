@@ -260,7 +260,7 @@ Test (memory_load, the_search_ends_at_its_limit) {
 Test (memory_load, after_an_interrupt_only_a_small_history_is_decided) {
     static const volatile sig_atomic_t interrupted = 1;
     const load_case small = {.kind = &sequenced, .nodes = 8, .accesses = 1000};
-    const load_case large = {.kind = &central, .nodes = 8, .accesses = 1100000};
+    const load_case large = {.kind = &central, .nodes = 8, .accesses = 300000};
     for (int is_large = 0; is_large < 2; is_large++) {
         simulated *s = simulated_new(is_large ? &large : &small);
         finding f;
