@@ -113,6 +113,7 @@ char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, block
         if (c->node == node && c->index == index && c->failed_op == DASIM_WAIT && has_owner &&
             c->call.size == 0) {
             *out = (blocked_call){.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
+            out->failures = c->failures;
             add_owners(d, c, end, out);
             return call_words(d, c, end);
         }

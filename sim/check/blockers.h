@@ -32,6 +32,7 @@ typedef struct blocked_call {
     char *condition;     /* of this monitor; NULL: none */
     bool is_of_server;   /* it waits for a client or a message, from any process */
     bool needs_room;     /* it writes, and waits until another process reads */
+    uint64_t failures;   /* blockers_of_try(): attempts in a row */
     moment_of_run since; /* it began to wait, or the last process that could have helped left */
 } blocked_call;
 

@@ -4,7 +4,7 @@
  *
  * p:serve() marks a process that is meant to wait forever. It may wait for a request, which comes
  * from outside of the scenario, but not for something that a process in a deadlock holds, nor for
- * room that no reader will make.
+ * room that no reader will make. To try a lock again and again is to wait for it; if the server could still give up, the property is inconclusive.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
@@ -155,14 +155,15 @@ static void append_place(GString *text, const process *p)
 static void append_loop(const process_graph *g, GString *text, const process *p)
 {
     process attempt = {.node = p->node, .body = {.awaits = AWAITS_ANSWER}};
-    bool requests = requests_resource(p);
+    bool requests = requests_resource(p) && !g->keeps_trying;
     char *call =
         requests ? NULL : blockers_of_try(g->descriptors, p->node, p->body.index, &attempt.blocked);
     if (requests) {
         g_string_append_printf(text, "requests resource %" PRIu32 " in an endless loop",
                                p->body.object);
     } else {
-        g_string_append_printf(text, "is in an endless loop with %s", call ? call : p->call);
+        g_string_append_printf(text, "is in %s loop with %s", g->keeps_trying ? "a" : "an endless",
+                               call ? call : p->call);
     }
     if (call) {
         append_holders(g, text, &attempt);
@@ -185,7 +186,7 @@ static void append_wait(const process_graph *g, GString *text, const process *p)
         g_string_append(text, "is ");
         append_place(text, p);
         g_string_append_printf(text, " on node %" PRIu32 ", which stays paused", p->node);
-    } else if (p->step == PROCESS_REPEATS) {
+    } else if (p->step == PROCESS_REPEATS || (g->keeps_trying && tries_again(p))) {
         append_loop(g, text, p);
     } else if (p->body.awaits == AWAITS_RESOURCE) {
         g_string_append_printf(text, "waits for resource %" PRIu32, p->body.object);
@@ -357,6 +358,19 @@ static guint mark_stuck(process_graph *g)
     return count;
 }
 
+/* Returns the number of servers that cannot continue even if requests come. */
+static guint mark_stuck_servers(process_graph *g)
+{
+    guint count = 0;
+    process_graph_reduce(g, true);
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        p->is_stuck = p->body.serves && !p->continues;
+        count += p->is_stuck;
+    }
+    return count;
+}
+
 /* A process of which p:serve() would be true: it waits for requests, or only sleeps. */
 static bool could_serve(const process_graph *g)
 {
@@ -458,11 +472,8 @@ static void judge(void *state, const world *w, run_end end, finding *result)
 {
     process_graph *g = state;
     g->is_final = end.settled;
-    process_graph_reduce(g, true);
-    for (guint i = 0; i < g->processes->len; i++) {
-        process *p = process_at(g, i);
-        p->is_stuck = p->body.serves && !p->continues;
-    }
+    g->keeps_trying = false;
+    mark_stuck_servers(g);
     process_graph_reduce(g, false);
     guint stuck = mark_stuck(g);
     if (stuck == 0) {
@@ -471,12 +482,18 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         g->only_users = false;
     }
     guint unclear = stuck == 0 ? mark_stuck(g) : 0;
+    g->keeps_trying = stuck + unclear == 0;
+    unclear += g->keeps_trying ? mark_stuck_servers(g) : 0;
     process_graph_date(g);
     const process *first = next_stuck(g);
     moment_of_run since = first ? first->hopeless : (moment_of_run){0};
     GString *text = sentence(g, stuck > 0);
     if (unclear > 0) {
-        g_string_append(text, "; no process that continues has opened this");
+        g_string_append(
+            text,
+            g->keeps_trying
+                ? "; no attempt can succeed, and the run does not show whether a server gives up"
+                : "; no process that continues has opened this");
     }
     guint unfinished = append_others(g, text, false);
     append_others(g, text, true);

@@ -10,6 +10,7 @@ static void clear_process(void *data)
     g_free(p->name);
     g_free(p->call);
     blocked_call_clear(&p->blocked);
+    blocked_call_clear(&p->attempt);
 }
 
 process_graph *process_graph_new(const world *w)
@@ -109,6 +110,9 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         p.blocked = blockers_of(g->descriptors, r->node, p.body.object, p.body.index);
         p.step = p.blocked.only_takes_time ? PROCESS_CONTINUES : p.step;
         p.hopeless = p.blocked.since.record > 0 ? p.blocked.since : p.hopeless;
+    }
+    if (p.body.serves && p.step != PROCESS_WAITS) {
+        g_free(blockers_of_try(g->descriptors, p.node, p.body.index, &p.attempt));
     }
     bool awaits_message = p.body.awaits == AWAITS_ANSWER && p.blocked.is_of_server;
     if (p.body.awaits == AWAITS_SERVICE || p.body.awaits == AWAITS_REPLY || awaits_message ||
@@ -216,11 +220,37 @@ static bool has_future(const process *p)
     return is_open && (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
 }
 
+bool tries_again(const process *p)
+{
+    return p->attempt.failures > 1;
+}
+
+/* The endless loop of a server does nothing but try one lock, so it sees no request. */
+static bool only_tries(const process *p)
+{
+    enum { PERIOD_MAX = 32 }; /* calls of such a loop, see drive/process_repeat.c */
+    return p->blocked.scope == BLOCKED_BY_NODE && p->attempt.failures > PERIOD_MAX;
+}
+
+static bool attempt_can_succeed(const process_graph *g, const process *p)
+{
+    bool can = !p->attempt.is_abandoned;
+    for (guint i = 0; can && i < p->attempt.processes->len; i++) {
+        uint32_t index = g_array_index(p->attempt.processes, uint32_t, i);
+        const process *owner = find(g->processes, &g->by_index, key_of(p->node, index));
+        can = owner && owner->continues;
+    }
+    return can;
+}
+
 static bool can_continue(const process_graph *g, const process *p)
 {
     bool needs_all = p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_OWNERS;
     bool all = !p->blocked.is_abandoned, some = false;
     process *blocker = NULL;
+    if (g->keeps_trying && tries_again(p)) {
+        return attempt_can_succeed(g, p);
+    }
     if (has_future(p) || (p->step == PROCESS_REPEATS && can_leave_loop(g, p))) {
         return true;
     }
@@ -250,10 +280,12 @@ void process_graph_reduce(process_graph *g, bool requests_come)
     g->opening = 0;
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
-        bool is_request = p->step == PROCESS_REPEATS ||
-                          (p->body.awaits == AWAITS_ANSWER &&
-                           p->blocked.scope != BLOCKED_BY_OWNERS && !p->blocked.needs_room);
+        bool is_request = p->step == PROCESS_REPEATS
+                              ? !only_tries(p)
+                              : (p->body.awaits == AWAITS_ANSWER &&
+                                 p->blocked.scope != BLOCKED_BY_OWNERS && !p->blocked.needs_room);
         bool can = p->step == PROCESS_CONTINUES || (requests_come && p->body.serves && is_request);
+        can &= !(g->keeps_trying && tries_again(p));
         p->continues = false;
         if ((can && !is_frozen(g, p)) || (p->body.future & FUTURE_END)) {
             mark(g, p);

@@ -26,6 +26,7 @@ typedef struct process {
     process_step step;
     char *name, *call;
     blocked_call blocked;   /* AWAITS_ANSWER */
+    blocked_call attempt;   /* of a server: its last call has failed to take a lock */
     moment_of_run hopeless; /* since then */
     bool continues;         /* it can; in the last reduction */
     bool is_stuck, is_listed;
@@ -44,6 +45,7 @@ typedef struct process_graph {
     uint32_t opening;      /* those of all nodes that do not only repeat the same steps: they can
                            * open any semaphore or monitor, and change any variable, later */
     bool only_users;       /* nevertheless, only those that have opened it already can signal it */
+    bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_final;         /* a node that is paused now is never resumed */
 } process_graph;
@@ -54,6 +56,9 @@ void process_graph_record(process_graph *g, const world *w, const record *r);
 
 /* The node of the process is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);
+
+/* It is a server whose last calls have all failed to take the same lock. */
+bool tries_again(const process *p);
 
 process *process_at(const process_graph *g, guint i);
 /* Process number `i` of those that are known to be able to end the wait; false: there are no more.

@@ -169,6 +169,24 @@ bool process_steps_waits_for_lock(const process_steps *p, uint32_t number)
                                               !(c->call.flags & DASIM_WAIT_TRY)));
 }
 
+bool process_steps_tries_lock(const process_steps *p, uint32_t number)
+{
+    uint32_t size;
+    const process_view *v = process_steps_view(p, number);
+    const process_call *c = v->next == PROCESS_CALLS ? process_steps_call(p, v->call, &size) : NULL;
+    bool tries = c && c->op == DASIM_WAIT && c->call.flags & DASIM_WAIT_TRY;
+    const open_object *lock = tries ? lock_of(p, v->objects, c) : NULL;
+    return lock && lock->depth == 0;
+}
+
+bool process_steps_waits_for_room(const process_steps *p, uint32_t number)
+{
+    uint32_t size;
+    const process_view *v = process_steps_view(p, number);
+    const process_call *c = process_waits(number) ? process_steps_call(p, v->call, &size) : NULL;
+    return c && c->kind == PROCESS_MAKES_CALL && c->op == DASIM_OUTPUT;
+}
+
 /* The monitor or file that the process has released with the call in which it waits; NULL: none. */
 static const open_object *released_by_wait(const process_steps *p, uint32_t number)
 {

@@ -103,7 +103,11 @@ int64_t process_steps_slept(process_steps *p, uint32_t process, uint32_t number,
 
 /* Does the process wait for a mutex, the lock of a file, or a resource? */
 bool process_steps_waits_for_lock(const process_steps *p, uint32_t number);
-/* Does process `other` hold this lock, or the monitor in which the process waits? It can be the
+/* Is its next call an attempt to take a mutex or the lock of a file that it does not hold? */
+bool process_steps_tries_lock(const process_steps *p, uint32_t number);
+/* Does it wait in a write, until another process reads? */
+bool process_steps_waits_for_room(const process_steps *p, uint32_t number);
+/* Does process `other` hold the lock that it wants, or the monitor in which the process waits? It can be the
  * same process. */
 bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32_t other);
 

@@ -86,18 +86,29 @@ static bool has_failed(const search_options *o, const uint32_t *row, uint32_t n)
 
 /* A bit for each process that waits for a lock that it cannot receive, even if further requests
  * reach the servers: its holders have ended, or wait in the same way. `out`: the processes that
- * wait for a monitor after a signal. */
+ * wait for a monitor after a signal.
+ *
+ * An attempt counts as a wait. It matters only in a cycle of states in which the process makes no
+ * other call. A write can get room from any process that is not locked out. */
 static uint32_t locked_out(const process_steps *p, const uint32_t *numbers, uint32_t out)
 {
-    uint32_t count = process_steps_count(p), before;
+    uint32_t count = process_steps_count(p), before, alive = 0, writers = 0;
     for (uint32_t i = 0; i < count; i++) {
-        out |= (uint32_t)(numbers[i] != 0 && process_steps_waits_for_lock(p, numbers[i])) << i;
+        if (numbers[i] != 0) {
+            alive |= 1u << i;
+            writers |= (uint32_t)process_steps_waits_for_room(p, numbers[i]) << i;
+            out |= (uint32_t)(process_steps_waits_for_lock(p, numbers[i]) ||
+                              process_steps_tries_lock(p, numbers[i]))
+                   << i;
+        }
     }
+    out |= writers;
     do {
         before = out;
+        out &= out == alive ? out : ~writers;
         for (uint32_t i = 0; i < count; i++) {
             uint32_t holders = 0;
-            for (uint32_t k = 0; (out >> i & 1) && k < count; k++) {
+            for (uint32_t k = 0; ((out & ~writers) >> i & 1) && k < count; k++) {
                 bool holds =
                     numbers[k] != 0 && process_steps_is_blocked_by(p, numbers[i], numbers[k]);
                 holders |= (uint32_t)holds << k;
@@ -121,7 +132,8 @@ static uint16_t processes_left(const search_options *o, const node_steps *s, con
         uint32_t number = process_in(row, n, i);
         bool serves = number != 0 && process_steps_view(o->processes, number)->serves;
         left |= (uint32_t)(number != 0 && !serves) << i;
-        server_waits |= serves && process_waits(number);
+        server_waits |=
+            serves && (process_waits(number) || process_steps_tries_lock(o->processes, number));
         uint32_t node = row[process_steps_node(o->processes, i)];
         signalled |= process_waits(number) ? node_steps_view(s, node)->signalled & 1u << i : 0;
     }

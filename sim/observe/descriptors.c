@@ -359,6 +359,7 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
     }
     c->op = 0;
     c->failed_op = answer->value < 0 ? r->type : 0;
+    c->failures = answer->value < 0 ? c->failures + 1 : 0;
     if (r->type == DASIM_WAIT && end && answer->descriptor >= 0) {
         on_wait(d, c, end, answer);
     } else if (answer->value >= 0) {
@@ -394,6 +395,9 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     bool has_text = r->type == DASIM_ATTACH || r->type == DASIM_OPEN || r->type == DASIM_SELECT ||
                     r->type == DASIM_WAIT || r->type == DASIM_POST;
     uint32_t size = has_text ? MIN(call->size, KEPT_TEXT_MAX) : 0;
+    if (r->type != c->failed_op || call->descriptor != c->call.descriptor) {
+        c->failures = 0;
+    }
     c->op = r->type;
     c->call = *call;
     c->since = (moment_of_run){r->number, r->at};

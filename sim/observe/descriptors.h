@@ -33,6 +33,7 @@ typedef struct caller {
     GArray *ends;       /* open_end */
     uint32_t op;        /* the call in progress; 0: none */
     uint32_t failed_op; /* the last call that was answered, if it failed; 0: it did not */
+    uint64_t failures;  /* of this call with the same descriptor, one after the other */
     bool is_woken;      /* its wait for a condition has ended, but it needs the mutex again */
     dasim_call call;
     char *text;

@@ -389,6 +389,31 @@ Test (processes, that_serve_may_not_wait_in_a_deadlock) {
     }
 }
 
+Test (processes, that_serve_may_not_poll_or_write_in_a_deadlock) {
+    static const struct {
+        const char *first, *second;
+        search_end end;
+    } cases[] = {
+        {"p:lock(m) repeat until p:try_lock(n) p:unlock(n) p:unlock(m)",
+         "p:lock(n) repeat until p:try_lock(m) p:unlock(m) p:unlock(n)", SEARCH_ENDLESS},
+        {"repeat until p:try_lock(m) p:unlock(m)", "p:lock(m) p:wait(s)", SEARCH_COMPLETE},
+        {"while true do if p:try_lock(m) then p:unlock(m) end end",
+         "while true do if p:try_lock(m) then p:unlock(m) end end", SEARCH_COMPLETE},
+        {"local r, w = p:pipe() p:write(w, ('x'):rep(70000))", "", SEARCH_STOPS},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "local function server(body) return process(0, function(p) p:serve() "
+            "body(p, p:mutex('m'), p:mutex('n'), p:semaphore('s', 0)) end) end "
+            "return scenario { nodes = 1, run = { channel.shared_memory {}, channel.pipe {} }, "
+            "processes = { server(function(p, m, n, s) %s end), "
+            "server(function(p, m, n, s) %s end) } }",
+            cases[i].first, cases[i].second);
+        expect_end(text, cases[i].end, 0);
+        g_free(text);
+    }
+}
+
 Test (processes, race_if_only_one_access_is_atomic) {
     expect_end("local function f(atomic) return function(p)\n"
                "  p:write(p:attach('m', 'rw', { atomic = atomic }), 0, 1)\n"

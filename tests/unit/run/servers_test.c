@@ -85,3 +85,17 @@ Test (servers, a_loop_of_a_dozen_steps_is_known_to_repeat) {
                                "for _ = 1, 4 do p:enter(m) p:signal(m, 'c') p:leave(m) end end"),
                    VERDICT_VIOLATED, "waits for semaphore done");
 }
+
+#define SPINS(own, other)                                                                          \
+    ON(0, "p:serve() local a, b = p:mutex('" own "'), p:mutex('" other "') "                       \
+          "p:lock(a) p:sleep('5ms') while not p:try_lock(b)" PAUSES)
+#define CYCLE SPINS("a", "b") SPINS("b", "a")
+
+Test (servers, may_poll_a_lock_only_if_its_holder_can_continue) {
+    expect_verdict("", CYCLE, VERDICT_VIOLATED, "p:try_lock(mutex b), which p2 holds");
+    expect_verdict("duration = '20ms',", CYCLE, VERDICT_INCONCLUSIVE, "no attempt can succeed");
+    expect_verdict("", CYCLE ON(0, "p:serve() p:receive()"), VERDICT_INCONCLUSIVE,
+                   "no attempt can succeed");
+    expect_verdict("", SPINS("a", "b") ON(0, "p:serve() p:lock(p:mutex('b')) p:receive()"),
+                   VERDICT_HOLDS, "serving: p1");
+}
