@@ -126,9 +126,14 @@ static void on_record(void *self, world *w, const record *r)
         return;
     }
     fault_state *s = fault_state_of(f, w);
-    for (uint32_t k = first; k < end && !s->stopped; k++) {
+    for (uint32_t k = first; k < end; k++) {
         uint32_t i = f->by_kind[k];
-        if (matcher_counts(&f->matchers[i], &f->config, w, r, &s->progress[i].count)) {
+        fault_progress *p = &s->progress[i];
+        uint64_t count = p->count;
+        bool happens = matcher_counts(&f->matchers[i], &f->config, w, r, &count);
+        p->matched_at = count > p->count ? r->at : p->matched_at;
+        p->count = s->stopped ? p->count : count;
+        if (happens && !s->stopped) {
             post(self, w, i, r);
         }
     }
@@ -283,14 +288,18 @@ typedef struct planned_end {
     uint64_t data;
 } planned_end;
 
+static bool ends_faults(action_kind kind)
+{
+    return kind == ACTION_RECOVER || kind == ACTION_RESUME || kind == ACTION_MEND ||
+           kind == ACTION_HEAL;
+}
+
 static bool is_repair(const faults *f, uint64_t data)
 {
     if (alarm_kind_of(data) != ALARM_FAULT) {
         return alarm_kind_of(data) == ALARM_END;
     }
-    action_kind kind = f->config.faults[f->with_number[data]].action.kind;
-    return kind == ACTION_RECOVER || kind == ACTION_RESUME || kind == ACTION_MEND ||
-           kind == ACTION_HEAL;
+    return ends_faults(f->config.faults[f->with_number[data]].action.kind);
 }
 
 static void collect_alarm(void *context, int64_t at, uint32_t node, uint64_t data)
@@ -411,7 +420,24 @@ int64_t faults_last_work(const faults *f)
                                  last_end(s));
 }
 
-static bool begins_after(const faults *f, uint32_t i, int64_t from)
+static bool comes_nearer(const faults *f, uint32_t i, int64_t recently)
+{
+    const fault *t = &f->config.faults[i];
+    const fault_progress *p = &fault_state_of(f, f->world)->progress[i];
+    return t->trigger == TRIGGER_WHEN && p->count < t->event.nth && p->matched_at > recently;
+}
+
+const fault *faults_next_repair(const faults *f, int64_t recently)
+{
+    for (uint32_t i = 0; i < f->config.fault_count; i++) {
+        if (ends_faults(f->config.faults[i].action.kind) && comes_nearer(f, i, recently)) {
+            return &f->config.faults[i];
+        }
+    }
+    return NULL;
+}
+
+static bool begins_after(const faults *f, uint32_t i, int64_t from, int64_t recently)
 {
     const fault *t = &f->config.faults[i];
     int64_t first = t->at;
@@ -419,7 +445,8 @@ static bool begins_after(const faults *f, uint32_t i, int64_t from)
         rng_key key = rng_key_of(world_config_of(f->world)->seed, PURPOSE_EVERY, f->numbers[i]);
         first = duration_after(first, period_of(t, rng_draw(key, 0)));
     }
-    return t->trigger != TRIGGER_WHEN && t->times > 0 && first > from && first <= t->until;
+    return t->trigger == TRIGGER_WHEN ? comes_nearer(f, i, recently)
+                                      : t->times > 0 && first > from && first <= t->until;
 }
 
 static bool ends_process(const action *a, uint32_t node, const char *name)
@@ -429,23 +456,26 @@ static bool ends_process(const action *a, uint32_t node, const char *name)
                : a->kind == ACTION_CRASH && (a->who.kind != TARGET_NODE || a->who.number == node);
 }
 
-bool faults_end_process(const faults *f, int64_t from, uint32_t node, const char *name)
+bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_t node,
+                        const char *name)
 {
     bool ends = false;
     for (uint32_t i = 0; i < f->config.fault_count && !ends; i++) {
-        ends = begins_after(f, i, from) && ends_process(&f->config.faults[i].action, node, name);
+        ends = begins_after(f, i, from, recently) &&
+               ends_process(&f->config.faults[i].action, node, name);
     }
     return ends;
 }
 
-bool faults_follow(const faults *f, int64_t from)
+bool faults_follow(const faults *f, int64_t from, int64_t recently)
 {
     /* The network has healed, so that these change nothing; faults_end_process() is about KILL. */
     uint32_t others = 1u << ACTION_PAUSE | 1u << ACTION_SLOW | 1u << ACTION_MEND |
                       1u << ACTION_HEAL | 1u << ACTION_KILL;
     bool follow = false, all_up = true;
     for (uint32_t i = 0; i < f->config.fault_count && !follow; i++) {
-        follow = begins_after(f, i, from) && !(others >> f->config.faults[i].action.kind & 1);
+        follow =
+            begins_after(f, i, from, recently) && !(others >> f->config.faults[i].action.kind & 1);
     }
     for (uint32_t node = 0; node < world_nodes(f->world) && all_up; node++) {
         all_up = world_is_up(f->world, node);

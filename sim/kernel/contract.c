@@ -371,7 +371,8 @@ static void api_disarm(dasim_node *self, uint32_t timer)
 static int64_t api_clock(dasim_node *self)
 {
     const handler *h = enter(self);
-    h->world->clock_was_read = true;
+    _Static_assert(STACK_MAX <= 8, "clock_readers has a bit for each component");
+    h->world->clock_readers |= (uint8_t)(1u << h->component);
     bool hides_steps = h->world->steps_clock == 0 && has_monotonic_clock(h->world, h->component);
     return hides_steps ? world_steady_time(h->world, h->node) : clock_of(h);
 }

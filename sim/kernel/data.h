@@ -308,13 +308,13 @@ struct world {
     uint32_t node_stride, stable_stride, draws_offset, timers_offset, timer_count;
     uint32_t inline_size;
     uint32_t node_count;
-    bool keeps_unsynced;  /* see world_keep_unsynced() */
-    bool is_large;        /* its nodes do not fit into the fastest caches of a processor */
-    bool is_selective;    /* an algorithm does not accept every message at any time */
-    bool clock_was_read;  /* by a handler; see steps.h */
-    int64_t steps_clock;  /* what all clocks show in single steps; 0: there are none */
-    bool steps_are_timed; /* the times at which timers expire matter */
-    bool halted, flooded; /* see halt.c; flooded: it was halted by events_overflow() */
+    bool keeps_unsynced;   /* see world_keep_unsynced() */
+    bool is_large;         /* its nodes do not fit into the fastest caches of a processor */
+    bool is_selective;     /* an algorithm does not accept every message at any time */
+    uint8_t clock_readers; /* a bit for each component that has read its clock; see steps.h */
+    int64_t steps_clock;   /* what all clocks show in single steps; 0: there are none */
+    bool steps_are_timed;  /* the times at which timers expire matter */
+    bool halted, flooded;  /* see halt.c; flooded: it was halted by events_overflow() */
     uint32_t events_max, long_bodies_max; /* of `events` and `long_bodies` that can be pending */
     uint64_t records_at_halt;
     uint64_t last_crash; /* see world_last_crash() */

@@ -172,12 +172,14 @@ void world_restore(world *w, const void *image, size_t size)
 
 /* ---------------------------------------------------------------------------------- hash */
 
-static void hash_components(const world *w, digest *d, uint32_t node)
+static void hash_components(const world *w, digest *d, uint32_t node, uint32_t components)
 {
-    digest_add(d, draws_of(w, core_of(w, node)), w->config.stack_size * sizeof(uint64_t));
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        digest_add(d, world_state(w, node, i), w->stack[i].state_size);
-        digest_add(d, world_stable(w, node, i), w->stack[i].stable_size);
+        if (components >> i & 1) {
+            digest_add(d, &draws_of(w, core_of(w, node))[i], sizeof(uint64_t));
+            digest_add(d, world_state(w, node, i), w->stack[i].state_size);
+            digest_add(d, world_stable(w, node, i), w->stack[i].stable_size);
+        }
     }
 }
 
@@ -192,7 +194,7 @@ static void hash_node(const world *w, digest *d, uint32_t node)
         int64_t armed[2] = {slot->armed, slot->armed ? slot->deadline : 0};
         digest_add(d, armed, sizeof armed);
     }
-    hash_components(w, d, node);
+    hash_components(w, d, node, WHOLE_WORLD);
 }
 
 /* Will this event have an effect? */
@@ -339,16 +341,24 @@ static uint64_t end_digest(digest *d)
     return low;
 }
 
-uint64_t world_hash_without_times(const world *w)
+static bool belongs_to(const event *e, uint32_t components)
+{
+    event_kind kind = e->kind & ~EVENT_FLAGS;
+    bool has_component = kind == EVENT_MESSAGE || kind == EVENT_TIMER || is_on_the_way(e);
+    return has_component ? components >> e->component & 1 : components == WHOLE_WORLD;
+}
+
+uint64_t world_hash_without_times(const world *w, uint32_t components)
 {
     digest *d = digest_new();
     for (uint32_t i = 0; i < w->node_count; i++) {
-        hash_components(w, d, i);
+        hash_components(w, d, i, components);
     }
     uint64_t sum = end_digest(d);
     queue *copy = copy_of_pending(w);
     for (queue_entry next; queue_pop(copy, INT64_MAX, &next);) {
-        if (has_effect(w, event_at(w, next.item))) {
+        const event *e = event_at(w, next.item);
+        if (has_effect(w, e) && belongs_to(e, components)) {
             d = digest_new();
             hash_event(w, d, 0, next.item);
             sum += end_digest(d);
@@ -358,9 +368,9 @@ uint64_t world_hash_without_times(const world *w)
     return sum;
 }
 
-bool world_take_clock_read(world *w)
+uint32_t world_take_clock_readers(world *w)
 {
-    bool was_read = w->clock_was_read;
-    w->clock_was_read = false;
-    return was_read;
+    uint32_t readers = w->clock_readers;
+    w->clock_readers = 0;
+    return readers;
 }

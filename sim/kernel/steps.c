@@ -119,7 +119,9 @@ static void nothing(world *w, const step *s)
 
 static bool run_step(world *w, const step *s, message_taker take, void *context)
 {
-    w->clock_was_read &= s->begin == nothing; /* its handler has already run */
+    if (s->begin != nothing) { /* otherwise its handler has already run */
+        w->clock_readers = 0;
+    }
     w->g.stale = w->g.at_instant = 0;
     modules_run(w, begin_step, (void *)(uintptr_t)s);
     take_sent(w, take, context);
@@ -167,7 +169,7 @@ static bool handle_event_of(world *w, const event *e, const void *body, message_
                             void *context)
 {
     event_new(w, w->g.now, e, body, 0);
-    w->clock_was_read = false;
+    w->clock_readers = 0;
     world_run(w, w->g.now, 1);
     return run_step(w, &(step){.begin = nothing}, take, context);
 }
@@ -245,7 +247,7 @@ void steps_set_clock(world *w, int64_t now)
 
 bool steps_read_clock(const world *w)
 {
-    return w->clock_was_read;
+    return w->clock_readers != 0;
 }
 
 /* Times are aligned to their size in a block. */

@@ -513,10 +513,12 @@ void world_restore(world *w, const void *image, size_t size);
 /* Worlds with the same hash will do the same things at the same times. */
 digest_value world_hash(const world *w);
 /* A hash of the nodes and of the pending events, without their times and their order. If it is the
- * same as before, the world only repeats itself, unless a handler has looked at its clock. */
-uint64_t world_hash_without_times(const world *w);
-/* Has a handler read its clock since the last call? */
-bool world_take_clock_read(world *w);
+ * same as before, the world only repeats itself, unless a handler has looked at its clock.
+ * `components`: a bit for each one whose states, messages and timers count, or WHOLE_WORLD. */
+#define WHOLE_WORLD UINT32_MAX
+uint64_t world_hash_without_times(const world *w, uint32_t components);
+/* A bit for each component that has read its clock since the last call. */
+uint32_t world_take_clock_readers(world *w);
 
 /* Bytes of memory in use. */
 size_t world_bytes(const world *w);

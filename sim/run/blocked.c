@@ -119,7 +119,9 @@ static int64_t round_until(const session *s, const world_outlook *next, int64_t 
 {
     int64_t now = world_now(s->world);
     int64_t hops = (int64_t)world_nodes(s->world) * world_route_links(s->world);
-    int64_t hop = next->last_message > now ? next->last_message - now : 0;
+    /* The message that is in flight now can have almost arrived. */
+    int64_t median = distribution_sample(&s->scenario->world.network.usual.delay, UINT64_MAX / 2);
+    int64_t hop = next->last_message > now ? MAX(next->last_message - now, median) : 0;
     int64_t tour = hop < INT64_MAX / hops ? duration_after(now, hop * hops) : INT64_MAX;
     tour = duration_after(tour, world_service_tour(s->world));
     return MAX(MAX(last, tour), duration_after(now, 1));
@@ -194,6 +196,7 @@ static void begin_round(progress_watch *p, const session *s)
                 : faults_done(s->faults, s->world) > p->faults ? "faults"
                                                                : NULL;
     p->has_busy_node |= next.has_busy_node;
+    p->backlog = next.has_busy_node ? world_backlog(s->world) : 0;
 }
 
 progress_watch progress_watch_begin(const session *s, bool goes_on)
@@ -252,13 +255,17 @@ bool progress_watch_round(progress_watch *p, const session *s)
         p->round_end = INT64_MAX;
         return false;
     }
+    int64_t backlog_before = p->backlog;
     begin_round(p, s);
     if (++p->rounds <= rounds_needed(p, s)) {
         return false;
     }
-    int64_t last_fault = faults_last(s->faults);
-    if (last_fault > world_now(s->world) && p->ends++ < ROUNDS_MAX) {
-        p->round_end = MAX(p->round_end, last_fault);
+    int64_t now = world_now(s->world), last = faults_last(s->faults);
+    if (p->backlog < backlog_before) {
+        last = MAX(last, duration_after(p->round_end, p->backlog));
+    }
+    if (last > now && p->ends++ < ROUNDS_MAX) {
+        p->round_end = MAX(p->round_end, last);
         p->rounds = 0;
         return false;
     }

@@ -8,7 +8,7 @@
  * and to be handled there.
  * Clients are blocked if none of them has made progress for ROUNDS_MAX rounds and no fault is
  * planned. With timeouts that double each time, these are as many repetitions. A node at which
- * several events wait handles only one of them in a round, so it gets more rounds.
+ * several events wait handles only one of them in a round, so it gets more rounds, and the watch waits for a queue that becomes shorter.
  *
  * Timers can repeat until a time that only a component knows, such as the end of a lease: it looks
  * at its clock each time. So the clients must also have waited for as long as `settle`, unless too
@@ -30,12 +30,13 @@ typedef struct progress_watch {
     int64_t round_end;     /* simulated time; INT64_MAX: the run is not watched now */
     int64_t since;         /* the beginning of the first round without progress */
     uint32_t rounds;       /* without progress */
-    uint32_t ends;         /* of faults that were awaited since then: some faults repeat for ever */
+    uint32_t ends;         /* of faults and queues that were awaited since then: they can repeat */
     uint32_t fresh_starts; /* of the watch since the last progress, because faults had ended all
  * clients: a client can crash again and again before it makes any */
     uint64_t awaited;      /* see faults_awaited() */
     message_luck luck;     /* the next five: until `since` */
     uint64_t faults, series_hits, setbacks, events;
+    int64_t backlog;    /* world_backlog() at the beginning of the round */
     bool has_waited;    /* for as long as `settle` */
     bool goes_on;       /* the run goes on when all clients have ended */
     const char *repeat; /* "timers": what is pending; NULL: nothing that repeats */

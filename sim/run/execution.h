@@ -4,6 +4,7 @@
 
 #include "run/blocked.h"
 #include "run/process_report.h"
+#include "run/repetition.h"
 #include "run/run.h"
 
 #include "observe/fault_hits.h"
@@ -27,8 +28,7 @@ typedef struct execution {
     bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
     unseen unseen;         /* when the first phase ended */
     bool is_at_rest;       /* clients have sent no new requests for a while */
-    uint64_t hash;         /* of the world without times, after ROUNDS_WATCHED */
-    bool only_repeats;     /* it was the same again later */
+    repetition repetition;
 } execution;
 
 /* Takes `explanation`. Always returns false. */
@@ -38,6 +38,8 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status);
 /* After WORLD_STOPPED: was it a failure, and not only the end of the workload? A failure ends the
  * run. */
 bool execution_has_failed(execution *x);
+/* At the end of a round of the first phase: see progress_watch_round(). */
+bool execution_end_round(execution *x);
 /* All that follows the first phase, if that has not ended the run. */
 void execution_settle(execution *x);
 

@@ -61,19 +61,21 @@ static bool was_paused(const unseen *u, uint32_t node)
 }
 
 /* The same for all processes: planned faults, and what is pending now. */
-static uint32_t common_future(const session *s, const unseen *u)
+static uint32_t common_future(const session *s, const unseen *u, int64_t recently)
 {
-    return (faults_follow(s->faults, u->from) ? FUTURE_FAULT : 0) |
+    bool has_fault =
+        faults_follow(s->faults, u->from, recently) || faults_next_repair(s->faults, recently);
+    return (has_fault ? FUTURE_FAULT : 0) |
            (u->is_short || processes_await_event(s->processes, s->world) ? FUTURE_EVENT : 0);
 }
 
 static uint32_t future_of(const session *s, const unseen *u, uint32_t process, process_step step,
-                          uint32_t common)
+                          uint32_t common, int64_t recently)
 {
     uint32_t node = scenario_process_node(s->scenario, process);
     const char *name = scenario_process_name(s->scenario, process);
     return common | (step == PROCESS_REPEATS && u->event ? FUTURE_EVENT : 0) |
-           (faults_end_process(s->faults, u->from, node, name) ? FUTURE_END : 0) |
+           (faults_end_process(s->faults, u->from, recently, node, name) ? FUTURE_END : 0) |
            (was_paused(u, node) ? FUTURE_RESUME : 0);
 }
 
@@ -123,12 +125,13 @@ void report_processes(const session *s, const unseen *u, bool is_at_rest)
     if (count == 0 || (all_have_ended && session_is_idle(s))) {
         return;
     }
-    uint32_t common = common_future(s, u);
+    int64_t recently = session_recently(s);
+    uint32_t common = common_future(s, u, recently);
     for (uint32_t i = 0; i < count; i++) {
         if (process_status_of(s->processes, s->world, i, &status)) {
             bool is_certain = is_at_rest || status.step == PROCESS_ENDED;
             status.step = is_certain ? status.step : PROCESS_CONTINUES;
-            report(s, i, &status, future_of(s, u, i, status.step, common));
+            report(s, i, &status, future_of(s, u, i, status.step, common, recently));
         }
     }
 }

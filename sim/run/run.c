@@ -344,7 +344,7 @@ static bool run_experiment(execution *x)
             return false;
         }
         if (status == WORLD_LIMIT && round_end < end) {
-            if (!progress_watch_round(&x->progress, x->session)) {
+            if (!execution_end_round(x)) {
                 continue;
             }
             if (progress_watch_sees_work(&x->progress, x->session)) {

@@ -280,6 +280,16 @@ int64_t session_last_progress(const session *s)
     return last;
 }
 
+int64_t session_recently(const session *s)
+{
+    bool has_loops = s->processes && (processes_repeat(s->processes, s->world) ||
+                                      processes_cycle(s->processes, s->world));
+    int64_t progress = session_last_progress(s);
+    return has_loops || world_look_ahead(s->world).last_step >= 0
+               ? progress + (world_now(s->world) - progress) / 2
+               : INT64_MAX;
+}
+
 void session_drain(session *s)
 {
     for (uint32_t i = 0; i < s->load_count; i++) {

@@ -32,6 +32,9 @@ bool session_is_complete(const session *s);
 bool session_is_idle(const session *s);
 /* The last time at which a client completed a part of its work. */
 int64_t session_last_progress(const session *s);
+/* Something that has happened after this time probably goes on: it is the middle between the last
+ * progress and now. INT64_MAX: nothing goes on. */
+int64_t session_recently(const session *s);
 /* From now on, clients send no new requests. */
 void session_drain(session *s);
 

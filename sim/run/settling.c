@@ -33,18 +33,28 @@ static bool is_idle(const execution *x, uint32_t rounds)
            (!x->outlives_clients || x->result->no_events_left || is_cut(x, rounds));
 }
 
-/* At the end of a round. */
+/* A process in an endless loop waits, too. */
+static bool clients_wait(const session *s)
+{
+    return !session_is_idle(s) || (s->processes && processes_repeat(s->processes, s->world));
+}
+
+bool execution_end_round(execution *x)
+{
+    if (x->progress.rounds >= ROUNDS_WATCHED) {
+        repetition_look(&x->repetition, x->session, repetition_needed(x->session));
+    }
+    return progress_watch_round(&x->progress, x->session);
+}
+
+/* At the end of a round of the second phase. */
 static void look_for_repetition(execution *x, uint32_t rounds)
 {
-    world *w = x->session->world;
-    if (!x->outlives_clients || x->scenario->has_settle || has_election(x->scenario) ||
-        x->only_repeats || rounds < ROUNDS_WATCHED || rounds > ROUNDS_MAX) {
-        return;
+    if (is_idle(x, ROUNDS_MAX) && rounds >= ROUNDS_WATCHED) {
+        repetition_look(&x->repetition, x->session, WHOLE_WORLD);
+    } else if (clients_wait(x->session)) {
+        repetition_look(&x->repetition, x->session, repetition_needed(x->session));
     }
-    bool begins = world_take_clock_read(w) || rounds == ROUNDS_WATCHED;
-    uint64_t hash = world_hash_without_times(w);
-    x->only_repeats = !begins && hash == x->hash;
-    x->hash = begins ? hash : x->hash;
 }
 
 /* What does an entry or an access cost? If the algorithm does not declare it, the run shows it. */
@@ -181,27 +191,46 @@ static bool repeats_elections(const execution *x)
 static bool can_elect(const execution *x)
 {
     const session *s = x->session;
-    bool can = !answers_are_late(x), clients_wait = !session_is_idle(s);
+    bool can = !answers_are_late(x), has_clients = !session_is_idle(s);
     for (uint32_t node = 0; can && node < world_nodes(s->world); node++) {
-        bool needs = clients_wait ? settling_client_waits(s, node) : is_active(s->world, node);
+        bool needs = has_clients ? settling_client_waits(s, node) : is_active(s->world, node);
         can = !needs || reaches_majority(s->world, node);
     }
     return can;
+}
+
+/* An algorithm in Lua can count its timers or read its clock, and answer at any later time. */
+static bool can_answer_later(const execution *x)
+{
+    const session *s = x->session;
+    uint32_t components = repetition_needed(s);
+    return components != 0 && clients_wait(s) && world_look_ahead(s->world).last_step >= 0 &&
+           !repetition_is_shown(&x->repetition, s, components);
 }
 
 /* Why the nodes can still complete what is missing, although their rounds were quiet. NULL: they
  * cannot. To be freed. */
 static char *why_still_at_work(const execution *x)
 {
+    const session *s = x->session;
+    const fault *repair = faults_next_repair(s->faults, session_recently(s));
+    if (repair) {
+        return g_strdup_printf(
+            "the when() in line %d is still to come: set a `duration` that includes it",
+            repair->line);
+    }
     if (repeats_elections(x)) {
         return x->scenario->has_settle || !can_elect(x)
                    ? NULL
                    : g_strdup("elections with random timeouts still go on, and the next one can "
                               "succeed: set `settle` to the time that they may take");
     }
-    return x->is_blocked && !session_is_idle(x->session) && settling_sees_overload(x->session)
-               ? progress_watch_words(&x->progress, x->session)
-               : NULL;
+    if (x->is_blocked && !session_is_idle(s) && settling_sees_overload(s)) {
+        return progress_watch_words(&x->progress, s);
+    }
+    return can_answer_later(x) ? g_strdup("clients wait, but the nodes can still change: set "
+                                          "`settle` to the time that they may take")
+                               : NULL;
 }
 
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers. */
@@ -244,7 +273,8 @@ static void run_settling(execution *x)
         execution_end_early(x, RUN_SHORT, at_work);
     }
     if (x->outlives_clients && is_cut(x, rounds) && !x->result->no_events_left &&
-        !x->only_repeats && world_now(x->session->world) < end && x->result->status == RUN_DONE) {
+        !repetition_is_shown(&x->repetition, s, WHOLE_WORLD) &&
+        world_now(x->session->world) < end && x->result->status == RUN_DONE) {
         execution_end_early(
             x, RUN_SHORT,
             g_strdup_printf("stopped after %d rounds of timers, but the nodes can still "

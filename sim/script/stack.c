@@ -426,7 +426,8 @@ static void lay_out(lua_State *L, component *c, scenario *out)
     out->world.stack[layer] = (component_config){c->algorithm, c->params, c->given};
     out->stack[layer] =
         (scenario_layer){c->algorithm, c->params, script_allocate(L, size),
-                         in_lua && strcmp(in_lua->algorithm.name, c->algorithm->name) != 0};
+                         in_lua && strcmp(in_lua->algorithm.name, c->algorithm->name) != 0,
+                         in_lua != NULL};
     memcpy(out->stack[layer].file, file ? file : "", size);
     out->world.stack[layer].sees_steps = external_is_algorithm(c->algorithm);
     c->layer = layer + 1;

@@ -355,3 +355,69 @@ Test (blocked, a_run_ends_if_only_a_server_is_left_whose_steps_never_repeat) {
     cr_expect_not_null(strstr(o.result->explanation, "only processes that have called p:serve()"));
     outcome_clear(&o);
 }
+
+static void expect_verdict(const char *text, const char *name, verdict expected)
+{
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, name)->finding.verdict, expected, "%s: %s", name, text);
+    cr_expect_lt(o.result->events, 4000000, "%s", text);
+    outcome_clear(&o);
+}
+
+/* A lock whose request starts a timer. Message number 2500 grants it. */
+#define LATE_LOCK(tick, keys)                                                                      \
+    "local a = algorithm { name = 'a', provides = 'mutex', state = { n = 0 }, "                    \
+    "messages = { M = { 'm', n = 0 } }, on_request = { RELEASE = function() end, "                 \
+    "ACQUIRE = function(me) me:arm('t', '100ms') end }, on_message = { M = function(me, m) "       \
+    "if m.n == 2500 then me:indicate('GRANTED') end end }, "                                       \
+    "on_timer = { t = function(me) " tick " end } } return scenario { nodes = 2, " keys            \
+    " processes = { process(0, function(p) p:lock(0) p:unlock(0) end) } }"
+#define SENDS(number) "me.n = " number " me:send(0, 'M', { n = me.n }) me:arm('t', '100ms')"
+
+Test (blocked, an_algorithm_in_lua_must_repeat_itself_or_exceed_settle) {
+    static const struct {
+        const char *text;
+        verdict expected;
+    } cases[] = {
+        {LATE_LOCK(SENDS("me.n + 1"), "run = a {},"), VERDICT_INCONCLUSIVE},
+        {LATE_LOCK(SENDS("me.n + 1"), "run = a {}, duration = '1s',"), VERDICT_INCONCLUSIVE},
+        {LATE_LOCK(SENDS("me.n + 1"), "run = a {}, settle = '300s',"), VERDICT_HOLDS},
+        {LATE_LOCK(SENDS("me.n + 1"), "run = a {}, settle = '60s',"), VERDICT_VIOLATED},
+        {LATE_LOCK(SENDS("me:clock() > 500 * s and 2500 or 0"), "run = a {},"),
+         VERDICT_INCONCLUSIVE},
+        {LATE_LOCK(SENDS("1"), "run = a {}, duration = '1s',"), VERDICT_VIOLATED},
+        {LATE_LOCK(SENDS("1"), "run = { failure_detector.heartbeat {}, a {} },"), VERDICT_VIOLATED},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        expect_verdict(cases[i].text, "every_request_granted", cases[i].expected);
+        expect_verdict(cases[i].text, "every_process_ends", cases[i].expected);
+    }
+}
+
+Test (blocked, a_queue_that_becomes_shorter_is_awaited) {
+    expect_complete(LATE_LOCK("for i = 1, 2500 do me:send(0, 'M', { n = i }) end",
+                              "run = a {}, faults = { at(0, slow(0, '25ms')) },"),
+                    1);
+}
+
+Test (blocked, a_tour_is_not_short_because_the_token_has_almost_reached_the_next_node) {
+    expect_verdict("return scenario { nodes = 1000, run = mutex.token_ring {}, duration = '999ms', "
+                   "links = { latency = '100ms' }, workload = lock_clients { clients = { 999 }, "
+                   "entries = 1 } }",
+                   "every_request_granted", VERDICT_INCONCLUSIVE);
+}
+
+#define CUT_UNTIL(fault)                                                                           \
+    "return scenario { nodes = 2, duration = '1s', "                                               \
+    "run = mutex.coordinator { request_timeout = '5ms' }, "                                        \
+    "processes = { process(1, function(p) p:lock(0) p:unlock(0) end) }, "                          \
+    "faults = { at(0, cut(0, 1)), " fault " } }"
+
+Test (blocked, a_fault_whose_event_comes_nearer_can_end_a_wait) {
+    expect_verdict(CUT_UNTIL("when('REQUEST', nth(1000), heal())"), "every_request_granted",
+                   VERDICT_INCONCLUSIVE);
+    expect_verdict(CUT_UNTIL("when('REQUEST', nth(1000), crash(1))"), "every_process_ends",
+                   VERDICT_INCONCLUSIVE);
+    expect_verdict(CUT_UNTIL("when('RELEASE', nth(1000), heal())"), "every_process_ends",
+                   VERDICT_VIOLATED);
+}

@@ -1,0 +1,30 @@
+/*
+ * Do the nodes only repeat themselves? They do if their states, messages and timers at the end of a
+ * round (see blocked.h) are as after an earlier round, and they have used neither clocks nor random
+ * numbers. Then something that is missing will never come.
+ *
+ * While clients wait, this is asked only of algorithms in Lua, which can have any limit in their
+ * code. The limits of a module are taken to be its parameters, and the usual `settle` exceeds them.
+ */
+#ifndef DASIM_RUN_REPETITION_H
+#define DASIM_RUN_REPETITION_H
+
+#include "run/session.h"
+
+enum { REPETITION_ROUNDS = 32 }; /* the longest period that is found */
+
+typedef struct repetition {
+    uint32_t components; /* that are compared, see world_hash_without_times() */
+    int64_t progress;    /* the last one of a client */
+    uint64_t rounds;     /* since one of these has changed, or a clock was read */
+    uint64_t repeated;   /* the last of these rounds that ended like an earlier one; 0: none */
+    uint64_t hashes[REPETITION_ROUNDS];
+} repetition;
+
+/* A bit for each component that must repeat itself before a waiting client is a violation. */
+uint32_t repetition_needed(const session *s);
+/* To be called at the end of a round. */
+void repetition_look(repetition *r, const session *s, uint32_t components);
+bool repetition_is_shown(const repetition *r, const session *s, uint32_t components);
+
+#endif
