@@ -508,6 +508,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     }
     if (stuck == 0 && unfinished > 0 && end.settled) {
         g_string_append(text, advice(g));
+        g_string_append(text, end.is_short && g_str_has_suffix(text->str, SET_DURATION)
+                                  ? ", or a longer `settle`"
+                                  : "");
     }
     *result = (finding){.verdict = stuck > 0                  ? VERDICT_VIOLATED
                                    : unclear + unfinished > 0 ? VERDICT_INCONCLUSIVE

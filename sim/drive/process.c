@@ -269,6 +269,21 @@ static bool serves_nobody(const processes *self, const world *w, uint32_t id)
     return is_so;
 }
 
+/* For processes_only_retry(). To send something or to take a mutex is no answer. */
+static void note_answer(process *p, const world *w, answer last)
+{
+    bool has_waited = p->kind == OPERATION_CALL ? p->until >= 0 || p->call == DASIM_INPUT
+                                                : p->kind != OPERATION_SLEEP;
+    bool has_failed = p->kind == OPERATION_CALL
+                          ? has_waited && p->is_idle && p->until <= world_now(w)
+                          : last.kind == ANSWER_TIMED_OUT;
+    if (has_failed) {
+        p->loop.timed_out_at = world_now(w);
+    } else if (has_waited) {
+        p->loop.answered_at = world_now(w);
+    }
+}
+
 /* The last step of the process was progress, unless it repeats others, serves nobody, or was one of
  * too many idle ones. A process that cycles makes idle steps, but perhaps it fills a pipe.
  * One that wanders has as long as one that only reads, because its loop can end. */
@@ -305,6 +320,7 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
     if (world_cause(w) != 0) { /* a fault of the scenario has no record */
         s->processes[id].cause = world_cause(w);
     }
+    note_answer(&s->processes[id], w, last);
     end_step(self, w, id, last);
     process_change(s, &s->processes[id], PHASE_RUNNING, s->processes[id].holds);
     for (;;) {

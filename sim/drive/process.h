@@ -219,6 +219,10 @@ bool processes_cycle(const processes *p, const world *w);
 /* A process returns to the same position again and again, while random numbers are drawn. */
 bool processes_wander(const processes *p, const world *w);
 
+/* After the time `since`, processes have had timeouts but no answers, and no others have made
+ * steps. Servers do not count. */
+bool processes_only_retry(const processes *p, const world *w, int64_t since);
+
 /* No process can continue unless a component does something. */
 bool processes_are_stuck(const processes *p, const world *w);
 

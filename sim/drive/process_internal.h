@@ -92,6 +92,8 @@ typedef struct process_loop {
     int64_t now;             /* time of the last step ... */
     uint64_t steps_now;      /* ... number of steps before it at the same time ... */
     uint64_t position_now;   /* ... and the position after STEPS_AT_INSTANT of them */
+    int64_t timed_out_at;    /* the last timeout */
+    int64_t answered_at;     /* the last time that it received something for which it had waited */
 } process_loop;
 
 typedef struct process {

@@ -377,6 +377,23 @@ bool processes_wander(const processes *self, const world *w)
     return wander;
 }
 
+bool processes_only_retry(const processes *self, const world *w, int64_t since)
+{
+    const processes_config *c = &self->config;
+    bool retry = false;
+    for (uint32_t id = 0; id < self->count; id++) {
+        const process *p = &process_state_of(self, w)->processes[id];
+        if (p->since <= since || (process_is_alive(p) && c->serves && c->serves(c->context, id))) {
+            continue;
+        }
+        if (p->loop.timed_out_at <= since || p->loop.answered_at > since) {
+            return false;
+        }
+        retry = true;
+    }
+    return retry;
+}
+
 bool processes_are_stuck(const processes *self, const world *w)
 {
     bool are_stuck = true;

@@ -152,6 +152,9 @@ static void look_at(void *context, const queue_entry *entry)
         uint64_t cause = cause_of(l->w, e);
         result->oldest = cause < result->oldest ? cause : result->oldest;
     }
+    if ((kind == EVENT_TIMER || kind == EVENT_ALARM) && entry->at > result->last_planned) {
+        result->last_planned = entry->at;
+    }
     result->has_timers |= kind == EVENT_TIMER;
     if (kind == EVENT_WAKE) {
         const core *c = core_of(l->w, e->node);
@@ -165,7 +168,7 @@ static void look_at(void *context, const queue_entry *entry)
 
 world_outlook world_look_ahead(const world *w)
 {
-    looking l = {w, {-1, -1, INT64_MAX, -1, false, false, UINT64_MAX}};
+    looking l = {w, {-1, -1, INT64_MAX, -1, false, false, UINT64_MAX, -1}};
     queue_each(w->pending, look_at, &l);
     return l.result;
 }

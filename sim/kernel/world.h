@@ -275,6 +275,7 @@ typedef struct world_outlook {
     bool has_timers;
     bool has_busy_node; /* several events wait at a node; the times cover only the first one */
     uint64_t oldest;
+    int64_t last_planned; /* the last timer or alarm; -1: there is none */
 } world_outlook;
 world_outlook world_look_ahead(const world *w);
 /* Estimates for nodes that are slow or have a slow disk, in ns; 0 if there are none. The time that

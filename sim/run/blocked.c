@@ -11,6 +11,9 @@ enum {
     ROUNDS_WITH_CHANGES_MAX = 1000, /* see rounds_needed() */
     EVENTS_MAX = 1000000,           /* for which the watch waits because of `settle` */
     EVENTS_OF_LOOPS_MAX = 20000,    /* if processes repeat the same steps: see process_repeat.c */
+    BUDGET = 2000000,               /* events without progress, ... */
+    BUDGET_PER_PAIR = 16,           /* ... or so many for each pair of nodes */
+    CHECKS_PER_BUDGET = 8,
     NODES_NAMED_MAX = 5
 };
 
@@ -43,7 +46,7 @@ static bool has_changes(const progress_watch *p, const session *s)
 
 bool progress_watch_is_guess(const progress_watch *p, const session *s)
 {
-    return has_changes(p, s) || world_luck(s->world).lost > p->luck.lost;
+    return p->budget.is_used_up || has_changes(p, s) || world_luck(s->world).lost > p->luck.lost;
 }
 
 /*
@@ -199,10 +202,14 @@ static void begin_round(progress_watch *p, const session *s)
     p->backlog = next.has_busy_node ? world_backlog(s->world) : 0;
 }
 
-progress_watch progress_watch_begin(const session *s, bool goes_on)
+progress_watch progress_watch_begin(const session *s, bool goes_on, uint64_t budget)
 {
     progress_watch p = {.round_end = INT64_MAX, .goes_on = goes_on};
     if (s->load_count > 0 && s->scenario->duration < 0) {
+        uint64_t nodes = world_nodes(s->world);
+        uint64_t size = MAX(budget > 0 ? budget : BUDGET, BUDGET_PER_PAIR * nodes * nodes);
+        p.budget =
+            (event_budget){.size = size, .next_check = size / CHECKS_PER_BUDGET, .checked_at = -1};
         begin_round(&p, s);
     }
     return p;
@@ -270,6 +277,39 @@ bool progress_watch_round(progress_watch *p, const session *s)
         return false;
     }
     return has_ended || !must_wait(p, s);
+}
+
+static bool only_retries(const session *s, int64_t since)
+{
+    bool only = s->processes && processes_only_retry(s->processes, s->world, since);
+    for (uint32_t i = 0; only && i < s->load_count; i++) {
+        const load_counts *counts = world_driver_state(s->world, s->loads[i]->driver);
+        only = s->loads[i] == processes_load(s->processes) || counts->progress_at < since;
+    }
+    return only;
+}
+
+bool progress_watch_gives_up(progress_watch *p, const session *s)
+{
+    event_budget *b = &p->budget;
+    int64_t now = world_now(s->world);
+    b->sees_retries = only_retries(s, b->checked_at);
+    if (b->checked_at < 0 || (last_hope(s) >= b->checked_at && !b->sees_retries)) {
+        int64_t planned = MAX(world_look_ahead(s->world).last_planned, faults_last(s->faults));
+        b->counts_from = duration_after(MAX(planned, now), load_patience(&s->scenario->world));
+        b->used = 0;
+    } else if (now > MAX(b->counts_from, b->checked_at)) { /* the kernel reports a standstill */
+        b->used += b->size / CHECKS_PER_BUDGET;
+    }
+    b->checked_at = now;
+    b->next_check += b->size / CHECKS_PER_BUDGET;
+    b->is_used_up = b->used >= b->size;
+    return b->is_used_up;
+}
+
+bool progress_watch_sees_retries(const progress_watch *p)
+{
+    return p->budget.is_used_up && p->budget.sees_retries;
 }
 
 bool settling_client_waits(const session *s, uint32_t node)
@@ -344,12 +384,17 @@ char *progress_watch_words(const progress_watch *p, const session *s)
                                duration_format(since).text);
         return g_string_free(text, FALSE);
     }
+    if (progress_watch_sees_retries(p) && since > p->budget.counts_from) {
+        g_string_append(text, "for millions of events, processes have only tried again after "
+                              "timeouts: set `duration` if this is not an endless loop");
+        return g_string_free(text, FALSE);
+    }
     since = progress_watch_sees_loop(s) ? since : MAX(since, last_wait(s));
     g_string_append_printf(text, "no client has made progress since %s",
                            duration_format(since).text);
     append_waiting(s, text);
     external_append_errors(s->scenario, s->world, text);
-    if (progress_watch_sees_loop(s)) {
+    if (progress_watch_sees_loop(s) || progress_watch_sees_retries(p)) {
         g_string_append(text, "; processes only sleep, read or try again: set `duration` if this "
                               "is not an endless loop, let a process that waits for a time call "
                               "p:sleep(), and one that is meant to go on p:serve()");
@@ -361,6 +406,9 @@ char *progress_watch_words(const progress_watch *p, const session *s)
     } else if (settling_sees_overload(s)) {
         g_string_append_printf(text, "; a node is overloaded: it needs %s for the events that wait",
                                duration_format(world_backlog(s->world)).text);
+    } else if (p->budget.is_used_up) {
+        g_string_append(
+            text, "; millions of events have not changed this: set `duration` for a longer run");
     } else if (p->repeat) {
         g_string_append_printf(text, "; only %s repeat", p->repeat);
     }

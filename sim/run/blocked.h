@@ -19,6 +19,11 @@
  * acquired, the watch waits for many more rounds, and the end is still a guess: see
  * progress_watch_is_guess().
  *
+ * Rounds can become longer and longer, and heavy losses need very many. So one more rule ends each
+ * run without a `duration`: the watch gives up after two million events without progress, or more
+ * with many nodes. It counts them when all has happened that was planned at the last progress.
+ * Steps of processes that only try again after timeouts are no progress for this rule.
+ *
  * All of this depends on the world alone, so it is the same in every repetition of the run.
  */
 #ifndef DASIM_RUN_BLOCKED_H
@@ -26,7 +31,17 @@
 
 #include "run/session.h"
 
+typedef struct event_budget {
+    uint64_t next_check; /* a number of events; 0: there is none */
+    int64_t checked_at;
+    int64_t counts_from; /* events before this time are free */
+    uint64_t size, used;
+    bool sees_retries; /* processes_only_retry() at the last check */
+    bool is_used_up;
+} event_budget;
+
 typedef struct progress_watch {
+    event_budget budget;
     int64_t round_end;     /* simulated time; INT64_MAX: the run is not watched now */
     int64_t since;         /* the beginning of the first round without progress */
     uint32_t rounds;       /* without progress */
@@ -44,8 +59,8 @@ typedef struct progress_watch {
 } progress_watch;
 
 /* After the start of the world. `goes_on`: when all clients have ended, the run goes on until only
- * timers repeat. */
-progress_watch progress_watch_begin(const session *s, bool goes_on);
+ * timers repeat. `budget`: see run_options. */
+progress_watch progress_watch_begin(const session *s, bool goes_on, uint64_t budget);
 /* To be called when the world was stopped. If no process can continue, or if all clients have
  * ended, a new round begins, because the present one can be long. This also watches a run with a
  * given duration whose processes cannot continue. */
@@ -53,7 +68,11 @@ void progress_watch_stopped(progress_watch *p, const session *s);
 /* To be called at the end of a round; begins the next one. True: the clients are blocked, or they
  * have ended and nothing new happens. */
 bool progress_watch_round(progress_watch *p, const session *s);
-/* After such a round: have clients not finished? They can also crash each time they recover. */
+/* To be called after `budget.next_check` events. True: the watch gives up. */
+bool progress_watch_gives_up(progress_watch *p, const session *s);
+/* It has given up while processes tried again. Whether they would stop is not certain. */
+bool progress_watch_sees_retries(const progress_watch *p);
+/* When the watch has ended the phase: have clients not finished? They can also crash each time they recover. */
 bool progress_watch_sees_work(const progress_watch *p, const session *s);
 /* The clients are blocked, but some of them could continue: processes that sleep, read or try again
  * in a loop. Whether it ends is not certain. */

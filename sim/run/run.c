@@ -241,6 +241,14 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
             return false;
         }
         events = MIN(events, left);
+        const event_budget *budget = &x->progress.budget;
+        if (budget->next_check > 0) {
+            if (done >= budget->next_check && progress_watch_gives_up(&x->progress, x->session)) {
+                *status = WORLD_EVENTS;
+                return true;
+            }
+            events = MIN(events, budget->next_check - done);
+        }
         if (x->restore_after > 0) {
             events = MIN(events, x->restore_after - done);
         }
@@ -335,7 +343,7 @@ static bool run_experiment(execution *x)
     int64_t longest = x->scenario->duration < 0 ? INT64_MAX : x->scenario->duration;
     int64_t end = longest;
     world_status status;
-    x->progress = progress_watch_begin(x->session, x->outlives_clients);
+    x->progress = progress_watch_begin(x->session, x->outlives_clients, x->options->budget);
     note_end_of_clients(x); /* all of them can be on late nodes */
     for (;;) {
         int64_t round_end = x->progress.round_end;
@@ -343,14 +351,15 @@ static bool run_experiment(execution *x)
             (status == WORLD_STOPPED && execution_has_failed(x))) {
             return false;
         }
-        if (status == WORLD_LIMIT && round_end < end) {
-            if (!execution_end_round(x)) {
+        if (status == WORLD_EVENTS || (status == WORLD_LIMIT && round_end < end)) {
+            if (status == WORLD_LIMIT && !execution_end_round(x)) {
                 continue;
             }
             if (progress_watch_sees_work(&x->progress, x->session)) {
                 x->result->explanation = progress_watch_words(&x->progress, x->session);
                 x->is_blocked = !progress_watch_leaves_servers(&x->progress, x->session);
-                bool is_unclear = x->is_blocked && progress_watch_sees_loop(x->session);
+                bool is_unclear = x->is_blocked && (progress_watch_sees_loop(x->session) ||
+                                                    progress_watch_sees_retries(&x->progress));
                 x->result->status = is_unclear ? RUN_LIMIT : RUN_DONE;
             }
             return true;

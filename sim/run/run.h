@@ -59,6 +59,7 @@ typedef struct run_options {
     const module_failure *watched_write; /* see world_watch_write(); NULL: none */
     uint32_t handler_ms; /* processor time after which a handler of a module is an endless loop; 0:
                           * five seconds */
+    uint64_t budget;     /* events without progress, see blocked.h; 0: two million */
 } run_options;
 
 /* run_fields.h lists the plain fields, for everything that prints or stores them. */

@@ -258,8 +258,11 @@ static void run_settling(execution *x)
         quiet = was_quiet && is_quiet ? ROUNDS_MAX : quiet;
     }
     x->is_at_rest = true;
+    /* A watch that has given up has not counted its rounds. */
+    bool has_had_rounds =
+        x->is_blocked && (!x->progress.budget.is_used_up || session_is_idle(x->session));
     bool is_short = (quiet < quiet_rounds_needed(x) || settling_awaits_client(x->session)) &&
-                    !x->is_blocked && !is_idle(x, rounds);
+                    !has_had_rounds && !is_idle(x, rounds);
     if ((is_short || settling_misses_timeout(x->session, last_change)) &&
         x->result->status == RUN_DONE) {
         x->unseen.is_short = true;
@@ -273,7 +276,7 @@ static void run_settling(execution *x)
         execution_end_early(x, RUN_SHORT, at_work);
     }
     if (x->outlives_clients && is_cut(x, rounds) && !x->result->no_events_left &&
-        !repetition_is_shown(&x->repetition, s, WHOLE_WORLD) &&
+        !repetition_is_shown(&x->repetition, x->session, WHOLE_WORLD) &&
         world_now(x->session->world) < end && x->result->status == RUN_DONE) {
         execution_end_early(
             x, RUN_SHORT,
@@ -304,6 +307,7 @@ static void judge_guess(execution *x)
 
 void execution_settle(execution *x)
 {
+    x->progress.budget.next_check = 0; /* `settle` limits the rest */
     if (run_aftermath(x)) {
         run_settling(x);
         judge_guess(x);

@@ -358,9 +358,9 @@ Test (blocked, a_run_ends_if_only_a_server_is_left_whose_steps_never_repeat) {
 
 static void expect_verdict(const char *text, const char *name, verdict expected)
 {
-    outcome o = perform(text, 1, NULL);
+    outcome o = perform(text, 1, &(run_options){.budget = 40000});
     cr_expect_eq(verdict_of(&o, name)->finding.verdict, expected, "%s: %s", name, text);
-    cr_expect_lt(o.result->events, 4000000, "%s", text);
+    cr_expect_lt(o.result->events, 200000, "%s", text);
     outcome_clear(&o);
 }
 
@@ -420,4 +420,34 @@ Test (blocked, a_fault_whose_event_comes_nearer_can_end_a_wait) {
                    VERDICT_INCONCLUSIVE);
     expect_verdict(CUT_UNTIL("when('RELEASE', nth(1000), heal())"), "every_process_ends",
                    VERDICT_VIOLATED);
+}
+
+#define LIMITED(keys) "return scenario { nodes = 3, events = 200000, " keys " }"
+
+Test (blocked, a_run_ends_if_a_process_numbers_its_attempts) {
+    expect_verdict(LIMITED(
+                       "run = channel.mailbox {}, faults = { at(0, crash(1)) }, processes = { "
+                       "process(0, function(p) local n = 0 repeat n = n + 1 p:send(1, 'r' .. n) "
+                       "until p:receive({ timeout = '10ms' }) end) }"),
+                   "every_process_ends", VERDICT_INCONCLUSIVE);
+}
+
+Test (blocked, a_run_ends_if_rare_delays_make_its_rounds_longer_and_longer) {
+    expect_verdict(LIMITED(
+                       "run = mutex.coordinator { request_timeout = '20ms' }, "
+                       "links = { latency = pareto('1ms', 0.8) }, "
+                       "workload = lock_clients { clients = { 1, 2 }, hold = '5ms', entries = 3 }, "
+                       "faults = { when('GRANT', nth(2), crash(receiver())) }"),
+                   "every_request_granted", VERDICT_INCONCLUSIVE);
+}
+
+Test (blocked, a_run_ends_if_almost_all_messages_are_lost) {
+    expect_verdict(LIMITED("run = mutex.coordinator { request_timeout = '10ms' }, "
+                           "links = { loss = '99%' }, faults = { at(0, crash(0)) }, "
+                           "workload = lock_clients { entries = 1 }"),
+                   "every_request_granted", VERDICT_VIOLATED);
+    expect_verdict("property('x', 'y', function() end) " LIMITED(
+                       "run = failure_detector.heartbeat {}, links = { loss = '99%' }, "
+                       "processes = { process(0, function(p) p:sleep('1ms') end) }"),
+                   "every_process_ends", VERDICT_HOLDS);
 }
