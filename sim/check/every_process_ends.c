@@ -4,7 +4,8 @@
  *
  * p:serve() marks a process that is meant to wait forever. It may wait for a request, which comes
  * from outside of the scenario, but not for something that a process in a deadlock holds, nor for
- * room that no reader will make. To try a lock again and again is to wait for it; if the server could still give up, the property is inconclusive.
+ * room that no reader will make. To try a lock again and again is to wait for it; if the server
+ * could still give up, the property is inconclusive.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they

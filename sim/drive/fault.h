@@ -185,7 +185,8 @@ int64_t faults_last_beside_endless(const faults *f);
 bool faults_request_waits(const faults *f, world *w);
 
 /* Is a fault planned after the time `from` that could let a process continue, or the recovery of a
- * node that is down? A repeated fault counts only before its first time. So does a when(), if a record has matched its pattern after the time `recently`. */
+ * node that is down? A repeated fault counts only before its first time. So does a when(), if a
+ * record has matched its pattern after the time `recently`. */
 bool faults_follow(const faults *f, int64_t from, int64_t recently);
 /* Does such a fault end this process? */
 bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_t node,

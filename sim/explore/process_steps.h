@@ -107,8 +107,8 @@ bool process_steps_waits_for_lock(const process_steps *p, uint32_t number);
 bool process_steps_tries_lock(const process_steps *p, uint32_t number);
 /* Does it wait in a write, until another process reads? */
 bool process_steps_waits_for_room(const process_steps *p, uint32_t number);
-/* Does process `other` hold the lock that it wants, or the monitor in which the process waits? It can be the
- * same process. */
+/* Does process `other` hold the lock that it wants, or the monitor in which the process waits? It
+ * can be the same process. */
 bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32_t other);
 
 /* Does no other process notice what this one does next? */

@@ -8,7 +8,8 @@
  * and to be handled there.
  * Clients are blocked if none of them has made progress for ROUNDS_MAX rounds and no fault is
  * planned. With timeouts that double each time, these are as many repetitions. A node at which
- * several events wait handles only one of them in a round, so it gets more rounds, and the watch waits for a queue that becomes shorter.
+ * several events wait handles only one of them in a round, so it gets more rounds, and the watch
+ * waits for a queue that becomes shorter.
  *
  * Timers can repeat until a time that only a component knows, such as the end of a lease: it looks
  * at its clock each time. So the clients must also have waited for as long as `settle`, unless too
@@ -72,7 +73,8 @@ bool progress_watch_round(progress_watch *p, const session *s);
 bool progress_watch_gives_up(progress_watch *p, const session *s);
 /* It has given up while processes tried again. Whether they would stop is not certain. */
 bool progress_watch_sees_retries(const progress_watch *p);
-/* When the watch has ended the phase: have clients not finished? They can also crash each time they recover. */
+/* When the watch has ended the phase: have clients not finished? They can also crash each time they
+ * recover. */
 bool progress_watch_sees_work(const progress_watch *p, const session *s);
 /* The clients are blocked, but some of them could continue: processes that sleep, read or try again
  * in a loop. Whether it ends is not certain. */

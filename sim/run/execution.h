@@ -33,7 +33,8 @@ typedef struct execution {
 
 /* Takes `explanation`. Always returns false. */
 bool execution_end_early(execution *x, run_status status, char *explanation);
-/* Runs until the simulated time `limit` (ns). Returns false if the run must end now. The status is WORLD_EVENTS only if the watch of the first phase gives up. */
+/* Runs until the simulated time `limit` (ns). Returns false if the run must end now. The status is
+ * WORLD_EVENTS only if the watch of the first phase gives up. */
 bool execution_run_until(execution *x, int64_t limit, world_status *status);
 /* After WORLD_STOPPED: was it a failure, and not only the end of the workload? A failure ends the
  * run. */
