@@ -275,6 +275,7 @@ typedef struct world_outlook {
     bool has_timers;
     bool has_busy_node; /* several events wait at a node; the times cover only the first one */
     uint64_t oldest;
+    int64_t last_planned; /* the last timer or alarm; -1: there is none */
 } world_outlook;
 world_outlook world_look_ahead(const world *w);
 /* Estimates for nodes that are slow or have a slow disk, in ns; 0 if there are none. The time that
@@ -515,10 +516,12 @@ void world_restore(world *w, const void *image, size_t size);
 /* Worlds with the same hash will do the same things at the same times. */
 digest_value world_hash(const world *w);
 /* A hash of the nodes and of the pending events, without their times and their order. If it is the
- * same as before, the world only repeats itself, unless a handler has looked at its clock. */
-uint64_t world_hash_without_times(const world *w);
-/* Has a handler read its clock since the last call? */
-bool world_take_clock_read(world *w);
+ * same as before, the world only repeats itself, unless a handler has looked at its clock.
+ * `components`: a bit for each one whose states, messages and timers count, or WHOLE_WORLD. */
+#define WHOLE_WORLD UINT32_MAX
+uint64_t world_hash_without_times(const world *w, uint32_t components);
+/* A bit for each component that has read its clock since the last call. */
+uint32_t world_take_clock_readers(world *w);
 
 /* Bytes of memory in use. */
 size_t world_bytes(const world *w);
