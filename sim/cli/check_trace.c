@@ -114,6 +114,14 @@ static void withdraw_contradictions(checking *c)
     }
 }
 
+static void on_epilogue(void *context)
+{
+    checking *c = context;
+    checker_begin_epilogue(c->checker, c->world);
+    world_remove_observers(c->world);
+    checker_observe(c->checker, c->world);
+}
+
 static void judge(checking *c)
 {
     const export_end *end = native_end(c->trace);
@@ -215,6 +223,7 @@ static int check(const arguments *a)
     c.verdicts = verdicts_new();
     world_set_digest(c.world, c.digest);
     checker_observe(c.checker, c.world);
+    native_set_on_epilogue(c.trace, on_epilogue, &c);
     c.reading = reading_replay(c.trace, c.file, NULL, 0);
     judge(&c);
     status = report(&c, arguments_value(a, "quiet") != NULL);

@@ -26,7 +26,9 @@ static void on_record(void *self, const world *w, const record *r, bool selected
 {
     (void)selected;
     const table *t = self;
-    t->observer.on_record(t->observer.self, w, r);
+    if (!world_is_in_epilogue(w)) {
+        t->observer.on_record(t->observer.self, w, r);
+    }
 }
 
 static void put(csv *c, const char *metric, const char *of, int64_t value)

@@ -10,6 +10,7 @@
 
 #include "base/source_file.h"
 #include "kernel/world.h"
+#include "observe/moment.h"
 #include "observe/verdict.h"
 #include "observe/window.h"
 
@@ -91,6 +92,7 @@ typedef struct export_end {
     bool settled;             /* the run lasted long enough to check liveness */
     bool has_events;          /* events were pending at the end */
     int64_t worked_until;     /* ns, see metrics_end() */
+    moment_of_run epilogue;   /* it begins after this record, at this time; record 0: none */
     const export_verdict *verdicts;
     size_t verdict_count;
     const export_case *cases;

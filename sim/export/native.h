@@ -42,6 +42,8 @@ world *native_world(native_trace *t, GError **error);
  * valid. */
 void native_set_stop(native_trace *t, const char *(*reason_to_stop)(const void *context),
                      const void *context);
+/* native_replay() calls `on_epilogue` between two records, when the epilogue of the run begins. */
+void native_set_on_epilogue(native_trace *t, void (*on_epilogue)(void *context), void *context);
 /* Reads the valid record with this number, 1 to native_records(). Fast for neighbours of the last
  * one. Its body is valid until the next call. Returns false if the record is invalid. */
 bool native_find(native_trace *t, uint64_t number, record *r);

@@ -475,14 +475,20 @@ static void code_end(coder *c, export_end *end)
         end->case_count = MIN(end->case_count, (size_t)LIST_MAX);
         end->cases = code_list(c, end->cases, &end->case_count, sizeof(export_case), code_case);
     }
-    if (c->out ? end->missed_fault_count > 0 || end->has_late_error : c->in.at != c->in.end) {
+    bool has_epilogue = end->epilogue.record > 0, has_status = end->has_late_error || has_epilogue;
+    if (c->out ? end->missed_fault_count > 0 || has_status : c->in.at != c->in.end) {
         end->missed_fault_count = MIN(end->missed_fault_count, (size_t)LIST_MAX);
         end->missed_faults = code_list(c, end->missed_faults, &end->missed_fault_count,
                                        sizeof(export_missed_fault), code_missed_fault);
     }
-    if (c->out ? end->has_late_error : c->in.at != c->in.end) {
-        end->has_late_error = true;
+    if (c->out ? has_status : c->in.at != c->in.end) {
+        end->has_late_error |= c->out == NULL; /* unless the epilogue follows */
         end->status_before = (run_status)code_number(c, end->status_before, RUN_STATUSES - 1);
+    }
+    if (c->out ? has_epilogue : c->in.at != c->in.end) {
+        end->has_late_error = code_bool(c, end->has_late_error);
+        end->epilogue.record = code_number(c, end->epilogue.record, UINT64_MAX);
+        end->epilogue.at = code_signed(c, end->epilogue.at);
     }
 }
 

@@ -322,6 +322,19 @@ static bool apply_changes(native_trace *t)
 
 /* -------------------------------------------------------------------------------------- replay */
 
+/* `next`: the time of the next record, or of the end of the run. */
+static void look_for_epilogue(native_trace *t, int64_t next)
+{
+    moment_of_run begin = t->head->end.epilogue;
+    if (begin.record > 0 && begin.record == world_records(t->world)) {
+        world_replay_until(t->world, MAX(MIN(begin.at, next), world_now(t->world)));
+        world_begin_epilogue(t->world);
+        if (t->on_epilogue) {
+            t->on_epilogue(t->epilogue_context);
+        }
+    }
+}
+
 static bool show_next(native_trace *t)
 {
     record r;
@@ -347,6 +360,7 @@ static bool show_next(native_trace *t)
         }
         t->handling = node_that_handles(&r);
     }
+    look_for_epilogue(t, r.at);
     world_replay(t->world, &r);
     return true;
 }
@@ -375,6 +389,12 @@ void native_set_stop(native_trace *t, const char *(*reason_to_stop)(const void *
 {
     t->reason_to_stop = reason_to_stop;
     t->stop_context = context;
+}
+
+void native_set_on_epilogue(native_trace *t, void (*on_epilogue)(void *context), void *context)
+{
+    t->on_epilogue = on_epilogue;
+    t->epilogue_context = context;
 }
 
 void native_set_invalid(guint which, uint64_t number, GError **error)
@@ -412,6 +432,7 @@ bool native_replay(native_trace *t, GError **error)
         }
     }
     native_end_at(t, world_now(t->world));
+    look_for_epilogue(t, t->head->end.ended_at);
     world_replay_until(t->world, t->head->end.ended_at);
     return true;
 }

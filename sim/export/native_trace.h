@@ -35,6 +35,8 @@ struct native_trace {
     char *missing;       /* explains that the trace is damaged */
     const char *(*reason_to_stop)(const void *context); /* NULL: there is none */
     const void *stop_context;
+    void (*on_epilogue)(void *context); /* NULL: there is none */
+    void *epilogue_context;
     found_frame records, sends; /* of native_find(): for a record, and for the SEND of a RECEIVE */
 };
 

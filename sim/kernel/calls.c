@@ -220,3 +220,13 @@ void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uin
     uint64_t n = (uint64_t)at ^ data * UINT64_C(0x9E3779B97F4A7C15); /* equal for equal alarms */
     event_new(w, at, &e, &data, n);
 }
+
+void world_waiting_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_t data,
+                         const char *note)
+{
+    uint64_t cause = w->cause;
+    w->cause = emit(w, RECORD_NOTE, 0, node, NOBODY, NOBODY, cause, note, (uint32_t)strlen(note),
+                    REASON_WAITS);
+    world_alarm(w, driver_index, w->g.now, node, data);
+    w->cause = cause;
+}

@@ -379,6 +379,7 @@ struct world {
     driver drivers[DRIVERS_MAX];
     unsigned char *driver_state[DRIVERS_MAX];
     uint32_t observer_entries, driver_count;
+    bool is_in_epilogue;
     bool watched;       /* an observer or driver receives records */
     bool shows_to_more; /* than observers, see publish.c */
     bool has_foreign;   /* a module is foreign: see foreign.c */

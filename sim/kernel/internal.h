@@ -117,7 +117,6 @@ static inline bool has_monotonic_clock(const world *w, uint32_t component)
 
 /* ---------------------------------------------------------------------------- records */
 
-void observers_init(world *w); /* there are none yet */
 /* Gives a record to the digest, the observers and the drivers. */
 void publish_record(world *w, const record *r);
 /* The same, but sets its local time first. */

@@ -3,7 +3,7 @@
 
 #include <errno.h>
 
-void observers_init(world *w)
+void world_remove_observers(world *w)
 {
     static observer none;
     for (uint32_t kind = 0; kind < RECORD_KINDS; kind++) {
@@ -11,10 +11,20 @@ void observers_init(world *w)
     }
 }
 
+void world_begin_epilogue(world *w)
+{
+    w->is_in_epilogue = true;
+}
+
+bool world_is_in_epilogue(const world *w)
+{
+    return w->is_in_epilogue;
+}
+
 /* Builds all lists again, with the new observer at the end of those of its kinds. */
 void world_observe(world *w, const observer *o)
 {
-    ALWAYS(!w->g.started && o->on_record);
+    ALWAYS((!w->g.started || w->is_in_epilogue) && o->on_record);
     observer *all = malloc((w->observer_entries + 2 * RECORD_KINDS) * sizeof *all), *end = all;
     NEED_MEMORY(all != NULL);
     for (uint32_t kind = 0; kind < RECORD_KINDS; kind++) {

@@ -101,7 +101,7 @@ world *world_build(const world_config *config, world_mode mode, const char **err
         w->keys[i] = rng_key_of(config->seed, i, 0);
     }
     w->handler.world = w;
-    observers_init(w);
+    world_remove_observers(w);
     w->calls_max = CALLS_MAX + calls_per_pair * config->resources * config->nodes;
     *error = build(w);
     if (*error) {

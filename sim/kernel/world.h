@@ -237,6 +237,12 @@ static inline int64_t world_worked_until(const world *w)
     return ((const world_head *)(const void *)w)->worked_until;
 }
 
+/* The epilogue of a run (sim/run/README.md) begins. Only observers need to know that. */
+void world_begin_epilogue(world *w);
+bool world_is_in_epilogue(const world *w);
+/* Removes all observers. In the epilogue, world_observe() can add them again. Not from on_record. */
+void world_remove_observers(world *w);
+
 /* Most pending events, and bytes of long messages among them. */
 void world_limit_pending(world *w, uint64_t events, uint64_t bytes);
 
@@ -409,6 +415,9 @@ void world_process(world *w, uint32_t node, process_step step, uint64_t cause, c
 /* Calls on_alarm(node, data) at simulated time `at`. An alarm of a node is dropped if the node
  * crashes, and waits while the node is paused. With NOBODY it always arrives. */
 void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uint64_t data);
+/* The same for an alarm that is due now at a paused node. Its cause is a note with REASON_WAITS. */
+void world_waiting_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_t data,
+                         const char *note);
 /* Calls visit() for each pending alarm of a driver, in no particular order. */
 typedef void (*alarm_visitor)(void *context, int64_t at, uint32_t node, uint64_t data);
 void world_each_alarm(const world *w, uint32_t driver_index, alarm_visitor visit, void *context);

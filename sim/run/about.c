@@ -105,6 +105,7 @@ export_end run_end_of(const scenario *s, const run_result *r)
         .settled = r->settled,
         .has_events = !r->no_events_left,
         .worked_until = r->worked_until,
+        .epilogue = r->epilogue,
         .verdicts = all,
         .verdict_count = r->verdicts->len,
         .cases = reached,

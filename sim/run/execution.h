@@ -21,7 +21,8 @@ typedef struct execution {
     uint64_t restore_after; /* 0: never, or it is done */
     progress_watch progress;
     bool outlives_clients; /* a property is about more than the clients, see check/property.h */
-    bool only_measures;    /* measure() is the only reason for `outlives_clients` */
+    bool only_measures;    /* the run is in an epilogue that only measure() needs */
+    int64_t settles_until; /* the latest end of the second phase, if that has begun */
     bool was_complete;     /* the workload, when the world stopped the last time */
     int64_t completed_at;  /* when the workload became complete, the last time */
     bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
@@ -40,5 +41,7 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status);
 bool execution_has_failed(execution *x);
 /* All that follows the first phase, if that has not ended the run. */
 void execution_settle(execution *x);
+/* After that: would the run have been longer with `outlives_clients`? */
+bool execution_can_go_on(const execution *x);
 
 #endif

@@ -111,24 +111,15 @@ static void limit_pending(world *w, uint64_t memory)
     world_limit_pending(w, events, bytes);
 }
 
-/* Observers keep no pointer to the world, so they can continue with a restored one. */
 static void attach_observers(execution *x)
 {
     world *w = x->session->world;
     observer each;
-    world_set_digest(w, x->digest);
-    world_set_interrupt(w, x->options->interrupted);
-    if (x->options->check_all_writes) {
-        world_check_all_writes(w);
-    }
-    if (x->options->watched_write) {
-        world_watch_write(w, x->options->watched_write);
-    }
     if (x->hits) {
         each = fault_hits_observer(x->hits);
         world_observe(w, &each);
     }
-    if (x->result->metrics) {
+    if (x->result->metrics && !world_is_in_epilogue(w)) {
         each = metrics_observer(x->result->metrics);
         world_observe(w, &each);
     }
@@ -151,6 +142,21 @@ static void attach_observers(execution *x)
             world_observe(w, &each);
         }
     }
+}
+
+/* Observers keep no pointer to the world, so they can continue with a restored one. */
+static void prepare_world(execution *x)
+{
+    world *w = x->session->world;
+    world_set_digest(w, x->digest);
+    world_set_interrupt(w, x->options->interrupted);
+    if (x->options->check_all_writes) {
+        world_check_all_writes(w);
+    }
+    if (x->options->watched_write) {
+        world_watch_write(w, x->options->watched_write);
+    }
+    attach_observers(x);
     if (x->result->reach) {
         reach_follow(x->result->reach, w);
     }
@@ -201,8 +207,11 @@ static void move_to_restored_world(execution *x)
     }
     world_save(old->world, image);
     world_set_worked_until(new->world, world_worked_until(old->world));
+    if (world_is_in_epilogue(old->world)) {
+        world_begin_epilogue(new->world);
+    }
     x->session = new;
-    attach_observers(x);
+    prepare_world(x);
     world_restore(new->world, image, size);
     free(image);
     g_array_append_vals(new->actions, old->actions->data, old->actions->len);
@@ -297,7 +306,7 @@ bool execution_has_failed(execution *x)
 
 /* The time until which a run goes on although all clients have ended. Some properties are about
  * more than clients: then the run uses its `duration`, or goes on until nothing new happens. So
- * does a run with measure(), but it does not wait for faults that repeat without end. */
+ * does the epilogue for measure(), but it does not wait for faults that repeat without end. */
 static int64_t last_work(const execution *x)
 {
     const faults *f = x->session->faults;
@@ -329,11 +338,15 @@ static void on_stop(execution *x)
     progress_watch_stopped(&x->progress, x->session);
 }
 
-/* The first phase. Returns false if the run must end now. */
-static bool run_experiment(execution *x)
+static int64_t longest_experiment(const scenario *s)
 {
-    int64_t longest = x->scenario->duration < 0 ? INT64_MAX : x->scenario->duration;
-    int64_t end = longest;
+    return s->duration < 0 ? INT64_MAX : s->duration;
+}
+
+/* The first phase, until `end` unless the work changes. Returns false if the run must end now. */
+static bool run_experiment(execution *x, int64_t end)
+{
+    int64_t longest = longest_experiment(x->scenario);
     world_status status;
     x->progress = progress_watch_begin(x->session, x->outlives_clients);
     note_end_of_clients(x); /* all of them can be on late nodes */
@@ -384,6 +397,64 @@ static int64_t end_of_work(const execution *x, bool ended_early)
     return duration >= 0 && ended_early ? now : duration;
 }
 
+/* The run as it is without property() and measure(). */
+static void run_both_phases(execution *x)
+{
+    run_result *r = x->result;
+    bool can_settle = run_experiment(x, longest_experiment(x->scenario));
+    x->unseen = unseen_now(x->session);
+    r->worked_until = end_of_work(x, r->status != RUN_DONE);
+    world_set_worked_until(x->session->world, r->worked_until < 0 ? INT64_MAX : r->worked_until);
+    if (can_settle) {
+        execution_settle(x);
+    }
+    if (r->metrics) {
+        metrics_end(r->metrics, r->worked_until);
+    }
+    report_processes(x->session, &x->unseen, x->is_at_rest);
+}
+
+/* -------------------------------------------------------------------------------- epilogue */
+
+static bool has_own_property(const scenario *s)
+{
+    const property *const *p = properties_of(s);
+    while (*p && !scenario_owns(*p)) {
+        p++;
+    }
+    return *p != NULL;
+}
+
+/* From now on, the metrics and properties of dasim see no records. */
+static void begin_epilogue(execution *x)
+{
+    world *w = x->session->world;
+    x->result->epilogue = (moment_of_run){world_records(w), world_now(w)};
+    x->outlives_clients = true;
+    x->only_measures = !has_own_property(x->scenario);
+    world_begin_epilogue(w);
+    if (x->checker) {
+        checker_begin_epilogue(x->checker, w);
+    }
+    world_remove_observers(w);
+    attach_observers(x);
+}
+
+/* Continues the phase in which the run would have ended. */
+static void run_epilogue(execution *x)
+{
+    uint64_t faults_before = faults_done(x->session->faults, x->session->world);
+    begin_epilogue(x);
+    int64_t end = MIN(longest_experiment(x->scenario), last_work(x));
+    bool is_in_experiment = !x->result->settled && !x->is_blocked &&
+                            session_is_complete(x->session) && end >= world_now(x->session->world);
+    bool can_settle = !is_in_experiment || run_experiment(x, end);
+    x->result->epilogue_faults = faults_done(x->session->faults, x->session->world) - faults_before;
+    if (can_settle) {
+        execution_settle(x);
+    }
+}
+
 /* --------------------------------------------------------------------------------- results */
 
 /* {"on":["crash","loss"],"hits":{"crash":{"holding":2}}} */
@@ -408,7 +479,8 @@ static void forget_short_end(run_result *r)
     bool is_missing = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        is_missing |= v->finding.verdict == VERDICT_INCONCLUSIVE &&
+        bool saw_end = r->epilogue.record == 0 || scenario_owns(v->property);
+        is_missing |= saw_end && v->finding.verdict == VERDICT_INCONCLUSIVE &&
                       (v->property->liveness || v->expected != EXPECT_ANY);
     }
     if (r->status == RUN_SHORT && !is_missing) {
@@ -428,10 +500,6 @@ static void finish(execution *x)
 {
     run_result *r = x->result;
     const world *w = x->session->world;
-    if (r->metrics) {
-        metrics_end(r->metrics, r->worked_until);
-    }
-    report_processes(x->session, &x->unseen, x->is_at_rest);
     unseen_clear(&x->unseen);
     if (x->checker) {
         run_end end = end_of_status(r->status);
@@ -492,17 +560,12 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.result->chaos = x.options->chaos;
     make_observers(&x);
     x.outlives_clients = property_outlives_clients(&x);
-    x.only_measures = !x.outlives_clients && *measures_of(s);
-    x.outlives_clients |= x.only_measures;
-    attach_observers(&x);
+    prepare_world(&x);
     begin_observers(&x);
     world_start(x.session->world);
-    bool can_settle = run_experiment(&x);
-    x.unseen = unseen_now(x.session);
-    int64_t end = x.result->worked_until = end_of_work(&x, x.result->status != RUN_DONE);
-    world_set_worked_until(x.session->world, end < 0 ? INT64_MAX : end);
-    if (can_settle) {
-        execution_settle(&x);
+    run_both_phases(&x);
+    if ((has_own_property(s) || *measures_of(s)) && execution_can_go_on(&x)) {
+        run_epilogue(&x);
     }
     finish(&x);
     end_observers(&x);

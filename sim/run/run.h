@@ -7,7 +7,8 @@
  * clients are blocked (blocked.h). The second phase takes place if clients still wait, if a
  * component provides an election, or if a property is about more than clients: faults stop, the
  * network heals, and clients send no new requests. It lasts until no client waits (not with an
- * election), no events are left, or `settle` has passed. Then the properties are checked.
+ * election), no events are left, or `settle` has passed. Then the properties are checked. For
+ * property() and measure() of the scenario, an epilogue can follow: see README.md.
  */
 #ifndef DASIM_RUN_RUN_H
 #define DASIM_RUN_RUN_H
@@ -71,6 +72,8 @@ typedef struct run_result {
     uint64_t events, records, faults;
     int64_t ended_at;         /* ns */
     int64_t worked_until;     /* ns; for metrics_end() */
+    moment_of_run epilogue;   /* it begins after this record, at this time; record 0: none */
+    uint64_t epilogue_faults; /* those of `faults` that happened in it */
     bool has_late_error;      /* a function of the scenario failed after the last record */
     run_status status_before; /* that error */
     bool settled;             /* the second phase took place */

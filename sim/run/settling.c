@@ -214,7 +214,10 @@ static void run_settling(execution *x)
                            (s->processes && processes_have_left_request(s->processes, s->world));
     /* Processes on paused nodes count as idle, but some of these pauses end now. */
     bool takes_place = !is_idle(x, rounds) || x->unseen.paused->len > 0;
-    int64_t end = takes_place ? end_of_settling(x) : 0, last_change = settling_last_change(s);
+    if (takes_place && !x->result->settled) { /* otherwise the epilogue continues this phase */
+        x->settles_until = end_of_settling(x);
+    }
+    int64_t end = x->settles_until, last_change = settling_last_change(s);
     if (takes_place) {
         bool was_quiet = settling_has_been_quiet(x->session);
         faults_stop(x->session->faults, x->session->world);
@@ -280,4 +283,10 @@ void execution_settle(execution *x)
         /* Processes in endless loops have no events only because they were stopped. */
         x->result->no_events_left &= !x->is_blocked;
     }
+}
+
+bool execution_can_go_on(const execution *x)
+{
+    return x->result->status == RUN_DONE && !x->result->no_events_left && !x->outlives_clients &&
+           is_idle(x, 0);
 }

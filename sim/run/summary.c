@@ -435,6 +435,19 @@ static void append_stop(const scenario *s, const module_failure *f, GString *tex
                            needs_name ? s->world.stack[f->component].algorithm->name : "");
 }
 
+/* A reader could think that all verdicts have survived these faults. */
+static void put_epilogue(page *p, const run_result *r)
+{
+    if (r->epilogue_faults > 0) {
+        put_label(p, "after the workload");
+        g_string_append_printf(p->text, "%" PRIu64 " fault%s", r->epilogue_faults,
+                               plural_s(r->epilogue_faults));
+        g_string_append(p->text, "; only property() and measure() see the run after ");
+        append_duration(p->text, r->epilogue.at);
+        g_string_append_c(p->text, '\n');
+    }
+}
+
 static void put_end(page *p, const scenario *s, const run_result *r)
 {
     char words[33];
@@ -447,6 +460,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
         g_string_append_printf(p->text, ", %" PRIu64 " fault%s", r->faults, plural_s(r->faults));
     }
     g_string_append(p->text, r->no_events_left ? "; no events are left\n" : "\n");
+    put_epilogue(p, r);
     put_missed_faults(p, r);
     put_remarks(p, s, r);
     if (expects_nothing(r->verdicts)) {

@@ -3,6 +3,7 @@
 #include "base/hints.h"
 #include "check/operations.h"
 #include "check/safety.h"
+#include "script/scenario.h"
 
 #include <string.h>
 
@@ -12,6 +13,8 @@ typedef struct check {
     const property *property;
     void *self;
     uint32_t records; /* the kinds that it needs */
+    bool is_judged;
+    finding finding; /* if it is judged, until checker_finish() takes it */
 } check;
 
 /* What a check does with a record of one kind. */
@@ -87,13 +90,15 @@ static uint32_t shown_to(const check *c)
 /* The kinds that matter to a check only after another record at the same instant. */
 static uint32_t ties_of(const check *c)
 {
-    return c->property->rule ? c->property->rule->tie_records & ~c->records : 0;
+    return c->property->rule && !c->is_judged ? c->property->rule->tie_records & ~c->records : 0;
 }
 
 /* No record is shown to a check that does not need it. */
 static void sort_by_kind(checker *c)
 {
     uint32_t count = 0;
+    c->shown = c->ties = 0;
+    g_free(c->by_kind);
     for (guint i = 0; i < c->checks->len; i++) {
         c->shown |= shown_to(&g_array_index(c->checks, check, i));
         c->ties |= ties_of(&g_array_index(c->checks, check, i));
@@ -282,7 +287,7 @@ void checker_observe(checker *c, world *w)
     observe(w, c, on_tie, c->ties & ~c->shown);
     for (guint i = 0; i < c->checks->len; i++) {
         const check *each = &g_array_index(c->checks, check, i);
-        if (each->property->observe_messages) {
+        if (each->property->observe_messages && !each->is_judged) {
             each->property->observe_messages(receiver_of(each).self, w);
         }
     }
@@ -294,12 +299,35 @@ static expected_verdict expected_of(const checker *c, const world *w, const prop
     return e ? e->verdict : is_promised(w, p) ? EXPECT_HOLDS : EXPECT_ANY;
 }
 
+static void judge_once(check *c, const world *w, run_end end)
+{
+    if (c->is_judged) {
+        return;
+    }
+    c->is_judged = true;
+    c->records = 0;
+    c->property->judge(c->self, w, end, &c->finding);
+    if (!end.settled && c->finding.verdict == VERDICT_HOLDS) {
+        c->finding.verdict = VERDICT_INCONCLUSIVE; /* the rest of the run could violate it */
+    }
+}
+
+void checker_begin_epilogue(checker *c, const world *w)
+{
+    for (guint i = 0; i < c->checks->len; i++) {
+        check *each = &g_array_index(c->checks, check, i);
+        if (!scenario_owns(each->property)) {
+            judge_once(each, w, (run_end){.settled = true, .has_events = true});
+        }
+    }
+    sort_by_kind(c);
+}
+
 void checker_finish(checker *c, const world *w, run_end end, GArray *verdicts)
 {
     guint next = 0;
     for (const property *const *p = c->properties; *p; p++) {
-        const check *candidate =
-            next < c->checks->len ? &g_array_index(c->checks, check, next) : NULL;
+        check *candidate = next < c->checks->len ? &g_array_index(c->checks, check, next) : NULL;
         bool is_checked = candidate && candidate->property == *p;
         bool lacks_states = !has_states_for(w, *p) && is_asked(c, w, *p) && applies(w, *p);
         run_verdict v = {.property = *p, .expected = expected_of(c, w, *p)};
@@ -308,13 +336,11 @@ void checker_finish(checker *c, const world *w, run_end end, GArray *verdicts)
         }
         if (is_checked) {
             next++;
-            (*p)->judge(candidate->self, w, end, &v.finding);
+            judge_once(candidate, w, end);
+            v.finding = candidate->finding;
         } else {
             v.finding.verdict = VERDICT_INCONCLUSIVE;
             v.finding.reason = missing_part(w, *p, lacks_states);
-        }
-        if (!end.settled && v.finding.verdict == VERDICT_HOLDS) {
-            v.finding.verdict = VERDICT_INCONCLUSIVE; /* the rest of the run could violate it */
         }
         v.as_expected = verdict_is_expected(v.finding.verdict, v.expected);
         if (v.finding.is_empty && find_expectation(c, (*p)->name) == NULL) {

@@ -18,7 +18,7 @@ typedef struct run_verdict {
     bool as_expected;          /* also true if nothing is expected */
 } run_verdict;
 
-/* Is a property checked that can become true after all clients have ended? Parameters as for
+/* Is a property of dasim checked that can become true after all clients have ended? Parameters as for
  * checker_new(). */
 bool verdicts_outlive_clients(const world *w, const property *const *properties,
                               const expectation *expectations, size_t count);
@@ -43,6 +43,9 @@ void checker_free(checker *c); /* may be NULL */
 /* Before the world starts. A checker keeps no pointer to the world: it can continue with another
  * one that was restored. */
 void checker_observe(checker *c, world *w);
+/* Judges the properties of dasim now; only those of the scenario go on. Before the next record,
+ * remove the observers of the world and call checker_observe() again. */
+void checker_begin_epilogue(checker *c, const world *w);
 /* Once, at the end: appends to `verdicts`, sorted by name. A property that does not apply to this
  * world, but is expected to hold or to be violated, is inconclusive. */
 void checker_finish(checker *c, const world *w, run_end end, GArray *verdicts);

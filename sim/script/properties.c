@@ -387,7 +387,6 @@ static own_property *new_property(lua_State *L, int line)
     *p = (own_property){.head = {.name = keep(L, 1),
                                  .statement = keep(L, 2),
                                  .reference = "",
-                                 .outlives_clients = true,
                                  .records = RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
                                  .make = own_make,
                                  .on_record = own_record,
