@@ -2,8 +2,6 @@
 
 #include <glib.h>
 
-enum { PARTS = 10 };
-
 void costs_init(costs *c, uint32_t components, uint32_t messages, int64_t warm_up, int64_t duration)
 {
     *c = (costs){.components = components,
@@ -41,20 +39,20 @@ static void take_better(const costs *c, costs_cut *cut, cut_kind kind, int64_t a
 }
 
 /* A tenth of the time after the warm-up. */
-static int64_t part_of(const costs *c)
+static int64_t tenth_of(const costs *c)
 {
-    return (c->duration - c->warm_up) / PARTS;
+    return (c->duration - c->warm_up) / 10;
 }
 
-static bool has_parts(const costs *c)
+static bool has_tenths(const costs *c)
 {
     return c->warm_up > 0 && c->duration < INT64_MAX;
 }
 
 int64_t costs_next(const costs *c)
 {
-    return !has_parts(c)    ? INT64_MAX
-           : c->passed == 0 ? c->warm_up + part_of(c)
+    return !has_tenths(c)   ? INT64_MAX
+           : c->passed == 0 ? c->warm_up + tenth_of(c)
            : c->passed == 1 ? c->duration
                             : INT64_MAX;
 }
@@ -75,9 +73,9 @@ void costs_request(costs *c, int64_t at, uint64_t others, const message_count *s
     if (c->warm_up == 0) {
         return;
     }
-    if (has_parts(c) && at <= c->warm_up + part_of(c)) {
+    if (has_tenths(c) && at <= c->warm_up + tenth_of(c)) {
         take_better(c, &c->begin, kind, at, sent);
-    } else if (has_parts(c) && at >= c->duration - part_of(c) && at <= c->duration) {
+    } else if (has_tenths(c) && at >= c->duration - tenth_of(c) && at <= c->duration) {
         take_better(c, &c->end, kind, at, sent);
     }
     if (!others && c->idle.kind == CUT_MISSING) {
@@ -99,55 +97,92 @@ void costs_complete(costs *c, int64_t at, bool is_early)
     c->completed += !is_early;
 }
 
-/* Chooses one of the limits in costs.h if the cost in the measured part is beyond it. */
-static void keep_within_limits(costs *c, const message_count *sent)
+/* --------------------------------------------------------------------------- the measured part */
+
+static costs_part part_between(const costs_cut *begin, const costs_cut *end)
 {
-    unsigned __int128 in_part = costs_messages(c, sent), completed = costs_completed(c);
+    return (costs_part){begin, end, end->kind == CUT_MISSING ? 0 : end->ended - begin->ended};
+}
+
+static costs_part part_from(const costs *c, const costs_cut *begin)
+{
+    return (costs_part){begin, NULL, c->completed - begin->completed};
+}
+
+/* The rules 1 to 4 of costs.h. */
+static costs_part choose_part(const costs *c)
+{
+    if (c->is_steady) {
+        return part_between(&c->begin, &c->end);
+    }
+    if (c->first.kind == CUT_MISSING) {
+        return (costs_part){.completed = c->completed};
+    }
+    if (c->idle.kind != CUT_MISSING && c->idle.requests <= c->requests / 2) {
+        return part_from(c, &c->idle);
+    }
+    return part_between(&c->first, &c->last);
+}
+
+static uint64_t sent_in(costs_part part, uint32_t message, const message_count *sent)
+{
+    if (part.end && part.end->kind == CUT_MISSING) {
+        return 0;
+    }
+    uint64_t before = part.begin ? part.begin->sent[message] : 0;
+    uint64_t until = part.end ? part.end->sent[message] : sent[message].measured;
+    return until > before ? until - before : 0; /* less if nothing was completed since then */
+}
+
+static uint64_t messages_in(const costs *c, costs_part part, const message_count *sent)
+{
+    uint64_t sum = 0;
+    for (uint32_t i = 0; i < c->messages; i++) {
+        sum += c->components >> sent[i].component & 1 ? sent_in(part, i, sent) : 0;
+    }
+    return sum;
+}
+
+static bool costs_more(const costs *c, costs_part a, costs_part b, const message_count *sent)
+{
+    return (unsigned __int128)messages_in(c, a, sent) * b.completed >
+           (unsigned __int128)messages_in(c, b, sent) * a.completed;
+}
+
+static costs_part within_limits(const costs *c, costs_part part, const message_count *sent)
+{
+    costs_part upper = {&c->first, NULL, c->completed};
     /* Messages of the request that ended last before `first` can be sent after it. */
-    uint64_t fewest = c->completed, most = c->ended - c->first.ended + 1;
-    c->divisor = fewest;
-    unsigned __int128 all = costs_messages(c, sent);
-    c->divisor = completed == 0                       ? (fewest + most) / 2
-                 : in_part * fewest > all * completed ? fewest
-                 : in_part * most < all * completed   ? most
-                                                      : 0;
+    costs_part lower = {&c->first, NULL, c->ended - c->first.ended + 1};
+    if (part.completed == 0) {
+        return (costs_part){&c->first, NULL, (upper.completed + lower.completed) / 2};
+    }
+    if (costs_more(c, part, upper, sent)) {
+        return upper;
+    }
+    return costs_more(c, lower, part, sent) ? lower : part;
 }
 
 void costs_end(costs *c, bool have_finished, bool is_busy, const message_count *sent)
 {
-    c->is_steady = has_parts(c) && !have_finished;
+    c->is_steady = has_tenths(c) && !have_finished;
     if (c->is_steady) {
         costs_pass(c, INT64_MAX, is_busy, sent);
     } else if (c->completed > 1 && c->first.kind == CUT_AT_REQUEST) {
-        keep_within_limits(c, sent);
+        c->limited = within_limits(c, choose_part(c), sent);
     }
+}
+
+static costs_part measured_part(const costs *c)
+{
+    return c->limited.begin ? c->limited : choose_part(c);
 }
 
 /* -------------------------------------------------------------------------------------- results */
 
-/* The beginning of the measured part; NULL: that of the run. */
-static const costs_cut *begin_of(const costs *c)
-{
-    bool is_idle =
-        !c->divisor && c->idle.kind != CUT_MISSING && c->idle.requests <= c->requests / 2;
-    return c->is_steady ? &c->begin : c->requests == 0 ? NULL : is_idle ? &c->idle : &c->first;
-}
-
-/* NULL: the end of the run. */
-static const costs_cut *end_of(const costs *c)
-{
-    const costs_cut *begin = begin_of(c);
-    bool is_busy = !c->divisor && begin && begin->kind == CUT_AT_REQUEST;
-    return c->is_steady ? &c->end : is_busy ? &c->last : NULL;
-}
-
 uint64_t costs_completed(const costs *c)
 {
-    const costs_cut *begin = begin_of(c), *end = end_of(c);
-    if (end) {
-        return end->kind == CUT_MISSING ? 0 : end->ended - begin->ended;
-    }
-    return c->divisor ? c->divisor : c->completed - (begin ? begin->completed : 0);
+    return measured_part(c).completed;
 }
 
 bool costs_are_unknown(const costs *c)
@@ -172,17 +207,10 @@ costs_rate costs_rate_of(const costs *c, int64_t total, bool is_whole)
 
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent)
 {
-    const costs_cut *begin = begin_of(c), *end = end_of(c);
-    uint64_t before = begin ? begin->sent[message] : 0;
-    uint64_t until = end && end->sent ? end->sent[message] : end ? before : sent[message].measured;
-    return until > before ? until - before : 0; /* less if nothing was completed since then */
+    return sent_in(measured_part(c), message, sent);
 }
 
 uint64_t costs_messages(const costs *c, const message_count *sent)
 {
-    uint64_t sum = 0;
-    for (uint32_t i = 0; i < c->messages; i++) {
-        sum += c->components >> sent[i].component & 1 ? costs_sent(c, i, sent) : 0;
-    }
-    return sum;
+    return messages_in(c, measured_part(c), sent);
 }

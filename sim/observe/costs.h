@@ -15,16 +15,18 @@
  * time, and a part of their messages was sent before. So that this makes no difference on average,
  * the measured part then ends as it begins:
  *
- * - If clients request until the `duration`, it begins in the first tenth after the warm-up, and
- *   ends in the last tenth, each time just before the first request that finds no other in
- *   progress. If this tenth has none: with the tenth, if no request is in progress then; otherwise
- *   before its first request, or else with the tenth.
- * - If they finish earlier, it begins with such a request, too, but lasts until the end. If more
- *   than half of the requests come before it, the measured part is that between the first request
- *   and the last one that finds as many others in progress. With fewer than two requests there is
- *   none. Such a part can be untypical, because clients finish at different times. But the true
- *   cost lies between all messages divided by the completed requests with, and without, those from
- *   the warm-up. If the cost in the part is beyond one of these limits, the limit counts.
+ * 1. If there is a warm-up and clients request until the `duration`, it begins in the first tenth
+ *    after the warm-up, and ends in the last tenth, each time at the first cut of the best kind.
+ * 2. Otherwise, without a warm-up or without a request after it, everything counts.
+ * 3. Otherwise it lasts from the first request that finds no other in progress until the end,
+ *    unless more than half of the requests come before that one.
+ * 4. Otherwise it lasts from the first request to the last one that finds as many others in
+ *    progress. If there is no such request, the part is empty.
+ *
+ * With 3 and 4, the part can be untypical, because clients finish at different times. But the true
+ * cost lies between all messages divided by the completed requests with, and without, those from
+ * the warm-up. If the cost in the part is beyond one of these limits, the limit counts; if the part
+ * is empty, a value between them.
  *
  * Messages and completed requests are counted in this part. So is the time if clients request until
  * the `duration`; otherwise it lasts until the end, from the end of the warm-up or of a request
@@ -45,6 +47,7 @@ typedef struct message_count {
     uint64_t completion, since, following;
 } message_count;
 
+/* From the worst to the best. A cut is just before a request, or at the end of a tenth. */
 typedef enum cut_kind {
     CUT_MISSING,
     CUT_AT_TIME,
@@ -62,20 +65,25 @@ typedef struct costs_cut {
     uint64_t *sent; /* by message */
 } costs_cut;
 
+typedef struct costs_part {
+    const costs_cut *begin, *end; /* NULL: those of the run */
+    uint64_t completed;           /* requests by which its messages are divided */
+} costs_part;
+
 typedef struct costs {
     uint32_t components; /* a bit for each: the service and all components that it uses */
     /* Private to costs.c. */
-    uint32_t messages;         /* number of message types */
-    int64_t warm_up, duration; /* 0: there is no warm-up */
-    uint64_t requests;         /* after the warm-up */
-    uint64_t completed;        /* of these */
-    uint64_t ended;            /* all completed requests since the warm-up */
-    bool is_steady;            /* clients have requested until the duration */
-    costs_cut begin, end;      /* in the first and in the last tenth */
-    uint32_t passed;           /* how many of these two tenths have ended */
-    costs_cut first, idle, last;
-    int64_t early_end; /* of the first completed request, if it is from the warm-up; else 0 */
-    uint64_t divisor;  /* not 0: all messages since `first` count, for so many requests */
+    uint32_t messages;           /* number of message types */
+    int64_t warm_up, duration;   /* 0: there is no warm-up */
+    uint64_t requests;           /* after the warm-up */
+    uint64_t completed;          /* of these */
+    uint64_t ended;              /* all completed requests since the warm-up */
+    bool is_steady;              /* clients have requested until the duration */
+    costs_cut begin, end;        /* in the first and in the last tenth */
+    uint32_t passed;             /* how many of these two tenths have ended */
+    costs_cut first, idle, last; /* at the requests of the rules 3 and 4 */
+    int64_t early_end;  /* of the first completed request, if it is from the warm-up; else 0 */
+    costs_part limited; /* the measured part, if costs_end() has applied the limits */
 } costs;
 
 /* `messages`: number of message types; `duration`: -1 or INT64_MAX: none. */
