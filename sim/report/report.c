@@ -79,7 +79,11 @@ bool report_append_part(store *s, const analysis *a, const char *heading, report
 
 static bool append_verdicts(store *s, const analysis *a, GString *out, GError **error)
 {
-    return report_append_part(s, a, "\n## Properties\n\n", report_append_violations,
+    return report_append_part(s, a,
+                              "\n## Runs that a limit has ended\n\n"
+                              "Only their beginning was checked and measured.\n\n",
+                              report_append_limits, TEXT_TABLE_MARKDOWN, out, error) &&
+           report_append_part(s, a, "\n## Properties\n\n", report_append_violations,
                               TEXT_TABLE_MARKDOWN, out, error) &&
            report_append_part(s, a,
                               "\n## Faults that did not happen\n\n"

@@ -141,6 +141,10 @@ bool summary_text(const sweep *s, const sweep_options *options, GString *text, G
     append_heading(s, a, options, text);
     report_append_cells(a, options->metrics, TEXT_TABLE_PLAIN, text);
     bool fine =
+        report_append_part(
+            s->store, a,
+            "\nRuns that a limit has ended. Only their beginning was checked and measured.\n",
+            report_append_limits, TEXT_TABLE_PLAIN, text, error) &&
         report_append_part(s->store, a, "\n", report_append_violations, TEXT_TABLE_PLAIN, text,
                            error) &&
         report_append_part(

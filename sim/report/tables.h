@@ -75,6 +75,10 @@ bool report_append_cases_json(store *s, int64_t cell, GString *out, GError **err
 bool report_append_cases(store *s, const analysis *a, text_table_style style, GString *out,
                          GError **error);
 
+/* How many runs has a limit ended, and which limit? Appends nothing if there are none. */
+bool report_append_limits(store *s, const analysis *a, text_table_style style, GString *out,
+                          GError **error);
+
 /* In how many runs did a fault of the scenario not happen? Appends nothing if all happened. */
 bool report_append_missed_faults(store *s, const analysis *a, text_table_style style, GString *out,
                                  GError **error);
