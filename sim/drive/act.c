@@ -74,6 +74,7 @@ static void make_request(const faults *f, world *w, uint32_t node, uint32_t inde
     const client_request *r = &kept->request;
     mark_of(f, w, node)->requests--;
     fault_state_of(f, w)->progress[kept->fault].effect = EFFECT_DONE;
+    fault_state_of(f, w)->progress[kept->fault].made++;
     dasim_access access;
     const void *argument = r->argument;
     if (is_access(w, r->component, r->op, r->size)) {
@@ -371,13 +372,21 @@ void faults_continue(faults *f, const faults *before)
 static void request(const faults *f, world *w, uint32_t node, const client_request *r,
                     fault_progress *p)
 {
+    p->requests++;
     if (!world_is_up(w, node)) {
         return;
     }
     const kept_request kept = {*r, (uint32_t)(p - fault_state_of(f, w)->progress)};
     uint32_t number = keep_request(f, &kept);
     uint64_t data = (uint64_t)CLIENT_REQUEST << 2 * ID_BITS | (uint64_t)node << ID_BITS;
-    world_alarm(w, f->driver, world_now(w), node, data | (number - 1));
+    data |= number - 1;
+    const dasim_algorithm *asked = world_config_of(w)->stack[r->component].algorithm;
+    if (world_is_paused(w, node) &&
+        operation_answers(asked, r->op) > 0) { /* for its response time */
+        world_waiting_alarm(w, f->driver, node, data, "a request waits for the end of the pause");
+    } else {
+        world_alarm(w, f->driver, world_now(w), node, data);
+    }
     mark_of(f, w, node)->requests++;
     had_effect(p, EFFECT_IS_PENDING);
 }

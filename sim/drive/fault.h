@@ -223,6 +223,7 @@ typedef struct missed_fault {
     fault_effect effect;
     const event_pattern *event; /* that it waited for; NULL: it was planned for the time `at` */
     uint64_t seen;              /* matching events */
+    uint64_t requests, made;    /* with EFFECT_DONE: it has made only a part of its requests */
     int64_t at;
     const action *action; /* NULL: a message rule */
     const target *target; /* for which it found no node; NULL: for none, or it needs a process */

@@ -37,10 +37,11 @@ bool matcher_counts(matcher *m, const faults_config *config, const world *w, con
 
 /* The state of a fault or a message rule. */
 typedef struct fault_progress {
-    uint64_t count;  /* times that it happened; with a pattern: matching records */
-    uint64_t draws;  /* n of its random draws of targets */
-    uint32_t effect; /* fault_effect; not of a message rule */
-    uint32_t member; /* of a partition, for which it has found no node: index in `chosen` */
+    uint64_t count;          /* times that it happened; with a pattern: matching records */
+    uint64_t draws;          /* n of its random draws of targets */
+    uint64_t requests, made; /* of ACTION_REQUEST: all, and those that their node has received */
+    uint32_t effect;         /* fault_effect; not of a message rule */
+    uint32_t member;         /* of a partition, for which it has found no node: index in `chosen` */
 } fault_progress;
 
 /* If faults of the same kind overlap, the node recovers or resumes when the last one ends. */

@@ -15,6 +15,8 @@ static bool fault_is_missed(const fault *f, const fault_progress *p, missed_faul
                           .effect = (fault_effect)p->effect,
                           .event = waits ? &f->event : NULL,
                           .seen = p->count,
+                          .requests = p->requests,
+                          .made = p->made,
                           .at = f->at,
                           .action = &f->action};
     if (f->action.chosen_count > 0) {
@@ -24,8 +26,10 @@ static bool fault_is_missed(const fault *f, const fault_progress *p, missed_faul
                       : p->effect == EFFECT_NO_PEER ? &f->action.whom
                                                     : NULL;
     }
-    return p->effect == EFFECT_NONE ? p->count < (waits ? f->event.nth : 1)
-                                    : p->effect < EFFECT_DONE;
+    if (p->effect == EFFECT_DONE) { /* a single request to all nodes means those that are up */
+        return p->count > 1 && p->made < p->requests;
+    }
+    return p->effect != EFFECT_NONE || p->count < (waits ? f->event.nth : 1);
 }
 
 bool faults_missed(const faults *f, const world *w, uint32_t *next, missed_fault *out)

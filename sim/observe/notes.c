@@ -13,7 +13,7 @@ static void on_record(void *self, const world *w, const record *r)
 {
     (void)w;
     notes *n = self;
-    if (r->kind != RECORD_NOTE || r->reason == REASON_AGREE || ++n->total > NOTES_KEPT) {
+    if (r->kind != RECORD_NOTE || r->reason != REASON_NONE || ++n->total > NOTES_KEPT) {
         return;
     }
     note next = {r->at, r->node, record_text(r)};

@@ -1,5 +1,6 @@
 #include "observe/responses.h"
 
+#include "base/map.h"
 #include "observe/origins.h"
 #include "plugin/plugin.h"
 
@@ -19,7 +20,8 @@ struct responses {
     uint32_t nodes, resources;
     uint64_t stray_answers;
     origins *origins;
-    GArray *crashed;  /* int64_t: times of the requests that a crash has ended */
+    map waiting;     /* number of a note with REASON_WAITS -> its time, until its REQUEST follows */
+    GArray *crashed; /* int64_t: times of the requests that a crash has ended */
     GHashTable *open; /* node, component and request -> GArray of request *, the oldest first */
 };
 
@@ -61,6 +63,7 @@ responses *responses_new(const world *w)
         x->nodes = config->nodes;
         x->resources = config->resources;
         x->origins = origins_new();
+        map_init(&x->waiting, sizeof(int64_t));
         x->crashed = g_array_new(FALSE, FALSE, sizeof(int64_t));
         x->open = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, free_requests);
     }
@@ -70,6 +73,7 @@ responses *responses_new(const world *w)
 void responses_free(responses *x)
 {
     if (x) {
+        map_clear(&x->waiting);
         origins_free(x->origins);
         g_array_free(x->crashed, TRUE);
         g_hash_table_destroy(x->open);
@@ -94,6 +98,7 @@ static void on_request(responses *x, const record *r)
     uint32_t size = r->body ? r->size : 0;
     request *made = g_malloc(sizeof *made + size);
     *made = (request){r->number, r->at, size};
+    map_take(&x->waiting, r->cause, &made->at);
     if (size > 0) {
         memcpy(made->body, r->body, size);
     }
@@ -211,6 +216,8 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
     origin of = origins_record(x->origins, r, begins);
     if (r->kind == RECORD_CRASH) {
         on_crash(x, r->node);
+    } else if (r->kind == RECORD_NOTE && r->reason == REASON_WAITS) {
+        map_put(&x->waiting, r->number, r->at);
     } else if (begins && operation_answers(a, r->type) > 0) {
         on_request(x, r);
     } else if (r->kind == RECORD_INDICATION && a && r->type >= DASIM_OWN) {
@@ -226,11 +233,25 @@ uint64_t responses_stray_answers(const responses *x)
     return x->stray_answers;
 }
 
+typedef struct waiting_count {
+    int64_t from;
+    uint64_t count;
+} waiting_count;
+
+static void count_waiting(void *context, uint64_t number, int64_t at)
+{
+    (void)number;
+    waiting_count *waiting = context;
+    waiting->count += at >= waiting->from;
+}
+
 uint64_t responses_unanswered(const responses *x, int64_t from)
 {
     GHashTableIter each;
     void *value;
-    uint64_t count = 0;
+    waiting_count waiting = {from, 0};
+    map_each(&x->waiting, count_waiting, &waiting);
+    uint64_t count = waiting.count;
     for (guint i = 0; i < x->crashed->len; i++) {
         count += g_array_index(x->crashed, int64_t, i) >= from;
     }

@@ -84,6 +84,13 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
     case EFFECT_NO_CHANGE:
         g_string_append(text, wrong_state(missed->action->kind));
         break;
+    case EFFECT_DONE:
+        g_string_append(text, " each time: for ");
+        append_grouped(text, missed->requests - missed->made);
+        g_string_append(text, " of its ");
+        append_grouped(text, missed->requests);
+        g_string_append(text, " requests, the node was down or stayed paused");
+        break;
     case EFFECT_REPLACED:
         g_string_append(text, ": another crash() of the node replaced it while it waited");
         break;
