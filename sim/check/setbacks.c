@@ -1,6 +1,7 @@
 #include "check/setbacks.h"
 
 #include "check/followups.h"
+#include "check/lasting_faults.h"
 
 #include "base/duration.h"
 #include "base/hints.h"
@@ -338,16 +339,6 @@ static bool is_lasting(const world *w, const record *r)
                                            : r->reason == REASON_RELAY_DOWN;
 }
 
-typedef struct lasting_cuts {
-    uint32_t count, from, to; /* the nodes of one of them */
-} lasting_cuts;
-
-static void count_cut(void *context, uint32_t from, uint32_t to)
-{
-    lasting_cuts *c = context;
-    *c = (lasting_cuts){c->count + 1, from, to};
-}
-
 typedef struct row_search {
     const map *lost;
     uint64_t since;
@@ -396,7 +387,6 @@ static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, G
     enum { NODES_NAMED_MAX = 3 };
     GString *all = g_string_new(NULL);
     uint32_t stopped = 0;
-    lasting_cuts cuts = {0};
     for (uint32_t node = 0; node < world_nodes(w); node++) {
         bool is_down = s->missed[node] > since && !world_is_up(w, node);
         bool is_paused = s->is_paused[node] && followups_last_message(s->followups, node) > since;
@@ -407,14 +397,7 @@ static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, G
     }
     g_string_append(all, stopped > NODES_NAMED_MAX ? ", more nodes are down or paused" : "");
     g_string_append(all, world_is_split(w) ? ", the network is still split" : "");
-    world_each_cut(w, count_cut, &cuts);
-    if (cuts.count == 1 && cuts.from != NOBODY && cuts.to != NOBODY) {
-        g_string_append_printf(all,
-                               ", the link from node %" PRIu32 " to node %" PRIu32 " is still cut",
-                               cuts.from, cuts.to);
-    } else if (cuts.count > 0) {
-        g_string_append(all, ", links are still cut");
-    }
+    lasting_faults_append_cuts(w, all);
     append_lossy_link(s, w, since, all);
     if (all->len > 0) {
         g_string_append(all, "; ");

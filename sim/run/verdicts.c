@@ -1,6 +1,7 @@
 #include "run/verdicts.h"
 
 #include "base/hints.h"
+#include "check/lasting_faults.h"
 #include "check/operations.h"
 #include "check/safety.h"
 #include "script/scenario.h"
@@ -307,6 +308,9 @@ static void judge_once(check *c, const world *w, run_end end)
     c->is_judged = true;
     c->records = 0;
     c->property->judge(c->self, w, end, &c->finding);
+    if (c->property->liveness && c->finding.verdict == VERDICT_VIOLATED && c->finding.reason) {
+        lasting_faults_complete(w, &c->finding);
+    }
     if (!end.settled && c->finding.verdict == VERDICT_HOLDS) {
         c->finding.verdict = VERDICT_INCONCLUSIVE; /* the rest of the run could violate it */
     }

@@ -1,0 +1,17 @@
+/*
+ * The faults that still last at the end of a run. Each of them can be the reason why a liveness
+ * property is violated, and records cannot exclude that: a node can wait for another one without
+ * sending it anything. So the reason of such a violation names all of them.
+ */
+#ifndef DASIM_CHECK_LASTING_FAULTS_H
+#define DASIM_CHECK_LASTING_FAULTS_H
+
+#include "check/property.h"
+
+/* ", the link from node 1 to node 2 is still cut"; nothing if no link is cut. */
+void lasting_faults_append_cuts(const world *w, GString *text);
+
+/* Adds those that the reason does not name yet: "; at the end, node 2 is still paused". */
+void lasting_faults_complete(const world *w, finding *violation);
+
+#endif

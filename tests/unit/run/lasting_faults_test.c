@@ -1,0 +1,101 @@
+/* Faults that last: in the reasons of liveness properties, and for requests of every(). */
+#include "test_run.h"
+
+#include "observe/responses.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+/* The node waits without sending anything, so no lost message leads to the fault. */
+#define SILENT(promise, request, indications)                                                      \
+    "run = algorithm { name = 'a', promises = { " promise " }, requests = { READ = {}, " request   \
+    " = { value = 0 } }, indications = { " indications " }, on_request = { READ = function() "     \
+    "end, " request " = function() end } } {}, faults = { at('1ms', request(0, '" request "')), "
+#define LOCKS(first, second) "function(p) p:lock(" first ") p:sleep('5ms') p:lock(" second ") end"
+
+static const struct {
+    const char *property, *keys; /* the list of faults is still open */
+} waits[] = {
+    {"termination", SILENT("'termination'", "PROPOSE", "DECIDE = { value = 0 }")},
+    {"reliable_delivery", SILENT("'reliable_delivery'", "BROADCAST", "DELIVER = { value = 0 }")},
+    {"uniform_delivery", SILENT("'uniform_delivery'", "BROADCAST", "DELIVER = { value = 0 }")},
+    {"echo_repeats", SILENT("'echo_repeats'", "ECHO", "ECHO_OK = { value = 0 }")},
+    {"exact_sum", SILENT("'exact_sum'", "ADD", "ADD_OK = {}, READ_OK = { value = 0 }")},
+    {"every_value_read",
+     SILENT("'every_value_read'", "INSERT", "INSERT_OK = {}, READ_OK = { value = list(4, 0) }")},
+    {"own", SILENT("", "GO", "DONE = {}")},
+    {"every_request_answered", "run = algorithm { name = 'a', requests = { GENERATE = {} }, "
+                               "indications = { DONE = {} }, answers = "
+                               "{ GENERATE = 'DONE' }, on_request = { GENERATE = function() end } "
+                               "} {}, workload = request_clients { "
+                               "clients = { 0 } }, faults = { "},
+    {"every_request_granted", "run = mutex.ricart_agrawala {}, workload = lock_clients { clients = "
+                              "{ 0 }, hold = '1ms' }, faults = { "},
+    {"every_process_ends", "run = mutex.ricart_agrawala {}, processes = { process(0, function(p) "
+                           "p:lock(0) end) }, faults = { "},
+    {"every_access_completed", "run = memory.write_update {}, workload = memory_clients { clients "
+                               "= { 0 }, writes = '100%' }, faults = { "},
+    {"agreement_on_leader", "run = election.chang_roberts {}, faults = { at('1ms', elect(0)), "},
+    {"deadlock_detected",
+     "resources = 2, run = mutex.chandy_misra_haas { delay = '50ms', mutex = mutex.coordinator { "
+     "coordinator = 0 } }, processes = { process(0, " LOCKS("0", "1") "), process(1, " LOCKS(
+         "1", "0") ") }, faults = { at('20ms', pause(0), pause(1)), "},
+};
+
+static const struct {
+    const char *keys, *words, *other_words;
+} lasting[] = {
+    {"at('0ms', pause(2)) }", "paused", "paused"},
+    {"at('0ms', crash(2)) }", "crashed", "down"},
+    {"at('0ms', partition({ 0, 1 }, { 2 })) }", "partition", "split"},
+    {"at('0ms', cut(2, 0)) }", "was cut", "still cut"},
+    {"}, late = { 2 }", "node 2 has never joined", "node 2 has never joined"},
+};
+
+Test (lasting_faults, each_liveness_property_names_each_of_them) {
+    for (size_t i = 0; i < G_N_ELEMENTS(waits); i++) {
+        for (size_t k = 0; k < G_N_ELEMENTS(lasting); k++) {
+            char *text =
+                g_strconcat("property('own', 'x', function() return 'no' end, { liveness = true }) "
+                            "return scenario { nodes = 3, duration = '100ms', ",
+                            waits[i].keys, lasting[k].keys, " }", NULL);
+            outcome o = perform(text, 1, NULL);
+            const finding *found = &verdict_of(&o, waits[i].property)->finding;
+            const char *reason = found->verdict == VERDICT_VIOLATED ? found->reason : "";
+            cr_expect(strstr(reason, lasting[k].words) || strstr(reason, lasting[k].other_words),
+                      "%s, %s: %s", waits[i].property, lasting[k].keys, reason);
+            outcome_clear(&o);
+            g_free(text);
+        }
+    }
+}
+
+/* Ten requests, from 10 ms to 100 ms, which the node answers immediately. */
+#define TEN_REQUESTS(fault)                                                                        \
+    "local a = algorithm { name = 'a', requests = { GO = {} }, indications = { DONE = {} }, "      \
+    "answers = { GO = 'DONE' }, on_request = { GO = function(me) me:indicate('DONE') end } } "     \
+    "return scenario { nodes = 1, run = a {}, duration = '105ms', faults = { "                     \
+    "every('10ms', request(0, 'GO')), at('15ms', " fault ") } }"
+
+Test (lasting_faults, the_response_time_includes_the_wait_at_a_paused_node) {
+    outcome o = perform(TEN_REQUESTS("pause(0, { lasts = '50ms' })"), 1,
+                        &(run_options){.restore_after = 8});
+    cr_expect_eq(histogram_count(o.result->metrics->response), 10);
+    cr_expect_eq(histogram_max(o.result->metrics->response), 45000000);
+    cr_expect_eq(responses_unanswered(o.result->metrics->responses, 0), 0);
+    cr_expect_str_eq(o.result->missed_faults, "[]");
+    outcome_clear(&o);
+}
+
+Test (lasting_faults, requests_at_a_node_that_stays_paused_are_unanswered) {
+    outcome o = perform(TEN_REQUESTS("pause(0)"), 1, NULL);
+    cr_expect_eq(responses_unanswered(o.result->metrics->responses, 0), 9);
+    outcome_clear(&o);
+}
+
+Test (lasting_faults, requests_for_a_node_that_is_down_are_reported) {
+    outcome o = perform(TEN_REQUESTS("crash(0, { lasts = '50ms' })"), 1, NULL);
+    cr_expect(strstr(o.result->missed_faults, "5 of its 10 requests"), "%s",
+              o.result->missed_faults);
+    outcome_clear(&o);
+}
