@@ -41,7 +41,7 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status);
 bool execution_has_failed(execution *x);
 /* All that follows the first phase, if that has not ended the run. */
 void execution_settle(execution *x);
-/* After that: would the run have been longer with `outlives_clients`? */
-bool execution_can_go_on(const execution *x);
+/* After that: would the second phase have been longer with `outlives_clients`? */
+bool execution_has_settling_left(const execution *x);
 
 #endif

@@ -440,15 +440,37 @@ static void begin_epilogue(execution *x)
     attach_observers(x);
 }
 
-/* Continues the phase in which the run would have ended. */
+static int64_t end_of_experiment(const execution *x)
+{
+    return MIN(longest_experiment(x->scenario), last_work(x));
+}
+
+/* Has the first phase ended only because the clients have? If the second one has stopped the faults
+ * since then, only the rest of a `duration` is left. */
+static bool has_experiment_left(const execution *x)
+{
+    int64_t now = world_now(x->session->world);
+    return !x->is_blocked && session_is_complete(x->session) &&
+           (x->result->settled ? now < x->scenario->duration
+                               : now <= longest_experiment(x->scenario));
+}
+
+static bool needs_epilogue(const execution *x)
+{
+    return (has_own_property(x->scenario) || *measures_of(x->scenario)) &&
+           x->result->status == RUN_DONE && !x->result->no_events_left &&
+           (has_experiment_left(x) || execution_has_settling_left(x));
+}
+
 static void run_epilogue(execution *x)
 {
     uint64_t faults_before = faults_done(x->session->faults, x->session->world);
+    bool can_settle = true;
     begin_epilogue(x);
-    int64_t end = MIN(longest_experiment(x->scenario), last_work(x));
-    bool is_in_experiment = !x->result->settled && !x->is_blocked &&
-                            session_is_complete(x->session) && end >= world_now(x->session->world);
-    bool can_settle = !is_in_experiment || run_experiment(x, end);
+    if (has_experiment_left(x) && end_of_experiment(x) >= world_now(x->session->world)) {
+        x->result->settled = false;
+        can_settle = run_experiment(x, end_of_experiment(x));
+    }
     x->result->epilogue_faults = faults_done(x->session->faults, x->session->world) - faults_before;
     if (can_settle) {
         execution_settle(x);
@@ -564,7 +586,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     begin_observers(&x);
     world_start(x.session->world);
     run_both_phases(&x);
-    if ((has_own_property(s) || *measures_of(s)) && execution_can_go_on(&x)) {
+    if (needs_epilogue(&x)) {
         run_epilogue(&x);
     }
     finish(&x);

@@ -285,8 +285,7 @@ void execution_settle(execution *x)
     }
 }
 
-bool execution_can_go_on(const execution *x)
+bool execution_has_settling_left(const execution *x)
 {
-    return x->result->status == RUN_DONE && !x->result->no_events_left && !x->outlives_clients &&
-           is_idle(x, 0);
+    return !x->outlives_clients && is_idle(x, 0);
 }

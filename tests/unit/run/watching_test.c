@@ -51,3 +51,18 @@ Test (watching, nobody_is_not_shown_as_a_number) {
                "return scenario { nodes = 2, run = a {}, duration = '1s' }",
                ":1: LEADER.leader is missing or nobody, but must be a node from 0 to 1");
 }
+
+Test (watching, a_property_sees_the_whole_duration_although_an_election_has_settled) {
+    outcome o = perform(
+        "property('x', 'y', function() end) "
+        "local a = algorithm { name = 'a', provides = 'election', on_request = { ELECT = "
+        "function() end }, "
+        "on_boot = function(me) me:indicate('LEADER', { leader = 0 }) me:arm('t', '1ms') end, "
+        "on_timer = { t = function(me) me:arm('t', '1ms') end } } "
+        "return scenario { nodes = 1, run = a {}, duration = '1s', settle = '100ms', "
+        "processes = { process(0, function(p) end) } }",
+        1, &(run_options){.restore_after = 500});
+    cr_expect_eq(o.result->epilogue.at, 100000000);
+    cr_expect_eq(o.result->ended_at, 1100000000);
+    outcome_clear(&o);
+}
