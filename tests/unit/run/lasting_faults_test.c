@@ -33,8 +33,9 @@ static const struct {
                               "{ 0 }, hold = '1ms' }, faults = { "},
     {"every_process_ends", "run = mutex.ricart_agrawala {}, processes = { process(0, function(p) "
                            "p:lock(0) end) }, faults = { "},
-    {"every_access_completed", "run = memory.write_update {}, workload = memory_clients { clients "
-                               "= { 0 }, writes = '100%' }, faults = { "},
+    {"every_access_completed",
+     "run = memory.write_invalidate { manager = 2 }, workload = memory_clients { clients "
+     "= { 0 }, writes = '100%' }, faults = { "},
     {"agreement_on_leader", "run = election.chang_roberts {}, faults = { at('1ms', elect(0)), "},
     {"deadlock_detected",
      "resources = 2, run = mutex.chandy_misra_haas { delay = '50ms', mutex = mutex.coordinator { "

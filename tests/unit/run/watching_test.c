@@ -60,7 +60,7 @@ Test (watching, a_property_sees_the_whole_duration_although_an_election_has_sett
         "on_boot = function(me) me:indicate('LEADER', { leader = 0 }) me:arm('t', '1ms') end, "
         "on_timer = { t = function(me) me:arm('t', '1ms') end } } "
         "return scenario { nodes = 1, run = a {}, duration = '1s', settle = '100ms', "
-        "processes = { process(0, function(p) end) } }",
+        "preempt = false, processes = { process(0, function(p) end) } }",
         1, &(run_options){.restore_after = 500});
     cr_expect_eq(o.result->epilogue.at, 100000000);
     cr_expect_eq(o.result->ended_at, 1100000000);
