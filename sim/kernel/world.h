@@ -240,7 +240,7 @@ static inline int64_t world_worked_until(const world *w)
 /* The epilogue of a run (sim/run/README.md) begins. Only observers need to know that. */
 void world_begin_epilogue(world *w);
 bool world_is_in_epilogue(const world *w);
-/* Removes all observers. In the epilogue, world_observe() can add them again. Not from on_record. */
+/* Removes all observers. In the epilogue, world_observe() can add new ones. Not from on_record. */
 void world_remove_observers(world *w);
 
 /* Most pending events, and bytes of long messages among them. */

@@ -18,7 +18,7 @@ typedef struct run_verdict {
     bool as_expected;          /* also true if nothing is expected */
 } run_verdict;
 
-/* Is a property of dasim checked that can become true after all clients have ended? Parameters as for
+/* Can a checked property of dasim become true after all clients have ended? Parameters as for
  * checker_new(). */
 bool verdicts_outlive_clients(const world *w, const property *const *properties,
                               const expectation *expectations, size_t count);
