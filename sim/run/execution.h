@@ -21,14 +21,14 @@ typedef struct execution {
     fault_hits *hits;       /* NULL without chaos */
     uint64_t restore_after; /* 0: never, or it is done */
     progress_watch progress;
-    bool outlives_clients; /* a property is about more than the clients, see check/property.h */
-    bool only_measures;    /* the run is in an epilogue that only measure() needs */
-    int64_t settles_until; /* the latest end of the second phase, if that has begun */
-    bool was_complete;     /* the workload, when the world stopped the last time */
-    int64_t completed_at;  /* when the workload became complete, the last time */
-    bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
-    unseen unseen;         /* when the first phase ended */
-    bool is_at_rest;       /* clients have sent no new requests for a while */
+    bool outlives_clients;     /* a property is about more than the clients, see check/property.h */
+    bool skips_endless_faults; /* after the clients, it does not wait for an endless every() */
+    int64_t settles_until;     /* the latest end of the second phase, if that has begun */
+    bool was_complete;         /* the workload, when the world stopped the last time */
+    int64_t completed_at;      /* when the workload became complete, the last time */
+    bool is_blocked;           /* the first phase ended because the clients seemed to be blocked */
+    unseen unseen;             /* when the first phase ended */
+    bool is_at_rest;           /* clients have sent no new requests for a while */
     repetition repetition;
 } execution;
 
@@ -42,6 +42,8 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status);
 bool execution_has_failed(execution *x);
 /* At the end of a round of the first phase: see progress_watch_round(). */
 bool execution_end_round(execution *x);
+/* No client says when a request of a fault is complete, or one that a process has left. */
+bool execution_has_unawaited_request(const execution *x);
 /* All that follows the first phase, if that has not ended the run. */
 void execution_settle(execution *x);
 /* After that: would the second phase have been longer with `outlives_clients`? */

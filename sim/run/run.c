@@ -313,12 +313,11 @@ bool execution_has_failed(execution *x)
 }
 
 /* The time until which a run goes on although all clients have ended. Some properties are about
- * more than clients: then the run uses its `duration`, or goes on until nothing new happens. So
- * does the epilogue for measure(), but it does not wait for faults that repeat without end. */
+ * more than clients: then the run uses its `duration`, or goes on until nothing new happens. */
 static int64_t last_work(const execution *x)
 {
     const faults *f = x->session->faults;
-    if (x->only_measures && x->scenario->duration < 0) {
+    if (x->skips_endless_faults && x->scenario->duration < 0) {
         return MAX(faults_last_work(f), faults_last_beside_endless(f));
     }
     return x->outlives_clients ? INT64_MAX : faults_last_work(f);
@@ -406,11 +405,49 @@ static int64_t end_of_work(const execution *x, bool ended_early)
     return duration >= 0 && ended_early ? now : duration;
 }
 
+static int64_t end_of_experiment(const execution *x)
+{
+    return MIN(longest_experiment(x->scenario), last_work(x));
+}
+
+/* Has the first phase ended only because the clients have? If the second one has stopped the faults
+ * since then, only the rest of a `duration` is left. */
+static bool has_experiment_left(const execution *x)
+{
+    int64_t now = world_now(x->session->world);
+    return !x->is_blocked && session_is_complete(x->session) &&
+           (x->result->settled ? now < x->scenario->duration
+                               : now <= longest_experiment(x->scenario));
+}
+
+/* Continues the first phase after the end of the clients. Returns false if the run must end now. */
+static bool continue_experiment(execution *x)
+{
+    if (!has_experiment_left(x) || end_of_experiment(x) < world_now(x->session->world)) {
+        return true;
+    }
+    x->result->settled = false;
+    return run_experiment(x, end_of_experiment(x));
+}
+
+/* Faults and losses must not stop while the nodes still work for clients that have ended. */
+static bool clients_have_left_work(const execution *x)
+{
+    const world *w = x->session->world;
+    uint32_t election = world_component(w, DASIM_ELECTION);
+    return has_experiment_left(x) && (execution_has_unawaited_request(x) ||
+                                      (election < STACK_MAX && world_is_heard(w, election)));
+}
+
 /* The run as it is without property() and measure(). */
 static void run_both_phases(execution *x)
 {
     run_result *r = x->result;
     bool can_settle = run_experiment(x, longest_experiment(x->scenario));
+    if (can_settle && !x->outlives_clients && !r->no_events_left && clients_have_left_work(x)) {
+        x->outlives_clients = x->skips_endless_faults = true;
+        can_settle = continue_experiment(x);
+    }
     x->unseen = unseen_now(x->session);
     r->worked_until = end_of_work(x, r->status != RUN_DONE);
     world_set_worked_until(x->session->world, r->worked_until < 0 ? INT64_MAX : r->worked_until);
@@ -440,28 +477,13 @@ static void begin_epilogue(execution *x)
     world *w = x->session->world;
     x->result->epilogue = (moment_of_run){world_records(w), world_now(w)};
     x->outlives_clients = true;
-    x->only_measures = !has_own_property(x->scenario);
+    x->skips_endless_faults = !has_own_property(x->scenario);
     world_begin_epilogue(w);
     if (x->checker) {
         checker_begin_epilogue(x->checker, w);
     }
     world_remove_observers(w);
     attach_observers(x);
-}
-
-static int64_t end_of_experiment(const execution *x)
-{
-    return MIN(longest_experiment(x->scenario), last_work(x));
-}
-
-/* Has the first phase ended only because the clients have? If the second one has stopped the faults
- * since then, only the rest of a `duration` is left. */
-static bool has_experiment_left(const execution *x)
-{
-    int64_t now = world_now(x->session->world);
-    return !x->is_blocked && session_is_complete(x->session) &&
-           (x->result->settled ? now < x->scenario->duration
-                               : now <= longest_experiment(x->scenario));
 }
 
 static bool needs_epilogue(const execution *x)
@@ -474,12 +496,8 @@ static bool needs_epilogue(const execution *x)
 static void run_epilogue(execution *x)
 {
     uint64_t faults_before = faults_done(x->session->faults, x->session->world);
-    bool can_settle = true;
     begin_epilogue(x);
-    if (has_experiment_left(x) && end_of_experiment(x) >= world_now(x->session->world)) {
-        x->result->settled = false;
-        can_settle = run_experiment(x, end_of_experiment(x));
-    }
+    bool can_settle = continue_experiment(x);
     x->result->epilogue_faults = faults_done(x->session->faults, x->session->world) - faults_before;
     if (can_settle) {
         execution_settle(x);

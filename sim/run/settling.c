@@ -233,14 +233,19 @@ static char *why_still_at_work(const execution *x)
                                : NULL;
 }
 
+bool execution_has_unawaited_request(const execution *x)
+{
+    const session *s = x->session;
+    return faults_request_waits(s->faults, s->world) ||
+           (s->processes && processes_have_left_request(s->processes, s->world));
+}
+
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers. */
 static void run_settling(execution *x)
 {
     uint32_t rounds = 0, quiet = 0;
-    /* No client says when a request of a fault is complete, or one that a process has left. */
     const session *s = x->session;
-    x->outlives_clients |= faults_request_waits(s->faults, s->world) ||
-                           (s->processes && processes_have_left_request(s->processes, s->world));
+    x->outlives_clients |= execution_has_unawaited_request(x);
     /* Processes on paused nodes count as idle, but some of these pauses end now. */
     bool takes_place = !is_idle(x, rounds) || x->unseen.paused->len > 0;
     if (takes_place && !x->result->settled) { /* otherwise the epilogue continues this phase */

@@ -59,10 +59,38 @@ Test (watching, a_property_sees_the_whole_duration_although_an_election_has_sett
         "function() end }, "
         "on_boot = function(me) me:indicate('LEADER', { leader = 0 }) me:arm('t', '1ms') end, "
         "on_timer = { t = function(me) me:arm('t', '1ms') end } } "
-        "return scenario { nodes = 1, run = a {}, duration = '1s', settle = '100ms', "
+        "local above = algorithm { name = 'above', provides = 'other', uses = { 'election' }, "
+        "on_indication = { LEADER = function() end } } "
+        "return scenario { nodes = 1, run = above { election = a {} }, "
+        "duration = '1s', settle = '100ms', "
         "preempt = false, processes = { process(0, function(p) end) } }",
         1, &(run_options){.restore_after = 500});
     cr_expect_eq(o.result->epilogue.at, 100000000);
     cr_expect_eq(o.result->ended_at, 1100000000);
     outcome_clear(&o);
+}
+
+/* The only process has ended before the first message arrives. */
+Test (watching, faults_still_hit_a_request_that_a_process_has_left) {
+    static const char *const causes[] = {"at('500us', crash(1))", "when('NEWS', cut(2, 0))",
+                                         "at('500us', set_links { loss = '99.99%' })"};
+    for (size_t i = 0; i < G_N_ELEMENTS(causes); i++) {
+        char *text = g_strdup_printf(
+            "local function pass(me) me:send((me.id + 1) %% 3, 'NEWS') end\n"
+            "local a = algorithm { name = 'a', provides = 'news', messages = { NEWS = 'news' },\n"
+            "  requests = { TELL = {} }, indications = { BACK = {} },\n"
+            "  answers = { TELL = 'BACK' },\n"
+            "  on_request = { TELL = pass }, on_message = { NEWS = function(me)\n"
+            "    if me.id == 0 then me:indicate('BACK') else pass(me) end end } }\n"
+            "property('returns', 'it returns', function(run)\n"
+            "  if #run.BACK == 0 then return 'lost' end end)\n"
+            "return scenario { nodes = 3, preempt = false, run = a {}, faults = { %s },\n"
+            "  processes = { process(0, function(p)\n"
+            "    p:ask('TELL', {}, { timeout = '1us' }) end) } }",
+            causes[i]);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, "returns")->finding.verdict, VERDICT_VIOLATED, "%s", causes[i]);
+        outcome_clear(&o);
+        g_free(text);
+    }
 }

@@ -1,5 +1,6 @@
 -- Does dasim survive random system calls, also with the descriptors of other processes?
-local methods = { "pipe", "mkfifo", "open", "read", "write", "close", "dup", "nonblock", "available",
+local methods = {
+  "pipe", "mkfifo", "open", "read", "write", "close", "dup", "nonblock", "available",
   "select", "send", "receive", "fork", "wait", "signal", "socket", "socketpair", "bind", "listen",
   "accept", "connect", "send_to", "receive_from", "shutdown", "address", "reuse_address", "error",
   "unlink", "attach", "test_and_set", "compare_and_swap", "fetch_and_add", "detach", "semaphore",
