@@ -49,4 +49,25 @@ void execution_settle(execution *x);
 /* After that: would the second phase have been longer with `outlives_clients`? */
 bool execution_has_settling_left(const execution *x);
 
+static inline const property *const *properties_of(const scenario *s)
+{
+    return (const property *const *)s->properties->pdata;
+}
+
+static inline const property *const *measures_of(const scenario *s)
+{
+    return (const property *const *)s->measures->pdata;
+}
+
+/* observers.c */
+void observers_make(execution *x);
+void observers_attach(execution *x); /* to the present world, which has none */
+/* Notify the observers of the caller, before the first record and after the results. */
+void observers_begin(const execution *x);
+void observers_end(const execution *x);
+/* Why an observer cannot take more records, to be freed; NULL: all can. */
+char *observers_why_full(const execution *x);
+/* Adds the values of measure() to the metrics. */
+void observers_finish_measures(const execution *x, const world *w, run_end end);
+
 #endif

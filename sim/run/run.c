@@ -1,4 +1,4 @@
-/* A run: its observers, its first phase and its results. The second phase is in settling.c. */
+/* A run: its first phase, its epilogue and its results. The second phase is in settling.c. */
 #include "run/run.h"
 
 #include "run/crashes.h"
@@ -11,7 +11,6 @@
 #include "base/duration.h"
 #include "confine/limits.h"
 #include "drive/chaos.h"
-#include "observe/metric_table.h"
 #include "script/external.h"
 
 #include <inttypes.h>
@@ -19,38 +18,7 @@
 
 enum { SLICE = 1 << 12 }; /* events between two checks of what else can end the run */
 
-/* ------------------------------------------------------------------------------- observers */
-
-static const property *const *properties_of(const scenario *s)
-{
-    return (const property *const *)s->properties->pdata;
-}
-
-static const property *const *measures_of(const scenario *s)
-{
-    return (const property *const *)s->measures->pdata;
-}
-
-/* The values of measure() are metrics. */
-static void finish_measures(const execution *x, const world *w, run_end end)
-{
-    GArray *unused = verdicts_new();
-    checker_finish(x->measures, w, end, unused);
-    verdicts_free(unused);
-    for (const property *const *p = measures_of(x->scenario); *p; p++) {
-        measured_value value = scenario_measured(*p);
-        const char *unit = value.is_duration ? "ns" : "";
-        const metric_kind *kind = metric_learn((*p)->name, (*p)->statement, unit, true);
-        if (value.exists && kind) {
-            histogram *times = value.is_duration ? histogram_new() : NULL;
-            if (times) {
-                histogram_add(times, value.numerator);
-            }
-            metric_set_own(x->result->metrics, kind,
-                           (metric_value){value.numerator, value.denominator, times});
-        }
-    }
-}
+/* ----------------------------------------------------------------------------- preparation */
 
 static bool property_outlives_clients(const execution *x)
 {
@@ -58,44 +26,6 @@ static bool property_outlives_clients(const execution *x)
     return verdicts_outlive_clients(x->session->world, properties_of(x->scenario),
                                     (const expectation *)(const void *)expected->data,
                                     expected->len);
-}
-
-static void make_checker(execution *x)
-{
-    const world *w = x->session->world;
-    const property *const *properties = properties_of(x->scenario);
-    const GArray *all = x->scenario->expectations;
-    const expectation *expected = (const expectation *)(const void *)all->data;
-    if (x->options->only_needed) {
-        properties = x->needed = verdicts_needed(w, properties, expected, all->len);
-    }
-    x->checker = checker_new(w, properties, expected, all->len);
-}
-
-static void make_observers(execution *x)
-{
-    x->digest = digest_new();
-    if (!x->options->without_results) {
-        x->hits = x->options->chaos ? fault_hits_new(x->session->world) : NULL;
-        x->result->metrics =
-            metrics_new(x->session->world, x->scenario->warm_up, x->scenario->duration);
-        x->result->notes = x->scenario->process_count > 0 ? notes_new() : NULL;
-        x->result->breaches = breaches_new(x->session->world);
-        x->result->reach = reach_new(x->scenario);
-        make_checker(x);
-        x->measures = checker_new(x->session->world, measures_of(x->scenario), NULL, 0);
-    }
-}
-
-/* Why an observer cannot take more records, to be freed; NULL: all can. */
-static char *why_full(const execution *x)
-{
-    char *reason = NULL;
-    for (size_t i = 0; i < x->options->observer_count && reason == NULL; i++) {
-        const run_observer *each = &x->options->observers[i];
-        reason = each->why_full ? each->why_full(each->self) : NULL;
-    }
-    return reason;
 }
 
 /* Far more messages than an algorithm needs: 4 million, or four for each pair of nodes, and 512 MiB
@@ -111,39 +41,6 @@ static void limit_pending(world *w, uint64_t memory)
     world_limit_pending(w, events, bytes);
 }
 
-static void attach_observers(execution *x)
-{
-    world *w = x->session->world;
-    observer each;
-    if (x->hits) {
-        each = fault_hits_observer(x->hits);
-        world_observe(w, &each);
-    }
-    if (x->result->metrics && !world_is_in_epilogue(w)) {
-        each = metrics_observer(x->result->metrics);
-        world_observe(w, &each);
-    }
-    if (x->result->notes) {
-        each = notes_observer(x->result->notes);
-        world_observe(w, &each);
-    }
-    if (x->result->breaches) {
-        each = breaches_observer(x->result->breaches);
-        world_observe(w, &each);
-    }
-    if (x->checker) {
-        checker_observe(x->checker, w);
-        checker_observe(x->measures, w);
-    }
-    for (size_t i = 0; i < x->options->observer_count; i++) {
-        const run_observer *next = &x->options->observers[i];
-        each = (observer){next->self, next->on_record};
-        if (next->on_record) {
-            world_observe(w, &each);
-        }
-    }
-}
-
 /* Observers keep no pointer to the world, so they can continue with a restored one. */
 static void prepare_world(execution *x)
 {
@@ -156,31 +53,11 @@ static void prepare_world(execution *x)
     if (x->options->watched_write) {
         world_watch_write(w, x->options->watched_write);
     }
-    attach_observers(x);
+    observers_attach(x);
     if (x->result->reach) {
         reach_follow(x->result->reach, w);
     }
     limit_pending(w, x->options->memory);
-}
-
-static void begin_observers(const execution *x)
-{
-    for (size_t i = 0; i < x->options->observer_count; i++) {
-        const run_observer *each = &x->options->observers[i];
-        if (each->begin) {
-            each->begin(each->self, x->scenario, x->session->world, x->result->seed);
-        }
-    }
-}
-
-static void end_observers(const execution *x)
-{
-    for (size_t i = 0; i < x->options->observer_count; i++) {
-        const run_observer *each = &x->options->observers[i];
-        if (each->end) {
-            each->end(each->self, x->scenario, x->result);
-        }
-    }
 }
 
 /* ---------------------------------------------------------------------------------- phases */
@@ -275,7 +152,7 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
         if (interrupted && *interrupted) {
             continue;
         }
-        char *full = why_full(x);
+        char *full = observers_why_full(x);
         if (full) {
             return execution_end_early(x, RUN_LIMIT, full);
         }
@@ -483,7 +360,7 @@ static void begin_epilogue(execution *x)
         checker_begin_epilogue(x->checker, w);
     }
     world_remove_observers(w);
-    attach_observers(x);
+    observers_attach(x);
 }
 
 static bool needs_epilogue(const execution *x)
@@ -555,7 +432,7 @@ static void finish(execution *x)
         end.has_events = !r->no_events_left;
         checker_finish(x->checker, w, end, r->verdicts);
         name_processes(x->scenario, r->verdicts);
-        finish_measures(x, w, end);
+        observers_finish_measures(x, w, end);
         checker_free(x->checker);
         checker_free(x->measures);
         g_free(x->needed);
@@ -607,17 +484,17 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.result->seed = seed;
     x.result->verdicts = verdicts_new();
     x.result->chaos = x.options->chaos;
-    make_observers(&x);
+    observers_make(&x);
     x.outlives_clients = property_outlives_clients(&x);
     prepare_world(&x);
-    begin_observers(&x);
+    observers_begin(&x);
     world_start(x.session->world);
     run_both_phases(&x);
     if (needs_epilogue(&x)) {
         run_epilogue(&x);
     }
     finish(&x);
-    end_observers(&x);
+    observers_end(&x);
     return x.result;
 }
 

@@ -1,0 +1,114 @@
+/* The observers of a run: metrics, properties, and those of the caller, such as traces. */
+#include "run/execution.h"
+
+#include "observe/metric_table.h"
+
+void observers_finish_measures(const execution *x, const world *w, run_end end)
+{
+    GArray *unused = verdicts_new();
+    checker_finish(x->measures, w, end, unused);
+    verdicts_free(unused);
+    for (const property *const *p = measures_of(x->scenario); *p; p++) {
+        measured_value value = scenario_measured(*p);
+        const char *unit = value.is_duration ? "ns" : "";
+        const metric_kind *kind = metric_learn((*p)->name, (*p)->statement, unit, true);
+        if (value.exists && kind) {
+            histogram *times = value.is_duration ? histogram_new() : NULL;
+            if (times) {
+                histogram_add(times, value.numerator);
+            }
+            metric_set_own(x->result->metrics, kind,
+                           (metric_value){value.numerator, value.denominator, times});
+        }
+    }
+}
+
+static void make_checker(execution *x)
+{
+    const world *w = x->session->world;
+    const property *const *properties = properties_of(x->scenario);
+    const GArray *all = x->scenario->expectations;
+    const expectation *expected = (const expectation *)(const void *)all->data;
+    if (x->options->only_needed) {
+        properties = x->needed = verdicts_needed(w, properties, expected, all->len);
+    }
+    x->checker = checker_new(w, properties, expected, all->len);
+}
+
+void observers_make(execution *x)
+{
+    x->digest = digest_new();
+    if (!x->options->without_results) {
+        x->hits = x->options->chaos ? fault_hits_new(x->session->world) : NULL;
+        x->result->metrics =
+            metrics_new(x->session->world, x->scenario->warm_up, x->scenario->duration);
+        x->result->notes = x->scenario->process_count > 0 ? notes_new() : NULL;
+        x->result->breaches = breaches_new(x->session->world);
+        x->result->reach = reach_new(x->scenario);
+        make_checker(x);
+        x->measures = checker_new(x->session->world, measures_of(x->scenario), NULL, 0);
+    }
+}
+
+char *observers_why_full(const execution *x)
+{
+    char *reason = NULL;
+    for (size_t i = 0; i < x->options->observer_count && reason == NULL; i++) {
+        const run_observer *each = &x->options->observers[i];
+        reason = each->why_full ? each->why_full(each->self) : NULL;
+    }
+    return reason;
+}
+
+void observers_attach(execution *x)
+{
+    world *w = x->session->world;
+    observer each;
+    if (x->hits) {
+        each = fault_hits_observer(x->hits);
+        world_observe(w, &each);
+    }
+    if (x->result->metrics && !world_is_in_epilogue(w)) {
+        each = metrics_observer(x->result->metrics);
+        world_observe(w, &each);
+    }
+    if (x->result->notes) {
+        each = notes_observer(x->result->notes);
+        world_observe(w, &each);
+    }
+    if (x->result->breaches) {
+        each = breaches_observer(x->result->breaches);
+        world_observe(w, &each);
+    }
+    if (x->checker) {
+        checker_observe(x->checker, w);
+        checker_observe(x->measures, w);
+    }
+    for (size_t i = 0; i < x->options->observer_count; i++) {
+        const run_observer *next = &x->options->observers[i];
+        each = (observer){next->self, next->on_record};
+        if (next->on_record) {
+            world_observe(w, &each);
+        }
+    }
+}
+
+void observers_begin(const execution *x)
+{
+    for (size_t i = 0; i < x->options->observer_count; i++) {
+        const run_observer *each = &x->options->observers[i];
+        if (each->begin) {
+            each->begin(each->self, x->scenario, x->session->world, x->result->seed);
+        }
+    }
+}
+
+void observers_end(const execution *x)
+{
+    for (size_t i = 0; i < x->options->observer_count; i++) {
+        const run_observer *each = &x->options->observers[i];
+        if (each->end) {
+            each->end(each->self, x->scenario, x->result);
+        }
+    }
+}
