@@ -1,4 +1,4 @@
-/* A run while it is in progress. Private to run.c and settling.c. */
+/* A run while it is in progress. Private to this folder. */
 #ifndef DASIM_RUN_EXECUTION_H
 #define DASIM_RUN_EXECUTION_H
 
