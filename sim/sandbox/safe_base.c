@@ -72,6 +72,15 @@ static int protected_call_with_handler(lua_State *lua)
     return finish_call(lua, status, 2);
 }
 
+static void push_type_name(lua_State *lua, int index)
+{
+    int type = luaL_getmetafield(lua, index, "__name");
+    if (type != LUA_TSTRING) {
+        lua_pop(lua, type != LUA_TNIL);
+        lua_pushstring(lua, luaL_typename(lua, index));
+    }
+}
+
 const char *sandbox_tostring(lua_State *lua, int index, size_t *size)
 {
     if (luaL_callmeta(lua, index, "__tostring")) {
@@ -88,9 +97,7 @@ const char *sandbox_tostring(lua_State *lua, int index, size_t *size)
     case LUA_TSTRING:
         return luaL_tolstring(lua, index, size);
     default: /* luaL_tolstring() would add the address */
-        if (luaL_getmetafield(lua, index, "__name") == LUA_TSTRING)
-            return lua_tolstring(lua, -1, size);
-        lua_pushstring(lua, luaL_typename(lua, index));
+        push_type_name(lua, index);
         return lua_tolstring(lua, -1, size);
     }
 }

@@ -223,8 +223,8 @@ int pattern_push_all(matching *m, const char *from, const char *end)
 static bool is_plain(const char *text, size_t size)
 {
     for (size_t i = 0; i < size; i++)
-        if (text[i] == 0 || strchr("^$*+?.([%-", text[i]))
-            return text[i] == 0 ? is_plain(text + i + 1, size - i - 1) : false;
+        if (text[i] != 0 && strchr("^$*+?.([%-", text[i]))
+            return false;
     return true;
 }
 
@@ -233,8 +233,8 @@ static size_t start_argument(lua_State *lua, int index, size_t size)
 {
     lua_Integer i = luaL_optinteger(lua, index, 1);
     if (i < 0)
-        i = -i > (lua_Integer)size || i == LUA_MININTEGER ? 1 : (lua_Integer)size + i + 1;
-    return i <= 1 ? 0 : (size_t)i - 1;
+        i = i < -(lua_Integer)size ? 1 : (lua_Integer)size + i + 1;
+    return i <= 1 ? 0 : (size_t)MIN(i - 1, (lua_Integer)size + 1);
 }
 
 static int find_plain(lua_State *lua, const char *s, size_t size, const char *text, size_t n)
@@ -333,7 +333,7 @@ int safe_gmatch(lua_State *lua)
     size_t start = start_argument(lua, 3, size);
     lua_settop(lua, 2);
     pattern_read(lua, text, n, false);
-    lua_pushinteger(lua, (lua_Integer)MIN(start, size + 1));
+    lua_pushinteger(lua, (lua_Integer)start);
     lua_pushinteger(lua, -1);
     lua_rotate(lua, 2, -1);
     lua_pushcclosure(lua, next_match, 5);

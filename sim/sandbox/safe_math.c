@@ -9,6 +9,7 @@
 
 #include <lauxlib.h>
 #include <lualib.h>
+#include <math.h>
 
 #define POWER_UNITS 400
 
@@ -67,6 +68,10 @@ static int absolute(lua_State *lua)
         lua_replace(lua, 1);
     }
     lua_settop(lua, 1);
+    if (lua_type(lua, 1) == LUA_TNUMBER && !lua_isinteger(lua, 1)) {
+        lua_pushnumber(lua, fabs(lua_tonumber(lua, 1))); /* -0.0 is not less than 0.0 */
+        return 1;
+    }
     lua_pushvalue(lua, 1);
     lua_arith(lua, LUA_OPUNM);
     lua_pushvalue(lua, lua_compare(lua, 1, 2, LUA_OPLT) ? 2 : 1);

@@ -69,7 +69,8 @@ static void skip_text(scan *s)
     char quote = *s->at++;
     while (s->at < s->end && *s->at != quote && *s->at != '\n' && *s->at != '\r') {
         if (*s->at == '\\' && s->at + 1 < s->end) {
-            bool skips_blanks = s->at[1] == 'z';
+            /* A line end can have two bytes. */
+            bool skips_blanks = s->at[1] == 'z' || s->at[1] == '\r' || s->at[1] == '\n';
             count_lines(s, s->at + 2);
             while (skips_blanks && s->at < s->end && g_ascii_isspace(*s->at))
                 count_lines(s, s->at + 1);

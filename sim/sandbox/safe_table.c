@@ -85,7 +85,7 @@ static int remove_at(lua_State *lua)
     if (!lua_isnil(lua, 2))
         luaL_argcheck(lua,
                       (lua_Unsigned)size + 1 - (lua_Unsigned)position <= (lua_Unsigned)size ||
-                          position == size || size + 1 == position,
+                          position == size,
                       2, "position out of bounds");
     if (!push_copy(lua, position))
         lua_geti(lua, 1, position);

@@ -255,6 +255,14 @@ static const attack RANGES[] = {
     {"many bytes", "('x'):rep(1e6):byte(1, -1)", RAISED, "string slice too long"},
     {"byte out of range", "string.char(256)", RAISED, "value out of range"},
     {"random from nothing", "math.random(2, 1)", RAISED, "interval is empty"},
+    {"__name that is no string",
+     "print(('x'):rep(2000), setmetatable({}, {__name = 1}), ('y'):rep(9000))", HARMLESS, NULL},
+    {"negative zero", "assert(1 / math.abs(-0.0) > 0)", HARMLESS, NULL},
+    {"pattern of zeros", "assert(not ('x'):find(('\\0'):rep(1e6)))", HARMLESS, NULL},
+    {"extreme starts",
+     "assert(('x'):find('x', math.mininteger) and not ('x'):find('x', (1 << 32) + 1))", HARMLESS,
+     NULL},
+    {"string that continues after CRLF", "assert(#'a\\\r\n\303\251' == 4)", HARMLESS, NULL},
     {"select with a lie", "select(0)", RAISED, "index out of range"},
 };
 
