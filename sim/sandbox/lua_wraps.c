@@ -4,7 +4,7 @@
  * change. sandbox_self_test() checks this.
  *
  * Some replacements make a result constant that would differ between processes or machines. The
- * others charge for work that the interpreter does within one instruction. They cannot raise an
+ * others charge for work that the interpreter does within one instruction. Most cannot raise an
  * error, because Lua is not always in a consistent state there; the next instruction raises it.
  *
  * New keys of tables are checked here, too. That may raise an error, as Lua does for the key nil.
@@ -24,7 +24,8 @@
 #define POWER_UNITS 400
 #define FLOAT_TEXT_UNITS 60
 #define CHAIN_UNITS 2
-#define CHAIN_MAX 64 /* colliding keys in a row; by chance there are fewer than 10 */
+#define NUMERAL_USUAL 200 /* bytes */
+#define CHAIN_MAX 64      /* colliding keys in a row; by chance there are fewer than 10 */
 
 typedef struct lua_value {
     union {
@@ -38,11 +39,19 @@ typedef struct lua_value {
 #define TYPE_USERDATA (LUA_TUSERDATA | 1 << 6)
 #define EVENT_MODE 3  /* TM_MODE in ltm.h */
 #define EVENT_EQUAL 5 /* TM_EQ */
+#define EVENT_CALL 23 /* TM_CALL */
 
 static void spend(uint64_t units)
 {
     if (sandbox_running)
         sandbox_spend(sandbox_running, units);
+}
+
+/* For work that one instruction can repeat very often. It raises the error immediately. */
+static void charge(uint64_t units)
+{
+    if (sandbox_running)
+        sandbox_charge(sandbox_running->running, units);
 }
 
 /* ------------------------------------------------------------------------------- made constant */
@@ -75,8 +84,11 @@ void __wrap_luaO_tostring(lua_State *lua, struct lua_value *value)
 
 size_t __wrap_luaO_str2num(const char *text, struct lua_value *value)
 {
-    if (sandbox_running)
-        spend(strlen(text) / 4);
+    size_t size = strlen(text);
+    if (size > NUMERAL_USUAL)
+        charge(size / 4); /* it can be each of 100,000 arguments */
+    else
+        spend(size / 4);
     return luaO_str2num(text, value);
 }
 
@@ -94,7 +106,7 @@ void sandbox_check_string_order(sandbox *s, sandbox_order_check check)
 /* In the locale "C", this is strcmp. An error is possible here, as in every comparison. */
 int __wrap_strcoll(const char *a, const char *b)
 {
-    spend(2 + strlen(a) / 16);
+    charge(2 + strlen(a) / 16);
     if (sandbox_running && sandbox_running->check_order)
         sandbox_running->check_order(sandbox_running->running, a, b);
     return strcmp(a, b);
@@ -109,6 +121,23 @@ const struct lua_value *__wrap_luaT_gettm(struct lua_table *events, int event,
         return NULL;
     spend(CHAIN_UNITS);
     return luaT_gettm(events, event, name);
+}
+
+/* Each step in a chain of __call moves all arguments and adds one. The chain can be a cycle. */
+const struct lua_value *__wrap_luaT_gettmbyobj(lua_State *lua, const struct lua_value *object,
+                                               int event)
+{
+    if (event == EVENT_CALL)
+        charge(CHAIN_UNITS + (uint64_t)lua_gettop(lua) / 4);
+    return luaT_gettmbyobj(lua, object, event);
+}
+
+/* Moves the results of a function to its caller. */
+void __wrap_luaD_poscall(lua_State *lua, struct lua_call *call, int results)
+{
+    luaD_poscall(lua, call, results);
+    if (results >= 4)
+        spend((uint64_t)results / 4);
 }
 
 /* Copies the arguments `...`; the stack then has at least that many values. */
@@ -137,10 +166,22 @@ typedef struct lua_table {
     table_node *nodes;
 } lua_table;
 
+static size_t room_of(const lua_table *table)
+{
+    return ((size_t)1 << table->log_size) + 2 * (size_t)table->limit;
+}
+
 size_t sandbox_table_room(lua_State *lua, int index)
 {
-    const lua_table *table = lua_topointer(lua, index);
-    return ((size_t)1 << table->log_size) + 2 * (size_t)table->limit;
+    return room_of(lua_topointer(lua, index));
+}
+
+/* A loop over a table also visits the slots of keys that were removed. */
+int __wrap_luaH_next(lua_State *lua, struct lua_table *table, struct lua_value *key)
+{
+    if ((key->type & 0x0f) == LUA_TNIL)
+        spend(room_of(table) / 64);
+    return luaH_next(lua, table, key);
 }
 
 /* A new block without a type is an array; only the hash part of a table can be a large one. */

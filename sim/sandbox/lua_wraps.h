@@ -28,6 +28,13 @@ const struct lua_value *luaT_gettm(struct lua_table *events, int event, struct l
 void __wrap_luaT_getvarargs(lua_State *lua, struct lua_call *call, struct lua_value *where,
                             int wanted);
 void luaT_getvarargs(lua_State *lua, struct lua_call *call, struct lua_value *where, int wanted);
+const struct lua_value *__wrap_luaT_gettmbyobj(lua_State *lua, const struct lua_value *object,
+                                               int event);
+const struct lua_value *luaT_gettmbyobj(lua_State *lua, const struct lua_value *object, int event);
+void __wrap_luaD_poscall(lua_State *lua, struct lua_call *call, int results);
+void luaD_poscall(lua_State *lua, struct lua_call *call, int results);
+int __wrap_luaH_next(lua_State *lua, struct lua_table *table, struct lua_value *key);
+int luaH_next(lua_State *lua, struct lua_table *table, struct lua_value *key);
 void *__wrap_luaM_malloc_(lua_State *lua, size_t size, int type);
 void *luaM_malloc_(lua_State *lua, size_t size, int type);
 void __wrap_luaH_finishset(lua_State *lua, struct lua_table *table, const struct lua_value *key,

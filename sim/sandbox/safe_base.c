@@ -10,10 +10,14 @@
 #include <stdio.h>
 #include <string.h>
 
-/* An error is expensive: Lua searches the code of the function for names of variables. */
+/* An error is expensive: Lua searches the code of the function for names of variables, and
+ * visits all calls that are in progress. */
 static void charge_error(lua_State *lua)
 {
     sandbox_charge(lua, 500 + sandbox_of(lua)->source / 2);
+    lua_Debug call;
+    for (int depth = 256; lua_getstack(lua, depth, &call); depth *= 2)
+        sandbox_charge(lua, (uint64_t)depth);
 }
 
 /* Ends pcall and xpcall, also as a continuation. `extra`: number of values below the results. */

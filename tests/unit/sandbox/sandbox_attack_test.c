@@ -110,6 +110,23 @@ static const attack HIDDEN_WORK[] = {
      "local t = {} for i = 1, 99999 do t[i] = 1 end local function g() end local function f(...) "
      "while true do g(...) end end f(table.unpack(t))",
      BUDGET, ENDLESS},
+    {"loop of __call", "local m = {} m.__call = setmetatable({}, m) m.__call()", BUDGET, ENDLESS},
+    {"many results of many calls",
+     "local function f(n) if n == 0 then return table.unpack({}, 1, 9e4) end "
+     "return 1, f(n - 1) end f(1e4)",
+     BUDGET, ENDLESS},
+    {"errors inside of many calls",
+     "local function f(n) for i = 1, n == 0 and 1e4 or 0 do pcall(error) end "
+     "if n > 0 then f(n - 1) end end f(2e4)",
+     BUDGET, ENDLESS},
+    {"maximum of many long texts",
+     "local s, t = ('x'):rep(1e7), {} for i = 1, 9e4 do t[i] = s end "
+     "math.max(table.unpack(t))",
+     BUDGET, ENDLESS},
+    {"many long numerals",
+     "local s, t = ('0'):rep(1e7), {} for i = 1, 9e4 do t[i] = s end "
+     "string.char(table.unpack(t))",
+     BUDGET, ENDLESS},
     {"next of an empty shell",
      "local t = {} for i = 1, 30000 do t['k' .. i] = 1 end for i = 1, 30000 do t['k' .. i] = nil "
      "end while true do next(t) end",
