@@ -11,15 +11,16 @@
 #include <lauxlib.h>
 #include <string.h>
 
-static const char content_key; /* its address is a key of the metatables */
+static char content_key, protection_key; /* their addresses are keys of metatables */
 
 bool sandbox_open_constant(lua_State *lua, int index)
 {
+    index = lua_absindex(lua, index);
     if (lua_type(lua, index) != LUA_TTABLE || !lua_getmetatable(lua, index))
         return false;
     bool is_constant = lua_rawgetp(lua, -1, &content_key) == LUA_TTABLE;
     if (is_constant)
-        lua_copy(lua, -1, index < 0 ? index - 2 : index);
+        lua_copy(lua, -1, index);
     lua_pop(lua, 2);
     return is_constant;
 }
@@ -30,21 +31,33 @@ void sandbox_open_constants(lua_State *lua)
         sandbox_open_constant(lua, i);
 }
 
+void sandbox_protect(lua_State *lua)
+{
+    lua_pushboolean(lua, false);
+    lua_setfield(lua, -2, "__metatable");
+    lua_pushboolean(lua, true);
+    lua_rawsetp(lua, -2, &protection_key);
+}
+
 bool sandbox_is_protected(lua_State *lua, int index)
 {
     int top = lua_gettop(lua);
     bool is =
-        lua_getmetatable(lua, index) &&
-        (lua_rawgetp(lua, top + 1, &content_key) != LUA_TNIL ||
-         (luaL_getmetafield(lua, index < 0 ? index - 2 : index, "__metatable") == LUA_TBOOLEAN &&
-          !lua_toboolean(lua, -1)));
+        lua_getmetatable(lua, index) && (lua_rawgetp(lua, top + 1, &content_key) != LUA_TNIL ||
+                                         lua_rawgetp(lua, top + 1, &protection_key) != LUA_TNIL);
     lua_settop(lua, top);
     return is;
 }
 
 static bool is_metamethod(lua_State *lua, int key)
 {
-    return lua_type(lua, key) == LUA_TSTRING && strncmp(lua_tostring(lua, key), "__", 2) == 0;
+    static const char *const events[] = {"add",   "band",     "bnot",  "bor",       "bxor", "call",
+                                         "close", "concat",   "div",   "eq",        "idiv", "index",
+                                         "le",    "len",      "lt",    "metatable", "mod",  "mul",
+                                         "name",  "newindex", "pairs", "pow",       "shl",  "shr",
+                                         "sub",   "tostring", "unm",   NULL};
+    const char *name = lua_type(lua, key) == LUA_TSTRING ? lua_tostring(lua, key) : "";
+    return strncmp(name, "__", 2) == 0 && g_strv_contains(events, name + 2);
 }
 
 /* `self.__index = self` is usual in a constructor, and carries no information. */

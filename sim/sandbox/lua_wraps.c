@@ -184,6 +184,13 @@ int __wrap_luaH_next(lua_State *lua, struct lua_table *table, struct lua_value *
     return luaH_next(lua, table, key);
 }
 
+/* Lua calls __gc without any limit, so no table gets one. A userdata begins like a table. */
+void __wrap_luaC_checkfinalizer(lua_State *lua, void *object, struct lua_table *events)
+{
+    if (((const lua_table *)object)->type != LUA_TTABLE)
+        luaC_checkfinalizer(lua, object, events);
+}
+
 /* A new block without a type is an array; only the hash part of a table can be a large one. */
 void *__wrap_luaM_malloc_(lua_State *lua, size_t size, int type)
 {

@@ -35,6 +35,8 @@ void __wrap_luaD_poscall(lua_State *lua, struct lua_call *call, int results);
 void luaD_poscall(lua_State *lua, struct lua_call *call, int results);
 int __wrap_luaH_next(lua_State *lua, struct lua_table *table, struct lua_value *key);
 int luaH_next(lua_State *lua, struct lua_table *table, struct lua_value *key);
+void __wrap_luaC_checkfinalizer(lua_State *lua, void *object, struct lua_table *events);
+void luaC_checkfinalizer(lua_State *lua, void *object, struct lua_table *events);
 void *__wrap_luaM_malloc_(lua_State *lua, size_t size, int type);
 void *luaM_malloc_(lua_State *lua, size_t size, int type);
 void __wrap_luaH_finishset(lua_State *lua, struct lua_table *table, const struct lua_value *key,

@@ -217,8 +217,7 @@ static void explain_absent(lua_State *lua)
     lua_createtable(lua, 0, 2);
     lua_pushcfunction(lua, global_is_absent);
     lua_setfield(lua, -2, "__index");
-    lua_pushboolean(lua, false);
-    lua_setfield(lua, -2, "__metatable");
+    sandbox_protect(lua);
     lua_setmetatable(lua, -2);
 }
 

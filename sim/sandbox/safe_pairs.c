@@ -207,6 +207,7 @@ static lua_Integer keys_until(lua_State *lua)
 static int next_pair(lua_State *lua)
 {
     lua_settop(lua, 2);
+    sandbox_open_constant(lua, lua_upvalueindex(1)); /* it can have become constant */
     lua_Integer i = keys_until(lua);
     for (;;) {
         if (lua_rawgeti(lua, lua_upvalueindex(2), ++i) == LUA_TNIL)
@@ -220,6 +221,15 @@ static int next_pair(lua_State *lua)
     lua_pushinteger(lua, i);
     lua_replace(lua, lua_upvalueindex(3));
     return 2;
+}
+
+void sandbox_open_pairs(lua_State *lua, int index)
+{
+    index = lua_absindex(lua, index);
+    if (lua_tocfunction(lua, index) == next_pair) {
+        lua_getupvalue(lua, index, 1);
+        lua_replace(lua, index);
+    }
 }
 
 static void push_iterator(lua_State *lua, int table)

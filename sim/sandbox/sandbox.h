@@ -109,7 +109,11 @@ void sandbox_make_constant(lua_State *lua, lua_CFunction refuse);
  * true. That table must not be changed, or given to a script. */
 bool sandbox_open_constant(lua_State *lua, int index);
 void sandbox_open_constants(lua_State *lua); /* the same for all arguments of a C function */
-/* Is the table constant, or has the host protected it with `__metatable = false`? */
+/* If the value at `index` is an iterator of pairs(), replaces it by its table. */
+void sandbox_open_pairs(lua_State *lua, int index);
+/* Hides the metatable on top of the stack from scripts. rawset() refuses the tables that have it. */
+void sandbox_protect(lua_State *lua);
+/* Is the table constant, or does it have such a metatable? */
 bool sandbox_is_protected(lua_State *lua, int index);
 /* Is it a result of gmatch()? No other function of the libraries changes when it is called. */
 bool sandbox_is_iterator(lua_State *lua, int index);

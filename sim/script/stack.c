@@ -2,6 +2,7 @@
  * loaded at this moment. A component has pointers to the components that it uses. scenario{} puts
  * them into the stack, bottom first; a component with two users is there once. Clients use the
  * components that `run` names. */
+#include "sandbox/sandbox.h"
 #include "script/algorithm.h"
 #include "script/external.h"
 #include "script/script.h"
@@ -330,8 +331,7 @@ static void push_service(lua_State *L, const char *service)
     lua_pushstring(L, service);
     lua_pushcclosure(L, refuse_change, 1);
     lua_setfield(L, -2, "__newindex");
-    lua_pushboolean(L, 0);
-    lua_setfield(L, -2, "__metatable");
+    sandbox_protect(L);
     lua_setmetatable(L, -2);
 }
 

@@ -22,8 +22,7 @@ static void push_metatable(lua_State *L, const shape *s)
     lua_pushlightuserdata(L, (void *)(uintptr_t)s);
     lua_pushcclosure(L, refuse_field, 1);
     lua_setfield(L, -2, "__index");
-    lua_pushboolean(L, false);
-    lua_setfield(L, -2, "__metatable");
+    sandbox_protect(L);
     lua_pushvalue(L, -1);
     lua_rawsetp(L, LUA_REGISTRYINDEX, s);
 }

@@ -11,7 +11,9 @@ static const char tables[] =
     "Class = setmetatable({ __len = function() return 9 end, __call = function(o, x) return x end, "
     "  __tostring = function(o) return 'object ' .. o[1] end }, Base) "
     "Class.__index = Class "
-    "object = setmetatable({ 5, 6 }, Class) list = { 3, 1, 2, name = 'x' } empty = {} ";
+    "object = setmetatable({ 5, 6 }, Class) list = { 3, 1, 2, name = 'x' } empty = {} "
+    "hidden = setmetatable({ n = 0 }, { __metatable = false }) private = { __count = 0 } "
+    "iterator = pairs(list) ";
 
 static int refuse(lua_State *lua)
 {
@@ -33,7 +35,9 @@ static char *result_of(const char *statements, bool are_constant)
     sandbox *s = sandbox_new(1);
     GError *error = NULL;
     char *source =
-        g_strconcat(tables, are_constant ? "constant(Base, Class, object, list, empty) " : "",
+        g_strconcat(tables,
+                    are_constant ? "constant(Base, Class, object, list, empty, hidden, private) "
+                                 : "",
                     statements, NULL);
     lua_register(sandbox_lua(s), "constant", make_all_constant);
     bool ran = sandbox_load(s, "a.lua", source, strlen(source), &error) &&
@@ -55,6 +59,8 @@ Test (constant_table, is_read_like_the_table_before) {
         "local s = '' for _, v in ipairs(list) do s = s .. v end return s",
         "return table.concat(list) .. math.max(table.unpack(list)) .. #table.move(list, 1, 3, 1, "
         "{})",
+        "local s = '' for k, v in iterator do s = s .. k .. v end return s",
+        "return tostring(getmetatable(hidden)) .. hidden.n .. private.__count",
         "return object:sum() .. object.kind .. #object .. rawlen(object) .. object(7)",
         "return tostring(object) .. tostring(getmetatable(object) == Class)",
         "local new = setmetatable({ 1, 2 }, Class) return new:sum() .. #new .. tostring(new)",
@@ -71,6 +77,9 @@ Test (constant_table, is_read_like_the_table_before) {
 Test (constant_table, cannot_be_changed) {
     static const char *const writers[] = {
         "list[1] = 0",
+        "hidden.n = 1",
+        "rawset(hidden, 1, 1)",
+        "private.__count = 1",
         "empty.new = 0",
         "object[1] = 0",
         "getmetatable(object).kind = 0",
@@ -92,4 +101,13 @@ Test (constant_table, cannot_be_changed) {
         g_free(constant);
         g_free(statements);
     }
+}
+
+Test (constant_table, gets_no_finalizer) {
+    char *result = result_of("local calls, class = 0, {} local t = setmetatable({}, class) "
+                             "class.__gc = function() calls = calls + 1 end constant(t) t = nil "
+                             "for i = 1, 20000 do local garbage = {} end return calls",
+                             false);
+    cr_expect_str_eq(result, "0");
+    g_free(result);
 }
