@@ -20,6 +20,11 @@ static void charge_error(lua_State *lua)
         sandbox_charge(lua, (uint64_t)depth);
 }
 
+void sandbox_on_catch(sandbox *s, void (*notify)(void *host))
+{
+    s->on_catch = notify;
+}
+
 /* Ends pcall and xpcall, also as a continuation. `extra`: number of values below the results. */
 static int finish_call(lua_State *lua, int status, lua_KContext extra)
 {
@@ -31,6 +36,9 @@ static int finish_call(lua_State *lua, int status, lua_KContext extra)
     }
     if (sandbox_is_no_memory(lua, status))
         return sandbox_no_memory(lua);
+    const sandbox *s = sandbox_of(lua);
+    if (s->on_catch)
+        s->on_catch(s->host);
     charge_error(lua);
     lua_pushboolean(lua, false);
     lua_pushvalue(lua, -2);

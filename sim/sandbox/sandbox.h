@@ -67,6 +67,8 @@ sandbox *sandbox_of(lua_State *lua);
 /* A pointer for the host, at first NULL. The sandbox does not own it. */
 void sandbox_set_host(sandbox *s, void *host);
 void *sandbox_host(const sandbox *s);
+/* `notify` is called with that pointer when pcall or xpcall of a script has caught an error. */
+void sandbox_on_catch(sandbox *s, void (*notify)(void *host));
 /* `check` is called before Lua compares two strings with < or <=. It may raise an error; otherwise
  * it must not use the state. */
 typedef void (*sandbox_order_check)(lua_State *lua, const char *a, const char *b);

@@ -29,6 +29,7 @@ typedef enum sandbox_end {
 struct sandbox {
     lua_State *lua;
     void *host;
+    void (*on_catch)(void *host);    /* NULL: none */
     sandbox_order_check check_order; /* NULL: none */
     struct lua_string *equal_name;   /* "__eq", which Lua never frees */
     lua_CFunction assertion;         /* assert(), whatever name the script gives to it */

@@ -175,10 +175,19 @@ static int protect(lua_State *L)
     return 0;
 }
 
+/* These members describe an error that the scenario has caught, not the next one. */
+static void forget_error(void *host)
+{
+    script *s = host;
+    s->unreadable = false;
+    s->line = 0;
+}
+
 /* Runs the file. Returns true if the scenario is complete. */
 static bool run_file(script *s, GError **error)
 {
     GError *cause = NULL;
+    sandbox_on_catch(s->box, forget_error);
     bool ran = sandbox_load(s->box, s->out->file, s->text.text, s->text.size, &cause);
     if (ran) {
         lua_pushvalue(s->L, -1);
