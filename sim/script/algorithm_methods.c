@@ -43,6 +43,7 @@ static effect *add(lua_State *L, lua_component *c, effect_kind kind)
     effect e = {.kind = kind, .stable = -1};
     sandbox_charge(L, 10);
     if (c->keeps_stable && (kind == EFFECT_SEND || kind == EFFECT_BROADCAST)) {
+        sandbox_charge(L, c->stable_size / 256); /* which limits the memory of the copies */
         e.stable = c->bytes->len;
         g_byte_array_append(c->bytes, c->self->stable, (guint)c->stable_size);
     }

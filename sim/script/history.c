@@ -31,13 +31,11 @@ static void free_list(void *list)
     g_array_free(list, TRUE);
 }
 
-/* Adds a name to a list that ends with NULL, unless the list contains it. */
+/* Adds a name to a list that ends with NULL. */
 static void add_name(GPtrArray *names, const char *name)
 {
-    if (!g_strv_contains((const char *const *)names->pdata, name)) {
-        names->pdata[names->len - 1] = (char *)(uintptr_t)name;
-        g_ptr_array_add(names, NULL);
-    }
+    names->pdata[names->len - 1] = (char *)(uintptr_t)name;
+    g_ptr_array_add(names, NULL);
 }
 
 static GPtrArray *new_names(void)
@@ -58,7 +56,7 @@ static uint32_t list_of(history *h, const char *name)
     return list;
 }
 
-static void declare(history *h, const world *w, uint32_t component)
+static void declare(history *h, const world *w, uint32_t component, GHashTable *known_fields)
 {
     const dasim_algorithm *a = world_config_of(w)->stack[component].algorithm;
     for (int is_request = 0; is_request < 2; is_request++) {
@@ -69,7 +67,9 @@ static void declare(history *h, const world *w, uint32_t component)
             }
             h->declared[component][is_request][op] = (declared){message, list_of(h, message->name)};
             for (const dasim_field *field = message->fields; field && field->name; field++) {
-                add_name(h->fields, field->name);
+                if (g_hash_table_add(known_fields, (char *)(uintptr_t)field->name)) {
+                    add_name(h->fields, field->name);
+                }
             }
         }
     }
@@ -83,11 +83,13 @@ history *history_new(const world *w)
     h->fields = new_names();
     h->lists = g_ptr_array_new_with_free_func(free_list);
     h->bytes = g_byte_array_new();
+    GHashTable *known_fields = g_hash_table_new(g_str_hash, g_str_equal);
     for (uint32_t i = world_config_of(w)->stack_size; i-- > 0;) {
         if (world_is_heard(w, i)) {
-            declare(h, w, i);
+            declare(h, w, i, known_fields);
         }
     }
+    g_hash_table_destroy(known_fields);
     return h;
 }
 

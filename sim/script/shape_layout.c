@@ -3,11 +3,12 @@
 #include "script/shape.h"
 
 #include "kernel/world.h"
+#include "sandbox/sandbox.h"
 #include "script/script.h"
 
 #include <string.h>
 
-enum { BLOCK_MAX = 1 << 28 };
+enum { BLOCK_MAX = 1 << 28, FIELDS_MAX = 4096, STEPS_PER_UNIT = 32 };
 
 /* Calls `visit` for each leaf with the number of its values. */
 typedef void (*leaf_visitor)(void *context, shape *leaf, uint64_t values, const char *path,
@@ -121,6 +122,12 @@ const dasim_field *shape_fields(lua_State *L, const shape *s)
 {
     declaration d = {.L = L};
     visit_members(s, count_leaf, &d);
+    if (d.count > FIELDS_MAX) {
+        fail_at(L, line_of_caller(L),
+                "%s has %u fields, but the maximum is %d; use list() or per_node()", s->name,
+                d.count, FIELDS_MAX);
+    }
+    sandbox_charge(L, d.count * d.count / 4); /* declare() compares all names */
     d.fields = script_allocate(L, (d.count + 1) * sizeof *d.fields);
     d.count = 0;
     visit_members(s, declare, &d);
@@ -182,6 +189,21 @@ uint32_t shape_length(const shape *s, const unsigned char *block, uint32_t at)
 {
     uint32_t used = s->kind == SHAPE_LIST ? (uint32_t)leaf_get(s->used, block, at) : s->count;
     return MIN(used, s->count);
+}
+
+static uint64_t count_steps(const shape *s)
+{
+    uint64_t steps = 0, count = s->count;
+    for (uint32_t i = 0; i < shape_part_count(s); i++) {
+        steps += shape_is_leaf(&s->parts[i]) ? 1 : count_steps(&s->parts[i]);
+    }
+    /* The members of a record are searched by their names. */
+    return 1 + (s->kind == SHAPE_RECORD ? steps + count * count / 8 : steps * count);
+}
+
+uint64_t shape_cost(const shape *s)
+{
+    return count_steps(s) / STEPS_PER_UNIT;
 }
 
 static void write_all(const shape *s, unsigned char *block, uint32_t at, bool initial)

@@ -310,7 +310,7 @@ static int is_equal(lua_State *L)
     const view *a = view_at(L, 1), *b = view_at(L, 2);
     bool is = a && b && a->shape->kind == b->shape->kind;
     if (is) {
-        sandbox_charge(L, a->shape->count / 4);
+        sandbox_charge(L, MAX(a->shape->count / 4, shape_cost(a->shape)));
         is = shape_equal(a->shape, view_bytes(L, a), a->at, b->shape, view_bytes(L, b), b->at);
     }
     lua_pushboolean(L, is);

@@ -81,7 +81,7 @@ int list_remove(lua_State *L)
     } else {
         lua_pushnil(L);
     }
-    sandbox_charge(L, used - from);
+    sandbox_charge(L, (used - from) * (1 + shape_cost(s->parts)));
     for (uint32_t i = until; i < used; i++) {
         shape_assign(s->parts, bytes, first + from + i - until, s->parts, bytes, first + i);
     }
@@ -179,9 +179,10 @@ int list_find(lua_State *L)
     }
     const unsigned char *wanted = shape_is_leaf(entry) ? NULL : take_entry(L, 2, v);
     int64_t value = wanted ? 0 : leaf_take(L, 2, shape_words(s), entry, v->current->nodes);
+    const uint64_t cost = 4 + MAX(s->alone_size / 64, shape_cost(entry));
     for (uint32_t i = 0; i < used; i++) {
         uint32_t at = v->at * s->count + i;
-        sandbox_charge(L, 4 + s->alone_size / 64);
+        sandbox_charge(L, cost);
         if (wanted ? entry_matches(L, s, bytes, at, wanted) : leaf_get(entry, bytes, at) == value) {
             view_push_part(L, v, bytes, entry, at);
             lua_pushinteger(L, (lua_Integer)i + 1);

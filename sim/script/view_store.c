@@ -295,7 +295,7 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
         leaf_set(s, bytes, at, leaf_take(L, index, name, s, nodes));
         return;
     }
-    sandbox_charge(L, s->count);
+    sandbox_charge(L, MAX(s->count, shape_cost(s)));
     const view *v = view_at(L, index);
     if (v && v->shape->kind == s->kind) {
         if (s->kind == SHAPE_RECORD) {
