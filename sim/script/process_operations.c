@@ -174,9 +174,11 @@ static void check_lonely(lua_State *L, const char *method)
         use++;
     }
     s->running->locks = true;
-    for (uint32_t i = 0; use && use->service && i < s->out->process_count; i++) {
+    uint32_t count = s->out->process_count;
+    for (uint32_t i = 0; use && use->service && i < count + s->out->child_count; i++) {
         const process_handle *other = s->processes[i];
-        if (other && other != s->running && other->locks && other->node == s->running->node) {
+        bool is_client = other && other->locks && (i < count || other->thread.lua);
+        if (is_client && other != s->running && other->node == s->running->node) {
             fail_at(L, line_of_caller(L),
                     "%s(): mutex.%s allows one client on each node, and '%s' is another one on "
                     "node %u; put the process on another node",

@@ -84,6 +84,10 @@ static void take_receiver(lua_State *L, call_asked *a)
     if (to == NULL || to->number >= s->out->process_count) {
         fail_receiver(L, &p, name);
     }
+    if (s->processes[to->number] != to) {
+        fail_at(L, line_of_caller(L),
+                "p:send(): the process of line %d is not in processes = { ... }", to->head.line);
+    }
     int64_t rank = 0;
     sandbox_charge(L, to->number);
     for (uint32_t i = 0; i < to->number; i++) {

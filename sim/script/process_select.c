@@ -46,6 +46,7 @@ static void take_list(lua_State *L, int which, dasim_poll *entries, size_t count
                       const descriptor_handle **first)
 {
     location p = method_argument("p:select", which + 1);
+    lua_createtable(L, (int)count, 0); /* a copy: another process can change the list */
     for (size_t i = 0; i < count; i++) {
         lua_rawgeti(L, lists[which], (lua_Integer)i + 1);
         const descriptor_handle *d = descriptor_at(L, -1);
@@ -62,8 +63,9 @@ static void take_list(lua_State *L, int which, dasim_poll *entries, size_t count
                     descriptor_words(s, *first, first_words), descriptor_words(s, d, second_words));
         }
         entries[i] = (dasim_poll){.descriptor = d->number, .wanted = wanted[which]};
-        lua_pop(L, 1);
+        lua_rawseti(L, -2, (lua_Integer)i + 1);
     }
+    lua_replace(L, lists[which]);
 }
 
 /* Pushes a list of the descriptors that are ready. */

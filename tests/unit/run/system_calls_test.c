@@ -394,3 +394,11 @@ Test (system_calls, unlink_reaches_the_sockets_after_another_module) {
                  PROCESS("p:bind(p:socket('unix', 'stream'), 'name') p:note(p:unlink('name'))"),
                  "a: true;");
 }
+
+Test (system_calls, select_answers_for_the_list_as_it_was_at_the_call) {
+    expect_notes("run = channel.pipe {}",
+                 PROCESS("local r, w = p:pipe() local other, all = p:pipe(), { r } "
+                         "p:fork(function(c) c:sleep('1ms') all[1] = other c:write(w, 'x') end) "
+                         "p:note(p:select(all)[1] == r)"),
+                 "a: true;");
+}
