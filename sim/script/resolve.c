@@ -423,5 +423,13 @@ const char *operation_resolve(lua_State *L, int line, const char *wanted)
         fail_at(L, line, "no algorithm has an operation %.40s; the names are %s%s", wanted,
                 name_set_words(&all, words), did_you_mean(wanted, all.list, hint));
     }
+    uint32_t op;
+    if (scenario_operation(script_of(L)->out, true, found, &op) == STACK_MAX &&
+        scenario_operation(script_of(L)->out, false, found, &op) == STACK_MAX) {
+        fail_at(L, line,
+                "at = \"%s\" selects nothing, because clients do not use its algorithm; "
+                "write at = { indication = \"NAME\" } or { request = \"NAME\" }",
+                found);
+    }
     return found;
 }
