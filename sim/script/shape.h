@@ -92,7 +92,7 @@ const shape *shape_member(const shape *of, const char *name);
 /* The value is replaced: views of it, and of what is inside it, are no longer valid. */
 void shape_replaced(const shape *s);
 
-/* The units for sandbox_charge() to write, copy or compare all parts of a value; 0 if it is small. */
+/* The units for sandbox_charge() to write, copy or compare a whole value; 0 if it is small. */
 uint64_t shape_cost(const shape *s);
 
 /* Writes the initial values, or zeros. */
