@@ -7,9 +7,8 @@
 
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
-    (void)w;
     (void)end;
-    memory_history_decide(state, MEMORY_COHERENT, MEMORY_EFFORT, result);
+    memory_history_decide(state, w, MEMORY_COHERENT, MEMORY_EFFORT, result);
 }
 
 const property coherent = {

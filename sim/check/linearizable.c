@@ -12,9 +12,8 @@
 
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
-    (void)w;
     (void)end;
-    memory_history_judge(state, MEMORY_LINEARIZABLE, MEMORY_EFFORT, NULL, result);
+    memory_history_judge(state, w, MEMORY_LINEARIZABLE, MEMORY_EFFORT, NULL, result);
 }
 
 const property linearizable = {

@@ -177,7 +177,7 @@ static bool order_later_writes(derivation *d, uint32_t value)
     if (first == end || (v->writer == NO_STEP && !is_known_initial(v))) {
         return false;
     }
-    for (uint32_t c = 0; c<o->chain_count && * d->effort> 0; c++) {
+    for (uint32_t c = 0; *d->effort > 0 && c < o->chain_count; c++) {
         uint32_t next = first_write_after(d, c, v->object, v->writer);
         for (uint32_t i = first; next != NO_STEP && i < end; i++) {
             uint32_t read = d->reads.steps[i];
@@ -196,7 +196,7 @@ static bool derive_once(derivation *d)
 {
     memory_order *o = d->o;
     bool is_new = false;
-    for (uint32_t i = 0; i<o->step_count && * d->effort> 0; i++) {
+    for (uint32_t i = 0; *d->effort > 0 && i < o->step_count; i++) {
         if (!o->steps[i].is_write) {
             is_new |= order_earlier_writes(d, i);
             spend(d->effort, 4 * (uint64_t)o->chain_count);

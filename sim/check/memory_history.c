@@ -8,7 +8,6 @@ void *memory_history_make(const property *p, const world *w)
 {
     (void)p;
     memory_history *h = g_new0(memory_history, 1);
-    h->world = w;
     h->component = world_component(w, DASIM_MEMORY);
     h->objects = world_config_of(w)->resources;
     h->accesses = g_array_new(FALSE, FALSE, sizeof(memory_access));

@@ -42,7 +42,6 @@ typedef enum memory_model {
 enum { MEMORY_ACCESSES_MAX = 1 << 22, MEMORY_PASTS_MAX = 1 << 24 /* 256 MiB */ };
 
 typedef struct memory_history {
-    const world *world;
     uint32_t component, objects;
     GArray *accesses; /* memory_access, in the order of their requests */
     map *clients;     /* node and tag -> ID of the client */
@@ -74,12 +73,12 @@ const memory_access *memory_history_accesses(const memory_history *h, uint32_t *
  * enough for one or two hundred million. Adds the units that were used to *spent, unless it is
  * NULL. If the world is interrupted, only a small history is still decided.
  */
-void memory_history_judge(const memory_history *h, memory_model model, uint64_t effort,
-                          uint64_t *spent, finding *result);
+void memory_history_judge(const memory_history *h, const world *w, memory_model model,
+                          uint64_t effort, uint64_t *spent, finding *result);
 /* The same for a model that linearizability implies. If the search reaches its limit, a second one
  * with the same effort looks for an order that keeps real time, which leaves fewer choices. */
-void memory_history_decide(const memory_history *h, memory_model model, uint64_t effort,
-                           finding *result);
+void memory_history_decide(const memory_history *h, const world *w, memory_model model,
+                           uint64_t effort, finding *result);
 
 /* The limit for the properties: about a second. */
 #define MEMORY_EFFORT UINT64_C(150000000)

@@ -224,6 +224,7 @@ static char *sentence(const part *p, memory_model model)
 
 typedef struct judgement {
     const memory_history *h;
+    const world *world;
     memory_model model;
     uint64_t effort, late_effort; /* see part */
     finding *result;
@@ -285,7 +286,7 @@ static void judge_parts(judgement *j, bool by_object, uint64_t slack, memory_tie
                   .last = j->last,
                   .clients = map_count(j->h->clients),
                   .effort = &j->effort,
-                  .world = j->h->world,
+                  .world = j->world,
                   .late_effort = &j->late_effort};
         for (uint32_t k = 0; k < p.count; k++) {
             if (!p.accesses[k]->is_write && p.accesses[k]->done != MEMORY_NEVER) {
@@ -335,10 +336,10 @@ static void judge(judgement *j)
     }
 }
 
-void memory_history_judge(const memory_history *h, memory_model model, uint64_t effort,
-                          uint64_t *spent, finding *result)
+void memory_history_judge(const memory_history *h, const world *w, memory_model model,
+                          uint64_t effort, uint64_t *spent, finding *result)
 {
-    judgement j = {.h = h, .model = model, .effort = effort, .result = result};
+    judgement j = {.h = h, .world = w, .model = model, .effort = effort, .result = result};
     *result = (finding){.verdict = VERDICT_HOLDS};
     judge(&j);
     if (result->verdict == VERDICT_INCONCLUSIVE) {
@@ -357,13 +358,13 @@ void memory_history_judge(const memory_history *h, memory_model model, uint64_t 
     }
 }
 
-void memory_history_decide(const memory_history *h, memory_model model, uint64_t effort,
-                           finding *result)
+void memory_history_decide(const memory_history *h, const world *w, memory_model model,
+                           uint64_t effort, finding *result)
 {
-    memory_history_judge(h, model, effort, NULL, result);
+    memory_history_judge(h, w, model, effort, NULL, result);
     if (result->verdict == VERDICT_INCONCLUSIVE && !h->is_full) {
         finding stronger;
-        memory_history_judge(h, MEMORY_LINEARIZABLE, effort, NULL, &stronger);
+        memory_history_judge(h, w, MEMORY_LINEARIZABLE, effort, NULL, &stronger);
         if (stronger.verdict == VERDICT_HOLDS) {
             finding_clear(result);
             result->verdict = VERDICT_HOLDS;

@@ -6,9 +6,8 @@
 
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
-    (void)w;
     (void)end;
-    memory_history_decide(state, MEMORY_SEQUENTIAL, MEMORY_EFFORT, result);
+    memory_history_decide(state, w, MEMORY_SEQUENTIAL, MEMORY_EFFORT, result);
 }
 
 const property sequentially_consistent = {

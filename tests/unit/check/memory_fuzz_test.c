@@ -228,7 +228,7 @@ static bool agree(const memory_player *p, const clocks *c, memory_model model, c
 {
     uint64_t expected = reference(p->h.self, c, model);
     finding f;
-    memory_history_judge(p->h.self, model, MEMORY_EFFORT, NULL, &f);
+    memory_history_judge(p->h.self, p->h.world, model, MEMORY_EFFORT, NULL, &f);
     cr_assert_eq(f.verdict, expected ? VERDICT_VIOLATED : VERDICT_HOLDS, "%s: model %d: %d", where,
                  (int)model, (int)f.verdict);
     cr_assert_eq(f.record, expected, "%s: model %d: record %u, expected %u", where, (int)model,

@@ -158,9 +158,9 @@ Test (memory_history, a_linearizable_history_is_sequentially_consistent_with_the
     memory_play(&p, "[ 0x=1 1x?0 ] | 2y=1 3y=2 0z=1 1z=2 | 2x?1 3y?2 0z?2 1y?2 | 0y?2 1z?2");
     for (uint64_t effort = 8; effort < 100000; effort += effort / 8) {
         finding strong, alone, weak;
-        memory_history_judge(p.h.self, MEMORY_LINEARIZABLE, effort, NULL, &strong);
-        memory_history_judge(p.h.self, MEMORY_SEQUENTIAL, effort, NULL, &alone);
-        memory_history_decide(p.h.self, MEMORY_SEQUENTIAL, effort, &weak);
+        memory_history_judge(p.h.self, p.h.world, MEMORY_LINEARIZABLE, effort, NULL, &strong);
+        memory_history_judge(p.h.self, p.h.world, MEMORY_SEQUENTIAL, effort, NULL, &alone);
+        memory_history_decide(p.h.self, p.h.world, MEMORY_SEQUENTIAL, effort, &weak);
         cr_expect_eq(weak.verdict, strong.verdict == VERDICT_HOLDS ? VERDICT_HOLDS : alone.verdict);
         helped += weak.verdict != alone.verdict;
         finding_clear(&strong);
@@ -175,7 +175,7 @@ Test (memory_history, without_effort_left_the_verdict_is_inconclusive) {
     memory_player p = memory_player_new();
     finding f;
     memory_play(&p, "0x=1 0x=2 1x=1 1x=2 | 2x?2 2x?1 2x?2 2x?1");
-    memory_history_judge(p.h.self, MEMORY_COHERENT, 8, NULL, &f);
+    memory_history_judge(p.h.self, p.h.world, MEMORY_COHERENT, 8, NULL, &f);
     cr_expect_eq(f.verdict, VERDICT_INCONCLUSIVE);
     cr_expect_str_eq(f.reason, "the search reached its limit: of 4 reads that one order must "
                                "explain, it explained only the first 0");

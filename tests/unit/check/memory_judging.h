@@ -133,7 +133,7 @@ static inline finding memory_judged(const char *text, memory_model model)
     memory_player p = memory_player_new();
     finding f;
     memory_play(&p, text);
-    memory_history_judge(p.h.self, model, MEMORY_EFFORT, NULL, &f);
+    memory_history_judge(p.h.self, p.h.world, model, MEMORY_EFFORT, NULL, &f);
     memory_player_end(&p);
     return f;
 }

@@ -214,7 +214,7 @@ static void judge_load(const load_case *c)
     for (memory_model m = MEMORY_COHERENT; m <= MEMORY_LINEARIZABLE; m++) {
         finding f;
         uint64_t spent = 0;
-        memory_history_judge(s->h.self, m, MEMORY_EFFORT, &spent, &f);
+        memory_history_judge(s->h.self, s->h.world, m, MEMORY_EFFORT, &spent, &f);
         cr_expect_eq(f.verdict, expected[m], "%s: model %d: verdict %d, %s", c->claim, (int)m,
                      (int)f.verdict, f.reason ? f.reason : "no reason");
         cr_expect_lt(spent, MEMORY_EFFORT / 5, "%s: model %d: effort %u", c->claim, (int)m,
@@ -249,7 +249,7 @@ Test (memory_load, the_search_ends_at_its_limit) {
     simulated *s = simulated_new(&hard);
     finding f;
     uint64_t spent = 0, effort = 5000000;
-    memory_history_judge(s->h.self, MEMORY_SEQUENTIAL, effort, &spent, &f);
+    memory_history_judge(s->h.self, s->h.world, MEMORY_SEQUENTIAL, effort, &spent, &f);
     cr_expect_eq(f.verdict, VERDICT_INCONCLUSIVE);
     cr_expect(spent > effort / 2 && spent <= effort, "%u", (unsigned)spent);
     cr_expect_not_null(strstr(f.reason, "of 6630 reads"), "%s", f.reason);
@@ -265,7 +265,7 @@ Test (memory_load, after_an_interrupt_only_a_small_history_is_decided) {
         simulated *s = simulated_new(is_large ? &large : &small);
         finding f;
         world_set_interrupt(s->h.world, &interrupted);
-        memory_history_judge(s->h.self, MEMORY_LINEARIZABLE, MEMORY_EFFORT, NULL, &f);
+        memory_history_judge(s->h.self, s->h.world, MEMORY_LINEARIZABLE, MEMORY_EFFORT, NULL, &f);
         cr_assert_eq(f.verdict, is_large ? VERDICT_INCONCLUSIVE : VERDICT_VIOLATED);
         cr_expect_eq(strstr(f.reason, "was interrupted") != NULL, is_large, "%s", f.reason);
         finding_clear(&f);
@@ -284,7 +284,7 @@ Test (memory_load, a_violation_is_reported_even_if_its_order_is_too_large) {
         report(s, 0, false);
     }
     finding f;
-    memory_history_judge(s->h.self, MEMORY_LINEARIZABLE, MEMORY_EFFORT, NULL, &f);
+    memory_history_judge(s->h.self, s->h.world, MEMORY_LINEARIZABLE, MEMORY_EFFORT, NULL, &f);
     cr_expect_eq(f.verdict, VERDICT_VIOLATED);
     finding_clear(&f);
     simulated_free(s);
