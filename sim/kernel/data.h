@@ -46,9 +46,10 @@ enum core_flag {
     CORE_PAUSED = 2,
     CORE_SLOW = 4,
     CORE_WAITING = 8,
-    CORE_LOST = 16,     /* only while it is down: it has lost its stable storage */
+    CORE_LOST = 16,     /* only while it is down or booting: its stable storage is empty */
     CORE_CRASHING = 32, /* it has crashed within a handler; its indications are still pending */
-    CORE_ALARMS = 64    /* alarms may be among the events that wait */
+    CORE_ALARMS = 64,   /* alarms may be among the events that wait */
+    CORE_BOOTING = 128  /* observers are receiving its RECORD_BOOT */
 };
 
 enum { SENDS_MAX = 0x3FFFFFFF, CRASH_IMMEDIATELY = 0x40000000 }; /* in core.crash_after */

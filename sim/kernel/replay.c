@@ -85,7 +85,7 @@ static void follow_node(world *w, const record *r)
 {
     core *c = core_of(w, r->node);
     if (r->kind == RECORD_BOOT) {
-        c->flags = CORE_UP;
+        c->flags = CORE_UP | CORE_BOOTING | (world_is_unwritten(w, r->node, true) ? CORE_LOST : 0);
         c->incarnation++;
     } else if (r->kind == RECORD_PAUSE) {
         c->flags |= CORE_PAUSED;
@@ -112,7 +112,9 @@ void world_replay(world *w, const record *r)
     }
     publish_record(w, r);
     if (r->kind == RECORD_CRASH && r->node != NOBODY) {
-        core_of(w, r->node)->flags = 0;
+        core_of(w, r->node)->flags = r->type == STABLE_LOST ? CORE_LOST : 0;
+    } else if (r->kind == RECORD_BOOT && r->node != NOBODY) {
+        core_of(w, r->node)->flags = CORE_UP;
     }
 }
 

@@ -239,10 +239,12 @@ void node_boot(world *w, uint32_t node, bool recovering)
     uint64_t cause = w->cause;
     bool slow = c->service > 0 || w->config.service_time.kind != DISTRIBUTION_FIXED ||
                 w->config.service_time.a > 0;
-    w->handler.stable_is_new = c->incarnation == 0 || (c->flags & CORE_LOST);
-    c->flags = (uint8_t)(CORE_UP | (slow ? CORE_SLOW : 0));
+    w->handler.stable_is_new = world_is_unwritten(w, node, true);
+    c->flags = (uint8_t)(CORE_UP | (slow ? CORE_SLOW : 0) | CORE_BOOTING |
+                         (w->handler.stable_is_new ? CORE_LOST : 0));
     uint32_t incarnation = ++c->incarnation;
     w->cause = emit(w, RECORD_BOOT, 0, node, NOBODY, recovering, cause, NULL, 0, REASON_NONE);
+    c->flags &= (uint8_t) ~(CORE_BOOTING | CORE_LOST);
     for (uint32_t i = 0; i < w->config.stack_size && is_running(c, incarnation); i++) {
         if (w->stack[i].stable_size > 0) { /* so that a full check does not change world_hash() */
             guard_set(stable_end_of(w, node, &w->stack[i]));
@@ -358,6 +360,12 @@ const void *world_state(const world *w, uint32_t node, uint32_t component)
 const void *world_stable(const world *w, uint32_t node, uint32_t component)
 {
     return w->stable + (size_t)node * w->stable_stride + w->stack[component].stable_offset;
+}
+
+bool world_is_unwritten(const world *w, uint32_t node, bool is_stable)
+{
+    const core *c = core_of(w, node);
+    return c->incarnation == 0 || (c->flags & (is_stable ? CORE_LOST : CORE_BOOTING));
 }
 
 bool world_is_heard(const world *w, uint32_t component)

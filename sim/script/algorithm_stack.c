@@ -380,3 +380,22 @@ const shape *message_shape(lua_State *L, uint32_t component, uint32_t type)
     const lua_component *c = component_in_lua(script_of(L), a);
     return c ? &c->messages[type] : shape_in_c(L, &a->messages[type]);
 }
+
+const void *state_field_block(lua_State *L, const world *w, uint32_t node, state_field f)
+{
+    const world_config *own = &script_of(L)->out->world, *config = world_config_of(w);
+    bool is_unwritten = world_is_unwritten(w, node, f.is_stable) && f.component < own->stack_size;
+    const lua_component *c =
+        is_unwritten ? component_in_lua(script_of(L), own->stack[f.component].algorithm) : NULL;
+    if (c == NULL) {
+        return f.is_stable ? world_stable(w, node, f.component) : world_state(w, node, f.component);
+    }
+    /* A damaged trace can declare other fields than its scenario. */
+    const dasim_field *declared = f.is_stable ? c->algorithm.stable : c->algorithm.state;
+    size_t size = MAX(fields_extent(declared, own->nodes, own->resources),
+                      fields_extent(f.fields, config->nodes, config->resources));
+    sandbox_charge(L, size / 16);
+    unsigned char *block = memset(lua_newuserdatauv(L, size, 0), 0, size);
+    shape_fill(f.is_stable ? &c->stable : &c->state, block, 0);
+    return block;
+}

@@ -179,8 +179,7 @@ static int make_state(lua_State *L)
     if (found.fields == NULL) {
         fail_field(L, w, &field);
     }
-    const void *block = found.is_stable ? world_stable(w, who, found.component)
-                                        : world_state(w, who, found.component);
+    const void *block = state_field_block(L, w, who, found);
     sandbox_charge(L, 1 + found.index);
     push_state(L, w, block, found.fields, found.index);
     if (!found.is_stable && !world_is_up(w, who)) {

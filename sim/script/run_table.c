@@ -215,9 +215,7 @@ static int state_get(lua_State *L, script *s, uint32_t node, state_field f)
     }
     if (f.is_stable || world_is_up(s->world, node)) {
         field_push_all(L, world_config_of(s->world), f.fields, f.index,
-                       f.is_stable ? world_stable(s->world, node, f.component)
-                                   : world_state(s->world, node, f.component),
-                       SIZE_MAX);
+                       state_field_block(L, s->world, node, f), SIZE_MAX);
     } else {
         s->nil_field = f.fields[f.index].name;
         s->down_node = node;

@@ -493,6 +493,9 @@ typedef struct state_field {
     uint32_t index, component;
     bool is_stable;
 } state_field;
+/* The bytes of the node that contain the field. Before on_boot of an algorithm in Lua, they are a
+ * copy of its defaults, which is pushed onto the stack. */
+const void *state_field_block(lua_State *L, const world *w, uint32_t node, state_field f);
 /* The name of an algorithm of the stack without OWN_PREFIX, if dasim has added that. */
 const char *name_as_written(lua_State *L, const char *algorithm);
 /* `name` is "FIELD" or "ALGORITHM.FIELD". Fails if two algorithms have the field. If the stack has

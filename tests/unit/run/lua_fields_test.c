@@ -87,3 +87,22 @@ Test (lua_fields, a_list_with_room_for_one_entry_is_a_list_for_observers) {
     cr_expect_not_null(strstr(trace, "v=[]"), "%s", trace);
     free(trace);
 }
+
+Test (lua_fields, observers_see_the_defaults_before_on_boot_and_after_the_loss_of_a_disk) {
+    outcome o = perform(
+        "property('defaults', 'p', function(run) for i, n in pairs(run.nodes) do\n"
+        "  if n.vote ~= nobody or n.up and n.money ~= 100 then return 'zero at ' .. i end\n"
+        "end end, { at = 'boot' })\n"
+        "property('kept', 'p', function(run) local n = run.nodes\n"
+        "  if n[0].term ~= 0 or n[1].term ~= 1 or n[2].term ~= 1 then return 'wrong' end end)\n"
+        "on('boot', function(e) assert(state(2, 'vote') == nobody) end)\n"
+        "return scenario { nodes = 3, late = { 2 }, duration = '1s', run = algorithm {\n"
+        "  name = 'a', state = { money = 100 }, stable = { vote = nobody, term = 1 },\n"
+        "  on_boot = function(me) me.term = 0 end } {}, faults = {\n"
+        "  at('1ms', crash(0, { stable = 'lost', lasts = '1ms' })),\n"
+        "  at('5ms', crash(0), crash(1, { stable = 'lost' })) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "defaults")->finding.verdict, VERDICT_HOLDS);
+    cr_expect_eq(verdict_of(&o, "kept")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
