@@ -1,6 +1,7 @@
 #include "check/operations.h"
 
 #include "base/rng.h"
+#include "base/service.h"
 #include "plugin/plugin.h"
 
 #include <string.h>
@@ -393,9 +394,15 @@ void operations_values(const world *w, const record *r, GArray *values)
     append_field(w, r, true, values);
 }
 
+bool operations_can_end(const world *w, const record *indication, uint32_t op)
+{
+    const dasim_algorithm *a = world_config_of(w)->stack[indication->component].algorithm;
+    return operation_completes(a, indication->type, op) || operation_answers(a, op) == 0;
+}
+
 void operations_doubt(const record *overlap, finding *result)
 {
-    if (overlap->number > 0 && result->verdict == VERDICT_VIOLATED) {
+    if (overlap->number > 0) {
         finding_clear(result);
         *result =
             (finding){VERDICT_INCONCLUSIVE, overlap->number, overlap->at,

@@ -90,9 +90,11 @@ void operations_list(const world *w, const record *r, GArray *values);
 /* The same for the field that is the value of the operation, if that is clear. */
 void operations_values(const world *w, const record *r, GArray *values);
 
+/* Can this indication end the request `op`? Each one can if the algorithm declares no answer. */
+bool operations_can_end(const world *w, const record *indication, uint32_t op);
 /* For a property that pairs each answer with the last request of its node. `overlap` is a request
- * that a node got before it had answered the one before; its number is 0 if there was none. A
- * violation is then not certain. */
+ * that a node got before it had answered the one before; its number is 0 if there was none.
+ * Otherwise no verdict is certain. */
 void operations_doubt(const record *overlap, finding *result);
 
 #endif

@@ -73,13 +73,16 @@ void transactions_record(transaction_history *h, const world *w, const record *r
         h->open[r->node] = 0;
     } else if (r->component == reader->component && r->kind == RECORD_REQUEST &&
                r->type == reader->request_op) {
-        h->overlap = h->open[r->node] > 0 ? *r : h->overlap;
+        guint open = h->open[r->node];
+        h->overlap = open > 0 && !transaction_at(h, open - 1)->is_given_up ? *r : h->overlap;
         begin(h, w, r);
     } else if (r->component == reader->component && r->kind == RECORD_INDICATION &&
                h->open[r->node] > 0) {
         if (r->type == reader->indication_op) {
             end(h, w, r);
+            h->open[r->node] = 0;
+        } else if (operations_can_end(w, r, reader->request_op)) {
+            transaction_at(h, h->open[r->node] - 1)->is_given_up = true;
         }
-        h->open[r->node] = 0; /* also if its client does not know whether it has happened */
     }
 }

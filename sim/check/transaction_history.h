@@ -11,6 +11,7 @@ typedef struct transaction {
     guint first, count; /* of its parts */
     uint32_t node;
     bool is_committed;   /* acknowledged, or another one has read what it has appended */
+    bool is_given_up;    /* it has an answer other than TXN_OK */
     uint64_t begin, end; /* records; end 0: there is no answer */
     int64_t begin_at, end_at;
     guint surplus; /* numbers in the answer after the result of the last read */
@@ -25,7 +26,7 @@ typedef struct part {
 } part;
 
 typedef struct transaction_history {
-    guint *open; /* by node: index + 1 of the transaction without an answer; 0: none */
+    guint *open; /* by node: index + 1 of the last transaction, until its TXN_OK; 0: none */
     GArray *all, *parts, *values;
     GArray *ended; /* guint: indices of transactions, in the order of their ends */
     operation_reader reader;

@@ -83,12 +83,24 @@ static guint writer_of(GHashTable *writers, int64_t key, int64_t value)
     return GPOINTER_TO_UINT(g_hash_table_lookup(writers, &e));
 }
 
-static GHashTable *find_writers(const transactions *self)
+/* If a list gets a value twice, a read does not show which transaction it has seen. */
+static void report_repetition(transactions *self, const part *p)
+{
+    const transaction *t = TRANSACTION(self, p->transaction);
+    self->wrong = (finding){VERDICT_INCONCLUSIVE, t->begin, t->begin_at,
+                            g_strdup_printf("node %" PRIu32 " appends %" PRId64 " to list %" PRId64
+                                            " again, but the property needs different values",
+                                            t->node, p->value, p->key)};
+}
+
+static GHashTable *find_writers(transactions *self)
 {
     GHashTable *writers = g_hash_table_new_full(element_hash, element_equal, g_free, NULL);
-    for (guint i = 0; i < self->history.parts->len; i++) {
+    for (guint i = 0; i < self->history.parts->len && self->wrong.record == 0; i++) {
         const element e = {PART(self, i)->key, PART(self, i)->value};
-        if (e.value != 0) {
+        if (writer_of(writers, e.key, e.value) > 0) {
+            report_repetition(self, PART(self, i));
+        } else if (e.value != 0) {
             g_hash_table_insert(writers, g_memdup2(&e, sizeof e), GUINT_TO_POINTER(i + 1));
         }
     }
@@ -177,6 +189,18 @@ static bool is_intermediate(const transactions *self, const part *reader, guint 
     return appends_more && writer->transaction != reader->transaction;
 }
 
+/* The value that the transaction has appended to the same list before this part; 0: none. */
+static int64_t appended_before(const transactions *self, guint index)
+{
+    const part *p = PART(self, index);
+    for (guint i = index; i-- > TRANSACTION(self, p->transaction)->first;) {
+        if (PART(self, i)->key == p->key && PART(self, i)->value != 0) {
+            return PART(self, i)->value;
+        }
+    }
+    return 0;
+}
+
 static void check_list(transactions *self, guint index, GHashTable *writers, const part *longest)
 {
     const part *p = PART(self, index);
@@ -184,6 +208,7 @@ static void check_list(transactions *self, guint index, GHashTable *writers, con
     for (guint i = 0; i < p->length && self->wrong.record == 0; i++) {
         int64_t value = VALUE(self, p->first + i);
         writer = writer_of(writers, p->key, value);
+        int64_t before = writer > 0 ? appended_before(self, writer - 1) : 0;
         if (writer == 0) {
             report_list(self, p, "", "with a value that no client has appended:", value);
         } else if (contains(self, p, i, value)) {
@@ -191,6 +216,9 @@ static void check_list(transactions *self, guint index, GHashTable *writers, con
         } else if (value != VALUE(self, longest->first + i)) {
             report_list(self, p, "G0: ", "in another order than other transactions, from the value",
                         value);
+        } else if (before != 0 && !contains(self, p, i, before)) {
+            report_list(self, p, "",
+                        "with a later append of a transaction, but not after its value", before);
         } else {
             TRANSACTION(self, PART(self, writer - 1)->transaction)->is_committed = true;
         }
@@ -260,6 +288,8 @@ static void depend_on_time(transactions *self)
 {
     const GArray *ended = self->history.ended;
     int64_t *latest = g_new(int64_t, ended->len + 1); /* begin of those that have ended before */
+    /* index + 1 of the last transaction with an answer */
+    guint *last_of_node = g_new0(guint, self->history.reader.nodes);
     guint count = 0;
     latest[0] = -1;
     for (guint i = 0; i < ended->len; i++) {
@@ -278,16 +308,13 @@ static void depend_on_time(transactions *self)
             }
             dependencies_add(&self->dependencies, from, to, RT, 0);
         }
-        for (guint i = count; i < ended->len; i++) {
-            const transaction *before = TRANSACTION(self, g_array_index(ended, guint, i));
-            if (before->end > t->begin) {
-                break;
-            }
-            if (before->node == t->node) {
-                dependencies_add(&self->dependencies, g_array_index(ended, guint, i), to, RT, 0);
-            }
+        guint last = last_of_node[t->node];
+        if (last > 0 && TRANSACTION(self, last - 1)->end_at == t->begin_at) {
+            dependencies_add(&self->dependencies, last - 1, to, RT, 0);
         }
+        last_of_node[t->node] = t->end > 0 ? to + 1 : last;
     }
+    g_free(last_of_node);
     g_free(latest);
 }
 
@@ -334,9 +361,9 @@ static void report_cycle(transactions *self, const GArray *cycle, bool in_time)
         const transaction *t = TRANSACTION(self, g_array_index(cycle, dependency, i).from);
         g_string_append_printf(text, "%sT%u: node %" PRIu32 " at %s", i == 0 ? " (" : ", ", i + 1,
                                t->node, duration_format(t->begin_at).text);
-        if (t->end > self->wrong.record) {
-            self->wrong.record = t->end;
-            self->wrong.at = t->end_at;
+        if (MAX(t->begin, t->end) > self->wrong.record) { /* it can be without an answer */
+            self->wrong.record = MAX(t->begin, t->end);
+            self->wrong.at = MAX(t->begin_at, t->end_at);
         }
     }
     self->wrong.reason = g_string_free(g_string_append_c(text, ')'), FALSE);
@@ -398,7 +425,6 @@ static void judge(transactions *self, unsigned kinds, finding *result)
     g_hash_table_destroy(lists);
     *result = self->wrong;
     self->wrong.reason = NULL;
-    result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
     result->is_empty = self->history.all->len == 0;
     operations_doubt(&self->history.overlap, result);
 }
