@@ -31,12 +31,18 @@ typedef struct poll {
     guint first, count; /* of its messages in `messages` */
 } poll;
 
+/* An answer belongs to the last request of its kind, also if it is repeated. */
+typedef struct last_requests {
+    guint send;                  /* index + 1 in `sent`; 0: none */
+    GArray *from;                /* int64_t: the argument of POLL */
+    bool send_waits, poll_waits; /* for an answer */
+} last_requests;
+
 typedef struct streams {
     operation_reader reader;
     uint32_t poll, polled, commit, committed; /* numbers of operations */
-    GArray **open;                            /* by node: int64_t, argument of the last request */
-    bool *waits;    /* by node: its last request is a SEND or POLL without an answer */
-    record overlap; /* see operations_doubt() */
+    last_requests *last;                      /* by node */
+    record overlap;                           /* see operations_doubt() */
     GArray *messages, *polls;
     GArray *sent;    /* message: the stream and the value of each SEND */
     GArray *highest; /* int64_t, by stream: the highest offset that a client has committed */
@@ -64,10 +70,9 @@ static void *make(const property *p, const world *w)
     self->polls = g_array_new(FALSE, FALSE, sizeof(poll));
     g_array_set_clear_func(self->polls, clear_poll);
     self->highest = g_array_new(FALSE, TRUE, sizeof(int64_t));
-    self->waits = g_new0(bool, self->reader.nodes);
-    self->open = g_new0(GArray *, self->reader.nodes);
+    self->last = g_new0(last_requests, self->reader.nodes);
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
-        self->open[node] = g_array_new(FALSE, FALSE, sizeof(int64_t));
+        self->last[node].from = g_array_new(FALSE, FALSE, sizeof(int64_t));
     }
     return self;
 }
@@ -76,10 +81,9 @@ static void destroy(void *state)
 {
     streams *self = state;
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
-        g_array_free(self->open[node], TRUE);
+        g_array_free(self->last[node].from, TRUE);
     }
-    g_free(self->open);
-    g_free(self->waits);
+    g_free(self->last);
     g_array_free(self->messages, TRUE);
     g_array_free(self->sent, TRUE);
     g_array_free(self->polls, TRUE);
@@ -114,7 +118,9 @@ static void add_message(streams *self, const record *r, int64_t stream, int64_t 
 /* `list`: the stream, the offset and the value of each message. */
 static void add_poll(streams *self, const record *r, const GArray *list)
 {
-    const poll p = {self->open[r->node], self->messages->len, list->len / 3};
+    const GArray *from = self->last[r->node].from;
+    const poll p = {g_array_new(FALSE, FALSE, sizeof(int64_t)), self->messages->len, list->len / 3};
+    g_array_append_vals(p.from, from->data, from->len);
     for (guint i = 0; i + 2 < list->len; i += 3) {
         add_message(self, r, number_at(list, i), number_at(list, i + 1), number_at(list, i + 2));
     }
@@ -126,7 +132,6 @@ static void add_poll(streams *self, const record *r, const GArray *list)
                                r->node, list->len, plural_s(list->len)));
     }
     g_array_append_val(self->polls, p);
-    self->open[r->node] = g_array_new(FALSE, FALSE, sizeof(int64_t));
 }
 
 static void add_commit(streams *self, const GArray *offsets)
@@ -156,52 +161,74 @@ static void check_committed(streams *self, const record *r, const GArray *offset
     }
 }
 
-static void find_overlap(streams *self, const record *r)
+/* The field of SEND_OK with the offset; NULL: it is not clear which one this is. */
+static const char *offset_field(const dasim_message *answer)
 {
-    if (r->kind == RECORD_CRASH || r->component == self->reader.component) {
-        bool is_request = r->kind == RECORD_REQUEST;
-        self->overlap = is_request && self->waits[r->node] ? *r : self->overlap;
-        self->waits[r->node] =
-            is_request && (r->type == self->reader.request_op || r->type == self->poll);
+    const dasim_field *fields = answer->fields;
+    if (operations_has_field(answer, "offset")) {
+        return "offset";
+    }
+    if (operations_has_field(answer, "value")) {
+        return "value";
+    }
+    return fields && fields[0].name && fields[1].name == NULL ? fields[0].name : NULL;
+}
+
+static void on_request(streams *self, const record *r, const GArray *list)
+{
+    last_requests *last = &self->last[r->node];
+    if (r->type == self->reader.request_op) {
+        const message m = {.stream = operations_field(&self->reader, r, "stream", NULL),
+                           .value = operations_read(&self->reader, r, NULL).value};
+        g_array_append_val(self->sent, m);
+        last->send = self->sent->len;
+        self->overlap = last->send_waits ? *r : self->overlap;
+        last->send_waits = true;
+    } else if (r->type == self->poll) {
+        g_array_set_size(last->from, 0);
+        g_array_append_vals(last->from, list->data, list->len);
+        self->overlap = last->poll_waits ? *r : self->overlap;
+        last->poll_waits = true;
+    } else if (r->type == self->commit) {
+        add_commit(self, list);
+    }
+}
+
+static void on_indication(streams *self, const world *w, const record *r, const GArray *list)
+{
+    last_requests *last = &self->last[r->node];
+    if (r->type == self->reader.indication_op && last->send > 0) {
+        const message *sent = &g_array_index(self->sent, message, last->send - 1);
+        int64_t offset =
+            operations_field(&self->reader, r, offset_field(self->reader.indication), NULL);
+        add_message(self, r, sent->stream, offset, sent->value);
+        last->send_waits = false;
+    } else if (r->type == self->polled) {
+        add_poll(self, r, list);
+        last->poll_waits = false;
+    } else if (r->type == self->committed) {
+        check_committed(self, r, list);
+    } else {
+        last->send_waits &= !operations_can_end(w, r, self->reader.request_op);
+        last->poll_waits &= !operations_can_end(w, r, self->poll);
     }
 }
 
 static void on_record(void *state, const world *w, const record *r)
 {
     streams *self = state;
-    const operation_reader *reader = &self->reader;
-    find_overlap(self, r);
-    if (r->kind == RECORD_CRASH || r->component != reader->component) {
-        return;
-    }
-    if (r->kind == RECORD_REQUEST) {
-        GArray *open = self->open[r->node];
-        g_array_set_size(open, 0);
-        if (r->type == reader->request_op) {
-            const int64_t sent[] = {operations_field(reader, r, "stream", NULL),
-                                    operations_field(reader, r, "value", NULL)};
-            const message m = {.stream = sent[0], .value = sent[1]};
-            g_array_append_vals(open, sent, 2);
-            g_array_append_val(self->sent, m);
+    if (r->kind == RECORD_CRASH) {
+        self->last[r->node].send_waits = self->last[r->node].poll_waits = false;
+    } else if (r->component == self->reader.component) {
+        GArray *list = g_array_new(FALSE, FALSE, sizeof(int64_t));
+        operations_list(w, r, list);
+        if (r->kind == RECORD_REQUEST) {
+            on_request(self, r, list);
         } else {
-            operations_list(w, r, open);
+            on_indication(self, w, r, list);
         }
-        if (r->type == self->commit) {
-            add_commit(self, open);
-        }
-        return;
+        g_array_free(list, TRUE);
     }
-    GArray *list = g_array_new(FALSE, FALSE, sizeof(int64_t));
-    operations_list(w, r, list);
-    if (r->type == reader->indication_op) {
-        const GArray *sent = self->open[r->node];
-        add_message(self, r, number_at(sent, 0), number_at(list, 0), number_at(sent, 1));
-    } else if (r->type == self->polled) {
-        add_poll(self, r, list);
-    } else if (r->type == self->committed) {
-        check_committed(self, r, list);
-    }
-    g_array_free(list, TRUE);
 }
 
 /* ---------------------------------------------------------------------------------- judging */
@@ -225,26 +252,59 @@ static int by_value(const void *a, const void *b)
     return stream ? stream : value ? value : by_offset(a, b);
 }
 
-/* Each offset has one message, and each message has one offset. `all` is sorted by_value() and then
- * by_offset(). */
+/* The number of messages that are not after `wanted` in a sorted list. */
+static guint count_up_to(const GArray *all, const message *wanted,
+                         int (*order)(const void *, const void *))
+{
+    guint low = 0, high = all->len;
+    while (low < high) {
+        guint middle = (low + high) / 2;
+        bool is_after = order(&g_array_index(all, message, middle), wanted) > 0;
+        low = is_after ? low : middle + 1;
+        high = is_after ? middle : high;
+    }
+    return low;
+}
+
+/* Has this message been sent more than `times` times? `sent` is sorted by_value(). */
+static bool is_sent_more_often(const GArray *sent, const message *m, guint times)
+{
+    const message wanted = {.stream = m->stream, .offset = INT64_MIN, .value = m->value};
+    guint index = count_up_to(sent, &wanted, by_value) + times;
+    const message *found = index < sent->len ? &g_array_index(sent, message, index) : NULL;
+    return found && found->stream == m->stream && found->value == m->value;
+}
+
+/* A value has at most one offset for each of its SENDs. */
+static void check_duplicates(streams *self, GArray *all)
+{
+    guint earlier = 0; /* offsets of the same value */
+    g_array_sort(all, by_value);
+    g_array_sort(self->sent, by_value);
+    for (guint i = 1; i < all->len; i++) {
+        const message *a = &g_array_index(all, message, i - 1), *b = a + 1;
+        if (a->stream != b->stream || a->value != b->value) {
+            earlier = 0;
+        } else if (a->offset != b->offset && !is_sent_more_often(self->sent, b, ++earlier)) {
+            report(self, a->record > b->record ? a : b,
+                   g_strdup_printf("duplicate: message %" PRId64 " has the offsets %" PRId64
+                                   " and %" PRId64 " of stream %" PRId64,
+                                   a->value, a->offset, b->offset, a->stream));
+        }
+    }
+}
+
+/* Each offset has one message. Sorts `all` by_offset(). */
 static void check_offsets(streams *self, GArray *all)
 {
-    for (int round = 0; round < 2; round++) {
-        g_array_sort(all, round == 0 ? by_value : by_offset);
-        for (guint i = 1; i < all->len; i++) {
-            const message *a = &g_array_index(all, message, i - 1), *b = a + 1;
-            const message *later = a->record > b->record ? a : b;
-            if (a->stream == b->stream && a->value == b->value && a->offset != b->offset) {
-                report(self, later,
-                       g_strdup_printf("duplicate: message %" PRId64 " has the offsets %" PRId64
-                                       " and %" PRId64 " of stream %" PRId64,
-                                       a->value, a->offset, b->offset, a->stream));
-            } else if (a->stream == b->stream && a->offset == b->offset && a->value != b->value) {
-                report(self, later,
-                       g_strdup_printf("lost write: offset %" PRId64 " of stream %" PRId64
-                                       " has the messages %" PRId64 " and %" PRId64,
-                                       a->offset, a->stream, a->value, b->value));
-            }
+    g_array_sort(all, by_offset);
+    for (guint i = 1; i < all->len; i++) {
+        const message *a = &g_array_index(all, message, i - 1), *b = a + 1;
+        if (a->stream == b->stream && a->offset == b->offset && a->value != b->value) {
+            report(self, b,
+                   g_strdup_printf("lost write: offset %" PRId64 " of stream %" PRId64
+                                   " has the messages %" PRId64 " and %" PRId64,
+                                   a->offset, a->stream, a->value, b->value));
         }
     }
 }
@@ -253,14 +313,7 @@ static void check_offsets(streams *self, GArray *all)
 static const message *first_after(const GArray *all, int64_t stream, int64_t offset)
 {
     const message wanted = {.stream = stream, .offset = offset, .record = INT64_MAX};
-    guint low = 0, high = all->len;
-    while (low < high) {
-        guint middle = (low + high) / 2;
-        bool is_after = by_offset(&g_array_index(all, message, middle), &wanted) > 0;
-        low = is_after ? low : middle + 1;
-        high = is_after ? middle : high;
-    }
-    return &g_array_index(all, message, low);
+    return &g_array_index(all, message, count_up_to(all, &wanted, by_offset));
 }
 
 /* The offset after which message number `index` must be: that of the message before it in the same
@@ -348,6 +401,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     (void)w, (void)end;
     GArray *all = g_array_new(FALSE, FALSE, sizeof(message));
     g_array_append_vals(all, self->messages->data, self->messages->len);
+    check_duplicates(self, all);
     check_offsets(self, all);
     for (guint i = 0; i < self->polls->len && self->wrong.record == 0; i++) {
         check_order(self, &g_array_index(self->polls, poll, i));
@@ -362,11 +416,31 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     operations_doubt(&self->overlap, result);
 }
 
+/* What the algorithm would have to declare; NULL: nothing. */
+static const char *missing(const world_config *config)
+{
+    operation_reader found;
+    if (!operations_find(config, &of_streams, &found) || found.request_value.parts == 0 ||
+        found.request_value.is_list ||
+        (operations_has_field(found.request, "key") &&
+         !operations_has_field(found.request, "stream"))) {
+        return "SEND needs the numbers `stream` and `value`";
+    }
+    return offset_field(found.indication) ? NULL : "SEND_OK needs a field `value`, the offset";
+}
+
+static bool applies(const world_config *config)
+{
+    return missing(config) == NULL;
+}
+
 const property polls_in_order = {
     .name = "polls_in_order",
     .statement = "a poll returns the messages of a stream in order, none twice, and omits none",
     .reference = "Maelstrom, doc/workloads.md, kafka",
     .operations = &of_streams,
+    .applies = applies,
+    .missing = missing,
     .make = make,
     .on_record = on_record,
     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),

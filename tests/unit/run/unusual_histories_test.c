@@ -63,3 +63,37 @@ Test (unusual_histories, many_transactions_at_one_instant_need_little_memory) {
                    "on_request = { TXN = function(me) me:indicate('TXN_OK') end } } {} }",
                    "strictly_serializable", VERDICT_VIOLATED);
 }
+
+#define STREAMS                                                                                    \
+    "SEND = { stream = 0, value = 0 }, POLL = v(list(8, 0))",                                      \
+        "SEND_OK = v(0), POLL_OK = v(list(8, 0))"
+
+Test (unusual_histories, a_value_has_an_offset_for_each_time_that_it_was_sent) {
+    judge("polls_in_order", STREAMS,
+          "step(0, 'SEND', v(5)) step(0, 'SEND_OK', v(1)) step(0, 'SEND', v(5)) "
+          "step(0, 'SEND_OK', v(2))",
+          VERDICT_HOLDS, NULL);
+    judge("polls_in_order", STREAMS,
+          "step(0, 'SEND', v(5)) step(0, 'SEND_OK', v(1)) step(0, 'SEND', v(5)) "
+          "step(0, 'SEND_OK', v(2)) step(1, 'POLL', v{ 3 }) step(1, 'POLL_OK', v{ 0, 3, 5 })",
+          VERDICT_VIOLATED, NULL);
+}
+
+Test (unusual_histories, a_repeated_answer_belongs_to_the_last_request_of_its_kind) {
+    judge("polls_in_order", STREAMS,
+          "step(0, 'SEND', v(5)) step(0, 'SEND_OK', v(1)) step(0, 'SEND', v(6)) "
+          "step(0, 'SEND_OK', v(2)) step(0, 'POLL', v{ 2 }) step(0, 'POLL_OK', v{ 0, 2, 6 }) "
+          "step(0, 'POLL_OK', v{ 0, 2, 6 }) step(0, 'SEND_OK', v(2))",
+          VERDICT_HOLDS, NULL);
+}
+
+Test (unusual_histories, streams_are_judged_only_by_fields_whose_meaning_is_clear) {
+    judge("polls_in_order", "SEND = v(0)", "SEND_OK = { stream = 0, value = 0 }",
+          "step(0, 'SEND', v(5)) step(0, 'SEND_OK', v(1)) step(0, 'SEND', v(6)) "
+          "step(0, 'SEND_OK', v(2))",
+          VERDICT_HOLDS, NULL);
+    judge("polls_in_order", "SEND = { key = 0, text = 0 }", "SEND_OK = v(0)",
+          "step(0, 'SEND', { text = 5 }) step(0, 'SEND_OK', v(1)) "
+          "step(0, 'SEND', { text = 6 }) step(0, 'SEND_OK', v(2))",
+          VERDICT_INCONCLUSIVE, NULL);
+}
