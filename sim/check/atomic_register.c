@@ -4,25 +4,28 @@
  *
  * If the requests have a field `key`, each key is a register of its own. An answer belongs to the
  * oldest request of its kind on the node; if it has a `key`, to the oldest one with this key.
+ * After a declared answer with an unknown name, the operation can take effect or not.
  * A READ_OK without such a request is a violation, unless it repeats the last one, or a crash has
  * ended a READ of the node.
  */
 #include "check/register_orders.h"
 
 #include "base/map.h"
+#include "base/service.h"
 #include "plugin/plugin.h"
 
 #include <string.h>
 
 /* The answers: first one for each register_kind, then these. */
-enum { FAILED_CAS = CAS + 1, UNCERTAIN_WRITE, UNCERTAIN_CAS, KINDS };
+enum { FAILED_CAS = CAS + 1, UNCERTAIN_WRITE, UNCERTAIN_CAS, UNCERTAIN_READ, KINDS };
 
 static const char *const names[KINDS][2][2] = {
-    {{"READ"}, {"READ_OK"}},   {{"WRITE"}, {"WRITE_OK"}},        {{"CAS"}, {"CAS_OK"}},
-    {{"CAS"}, {"CAS_FAILED"}}, {{"WRITE"}, {"WRITE_UNCERTAIN"}}, {{"CAS"}, {"CAS_UNCERTAIN"}},
+    {{"READ"}, {"READ_OK"}},        {{"WRITE"}, {"WRITE_OK"}},        {{"CAS"}, {"CAS_OK"}},
+    {{"CAS"}, {"CAS_FAILED"}},      {{"WRITE"}, {"WRITE_UNCERTAIN"}}, {{"CAS"}, {"CAS_UNCERTAIN"}},
+    {{"READ"}, {"READ_UNCERTAIN"}},
 };
 /* The request that each kind of answer ends. */
-static const register_kind answered[KINDS] = {READ, WRITE, CAS, CAS, WRITE, CAS};
+static const register_kind answered[KINDS] = {READ, WRITE, CAS, CAS, WRITE, CAS, READ};
 
 static const char *const changes[] = {"WRITE", "CAS", NULL};
 static const char *const change_answers[] = {"WRITE_OK", "CAS_OK", NULL};
@@ -49,19 +52,22 @@ typedef struct registers {
     finding unrequested; /* the first such READ_OK; record 0: none */
 } registers;
 
+/* Operations with these names in other components are not those of the register. */
 static bool find_reader(const world_config *config, uint32_t kind, operation_reader *reader)
 {
     const operation_names each = {names[kind][0], names[kind][1], .without_value = true,
                                   .only_indications = true};
-    return operations_find(config, &each, reader);
+    operation_reader change;
+    operations_find(config, &of_registers, &change);
+    return operations_find_in(config, change.component, &each, reader);
 }
 
 /* Another field of READ and WRITE than `key` could select a register, or only name the request. */
 static bool are_alike(const operation_reader *read, const operation_reader *write,
                       value_fields result)
 {
-    bool are = write->request_value.is_list == result.is_list &&
-               write->request_value.has_names == result.has_names;
+    bool are =
+        operations_are_alike(write, read) && write->request_value.has_names == result.has_names;
     for (const dasim_field *f = read->request->fields; f && f->name; f++) {
         are &= !operations_has_field(write->request, f->name) || strcmp(f->name, "key") == 0 ||
                strcmp(f->name, "key_count") == 0;
@@ -72,12 +78,18 @@ static bool are_alike(const operation_reader *read, const operation_reader *writ
 /* What the algorithm would have to declare; NULL: nothing. */
 static const char *missing(const world_config *config)
 {
+    static const char keys_differ[] =
+        "either all of READ, WRITE and CAS need the field `key`, or none";
     operation_reader change, read, write, cas;
     value_fields result;
     operations_find(config, &of_registers, &change);
     if (find_reader(config, CAS, &cas) &&
         !(operations_has_field(cas.request, "from") && operations_has_field(cas.request, "to"))) {
         return "CAS needs the fields `from` and `to`";
+    }
+    if (find_reader(config, CAS, &cas) &&
+        operations_has_field(cas.request, "key") != operations_has_field(change.request, "key")) {
+        return keys_differ;
     }
     if (find_reader(config, WRITE, &write) && !operations_find_value(write.request, &result)) {
         return "WRITE has several fields, so one of them needs the name `value`";
@@ -93,7 +105,7 @@ static const char *missing(const world_config *config)
         return "the property does not apply to the algorithms of this run";
     }
     if (operations_has_field(read.request, "key") != operations_has_field(change.request, "key")) {
-        return "either all of READ, WRITE and CAS need the field `key`, or none";
+        return keys_differ;
     }
     return result.parts == 0 ? "READ_OK needs a field `value`" : NULL;
 }
@@ -172,9 +184,9 @@ static void on_unrequested_read(registers *self, const record *r, int64_t key, i
                                   duration_format(r->at).text)};
 }
 
-static void on_answer(registers *self, const record *r, uint32_t kind, int64_t value)
+static void on_answer(registers *self, const record *r, const operation_reader *reader,
+                      uint32_t kind, int64_t value)
 {
-    const operation_reader *reader = &self->readers[kind];
     bool has_key = operations_has_field(reader->indication, "key");
     int64_t key = has_key ? operations_field(reader, r, "key", NULL) : 0;
     for (guint i = 0; i < self->open->len; i++) {
@@ -193,9 +205,21 @@ static void on_answer(registers *self, const record *r, uint32_t kind, int64_t v
     }
 }
 
+static void on_other_indication(registers *self, const world *w, const record *r)
+{
+    const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
+    for (uint32_t kind = UNCERTAIN_WRITE; kind < KINDS; kind++) {
+        operation_reader reader = self->readers[kind];
+        if (r->component == reader.component &&
+            operation_completes(a, r->type, reader.request_op)) {
+            reader.indication = operation_of(a, false, r->type);
+            on_answer(self, r, &reader, kind, 0);
+        }
+    }
+}
+
 static void on_record(void *state, const world *w, const record *r)
 {
-    (void)w;
     registers *self = state;
     if (r->kind == RECORD_RECEIVE) {
         instant_receive(self->instant, r);
@@ -211,8 +235,12 @@ static void on_record(void *state, const world *w, const record *r)
         if (s.direction == DIRECTION_REQUEST && kind <= CAS) {
             on_request(self, r, (register_kind)kind, s.value);
         } else if (s.direction == DIRECTION_INDICATION) {
-            on_answer(self, r, kind, s.value);
+            on_answer(self, r, &self->readers[kind], kind, s.value);
+            return;
         }
+    }
+    if (r->kind == RECORD_INDICATION) {
+        on_other_indication(self, w, r);
     }
 }
 

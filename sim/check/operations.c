@@ -122,6 +122,13 @@ static uint64_t fixed_size(const operation_reader *r, const dasim_field *fields,
     return size;
 }
 
+bool operations_are_alike(const operation_reader *a, const operation_reader *b)
+{
+    return a->request_value.is_list == b->indication_value.is_list &&
+           fixed_size(a, a->request->fields, a->request_value.parts) ==
+               fixed_size(b, b->indication->fields, b->indication_value.parts);
+}
+
 /* Returns false if the property cannot compare the values. */
 static bool find_values(operation_reader *r, const operation_names *names)
 {
@@ -133,9 +140,7 @@ static bool find_values(operation_reader *r, const operation_names *names)
     /* Two operations without a value are about the same thing. */
     r->has_no_value = !names->without_value && a->parts == 0 && b->parts == 0;
     are_clear &= b->parts != 0 || (a->parts == 0 && !names->only_indications);
-    bool are_alike = a->is_list == b->is_list && fixed_size(r, r->request->fields, a->parts) ==
-                                                     fixed_size(r, r->indication->fields, b->parts);
-    return are_clear && (are_alike || !are_compared);
+    return are_clear && (!are_compared || operations_are_alike(r, r));
 }
 
 /* A property that read only one of two such indications would give false verdicts. */
@@ -146,19 +151,25 @@ static bool is_ambiguous(const dasim_algorithm *a, const operation_names *names)
            operation_find(a, false, names->indications[1]) < OPERATIONS_MAX;
 }
 
+bool operations_find_in(const world_config *config, uint32_t component,
+                        const operation_names *names, operation_reader *r)
+{
+    const dasim_algorithm *a = config->stack[component].algorithm;
+    *r = (operation_reader){component, config->nodes, config->resources};
+    r->request = find_one(a, true, names->requests, &r->request_op);
+    r->indication = find_one(a, false, names->indications, &r->indication_op);
+    return r->request && r->indication && (find_values(r, names) || names->without_value) &&
+           !is_ambiguous(a, names);
+}
+
 bool operations_find(const world_config *config, const operation_names *names, operation_reader *r)
 {
+    bool is_found = false;
     *r = (operation_reader){.nodes = config->nodes, .resources = config->resources};
-    for (uint32_t i = config->stack_size; i-- > 0;) {
-        const dasim_algorithm *a = config->stack[i].algorithm;
-        r->component = i;
-        r->request = find_one(a, true, names->requests, &r->request_op);
-        r->indication = find_one(a, false, names->indications, &r->indication_op);
-        if (r->request && r->indication) {
-            return (find_values(r, names) || names->without_value) && !is_ambiguous(a, names);
-        }
+    for (uint32_t i = config->stack_size; i-- > 0 && !(r->request && r->indication);) {
+        is_found = operations_find_in(config, i, names, r);
     }
-    return false;
+    return is_found;
 }
 
 static void append_names(GString *text, const char *const *names)

@@ -67,6 +67,11 @@ bool operations_find_value(const dasim_message *o, value_fields *found);
 bool operations_has_field(const dasim_message *o, const char *name);
 /* Finds the operations in the highest component that has them. Returns false if there is none. */
 bool operations_find(const world_config *config, const operation_names *names, operation_reader *r);
+/* The same for one component. */
+bool operations_find_in(const world_config *config, uint32_t component,
+                        const operation_names *names, operation_reader *r);
+/* Can the value of the request of `a` be equal to that of the indication of `b`? */
+bool operations_are_alike(const operation_reader *a, const operation_reader *b);
 /* Why operations_find() returns false, as a sentence for g_free(). */
 char *operations_missing(const world_config *config, const operation_names *names);
 /* The value as the key of a map, which cannot be UINT64_MAX. -1 shares a key with a value that

@@ -97,3 +97,49 @@ Test (unusual_histories, streams_are_judged_only_by_fields_whose_meaning_is_clea
           "step(0, 'SEND', { text = 6 }) step(0, 'SEND_OK', v(2))",
           VERDICT_INCONCLUSIVE, NULL);
 }
+
+#define REGISTERS                                                                                  \
+    "READ = {}, WRITE = v(0)", "READ_OK = v(0), WRITE_OK = {}, BUSY = {}, REFUSED = {}"
+#define ANSWERS_OF_REGISTERS                                                                       \
+    "answers = { READ = { 'READ_OK', 'BUSY' }, WRITE = { 'WRITE_OK', 'REFUSED' } } "
+
+Test (unusual_histories, each_declared_answer_ends_an_operation_on_a_register) {
+    judge("atomic_register", REGISTERS,
+          ANSWERS_OF_REGISTERS
+          "step(0, 'WRITE', v(5)) step(0, 'REFUSED', {}) step(0, 'WRITE', v(6)) "
+          "step(0, 'WRITE_OK', {}) step(0, 'WRITE', v(7)) step(0, 'WRITE_OK', {}) "
+          "step(1, 'READ', {}) step(1, 'READ_OK', v(6))",
+          VERDICT_VIOLATED, NULL);
+    judge("atomic_register", REGISTERS,
+          ANSWERS_OF_REGISTERS
+          "step(0, 'READ', {}) step(0, 'BUSY', {}) step(0, 'WRITE', v(6)) "
+          "step(0, 'WRITE_OK', {}) step(0, 'READ', {}) step(0, 'READ_OK', v(0))",
+          VERDICT_VIOLATED, NULL);
+}
+
+Test (unusual_histories, the_operations_on_a_register_need_fields_of_the_same_kind) {
+    judge("atomic_register", "READ = {}, WRITE = v(per_node(list(2, 0)))",
+          "READ_OK = v(per_node(list(3, 0))), WRITE_OK = {}",
+          "step(0, 'WRITE', v{ { 1 } }) step(0, 'WRITE_OK', {}) step(0, 'READ', {}) "
+          "step(0, 'READ_OK', v{ { 1 } })",
+          VERDICT_INCONCLUSIVE, NULL);
+    judge("atomic_register", "WRITE = { key = 0, value = 0 }, CAS = { from = 0, to = 0 }",
+          "WRITE_OK = {}, CAS_OK = {}",
+          "step(0, 'WRITE', { key = 1, value = 5 }) step(0, 'WRITE_OK', {}) "
+          "step(0, 'CAS', { from = 5 }) step(0, 'CAS_OK', {})",
+          VERDICT_INCONCLUSIVE, NULL);
+}
+
+Test (unusual_histories, a_register_has_only_the_operations_of_its_component) {
+    expect_verdict("local cell = algorithm { name = 'cell', provides = 'cell', "
+                   "requests = { CAS = { from = 0, to = 0 } }, indications = { CAS_OK = {} }, "
+                   "on_request = { CAS = function(me) me:indicate('CAS_OK') end } }\n"
+                   "local a = algorithm { name = 'a', provides = 's', uses = { 'cell' }, "
+                   "promises = { 'atomic_register' }, requests = { WRITE = { value = 0 } }, "
+                   "indications = { WRITE_OK = {} }, on_request = { "
+                   "WRITE = function(me) me:request('cell', 'CAS', { from = 7 }) end }, "
+                   "on_indication = { CAS_OK = function(me) me:indicate('WRITE_OK') end } }\n"
+                   "return scenario { nodes = 1, run = { cell {}, a {} }, duration = '1s', "
+                   "faults = { at('1ms', request(0, 'WRITE')) } }",
+                   "atomic_register", VERDICT_HOLDS);
+}
