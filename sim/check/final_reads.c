@@ -9,6 +9,7 @@
  * The state is not flat: there can be any number of values.
  */
 #include "check/operations.h"
+#include "check/subset_sums.h"
 
 #include "base/service.h"
 #include "plugin/plugin.h"
@@ -21,8 +22,6 @@ static const char *const read_answers[] = {"READ_OK", NULL};
 
 static const operation_names of_sets = {insertions, read_answers, .without_value = true};
 static const operation_names of_counters = {additions, read_answers, .without_value = true};
-
-enum { SUMS_MAX = 1000000 };
 
 typedef struct change {
     int64_t value, at;
@@ -45,28 +44,30 @@ typedef struct node_state {
 } node_state;
 
 typedef struct final_reads {
-    uint32_t component, nodes;
-    uint32_t change, read, has_read; /* numbers of operations */
+    operation_reader reader;
+    value_texts texts;
+    uint32_t read; /* number of the operation */
     const dasim_algorithm *algorithm;
     GArray *changes;     /* change, in the order of the requests */
     uint64_t last_done;  /* record of the last acknowledgement */
     node_state *of_node; /* [node] */
+
+    /* While a counter is judged. */
+    uint64_t sure; /* the sum of the acknowledged additions */
+    guint unsure;  /* the number of the others ... */
+    map *sums;     /* ... and their possible sums */
+    bool lacks_sums;
 } final_reads;
 
 static void *make(const property *p, const world *w)
 {
     final_reads *self = g_new0(final_reads, 1);
-    operation_reader found;
-    operations_find(world_config_of(w), p->operations, &found);
-    self->component = found.component;
-    self->nodes = found.nodes;
-    self->change = found.request_op;
-    self->has_read = found.indication_op;
-    self->algorithm = world_config_of(w)->stack[found.component].algorithm;
+    operations_find(world_config_of(w), p->operations, &self->reader);
+    self->algorithm = world_config_of(w)->stack[self->reader.component].algorithm;
     self->read = operation_find(self->algorithm, true, "READ");
     self->changes = g_array_new(FALSE, FALSE, sizeof(change));
-    self->of_node = g_new0(node_state, self->nodes);
-    for (uint32_t node = 0; node < self->nodes; node++) {
+    self->of_node = g_new0(node_state, self->reader.nodes);
+    for (uint32_t node = 0; node < self->reader.nodes; node++) {
         self->of_node[node].values = g_array_new(FALSE, FALSE, sizeof(int64_t));
     }
     return self;
@@ -75,9 +76,10 @@ static void *make(const property *p, const world *w)
 static void destroy(void *state)
 {
     final_reads *self = state;
-    for (uint32_t node = 0; node < self->nodes; node++) {
+    for (uint32_t node = 0; node < self->reader.nodes; node++) {
         g_array_free(self->of_node[node].values, TRUE);
     }
+    value_texts_clear(&self->texts);
     g_free(self->of_node);
     g_array_free(self->changes, TRUE);
     g_free(self);
@@ -85,15 +87,15 @@ static void destroy(void *state)
 
 /* ------------------------------------------------------------------------------- collecting */
 
-static void on_request(final_reads *self, const world *w, const record *r)
+static void on_request(final_reads *self, const record *r)
 {
     node_state *n = &self->of_node[r->node];
     if (r->type == self->read && n->reads_open++ == 0) {
         n->read_since = r->number;
         n->read_since_at = r->at;
-    } else if (r->type == self->change) {
+    } else if (r->type == self->reader.request_op) {
         GArray *value = g_array_new(FALSE, TRUE, sizeof(int64_t));
-        operations_values(w, r, value);
+        operations_values(&self->reader, r, &self->texts, value);
         change c = {value->len > 0 ? g_array_index(value, int64_t, 0) : 0, r->at, r->number,
                     r->node, false};
         g_array_append_val(self->changes, c);
@@ -129,33 +131,37 @@ static void end_change(final_reads *self, const record *r, bool is_acknowledged)
     n->is_uncertain = false;
 }
 
-static void on_indication(final_reads *self, const world *w, const record *r)
+static void on_indication(final_reads *self, const record *r)
 {
     node_state *n = &self->of_node[r->node];
-    if (r->type == self->has_read && n->read_since > 0) {
+    if (r->type == self->reader.indication_op && n->read_since > 0) {
         n->last_began = n->read_since;
         n->read_since = --n->reads_open > 0 ? n->read_since : 0;
         n->last_read = r->number;
         n->last_read_at = r->at;
         g_array_set_size(n->values, 0);
-        operations_values(w, r, n->values);
-    } else if (n->change > 0 && acknowledges(self->algorithm, r->type, self->change)) {
+        operations_values(&self->reader, r, &self->texts, n->values);
+    } else if (n->read_since > 0 && operation_completes(self->algorithm, r->type, self->read)) {
+        n->read_since = --n->reads_open > 0 ? n->read_since : 0;
+    } else if (n->change > 0 && acknowledges(self->algorithm, r->type, self->reader.request_op)) {
         end_change(self, r, true);
-    } else if (n->change > 0 && operation_completes(self->algorithm, r->type, self->change)) {
+    } else if (n->change > 0 &&
+               operation_completes(self->algorithm, r->type, self->reader.request_op)) {
         end_change(self, r, false);
     }
 }
 
 static void on_record(void *state, const world *w, const record *r)
 {
+    (void)w;
     final_reads *self = state;
     node_state *n = &self->of_node[r->node];
     if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
         *n = (node_state){.up = r->kind == RECORD_BOOT, .values = n->values};
-    } else if (r->component == self->component && r->kind == RECORD_REQUEST) {
-        on_request(self, w, r);
-    } else if (r->component == self->component && r->kind == RECORD_INDICATION) {
-        on_indication(self, w, r);
+    } else if (r->component == self->reader.component && r->kind == RECORD_REQUEST) {
+        on_request(self, r);
+    } else if (r->component == self->reader.component && r->kind == RECORD_INDICATION) {
+        on_indication(self, r);
     }
 }
 
@@ -175,7 +181,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
 {
     bool has_read = false;
     *result = (finding){.verdict = VERDICT_HOLDS};
-    for (uint32_t node = 0; node < self->nodes; node++) {
+    for (uint32_t node = 0; node < self->reader.nodes; node++) {
         const node_state *n = &self->of_node[node];
         if (!n->up) {
             continue;
@@ -186,7 +192,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
             GString *text = begin(node);
             g_string_append_printf(text, "has not answered %s since %s",
                                    operation_name(self->algorithm, true,
-                                                  reads ? self->read : self->change),
+                                                  reads ? self->read : self->reader.request_op),
                                    duration_format(reads ? n->read_since_at : c->at).text);
             *result = finding_at_end(end, reads ? n->read_since : c->record,
                                      reads ? n->read_since_at : c->at, text);
@@ -195,6 +201,12 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
         bool is_final = n->last_read > 0 && n->last_began > self->last_done;
         GString *text = is_final ? judge(self, node) : NULL;
         has_read |= is_final;
+        if (text && self->lacks_sums) {
+            g_string_free(text, TRUE);
+            *result = (finding){VERDICT_INCONCLUSIVE, n->last_read, n->last_read_at,
+                                g_strdup("there are too many possible sums")};
+            return;
+        }
         if (text) {
             *result = finding_at_end(end, n->last_read, n->last_read_at, text);
             return;
@@ -208,15 +220,16 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
 }
 
 /* The first value that the node has read but should not have; NULL: there is none. */
-static GString *find_surplus(const node_state *n, uint32_t node, GHashTable *known,
+static GString *find_surplus(const final_reads *self, uint32_t node, GHashTable *known,
                              GHashTable *seen)
 {
+    const node_state *n = &self->of_node[node];
     for (guint i = 0; i < n->values->len; i++) {
         int64_t *value = &g_array_index(n->values, int64_t, i);
         bool is_known = g_hash_table_contains(known, value);
         if (!is_known || !g_hash_table_add(seen, value)) {
             GString *text = begin(node);
-            g_string_append_printf(text, "reads %" PRId64 "%s", *value,
+            g_string_append_printf(text, "reads %s%s", value_text_of(&self->texts, *value).text,
                                    is_known ? " twice" : ", which no client has added");
             return text;
         }
@@ -231,15 +244,16 @@ static GString *judge_set(const final_reads *self, uint32_t node)
     for (guint i = 0; i < self->changes->len; i++) {
         g_hash_table_add(known, &g_array_index(self->changes, change, i).value);
     }
-    GString *text = find_surplus(&self->of_node[node], node, known, seen);
+    GString *text = find_surplus(self, node, known, seen);
     for (guint i = 0; i < self->changes->len && text == NULL; i++) {
         const change *c = &g_array_index(self->changes, change, i);
         if (c->is_acknowledged && !g_hash_table_contains(seen, &c->value)) {
             text = begin(node);
             g_string_append_printf(text,
-                                   "does not read %" PRId64 ", which node %" PRIu32
+                                   "does not read %s, which node %" PRIu32
                                    " has acknowledged; its client added it at %s",
-                                   c->value, c->node, duration_format(c->at).text);
+                                   value_text_of(&self->texts, c->value).text, c->node,
+                                   duration_format(c->at).text);
         }
     }
     g_hash_table_destroy(known);
@@ -247,48 +261,38 @@ static GString *judge_set(const final_reads *self, uint32_t node)
     return text;
 }
 
-/* Can this be the sum? Each addition without an acknowledgement counts or not. True if there are
- * too many sums to try. */
-static bool is_possible(const final_reads *self, int64_t sure, int64_t sum)
+/* Each addition without an acknowledgement counts or not. */
+static void find_sums(final_reads *self)
 {
-    GHashTable *known = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
-    GArray *sums = g_array_new(FALSE, FALSE, sizeof(int64_t));
-    g_hash_table_add(known, g_memdup2(&sure, sizeof sure));
-    g_array_append_val(sums, sure);
-    for (guint i = 0; i < self->changes->len && sums->len <= SUMS_MAX; i++) {
+    GArray *unsure = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    self->sure = 0;
+    for (guint i = 0; i < self->changes->len; i++) {
         const change *c = &g_array_index(self->changes, change, i);
-        guint before = c->is_acknowledged ? 0 : sums->len;
-        for (guint k = 0; k < before; k++) {
-            int64_t more = g_array_index(sums, int64_t, k) + c->value;
-            if (g_hash_table_add(known, g_memdup2(&more, sizeof more))) {
-                g_array_append_val(sums, more);
-            }
+        if (c->is_acknowledged) {
+            self->sure += (uint64_t)c->value;
+        } else {
+            g_array_append_vals(unsure, &c->value, 1);
         }
     }
-    bool found = g_hash_table_contains(known, &sum) || sums->len > SUMS_MAX;
-    g_array_free(sums, TRUE);
-    g_hash_table_destroy(known);
-    return found;
+    self->unsure = unsure->len;
+    self->sums = map_new();
+    self->lacks_sums = !subset_sums(unsure, self->sums);
+    g_array_free(unsure, TRUE);
 }
 
 static GString *judge_sum(const final_reads *self, uint32_t node)
 {
     const node_state *n = &self->of_node[node];
-    int64_t sure = 0, value = n->values->len > 0 ? g_array_index(n->values, int64_t, 0) : 0;
-    guint open = 0;
-    for (guint i = 0; i < self->changes->len; i++) {
-        const change *c = &g_array_index(self->changes, change, i);
-        sure += c->is_acknowledged ? c->value : 0;
-        open += !c->is_acknowledged;
-    }
+    int64_t value = n->values->len > 0 ? g_array_index(n->values, int64_t, 0) : 0;
     GString *text = NULL;
-    if (!is_possible(self, sure, value)) {
+    if (!map_get(self->sums, operation_key((int64_t)((uint64_t)value - self->sure)), NULL)) {
         text = begin(node);
         g_string_append_printf(text,
                                "reads %" PRId64 ", but the acknowledged additions make %" PRId64,
-                               value, sure);
-        if (open > 0) {
-            g_string_append_printf(text, ", and %u without an answer do not explain it", open);
+                               value, (int64_t)self->sure);
+        if (self->unsure > 0) {
+            g_string_append_printf(text, ", and %u without an answer do not explain it",
+                                   self->unsure);
         }
     }
     return text;
@@ -303,7 +307,10 @@ static void judge_sets(void *state, const world *w, run_end end, finding *result
 static void judge_counters(void *state, const world *w, run_end end, finding *result)
 {
     (void)w;
-    judge_reads(state, end, judge_sum, result);
+    final_reads *self = state;
+    find_sums(self);
+    judge_reads(self, end, judge_sum, result);
+    map_free(self->sums);
 }
 
 /* What the algorithm would have to declare; NULL: nothing. READ_OK is a list of numbers, or their
@@ -327,8 +334,16 @@ static const char *missing_of(const world_config *config, const operation_names 
     if (!operations_find_value(found.request, &result)) {
         return "the request has several fields, so one of them needs the name `value`";
     }
-    if (operations_find_value(found.indication, &result) &&
-        (result.parts == 0 || result.is_list != is_set)) {
+    if (result.parts == 0) {
+        return "the request needs a field `value`";
+    }
+    uint32_t read = operation_find(a, true, "READ");
+    if (read < OPERATIONS_MAX && operations_has_field(operation_of(a, true, read), "key")) {
+        return "the property is about one set or counter, but READ has a field `key`";
+    }
+    /* Of several fields, the longest one has the values of a set. */
+    bool is_clear = operations_find_value(found.indication, &result);
+    if (is_clear ? __builtin_popcountll(result.parts) != 1 || result.is_list != is_set : !is_set) {
         return is_set ? "READ_OK needs a list of the values" : "READ_OK needs a number, the sum";
     }
     return NULL;

@@ -295,6 +295,20 @@ static int64_t hash_of_list(const operation_reader *reader, const dasim_field *f
     return (int64_t)sum;
 }
 
+static bool has_text(const value_texts *texts, int64_t value)
+{
+    return texts->by_value && g_hash_table_contains(texts->by_value, &value);
+}
+
+/* Takes the text. */
+static void add_text(value_texts *texts, int64_t value, char *text)
+{
+    if (texts->by_value == NULL) {
+        texts->by_value = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
+    }
+    g_hash_table_insert(texts->by_value, g_memdup2(&value, sizeof value), text);
+}
+
 static int64_t read_value(const operation_reader *reader, const dasim_field *fields,
                           value_fields value, const record *r, value_texts *texts)
 {
@@ -310,14 +324,9 @@ static int64_t read_value(const operation_reader *reader, const dasim_field *fie
     bool is_nobody = first.field->type == DASIM_NODE && number == NOBODY;
     number = is_nobody ? -1 : number; /* "none", which a register can be at first */
     bool is_plain = first.field->type != DASIM_TIME && first.field->type != DASIM_BOOL;
-    if (texts && (value.is_list || first.has_names || is_nobody || !is_plain)) {
-        if (texts->by_value == NULL) {
-            texts->by_value = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
-        }
-        if (!g_hash_table_contains(texts->by_value, &number)) {
-            g_hash_table_insert(texts->by_value, g_memdup2(&number, sizeof number),
-                                text_of(reader, fields, value, r));
-        }
+    if (texts && (value.is_list || first.has_names || is_nobody || !is_plain) &&
+        !has_text(texts, number)) {
+        add_text(texts, number, text_of(reader, fields, value, r));
     }
     return number;
 }
@@ -373,7 +382,7 @@ void value_texts_clear(value_texts *texts)
     g_clear_pointer(&texts->by_value, g_hash_table_destroy);
 }
 
-static void append_field(const world *w, const record *r, bool prefers_value, GArray *values)
+void operations_list(const world *w, const record *r, GArray *values)
 {
     const world_config *config = world_config_of(w);
     const dasim_algorithm *a = config->stack[r->component].algorithm;
@@ -383,10 +392,7 @@ static void append_field(const world *w, const record *r, bool prefers_value, GA
         return;
     }
     uint32_t nodes = config->nodes, resources = config->resources;
-    value_fields named;
-    uint32_t list = prefers_value && operations_find_value(o, &named) && named.parts != 0
-                        ? (uint32_t)__builtin_ctzll(named.parts)
-                        : fields_longest(fields, nodes, resources);
+    uint32_t list = fields_longest(fields, nodes, resources);
     uint32_t count = field_present(r->body, r->size, fields, list, nodes, resources);
     for (uint32_t i = 0; i < count; i++) {
         int64_t value =
@@ -395,14 +401,24 @@ static void append_field(const world *w, const record *r, bool prefers_value, GA
     }
 }
 
-void operations_list(const world *w, const record *r, GArray *values)
+void operations_values(const operation_reader *reader, const record *r, value_texts *texts,
+                       GArray *values)
 {
-    append_field(w, r, false, values);
-}
-
-void operations_values(const world *w, const record *r, GArray *values)
-{
-    append_field(w, r, true, values);
+    bool is_request = r->kind == RECORD_REQUEST;
+    const dasim_field *fields = (is_request ? reader->request : reader->indication)->fields;
+    uint64_t parts = (is_request ? reader->request_value : reader->indication_value).parts;
+    uint32_t list = parts != 0 ? (uint32_t)__builtin_ctzll(parts)
+                               : fields_longest(fields, reader->nodes, reader->resources);
+    entries e = entries_of(reader, fields, list, r);
+    e.has_names = reader->request_value.has_names && reader->indication_value.has_names;
+    for (uint32_t i = 0; i < e.count; i++) {
+        int64_t number, value = entry_value(&e, i);
+        const char *name = entry_at(&e, i, &number);
+        if (name && !has_text(texts, value)) {
+            add_text(texts, value, g_strdup(name));
+        }
+        g_array_append_val(values, value);
+    }
 }
 
 bool operations_can_end(const world *w, const record *indication, uint32_t op)

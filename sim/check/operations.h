@@ -92,8 +92,9 @@ shown_value value_text_of(const value_texts *texts, int64_t value);
 void value_texts_clear(value_texts *texts);
 /* Appends all values of its longest field (int64_t): the others say how many there are. */
 void operations_list(const world *w, const record *r, GArray *values);
-/* The same for the field that is the value of the operation, if that is clear. */
-void operations_values(const world *w, const record *r, GArray *values);
+/* For an operation of the reader: all entries of its value, or else of its longest field. */
+void operations_values(const operation_reader *reader, const record *r, value_texts *texts,
+                       GArray *values);
 
 /* Can this indication end the request `op`? Each one can if the algorithm declares no answer. */
 bool operations_can_end(const world *w, const record *indication, uint32_t op);

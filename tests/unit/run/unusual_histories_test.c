@@ -143,3 +143,61 @@ Test (unusual_histories, a_register_has_only_the_operations_of_its_component) {
                    "faults = { at('1ms', request(0, 'WRITE')) } }",
                    "atomic_register", VERDICT_HOLDS);
 }
+
+#define COUNTERS "READ = {}, ADD = v(0)", "READ_OK = v(0), ADD_OK = {}, BUSY = {}, UNSURE = {}"
+#define ANSWERS_OF_COUNTERS                                                                        \
+    "answers = { READ = { 'READ_OK', 'BUSY' }, ADD = { 'ADD_OK', 'UNSURE' } } "
+
+Test (unusual_histories, a_read_that_was_refused_is_answered) {
+    judge("exact_sum", COUNTERS,
+          ANSWERS_OF_COUNTERS
+          "step(0, 'READ', {}) step(0, 'BUSY', {}) step(0, 'ADD', v(2)) step(0, 'ADD_OK', {}) "
+          "step(0, 'READ', {}) step(0, 'READ_OK', v(2))",
+          VERDICT_HOLDS, NULL);
+}
+
+Test (unusual_histories, final_reads_are_judged_only_by_fields_whose_meaning_is_clear) {
+    judge("exact_sum", "READ = {}, ADD = v(0)", "READ_OK = { age = 0, sum = 0 }, ADD_OK = {}",
+          "step(0, 'ADD', v(2)) step(0, 'ADD_OK', {}) step(0, 'READ', {}) "
+          "step(0, 'READ_OK', { sum = 2 })",
+          VERDICT_INCONCLUSIVE, NULL);
+    judge("exact_sum", "READ = {}, ADD = {}", "READ_OK = v(0), ADD_OK = {}",
+          "step(0, 'ADD', {}) step(0, 'ADD_OK', {}) step(0, 'READ', {}) "
+          "step(0, 'READ_OK', v(1))",
+          VERDICT_INCONCLUSIVE, NULL);
+    judge("exact_sum", "READ = { key = 0 }, ADD = { key = 0, value = 0 }",
+          "READ_OK = v(0), ADD_OK = {}",
+          "step(0, 'ADD', v(2)) step(0, 'ADD_OK', {}) step(0, 'READ', { key = 1 }) "
+          "step(0, 'READ_OK', v(0))",
+          VERDICT_INCONCLUSIVE, NULL);
+}
+
+Test (unusual_histories, the_values_of_a_set_are_compared_by_their_names) {
+    judge("every_value_read", "READ = {}, INSERT = v(one_of('a', 'b'))",
+          "READ_OK = v(list(2, one_of('b', 'a'))), INSERT_OK = {}",
+          "step(0, 'INSERT', v('a')) step(0, 'INSERT_OK', {}) step(0, 'READ', {}) "
+          "step(0, 'READ_OK', v{ 'a' })",
+          VERDICT_HOLDS, NULL);
+}
+
+#define READS(sum) "step(1, 'READ', {}) step(1, 'READ_OK', v(" #sum "))"
+#define UNSURE(count, value)                                                                       \
+    ANSWERS_OF_COUNTERS "for i = 1, " #count " do step(0, 'ADD', v(" #value ")) "                  \
+                        "step(0, 'UNSURE', {}) end "
+
+Test (unusual_histories, a_sum_holds_only_if_some_additions_make_it) {
+    judge("exact_sum", COUNTERS, UNSURE(12, 2) READS(22), VERDICT_HOLDS, NULL);
+    judge("exact_sum", COUNTERS, UNSURE(12, 2) READS(26), VERDICT_VIOLATED, NULL);
+    judge("exact_sum", COUNTERS, UNSURE(22, 1 << i) READS(7), VERDICT_INCONCLUSIVE, "too many");
+}
+
+Test (unusual_histories, thousands_of_uncertain_additions_have_a_verdict) {
+    expect_verdict("return scenario { nodes = 3, workload = request_clients { requests = 10000 }, "
+                   "run = algorithm { name = 'a', promises = { 'exact_sum' }, "
+                   "requests = { ADD = { value = 0 }, READ = {} }, "
+                   "indications = { ADD_OK = {}, UNSURE = {}, READ_OK = { value = 0 } }, "
+                   "answers = { ADD = 'UNSURE', READ = 'READ_OK' }, on_request = { "
+                   "ADD = function(me) me:indicate('UNSURE') end, "
+                   "READ = function(me) me:indicate('READ_OK', { value = -1 }) end } } {} }",
+                   "exact_sum", VERDICT_VIOLATED);
+}

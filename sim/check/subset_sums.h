@@ -1,0 +1,13 @@
+/* The sums that are possible if each of some numbers counts or not. */
+#ifndef DASIM_CHECK_SUBSET_SUMS_H
+#define DASIM_CHECK_SUBSET_SUMS_H
+
+#include "base/map.h"
+
+#include <glib.h>
+
+/* Puts the operation_key() of each sum into `sums`; sums are modulo 2^64. Sorts `numbers`
+ * (int64_t). Returns false if there are too many sums, so that some can be missing. */
+bool subset_sums(GArray *numbers, map *sums);
+
+#endif
