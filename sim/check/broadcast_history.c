@@ -5,6 +5,8 @@
 static const char *const requests[] = {"BROADCAST", "APPEND", NULL};
 static const char *const indications[] = {"DELIVER", "APPLIED", NULL};
 const operation_names of_broadcasts = {requests, indications, .is_per_node = true};
+const operation_names of_deliveries = {requests, indications, .only_indications = true,
+                                       .is_per_node = true};
 
 void broadcasts_start(void *state, const world *w)
 {

@@ -24,6 +24,7 @@
 #include "base/map.h"
 
 extern const operation_names of_broadcasts;
+extern const operation_names of_deliveries; /* the request needs no value */
 
 #define RECORDS_OF_BROADCASTS                                                                      \
     (RECORDS(RECORD_BOOT) | RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) |                      \

@@ -225,7 +225,7 @@ const property total_order = {
     .name = "total_order",
     .statement = "no two nodes deliver two messages in different orders",
     .reference = CACHIN "module 6.1",
-    .operations = &of_broadcasts,
+    .operations = &of_deliveries,
     .rule = &total_rule,
     SAFETY_FUNCTIONS,
 };

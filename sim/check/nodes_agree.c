@@ -62,7 +62,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     if (self->first == NULL) {
         self->first = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_statement);
     }
-    char *text = record_text(r);
+    char *text = g_strndup(r->body ? r->body : "", r->body ? r->size : 0); /* any bytes */
     char *subject = g_strndup(text, (gsize)(end_of_subject(text) - text));
     const statement *first = g_hash_table_lookup(self->first, subject);
     if (first == NULL) {
@@ -73,10 +73,12 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     }
     bool differs = strcmp(first->text, text) != 0;
     if (differs) {
-        v->reason = g_strdup_printf("node %" PRIu32 " says \"%s\" at %s (record %" PRIu64
-                                    "), but node %" PRIu32 " says \"%s\" at %s",
-                                    first->node, first->text, duration_format(first->at).text,
-                                    first->record, r->node, text, duration_format(r->at).text);
+        char *reason = g_strdup_printf("node %" PRIu32 " says \"%s\" at %s (record %" PRIu64
+                                       "), but node %" PRIu32 " says \"%s\" at %s",
+                                       first->node, first->text, duration_format(first->at).text,
+                                       first->record, r->node, text, duration_format(r->at).text);
+        v->reason = g_utf8_make_valid(reason, -1);
+        g_free(reason);
     }
     g_free(subject);
     g_free(text);

@@ -139,7 +139,7 @@ static bool find_values(operation_reader *r, const operation_names *names)
     r->ignores_names = are_compared && a->has_names != b->has_names;
     /* Two operations without a value are about the same thing. */
     r->has_no_value = !names->without_value && a->parts == 0 && b->parts == 0;
-    are_clear &= b->parts != 0 || (a->parts == 0 && !names->only_indications);
+    are_clear &= names->only_indications ? b->parts != 0 : (a->parts == 0) == (b->parts == 0);
     return are_clear && (!are_compared || operations_are_alike(r, r));
 }
 

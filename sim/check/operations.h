@@ -74,11 +74,11 @@ bool operations_find_in(const world_config *config, uint32_t component,
 bool operations_are_alike(const operation_reader *a, const operation_reader *b);
 /* Why operations_find() returns false, as a sentence for g_free(). */
 char *operations_missing(const world_config *config, const operation_names *names);
-/* The value as the key of a map, which cannot be UINT64_MAX. -1 shares a key with a value that
- * nobody uses. */
+/* The value as the key of a map, which cannot be UINT64_MAX. -1 shares a key with a random number,
+ * which is as improbable as two lists with the same hash. */
 static inline uint64_t operation_key(int64_t value)
 {
-    return value == -1 ? (uint64_t)INT64_MIN + 1 : (uint64_t)value;
+    return value == -1 ? UINT64_C(0xB3F1C75D29E8460B) : (uint64_t)value;
 }
 
 /* `texts` receives the text of the value; it can be NULL. */

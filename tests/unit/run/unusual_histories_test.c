@@ -201,3 +201,22 @@ Test (unusual_histories, thousands_of_uncertain_additions_have_a_verdict) {
                    "READ = function(me) me:indicate('READ_OK', { value = -1 }) end } } {} }",
                    "exact_sum", VERDICT_VIOLATED);
 }
+
+Test (unusual_histories, a_request_without_a_value_is_not_compared_as_0) {
+    judge("reliable_delivery", "BROADCAST = {}", "DELIVER = v(0)",
+          "step(0, 'BROADCAST', {}) step(0, 'DELIVER', v(7)) step(1, 'DELIVER', v(7))",
+          VERDICT_INCONCLUSIVE, NULL);
+}
+
+Test (unusual_histories, the_negative_of_the_largest_integer_is_not_minus_1) {
+    judge("validity", "PROPOSE = v(0)", "DECIDE = v(0)",
+          "step(0, 'PROPOSE', v(-1)) step(0, 'DECIDE', v(-math.maxinteger))", VERDICT_VIOLATED,
+          NULL);
+}
+
+Test (unusual_histories, subjects_that_are_not_utf_8_stay_different) {
+    expect_verdict("return scenario { nodes = 1, duration = '1s', run = algorithm { name = 'a', "
+                   "promises = { 'nodes_agree' }, on_boot = function(me) "
+                   "me:agree(1, string.char(200)) me:agree(2, string.char(201)) end } {} }",
+                   "nodes_agree", VERDICT_HOLDS);
+}
