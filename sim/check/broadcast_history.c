@@ -27,6 +27,13 @@ void broadcasts_start(void *state, const world *w)
     self->sent = g_new0(uint32_t, nodes);
     self->incarnation = g_new0(uint32_t, nodes);
     self->up = g_new0(bool, nodes);
+}
+
+void broadcasts_start_orders(void *state, const world *w)
+{
+    broadcasts *self = state;
+    uint32_t nodes = world_nodes(w);
+    broadcasts_start(self, w);
     self->counts = g_new0(uint32_t, (gsize)nodes * nodes);
     self->checked = g_new0(uint32_t, (gsize)nodes * nodes);
     self->latest = g_new0(uint32_t, (gsize)nodes * nodes);
@@ -65,7 +72,9 @@ static uint32_t add_message(broadcasts *self, const record *r, int64_t value, ui
                  .first = first,
                  .sender = NOBODY};
     g_array_append_val(self->messages, m);
-    g_array_append_vals(self->needs, &self->counts[(gsize)r->node * self->nodes], self->nodes);
+    if (self->counts) {
+        g_array_append_vals(self->needs, &self->counts[(gsize)r->node * self->nodes], self->nodes);
+    }
     return self->messages->len - 1;
 }
 
@@ -95,7 +104,9 @@ static void on_broadcast(broadcasts *self, const record *r, int64_t value)
     m->places = self->delivered[r->node]->len;
     m->number = ++self->sent[r->node];
     *index_at(&self->by_number, m->sender, m->number) = index;
-    g_array_index(self->needs, uint32_t, (gsize)index * self->nodes + r->node) = m->number - 1;
+    if (self->counts) {
+        g_array_index(self->needs, uint32_t, (gsize)index * self->nodes + r->node) = m->number - 1;
+    }
 }
 
 void broadcasts_add_place(broadcasts *self, uint32_t index, uint32_t node)
@@ -113,7 +124,9 @@ static void on_crash(broadcasts *self, uint32_t node)
         }
         m->is_abandoned = !message_at(self, m->first)->is_delivered;
     }
-    memset(&self->previous[(gsize)node * self->nodes], 0, self->nodes * sizeof(uint32_t));
+    if (self->counts) {
+        memset(&self->previous[(gsize)node * self->nodes], 0, self->nodes * sizeof(uint32_t));
+    }
 }
 
 bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)

@@ -79,6 +79,8 @@ typedef struct broadcasts {
 } broadcasts;
 
 void broadcasts_start(void *state, const world *w);
+/* The same with `counts` and the other arrays for pairs of nodes, which are NULL otherwise. */
+void broadcasts_start_orders(void *state, const world *w);
 void broadcasts_clear(void *state);
 /* Takes the record into the state. Returns true for a delivery, with the index of its message. */
 bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index);
@@ -88,10 +90,10 @@ void broadcasts_add_place(broadcasts *self, uint32_t index, uint32_t node);
 char *delivery_sentence(const broadcasts *self, const record *r, uint32_t index, const char *format,
                         ...) G_GNUC_PRINTF(4, 5);
 
-#define BROADCAST_RULE(rule_name, function)                                                        \
+#define BROADCAST_RULE(rule_name, its_start, function)                                             \
     static const safety_rule rule_name = {.records = RECORDS_OF_BROADCASTS,                        \
                                           .size = sizeof(broadcasts),                              \
-                                          .start = broadcasts_start,                               \
+                                          .start = its_start,                                      \
                                           .step = function,                                        \
                                           .clear = broadcasts_clear}
 

@@ -199,15 +199,28 @@ static bool step_total(void *state, const world *w, const record *r, finding *v)
     return false;
 }
 
-BROADCAST_RULE(fifo_rule, step_fifo);
-BROADCAST_RULE(causal_rule, step_causal);
-BROADCAST_RULE(total_rule, step_total);
+/* The state has numbers for each pair of nodes. */
+static const char *too_many_nodes(const world_config *config)
+{
+    return config->nodes > 20000 ? "the property can follow at most 20,000 nodes" : NULL;
+}
+
+static bool applies(const world_config *config)
+{
+    return too_many_nodes(config) == NULL;
+}
+
+BROADCAST_RULE(fifo_rule, broadcasts_start_orders, step_fifo);
+BROADCAST_RULE(causal_rule, broadcasts_start_orders, step_causal);
+BROADCAST_RULE(total_rule, broadcasts_start_orders, step_total);
 
 const property fifo_order = {
     .name = "fifo_order",
     .statement = "nodes deliver the messages of each sender in the order of sending",
     .reference = CACHIN "module 3.8",
     .operations = &of_broadcasts,
+    .applies = applies,
+    .missing = too_many_nodes,
     .rule = &fifo_rule,
     SAFETY_FUNCTIONS,
 };
@@ -217,6 +230,8 @@ const property causal_order = {
     .statement = "a node delivers a message after all that its sender had sent or delivered",
     .reference = CACHIN "module 3.9",
     .operations = &of_broadcasts,
+    .applies = applies,
+    .missing = too_many_nodes,
     .rule = &causal_rule,
     SAFETY_FUNCTIONS,
 };
@@ -226,6 +241,8 @@ const property total_order = {
     .statement = "no two nodes deliver two messages in different orders",
     .reference = CACHIN "module 6.1",
     .operations = &of_deliveries,
+    .applies = applies,
+    .missing = too_many_nodes,
     .rule = &total_rule,
     SAFETY_FUNCTIONS,
 };

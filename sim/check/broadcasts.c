@@ -37,8 +37,8 @@ static bool step_duplication(void *state, const world *w, const record *r, findi
     return times > allowed;
 }
 
-BROADCAST_RULE(creation_rule, step_creation);
-BROADCAST_RULE(duplication_rule, step_duplication);
+BROADCAST_RULE(creation_rule, broadcasts_start, step_creation);
+BROADCAST_RULE(duplication_rule, broadcasts_start, step_duplication);
 
 const property no_creation = {
     .name = "no_creation",

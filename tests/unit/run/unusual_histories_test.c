@@ -220,3 +220,14 @@ Test (unusual_histories, subjects_that_are_not_utf_8_stay_different) {
                    "me:agree(1, string.char(200)) me:agree(2, string.char(201)) end } {} }",
                    "nodes_agree", VERDICT_HOLDS);
 }
+
+Test (unusual_histories, a_broadcast_among_100000_nodes_does_not_exhaust_the_memory) {
+    const char *text =
+        "return scenario { nodes = 100000, duration = '1s', run = algorithm { name = 'a', "
+        "promises = { 'no_creation', 'fifo_order' }, requests = { BROADCAST = { value = 0 } }, "
+        "indications = { DELIVER = { value = 0 } }, on_request = { "
+        "BROADCAST = function(me, m) me:indicate('DELIVER', m) end } } {}, "
+        "faults = { at('1ms', request(0, 'BROADCAST')) } }";
+    expect_verdict(text, "no_creation", VERDICT_HOLDS);
+    expect_verdict(text, "fifo_order", VERDICT_INCONCLUSIVE);
+}
