@@ -34,6 +34,24 @@ typedef struct request_clients {
     request_service service;
 } request_clients;
 
+/* Clients send 64-bit numbers, or a number_list. In other fields of the same size, these bytes could
+ * be a node that does not exist, or a length that a list cannot have. */
+static bool takes_numbers(const dasim_message *r, size_t size)
+{
+    bool takes = r->size == size;
+    for (const dasim_field *f = r->fields; f && f->name; f++) {
+        bool is_number = field_type_size(f->type) == sizeof(int64_t) && f->values == NULL;
+        if (size != NUMBERS_SIZE) {
+            takes &= is_number && f->used == NULL;
+        } else if (f->used) {
+            takes &= is_number && f->count == NUMBERS_MAX;
+        } else { /* the length of the list */
+            takes &= f->type == DASIM_U32 && f->count <= 1;
+        }
+    }
+    return takes;
+}
+
 /* The number of a request that the algorithm declares; 0: there is none with this name and size. */
 static uint32_t find_request(const dasim_algorithm *a, const char *name, size_t size)
 {
@@ -43,7 +61,7 @@ static uint32_t find_request(const dasim_algorithm *a, const char *name, size_t 
         r++;
         op++;
     }
-    return r && r->name && r->size == size && operation_answers(a, op) > 0 ? op : 0;
+    return r && r->name && takes_numbers(r, size) && operation_answers(a, op) > 0 ? op : 0;
 }
 
 typedef struct request_form {
@@ -111,7 +129,7 @@ static char *flaw_of(const dasim_algorithm *a, const request_form *form, bool is
         r++;
     }
     bool is_declared = r && r->name;
-    if (is_declared ? r->size != form->size : is_needed) {
+    if (is_declared ? !takes_numbers(r, form->size) : is_needed) {
         return g_strdup_printf("the request %s = %s in %s", form->name, form->fields, a->name);
     }
     return is_declared && !find_request(a, form->name, form->size)
