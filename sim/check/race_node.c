@@ -49,6 +49,7 @@ struct race_node {
     GArray *processes, *objects;
     GHashTable *indexes;   /* "2 name" -> index of the object + 1 */
     uint32_t outside;      /* clock of all other services */
+    uint32_t ended;        /* clock of the processes that have ended */
     uint32_t before_crash; /* clock of everything before the last crash */
 };
 
@@ -109,6 +110,7 @@ race_node *race_node_new(size_t memory)
     n->objects = g_array_new(FALSE, TRUE, sizeof(object));
     n->indexes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     n->outside = process_order_object(n->order);
+    n->ended = process_order_object(n->order);
     n->before_crash = process_order_object(n->order);
     return n;
 }
@@ -232,6 +234,7 @@ static void end_process(race_node *n, uint32_t index)
     for (uint32_t i = 0; i < n->objects->len; i++) {
         unlock_mutex(n, p, object_at(n, i));
     }
+    release(n, p, &n->ended);
     p->is_alive = false;
     p->op = 0;
 }
@@ -251,7 +254,8 @@ void race_node_crash(race_node *n)
 {
     for (guint i = 0; i < n->processes->len; i++) {
         process *p = &g_array_index(n->processes, process, i);
-        if (p->is_alive) {
+        if (p->id != ORDER_NONE) {
+            acquire(n, p, n->ended);
             release(n, p, &n->before_crash);
         }
         p->is_alive = false;

@@ -78,6 +78,7 @@ static const racing_case cases[] = {
     {"a lock service", "0wx 0a. 1ry 0b. 1rx", 0, 0},
     {"a lock service that has not answered", "0wx 1ry 0a. 1rx", 4, 1},
     {"a crash of the machine", "0wf 0X. 1wf 0wf", 4, 3},
+    {"a crash after the end of a process", "0wf 0e. 0X. 1wf", 0, 0},
 };
 
 Test (race_free, histories) {
