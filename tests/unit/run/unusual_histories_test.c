@@ -139,7 +139,7 @@ Test (unusual_histories, a_register_has_only_the_operations_of_its_component) {
                    "indications = { WRITE_OK = {} }, on_request = { "
                    "WRITE = function(me) me:request('cell', 'CAS', { from = 7 }) end }, "
                    "on_indication = { CAS_OK = function(me) me:indicate('WRITE_OK') end } }\n"
-                   "return scenario { nodes = 1, run = { cell {}, a {} }, duration = '1s', "
+                   "return scenario { nodes = 1, run = a { cell = cell {} }, duration = '1s', "
                    "faults = { at('1ms', request(0, 'WRITE')) } }",
                    "atomic_register", VERDICT_HOLDS);
 }
