@@ -50,7 +50,7 @@ static uint64_t key_of(const record *r, bool is_lock)
 {
     uint32_t id =
         is_lock ? ((const dasim_lock *)r->body)->resource : ((const dasim_access *)r->body)->tag;
-    return (uint64_t)r->node << 32 | id;
+    return (uint64_t)r->node << 33 | (uint64_t)is_lock << 32 | id;
 }
 
 static void on_response(collector *c, const record *r)
