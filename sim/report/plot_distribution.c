@@ -52,23 +52,28 @@ static void append_values(plot *p, const histogram *h, double divisor)
 }
 
 /* A distribution has no room for the parameter of the x axis, so it shows the middle value. */
-static guint middle(guint count)
+static const char *middle(const plot_axis *x)
 {
-    return (count - 1) / 2;
+    return x->values->pdata[(x->values->len - 1) / 2];
 }
 
 static void append_middle(const plot_frame *f, GString *title)
 {
     if (f->x) {
-        const GPtrArray *values = f->x->values;
-        g_string_append_printf(title, ", %s = %s", f->x->name,
-                               (const char *)values->pdata[middle(values->len)]);
+        g_string_append_printf(title, ", %s = %s", f->x->name, middle(f->x));
     }
 }
 
-static guint middle_cell(const plot_series *series)
+/* G_MAXUINT: the series has no cell with the middle value. */
+static guint middle_cell(const plot_frame *f, const plot_series *series)
 {
-    return g_array_index(series->points, plot_point, middle(series->points->len)).cell;
+    for (guint i = 0; i < series->points->len; i++) {
+        const plot_point *point = &g_array_index(series->points, plot_point, i);
+        if (f->x == NULL || point->x == plot_axis_value(f->x, middle(f->x))) {
+            return point->cell;
+        }
+    }
+    return G_MAXUINT;
 }
 
 /* The line below the title counts only the runs of the cells that the figure shows. */
@@ -77,8 +82,10 @@ static plot *new_plot(const plot_frame *f, const char *name)
     plot_frame shown = *f;
     shown.cells = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < f->series->len; i++) {
-        guint cell = middle_cell(f->series->pdata[i]);
-        g_array_append_val(shown.cells, cell);
+        guint cell = middle_cell(f, f->series->pdata[i]);
+        if (cell != G_MAXUINT) {
+            g_array_append_val(shown.cells, cell);
+        }
     }
     plot *p = plot_new(&shown, name, "distribution.gp");
     g_array_free(shown.cells, TRUE);
@@ -95,7 +102,8 @@ void plot_distribution(const plot_frame *f, const analysis_metric *m, GPtrArray 
     double min = INFINITY, max = 0;
     for (guint i = 0; i < f->series->len; i++) {
         const plot_series *series = f->series->pdata[i];
-        const histogram *h = m->cells[middle_cell(series)].merged;
+        guint cell = middle_cell(f, series);
+        const histogram *h = cell == G_MAXUINT ? NULL : m->cells[cell].merged;
         if (h && histogram_min(h) < histogram_max(h)) {
             g_string_append(p->data, labels->len > 0 ? "\n\n# " : "# ");
             append_visible(p->data, series->name);
