@@ -34,7 +34,7 @@ typedef struct request_clients {
     request_service service;
 } request_clients;
 
-/* Clients send 64-bit numbers, or a number_list. In other fields of the same size, these bytes could
+/* Clients send 64-bit numbers, or a number_list. In other fields of the same size, they could
  * be a node that does not exist, or a length that a list cannot have. */
 static bool takes_numbers(const dasim_message *r, size_t size)
 {
