@@ -237,6 +237,12 @@ static inline int64_t world_worked_until(const world *w)
     return ((const world_head *)(const void *)w)->worked_until;
 }
 
+/* The epilogue of a run (sim/run/README.md) begins. Only observers need to know that. */
+void world_begin_epilogue(world *w);
+bool world_is_in_epilogue(const world *w);
+/* Removes all observers. In the epilogue, world_observe() can add new ones. Not from on_record. */
+void world_remove_observers(world *w);
+
 /* Most pending events, and bytes of long messages among them. */
 void world_limit_pending(world *w, uint64_t events, uint64_t bytes);
 
@@ -275,6 +281,7 @@ typedef struct world_outlook {
     bool has_timers;
     bool has_busy_node; /* several events wait at a node; the times cover only the first one */
     uint64_t oldest;
+    int64_t last_planned; /* the last timer or alarm; -1: there is none */
 } world_outlook;
 world_outlook world_look_ahead(const world *w);
 /* Estimates for nodes that are slow or have a slow disk, in ns; 0 if there are none. The time that
@@ -410,6 +417,9 @@ void world_process(world *w, uint32_t node, process_step step, uint64_t cause, c
 /* Calls on_alarm(node, data) at simulated time `at`. An alarm of a node is dropped if the node
  * crashes, and waits while the node is paused. With NOBODY it always arrives. */
 void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uint64_t data);
+/* The same for an alarm that is due now at a paused node. Its cause is a note with REASON_WAITS. */
+void world_waiting_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_t data,
+                         const char *note);
 /* Calls visit() for each pending alarm of a driver, in no particular order. */
 typedef void (*alarm_visitor)(void *context, int64_t at, uint32_t node, uint64_t data);
 void world_each_alarm(const world *w, uint32_t driver_index, alarm_visitor visit, void *context);
@@ -515,10 +525,12 @@ void world_restore(world *w, const void *image, size_t size);
 /* Worlds with the same hash will do the same things at the same times. */
 digest_value world_hash(const world *w);
 /* A hash of the nodes and of the pending events, without their times and their order. If it is the
- * same as before, the world only repeats itself, unless a handler has looked at its clock. */
-uint64_t world_hash_without_times(const world *w);
-/* Has a handler read its clock since the last call? */
-bool world_take_clock_read(world *w);
+ * same as before, the world only repeats itself, unless a handler has looked at its clock.
+ * `components`: a bit for each one whose states, messages and timers count, or WHOLE_WORLD. */
+#define WHOLE_WORLD UINT32_MAX
+uint64_t world_hash_without_times(const world *w, uint32_t components);
+/* A bit for each component that has read its clock since the last call. */
+uint32_t world_take_clock_readers(world *w);
 
 /* Bytes of memory in use. */
 size_t world_bytes(const world *w);

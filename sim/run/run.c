@@ -1,4 +1,4 @@
-/* A run: its observers, its first phase and its results. The second phase is in settling.c. */
+/* A run: its first phase, its epilogue and its results. The second phase is in settling.c. */
 #include "run/run.h"
 
 #include "run/crashes.h"
@@ -11,7 +11,6 @@
 #include "base/duration.h"
 #include "confine/limits.h"
 #include "drive/chaos.h"
-#include "observe/metric_table.h"
 #include "script/external.h"
 
 #include <inttypes.h>
@@ -19,38 +18,7 @@
 
 enum { SLICE = 1 << 12 }; /* events between two checks of what else can end the run */
 
-/* ------------------------------------------------------------------------------- observers */
-
-static const property *const *properties_of(const scenario *s)
-{
-    return (const property *const *)s->properties->pdata;
-}
-
-static const property *const *measures_of(const scenario *s)
-{
-    return (const property *const *)s->measures->pdata;
-}
-
-/* The values of measure() are metrics. */
-static void finish_measures(const execution *x, const world *w, run_end end)
-{
-    GArray *unused = verdicts_new();
-    checker_finish(x->measures, w, end, unused);
-    verdicts_free(unused);
-    for (const property *const *p = measures_of(x->scenario); *p; p++) {
-        measured_value value = scenario_measured(*p);
-        const char *unit = value.is_duration ? "ns" : "";
-        const metric_kind *kind = metric_learn((*p)->name, (*p)->statement, unit, true);
-        if (value.exists && kind) {
-            histogram *times = value.is_duration ? histogram_new() : NULL;
-            if (times) {
-                histogram_add(times, value.numerator);
-            }
-            metric_set_own(x->result->metrics, kind,
-                           (metric_value){value.numerator, value.denominator, times});
-        }
-    }
-}
+/* ----------------------------------------------------------------------------- preparation */
 
 static bool property_outlives_clients(const execution *x)
 {
@@ -58,44 +26,6 @@ static bool property_outlives_clients(const execution *x)
     return verdicts_outlive_clients(x->session->world, properties_of(x->scenario),
                                     (const expectation *)(const void *)expected->data,
                                     expected->len);
-}
-
-static void make_checker(execution *x)
-{
-    const world *w = x->session->world;
-    const property *const *properties = properties_of(x->scenario);
-    const GArray *all = x->scenario->expectations;
-    const expectation *expected = (const expectation *)(const void *)all->data;
-    if (x->options->only_needed) {
-        properties = x->needed = verdicts_needed(w, properties, expected, all->len);
-    }
-    x->checker = checker_new(w, properties, expected, all->len);
-}
-
-static void make_observers(execution *x)
-{
-    x->digest = digest_new();
-    if (!x->options->without_results) {
-        x->hits = x->options->chaos ? fault_hits_new(x->session->world) : NULL;
-        x->result->metrics =
-            metrics_new(x->session->world, x->scenario->warm_up, x->scenario->duration);
-        x->result->notes = x->scenario->process_count > 0 ? notes_new() : NULL;
-        x->result->breaches = breaches_new(x->session->world);
-        x->result->reach = reach_new(x->scenario);
-        make_checker(x);
-        x->measures = checker_new(x->session->world, measures_of(x->scenario), NULL, 0);
-    }
-}
-
-/* Why an observer cannot take more records, to be freed; NULL: all can. */
-static char *why_full(const execution *x)
-{
-    char *reason = NULL;
-    for (size_t i = 0; i < x->options->observer_count && reason == NULL; i++) {
-        const run_observer *each = &x->options->observers[i];
-        reason = each->why_full ? each->why_full(each->self) : NULL;
-    }
-    return reason;
 }
 
 /* Far more messages than an algorithm needs: 4 million, or four for each pair of nodes, and 512 MiB
@@ -112,10 +42,9 @@ static void limit_pending(world *w, uint64_t memory)
 }
 
 /* Observers keep no pointer to the world, so they can continue with a restored one. */
-static void attach_observers(execution *x)
+static void prepare_world(execution *x)
 {
     world *w = x->session->world;
-    observer each;
     world_set_digest(w, x->digest);
     world_set_interrupt(w, x->options->interrupted);
     if (x->options->check_all_writes) {
@@ -124,57 +53,11 @@ static void attach_observers(execution *x)
     if (x->options->watched_write) {
         world_watch_write(w, x->options->watched_write);
     }
-    if (x->hits) {
-        each = fault_hits_observer(x->hits);
-        world_observe(w, &each);
-    }
-    if (x->result->metrics) {
-        each = metrics_observer(x->result->metrics);
-        world_observe(w, &each);
-    }
-    if (x->result->notes) {
-        each = notes_observer(x->result->notes);
-        world_observe(w, &each);
-    }
-    if (x->result->breaches) {
-        each = breaches_observer(x->result->breaches);
-        world_observe(w, &each);
-    }
-    if (x->checker) {
-        checker_observe(x->checker, w);
-        checker_observe(x->measures, w);
-    }
-    for (size_t i = 0; i < x->options->observer_count; i++) {
-        const run_observer *next = &x->options->observers[i];
-        each = (observer){next->self, next->on_record};
-        if (next->on_record) {
-            world_observe(w, &each);
-        }
-    }
+    observers_attach(x);
     if (x->result->reach) {
         reach_follow(x->result->reach, w);
     }
     limit_pending(w, x->options->memory);
-}
-
-static void begin_observers(const execution *x)
-{
-    for (size_t i = 0; i < x->options->observer_count; i++) {
-        const run_observer *each = &x->options->observers[i];
-        if (each->begin) {
-            each->begin(each->self, x->scenario, x->session->world, x->result->seed);
-        }
-    }
-}
-
-static void end_observers(const execution *x)
-{
-    for (size_t i = 0; i < x->options->observer_count; i++) {
-        const run_observer *each = &x->options->observers[i];
-        if (each->end) {
-            each->end(each->self, x->scenario, x->result);
-        }
-    }
 }
 
 /* ---------------------------------------------------------------------------------- phases */
@@ -201,8 +84,11 @@ static void move_to_restored_world(execution *x)
     }
     world_save(old->world, image);
     world_set_worked_until(new->world, world_worked_until(old->world));
+    if (world_is_in_epilogue(old->world)) {
+        world_begin_epilogue(new->world);
+    }
     x->session = new;
-    attach_observers(x);
+    prepare_world(x);
     world_restore(new->world, image, size);
     free(image);
     g_array_append_vals(new->actions, old->actions->data, old->actions->len);
@@ -241,6 +127,14 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
             return false;
         }
         events = MIN(events, left);
+        const event_budget *budget = &x->progress.budget;
+        if (budget->next_check > 0) {
+            if (done >= budget->next_check && progress_watch_gives_up(&x->progress, x->session)) {
+                *status = WORLD_EVENTS;
+                return true;
+            }
+            events = MIN(events, budget->next_check - done);
+        }
         if (x->restore_after > 0) {
             events = MIN(events, x->restore_after - done);
         }
@@ -258,7 +152,7 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
         if (interrupted && *interrupted) {
             continue;
         }
-        char *full = why_full(x);
+        char *full = observers_why_full(x);
         if (full) {
             return execution_end_early(x, RUN_LIMIT, full);
         }
@@ -296,12 +190,11 @@ bool execution_has_failed(execution *x)
 }
 
 /* The time until which a run goes on although all clients have ended. Some properties are about
- * more than clients: then the run uses its `duration`, or goes on until nothing new happens. So
- * does a run with measure(), but it does not wait for faults that repeat without end. */
+ * more than clients: then the run uses its `duration`, or goes on until nothing new happens. */
 static int64_t last_work(const execution *x)
 {
     const faults *f = x->session->faults;
-    if (x->only_measures && x->scenario->duration < 0) {
+    if (x->skips_endless_faults && x->scenario->duration < 0) {
         return MAX(faults_last_work(f), faults_last_beside_endless(f));
     }
     return x->outlives_clients ? INT64_MAX : faults_last_work(f);
@@ -329,13 +222,17 @@ static void on_stop(execution *x)
     progress_watch_stopped(&x->progress, x->session);
 }
 
-/* The first phase. Returns false if the run must end now. */
-static bool run_experiment(execution *x)
+static int64_t longest_experiment(const scenario *s)
 {
-    int64_t longest = x->scenario->duration < 0 ? INT64_MAX : x->scenario->duration;
-    int64_t end = longest;
+    return s->duration < 0 ? INT64_MAX : s->duration;
+}
+
+/* The first phase, until `end` unless the work changes. Returns false if the run must end now. */
+static bool run_experiment(execution *x, int64_t end)
+{
+    int64_t longest = longest_experiment(x->scenario);
     world_status status;
-    x->progress = progress_watch_begin(x->session, x->outlives_clients);
+    x->progress = progress_watch_begin(x->session, x->outlives_clients, x->options->budget);
     note_end_of_clients(x); /* all of them can be on late nodes */
     for (;;) {
         int64_t round_end = x->progress.round_end;
@@ -343,14 +240,15 @@ static bool run_experiment(execution *x)
             (status == WORLD_STOPPED && execution_has_failed(x))) {
             return false;
         }
-        if (status == WORLD_LIMIT && round_end < end) {
-            if (!progress_watch_round(&x->progress, x->session)) {
+        if (status == WORLD_EVENTS || (status == WORLD_LIMIT && round_end < end)) {
+            if (status == WORLD_LIMIT && !execution_end_round(x)) {
                 continue;
             }
             if (progress_watch_sees_work(&x->progress, x->session)) {
                 x->result->explanation = progress_watch_words(&x->progress, x->session);
                 x->is_blocked = !progress_watch_leaves_servers(&x->progress, x->session);
-                bool is_unclear = x->is_blocked && progress_watch_sees_loop(x->session);
+                bool is_unclear = x->is_blocked && (progress_watch_sees_loop(x->session) ||
+                                                    progress_watch_sees_retries(&x->progress));
                 x->result->status = is_unclear ? RUN_LIMIT : RUN_DONE;
             }
             return true;
@@ -384,6 +282,105 @@ static int64_t end_of_work(const execution *x, bool ended_early)
     return duration >= 0 && ended_early ? now : duration;
 }
 
+static int64_t end_of_experiment(const execution *x)
+{
+    return MIN(longest_experiment(x->scenario), last_work(x));
+}
+
+/* Has the first phase ended only because the clients have? If the second one has stopped the faults
+ * since then, only the rest of a `duration` is left. */
+static bool has_experiment_left(const execution *x)
+{
+    int64_t now = world_now(x->session->world);
+    return !x->is_blocked && session_is_complete(x->session) &&
+           (x->result->settled ? now < x->scenario->duration
+                               : now <= longest_experiment(x->scenario));
+}
+
+/* Continues the first phase after the end of the clients. Returns false if the run must end now. */
+static bool continue_experiment(execution *x)
+{
+    if (!has_experiment_left(x) || end_of_experiment(x) < world_now(x->session->world)) {
+        return true;
+    }
+    x->result->settled = false;
+    return run_experiment(x, end_of_experiment(x));
+}
+
+/* Faults and losses must not stop while the nodes still work for clients that have ended. */
+static bool clients_have_left_work(const execution *x)
+{
+    const world *w = x->session->world;
+    uint32_t election = world_component(w, DASIM_ELECTION);
+    return has_experiment_left(x) && (execution_has_unawaited_request(x) ||
+                                      (election < STACK_MAX && world_is_heard(w, election)));
+}
+
+/* The run as it is without property() and measure(). */
+static void run_both_phases(execution *x)
+{
+    run_result *r = x->result;
+    bool can_settle = run_experiment(x, longest_experiment(x->scenario));
+    if (can_settle && !x->outlives_clients && !r->no_events_left && clients_have_left_work(x)) {
+        x->outlives_clients = x->skips_endless_faults = true;
+        can_settle = continue_experiment(x);
+    }
+    x->unseen = unseen_now(x->session);
+    r->worked_until = end_of_work(x, r->status != RUN_DONE);
+    world_set_worked_until(x->session->world, r->worked_until < 0 ? INT64_MAX : r->worked_until);
+    if (can_settle) {
+        execution_settle(x);
+    }
+    if (r->metrics) {
+        metrics_end(r->metrics, r->worked_until);
+    }
+    report_processes(x->session, &x->unseen, x->is_at_rest);
+}
+
+/* -------------------------------------------------------------------------------- epilogue */
+
+static bool has_own_property(const scenario *s)
+{
+    const property *const *p = properties_of(s);
+    while (*p && !scenario_owns(*p)) {
+        p++;
+    }
+    return *p != NULL;
+}
+
+/* From now on, the metrics and properties of dasim see no records. */
+static void begin_epilogue(execution *x)
+{
+    world *w = x->session->world;
+    x->result->epilogue = (moment_of_run){world_records(w), world_now(w)};
+    x->outlives_clients = true;
+    x->skips_endless_faults = !has_own_property(x->scenario);
+    world_begin_epilogue(w);
+    if (x->checker) {
+        checker_begin_epilogue(x->checker, w);
+    }
+    world_remove_observers(w);
+    observers_attach(x);
+}
+
+static bool needs_epilogue(const execution *x)
+{
+    return (has_own_property(x->scenario) || *measures_of(x->scenario)) &&
+           x->result->status == RUN_DONE && !x->result->no_events_left &&
+           (has_experiment_left(x) || execution_has_settling_left(x));
+}
+
+static void run_epilogue(execution *x)
+{
+    uint64_t faults_before = faults_done(x->session->faults, x->session->world);
+    begin_epilogue(x);
+    bool can_settle = continue_experiment(x);
+    x->result->epilogue_faults = faults_done(x->session->faults, x->session->world) - faults_before;
+    if (can_settle) {
+        execution_settle(x);
+    }
+}
+
 /* --------------------------------------------------------------------------------- results */
 
 /* {"on":["crash","loss"],"hits":{"crash":{"holding":2}}} */
@@ -408,7 +405,8 @@ static void forget_short_end(run_result *r)
     bool is_missing = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        is_missing |= v->finding.verdict == VERDICT_INCONCLUSIVE &&
+        bool saw_end = r->epilogue.record == 0 || scenario_owns(v->property);
+        is_missing |= saw_end && v->finding.verdict == VERDICT_INCONCLUSIVE &&
                       (v->property->liveness || v->expected != EXPECT_ANY);
     }
     if (r->status == RUN_SHORT && !is_missing) {
@@ -428,17 +426,13 @@ static void finish(execution *x)
 {
     run_result *r = x->result;
     const world *w = x->session->world;
-    if (r->metrics) {
-        metrics_end(r->metrics, r->worked_until);
-    }
-    report_processes(x->session, &x->unseen, x->is_at_rest);
     unseen_clear(&x->unseen);
     if (x->checker) {
         run_end end = end_of_status(r->status);
         end.has_events = !r->no_events_left;
         checker_finish(x->checker, w, end, r->verdicts);
         name_processes(x->scenario, r->verdicts);
-        finish_measures(x, w, end);
+        observers_finish_measures(x, w, end);
         checker_free(x->checker);
         checker_free(x->measures);
         g_free(x->needed);
@@ -490,22 +484,17 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.result->seed = seed;
     x.result->verdicts = verdicts_new();
     x.result->chaos = x.options->chaos;
-    make_observers(&x);
+    observers_make(&x);
     x.outlives_clients = property_outlives_clients(&x);
-    x.only_measures = !x.outlives_clients && *measures_of(s);
-    x.outlives_clients |= x.only_measures;
-    attach_observers(&x);
-    begin_observers(&x);
+    prepare_world(&x);
+    observers_begin(&x);
     world_start(x.session->world);
-    bool can_settle = run_experiment(&x);
-    x.unseen = unseen_now(x.session);
-    int64_t end = x.result->worked_until = end_of_work(&x, x.result->status != RUN_DONE);
-    world_set_worked_until(x.session->world, end < 0 ? INT64_MAX : end);
-    if (can_settle) {
-        execution_settle(&x);
+    run_both_phases(&x);
+    if (needs_epilogue(&x)) {
+        run_epilogue(&x);
     }
     finish(&x);
-    end_observers(&x);
+    observers_end(&x);
     return x.result;
 }
 

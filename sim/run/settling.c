@@ -33,18 +33,28 @@ static bool is_idle(const execution *x, uint32_t rounds)
            (!x->outlives_clients || x->result->no_events_left || is_cut(x, rounds));
 }
 
-/* At the end of a round. */
+/* A process in an endless loop waits, too. */
+static bool clients_wait(const session *s)
+{
+    return !session_is_idle(s) || (s->processes && processes_repeat(s->processes, s->world));
+}
+
+bool execution_end_round(execution *x)
+{
+    if (x->progress.rounds >= ROUNDS_WATCHED) {
+        repetition_look(&x->repetition, x->session, repetition_needed(x->session));
+    }
+    return progress_watch_round(&x->progress, x->session);
+}
+
+/* At the end of a round of the second phase. */
 static void look_for_repetition(execution *x, uint32_t rounds)
 {
-    world *w = x->session->world;
-    if (!x->outlives_clients || x->scenario->has_settle || has_election(x->scenario) ||
-        x->only_repeats || rounds < ROUNDS_WATCHED || rounds > ROUNDS_MAX) {
-        return;
+    if (is_idle(x, ROUNDS_MAX) && rounds >= ROUNDS_WATCHED) {
+        repetition_look(&x->repetition, x->session, WHOLE_WORLD);
+    } else if (clients_wait(x->session)) {
+        repetition_look(&x->repetition, x->session, repetition_needed(x->session));
     }
-    bool begins = world_take_clock_read(w) || rounds == ROUNDS_WATCHED;
-    uint64_t hash = world_hash_without_times(w);
-    x->only_repeats = !begins && hash == x->hash;
-    x->hash = begins ? hash : x->hash;
 }
 
 /* What does an entry or an access cost? If the algorithm does not declare it, the run shows it. */
@@ -181,40 +191,67 @@ static bool repeats_elections(const execution *x)
 static bool can_elect(const execution *x)
 {
     const session *s = x->session;
-    bool can = !answers_are_late(x), clients_wait = !session_is_idle(s);
+    bool can = !answers_are_late(x), has_clients = !session_is_idle(s);
     for (uint32_t node = 0; can && node < world_nodes(s->world); node++) {
-        bool needs = clients_wait ? settling_client_waits(s, node) : is_active(s->world, node);
+        bool needs = has_clients ? settling_client_waits(s, node) : is_active(s->world, node);
         can = !needs || reaches_majority(s->world, node);
     }
     return can;
+}
+
+/* An algorithm in Lua can count its timers or read its clock, and answer at any later time. */
+static bool can_answer_later(const execution *x)
+{
+    const session *s = x->session;
+    uint32_t components = repetition_needed(s);
+    return components != 0 && clients_wait(s) && world_look_ahead(s->world).last_step >= 0 &&
+           !repetition_is_shown(&x->repetition, s, components);
 }
 
 /* Why the nodes can still complete what is missing, although their rounds were quiet. NULL: they
  * cannot. To be freed. */
 static char *why_still_at_work(const execution *x)
 {
+    const session *s = x->session;
+    const fault *repair = faults_next_repair(s->faults, session_recently(s));
+    if (repair) {
+        return g_strdup_printf(
+            "the when() in line %d is still to come: set a `duration` that includes it",
+            repair->line);
+    }
     if (repeats_elections(x)) {
         return x->scenario->has_settle || !can_elect(x)
                    ? NULL
                    : g_strdup("elections with random timeouts still go on, and the next one can "
                               "succeed: set `settle` to the time that they may take");
     }
-    return x->is_blocked && !session_is_idle(x->session) && settling_sees_overload(x->session)
-               ? progress_watch_words(&x->progress, x->session)
-               : NULL;
+    if (x->is_blocked && !session_is_idle(s) && settling_sees_overload(s)) {
+        return progress_watch_words(&x->progress, s);
+    }
+    return can_answer_later(x) ? g_strdup("clients wait, but the nodes can still change: set "
+                                          "`settle` to the time that they may take")
+                               : NULL;
+}
+
+bool execution_has_unawaited_request(const execution *x)
+{
+    const session *s = x->session;
+    return faults_request_waits(s->faults, s->world) ||
+           (s->processes && processes_have_left_request(s->processes, s->world));
 }
 
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers. */
 static void run_settling(execution *x)
 {
     uint32_t rounds = 0, quiet = 0;
-    /* No client says when a request of a fault is complete, or one that a process has left. */
     const session *s = x->session;
-    x->outlives_clients |= faults_request_waits(s->faults, s->world) ||
-                           (s->processes && processes_have_left_request(s->processes, s->world));
+    x->outlives_clients |= execution_has_unawaited_request(x);
     /* Processes on paused nodes count as idle, but some of these pauses end now. */
     bool takes_place = !is_idle(x, rounds) || x->unseen.paused->len > 0;
-    int64_t end = takes_place ? end_of_settling(x) : 0, last_change = settling_last_change(s);
+    if (takes_place && !x->result->settled) { /* otherwise the epilogue continues this phase */
+        x->settles_until = end_of_settling(x);
+    }
+    int64_t end = x->settles_until, last_change = settling_last_change(s);
     if (takes_place) {
         bool was_quiet = settling_has_been_quiet(x->session);
         faults_stop(x->session->faults, x->session->world);
@@ -229,8 +266,11 @@ static void run_settling(execution *x)
         quiet = was_quiet && is_quiet ? ROUNDS_MAX : quiet;
     }
     x->is_at_rest = true;
+    /* A watch that has given up has not counted its rounds. */
+    bool has_had_rounds =
+        x->is_blocked && (!x->progress.budget.is_used_up || session_is_idle(x->session));
     bool is_short = (quiet < quiet_rounds_needed(x) || settling_awaits_client(x->session)) &&
-                    !x->is_blocked && !is_idle(x, rounds);
+                    !has_had_rounds && !is_idle(x, rounds);
     if ((is_short || settling_misses_timeout(x->session, last_change)) &&
         x->result->status == RUN_DONE) {
         x->unseen.is_short = true;
@@ -244,7 +284,8 @@ static void run_settling(execution *x)
         execution_end_early(x, RUN_SHORT, at_work);
     }
     if (x->outlives_clients && is_cut(x, rounds) && !x->result->no_events_left &&
-        !x->only_repeats && world_now(x->session->world) < end && x->result->status == RUN_DONE) {
+        !repetition_is_shown(&x->repetition, x->session, WHOLE_WORLD) &&
+        world_now(x->session->world) < end && x->result->status == RUN_DONE) {
         execution_end_early(
             x, RUN_SHORT,
             g_strdup_printf("stopped after %d rounds of timers, but the nodes can still "
@@ -274,10 +315,16 @@ static void judge_guess(execution *x)
 
 void execution_settle(execution *x)
 {
+    x->progress.budget.next_check = 0; /* `settle` limits the rest */
     if (run_aftermath(x)) {
         run_settling(x);
         judge_guess(x);
         /* Processes in endless loops have no events only because they were stopped. */
         x->result->no_events_left &= !x->is_blocked;
     }
+}
+
+bool execution_has_settling_left(const execution *x)
+{
+    return !x->outlives_clients && is_idle(x, 0);
 }

@@ -10,10 +10,19 @@
 #include <stdio.h>
 #include <string.h>
 
-/* An error is expensive: Lua searches the code of the function for names of variables. */
+/* An error is expensive: Lua searches the code of the function for names of variables, and
+ * visits all calls that are in progress. */
 static void charge_error(lua_State *lua)
 {
     sandbox_charge(lua, 500 + sandbox_of(lua)->source / 2);
+    lua_Debug call;
+    for (int depth = 256; lua_getstack(lua, depth, &call); depth *= 2)
+        sandbox_charge(lua, (uint64_t)depth);
+}
+
+void sandbox_on_catch(sandbox *s, void (*notify)(void *host))
+{
+    s->on_catch = notify;
 }
 
 /* Ends pcall and xpcall, also as a continuation. `extra`: number of values below the results. */
@@ -27,6 +36,9 @@ static int finish_call(lua_State *lua, int status, lua_KContext extra)
     }
     if (sandbox_is_no_memory(lua, status))
         return sandbox_no_memory(lua);
+    const sandbox *s = sandbox_of(lua);
+    if (s->on_catch)
+        s->on_catch(s->host);
     charge_error(lua);
     lua_pushboolean(lua, false);
     lua_pushvalue(lua, -2);
@@ -72,6 +84,15 @@ static int protected_call_with_handler(lua_State *lua)
     return finish_call(lua, status, 2);
 }
 
+static void push_type_name(lua_State *lua, int index)
+{
+    int type = luaL_getmetafield(lua, index, "__name");
+    if (type != LUA_TSTRING) {
+        lua_pop(lua, type != LUA_TNIL);
+        lua_pushstring(lua, luaL_typename(lua, index));
+    }
+}
+
 const char *sandbox_tostring(lua_State *lua, int index, size_t *size)
 {
     if (luaL_callmeta(lua, index, "__tostring")) {
@@ -88,9 +109,7 @@ const char *sandbox_tostring(lua_State *lua, int index, size_t *size)
     case LUA_TSTRING:
         return luaL_tolstring(lua, index, size);
     default: /* luaL_tolstring() would add the address */
-        if (luaL_getmetafield(lua, index, "__name") == LUA_TSTRING)
-            return lua_tolstring(lua, -1, size);
-        lua_pushstring(lua, luaL_typename(lua, index));
+        push_type_name(lua, index);
         return lua_tolstring(lua, -1, size);
     }
 }
@@ -206,8 +225,7 @@ static void explain_absent(lua_State *lua)
     lua_createtable(lua, 0, 2);
     lua_pushcfunction(lua, global_is_absent);
     lua_setfield(lua, -2, "__index");
-    lua_pushboolean(lua, false);
-    lua_setfield(lua, -2, "__metatable");
+    sandbox_protect(lua);
     lua_setmetatable(lua, -2);
 }
 

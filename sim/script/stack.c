@@ -2,6 +2,7 @@
  * loaded at this moment. A component has pointers to the components that it uses. scenario{} puts
  * them into the stack, bottom first; a component with two users is there once. Clients use the
  * components that `run` names. */
+#include "sandbox/sandbox.h"
 #include "script/algorithm.h"
 #include "script/external.h"
 #include "script/script.h"
@@ -330,8 +331,7 @@ static void push_service(lua_State *L, const char *service)
     lua_pushstring(L, service);
     lua_pushcclosure(L, refuse_change, 1);
     lua_setfield(L, -2, "__newindex");
-    lua_pushboolean(L, 0);
-    lua_setfield(L, -2, "__metatable");
+    sandbox_protect(L);
     lua_setmetatable(L, -2);
 }
 
@@ -429,7 +429,8 @@ static void lay_out(lua_State *L, component *c, scenario *out)
     out->world.stack[layer] = (component_config){c->algorithm, c->params, c->given};
     out->stack[layer] =
         (scenario_layer){c->algorithm, c->params, script_allocate(L, size),
-                         in_lua && strcmp(in_lua->algorithm.name, c->algorithm->name) != 0};
+                         in_lua && strcmp(in_lua->algorithm.name, c->algorithm->name) != 0,
+                         in_lua != NULL};
     memcpy(out->stack[layer].file, file ? file : "", size);
     out->world.stack[layer].sees_steps = external_is_algorithm(c->algorithm);
     c->layer = layer + 1;
