@@ -1,6 +1,7 @@
 #include "check/operations.h"
 
 #include "base/rng.h"
+#include "base/service.h"
 #include "plugin/plugin.h"
 
 #include <string.h>
@@ -121,6 +122,13 @@ static uint64_t fixed_size(const operation_reader *r, const dasim_field *fields,
     return size;
 }
 
+bool operations_are_alike(const operation_reader *a, const operation_reader *b)
+{
+    return a->request_value.is_list == b->indication_value.is_list &&
+           fixed_size(a, a->request->fields, a->request_value.parts) ==
+               fixed_size(b, b->indication->fields, b->indication_value.parts);
+}
+
 /* Returns false if the property cannot compare the values. */
 static bool find_values(operation_reader *r, const operation_names *names)
 {
@@ -131,10 +139,8 @@ static bool find_values(operation_reader *r, const operation_names *names)
     r->ignores_names = are_compared && a->has_names != b->has_names;
     /* Two operations without a value are about the same thing. */
     r->has_no_value = !names->without_value && a->parts == 0 && b->parts == 0;
-    are_clear &= b->parts != 0 || (a->parts == 0 && !names->only_indications);
-    bool are_alike = a->is_list == b->is_list && fixed_size(r, r->request->fields, a->parts) ==
-                                                     fixed_size(r, r->indication->fields, b->parts);
-    return are_clear && (are_alike || !are_compared);
+    are_clear &= names->only_indications ? b->parts != 0 : (a->parts == 0) == (b->parts == 0);
+    return are_clear && (!are_compared || operations_are_alike(r, r));
 }
 
 /* A property that read only one of two such indications would give false verdicts. */
@@ -145,19 +151,25 @@ static bool is_ambiguous(const dasim_algorithm *a, const operation_names *names)
            operation_find(a, false, names->indications[1]) < OPERATIONS_MAX;
 }
 
+bool operations_find_in(const world_config *config, uint32_t component,
+                        const operation_names *names, operation_reader *r)
+{
+    const dasim_algorithm *a = config->stack[component].algorithm;
+    *r = (operation_reader){component, config->nodes, config->resources};
+    r->request = find_one(a, true, names->requests, &r->request_op);
+    r->indication = find_one(a, false, names->indications, &r->indication_op);
+    return r->request && r->indication && (find_values(r, names) || names->without_value) &&
+           !is_ambiguous(a, names);
+}
+
 bool operations_find(const world_config *config, const operation_names *names, operation_reader *r)
 {
+    bool is_found = false;
     *r = (operation_reader){.nodes = config->nodes, .resources = config->resources};
-    for (uint32_t i = config->stack_size; i-- > 0;) {
-        const dasim_algorithm *a = config->stack[i].algorithm;
-        r->component = i;
-        r->request = find_one(a, true, names->requests, &r->request_op);
-        r->indication = find_one(a, false, names->indications, &r->indication_op);
-        if (r->request && r->indication) {
-            return (find_values(r, names) || names->without_value) && !is_ambiguous(a, names);
-        }
+    for (uint32_t i = config->stack_size; i-- > 0 && !(r->request && r->indication);) {
+        is_found = operations_find_in(config, i, names, r);
     }
-    return false;
+    return is_found;
 }
 
 static void append_names(GString *text, const char *const *names)
@@ -283,6 +295,20 @@ static int64_t hash_of_list(const operation_reader *reader, const dasim_field *f
     return (int64_t)sum;
 }
 
+static bool has_text(const value_texts *texts, int64_t value)
+{
+    return texts->by_value && g_hash_table_contains(texts->by_value, &value);
+}
+
+/* Takes the text. */
+static void add_text(value_texts *texts, int64_t value, char *text)
+{
+    if (texts->by_value == NULL) {
+        texts->by_value = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
+    }
+    g_hash_table_insert(texts->by_value, g_memdup2(&value, sizeof value), text);
+}
+
 static int64_t read_value(const operation_reader *reader, const dasim_field *fields,
                           value_fields value, const record *r, value_texts *texts)
 {
@@ -298,14 +324,9 @@ static int64_t read_value(const operation_reader *reader, const dasim_field *fie
     bool is_nobody = first.field->type == DASIM_NODE && number == NOBODY;
     number = is_nobody ? -1 : number; /* "none", which a register can be at first */
     bool is_plain = first.field->type != DASIM_TIME && first.field->type != DASIM_BOOL;
-    if (texts && (value.is_list || first.has_names || is_nobody || !is_plain)) {
-        if (texts->by_value == NULL) {
-            texts->by_value = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
-        }
-        if (!g_hash_table_contains(texts->by_value, &number)) {
-            g_hash_table_insert(texts->by_value, g_memdup2(&number, sizeof number),
-                                text_of(reader, fields, value, r));
-        }
+    if (texts && (value.is_list || first.has_names || is_nobody || !is_plain) &&
+        !has_text(texts, number)) {
+        add_text(texts, number, text_of(reader, fields, value, r));
     }
     return number;
 }
@@ -361,7 +382,7 @@ void value_texts_clear(value_texts *texts)
     g_clear_pointer(&texts->by_value, g_hash_table_destroy);
 }
 
-static void append_field(const world *w, const record *r, bool prefers_value, GArray *values)
+void operations_list(const world *w, const record *r, GArray *values)
 {
     const world_config *config = world_config_of(w);
     const dasim_algorithm *a = config->stack[r->component].algorithm;
@@ -371,10 +392,7 @@ static void append_field(const world *w, const record *r, bool prefers_value, GA
         return;
     }
     uint32_t nodes = config->nodes, resources = config->resources;
-    value_fields named;
-    uint32_t list = prefers_value && operations_find_value(o, &named) && named.parts != 0
-                        ? (uint32_t)__builtin_ctzll(named.parts)
-                        : fields_longest(fields, nodes, resources);
+    uint32_t list = fields_longest(fields, nodes, resources);
     uint32_t count = field_present(r->body, r->size, fields, list, nodes, resources);
     for (uint32_t i = 0; i < count; i++) {
         int64_t value =
@@ -383,19 +401,35 @@ static void append_field(const world *w, const record *r, bool prefers_value, GA
     }
 }
 
-void operations_list(const world *w, const record *r, GArray *values)
+void operations_values(const operation_reader *reader, const record *r, value_texts *texts,
+                       GArray *values)
 {
-    append_field(w, r, false, values);
+    bool is_request = r->kind == RECORD_REQUEST;
+    const dasim_field *fields = (is_request ? reader->request : reader->indication)->fields;
+    uint64_t parts = (is_request ? reader->request_value : reader->indication_value).parts;
+    uint32_t list = parts != 0 ? (uint32_t)__builtin_ctzll(parts)
+                               : fields_longest(fields, reader->nodes, reader->resources);
+    entries e = entries_of(reader, fields, list, r);
+    e.has_names = reader->request_value.has_names && reader->indication_value.has_names;
+    for (uint32_t i = 0; i < e.count; i++) {
+        int64_t number, value = entry_value(&e, i);
+        const char *name = entry_at(&e, i, &number);
+        if (name && !has_text(texts, value)) {
+            add_text(texts, value, g_strdup(name));
+        }
+        g_array_append_val(values, value);
+    }
 }
 
-void operations_values(const world *w, const record *r, GArray *values)
+bool operations_can_end(const world *w, const record *indication, uint32_t op)
 {
-    append_field(w, r, true, values);
+    const dasim_algorithm *a = world_config_of(w)->stack[indication->component].algorithm;
+    return operation_completes(a, indication->type, op) || operation_answers(a, op) == 0;
 }
 
 void operations_doubt(const record *overlap, finding *result)
 {
-    if (overlap->number > 0 && result->verdict == VERDICT_VIOLATED) {
+    if (overlap->number > 0) {
         finding_clear(result);
         *result =
             (finding){VERDICT_INCONCLUSIVE, overlap->number, overlap->at,

@@ -67,13 +67,18 @@ bool operations_find_value(const dasim_message *o, value_fields *found);
 bool operations_has_field(const dasim_message *o, const char *name);
 /* Finds the operations in the highest component that has them. Returns false if there is none. */
 bool operations_find(const world_config *config, const operation_names *names, operation_reader *r);
+/* The same for one component. */
+bool operations_find_in(const world_config *config, uint32_t component,
+                        const operation_names *names, operation_reader *r);
+/* Can the value of the request of `a` be equal to that of the indication of `b`? */
+bool operations_are_alike(const operation_reader *a, const operation_reader *b);
 /* Why operations_find() returns false, as a sentence for g_free(). */
 char *operations_missing(const world_config *config, const operation_names *names);
-/* The value as the key of a map, which cannot be UINT64_MAX. -1 shares a key with a value that
- * nobody uses. */
+/* The value as the key of a map, which cannot be UINT64_MAX. -1 shares a key with a random number,
+ * which is as improbable as two lists with the same hash. */
 static inline uint64_t operation_key(int64_t value)
 {
-    return value == -1 ? (uint64_t)INT64_MIN + 1 : (uint64_t)value;
+    return value == -1 ? UINT64_C(0xB3F1C75D29E8460B) : (uint64_t)value;
 }
 
 /* `texts` receives the text of the value; it can be NULL. */
@@ -87,12 +92,15 @@ shown_value value_text_of(const value_texts *texts, int64_t value);
 void value_texts_clear(value_texts *texts);
 /* Appends all values of its longest field (int64_t): the others say how many there are. */
 void operations_list(const world *w, const record *r, GArray *values);
-/* The same for the field that is the value of the operation, if that is clear. */
-void operations_values(const world *w, const record *r, GArray *values);
+/* For an operation of the reader: all entries of its value, or else of its longest field. */
+void operations_values(const operation_reader *reader, const record *r, value_texts *texts,
+                       GArray *values);
 
+/* Can this indication end the request `op`? Each one can if the algorithm declares no answer. */
+bool operations_can_end(const world *w, const record *indication, uint32_t op);
 /* For a property that pairs each answer with the last request of its node. `overlap` is a request
- * that a node got before it had answered the one before; its number is 0 if there was none. A
- * violation is then not certain. */
+ * that a node got before it had answered the one before; its number is 0 if there was none.
+ * Otherwise no verdict is certain. */
 void operations_doubt(const record *overlap, finding *result);
 
 #endif
