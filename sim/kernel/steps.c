@@ -42,7 +42,7 @@ void steps_save_node(const world *w, uint32_t node, void *to)
 {
     core *c = core_of(w, node);
     unsigned char *next = to;
-    *next++ = c->flags & (CORE_UP | CORE_LOST);
+    *next++ = c->flags & (CORE_UP | CORE_LOST | CORE_BOOTING);
     *next++ = c->incarnation > 0;
     for (uint32_t i = 0; i < w->timer_count; i++) {
         int64_t left = steps_timer_left(w, node, i);

@@ -282,3 +282,13 @@ Test (agreement, an_earlier_term_of_a_leader_is_not_forgotten) {
     expect_end(STALE("1"), SEARCH_TWO_LEADERS);
     expect_end(STALE("3"), SEARCH_COMPLETE);
 }
+
+Test (agreement, a_property_sees_the_defaults_of_a_node_that_boots) {
+    expect_end("property('money', 'm', function(run) for _, n in pairs(run.nodes) do\n"
+               "  if n.up and n.money ~= 100 then return 'zero' end end end, { at = 'boot' })\n"
+               "return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a',\n"
+               "  state = { money = 100 }, messages = { M = 'm' },\n"
+               "  on_boot = function(me) me:broadcast('M') end,\n"
+               "  on_message = { M = function() end } } {} }",
+               SEARCH_COMPLETE);
+}
