@@ -538,6 +538,10 @@ static void api_agree(dasim_node *self, uint64_t value, const char *format, ...)
     va_start(arguments, format);
     int size = format_note(self, text, format, arguments);
     va_end(arguments);
+    if (size == NOTE_MAX - 1) { /* two subjects could be cut to the same text */
+        misuse(self, "the text of its dasim_agree() has more than %d bytes", NOTE_MAX - 2);
+        return;
+    }
     if (size >= 0) {
         /* A hash is practically never so close to 2^64: this value was negative. */
         bool is_negative = value >= -(UINT64_C(1) << 48);
