@@ -36,6 +36,7 @@ typedef const void *gconstpointer;
 #undef MAX
 #define MIN(a, b) ((a) < (b) ? (a) : (b))
 #define MAX(a, b) ((a) > (b) ? (a) : (b))
+#define ABS(a) ((a) < 0 ? -(a) : (a))
 #define CLAMP(x, low, high) ((x) > (high) ? (high) : (x) < (low) ? (low) : (x))
 #define G_N_ELEMENTS(array) (sizeof(array) / sizeof *(array))
 #define G_MAXUINT UINT32_MAX
