@@ -11,25 +11,12 @@
 
 void name_set_add(name_set *all, const char *name)
 {
-    for (size_t i = 0; i < all->count; i++) {
-        if (strcmp(all->list[i], name) == 0) {
-            return;
-        }
+    if (all->wanted && all->found == NULL && strcmp(name, all->wanted) == 0) {
+        all->found = name;
     }
-    if (all->count < NAMES_MAX) {
+    if (all->count < NAMES_MAX && !g_strv_contains(all->list, name)) {
         all->list[all->count++] = name;
     }
-}
-
-/* Returns the name in the list that equals `wanted`, or NULL. */
-static const char *find_name(const name_set *all, const char *wanted)
-{
-    for (size_t i = 0; i < all->count; i++) {
-        if (strcmp(all->list[i], wanted) == 0) {
-            return all->list[i];
-        }
-    }
-    return NULL;
 }
 
 const char *name_set_words(const name_set *all, char words[200])
@@ -66,14 +53,14 @@ static void collect_roles(const scenario *out, name_set *roles)
 
 static void resolve_role(lua_State *L, const action_plan *plan, const target_plan *from, target *to)
 {
-    name_set roles = {0};
+    name_set roles = {.wanted = from->role};
     char words[200], hint[96];
     const world_config *config = &script_of(L)->out->world;
     collect_roles(script_of(L)->out, &roles);
     if (faults_follow_election(config)) {
         name_set_add(&roles, ROLE_LEADER);
     }
-    to->role = find_name(&roles, from->role);
+    to->role = roles.found;
     if (to->role == NULL && script_of(L)->components->len > 0 && target_role(from->role)) {
         fail_at(L, plan->line,
                 "%s(): no algorithm has a role %s; a node has it while a field %s = false of "
@@ -293,7 +280,7 @@ static void need_process(lua_State *L, const action_plan *plan)
 {
     const script *s = script_of(L);
     const char *wanted = plan->action.process;
-    name_set known = {0};
+    name_set known = {.wanted = wanted};
     char hint[96];
     for (uint32_t i = 0; i < s->out->process_count; i++) {
         name_set_add(&known, s->processes[i]->name);
@@ -301,7 +288,7 @@ static void need_process(lua_State *L, const action_plan *plan)
     if (s->out->process_count == 0) {
         fail_at(L, plan->line, "kill() needs processes = { process(0, function(p) ... end) }");
     }
-    if (s->out->child_count == 0 && find_name(&known, wanted) == NULL) {
+    if (s->out->child_count == 0 && known.found == NULL) {
         fail_at(L, plan->line, "kill(): there is no process '%s'%s", wanted,
                 did_you_mean(wanted, known.list, hint));
     }
@@ -402,10 +389,10 @@ void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
     if (plan->named == NAMED_NOTHING || plan->type[0] == '\0') {
         return;
     }
-    name_set all = {0};
+    name_set all = {.wanted = plan->type};
     char words[200], hint[96];
     collect_names(script_of(L)->out, plan->named, &all);
-    out->type = find_name(&all, plan->type);
+    out->type = all.found;
     if (out->type == NULL) {
         fail_at(L, plan->line, "no algorithm has %s %.40s; the names are %s%s", kinds[plan->named],
                 plan->type, name_set_words(&all, words), did_you_mean(plan->type, all.list, hint));
@@ -414,11 +401,11 @@ void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
 
 const char *operation_resolve(lua_State *L, int line, const char *wanted)
 {
-    name_set all = {0};
+    name_set all = {.wanted = wanted};
     char words[200], hint[96];
     collect_names(script_of(L)->out, NAMED_REQUEST, &all);
     collect_names(script_of(L)->out, NAMED_INDICATION, &all);
-    const char *found = find_name(&all, wanted);
+    const char *found = all.found;
     if (found == NULL) {
         fail_at(L, line, "no algorithm has an operation %.40s; the names are %s%s", wanted,
                 name_set_words(&all, words), did_you_mean(wanted, all.list, hint));

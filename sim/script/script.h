@@ -267,6 +267,8 @@ enum { NAMES_MAX = 256 };
 typedef struct name_set {
     const char *list[NAMES_MAX + 1]; /* ends with NULL */
     size_t count;
+    const char *wanted; /* can be set before the first name is added */
+    const char *found;  /* the added name that equals it, even if the list was full; or NULL */
 } name_set;
 
 void name_set_add(name_set *all, const char *name); /* once; more than NAMES_MAX are left out */

@@ -90,3 +90,13 @@ Test (kill, an_old_answer_does_not_reach_a_new_child) {
     cr_expect(strstr(trace, "WRITE{object=0 value=2 tag=2}"), "%s", trace);
     free(trace);
 }
+
+Test (kill, finds_the_last_of_300_processes) {
+    outcome o = perform("local all = {} for i = 1, 300 do "
+                        "all[i] = process(0, function(p) p:sleep('2ms') assert(i < 300) end) end "
+                        "return scenario { nodes = 1, " MEMORY ", children = 0, processes = all, "
+                        "faults = { at('1ms', kill('p300')) } }",
+                        1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    outcome_clear(&o);
+}
