@@ -321,11 +321,16 @@ void process_find_access(process_steps *p, process_view *v)
 
 /* ----------------------------------------------------------------------------------- words */
 
-/* 'text', after other words. */
+/* 'text', after other words. Of a long one: 'its beginning...' (30000 bytes) */
 static void append_quoted(const void *bytes, size_t size, const char *before, GString *text)
 {
-    char *copy = g_strndup(bytes, size), *visible = visible_text(copy);
-    g_string_append_printf(text, "%s'%s'", before, visible);
+    enum { SHOWN_MAX = 64 };
+    size_t shown = whole_characters(bytes, size, SHOWN_MAX);
+    char *copy = g_strndup(bytes, shown), *visible = visible_text(copy);
+    g_string_append_printf(text, "%s'%s%s'", before, visible, shown < size ? "..." : "");
+    if (shown < size) {
+        g_string_append_printf(text, " (%zu bytes)", size);
+    }
     g_free(visible);
     g_free(copy);
 }

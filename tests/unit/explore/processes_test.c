@@ -550,3 +550,10 @@ Test (processes, are_told_which_word_does_not_exist) {
     explore_clear(&x);
     scenario_free(s);
 }
+
+Test (processes, steps_show_only_the_beginning_of_a_long_text) {
+    expect_steps("return scenario { nodes = 1, run = channel.pipe {}, processes = { "
+                 "process(0, function(p) local r, w = p:pipe() p:write(w, ('x'):rep(30000)) "
+                 "p:read(r, 30000) p:read(r) end) } }",
+                 SEARCH_STOPS, "xx...' (30000 bytes)\n");
+}
