@@ -79,7 +79,7 @@ bool progress_watch_sees_work(const progress_watch *p, const session *s);
 /* The clients are blocked, but some of them could continue: processes that sleep, read or try again
  * in a loop. Whether it ends is not certain. */
 bool progress_watch_sees_loop(const session *s);
-/* The same, but all of them have called p:serve(). The run can end, as at a `duration`. */
+/* The same, but all of them have called p:serve(). The run can end, but is short. */
 bool progress_watch_leaves_servers(const progress_watch *p, const session *s);
 /* The clients are blocked, but a further repetition could have had another result. */
 bool progress_watch_is_guess(const progress_watch *p, const session *s);

@@ -246,7 +246,8 @@ static bool run_experiment(execution *x, int64_t end)
             }
             if (progress_watch_sees_work(&x->progress, x->session)) {
                 x->result->explanation = progress_watch_words(&x->progress, x->session);
-                x->is_blocked = !progress_watch_leaves_servers(&x->progress, x->session);
+                x->leaves_servers = progress_watch_leaves_servers(&x->progress, x->session);
+                x->is_blocked = !x->leaves_servers;
                 bool is_unclear = x->is_blocked && (progress_watch_sees_loop(x->session) ||
                                                     progress_watch_sees_retries(&x->progress));
                 x->result->status = is_unclear ? RUN_LIMIT : RUN_DONE;
@@ -399,8 +400,9 @@ static char *suffered(const execution *x)
     return g_string_free(text, FALSE);
 }
 
-/* A second phase that was too short does not matter if nothing was missing at its end. */
-static void forget_short_end(run_result *r)
+/* A second phase that was too short does not matter if nothing was missing at its end.
+ * `cuts_servers`: the explanation says why the first phase has ended, which remains true. */
+static void forget_short_end(run_result *r, bool cuts_servers)
 {
     bool is_missing = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
@@ -411,7 +413,9 @@ static void forget_short_end(run_result *r)
     }
     if (r->status == RUN_SHORT && !is_missing) {
         r->status = RUN_DONE;
-        g_clear_pointer(&r->explanation, g_free);
+        if (!cuts_servers) {
+            g_clear_pointer(&r->explanation, g_free);
+        }
     }
 }
 
@@ -427,7 +431,11 @@ static void finish(execution *x)
     run_result *r = x->result;
     const world *w = x->session->world;
     unseen_clear(&x->unseen);
+    /* Servers have no events only because they were stopped. They can still do what is missing. */
+    r->no_events_left &= !x->leaves_servers;
     if (x->checker) {
+        bool cuts_servers = x->leaves_servers && r->status == RUN_DONE;
+        r->status = cuts_servers ? RUN_SHORT : r->status;
         run_end end = end_of_status(r->status);
         end.has_events = !r->no_events_left;
         checker_finish(x->checker, w, end, r->verdicts);
@@ -436,7 +444,7 @@ static void finish(execution *x)
         checker_free(x->checker);
         checker_free(x->measures);
         g_free(x->needed);
-        forget_short_end(r);
+        forget_short_end(r, cuts_servers);
         const GError *error = scenario_callback_error(x->scenario);
         /* Perhaps of a property that was checked only now. If a module has failed, that is the
          * cause: for example, the nodes after it have not started and have no state. */

@@ -451,3 +451,29 @@ Test (blocked, a_run_ends_if_almost_all_messages_are_lost) {
                        "processes = { process(0, function(p) p:sleep('1ms') end) }"),
                    "every_process_ends", VERDICT_HOLDS);
 }
+
+#define BUSY_SERVER                                                                                \
+    "process(0, function(p) p:serve() local s = p:semaphore('s', 0) "                              \
+    "for i = 1, 1e9 do p:post(s) p:sleep('1s') end end)"
+
+Test (blocked, a_server_that_is_cut_off_can_still_do_what_is_missing) {
+    outcome o = perform("property('n', 'n', function() return 'not yet' end) "
+                        "return scenario { nodes = 1, run = channel.shared_memory {}, "
+                        "processes = { " BUSY_SERVER " } }",
+                        1, NULL);
+    cr_expect_eq(verdict_of(&o, "n")->finding.verdict, VERDICT_INCONCLUSIVE);
+    cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.verdict, VERDICT_HOLDS);
+    cr_expect_not(o.result->no_events_left);
+    outcome_clear(&o);
+}
+
+Test (blocked, a_server_is_not_advised_to_serve) {
+    outcome o = perform(
+        "return scenario { nodes = 1, run = channel.shared_memory {}, "
+        "processes = { process(0, function(p) p:wait(p:semaphore('t', 0)) end), " BUSY_SERVER
+        " } }",
+        1, NULL);
+    cr_expect_not_null(strstr(o.result->explanation, "only servers go on"), "%s",
+                       o.result->explanation);
+    outcome_clear(&o);
+}
