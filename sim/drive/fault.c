@@ -115,6 +115,18 @@ const fault *faults_endless(const faults *f)
     return f->endless;
 }
 
+/* Counts the record for a fault or a rule (`i`: index in `progress`). Does it happen now? */
+static bool is_triggered(faults *f, const world *w, uint32_t i, const record *r)
+{
+    fault_state *s = fault_state_of(f, w);
+    fault_progress *p = &s->progress[i];
+    uint64_t count = p->count;
+    bool happens = matcher_counts(&f->matchers[i], &f->config, w, r, &count);
+    p->matched_at = count > p->count ? r->at : p->matched_at;
+    p->count = s->stopped ? p->count : count;
+    return happens && !s->stopped;
+}
+
 static void on_record(void *self, world *w, const record *r)
 {
     faults *f = self;
@@ -122,18 +134,9 @@ static void on_record(void *self, world *w, const record *r)
     if (r->kind == RECORD_INDICATION && r->component == f->election) {
         fault_elected(f, w, r);
     }
-    if (first == end) {
-        return;
-    }
-    fault_state *s = fault_state_of(f, w);
     for (uint32_t k = first; k < end; k++) {
         uint32_t i = f->by_kind[k];
-        fault_progress *p = &s->progress[i];
-        uint64_t count = p->count;
-        bool happens = matcher_counts(&f->matchers[i], &f->config, w, r, &count);
-        p->matched_at = count > p->count ? r->at : p->matched_at;
-        p->count = s->stopped ? p->count : count;
-        if (happens && !s->stopped) {
+        if (is_triggered(f, w, i, r)) {
             post(self, w, i, r);
         }
     }
@@ -161,11 +164,9 @@ static void change_body(const body_change *c, const record *send, interception *
 static void on_send(void *self, world *w, const record *send, interception *what)
 {
     faults *f = self;
-    fault_state *s = fault_state_of(f, w);
-    for (uint32_t i = 0; i < f->config.rule_count && !s->stopped; i++) {
+    for (uint32_t i = 0; i < f->config.rule_count; i++) {
         const message_rule *rule = &f->config.rules[i];
-        uint32_t index = f->config.fault_count + i;
-        if (matcher_counts(&f->matchers[index], &f->config, w, send, &s->progress[index].count)) {
+        if (is_triggered(f, w, f->config.fault_count + i, send)) {
             what->drop |= rule->what.drop;
             what->duplicate |= rule->what.duplicate;
             what->delay = duration_after(what->delay, rule->what.delay);
@@ -420,11 +421,11 @@ int64_t faults_last_work(const faults *f)
                                  last_end(s));
 }
 
+/* `i`: index in `progress`. Only a when() or a rule has matching records. */
 static bool comes_nearer(const faults *f, uint32_t i, int64_t recently)
 {
-    const fault *t = &f->config.faults[i];
     const fault_progress *p = &fault_state_of(f, f->world)->progress[i];
-    return t->trigger == TRIGGER_WHEN && p->count < t->event.nth && p->matched_at > recently;
+    return p->count < f->matchers[i].event.nth && p->matched_at > recently;
 }
 
 const fault *faults_next_repair(const faults *f, int64_t recently)
@@ -477,6 +478,9 @@ bool faults_follow(const faults *f, int64_t from, int64_t recently)
         follow =
             begins_after(f, i, from, recently) && !(others >> f->config.faults[i].action.kind & 1);
     }
+    for (uint32_t i = 0; i < f->config.rule_count && !follow; i++) {
+        follow = comes_nearer(f, f->config.fault_count + i, recently);
+    }
     for (uint32_t node = 0; node < world_nodes(f->world) && all_up; node++) {
         all_up = world_is_up(f->world, node);
     }
@@ -492,6 +496,10 @@ uint64_t faults_awaited(const faults *f)
         if (t->trigger == TRIGGER_WHEN) {
             counted += MIN(s->progress[i].count, t->event.nth);
         }
+    }
+    for (uint32_t i = 0; !s->stopped && i < f->config.rule_count; i++) {
+        uint64_t spared = f->config.rules[i].event.nth - 1;
+        counted += MIN(s->progress[f->config.fault_count + i].count, spared);
     }
     return counted;
 }

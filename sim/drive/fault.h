@@ -186,8 +186,8 @@ int64_t faults_last_beside_endless(const faults *f);
 bool faults_request_waits(const faults *f, world *w);
 
 /* Is a fault planned after the time `from` that could let a process continue, or the recovery of a
- * node that is down? A repeated fault counts only before its first time. So does a when(), if a
- * record has matched its pattern after the time `recently`. */
+ * node that is down? A repeated fault counts only before its first time. So does a when() or a
+ * rule, if a record has matched its pattern after the time `recently`. */
 bool faults_follow(const faults *f, int64_t from, int64_t recently);
 /* Does such a fault end this process? */
 bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_t node,
@@ -195,8 +195,8 @@ bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_
 /* Such a when() that ends other faults; NULL: there is none. */
 const fault *faults_next_repair(const faults *f, int64_t recently);
 
-/* Number of records that faults have counted while they wait for a later one, as in nth(1000). It
- * rises as long as such a fault comes nearer. */
+/* Number of records that faults and rules have counted while they wait for a later one, as in
+ * nth(1000). It rises as long as such a fault comes nearer. */
 uint64_t faults_awaited(const faults *f);
 /* Number of messages so far that rules for a limited series of them have hit, as in nth(1, 1000).
  * While it rises, a later repetition can have another result. */

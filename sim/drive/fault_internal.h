@@ -38,7 +38,7 @@ bool matcher_counts(matcher *m, const faults_config *config, const world *w, con
 /* The state of a fault or a message rule. */
 typedef struct fault_progress {
     uint64_t count;          /* times that it happened; with a pattern: matching records */
-    int64_t matched_at;      /* TRIGGER_WHEN: the last matching record, also after faults_stop() */
+    int64_t matched_at;      /* the last matching record, also after faults_stop() */
     uint64_t draws;          /* n of its random draws of targets */
     uint64_t requests, made; /* of ACTION_REQUEST: all, and those that their node has received */
     uint32_t effect;         /* fault_effect; not of a message rule */

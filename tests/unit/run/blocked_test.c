@@ -477,3 +477,27 @@ Test (blocked, a_server_is_not_advised_to_serve) {
                        o.result->explanation);
     outcome_clear(&o);
 }
+
+/* Node 0 indicates D after the request G, or if a heartbeat of node 1 is missing. */
+#define AWAITS_SILENCE(before, keys)                                                               \
+    before " local a = algorithm { name = 'a', provides = 'x', messages = { M = 'm' }, "           \
+           "requests = { G = {} }, indications = { D = {} }, "                                     \
+           "on_request = { G = function(me) me:indicate('D') end }, "                              \
+           "on_message = { M = function(me) me:arm('w', '1800ms') end }, "                         \
+           "on_boot = function(me) if me.id == 1 then me:arm('t', '1s') end end, "                 \
+           "on_timer = { w = function(me) me:indicate('D') end, "                                  \
+           "t = function(me) me:send(0, 'M') me:arm('t', '1s') end } } "                           \
+           "return scenario { nodes = 2, run = a {}, " keys                                        \
+           " processes = { process(0, function(p) p:await('D') end) } }"
+
+static void expect_ending(const char *text, verdict expected)
+{
+    expect_verdict(text, "every_process_ends", expected);
+}
+
+Test (blocked, a_rule_whose_message_comes_nearer_can_end_a_wait) {
+    expect_ending(AWAITS_SILENCE("", "faults = { drop('M', nth(200)) },"), VERDICT_HOLDS);
+    expect_ending(AWAITS_SILENCE("", "faults = { drop('M', nth(200)) }, duration = '9s',"),
+                  VERDICT_INCONCLUSIVE);
+    expect_ending(AWAITS_SILENCE("", "faults = { duplicate('M', nth(200)) },"), VERDICT_VIOLATED);
+}
