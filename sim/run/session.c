@@ -34,6 +34,10 @@ static void on_record(void *self, world *w, const record *r)
     if (s->failed || world_is_interrupted(w)) {
         return;
     }
+    int line = scenario_acting_line(s->scenario, w, r);
+    if (line > 0) {
+        s->last_acting = (acting_call){line, r->at};
+    }
     if (!scenario_show(s->scenario, w, r, s->actions)) {
         fail(s);
     } else if (idle && s->actions->len > 0) {
@@ -288,6 +292,13 @@ int64_t session_recently(const session *s)
     return has_loops || world_look_ahead(s->world).last_step >= 0
                ? progress + (world_now(s->world) - progress) / 2
                : INT64_MAX;
+}
+
+int session_acting_line(const session *s)
+{
+    const acting_call *last = &s->last_acting;
+    return last->line > 0 && !s->scenario->has_settle && last->at > session_recently(s) ? last->line
+                                                                                        : 0;
 }
 
 void session_drain(session *s)

@@ -7,6 +7,12 @@
 
 #include "script/scenario.h"
 
+/* A call of a function for on() that can call act(). */
+typedef struct acting_call {
+    int line;
+    int64_t at;
+} acting_call;
+
 typedef struct session {
     world *world;
     client_load *load;     /* the workload; NULL: none */
@@ -19,6 +25,7 @@ typedef struct session {
     GArray *chaos;   /* fault: those of the scenario, then random ones; NULL without chaos */
     GArray *actions; /* requested by callbacks; executed at the end of the event */
     bool failed;     /* a callback failed */
+    acting_call last_acting;
 } session;
 
 /* `chaos`: kinds of random faults (drive/chaos.h); 0: none. Returns NULL and a message (see
@@ -35,6 +42,9 @@ int64_t session_last_progress(const session *s);
 /* Something that has happened after this time probably goes on: it is the middle between the last
  * progress and now. INT64_MAX: nothing goes on. */
 int64_t session_recently(const session *s);
+/* The line of an on() that was called recently and can call act() at any later call. 0: there is
+ * none, or the scenario says with `settle` how long to wait for it. */
+int session_acting_line(const session *s);
 /* From now on, clients send no new requests. */
 void session_drain(session *s);
 

@@ -219,6 +219,12 @@ static char *why_still_at_work(const execution *x)
             "the when() in line %d is still to come: set a `duration` that includes it",
             repair->line);
     }
+    int acting = session_acting_line(s);
+    if (acting > 0 && (x->is_blocked || !execution_has_settling_left(x))) {
+        return g_strdup_printf("the function for on() in line %d is still called and can call "
+                               "act(): set `settle` to the time that it may take",
+                               acting);
+    }
     if (repeats_elections(x)) {
         return x->scenario->has_settle || !can_elect(x)
                    ? NULL

@@ -2,6 +2,7 @@
  * records, call(function() ... end) as an action. They can read the current state of the world, and
  * change it only with act(). */
 #include "sandbox/sandbox.h"
+#include "script/data_search.h"
 #include "script/script.h"
 
 #include "observe/names.h"
@@ -65,6 +66,32 @@ void callbacks_resolve(lua_State *L)
         callback->random.id = stream_of(s, i);
         s->kinds |= callback->plan.any_kind ? UINT64_MAX : UINT64_C(1) << callback->plan.event.kind;
     }
+}
+
+/* A search does not follow the global names of the language. */
+static void look_for_act(data_search *search, const fact *f)
+{
+    search->has_reached_goal |=
+        fact_uses_all_globals(f) || (f->kind == FACT_READS_GLOBAL && strcmp(f->name, "act") == 0);
+}
+
+int callbacks_find_acting(lua_State *L)
+{
+    GArray *all = script_of(L)->record_callbacks;
+    lua_getglobal(L, "act");
+    data_search search = {L, look_for_act, .follows_fields = true, .goal = lua_topointer(L, -1)};
+    data_search_begin(&search);
+    for (guint i = 0; i < all->len; i++) {
+        record_callback *callback = &g_array_index(all, record_callback, i);
+        sandbox_works_for(L, callback->plan.line);
+        data_search_visit(&search, callback->function);
+        callback->can_act = search.has_reached_goal;
+        if (callback->can_act) { /* otherwise nothing that it has seen needs another visit */
+            lua_pop(L, 1);
+            data_search_begin(&search);
+        }
+    }
+    return 0;
 }
 
 /* ------------------------------------------------------------------------ during the run */
@@ -287,6 +314,18 @@ bool scenario_calls_back(const scenario *s)
 int scenario_callback_line(const scenario *s)
 {
     return g_array_index(s->script->record_callbacks, record_callback, 0).plan.line;
+}
+
+int scenario_acting_line(const scenario *of, const world *w, const record *r)
+{
+    const script *s = of->script;
+    for (guint i = 0; (s->kinds >> r->kind & 1) && i < s->record_callbacks->len; i++) {
+        const record_callback *callback = &g_array_index(s->record_callbacks, record_callback, i);
+        if (callback->can_act && pattern_matches(&callback->plan, w, r)) {
+            return callback->plan.line;
+        }
+    }
+    return 0;
 }
 
 bool scenario_watches(const scenario *s)

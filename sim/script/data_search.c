@@ -47,6 +47,7 @@ static void enqueue(data_search *s, const char *name)
 {
     lua_State *L = s->L;
     int top = lua_gettop(L);
+    s->has_reached_goal |= s->goal && lua_topointer(L, top) == s->goal;
     sandbox_open_pairs(L, top);
     if (value_leads_on(L, top) &&
         g_hash_table_add(s->seen, (void *)(uintptr_t)lua_topointer(L, top))) {
@@ -164,6 +165,7 @@ void data_search_begin(data_search *s)
     lua_newtable(s->L);
     s->queue = lua_gettop(s->L);
     s->queued = 0;
+    s->has_reached_goal = false;
 }
 
 void data_search_visit_top(data_search *s)
@@ -171,7 +173,7 @@ void data_search_visit_top(data_search *s)
     lua_State *L = s->L;
     enqueue(s, "");
     int top = lua_gettop(L);
-    while (s->queued > 0) {
+    while (s->queued > 0 && !s->has_reached_goal) {
         lua_rawgeti(L, s->queue, s->queued--);
         const char *name = lua_tostring(L, -1);
         bool is_table = lua_rawgeti(L, s->queue, s->queued--) == LUA_TTABLE;

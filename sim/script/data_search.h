@@ -1,7 +1,7 @@
 /*
  * Finds everything that Lua functions can reach: their variables, the globals that they read, and
  * from there on all functions and tables, with keys and metatables. The rules about shared data use
- * this before the run starts: constants.c, read_only.c, shared_data.c.
+ * this before the run starts: constants.c, read_only.c, shared_data.c. So does callbacks.c.
  *
  * All functions are for a protected call. There is no recursion, so a long chain of tables does no
  * harm.
@@ -26,6 +26,8 @@ struct data_search {
     /* A function that only writes helpers.double does not reach the other fields of `helpers`. Then
      * on_table can be called more than once for a table. */
     bool follows_fields;
+    const void *goal; /* a search ends when it reaches the value with this address; NULL: none */
+    bool has_reached_goal;
     int object;
     GHashTable *seen; /* addresses of the functions and tables so far; it belongs to the script */
     int queue, line;  /* private */

@@ -207,6 +207,10 @@ static bool run_file(script *s, GError **error)
         lua_pushcfunction(s->L, check_read_only);
         ran = sandbox_call(s->box, 0, 0, SANDBOX_LOAD_INSTRUCTIONS, &cause);
     }
+    if (ran && s->record_callbacks->len > 0) {
+        lua_pushcfunction(s->L, callbacks_find_acting);
+        ran = sandbox_call(s->box, 0, 0, SANDBOX_LOAD_INSTRUCTIONS, &cause);
+    }
     if (!ran) {
         int code = s->unreadable ? SCENARIO_ERROR_UNREADABLE : SCENARIO_ERROR_BAD;
         g_set_error(error, SCENARIO_ERROR, code, "%s%s", cause->message, hint_for(cause->message));

@@ -170,6 +170,7 @@ typedef struct record_callback {
     pattern_plan plan;
     int function; /* reference in Lua's registry */
     sandbox_stream random;
+    bool can_act; /* the function can reach act() */
 } record_callback;
 
 enum { CHILD_NAMES_MAX = 1000 };
@@ -430,6 +431,7 @@ void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
 /* Returns the name of a request or an indication of any algorithm. */
 const char *operation_resolve(lua_State *L, int line, const char *wanted);
 void callbacks_resolve(lua_State *L);
+int callbacks_find_acting(lua_State *L); /* sets `can_act`, after the file has run */
 /* Reads the result of the function of measure(), which is in this line. */
 void measured_take(lua_State *L, int index, const char *name, int line, measured_value *value);
 void properties_resolve(lua_State *L);

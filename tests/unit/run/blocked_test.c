@@ -501,3 +501,23 @@ Test (blocked, a_rule_whose_message_comes_nearer_can_end_a_wait) {
                   VERDICT_INCONCLUSIVE);
     expect_ending(AWAITS_SILENCE("", "faults = { duplicate('M', nth(200)) },"), VERDICT_VIOLATED);
 }
+
+#define AT_CALL_200(body)                                                                          \
+    "local n = 0 on({ timer = 't' }, function() n = n + 1 if n == 200 then " body " end end)"
+#define ACTS AT_CALL_200("act(request(0, 'G'))")
+
+Test (blocked, a_callback_that_is_still_called_and_can_act_can_end_a_wait) {
+    expect_ending(AWAITS_SILENCE(ACTS, ""), VERDICT_INCONCLUSIVE);
+    expect_ending(AWAITS_SILENCE(ACTS, "duration = '9s',"), VERDICT_INCONCLUSIVE);
+    expect_ending(AWAITS_SILENCE(ACTS, "settle = '300s',"), VERDICT_HOLDS);
+    expect_ending(AWAITS_SILENCE(ACTS, "settle = '60s',"), VERDICT_VIOLATED);
+    expect_ending(
+        AWAITS_SILENCE("local t = { run = act } local function f() t.run(request(0, 'G')) end "
+                       "on({ timer = 'w' }, f) " AT_CALL_200("f()"),
+                       ""),
+        VERDICT_INCONCLUSIVE);
+    expect_ending(AWAITS_SILENCE("on({ timer = 'w' }, function() act(crash(0)) end) " AT_CALL_200(
+                                     "n = 0"),
+                                 ""),
+                  VERDICT_VIOLATED);
+}
