@@ -469,9 +469,11 @@ Test (blocked, a_server_that_is_cut_off_can_still_do_what_is_missing) {
 
 Test (blocked, a_server_is_not_advised_to_serve) {
     outcome o = perform(
-        "return scenario { nodes = 1, run = channel.shared_memory {}, "
-        "processes = { process(0, function(p) p:wait(p:semaphore('t', 0)) end), " BUSY_SERVER
-        " } }",
+        "local a = algorithm { name = 'a', provides = 'x', promises = { 'termination' }, "
+        "requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } }, "
+        "on_request = { PROPOSE = function() end } } "
+        "return scenario { nodes = 1, run = { a {}, channel.shared_memory {} }, events = 2000000, "
+        "processes = { " BUSY_SERVER " } }",
         1, NULL);
     cr_expect_not_null(strstr(o.result->explanation, "only servers go on"), "%s",
                        o.result->explanation);
