@@ -1,0 +1,233 @@
+/* Generic properties with histories and declarations that request_clients rarely or never have. */
+#include "steps.h"
+
+/* For a whole scenario. */
+static void expect_verdict(const char *text, const char *name, verdict expected)
+{
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, name)->finding.verdict, expected, "%s", name);
+    outcome_clear(&o);
+}
+
+#define LISTS "TXN = v(list(8, 0))", "TXN_OK = v(list(8, 0)), UNSURE = {}, NEWS = {}"
+#define ANSWERS_OF_LISTS "answers = { TXN = { 'TXN_OK', 'UNSURE' } } "
+
+Test (unusual_histories, a_cycle_of_transactions_without_answers_is_a_violation) {
+    judge("read_committed", LISTS,
+          ANSWERS_OF_LISTS "step(0, 'TXN', v{ 1, 1, 2, 1 }) step(0, 'UNSURE', {}) "
+                           "step(1, 'TXN', v{ 1, 2, 2, 2 }) step(0, 'TXN', v{ 1, 0, 2, 0 }) "
+                           "step(0, 'TXN_OK', v{ 2, 1, 2, 2, 2, 1 })",
+          VERDICT_VIOLATED, NULL);
+}
+
+Test (unusual_histories, the_appends_of_a_transaction_keep_their_order) {
+    judge("serializable", LISTS,
+          ANSWERS_OF_LISTS "step(0, 'TXN', v{ 1, 5, 1, 6, 1, 0 }) step(0, 'TXN_OK', v{ 2, 6, 5 })",
+          VERDICT_VIOLATED, NULL);
+    judge("read_committed", LISTS,
+          ANSWERS_OF_LISTS
+          "step(0, 'TXN', v{ 1, 5, 1, 6 }) step(0, 'TXN_OK', {}) step(1, 'TXN', v{ 1, 0 }) "
+          "step(1, 'TXN_OK', v{ 1, 6 })",
+          VERDICT_VIOLATED, NULL);
+}
+
+Test (unusual_histories, another_indication_does_not_hide_the_answer_to_a_transaction) {
+    judge("serializable", LISTS,
+          ANSWERS_OF_LISTS
+          "step(0, 'TXN', v{ 1, 0 }) step(0, 'NEWS', {}) step(0, 'TXN_OK', v{ 1, 9 })",
+          VERDICT_VIOLATED, NULL);
+}
+
+Test (unusual_histories, transactions_do_not_hold_if_an_answer_was_not_judged) {
+    judge("serializable", LISTS,
+          ANSWERS_OF_LISTS
+          "step(0, 'TXN', v{ 1, 0 }) step(0, 'TXN', v{ 1, 0 }) step(0, 'TXN_OK', v{ 0 }) "
+          "step(0, 'TXN_OK', v{ 1, 9 })",
+          VERDICT_INCONCLUSIVE, NULL);
+}
+
+Test (unusual_histories, a_value_that_was_appended_twice_does_not_show_its_transaction) {
+    judge("serializable", LISTS,
+          ANSWERS_OF_LISTS
+          "step(0, 'TXN', v{ 1, 5 }) step(0, 'TXN_OK', {}) step(0, 'TXN', v{ 1, 5, 1, 0 }) "
+          "step(0, 'TXN_OK', v{ 2, 5, 5 })",
+          VERDICT_INCONCLUSIVE, NULL);
+}
+
+Test (unusual_histories, many_transactions_at_one_instant_need_little_memory) {
+    expect_verdict("local numbers = { values = list(8, 0) }\n"
+                   "return scenario { nodes = 1, workload = request_clients { requests = 30000 }, "
+                   "run = algorithm { name = 'a', promises = { 'strictly_serializable' }, "
+                   "requests = { TXN = numbers }, indications = { TXN_OK = numbers }, "
+                   "answers = { TXN = 'TXN_OK' }, "
+                   "on_request = { TXN = function(me) me:indicate('TXN_OK') end } } {} }",
+                   "strictly_serializable", VERDICT_VIOLATED);
+}
+
+#define STREAMS                                                                                    \
+    "SEND = { stream = 0, value = 0 }, POLL = v(list(8, 0))",                                      \
+        "SEND_OK = v(0), POLL_OK = v(list(8, 0))"
+
+Test (unusual_histories, a_value_has_an_offset_for_each_time_that_it_was_sent) {
+    judge("polls_in_order", STREAMS,
+          "step(0, 'SEND', v(5)) step(0, 'SEND_OK', v(1)) step(0, 'SEND', v(5)) "
+          "step(0, 'SEND_OK', v(2))",
+          VERDICT_HOLDS, NULL);
+    judge("polls_in_order", STREAMS,
+          "step(0, 'SEND', v(5)) step(0, 'SEND_OK', v(1)) step(0, 'SEND', v(5)) "
+          "step(0, 'SEND_OK', v(2)) step(1, 'POLL', v{ 3 }) step(1, 'POLL_OK', v{ 0, 3, 5 })",
+          VERDICT_VIOLATED, NULL);
+}
+
+Test (unusual_histories, a_repeated_answer_belongs_to_the_last_request_of_its_kind) {
+    judge("polls_in_order", STREAMS,
+          "step(0, 'SEND', v(5)) step(0, 'SEND_OK', v(1)) step(0, 'SEND', v(6)) "
+          "step(0, 'SEND_OK', v(2)) step(0, 'POLL', v{ 2 }) step(0, 'POLL_OK', v{ 0, 2, 6 }) "
+          "step(0, 'POLL_OK', v{ 0, 2, 6 }) step(0, 'SEND_OK', v(2))",
+          VERDICT_HOLDS, NULL);
+}
+
+Test (unusual_histories, streams_are_judged_only_by_fields_whose_meaning_is_clear) {
+    judge("polls_in_order", "SEND = v(0)", "SEND_OK = { stream = 0, value = 0 }",
+          "step(0, 'SEND', v(5)) step(0, 'SEND_OK', v(1)) step(0, 'SEND', v(6)) "
+          "step(0, 'SEND_OK', v(2))",
+          VERDICT_HOLDS, NULL);
+    judge("polls_in_order", "SEND = { key = 0, text = 0 }", "SEND_OK = v(0)",
+          "step(0, 'SEND', { text = 5 }) step(0, 'SEND_OK', v(1)) "
+          "step(0, 'SEND', { text = 6 }) step(0, 'SEND_OK', v(2))",
+          VERDICT_INCONCLUSIVE, NULL);
+}
+
+#define REGISTERS                                                                                  \
+    "READ = {}, WRITE = v(0)", "READ_OK = v(0), WRITE_OK = {}, BUSY = {}, REFUSED = {}"
+#define ANSWERS_OF_REGISTERS                                                                       \
+    "answers = { READ = { 'READ_OK', 'BUSY' }, WRITE = { 'WRITE_OK', 'REFUSED' } } "
+
+Test (unusual_histories, each_declared_answer_ends_an_operation_on_a_register) {
+    judge("atomic_register", REGISTERS,
+          ANSWERS_OF_REGISTERS
+          "step(0, 'WRITE', v(5)) step(0, 'REFUSED', {}) step(0, 'WRITE', v(6)) "
+          "step(0, 'WRITE_OK', {}) step(0, 'WRITE', v(7)) step(0, 'WRITE_OK', {}) "
+          "step(1, 'READ', {}) step(1, 'READ_OK', v(6))",
+          VERDICT_VIOLATED, NULL);
+    judge("atomic_register", REGISTERS,
+          ANSWERS_OF_REGISTERS
+          "step(0, 'READ', {}) step(0, 'BUSY', {}) step(0, 'WRITE', v(6)) "
+          "step(0, 'WRITE_OK', {}) step(0, 'READ', {}) step(0, 'READ_OK', v(0))",
+          VERDICT_VIOLATED, NULL);
+}
+
+Test (unusual_histories, the_operations_on_a_register_need_fields_of_the_same_kind) {
+    judge("atomic_register", "READ = {}, WRITE = v(per_node(list(2, 0)))",
+          "READ_OK = v(per_node(list(3, 0))), WRITE_OK = {}",
+          "step(0, 'WRITE', v{ { 1 } }) step(0, 'WRITE_OK', {}) step(0, 'READ', {}) "
+          "step(0, 'READ_OK', v{ { 1 } })",
+          VERDICT_INCONCLUSIVE, NULL);
+    judge("atomic_register", "WRITE = { key = 0, value = 0 }, CAS = { from = 0, to = 0 }",
+          "WRITE_OK = {}, CAS_OK = {}",
+          "step(0, 'WRITE', { key = 1, value = 5 }) step(0, 'WRITE_OK', {}) "
+          "step(0, 'CAS', { from = 5 }) step(0, 'CAS_OK', {})",
+          VERDICT_INCONCLUSIVE, NULL);
+}
+
+Test (unusual_histories, a_register_has_only_the_operations_of_its_component) {
+    expect_verdict("local cell = algorithm { name = 'cell', provides = 'cell', "
+                   "requests = { CAS = { from = 0, to = 0 } }, indications = { CAS_OK = {} }, "
+                   "on_request = { CAS = function(me) me:indicate('CAS_OK') end } }\n"
+                   "local a = algorithm { name = 'a', provides = 's', uses = { 'cell' }, "
+                   "promises = { 'atomic_register' }, requests = { WRITE = { value = 0 } }, "
+                   "indications = { WRITE_OK = {} }, on_request = { "
+                   "WRITE = function(me) me:request('cell', 'CAS', { from = 7 }) end }, "
+                   "on_indication = { CAS_OK = function(me) me:indicate('WRITE_OK') end } }\n"
+                   "return scenario { nodes = 1, run = a { cell = cell {} }, duration = '1s', "
+                   "faults = { at('1ms', request(0, 'WRITE')) } }",
+                   "atomic_register", VERDICT_HOLDS);
+}
+
+#define COUNTERS "READ = {}, ADD = v(0)", "READ_OK = v(0), ADD_OK = {}, BUSY = {}, UNSURE = {}"
+#define ANSWERS_OF_COUNTERS                                                                        \
+    "answers = { READ = { 'READ_OK', 'BUSY' }, ADD = { 'ADD_OK', 'UNSURE' } } "
+
+Test (unusual_histories, a_read_that_was_refused_is_answered) {
+    judge("exact_sum", COUNTERS,
+          ANSWERS_OF_COUNTERS
+          "step(0, 'READ', {}) step(0, 'BUSY', {}) step(0, 'ADD', v(2)) step(0, 'ADD_OK', {}) "
+          "step(0, 'READ', {}) step(0, 'READ_OK', v(2))",
+          VERDICT_HOLDS, NULL);
+}
+
+Test (unusual_histories, final_reads_are_judged_only_by_fields_whose_meaning_is_clear) {
+    judge("exact_sum", "READ = {}, ADD = v(0)", "READ_OK = { age = 0, sum = 0 }, ADD_OK = {}",
+          "step(0, 'ADD', v(2)) step(0, 'ADD_OK', {}) step(0, 'READ', {}) "
+          "step(0, 'READ_OK', { sum = 2 })",
+          VERDICT_INCONCLUSIVE, NULL);
+    judge("exact_sum", "READ = {}, ADD = {}", "READ_OK = v(0), ADD_OK = {}",
+          "step(0, 'ADD', {}) step(0, 'ADD_OK', {}) step(0, 'READ', {}) "
+          "step(0, 'READ_OK', v(1))",
+          VERDICT_INCONCLUSIVE, NULL);
+    judge("exact_sum", "READ = { key = 0 }, ADD = { key = 0, value = 0 }",
+          "READ_OK = v(0), ADD_OK = {}",
+          "step(0, 'ADD', v(2)) step(0, 'ADD_OK', {}) step(0, 'READ', { key = 1 }) "
+          "step(0, 'READ_OK', v(0))",
+          VERDICT_INCONCLUSIVE, NULL);
+}
+
+Test (unusual_histories, the_values_of_a_set_are_compared_by_their_names) {
+    judge("every_value_read", "READ = {}, INSERT = v(one_of('a', 'b'))",
+          "READ_OK = v(list(2, one_of('b', 'a'))), INSERT_OK = {}",
+          "step(0, 'INSERT', v('a')) step(0, 'INSERT_OK', {}) step(0, 'READ', {}) "
+          "step(0, 'READ_OK', v{ 'a' })",
+          VERDICT_HOLDS, NULL);
+}
+
+#define READS(sum) "step(1, 'READ', {}) step(1, 'READ_OK', v(" #sum "))"
+#define UNSURE(count, value)                                                                       \
+    ANSWERS_OF_COUNTERS "for i = 1, " #count " do step(0, 'ADD', v(" #value ")) "                  \
+                        "step(0, 'UNSURE', {}) end "
+
+Test (unusual_histories, a_sum_holds_only_if_some_additions_make_it) {
+    judge("exact_sum", COUNTERS, UNSURE(12, 2) READS(22), VERDICT_HOLDS, NULL);
+    judge("exact_sum", COUNTERS, UNSURE(12, 2) READS(26), VERDICT_VIOLATED, NULL);
+    judge("exact_sum", COUNTERS, UNSURE(22, 1 << i) READS(7), VERDICT_INCONCLUSIVE, "too many");
+}
+
+Test (unusual_histories, thousands_of_uncertain_additions_have_a_verdict) {
+    expect_verdict("return scenario { nodes = 3, workload = request_clients { requests = 10000 }, "
+                   "run = algorithm { name = 'a', promises = { 'exact_sum' }, "
+                   "requests = { ADD = { value = 0 }, READ = {} }, "
+                   "indications = { ADD_OK = {}, UNSURE = {}, READ_OK = { value = 0 } }, "
+                   "answers = { ADD = 'UNSURE', READ = 'READ_OK' }, on_request = { "
+                   "ADD = function(me) me:indicate('UNSURE') end, "
+                   "READ = function(me) me:indicate('READ_OK', { value = -1 }) end } } {} }",
+                   "exact_sum", VERDICT_VIOLATED);
+}
+
+Test (unusual_histories, a_request_without_a_value_is_not_compared_as_0) {
+    judge("reliable_delivery", "BROADCAST = {}", "DELIVER = v(0)",
+          "step(0, 'BROADCAST', {}) step(0, 'DELIVER', v(7)) step(1, 'DELIVER', v(7))",
+          VERDICT_INCONCLUSIVE, NULL);
+}
+
+Test (unusual_histories, the_negative_of_the_largest_integer_is_not_minus_1) {
+    judge("validity", "PROPOSE = v(0)", "DECIDE = v(0)",
+          "step(0, 'PROPOSE', v(-1)) step(0, 'DECIDE', v(-math.maxinteger))", VERDICT_VIOLATED,
+          NULL);
+}
+
+Test (unusual_histories, subjects_that_are_not_utf_8_stay_different) {
+    expect_verdict("return scenario { nodes = 1, duration = '1s', run = algorithm { name = 'a', "
+                   "promises = { 'nodes_agree' }, on_boot = function(me) "
+                   "me:agree(1, string.char(200)) me:agree(2, string.char(201)) end } {} }",
+                   "nodes_agree", VERDICT_HOLDS);
+}
+
+Test (unusual_histories, a_broadcast_among_100000_nodes_does_not_exhaust_the_memory) {
+    const char *text =
+        "return scenario { nodes = 100000, duration = '1s', run = algorithm { name = 'a', "
+        "promises = { 'no_creation', 'fifo_order' }, requests = { BROADCAST = { value = 0 } }, "
+        "indications = { DELIVER = { value = 0 } }, on_request = { "
+        "BROADCAST = function(me, m) me:indicate('DELIVER', m) end } } {}, "
+        "faults = { at('1ms', request(0, 'BROADCAST')) } }";
+    expect_verdict(text, "no_creation", VERDICT_HOLDS);
+    expect_verdict(text, "fifo_order", VERDICT_INCONCLUSIVE);
+}
