@@ -451,3 +451,75 @@ Test (blocked, a_run_ends_if_almost_all_messages_are_lost) {
                        "processes = { process(0, function(p) p:sleep('1ms') end) }"),
                    "every_process_ends", VERDICT_HOLDS);
 }
+
+#define BUSY_SERVER                                                                                \
+    "process(0, function(p) p:serve() local s = p:semaphore('s', 0) "                              \
+    "for i = 1, 1e9 do p:post(s) p:sleep('1s') end end)"
+
+Test (blocked, a_server_that_is_cut_off_can_still_do_what_is_missing) {
+    outcome o = perform("property('n', 'n', function() return 'not yet' end) "
+                        "return scenario { nodes = 1, run = channel.shared_memory {}, "
+                        "processes = { " BUSY_SERVER " } }",
+                        1, NULL);
+    cr_expect_eq(verdict_of(&o, "n")->finding.verdict, VERDICT_INCONCLUSIVE);
+    cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.verdict, VERDICT_HOLDS);
+    cr_expect_not(o.result->no_events_left);
+    outcome_clear(&o);
+}
+
+Test (blocked, a_server_is_not_advised_to_serve) {
+    outcome o = perform(
+        "local a = algorithm { name = 'a', provides = 'x', promises = { 'termination' }, "
+        "requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } }, "
+        "on_request = { PROPOSE = function() end } } "
+        "return scenario { nodes = 1, run = { a {}, channel.shared_memory {} }, events = 2000000, "
+        "processes = { " BUSY_SERVER " } }",
+        1, NULL);
+    cr_expect_not_null(strstr(o.result->explanation, "only servers go on"), "%s",
+                       o.result->explanation);
+    outcome_clear(&o);
+}
+
+/* Node 0 indicates D after the request G, or if a heartbeat of node 1 is missing. */
+#define AWAITS_SILENCE(before, keys)                                                               \
+    before " local a = algorithm { name = 'a', provides = 'x', messages = { M = 'm' }, "           \
+           "requests = { G = {} }, indications = { D = {} }, "                                     \
+           "on_request = { G = function(me) me:indicate('D') end }, "                              \
+           "on_message = { M = function(me) me:arm('w', '1800ms') end }, "                         \
+           "on_boot = function(me) if me.id == 1 then me:arm('t', '1s') end end, "                 \
+           "on_timer = { w = function(me) me:indicate('D') end, "                                  \
+           "t = function(me) me:send(0, 'M') me:arm('t', '1s') end } } "                           \
+           "return scenario { nodes = 2, run = a {}, " keys                                        \
+           " processes = { process(0, function(p) p:await('D') end) } }"
+
+static void expect_ending(const char *text, verdict expected)
+{
+    expect_verdict(text, "every_process_ends", expected);
+}
+
+Test (blocked, a_rule_whose_message_comes_nearer_can_end_a_wait) {
+    expect_ending(AWAITS_SILENCE("", "faults = { drop('M', nth(200)) },"), VERDICT_HOLDS);
+    expect_ending(AWAITS_SILENCE("", "faults = { drop('M', nth(200)) }, duration = '9s',"),
+                  VERDICT_INCONCLUSIVE);
+    expect_ending(AWAITS_SILENCE("", "faults = { duplicate('M', nth(200)) },"), VERDICT_VIOLATED);
+}
+
+#define AT_CALL_200(body)                                                                          \
+    "local n = 0 on({ timer = 't' }, function() n = n + 1 if n == 200 then " body " end end)"
+#define ACTS AT_CALL_200("act(request(0, 'G'))")
+
+Test (blocked, a_callback_that_is_still_called_and_can_act_can_end_a_wait) {
+    expect_ending(AWAITS_SILENCE(ACTS, ""), VERDICT_INCONCLUSIVE);
+    expect_ending(AWAITS_SILENCE(ACTS, "duration = '9s',"), VERDICT_INCONCLUSIVE);
+    expect_ending(AWAITS_SILENCE(ACTS, "settle = '300s',"), VERDICT_HOLDS);
+    expect_ending(AWAITS_SILENCE(ACTS, "settle = '60s',"), VERDICT_VIOLATED);
+    expect_ending(
+        AWAITS_SILENCE("local t = { run = act } local function f() t.run(request(0, 'G')) end "
+                       "on({ timer = 'w' }, f) " AT_CALL_200("f()"),
+                       ""),
+        VERDICT_INCONCLUSIVE);
+    expect_ending(AWAITS_SILENCE("on({ timer = 'w' }, function() act(crash(0)) end) " AT_CALL_200(
+                                     "n = 0"),
+                                 ""),
+                  VERDICT_VIOLATED);
+}
