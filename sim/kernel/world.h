@@ -357,8 +357,8 @@ const uint32_t *world_neighbours(const world *w, uint32_t node, uint32_t *count)
 
 /* True if local times can differ from simulated time (before the start: if they will). */
 bool world_keeps_clocks(const world *w);
-/* True if the state, or the stable storage, is zero only because on_boot has not run yet: before the
- * first start, at a RECORD_BOOT, or after the stable storage was lost. */
+/* True if the state, or the stable storage, is zero only because on_boot has not run yet: before
+ * the first start, at a RECORD_BOOT, or after the stable storage was lost. */
 bool world_is_unwritten(const world *w, uint32_t node, bool is_stable);
 /* False if the world replays a trace that does not contain states: they are all zero. */
 bool world_has_states(const world *w);
