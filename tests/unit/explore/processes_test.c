@@ -551,9 +551,16 @@ Test (processes, are_told_which_word_does_not_exist) {
     scenario_free(s);
 }
 
+#define SHORTENED                                                                                  \
+    "'xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx...' (30000 bytes)"
+
 Test (processes, steps_show_only_the_beginning_of_a_long_text) {
     expect_steps("return scenario { nodes = 1, run = channel.pipe {}, processes = { "
                  "process(0, function(p) local r, w = p:pipe() p:write(w, ('x'):rep(30000)) "
                  "p:read(r, 30000) p:read(r) end) } }",
-                 SEARCH_STOPS, "xx...' (30000 bytes)\n");
+                 SEARCH_STOPS,
+                 "  1  p1 calls p:pipe()\n"
+                 "  2  p1 calls p:write(pipe 4) with " SHORTENED "\n"
+                 "  3  p1 calls p:read(pipe 3): " SHORTENED "\n"
+                 "  4  p1 calls p:read(pipe 3), but must wait\n");
 }
