@@ -104,14 +104,23 @@ static char *call_words(const descriptors *d, const caller *c, const open_end *e
     return words;
 }
 
-char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, blocked_call *out)
+static bool tries_only_locks(const caller *c)
+{
+    bool only = c->failed_op == DASIM_WAIT && c->call.size == 0;
+    for (guint i = 0; only && i < c->failed->len; i++) {
+        const open_end *end = end_at(c, g_array_index(c->failed, int32_t, i));
+        only = end && (end->kind == DASIM_ATTACH_MUTEX || end->kind == DASIM_ATTACH_FILE);
+    }
+    return only;
+}
+
+char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint nth,
+                      blocked_call *out)
 {
     for (guint i = 0; i < d->callers->len; i++) {
         const caller *c = d->callers->pdata[i];
-        const open_end *end = end_at(c, c->call.descriptor);
-        bool has_owner = end && (end->kind == DASIM_ATTACH_MUTEX || end->kind == DASIM_ATTACH_FILE);
-        if (c->node == node && c->index == index && c->failed_op == DASIM_WAIT && has_owner &&
-            c->call.size == 0) {
+        if (c->node == node && c->index == index && nth < c->failed->len && tries_only_locks(c)) {
+            const open_end *end = end_at(c, g_array_index(c->failed, int32_t, nth));
             *out = (blocked_call){.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
             out->failures = c->failures;
             add_owners(d, c, end, out);

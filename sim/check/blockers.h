@@ -38,9 +38,11 @@ typedef struct blocked_call {
 
 /* The call of the process with this index, to this component. */
 blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component, uint32_t index);
-/* The last call of the process tried to lock something, and failed. Returns the call,
- * "p:try_lock(mutex m)", for g_free(), and who has the lock; NULL: it was another call. */
-char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, blocked_call *out);
+/* The last calls of the process have failed to take one lock, or several in turn. Returns the call
+ * for lock number `nth`, "p:try_lock(mutex m)", for g_free(), and the owners of this lock. NULL:
+ * there are no more. */
+char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint nth,
+                      blocked_call *out);
 void blocked_call_clear(blocked_call *call);
 
 #endif

@@ -157,8 +157,9 @@ static void append_loop(const process_graph *g, GString *text, const process *p)
 {
     process attempt = {.node = p->node, .body = {.awaits = AWAITS_ANSWER}};
     bool requests = requests_resource(p) && !g->keeps_trying;
-    char *call =
-        requests ? NULL : blockers_of_try(g->descriptors, p->node, p->body.index, &attempt.blocked);
+    char *call = requests
+                     ? NULL
+                     : blockers_of_try(g->descriptors, p->node, p->body.index, 0, &attempt.blocked);
     if (requests) {
         g_string_append_printf(text, "requests resource %" PRIu32 " in an endless loop",
                                p->body.object);
@@ -187,6 +188,11 @@ static void append_wait(const process_graph *g, GString *text, const process *p)
         g_string_append(text, "is ");
         append_place(text, p);
         g_string_append_printf(text, " on node %" PRIu32 ", which stays paused", p->node);
+    } else if (g->keeps_trying && tries_resource_again(p)) {
+        process attempt = {.body = p->body};
+        attempt.body.awaits = AWAITS_RESOURCE;
+        g_string_append_printf(text, "keeps requesting resource %" PRIu32, p->body.object);
+        append_holders(g, text, &attempt);
     } else if (p->step == PROCESS_REPEATS || (g->keeps_trying && tries_again(p))) {
         append_loop(g, text, p);
     } else if (p->body.awaits == AWAITS_RESOURCE) {

@@ -10,7 +10,6 @@ static void clear_process(void *data)
     g_free(p->name);
     g_free(p->call);
     blocked_call_clear(&p->blocked);
-    blocked_call_clear(&p->attempt);
 }
 
 process_graph *process_graph_new(const world *w)
@@ -112,7 +111,10 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         p.hopeless = p.blocked.since.record > 0 ? p.blocked.since : p.hopeless;
     }
     if (p.body.serves && p.step != PROCESS_WAITS) {
-        g_free(blockers_of_try(g->descriptors, p.node, p.body.index, &p.attempt));
+        blocked_call attempt = {0};
+        g_free(blockers_of_try(g->descriptors, p.node, p.body.index, 0, &attempt));
+        p.failures = attempt.failures;
+        blocked_call_clear(&attempt);
     }
     bool awaits_message = p.body.awaits == AWAITS_ANSWER && p.blocked.is_of_server;
     if (p.body.awaits == AWAITS_SERVICE || p.body.awaits == AWAITS_REPLY || awaits_message ||
@@ -220,25 +222,49 @@ static bool has_future(const process *p)
     return is_open && (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
 }
 
-bool tries_again(const process *p)
+bool tries_resource_again(const process *p)
 {
-    return p->attempt.failures > 1;
+    return p->body.serves && p->step != PROCESS_WAITS && p->body.holder != NOBODY;
 }
 
-/* The endless loop of a server does nothing but try one lock, so it sees no request. */
+bool tries_again(const process *p)
+{
+    return p->failures > 1 || tries_resource_again(p);
+}
+
+/* The endless loop of a server does nothing but try locks, so it sees no request. */
 static bool only_tries(const process *p)
 {
     enum { PERIOD_MAX = 32 }; /* calls of such a loop, see drive/process_repeat.c */
-    return p->blocked.scope == BLOCKED_BY_NODE && p->attempt.failures > PERIOD_MAX;
+    return p->blocked.scope == BLOCKED_BY_NODE && p->failures > PERIOD_MAX;
+}
+
+static bool owners_continue(const process_graph *g, uint32_t node, const blocked_call *attempt)
+{
+    bool all = !attempt->is_abandoned;
+    for (guint i = 0; all && i < attempt->processes->len; i++) {
+        uint32_t index = g_array_index(attempt->processes, uint32_t, i);
+        const process *owner = find(g->processes, &g->by_index, key_of(node, index));
+        all = owner && owner->continues;
+    }
+    return all;
 }
 
 static bool attempt_can_succeed(const process_graph *g, const process *p)
 {
-    bool can = !p->attempt.is_abandoned;
-    for (guint i = 0; can && i < p->attempt.processes->len; i++) {
-        uint32_t index = g_array_index(p->attempt.processes, uint32_t, i);
-        const process *owner = find(g->processes, &g->by_index, key_of(p->node, index));
-        can = owner && owner->continues;
+    if (tries_resource_again(p)) {
+        const process *holder = find(g->processes, &g->by_number, p->body.holder);
+        return (holder && holder->continues) || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
+    }
+    bool can = false;
+    blocked_call attempt;
+    char *call;
+    for (guint i = 0;
+         !can && (call = blockers_of_try(g->descriptors, p->node, p->body.index, i, &attempt));
+         i++) {
+        can = owners_continue(g, p->node, &attempt);
+        blocked_call_clear(&attempt);
+        g_free(call);
     }
     return can;
 }

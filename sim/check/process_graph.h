@@ -26,7 +26,7 @@ typedef struct process {
     process_step step;
     char *name, *call;
     blocked_call blocked;   /* AWAITS_ANSWER */
-    blocked_call attempt;   /* of a server: its last call has failed to take a lock */
+    uint64_t failures;      /* of a server: its last attempts to take a mutex or a file */
     moment_of_run hopeless; /* since then */
     bool continues;         /* it can; in the last reduction */
     bool is_stuck, is_listed;
@@ -57,8 +57,10 @@ void process_graph_record(process_graph *g, const world *w, const record *r);
 /* The node of the process is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);
 
-/* It is a server whose last calls have all failed to take the same lock. */
+/* It is a server whose last calls have all failed to take the same locks. */
 bool tries_again(const process *p);
+/* The same for the resource `object`, which `holder` has. */
+bool tries_resource_again(const process *p);
 
 process *process_at(const process_graph *g, guint i);
 /* Process number `i` of those that are known to be able to end the wait; false: there are no more.

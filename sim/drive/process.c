@@ -269,7 +269,7 @@ static bool serves_nobody(const processes *self, const world *w, uint32_t id)
     return is_so;
 }
 
-/* For processes_only_retry(). To send something or to take a mutex is no answer. */
+/* For processes_activity(). To send something or to take a mutex is no answer. */
 static void note_answer(process *p, const world *w, answer last)
 {
     bool has_waited = p->kind == OPERATION_CALL ? p->until >= 0 || p->call == DASIM_INPUT
@@ -281,6 +281,16 @@ static void note_answer(process *p, const world *w, answer last)
         p->loop.timed_out_at = world_now(w);
     } else if (has_waited) {
         p->loop.answered_at = world_now(w);
+    }
+}
+
+static void count_misses(process *p, answer last)
+{
+    if (p->kind == OPERATION_LOCK && last.kind == ANSWER_TIMED_OUT) {
+        p->loop.missed_resource = p->object;
+        p->loop.misses = MIN(p->loop.misses + 1, 2);
+    } else if (p->kind != OPERATION_SLEEP) {
+        p->loop.misses = 0;
     }
 }
 
@@ -321,6 +331,7 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
         s->processes[id].cause = world_cause(w);
     }
     note_answer(&s->processes[id], w, last);
+    count_misses(&s->processes[id], last);
     end_step(self, w, id, last);
     process_change(s, &s->processes[id], PHASE_RUNNING, s->processes[id].holds);
     for (;;) {

@@ -193,7 +193,7 @@ typedef struct process_status {
     uint32_t object;     /* LOCK: the resource; CALL, ASK, HEAR: the component; AWAIT: as in the
                           * operation */
     uint32_t call;       /* ASK, HEAR: as in the operation */
-    uint32_t holder;     /* LOCK: a process that holds the resource; NOBODY: there is none */
+    uint32_t holder;     /* as in a process_body */
     uint32_t index;      /* on its node, as in the calls */
     uint32_t parent;     /* NOBODY: none */
     int64_t since;
@@ -219,9 +219,14 @@ bool processes_cycle(const processes *p, const world *w);
 /* A process returns to the same position again and again, while random numbers are drawn. */
 bool processes_wander(const processes *p, const world *w);
 
-/* After the time `since`, processes have had timeouts but no answers, and no others have made
- * steps. Servers do not count. */
-bool processes_only_retry(const processes *p, const world *w, int64_t since);
+typedef enum process_activity {
+    ACTIVITY_OTHER,
+    ACTIVITY_RETRIES, /* processes that are no servers have had timeouts, but no answers */
+    ACTIVITY_SERVERS  /* only servers have made steps */
+} process_activity;
+
+/* Classifies the steps of all processes after the time `since`. */
+process_activity processes_activity(const processes *p, const world *w, int64_t since);
 
 /* No process can continue unless a component does something. */
 bool processes_are_stuck(const processes *p, const world *w);

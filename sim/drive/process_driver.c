@@ -204,7 +204,15 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
                             .since = p->since,
                             .record = process_is_alive(p) ? p->asked : p->cause};
     out->awaits = awaits_of(p, out->step);
-    if (p->kind == OPERATION_LOCK) {
+    const processes_config *c = &self->config;
+    bool is_active_server =
+        process_is_alive(p) && out->step != PROCESS_WAITS && c->serves && c->serves(c->context, id);
+    if (is_active_server && p->loop.misses > 1 &&
+        (p->kind == OPERATION_LOCK || p->kind == OPERATION_SLEEP)) {
+        out->object = p->kind == OPERATION_LOCK ? p->object : p->loop.missed_resource;
+        uint32_t holder = process_in_front(self, w, id, out->object);
+        out->holder = holder == id ? NOBODY : holder;
+    } else if (!is_active_server && p->kind == OPERATION_LOCK) {
         out->holder = process_in_front(self, w, id, p->object);
     }
     if (out->step == PROCESS_REPEATS) {

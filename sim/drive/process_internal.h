@@ -86,14 +86,16 @@ typedef struct process_loop {
     uint64_t can_change;            /* the same as in a period, for the last step */
     uint64_t repeats;               /* process_repeats() at the last step */
     uint64_t used_at;               /* the last of `steps` that has used something up; 0: none */
-    uint64_t has_descriptor; /* the last call; a mailbox has none, and always takes a message */
-    uint64_t is_of_round;    /* it is a child that a server has forked in one of many rounds */
-    uint64_t watched;        /* remaining steps in which its effect on other loops is checked */
-    int64_t now;             /* time of the last step ... */
-    uint64_t steps_now;      /* ... number of steps before it at the same time ... */
-    uint64_t position_now;   /* ... and the position after STEPS_AT_INSTANT of them */
-    int64_t timed_out_at;    /* the last timeout */
-    int64_t answered_at;     /* the last time that it received something for which it had waited */
+    uint64_t has_descriptor;  /* the last call; a mailbox has none, and always takes a message */
+    uint64_t is_of_round;     /* it is a child that a server has forked in one of many rounds */
+    uint64_t watched;         /* remaining steps in which its effect on other loops is checked */
+    int64_t now;              /* time of the last step ... */
+    uint64_t steps_now;       /* ... number of steps before it at the same time ... */
+    uint64_t position_now;    /* ... and the position after STEPS_AT_INSTANT of them */
+    int64_t timed_out_at;     /* the last timeout */
+    int64_t answered_at;      /* the last time that it received something for which it had waited */
+    uint32_t missed_resource; /* the resource of the last LOCK that has timed out ... */
+    uint32_t misses; /* ... and how many have done so, with only sleeps between them; at most 2 */
 } process_loop;
 
 typedef struct process {

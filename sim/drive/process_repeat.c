@@ -377,21 +377,25 @@ bool processes_wander(const processes *self, const world *w)
     return wander;
 }
 
-bool processes_only_retry(const processes *self, const world *w, int64_t since)
+process_activity processes_activity(const processes *self, const world *w, int64_t since)
 {
     const processes_config *c = &self->config;
-    bool retry = false;
+    bool retry = false, serve = false;
     for (uint32_t id = 0; id < self->count; id++) {
         const process *p = &process_state_of(self, w)->processes[id];
-        if (p->since <= since || (process_is_alive(p) && c->serves && c->serves(c->context, id))) {
+        if (p->since <= since) {
             continue;
         }
-        if (p->loop.timed_out_at <= since || p->loop.answered_at > since) {
-            return false;
+        if (process_is_of_round(p) ||
+            (process_is_alive(p) && c->serves && c->serves(c->context, id))) {
+            serve = true;
+        } else if (p->loop.timed_out_at > since && p->loop.answered_at <= since) {
+            retry = true;
+        } else {
+            return ACTIVITY_OTHER;
         }
-        retry = true;
     }
-    return retry;
+    return retry ? ACTIVITY_RETRIES : serve ? ACTIVITY_SERVERS : ACTIVITY_OTHER;
 }
 
 bool processes_are_stuck(const processes *self, const world *w)

@@ -138,12 +138,14 @@ typedef struct process_body {
     uint32_t index;   /* among the processes of its node, as in a dasim_call */
     uint32_t parent;  /* NOBODY: none */
     uint32_t awaits;  /* process_awaits */
-    uint32_t object, holder;
-    uint32_t line;   /* of the scenario */
-    uint32_t serves; /* 1: it is meant to wait forever */
-    uint32_t cycles; /* 1: it has made the same steps again and again, with the same answers, and
+    uint32_t object;  /* see process_awaits */
+    uint32_t holder;  /* NOBODY: none. A server that does not wait has one only if its requests for
+                      * the resource `object` time out again and again */
+    uint32_t line;    /* of the scenario */
+    uint32_t serves;  /* 1: it is meant to wait forever */
+    uint32_t cycles;  /* 1: it has made the same steps again and again, with the same answers, and
                       * they use up nothing whose end it could notice */
-    uint32_t future; /* process_future */
+    uint32_t future;  /* process_future */
 } process_body;
 
 /* The link on which a message was lost, if its route has several. Otherwise both IDs are 0. */

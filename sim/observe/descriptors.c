@@ -13,6 +13,7 @@ static void free_caller(void *data)
 {
     caller *c = data;
     g_array_free(c->ends, TRUE);
+    g_array_free(c->failed, TRUE);
     g_free(c->text);
     g_free(c);
 }
@@ -61,7 +62,8 @@ static caller *caller_at(descriptors *d, uint32_t node, uint32_t component, uint
         *c = (caller){.node = node,
                       .component = component,
                       .index = index,
-                      .ends = g_array_new(FALSE, FALSE, sizeof(open_end))};
+                      .ends = g_array_new(FALSE, FALSE, sizeof(open_end)),
+                      .failed = g_array_new(FALSE, FALSE, sizeof(int32_t))};
         g_ptr_array_add(d->callers, c);
         *position = d->callers->len;
     }
@@ -351,6 +353,21 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
     }
 }
 
+/* `failed` keeps the descriptors that were tried after the previous attempt with this one. */
+static void count_failure(caller *c)
+{
+    guint previous = 0;
+    while (previous < c->failed->len &&
+           g_array_index(c->failed, int32_t, previous) != c->call.descriptor) {
+        previous++;
+    }
+    c->failures = previous == 0 ? c->failures + 1 : 1;
+    if (previous < c->failed->len) {
+        g_array_remove_range(c->failed, 0, previous + 1);
+    }
+    g_array_append_val(c->failed, c->call.descriptor);
+}
+
 static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const record *r)
 {
     const open_end *end = end_at(c, c->call.descriptor);
@@ -359,7 +376,9 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
     }
     c->op = 0;
     c->failed_op = answer->value < 0 ? r->type : 0;
-    c->failures = answer->value < 0 ? c->failures + 1 : 0;
+    if (c->failed_op && end) {
+        count_failure(c);
+    }
     if (r->type == DASIM_WAIT && end && answer->descriptor >= 0) {
         on_wait(d, c, end, answer);
     } else if (answer->value >= 0) {
@@ -395,8 +414,9 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     bool has_text = r->type == DASIM_ATTACH || r->type == DASIM_OPEN || r->type == DASIM_SELECT ||
                     r->type == DASIM_WAIT || r->type == DASIM_POST;
     uint32_t size = has_text ? MIN(call->size, KEPT_TEXT_MAX) : 0;
-    if (r->type != c->failed_op || call->descriptor != c->call.descriptor) {
+    if (r->type != c->failed_op) {
         c->failures = 0;
+        g_array_set_size(c->failed, 0);
     }
     c->op = r->type;
     c->call = *call;

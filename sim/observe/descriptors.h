@@ -33,7 +33,8 @@ typedef struct caller {
     GArray *ends;       /* open_end */
     uint32_t op;        /* the call in progress; 0: none */
     uint32_t failed_op; /* the last call that was answered, if it failed; 0: it did not */
-    uint64_t failures;  /* of this call with the same descriptor, one after the other */
+    GArray *failed;     /* int32_t: the descriptors with which this call fails in turn ... */
+    uint64_t failures;  /* ... and the number of failures in this order */
     bool is_woken;      /* its wait for a condition has ended, but it needs the mutex again */
     dasim_call call;
     char *text;

@@ -84,21 +84,24 @@ bool progress_watch_sees_loop(const session *s)
     return is_endless;
 }
 
-/* All processes that have not ended are meant to go on, and none of them waits for a service. A
- * longer run would not end them, so it is not needed for a verdict. */
-static bool only_servers_are_left(const progress_watch *p, const session *s)
+/* All clients that have not ended are meant to go on. A longer run would not end them, so it is not
+ * needed for a verdict. `may_wait`: also if they wait for a service. */
+static bool only_servers_are_left(const session *s, bool may_wait)
 {
-    if (s->processes == NULL || s->load_count > 1 || p->goes_on ||
-        processes_await_grant(s->processes, s->world)) {
+    if (s->processes == NULL || (!may_wait && processes_await_grant(s->processes, s->world))) {
         return false;
     }
     bool only = true;
+    for (uint32_t i = 0; only && i < s->load_count; i++) {
+        const load_counts *counts = world_driver_state(s->world, s->loads[i]->driver);
+        only = s->loads[i] == processes_load(s->processes) || counts->unfinished == 0;
+    }
     for (uint32_t i = 0; only && i < s->scenario->process_count + s->scenario->child_count; i++) {
         process_status status;
         only = !process_status_of(s->processes, s->world, i, &status) ||
                status.step == PROCESS_ENDED ||
                ((scenario_process_serves(s->scenario, i) || status.is_of_round) &&
-                (status.step == PROCESS_CONTINUES || status.kind == OPERATION_CALL ||
+                (may_wait || status.step == PROCESS_CONTINUES || status.kind == OPERATION_CALL ||
                  status.kind == OPERATION_FORK || status.kind == OPERATION_AWAIT));
     }
     return only;
@@ -106,7 +109,9 @@ static bool only_servers_are_left(const progress_watch *p, const session *s)
 
 bool progress_watch_leaves_servers(const progress_watch *p, const session *s)
 {
-    return progress_watch_sees_loop(s) && only_servers_are_left(p, s);
+    bool are_at_work = progress_watch_cuts_processes(p);
+    return !p->goes_on && (are_at_work || progress_watch_sees_loop(s)) &&
+           only_servers_are_left(s, are_at_work);
 }
 
 /* Processes are left, but none of them can continue. */
@@ -279,22 +284,22 @@ bool progress_watch_round(progress_watch *p, const session *s)
     return has_ended || !must_wait(p, s);
 }
 
-static bool only_retries(const session *s, int64_t since)
+static process_activity activity_since(const session *s, int64_t since)
 {
-    bool only = s->processes && processes_only_retry(s->processes, s->world, since);
-    for (uint32_t i = 0; only && i < s->load_count; i++) {
+    bool only_processes = s->processes != NULL;
+    for (uint32_t i = 0; only_processes && i < s->load_count; i++) {
         const load_counts *counts = world_driver_state(s->world, s->loads[i]->driver);
-        only = s->loads[i] == processes_load(s->processes) || counts->progress_at < since;
+        only_processes = s->loads[i] == processes_load(s->processes) || counts->progress_at < since;
     }
-    return only;
+    return only_processes ? processes_activity(s->processes, s->world, since) : ACTIVITY_OTHER;
 }
 
 bool progress_watch_gives_up(progress_watch *p, const session *s)
 {
     event_budget *b = &p->budget;
     int64_t now = world_now(s->world);
-    b->sees_retries = only_retries(s, b->checked_at);
-    if (b->checked_at < 0 || (last_hope(s) >= b->checked_at && !b->sees_retries)) {
+    b->activity = activity_since(s, b->checked_at);
+    if (b->checked_at < 0 || (last_hope(s) >= b->checked_at && b->activity == ACTIVITY_OTHER)) {
         int64_t planned = MAX(world_look_ahead(s->world).last_planned, faults_last(s->faults));
         b->counts_from = duration_after(MAX(planned, now), load_patience(&s->scenario->world));
         b->used = 0;
@@ -307,9 +312,9 @@ bool progress_watch_gives_up(progress_watch *p, const session *s)
     return b->is_used_up;
 }
 
-bool progress_watch_sees_retries(const progress_watch *p)
+bool progress_watch_cuts_processes(const progress_watch *p)
 {
-    return p->budget.is_used_up && p->budget.sees_retries;
+    return p->budget.is_used_up && p->budget.activity != ACTIVITY_OTHER;
 }
 
 bool settling_client_waits(const session *s, uint32_t node)
@@ -400,9 +405,12 @@ char *progress_watch_words(const progress_watch *p, const session *s)
                                duration_format(since).text);
         return g_string_free(text, FALSE);
     }
-    if (progress_watch_sees_retries(p) && since > p->budget.counts_from) {
-        g_string_append(text, "for millions of events, processes have only tried again after "
-                              "timeouts: set `duration` if this is not an endless loop");
+    if (progress_watch_cuts_processes(p) && since > p->budget.counts_from) {
+        g_string_append_printf(
+            text, "for millions of events, %s: set `duration` if this is not an endless loop",
+            p->budget.activity == ACTIVITY_SERVERS
+                ? "only servers have made steps"
+                : "processes have only tried again after timeouts");
         return g_string_free(text, FALSE);
     }
     since = progress_watch_sees_loop(s) ? since : MAX(since, last_wait(s));
@@ -413,7 +421,7 @@ char *progress_watch_words(const progress_watch *p, const session *s)
     if (progress_watch_sees_loop(s) && all_loops_serve(s)) {
         g_string_append(text,
                         "; only servers go on: set `duration` to choose the length of the run");
-    } else if (progress_watch_sees_loop(s) || progress_watch_sees_retries(p)) {
+    } else if (progress_watch_sees_loop(s) || progress_watch_cuts_processes(p)) {
         g_string_append(text, "; processes only sleep, read or try again: set `duration` if this "
                               "is not an endless loop, let a process that waits for a time call "
                               "p:sleep(), and one that is meant to go on p:serve()");

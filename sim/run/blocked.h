@@ -23,7 +23,7 @@
  * Rounds can become longer and longer, and heavy losses need very many. So one more rule ends each
  * run without a `duration`: the watch gives up after two million events without progress, or more
  * with many nodes. It counts them when all has happened that was planned at the last progress.
- * Steps of processes that only try again after timeouts are no progress for this rule.
+ * Steps of servers, and attempts that end with a timeout, are no progress for this rule.
  *
  * All of this depends on the world alone, so it is the same in every repetition of the run.
  */
@@ -37,7 +37,7 @@ typedef struct event_budget {
     int64_t checked_at;
     int64_t counts_from; /* events before this time are free */
     uint64_t size, used;
-    bool sees_retries; /* processes_only_retry() at the last check */
+    process_activity activity; /* between the last two checks */
     bool is_used_up;
 } event_budget;
 
@@ -71,8 +71,8 @@ void progress_watch_stopped(progress_watch *p, const session *s);
 bool progress_watch_round(progress_watch *p, const session *s);
 /* To be called after `budget.next_check` events. True: the watch gives up. */
 bool progress_watch_gives_up(progress_watch *p, const session *s);
-/* It has given up while processes tried again. Whether they would stop is not certain. */
-bool progress_watch_sees_retries(const progress_watch *p);
+/* It has given up while processes tried again or served. They could still do something else. */
+bool progress_watch_cuts_processes(const progress_watch *p);
 /* When the watch has ended the phase: have clients not finished? They can also crash each time they
  * recover. */
 bool progress_watch_sees_work(const progress_watch *p, const session *s);

@@ -250,7 +250,7 @@ static bool run_experiment(execution *x, int64_t end)
                 x->leaves_servers = progress_watch_leaves_servers(&x->progress, x->session);
                 x->is_blocked = !x->leaves_servers;
                 bool is_unclear = x->is_blocked && (progress_watch_sees_loop(x->session) ||
-                                                    progress_watch_sees_retries(&x->progress));
+                                                    progress_watch_cuts_processes(&x->progress));
                 x->result->status = is_unclear ? RUN_LIMIT : RUN_DONE;
             }
             return true;

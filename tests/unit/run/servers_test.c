@@ -10,6 +10,13 @@
 #define PAUSES " do p:sleep('1ms') end"
 #define SHORT "duration = '200ms',"
 
+static void expect_finding(const outcome *o, const char *list, verdict expected, const char *words)
+{
+    const finding *f = &verdict_of(o, "every_process_ends")->finding;
+    cr_expect_eq(f->verdict, expected, "%s: %s", list, f->reason);
+    cr_expect(f->reason && strstr(f->reason, words), "%s: %s", list, f->reason);
+}
+
 static void expect_verdict(const char *keys, const char *list, verdict expected, const char *words)
 {
     char *text = g_strdup_printf(
@@ -17,9 +24,21 @@ static void expect_verdict(const char *keys, const char *list, verdict expected,
         "channel.mailbox {} }, %s processes = {\n%s} }",
         keys, list);
     outcome o = perform(text, 1, NULL);
-    const finding *f = &verdict_of(&o, "every_process_ends")->finding;
-    cr_expect_eq(f->verdict, expected, "%s: %s", list, f->reason);
-    cr_expect(f->reason && strstr(f->reason, words), "%s: %s", list, f->reason);
+    expect_finding(&o, list, expected, words);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+/* The run must also end by itself. */
+static void expect_with_locks(const char *list, verdict expected, const char *words)
+{
+    char *text = g_strdup_printf(
+        "return scenario { nodes = 2, run = { channel.shared_memory {}, mutex.coordinator {} }, "
+        "resources = 2, events = 500000, processes = {\n%s} }",
+        list);
+    outcome o = perform(text, 1, &(run_options){.budget = 40000});
+    expect_finding(&o, list, expected, words);
+    cr_expect_lt(o.result->events, 500000, "%s", list);
     outcome_clear(&o);
     g_free(text);
 }
@@ -98,4 +117,38 @@ Test (servers, may_poll_a_lock_only_if_its_holder_can_continue) {
                    "no attempt can succeed");
     expect_verdict("", SPINS("a", "b") ON(0, "p:serve() p:lock(p:mutex('b')) p:receive()"),
                    VERDICT_HOLDS, "serving: p1");
+}
+
+#define SPINS_ON_TWO(own, first, second)                                                           \
+    ON(0,                                                                                          \
+       "p:serve() local a, b = p:mutex('" first "'), p:mutex('" second "') p:lock(p:mutex('" own   \
+       "')) p:sleep('5ms') while not (p:try_lock(a) or p:try_lock(b))" PAUSES)
+#define TWO_OF_THREE SPINS_ON_TWO("a", "b", "c") SPINS_ON_TWO("b", "c", "a")
+
+Test (servers, may_poll_several_locks_only_if_one_holder_can_continue) {
+    expect_verdict("", TWO_OF_THREE SPINS("c", "a"), VERDICT_VIOLATED, "p:try_lock(mutex");
+    expect_verdict("duration = '20ms',", TWO_OF_THREE SPINS("c", "a"), VERDICT_INCONCLUSIVE,
+                   "no attempt can succeed");
+    expect_verdict("", TWO_OF_THREE ON(0, "p:serve() p:lock(p:mutex('c')) p:receive()"),
+                   VERDICT_HOLDS, "serving: p1");
+}
+
+#define REQUESTS(own, other)                                                                       \
+    ON(own, "p:serve() p:lock(" #own ") p:sleep('20ms') while not p:try_lock(" #other ")" PAUSES)
+
+Test (servers, may_poll_a_resource_only_if_its_holder_can_continue) {
+    expect_with_locks(REQUESTS(0, 1) REQUESTS(1, 0), VERDICT_INCONCLUSIVE,
+                      "keeps requesting resource 1, which p2 holds");
+    expect_with_locks(REQUESTS(0, 1) ON(1, "p:serve() p:lock(1) p:wait(p:semaphore('s', 0))"),
+                      VERDICT_HOLDS, "serving: p1");
+}
+
+#define COUNTS(step)                                                                               \
+    ON(0, "p:serve() local s = p:semaphore('s', 0) for _ = 1, 1e9 do " step " p:sleep('1ms') end")
+
+Test (servers, that_count_do_not_keep_a_run_alive) {
+    expect_with_locks(WAITS COUNTS("p:post(s)"), VERDICT_INCONCLUSIVE, "waits for semaphore done");
+    expect_with_locks(COUNTS("p:lock(0) p:unlock(0)"), VERDICT_HOLDS, "serving: p1");
+    expect_with_locks(WAITS COUNTS("p:post(s)") ON(0, "p:sleep('30s')" POSTS), VERDICT_HOLDS,
+                      "serving: p2");
 }
