@@ -18,9 +18,11 @@ static void append_missing_target(GString *text, const missed_fault *missed)
     };
     const target *wanted = missed->target;
     if (wanted == NULL) {
-        g_string_append_printf(text, ": it found no process %s", missed->action->process);
+        g_string_append(text, ": it found no process ");
+        append_visible(text, missed->action->process);
     } else if (wanted->kind == TARGET_ROLE) {
-        g_string_append_printf(text, ": it found no node with the role %s", wanted->role);
+        g_string_append(text, ": it found no node with the role ");
+        append_visible(text, wanted->role);
     } else {
         g_string_append_printf(text, ": it found no node for %s", names[wanted->kind]);
     }

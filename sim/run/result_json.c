@@ -164,6 +164,7 @@ static void append_notes(GString *out, const run_result *r)
         g_string_append_c(out, '}');
     }
     g_string_append_c(out, ']');
+    append_number(out, "notes_left_out", (int64_t)(total - kept));
 }
 
 /* The values that the programs of the scenario read, in the order of nodes and steps. */

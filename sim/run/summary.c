@@ -10,7 +10,6 @@
 #include "observe/names.h"
 #include "observe/stack_name.h"
 #include "script/external.h"
-#include "script/external.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -463,7 +462,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
     put_epilogue(p, r);
     put_missed_faults(p, r);
     put_remarks(p, s, r);
-    if (expects_nothing(r->verdicts)) {
+    if (r->exit_status == 0 && expects_nothing(r->verdicts)) {
         put_label(p, "exit status 0");
         put_wrapped_as(
             p, YELLOW,

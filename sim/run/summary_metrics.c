@@ -259,6 +259,19 @@ static void put_messages(page *p, const scenario *s, const metrics *m)
     }
 }
 
+/* Without this line, more messages could seem to be lost than were sent. */
+static void put_duplicates(page *p, const run_result *r)
+{
+    bool has_copies = false;
+    for (uint32_t i = 0; i < world_config_of(r->world)->stack_size; i++) {
+        has_copies |= world_first_duplicate(r->world, i)->number > 0;
+    }
+    if (has_copies && r->metrics->lost > 0) {
+        put_label(p, "duplicated messages");
+        g_string_append(p->text, "count once as sent, but each lost copy counts as lost\n");
+    }
+}
+
 /* Everything that processes sent to each other, whatever the channel. */
 static void put_traffic(page *p, const metrics *m)
 {
@@ -365,6 +378,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
         put_stray_answers(p, responses_stray_answers(m->responses), "service");
     }
     put_messages(p, s, m);
+    put_duplicates(p, r);
     if (s->process_count > 0 && !m->has_lock && m->sent > 0) {
         put_traffic(p, m);
     }

@@ -638,3 +638,36 @@ Test (summary, the_response_time_of_a_service_is_measured) {
                 "duration = '1s', faults = { every('1ms', request(1, 'GET'), { times = 20 }) } }",
                 "  response time            6.00 ms   6.00 ms");
 }
+
+/* The summary, and then the JSON object. */
+static GString *both_forms(const char *scenario_text)
+{
+    outcome o = perform(scenario_text, 1, NULL);
+    GString *text = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, text);
+    result_append_json(o.scenario, o.result, text);
+    outcome_clear(&o);
+    return text;
+}
+
+Test (summary, explains_exit_status_0_only_if_the_run_has_it) {
+    GString *text = both_forms(
+        "return scenario { nodes = 3, events = 300, workload = lock_clients { entries = 1000 }, "
+        "run = algorithm { name = 'a', provides = 'mutex', on_request = { "
+        "ACQUIRE = function(me) me:indicate('GRANTED') end, RELEASE = function() end } } {} }");
+    expect_part(text, "\"verdict\":\"violated\"");
+    expect_part(text, "\"exit_status\":3");
+    cr_expect_null(strstr(text->str, "exit status 0"));
+    g_string_free(text, TRUE);
+}
+
+Test (summary, counts_notes_that_are_left_out_and_explains_lost_copies) {
+    GString *text = both_forms(
+        "return scenario { nodes = 2, links = { duplicate = '100%' }, run = channel.mailbox {}, "
+        "faults = { at(0, crash(1)) }, processes = { process(0, function(p) p:send(1, 'x') "
+        "for i = 1, 1005 do p:note(i) p:sleep('1ms') end end) } }");
+    expect_part(text, "\"notes_left_out\":5,");
+    expect_part(text, "MAIL 1; lost 2");
+    expect_part(text, "each lost copy counts as lost");
+    g_string_free(text, TRUE);
+}
