@@ -34,6 +34,7 @@ typedef struct node_accesses {
 } node_accesses;
 
 struct accesses {
+    int64_t last_since; /* see accesses_last_since() */
     int64_t warm_up;
     uint32_t component;              /* the memory that clients use */
     uint32_t components;             /* a bit for it, and for each component that it uses */
@@ -171,6 +172,7 @@ static access_event on_done(accesses *a, const record *r)
     if (since < a->warm_up) {
         return ACCESS_EARLY_COMPLETED;
     }
+    a->last_since = since;
     histogram_add(a->time[kind], r->at - since);
     map_take(a->unfinished, (uint64_t)origin, &messages);
     a->messages[kind] += (uint64_t)messages;
@@ -326,4 +328,9 @@ bool accesses_messages(const accesses *a, access_kind kind, uint64_t *count)
 const histogram *accesses_time(const accesses *a, access_kind kind)
 {
     return a->time[kind];
+}
+
+int64_t accesses_last_since(const accesses *a)
+{
+    return a->last_since;
 }

@@ -217,6 +217,7 @@ static void on_access(metrics *m, const record *r)
         break;
     case ACCESS_COMPLETED:
         costs_complete(&m->memory_costs, r->at, false);
+        metrics_time_request(m, accesses_last_since(m->accesses), r->at);
         metrics_complete_at(m, r->at);
         break;
     case ACCESS_EARLY_COMPLETED:
@@ -235,6 +236,9 @@ static void on_response(metrics *m, const record *r)
     if (responses_on_record(m->responses, r, &since) && since >= m->warm_up) {
         measured_work_completed(m, since, r->at);
         histogram_add(m->response, r->at - since);
+        if (!m->has_lock && !m->accesses) {
+            metrics_time_request(m, since, r->at);
+        }
     }
 }
 

@@ -28,6 +28,11 @@
 
 #include <stdbool.h>
 
+/* One value of the waiting time or the time of an access; without these, of the response time. */
+typedef struct timed_request {
+    int64_t at, took; /* ns */
+} timed_request;
+
 /* Results, which only metrics.c and metrics_locks.c change. */
 typedef struct metrics {
     /* Messages to other nodes, of all components. */
@@ -102,6 +107,8 @@ typedef struct metrics {
     int64_t handed_over_from, handed_over_at; /* from `freed` to the last grant, until it counts in
                                                * `synchronisation`; from -1: it does, or is none */
     struct fence *fences;                     /* by resource */
+
+    GArray *timed_requests; /* NULL, or an array of the caller that receives each timed_request */
 } metrics;
 
 /* Everything that begins before `warm_up` (ns) is excluded: requests, messages and releases.

@@ -175,6 +175,7 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
         if (!is_early) {
             complete_entry(m, r);
             histogram_add(m->waiting, granted_at - since);
+            metrics_time_request(m, since, granted_at);
             histogram_add(m->holding, r->at - granted_at);
         }
     }

@@ -13,4 +13,12 @@ void metrics_lock_free(metrics *m); /* also without metrics_lock_begin() */
 /* An entry or an access is completed: everything until now belongs to the measured part. */
 void metrics_complete_at(metrics *m, int64_t at);
 
+static inline void metrics_time_request(metrics *m, int64_t since, int64_t until)
+{
+    if (m->timed_requests) {
+        timed_request request = {since, until - since};
+        g_array_append_val(m->timed_requests, request);
+    }
+}
+
 #endif

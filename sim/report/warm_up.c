@@ -1,30 +1,19 @@
-/* An observer collects the times of completed requests. Pending requests are found by node and
- * resource, or by node and tag. */
+/* The metrics of a run without a warm-up collect the times of its completed requests. */
 #include "report/warm_up.h"
 
 #include "base/exit_status.h"
-#include "base/map.h"
-#include "observe/responses.h"
-#include "plugin/plugin.h"
+#include "observe/metrics.h"
 
 #include <inttypes.h>
-#include <string.h>
-
-typedef struct request {
-    int64_t at, took; /* ns */
-} request;
 
 struct warm_up {
-    GPtrArray *runs; /* GArray of request, in the order of the requests */
+    GPtrArray *runs; /* GArray of timed_request, in the order of the requests */
     size_t unexpected, inconclusive;
     uint64_t unexpected_seed;
 };
 
 typedef struct collector {
-    bool is_ready;         /* lock and memory are known */
-    uint32_t lock, memory; /* indexes of components */
-    map *pending;          /* key_of() -> time of the request */
-    responses *responses;  /* of other services; NULL: they have no answers */
+    metrics *metrics;
     GArray *requests;
 } collector;
 
@@ -46,55 +35,26 @@ void warm_up_free(warm_up *w)
     g_free(w);
 }
 
-static uint64_t key_of(const record *r, bool is_lock)
+static void begin(void *self, const scenario *s, const world *w, uint64_t seed)
 {
-    uint32_t id =
-        is_lock ? ((const dasim_lock *)r->body)->resource : ((const dasim_access *)r->body)->tag;
-    return (uint64_t)r->node << 33 | (uint64_t)is_lock << 32 | id;
-}
-
-static void on_response(collector *c, const record *r)
-{
-    request answered;
-    if (responses_on_record(c->responses, r, &answered.at)) {
-        answered.took = r->at - answered.at;
-        g_array_append_val(c->requests, answered);
-    }
+    (void)seed;
+    collector *c = self;
+    c->metrics = metrics_new(w, 0, s->duration);
+    c->metrics->timed_requests = c->requests;
 }
 
 static void on_record(void *self, const world *w, const record *r)
 {
-    collector *c = self;
-    bool is_request = r->kind == RECORD_REQUEST;
-    if (!c->is_ready) {
-        c->lock = world_component(w, DASIM_MUTEX);
-        c->memory = world_component(w, DASIM_MEMORY);
-        bool is_other = c->lock == STACK_MAX && c->memory == STACK_MAX;
-        c->responses = is_other ? responses_new(w) : NULL;
-        c->is_ready = true;
-    }
-    if (c->responses) {
-        on_response(c, r);
-    }
-    if ((!is_request && r->kind != RECORD_INDICATION) ||
-        (r->component != c->lock && r->component != c->memory)) {
-        return;
-    }
-    bool is_lock = r->component == c->lock;
-    if (is_request && (!is_lock || request_acquires(r->type))) {
-        map_put(c->pending, key_of(r, is_lock), r->at);
-    } else if (!is_request && (!is_lock || r->type == DASIM_GRANTED)) {
-        request completed;
-        if (map_take(c->pending, key_of(r, is_lock), &completed.at)) {
-            completed.took = r->at - completed.at;
-            g_array_append_val(c->requests, completed);
-        }
+    const collector *c = self;
+    observer each = metrics_observer(c->metrics);
+    if (!world_is_in_epilogue(w)) {
+        each.on_record(each.self, w, r);
     }
 }
 
 static int by_time(const void *first, const void *second)
 {
-    const request *a = first, *b = second;
+    const timed_request *a = first, *b = second;
     int order = (a->at > b->at) - (a->at < b->at);
     return order ? order : (a->took > b->took) - (a->took < b->took);
 }
@@ -102,8 +62,8 @@ static int by_time(const void *first, const void *second)
 bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
                      const volatile sig_atomic_t *interrupted, GError **error)
 {
-    collector c = {.pending = map_new(), .requests = g_array_new(FALSE, FALSE, sizeof(request))};
-    run_observer watcher = {.self = &c, .on_record = on_record};
+    collector c = {.requests = g_array_new(FALSE, FALSE, sizeof(timed_request))};
+    run_observer watcher = {.self = &c, .begin = begin, .on_record = on_record};
     run_options options = {.observers = &watcher,
                            .observer_count = 1,
                            .only_needed = true,
@@ -126,8 +86,7 @@ bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
         g_array_free(c.requests, TRUE);
     }
     run_result_free(r);
-    map_free(c.pending);
-    responses_free(c.responses);
+    metrics_free(c.metrics);
     return fine;
 }
 
@@ -160,7 +119,7 @@ static estimate mean_from(const warm_up *w, int64_t start)
         __int128 sum = 0;
         int64_t count = 0;
         for (guint k = 0; k < requests->len; k++) {
-            const request *r = &g_array_index(requests, request, k);
+            const timed_request *r = &g_array_index(requests, timed_request, k);
             sum += r->at >= start ? r->took : 0;
             count += r->at >= start;
         }
@@ -176,7 +135,7 @@ static int64_t *average(const warm_up *w, size_t count)
     for (size_t k = 0; k < count; k++) {
         __int128 sum = 0;
         for (guint i = 0; i < w->runs->len; i++) {
-            sum += g_array_index((const GArray *)w->runs->pdata[i], request, k).took;
+            sum += g_array_index((const GArray *)w->runs->pdata[i], timed_request, k).took;
         }
         means[k] = (int64_t)(sum / w->runs->len);
     }
@@ -190,7 +149,7 @@ static estimate mean_between(const warm_up *w, size_t first, size_t end)
     for (guint i = 0; i < w->runs->len; i++) {
         __int128 sum = 0;
         for (size_t k = first; k < end; k++) {
-            sum += g_array_index((const GArray *)w->runs->pdata[i], request, k).took;
+            sum += g_array_index((const GArray *)w->runs->pdata[i], timed_request, k).took;
         }
         moments_add(&m, mean_of(sum, (int64_t)(end - first)));
     }
@@ -217,7 +176,8 @@ static int64_t time_after(const warm_up *w, size_t cut)
 {
     int64_t until = 0;
     for (guint i = 0; cut > 0 && i < w->runs->len; i++) {
-        const request *first_kept = &g_array_index((const GArray *)w->runs->pdata[i], request, cut);
+        const timed_request *first_kept =
+            &g_array_index((const GArray *)w->runs->pdata[i], timed_request, cut);
         until = MAX(until, MAX(first_kept[0].at, first_kept[-1].at + 1));
     }
     return rounded_up(until);
