@@ -147,7 +147,7 @@ static char *faults_in_words(const plot_frame *f)
     }
     append_share(text, stalled, runs,
                  "stalled: what never happened, such as a grant, is not in the values");
-    append_share(text, stalled == 0 ? unexpected : 0, runs,
+    append_share(text, unexpected, runs,
                  plural_of(unexpected, "has unexpected verdicts", "have unexpected verdicts"));
     append_share(text, failed, runs,
                  plural_of(failed, "failed and is not in the values",

@@ -100,11 +100,13 @@ void plot_distribution(const plot_frame *f, const analysis_metric *m, GPtrArray 
     GPtrArray *labels = g_ptr_array_new(), *drawn = g_ptr_array_new();
     plot *p = new_plot(f, name);
     double min = INFINITY, max = 0;
+    bool varies = false; /* otherwise the means say everything */
     for (guint i = 0; i < f->series->len; i++) {
         const plot_series *series = f->series->pdata[i];
         guint cell = middle_cell(f, series);
         const histogram *h = cell == G_MAXUINT ? NULL : m->cells[cell].merged;
-        if (h && histogram_min(h) < histogram_max(h)) {
+        if (h && histogram_count(h) > 0) {
+            varies |= histogram_min(h) < histogram_max(h);
             g_string_append(p->data, labels->len > 0 ? "\n\n# " : "# ");
             append_visible(p->data, series->name);
             g_string_append_c(p->data, '\n');
@@ -121,7 +123,7 @@ void plot_distribution(const plot_frame *f, const analysis_metric *m, GPtrArray 
     plot_set_names(p, f->paper, (const char *const *)labels->pdata, drawn);
     bool is_wide = plot_is_wide(min, max);
     plot_set_range(p, "x", is_wide ? min : 0, max, is_wide);
-    if (labels->len > 0) {
+    if (varies) {
         g_ptr_array_add(out, p);
     } else {
         plot_free(p);

@@ -3,19 +3,20 @@
 
 #include "script/units.h"
 
+#include <math.h>
 #include <string.h>
 
 G_DEFINE_QUARK(dasim - plot - error - quark, plot_error)
 
 /* ------------------------------------------------------------------------------------ values */
 
-/* A plain number, or a quantity with a unit such as "10ms". */
+/* A plain number, or a quantity with a unit such as "10ms". "inf" has no position on an axis. */
 static bool parse_number(const char *text, dimension *d, double *value)
 {
     char *end;
     quantity q;
     double number = g_ascii_strtod(text, &end);
-    if (end != text && *end == '\0') {
+    if (end != text && *end == '\0' && isfinite(number)) {
         *d = DIMENSION_NUMBER;
         *value = number;
         return true;
@@ -56,12 +57,14 @@ static void find_unit(plot_axis *axis)
 {
     dimension common = DIMENSION_NUMBER, d;
     double max = 0, value;
+    bool has_dimension = false;
     axis->is_number = true;
     for (guint i = 0; i < axis->values->len; i++) {
         bool fits = parse_number(axis->values->pdata[i], &d, &value) &&
-                    (value == 0 || common == DIMENSION_NUMBER || common == d);
+                    (value == 0 || !has_dimension || common == d);
         axis->is_number &= fits;
         common = fits && value != 0 ? d : common;
+        has_dimension |= fits && value != 0;
         max = fits ? MAX(max, value) : max;
     }
     axis->scale = 1;
@@ -119,13 +122,14 @@ static void add_axis(plot_frame *f, const char *name)
     g_ptr_array_add(f->axes, axis);
 }
 
-/* "2ms" is the same as "0.002s", and "0" as "0%". */
+/* "2ms" is the same as "0.002s", "0.5" as "0.50", and "0" as "0%". */
 static bool is_same_value(const char *a, const char *b)
 {
-    quantity x, y;
-    return strcmp(a, b) == 0 || (quantity_parse(a, &x, NULL) == UNITS_FINE &&
-                                 quantity_parse(b, &y, NULL) == UNITS_FINE && x.value == y.value &&
-                                 (x.dimension == y.dimension || x.value == 0));
+    const double exact_max = 0x1p53; /* larger integers can differ although their doubles do not */
+    dimension of_a, of_b;
+    double x, y;
+    return strcmp(a, b) == 0 || (parse_number(a, &of_a, &x) && parse_number(b, &of_b, &y) &&
+                                 x == y && fabs(x) < exact_max && (of_a == of_b || x == 0));
 }
 
 /* The name in a NAME=VALUE of --where that no cell has, for g_free(); NULL: there is none. */
@@ -178,14 +182,13 @@ static bool choose_x(plot_frame *f, GError **error)
 
 /* ------------------------------------------------------------------------------------ series */
 
-/* The parameters that differ, without that of the x axis: "raymond loss=1%". */
-static char *series_name(const plot_frame *f, const analysis_cell *c)
+char *plot_series_name(const plot_frame *f, const plot_axis *y, const analysis_cell *c)
 {
     GString *name = g_string_new(NULL);
     for (guint i = 0; i < f->axes->len; i++) {
         const plot_axis *axis = f->axes->pdata[i];
         const char *value = parameter(c, axis->name);
-        if (axis != f->x && *value) {
+        if (axis != f->x && axis != y && *value) {
             g_string_append(name, name->len > 0 ? " " : "");
             if (axis->is_number || strcmp(value, "true") == 0 || strcmp(value, "false") == 0) {
                 g_string_append_printf(name, "%s=", axis->name);
@@ -228,7 +231,7 @@ static void add_series(plot_frame *f)
 {
     for (guint i = 0; i < f->cells->len; i++) {
         const analysis_cell *c = cell_at(f, i);
-        plot_series *series = series_called(f, series_name(f, c));
+        plot_series *series = series_called(f, plot_series_name(f, NULL, c));
         plot_point point = {g_array_index(f->cells, guint, i),
                             f->x ? plot_axis_value(f->x, parameter(c, f->x->name)) : 0};
         const char *algorithm = c->algorithm ? c->algorithm : "";

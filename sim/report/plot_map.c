@@ -23,18 +23,9 @@ static const char *parameter(const plot_frame *f, guint cell, const plot_axis *a
     return value ? value : "";
 }
 
-/* The parameters that are on neither axis: "raymond". */
 static char *other_parameters(const plot_frame *f, const plot_axis *y, guint cell)
 {
-    GString *name = g_string_new(NULL);
-    for (guint i = 0; i < f->axes->len; i++) {
-        const plot_axis *axis = f->axes->pdata[i];
-        if (axis != f->x && axis != y) {
-            g_string_append_printf(name, "%s%s", name->len > 0 ? " " : "",
-                                   parameter(f, cell, axis));
-        }
-    }
-    return g_string_free(name, FALSE);
+    return plot_series_name(f, y, f->analysis->cells->pdata[cell]);
 }
 
 /* The index of the cell's value on the axis; the number of values if it has none of them. */
@@ -92,7 +83,7 @@ static void set_axis(plot *p, const char *name, const plot_axis *axis)
     g_string_append_printf(p->settings, "\nset %stics (", name);
     for (guint i = 0; i < axis->values->len; i++) {
         char value[G_ASCII_DTOSTR_BUF_SIZE];
-        g_ascii_formatd(value, sizeof value, "%.4g", plot_axis_value(axis, axis->values->pdata[i]));
+        g_ascii_formatd(value, sizeof value, "%.7g", plot_axis_value(axis, axis->values->pdata[i]));
         g_string_append_printf(p->settings, "%s'%s' %u", i > 0 ? ", " : "", value, i);
     }
     g_string_append(p->settings, ")\n");
