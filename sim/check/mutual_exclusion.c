@@ -125,6 +125,15 @@ static char *sentence(const record *r, uint32_t resource, uint32_t holder, bool 
     return g_string_free(text, FALSE);
 }
 
+/* A request replaces one that a crash has ended. A reader that requests again still reads. */
+static void on_acquire(exclusion *self, const record *r, uint32_t resource)
+{
+    uint8_t *phase = phase_of(self, r->node, resource);
+    if (*phase != READS) {
+        *phase = r->type == DASIM_ACQUIRE_SHARED ? WANTS_TO_READ : NO_READER;
+    }
+}
+
 static bool on_granted(exclusion *self, const record *r, uint32_t resource, finding *v)
 {
     uint32_t rival = rival_of(self, r->node, resource);
@@ -152,9 +161,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     }
     switch (lock_step_of(self->component, self->resources, r, &resource)) {
     case LOCK_ACQUIRE:
-        if (r->type == DASIM_ACQUIRE_SHARED) {
-            *phase_of(self, r->node, resource) = WANTS_TO_READ;
-        }
+        on_acquire(self, r, resource);
         break;
     case LOCK_GRANTED:
         return on_granted(self, r, resource, v);

@@ -54,3 +54,12 @@ Test (mutual_exclusion, is_violated_by_two_holders) {
     JUDGE_ALL(&mutual_exclusion, cases, true);
     JUDGE_ALL(&mutual_exclusion, cases, false);
 }
+
+Test (mutual_exclusion, only_the_request_of_a_grant_says_whether_it_is_shared) {
+    static const judged_case cases[] = {
+        {"a writer whose node wanted to read before its crash", "1O0 2X0 3B0 4A0 5G0 6O1 7G1",
+         VERDICT_VIOLATED, 7, 7, "nodes 0 and 1 both hold resource 0 at 7 ns"},
+        HOLDS("a reader that requests again", "1O0 2G0 3O0 4R0 5A1 6G1"),
+    };
+    JUDGE_ALL(&mutual_exclusion, cases, true);
+}
