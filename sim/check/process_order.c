@@ -1,5 +1,5 @@
 /* The zeros at the end of a clock are not stored. A process counts its releases, from 1: other
- * processes learn of everyobject that it does between two releases at the same time. */
+ * processes learn of everything that it does between two releases at the same time. */
 #include "check/process_order.h"
 
 #include <glib.h>
@@ -126,6 +126,11 @@ void process_order_release(process_order *o, uint32_t process, uint32_t object)
 void process_order_acquire(process_order *o, uint32_t process, uint32_t object)
 {
     add(o, process_at(o, process), object_at(o, object));
+}
+
+void process_order_pass(process_order *o, uint32_t from, uint32_t to)
+{
+    add(o, object_at(o, to), object_at(o, from));
 }
 
 moment process_order_now(const process_order *o, uint32_t process)

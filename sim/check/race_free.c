@@ -281,6 +281,8 @@ static const safety_rule rule = {
 const property race_free = {
     .name = "race_free",
     .statement = "happened-before orders any two accesses to a word, if one writes",
+    .detail = "All calls of a node to pipes, sockets, mailboxes and other services count as\n"
+              "synchronisation by one common object. So such calls can hide a race.",
     .reference = "L. Lamport, CACM 21(7), 1978; C. Flanagan, S. Freund, \"FastTrack: Efficient and "
                  "Precise Dynamic Race Detection\", PLDI 2009",
     .service = DASIM_CHANNEL,

@@ -47,10 +47,11 @@ typedef struct process {
 struct race_node {
     process_order *order;
     GArray *processes, *objects;
-    GHashTable *indexes;   /* "2 name" -> index of the object + 1 */
-    uint32_t outside;      /* clock of all other services */
-    uint32_t ended;        /* clock of the processes that have ended */
-    uint32_t before_crash; /* clock of everything before the last crash */
+    GHashTable *indexes; /* "2 name" -> index of the object + 1 */
+    uint32_t outside;    /* clock of all other services */
+    uint32_t ended;      /* clock of the processes that have ended */
+    uint32_t initial; /* clock of the processes that have not made a call yet: everything before the
+                       * last crash, and before the last indication of another service */
 };
 
 /* -------------------------------------------------------------------------------- the parts */
@@ -76,7 +77,7 @@ static process *live_process_at(race_node *n, uint32_t index)
     process *p = process_at(n, index);
     if (!p->is_alive) {
         p->is_alive = true;
-        p->id = process_order_begin(n->order, n->before_crash);
+        p->id = process_order_begin(n->order, n->initial);
     }
     return p;
 }
@@ -111,7 +112,7 @@ race_node *race_node_new(size_t memory)
     n->indexes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     n->outside = process_order_object(n->order);
     n->ended = process_order_object(n->order);
-    n->before_crash = process_order_object(n->order);
+    n->initial = process_order_object(n->order);
     return n;
 }
 
@@ -197,14 +198,15 @@ static void on_wait(race_node *n, process *p, descriptor *d)
     }
 }
 
-static void on_post(race_node *n, const process *p, descriptor *d)
+/* `depth`: how often the process still has a recursive mutex locked. */
+static void on_post(race_node *n, const process *p, descriptor *d, int64_t depth)
 {
     object *o = object_at(n, d->object - 1);
     if (o->kind == DASIM_ATTACH_SEMAPHORE) {
         release(n, p, &o->released);
     } else if (o->kind == DASIM_ATTACH_FILE) {
         unlock_file(n, p, d);
-    } else if (p->call.size == 0) { /* otherwise it signals a condition */
+    } else if (p->call.size == 0 && depth == 0) { /* with a text, it signals a condition */
         unlock_mutex(n, p, o);
     }
 }
@@ -256,7 +258,7 @@ void race_node_crash(race_node *n)
         process *p = &g_array_index(n->processes, process, i);
         if (p->id != ORDER_NONE) {
             acquire(n, p, n->ended);
-            release(n, p, &n->before_crash);
+            release(n, p, &n->initial);
         }
         p->is_alive = false;
         p->op = 0;
@@ -349,7 +351,7 @@ static bool on_answer(race_node *n, process *p, const record *r, race_access *ou
     } else if (d && r->type == DASIM_WAIT) {
         on_wait(n, p, d);
     } else if (d && r->type == DASIM_POST) {
-        on_post(n, p, d);
+        on_post(n, p, d, call->value);
     } else if (d && dasim_is_access(r->type)) {
         on_access(n, p, d, r, out);
         return true;
@@ -403,6 +405,9 @@ void race_node_channel(race_node *n, const record *r)
 
 void race_node_outside(race_node *n, bool is_indication)
 {
+    if (is_indication) {
+        process_order_pass(n->order, n->outside, n->initial);
+    }
     for (guint i = 0; i < n->processes->len; i++) {
         const process *p = &g_array_index(n->processes, process, i);
         if (p->is_alive && is_indication) {
