@@ -1,13 +1,14 @@
 /*
  * Every deadlock is detected: of the clients that wait in a cycle at the end of a run, at least one
- * has reported it (DEADLOCK), while it was in a cycle and during its present wait.
+ * has reported it (DEADLOCK), and has been in a cycle ever since. The report of a node counts for
+ * those of its processes that are in a cycle.
  */
 #include "check/wait_graph.h"
 
 typedef struct detection {
     wait_graph *graph;
     uint32_t component, resources;
-    bool *has_reported;  /* by node: during its present wait */
+    GArray *reporters;   /* uint32_t: clients that have been in a cycle since their report */
     uint64_t reports;    /* of cycles that existed */
     uint32_t first_node; /* the first of these reports */
     int64_t first_at;
@@ -20,8 +21,41 @@ static void *make(const property *p, const world *w)
     self->graph = wait_graph_new(w);
     self->component = world_component(w, DASIM_MUTEX);
     self->resources = world_config_of(w)->resources;
-    self->has_reported = g_new0(bool, world_nodes(w));
+    self->reporters = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     return self;
+}
+
+static bool has_reported(const detection *self, uint32_t client)
+{
+    for (guint i = 0; i < self->reporters->len; i++) {
+        if (g_array_index(self->reporters, uint32_t, i) == client) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void on_report(detection *self, const record *r)
+{
+    for (uint32_t id = 0; id < wait_graph_clients(self->graph); id++) {
+        if (wait_graph_node(self->graph, id) == r->node && !has_reported(self, id) &&
+            wait_graph_has_cycle(self->graph, id)) {
+            g_array_append_val(self->reporters, id);
+        }
+    }
+    if (self->reports++ == 0) {
+        self->first_node = r->node;
+        self->first_at = r->at;
+    }
+}
+
+static void forget_ended_cycles(detection *self)
+{
+    for (guint i = self->reporters->len; i-- > 0;) {
+        if (!wait_graph_has_cycle(self->graph, g_array_index(self->reporters, uint32_t, i))) {
+            g_array_remove_index(self->reporters, i);
+        }
+    }
 }
 
 static void on_record(void *state, const world *w, const record *r)
@@ -29,25 +63,17 @@ static void on_record(void *state, const world *w, const record *r)
     (void)w;
     detection *self = state;
     uint32_t resource;
-    wait_graph_record(self->graph, r);
-    switch (lock_step_of(self->component, self->resources, r, &resource)) {
-    case LOCK_DEADLOCK:
+    lock_step step = lock_step_of(self->component, self->resources, r, &resource);
+    if (step == LOCK_DEADLOCK) {
         if (wait_graph_in_cycle(self->graph, r->node)) {
-            self->has_reported[r->node] = true;
-            if (self->reports++ == 0) {
-                self->first_node = r->node;
-                self->first_at = r->at;
-            }
+            on_report(self, r);
         }
-        break;
-    case LOCK_GRANTED:
-        self->has_reported[r->node] &= wait_graph_waits(self->graph, r->node);
-        break;
-    case LOCK_CRASH:
-        self->has_reported[r->node] = false;
-        break;
-    default:
-        break;
+    } else if (step != LOCK_OTHER || r->kind == RECORD_CLIENT) {
+        bool can_end_cycle = self->reporters->len > 0 && wait_graph_in_cycle(self->graph, r->node);
+        wait_graph_record(self->graph, r);
+        if (can_end_cycle) {
+            forget_ended_cycles(self);
+        }
     }
 }
 
@@ -55,7 +81,7 @@ static bool is_reported(const detection *self, const GArray *cycle)
 {
     for (guint i = 0; i < cycle->len; i++) {
         uint32_t client = g_array_index(cycle, wait_edge, i).client;
-        if (self->has_reported[wait_graph_node(self->graph, client)]) {
+        if (has_reported(self, client)) {
             return true;
         }
     }
@@ -95,7 +121,7 @@ static void destroy(void *state)
 {
     detection *self = state;
     wait_graph_free(self->graph);
-    g_free(self->has_reported);
+    g_array_free(self->reporters, TRUE);
     g_free(self);
 }
 

@@ -12,6 +12,10 @@
  * until time passes: a cycle that ends at the instant at which it begins depends on the order of
  * the records, which means nothing.
  *
+ * A reader waits for other readers only if a writer is before it in the queue, which only later
+ * grants show. So a cycle with such an edge is a candidate. It was no deadlock if one of these
+ * readers receives its resource before any writer does.
+ *
  * The state is not flat: processes become clients during the run.
  */
 #include "check/safety.h"
@@ -24,16 +28,33 @@ typedef struct suspect {
     int64_t at;
 } suspect;
 
+typedef struct candidate {
+    uint32_t client; /* the suspect; it has at most one candidate */
+    GArray *guesses; /* wait_edge: of the readers that are perhaps not behind a writer */
+    finding violation;
+} candidate;
+
 typedef struct deadlocks {
     wait_graph *graph;
-    GArray *suspects; /* suspect: all of the same instant */
+    uint32_t component, resources;
+    GArray *suspects;   /* suspect: all of the same instant */
+    GArray *candidates; /* candidate: the oldest first */
 } deadlocks;
 
 static void start(void *state, const world *w)
 {
     deadlocks *self = state;
     self->graph = wait_graph_new(w);
+    self->component = world_component(w, DASIM_MUTEX);
+    self->resources = world_config_of(w)->resources;
     self->suspects = g_array_new(FALSE, FALSE, sizeof(suspect));
+    self->candidates = g_array_new(FALSE, FALSE, sizeof(candidate));
+}
+
+static void clear_candidate(candidate *c)
+{
+    g_array_free(c->guesses, TRUE);
+    finding_clear(&c->violation);
 }
 
 static void clear(void *state)
@@ -41,18 +62,63 @@ static void clear(void *state)
     deadlocks *self = state;
     wait_graph_free(self->graph);
     g_array_free(self->suspects, TRUE);
+    for (guint i = 0; i < self->candidates->len; i++) {
+        clear_candidate(&g_array_index(self->candidates, candidate, i));
+    }
+    g_array_free(self->candidates, TRUE);
 }
 
+static void report(const candidate *c, finding *v)
+{
+    *v = c->violation;
+    v->reason = g_strdup(v->reason);
+}
+
+static GArray *guesses_of(const wait_graph *graph, const GArray *cycle)
+{
+    GArray *guesses = g_array_new(FALSE, FALSE, sizeof(wait_edge));
+    for (guint i = 0; i < cycle->len; i++) {
+        wait_edge edge = g_array_index(cycle, wait_edge, i);
+        uint32_t holder = g_array_index(cycle, wait_edge, (i + 1) % cycle->len).client;
+        if (wait_graph_both_read(graph, edge, holder)) {
+            g_array_append_val(guesses, edge);
+        }
+    }
+    return guesses;
+}
+
+static bool has_candidate(const deadlocks *self, uint32_t client)
+{
+    for (guint i = 0; i < self->candidates->len; i++) {
+        if (g_array_index(self->candidates, candidate, i).client == client) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns true if the suspect is in a cycle without guesses. */
 static bool closed_cycle(deadlocks *self, const suspect *s, finding *v)
 {
     GArray *cycle = wait_graph_cycle(self->graph, s->client);
     if (cycle == NULL) {
         return false;
     }
-    *v = (finding){VERDICT_VIOLATED, s->record, s->at,
-                   wait_graph_sentence(self->graph, cycle, s->at)};
+    candidate new = {s->client,
+                     guesses_of(self->graph, cycle),
+                     {VERDICT_VIOLATED, s->record, s->at,
+                      wait_graph_sentence(self->graph, cycle, s->at)}};
     g_array_free(cycle, TRUE);
-    return true;
+    bool is_certain = new.guesses->len == 0;
+    if (is_certain) {
+        report(&new, v);
+    }
+    if (is_certain || has_candidate(self, s->client)) {
+        clear_candidate(&new);
+    } else {
+        g_array_append_val(self->candidates, new);
+    }
+    return is_certain;
 }
 
 /* The newest suspect first: if it is in the cycle, it closed the cycle. */
@@ -65,6 +131,57 @@ static bool check_suspects(deadlocks *self, finding *v)
     return found;
 }
 
+static void add_suspect(deadlocks *self, uint32_t client, const record *r)
+{
+    if (client != NOBODY && wait_graph_holds_and_waits(self->graph, client)) {
+        suspect new = {client, r->number, r->at};
+        g_array_append_val(self->suspects, new);
+    }
+}
+
+/* Clients that wait for the resource can be behind this request, and so wait for its readers. */
+static void on_request_to_write(deadlocks *self, const record *r, uint32_t resource)
+{
+    uint32_t reader;
+    for (uint32_t i = 0; (reader = wait_graph_reader(self->graph, resource, i)) != NOBODY; i++) {
+        add_suspect(self, reader, r);
+    }
+}
+
+/* Removes the guesses that a grant confirms. Returns false if it shows that one was wrong. */
+static bool check_guesses(const wait_graph *graph, GArray *guesses, uint32_t node,
+                          uint32_t resource)
+{
+    bool reads = wait_graph_node_reads(graph, node, resource);
+    for (guint i = guesses->len; i-- > 0;) {
+        wait_edge guess = g_array_index(guesses, wait_edge, i);
+        if (guess.resource == resource && !reads) {
+            g_array_remove_index(guesses, i);
+        } else if (guess.resource == resource && wait_graph_node(graph, guess.client) == node) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool on_granted(deadlocks *self, const record *r, uint32_t resource, finding *v)
+{
+    for (guint i = 0; i < self->candidates->len;) {
+        candidate *c = &g_array_index(self->candidates, candidate, i);
+        if (!check_guesses(self->graph, c->guesses, r->node, resource)) {
+            add_suspect(self, c->client, r); /* it can be in another cycle */
+            clear_candidate(c);
+            g_array_remove_index(self->candidates, i);
+        } else if (c->guesses->len == 0) {
+            report(c, v);
+            return true;
+        } else {
+            i++;
+        }
+    }
+    return false;
+}
+
 static bool step(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
@@ -75,12 +192,13 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         }
         g_array_set_size(self->suspects, 0);
     }
-    uint32_t client = wait_graph_record(self->graph, r);
-    if (client != NOBODY && wait_graph_holds_and_waits(self->graph, client)) {
-        suspect new = {client, r->number, r->at};
-        g_array_append_val(self->suspects, new);
+    uint32_t resource, client = wait_graph_record(self->graph, r);
+    lock_step change = lock_step_of(self->component, self->resources, r, &resource);
+    if (change == LOCK_ACQUIRE && r->type == DASIM_ACQUIRE) {
+        on_request_to_write(self, r, resource);
     }
-    return false;
+    add_suspect(self, client, r);
+    return change == LOCK_GRANTED && on_granted(self, r, resource, v);
 }
 
 /* The suspects stay: `dasim explore` asks for the verdict of one state twice. */
@@ -89,7 +207,12 @@ static void finish(void *state, const world *w, finding *result)
     (void)w;
     const deadlocks *self = state;
     wait_edge edge;
-    if (!check_suspects(state, result) && wait_graph_without_holder(self->graph, &edge)) {
+    if (check_suspects(state, result)) {
+        return;
+    }
+    if (self->candidates->len > 0) { /* its readers have never received their resources */
+        report(&g_array_index(self->candidates, candidate, 0), result);
+    } else if (wait_graph_without_holder(self->graph, &edge)) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason =
             g_strdup_printf("node %" PRIu32 " waits for resource %" PRIu32

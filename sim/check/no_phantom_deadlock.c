@@ -34,23 +34,36 @@ static void clear(void *state)
     g_free(self->was_in);
 }
 
+/* A client of the node that waits; the node itself if there is none. */
+static uint32_t waiting_client(const wait_graph *graph, uint32_t node)
+{
+    for (uint32_t id = 0; id < wait_graph_clients(graph); id++) {
+        if (wait_graph_node(graph, id) == node && wait_graph_waits(graph, id)) {
+            return id;
+        }
+    }
+    return node;
+}
+
 static char *sentence(const wait_graph *graph, const record *r)
 {
-    uint32_t end = wait_graph_end(graph, r->node);
+    uint32_t client = waiting_client(graph, r->node), end = wait_graph_end(graph, client);
     GString *text = g_string_new(NULL);
     g_string_append_printf(text, "at %s node %" PRIu32 " reports a deadlock, but ",
                            duration_format(r->at).text, r->node);
-    if (!wait_graph_waits(graph, r->node)) {
+    if (!wait_graph_waits(graph, client)) {
         g_string_append(text, "does not wait for a resource");
     } else if (end == NOBODY) {
         g_string_append(text, "is not in a cycle");
-    } else if (end == r->node) {
+    } else if (end == client) {
         g_string_append(text, "no client holds the resource that it waits for");
     } else {
+        uint32_t node = wait_graph_node(graph, end);
         g_string_append_printf(text,
-                               "the chain of waiting clients ends at node %" PRIu32
-                               ", which does not wait",
-                               wait_graph_node(graph, end));
+                               "the chain of waiting clients ends at %snode %" PRIu32 ", which %s",
+                               node == end ? "" : "a process of ", node,
+                               wait_graph_waits(graph, end) ? "waits for no holder"
+                                                            : "does not wait");
     }
     return g_string_free(text, FALSE);
 }

@@ -143,12 +143,27 @@ static bool has_writer(const wait_graph *self, uint32_t resource)
     return has;
 }
 
-/* Readers hold a resource together. One of them waits for the others only if a client that writes
- * is before it in the queue. */
+bool wait_graph_node_reads(const wait_graph *self, uint32_t node, uint32_t resource)
+{
+    return only_reads(self, node, resource);
+}
+
+bool wait_graph_both_read(const wait_graph *self, wait_edge edge, uint32_t holder)
+{
+    return client_at(self, edge.client)->node != client_at(self, holder)->node &&
+           only_reads(self, edge.client, edge.resource) && only_reads(self, holder, edge.resource);
+}
+
+uint32_t wait_graph_reader(const wait_graph *self, uint32_t resource, uint32_t index)
+{
+    const set *holders = &self->holders[resource];
+    bool exists = index < holders->count && only_reads(self, holders->members[index].id, resource);
+    return exists ? holders->members[index].id : NOBODY;
+}
+
 static bool waits_for(const wait_graph *self, uint32_t id, uint32_t holder, uint32_t resource)
 {
-    return client_at(self, id)->node == client_at(self, holder)->node ||
-           !only_reads(self, id, resource) || !only_reads(self, holder, resource) ||
+    return !wait_graph_both_read(self, (wait_edge){id, resource}, holder) ||
            has_writer(self, resource);
 }
 
@@ -251,22 +266,6 @@ static uint32_t on_client(wait_graph *self, const record *r)
     }
 }
 
-/* A process that waits behind a reader of its node waits for the readers of other nodes only when
- * its node requests the resource for writing. Returns such a process that is now in a cycle. */
-static uint32_t on_turn_of_writer(wait_graph *self, uint32_t node, uint32_t resource)
-{
-    for (uint32_t id = self->nodes; id < self->clients->len; id++) {
-        const client *c = client_at(self, id);
-        GArray *cycle =
-            c->node == node && find(&c->wanted, resource) ? wait_graph_cycle(self, id) : NULL;
-        if (cycle) {
-            g_array_free(cycle, TRUE);
-            return id;
-        }
-    }
-    return NOBODY;
-}
-
 uint32_t wait_graph_record(wait_graph *self, const record *r)
 {
     uint32_t resource;
@@ -277,11 +276,7 @@ uint32_t wait_graph_record(wait_graph *self, const record *r)
     lock_step step = lock_step_of(self->component, self->resources, r, &resource);
     bool is_client = step != LOCK_OTHER && !client_at(self, r->node)->is_shared;
     if (step == LOCK_ACQUIRE) {
-        bool has_read = only_reads(self, r->node, resource);
         keep_request(self, r->node, resource, r->type == DASIM_ACQUIRE_SHARED);
-        if (!is_client && has_read && r->type != DASIM_ACQUIRE_SHARED) {
-            return on_turn_of_writer(self, r->node, resource);
-        }
     }
     if (step == LOCK_GRANTED) {
         take_out(&client_at(self, r->node)->to_write, resource);
@@ -404,9 +399,7 @@ char *wait_graph_sentence(const wait_graph *self, const GArray *cycle, int64_t n
             g_string_append_printf(text,
                                    " holds resource %" PRIu32 " and waits for resource %" PRIu32,
                                    edges[(first + i + count - 1) % count].resource, edge->resource);
-            bool both_read = only_reads(self, edge->client, edge->resource) &&
-                             only_reads(self, next, edge->resource) &&
-                             wait_graph_node(self, edge->client) != wait_graph_node(self, next);
+            bool both_read = wait_graph_both_read(self, *edge, next);
             g_string_append(text, both_read ? " behind a request to write it" : "");
         }
     }
@@ -549,12 +542,20 @@ bool wait_graph_reason(const wait_graph *self, uint32_t resource, wait_reason *r
     return true;
 }
 
+bool wait_graph_has_cycle(wait_graph *self, uint32_t id)
+{
+    GArray *cycle = wait_graph_cycle(self, id);
+    if (cycle == NULL) {
+        return false;
+    }
+    g_array_free(cycle, TRUE);
+    return true;
+}
+
 bool wait_graph_in_cycle(wait_graph *self, uint32_t node)
 {
     for (uint32_t id = 0; id < self->clients->len; id++) {
-        GArray *cycle = client_at(self, id)->node == node ? wait_graph_cycle(self, id) : NULL;
-        if (cycle) {
-            g_array_free(cycle, TRUE);
+        if (client_at(self, id)->node == node && wait_graph_has_cycle(self, id)) {
             return true;
         }
     }

@@ -6,7 +6,9 @@
  * end of its lease, or its crash. A client does not hold a resource that it was granted without a
  * request, because it would never release it. A client waits for all holders of the resource (there
  * are several if mutual exclusion is violated, or if they only read), but not for the clients
- * before it in a queue. A client that only reads does not wait for others that only read.
+ * before it in a queue. A client that only reads waits for others that only read if a writer has
+ * requested the resource. This edge is a guess: records do not show which request is first in the
+ * queue.
  */
 #ifndef DASIM_CHECK_WAIT_GRAPH_H
 #define DASIM_CHECK_WAIT_GRAPH_H
@@ -28,7 +30,7 @@ void wait_graph_free(wait_graph *g);        /* NULL is allowed */
 #define WAIT_RECORDS (LOCK_RECORDS | RECORDS(RECORD_CLIENT))
 
 /* Returns the client that got a new edge, so that it may have closed a cycle; NOBODY: no client
- * did. */
+ * did. A request to write can also close cycles through each wait_graph_reader(). */
 uint32_t wait_graph_record(wait_graph *g, const record *r);
 
 /* Clients have IDs: first all nodes, then the processes. If processes share a node, they are
@@ -38,6 +40,13 @@ uint32_t wait_graph_node(const wait_graph *g, uint32_t client);
 bool wait_graph_waits(const wait_graph *g, uint32_t client);
 /* Does the client hold a resource while it waits for one? Otherwise it is in no cycle. */
 bool wait_graph_holds_and_waits(const wait_graph *g, uint32_t client);
+
+/* Is the last request of the node for the resource only for reading? */
+bool wait_graph_node_reads(const wait_graph *g, uint32_t node, uint32_t resource);
+/* Does the edge lead from a reader to a reader of another node? */
+bool wait_graph_both_read(const wait_graph *g, wait_edge edge, uint32_t holder);
+/* One of the clients that hold the resource to read it, from index 0; NOBODY after the last. */
+uint32_t wait_graph_reader(const wait_graph *g, uint32_t resource, uint32_t index);
 
 /* Finds a client that waits although no client holds the resource, if others wait, too. */
 bool wait_graph_without_holder(const wait_graph *g, wait_edge *found);
@@ -73,6 +82,7 @@ bool wait_graph_reason(const wait_graph *g, uint32_t resource, wait_reason *reas
 /* A shortest cycle through a client: its edges, beginning with that of the client. NULL: there is
  * none. Free it with g_array_free. */
 GArray *wait_graph_cycle(wait_graph *g, uint32_t client);
+bool wait_graph_has_cycle(wait_graph *g, uint32_t client);
 
 /* True if a client of the node is in a cycle. */
 bool wait_graph_in_cycle(wait_graph *g, uint32_t node);

@@ -40,3 +40,14 @@ Test (deadlock_detected, a_run_that_ended_early_is_inconclusive) {
     cr_expect_eq(f.verdict, VERDICT_INCONCLUSIVE);
     finding_clear(&f);
 }
+
+Test (deadlock_detected, a_report_counts_as_long_as_its_cycle_lasts) {
+    static const judged_case cases[] = {
+        {"another cycle after a timeout", OPPOSITE "7V0.0 8Q0.1 9W0.1", VERDICT_VIOLATED, 0, 0,
+         "at 0" SENTENCE},
+        {"another process of the node is granted a resource",
+         "1Wa1.0 1A1.0 2G1.0 2Ha1.0 3A2.1 4G2.1 5A2.0 6Wa1.1 6A1.1 7V1.0 8Wb1.2 8A1.2 9G1.2 9Hb1.2",
+         VERDICT_HOLDS, 0, 0, "reported once, by node 1 at 7 ns"},
+    };
+    JUDGE_ALL(&deadlock_detected, cases, true);
+}

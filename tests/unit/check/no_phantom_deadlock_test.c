@@ -34,6 +34,14 @@ Test (no_phantom_deadlock, is_violated_by_a_reporting_client_that_is_in_no_cycle
          "at 7 ns node 2 reports a deadlock, but does not wait for a resource"},
         {"waits for those in a cycle", OPPOSITE "7A2.1 8V2.1", VERDICT_VIOLATED, 8, 8,
          "at 8 ns node 2 reports a deadlock, but is not in a cycle"},
+        {"one process of the node waits, another one holds",
+         "1Wa1.0 1A1.0 2G1.0 2Ha1.0 3A2.1 4G2.1 5A2.0 6Wb1.1 6A1.1 7V1.0", VERDICT_VIOLATED, 10, 7,
+         "at 7 ns node 1 reports a deadlock, but the chain of waiting clients ends at a process of "
+         "node 1, which does not wait"},
+        {"the last client waits for a free resource", "1A0.0 2G0.0 3A0.1 4A1.0 5V1.0",
+         VERDICT_VIOLATED, 5, 5,
+         "at 5 ns node 1 reports a deadlock, but the chain of waiting clients ends at node 0, "
+         "which waits for no holder"},
         {"of two phantoms the first", "1A0 2G0 3V0 4V0", VERDICT_VIOLATED, 3, 3,
          "at 3 ns node 0 reports a deadlock, but does not wait for a resource"},
     };
