@@ -11,7 +11,6 @@
 #include "base/plural.h"
 #include "plugin/plugin.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 static const char *const requests[] = {"SEND", NULL};
@@ -21,7 +20,7 @@ static const operation_names of_streams = {requests, answers, .without_value = t
 typedef struct message {
     int64_t stream, offset, value;
     int64_t at;
-    uint64_t record; /* of the SEND_OK or POLL_OK */
+    uint64_t record; /* of the SEND, SEND_OK or POLL_OK */
     uint32_t node, unused;
 } message;
 
@@ -179,7 +178,8 @@ static void on_request(streams *self, const record *r, const GArray *list)
     last_requests *last = &self->last[r->node];
     if (r->type == self->reader.request_op) {
         const message m = {.stream = operations_field(&self->reader, r, "stream", NULL),
-                           .value = operations_read(&self->reader, r, NULL).value};
+                           .value = operations_read(&self->reader, r, NULL).value,
+                           .record = r->number};
         g_array_append_val(self->sent, m);
         last->send = self->sent->len;
         self->overlap = last->send_waits ? *r : self->overlap;
@@ -266,13 +266,13 @@ static guint count_up_to(const GArray *all, const message *wanted,
     return low;
 }
 
-/* Has this message been sent more than `times` times? `sent` is sorted by_value(). */
-static bool is_sent_more_often(const GArray *sent, const message *m, guint times)
+/* The SEND of this message after `times` others; NULL: there is none. `sent` is sorted by_value(). */
+static const message *find_send(const GArray *sent, const message *m, guint times)
 {
     const message wanted = {.stream = m->stream, .offset = INT64_MIN, .value = m->value};
     guint index = count_up_to(sent, &wanted, by_value) + times;
     const message *found = index < sent->len ? &g_array_index(sent, message, index) : NULL;
-    return found && found->stream == m->stream && found->value == m->value;
+    return found && found->stream == m->stream && found->value == m->value ? found : NULL;
 }
 
 /* A value has at most one offset for each of its SENDs. */
@@ -285,7 +285,7 @@ static void check_duplicates(streams *self, GArray *all)
         const message *a = &g_array_index(all, message, i - 1), *b = a + 1;
         if (a->stream != b->stream || a->value != b->value) {
             earlier = 0;
-        } else if (a->offset != b->offset && !is_sent_more_often(self->sent, b, ++earlier)) {
+        } else if (a->offset != b->offset && !find_send(self->sent, b, ++earlier)) {
             report(self, a->record > b->record ? a : b,
                    g_strdup_printf("duplicate: message %" PRId64 " has the offsets %" PRId64
                                    " and %" PRId64 " of stream %" PRId64,
@@ -364,33 +364,28 @@ static void check_omissions(streams *self, const GArray *all, const poll *p)
     }
 }
 
-static int by_value_alone(const void *a, const void *b)
+static char *words_on_unsent(const GArray *sent, const message *m)
 {
-    return compare(((const message *)a)->value, ((const message *)b)->value);
-}
-
-static int by_value_and_stream(const void *a, const void *b)
-{
-    int value = by_value_alone(a, b);
-    return value ? value : compare(((const message *)a)->stream, ((const message *)b)->stream);
-}
-
-/* A message stays in the stream to which it was sent. */
-static void check_streams(streams *self)
-{
-    GArray *sent = self->sent;
-    g_array_sort(sent, by_value_and_stream);
-    for (guint i = 0; i < self->messages->len && sent->len > 0 && self->wrong.record == 0; i++) {
-        const message *m = MESSAGE(self, i);
-        const message *other = bsearch(m, sent->data, sent->len, sizeof *m, by_value_alone);
-        if (other && !bsearch(m, sent->data, sent->len, sizeof *m, by_value_and_stream)) {
-            while (other > (const message *)(void *)sent->data && other[-1].value == m->value) {
-                other--; /* bsearch() can return any of them */
-            }
-            report(self, m,
-                   g_strdup_printf("wrong stream: node %" PRIu32 " returns message %" PRId64
+    for (guint i = 0; i < sent->len; i++) {
+        const message *other = &g_array_index(sent, message, i);
+        if (other->value == m->value && other->record < m->record) {
+            return g_strdup_printf("wrong stream: node %" PRIu32 " returns message %" PRId64
                                    " in stream %" PRId64 ", but it was sent to stream %" PRId64,
-                                   m->node, m->value, m->stream, other->stream));
+                                   m->node, m->value, m->stream, other->stream);
+        }
+    }
+    return g_strdup_printf("node %" PRIu32 " returns message %" PRId64 " in stream %" PRId64
+                           ", but no client has sent it before",
+                           m->node, m->value, m->stream);
+}
+
+/* Each message was sent to its stream before. `sent` is sorted by_value(). */
+static void check_origins(streams *self)
+{
+    for (guint i = 0; i < self->messages->len && self->wrong.record == 0; i++) {
+        const message *m = MESSAGE(self, i), *first = find_send(self->sent, m, 0);
+        if (first == NULL || first->record > m->record) {
+            report(self, m, words_on_unsent(self->sent, m));
         }
     }
 }
@@ -407,7 +402,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         check_order(self, &g_array_index(self->polls, poll, i));
         check_omissions(self, all, &g_array_index(self->polls, poll, i));
     }
-    check_streams(self);
+    check_origins(self);
     g_array_free(all, TRUE);
     *result = self->wrong;
     self->wrong.reason = NULL;
@@ -437,6 +432,7 @@ static bool applies(const world_config *config)
 const property polls_in_order = {
     .name = "polls_in_order",
     .statement = "a poll returns the messages of a stream in order, none twice, and omits none",
+    .detail = "A client must have sent each message to this stream before.",
     .reference = "Maelstrom, doc/workloads.md, kafka",
     .operations = &of_streams,
     .applies = applies,

@@ -68,7 +68,7 @@ Test (polls_in_order, offsets_can_have_gaps_and_polls_can_be_late) {
     judge("", NULL);
     judge("0s05 0o1 0s06 0o4 1p0 1=015 1p2 1=046", NULL);
     judge("0s05 0o1 0s06 0o4 1p0 1= 1p0 1=015046", NULL);
-    judge("0p00 0=005115 0p10 0=115", NULL);
+    judge("1s05 2s15 0p00 0=005115 0p10 0=115", NULL);
 }
 
 Test (polls_in_order, a_poll_omits_no_message_before_a_later_one) {
@@ -102,4 +102,10 @@ Test (polls_in_order, only_clients_commit_offsets) {
     judge("0c14 1k13", NULL);
     judge("0c14 1k15",
           "node 1 says that offset 5 of stream 1 was committed, but no client has done so");
+}
+
+Test (polls_in_order, a_poll_invents_no_message) {
+    const char *reason = "node 1 returns message 5 in stream 0, but no client has sent it before";
+    judge("1p0 1=015", reason);
+    judge("1p0 1=015 0s05 0o1", reason);
 }
