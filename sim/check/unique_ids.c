@@ -1,10 +1,11 @@
 /*
  * Are all IDs different? After Maelstrom's workload unique-ids.
  *
- * GENERATE has no value, and the value of GENERATE_OK is the ID.
+ * GENERATE has no value, and the value of GENERATE_OK is the ID, together with its `index`.
  */
 #include "check/operations.h"
 
+#include "base/digest.h"
 #include "base/map.h"
 
 static const char *const requests[] = {"GENERATE", NULL};
@@ -40,7 +41,9 @@ static void on_record(void *state, const world *w, const record *r)
     if (s.direction != DIRECTION_INDICATION || self->wrong.record > 0) {
         return;
     }
-    generated *first = map_at(&self->known, operation_key(s.value));
+    const uint64_t parts[] = {s.index, (uint64_t)s.value};
+    int64_t id = s.index == 0 ? s.value : (int64_t)digest_of(parts, sizeof parts).low;
+    generated *first = map_at(&self->known, operation_key(id));
     if (first->record > 0) {
         self->wrong = (finding){.verdict = VERDICT_VIOLATED, .record = r->number, .at = r->at};
         self->wrong.reason =
@@ -74,6 +77,7 @@ static void destroy(void *state)
 const property unique_ids = {
     .name = "unique_ids",
     .statement = "no ID is generated twice",
+    .detail = "If GENERATE_OK has a field `index` besides its value, the two together are the ID.",
     .reference = "Maelstrom, doc/workloads.md, unique-ids",
     .operations = &of_ids,
     .make = make,
