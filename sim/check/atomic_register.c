@@ -248,11 +248,11 @@ static void judge(void *state, const world *w, run_end run, finding *result)
 {
     registers *self = state;
     bool is_too_large = false;
-    (void)w, (void)run;
+    (void)run;
     *result =
         self->unrequested.record > 0 ? self->unrequested : (finding){.verdict = VERDICT_HOLDS};
     for (guint i = 0; i < self->all->len; i++) {
-        const finding *wrong = register_orders_judge(self->all->pdata[i], &is_too_large);
+        const finding *wrong = register_orders_judge(self->all->pdata[i], w, &is_too_large);
         if (wrong && (result->record == 0 || wrong->record < result->record)) {
             *result = *wrong;
         }

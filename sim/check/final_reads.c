@@ -262,7 +262,7 @@ static GString *judge_set(const final_reads *self, uint32_t node)
 }
 
 /* Each addition without an acknowledgement counts or not. */
-static void find_sums(final_reads *self)
+static void find_sums(final_reads *self, const world *w)
 {
     GArray *unsure = g_array_new(FALSE, FALSE, sizeof(int64_t));
     self->sure = 0;
@@ -276,7 +276,7 @@ static void find_sums(final_reads *self)
     }
     self->unsure = unsure->len;
     self->sums = map_new();
-    self->lacks_sums = !subset_sums(unsure, self->sums);
+    self->lacks_sums = !subset_sums(w, unsure, self->sums);
     g_array_free(unsure, TRUE);
 }
 
@@ -306,9 +306,8 @@ static void judge_sets(void *state, const world *w, run_end end, finding *result
 
 static void judge_counters(void *state, const world *w, run_end end, finding *result)
 {
-    (void)w;
     final_reads *self = state;
-    find_sums(self);
+    find_sums(self, w);
     judge_reads(self, end, judge_sum, result);
     map_free(self->sums);
 }

@@ -461,12 +461,12 @@ void register_orders_end(register_orders *self, const record *r, uint32_t operat
     }
 }
 
-const finding *register_orders_judge(register_orders *self, bool *is_unknown)
+const finding *register_orders_judge(register_orders *self, const world *w, bool *is_unknown)
 {
     advance(self, INT64_MAX);
     if (self->wrong.record == 0 && (self->is_too_large || !has_known_state(self))) {
         const register_operation *o = NULL;
-        verdict found = register_search(self->history, self->zero, &o);
+        verdict found = register_search(w, self->history, self->zero, &o);
         *is_unknown |= found == VERDICT_INCONCLUSIVE;
         if (found == VERDICT_VIOLATED) {
             report(self, &(completion){0, o->result, o->answer.record, o->answer.at},

@@ -26,6 +26,6 @@ void register_orders_end(register_orders *self, const record *r, uint32_t operat
 
 /* At the end of the run: the first result that no order explains, or NULL. It belongs to `self`.
  * Sets *is_unknown if there were too many orders to find one. */
-const finding *register_orders_judge(register_orders *self, bool *is_unknown);
+const finding *register_orders_judge(register_orders *self, const world *w, bool *is_unknown);
 
 #endif

@@ -22,6 +22,7 @@
 
 /* Limits of one search, in addition to what a history needs without any step back. */
 enum { SPARE_STATES = 1 << 19, STATES_PER_OPERATION = 16, LOOKS_PER_STATE = 256 };
+enum { INTERRUPTED_STATES_MAX = 1 << 10 };
 
 #define NEVER UINT64_MAX
 
@@ -211,7 +212,8 @@ static void add_moves(search *self, uint32_t due)
     }
 }
 
-static verdict try_moves(search *self, uint64_t states_max, const register_operation **unexplained)
+static verdict try_moves(search *self, const world *w, uint64_t states_max,
+                         const register_operation **unexplained)
 {
     map seen;
     uint64_t states = 0, furthest = 0;
@@ -222,6 +224,7 @@ static verdict try_moves(search *self, uint64_t states_max, const register_opera
         g_array_set_size(self->moves, self->moves->len - 1);
         uint32_t due = find_due(self);
         visit *best = map_at(&seen, mix(self->now.done, (uint64_t)self->now.value) >> 1);
+        states_max = w && world_is_interrupted(w) ? INTERRUPTED_STATES_MAX : states_max;
         if (due == 0) {
             result = VERDICT_HOLDS;
         } else if (states > states_max || self->looks > states_max * LOOKS_PER_STATE) {
@@ -283,8 +286,8 @@ static void add_entries(search *self, const GArray *history, bool by_records)
     map_clear(&bottoms);
 }
 
-static verdict search_by(const GArray *history, int64_t zero, bool by_records, supply_rule rule,
-                         const register_operation **unexplained)
+static verdict search_by(const world *w, const GArray *history, int64_t zero, bool by_records,
+                         supply_rule rule, const register_operation **unexplained)
 {
     search self = {g_new0(entry, history->len + 1),
                    g_new(uint32_t, history->len + 1),
@@ -298,7 +301,7 @@ static verdict search_by(const GArray *history, int64_t zero, bool by_records, s
     uint64_t states_max = SPARE_STATES + (uint64_t)STATES_PER_OPERATION * history->len;
     /* Without a supply, the other rules would only repeat the exact search. */
     verdict result = rule == SUPPLY_EXACT || self.supply->len > 0
-                         ? try_moves(&self, states_max, unexplained)
+                         ? try_moves(&self, w, states_max, unexplained)
                          : VERDICT_INCONCLUSIVE;
     g_array_free(self.moves, TRUE);
     g_array_free(self.pending, TRUE);
@@ -308,15 +311,16 @@ static verdict search_by(const GArray *history, int64_t zero, bool by_records, s
     return result;
 }
 
-verdict register_search(const GArray *history, int64_t zero, const register_operation **unexplained)
+verdict register_search(const world *w, const GArray *history, int64_t zero,
+                        const register_operation **unexplained)
 {
-    if (search_by(history, zero, true, SUPPLY_THRIFTY, unexplained) == VERDICT_HOLDS ||
-        search_by(history, zero, true, SUPPLY_EXACT, unexplained) == VERDICT_HOLDS) {
+    if (search_by(w, history, zero, true, SUPPLY_THRIFTY, unexplained) == VERDICT_HOLDS ||
+        search_by(w, history, zero, true, SUPPLY_EXACT, unexplained) == VERDICT_HOLDS) {
         return VERDICT_HOLDS;
     }
-    verdict found = search_by(history, zero, false, SUPPLY_EXACT, unexplained);
+    verdict found = search_by(w, history, zero, false, SUPPLY_EXACT, unexplained);
     if (found == VERDICT_INCONCLUSIVE) {
-        found = search_by(history, zero, false, SUPPLY_ENDLESS, unexplained);
+        found = search_by(w, history, zero, false, SUPPLY_ENDLESS, unexplained);
     }
     return found == VERDICT_VIOLATED ? VERDICT_VIOLATED : VERDICT_INCONCLUSIVE;
 }

@@ -3,7 +3,7 @@
 
 #include "check/operations.h"
 
-enum { SUMS_MAX = 1000000, EFFORT_MAX = 1 << 26 };
+enum { SUMS_MAX = 1000000, EFFORT_MAX = 1 << 26, INTERRUPTED_EFFORT_MAX = 1 << 16 };
 
 static int ascending(const void *first, const void *second)
 {
@@ -19,14 +19,15 @@ static void add_if_new(map *sums, GArray *list, uint64_t sum)
     }
 }
 
-bool subset_sums(GArray *numbers, map *sums)
+bool subset_sums(const world *w, GArray *numbers, map *sums)
 {
     GArray *list = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     guint next = 0, group_max = 1, effort = 0;
     g_array_sort(numbers, ascending);
     const int64_t *all = (const void *)numbers->data;
     add_if_new(sums, list, 0);
-    while (next < numbers->len && list->len <= SUMS_MAX && effort <= EFFORT_MAX) {
+    while (next < numbers->len && list->len <= SUMS_MAX &&
+           effort <= (world_is_interrupted(w) ? INTERRUPTED_EFFORT_MAX : EFFORT_MAX)) {
         guint first = next, known = list->len;
         uint64_t group = 0;
         group_max = first > 0 && all[first - 1] == all[first] ? 2 * group_max : 1;

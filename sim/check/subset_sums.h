@@ -3,11 +3,13 @@
 #define DASIM_CHECK_SUBSET_SUMS_H
 
 #include "base/map.h"
+#include "kernel/world.h"
 
 #include <glib.h>
 
 /* Puts the operation_key() of each sum into `sums`; sums are modulo 2^64. Sorts `numbers`
- * (int64_t). Returns false if there are too many sums, so that some can be missing. */
-bool subset_sums(GArray *numbers, map *sums);
+ * (int64_t). Returns false if there are too many sums, so that some can be missing. If the world is
+ * interrupted, far fewer sums are too many. */
+bool subset_sums(const world *w, GArray *numbers, map *sums);
 
 #endif

@@ -53,7 +53,8 @@ Test (register_search, finds_an_order_exactly_if_there_is_one) {
         const register_operation *unexplained = NULL;
         bool has =
             has_order(all, (1u << COUNT) - 1, 0) || has_order(all, (1u << COUNT) - 1, NO_VALUE);
-        if (register_search(history, 0, &unexplained) != (has ? VERDICT_HOLDS : VERDICT_VIOLATED) ||
+        if (register_search(NULL, history, 0, &unexplained) !=
+                (has ? VERDICT_HOLDS : VERDICT_VIOLATED) ||
             (!has && unexplained == NULL)) {
             cr_assert_fail("round %u", round);
         }
@@ -101,6 +102,6 @@ Test (register_search, judges_a_history_with_hundreds_of_crashes) {
     dice d = {1};
     GArray *history = history_with_crashes(20000, &d);
     const register_operation *unexplained = NULL;
-    cr_expect_eq(register_search(history, 0, &unexplained), VERDICT_HOLDS);
+    cr_expect_eq(register_search(NULL, history, 0, &unexplained), VERDICT_HOLDS);
     g_array_free(history, TRUE);
 }
