@@ -184,7 +184,8 @@ static bool continue_write(dasim_node *self, pipe *p)
         its->since = ++MY->turns;
         return now > 0;
     }
-    dasim_call call = {process, -1, done > 0 ? (int64_t)done : -DASIM_EPIPE, p->readers == 0, 0};
+    dasim_call call = {process, -1, done > 0 ? (int64_t)done : -DASIM_EPIPE, 0, 0};
+    call.flags = p->readers == 0 ? DASIM_CALL_SIGPIPE : its->has_more ? DASIM_CALL_MORE : 0;
     dasim_indicate(self, DASIM_OUTPUT, &call, sizeof call);
     unblock(self, process);
     return true;
@@ -373,7 +374,12 @@ static int64_t call_write(dasim_node *self, const dasim_call *call, const file *
         return size == 0 ? 0 : -DASIM_EPIPE;
     }
     uint32_t done = fill(self, p, bytes, piece, false);
-    process_state rest = {IN_WRITE, f->pipe, .left = size - done, .size = size};
+    /* A long write leaves the pool to other pipes: it waits with one page, and dasim sends the rest
+     * again. */
+    int64_t room = self->params[POOL] - (int64_t)MY->pages * PAGE;
+    uint32_t end = size - done > room / 2 ? MIN(size, done + PAGE) : size;
+    process_state rest = {IN_WRITE, f->pipe, .left = end - done, .size = end,
+                          .has_more = end < size};
     bool is_full = p->count == SLOTS || done == piece, waits = done < size && !f->nonblock;
     if (waits && is_full && keep(self, &rest, bytes + done)) {
         block(self, call->process, rest);

@@ -36,7 +36,7 @@ typedef struct process_state {
     uint32_t left, size;   /* IN_READ: bytes to read. Else: bytes left, of so many */
     uint32_t seen, reads;  /* IN_OPEN: opens of the other direction so far; opens for reading */
     int32_t descriptor;    /* IN_OPEN: the new descriptor */
-    uint32_t unused;
+    uint32_t has_more;     /* IN_WRITE: the call has more than `size` bytes */
     uint32_t files[DESCRIPTORS];
 } process_state;
 typedef struct state {

@@ -387,7 +387,8 @@ static void store_call(dasim_node *self, wait w, const uint8_t *text)
     state *my = self->state;
     uint32_t process = w.call.process;
     w.base = w.op == DASIM_OUTPUT ? w.done : 0;
-    uint32_t kept = lesser(w.call.size - w.base, socket_room(self));
+    uint32_t name_room = w.call.flags & DASIM_CALL_ADDRESS ? NAME_SIZE : 0; /* before a datagram */
+    uint32_t kept = lesser(w.call.size - w.base, socket_room(self) + name_room);
     if (kept > 0) {
         __builtin_memcpy(text_of(self, process), text + w.base, kept);
     }

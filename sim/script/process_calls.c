@@ -297,7 +297,9 @@ static bool continues_write(const script *s, call_state *c)
     if (left == 0 || (!has_more && done != a->size)) {
         c->answer.value = (int64_t)c->written;
         c->written = 0;
-        c->answer.flags = 0; /* as in Linux, only the next write gets the error and SIGPIPE */
+        /* As in Linux, a socket leaves SIGPIPE to the next write, but a pipe does not. */
+        bool is_pipe = strcmp(s->out->world.stack[c->component].algorithm->name, "pipe") == 0;
+        c->answer.flags &= is_pipe ? DASIM_CALL_SIGPIPE : 0;
         return false;
     }
     a->text += done;

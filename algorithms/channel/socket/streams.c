@@ -441,6 +441,9 @@ int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s)
     if (s->domain == DASIM_SOCKET_UNIX && s->phase != CONNECTED) {
         return -DASIM_EINVAL;
     }
+    if (c->value == 0) {
+        return 0; /* as read() in Linux: it does not wait, and says nothing about the end */
+    }
     if (size == 0) {
         bool never = s->phase == IDLE || s->phase == LISTENING || s->phase == CLOSED;
         return s->ended          ? report_end(self, s)
