@@ -70,7 +70,11 @@ static const dasim_param params[] = {
     {0},
 };
 
-enum timer { VOTE_EXPIRED };
+/* The timer of a resource has its index. */
+static uint32_t timer_count(const dasim_config *config)
+{
+    return config->params[VOTE_TIMEOUT] > 0 ? config->resources : 1;
+}
 
 enum phase { RELEASED, WANTED, HELD };
 enum answer { NONE, VOTED, REFUSED };
@@ -228,7 +232,7 @@ static void vote(dasim_node *self, uint32_t resource)
         waiting[s->voted_for] = 0;
         send(self, s->voted_for, VOTE, resource, s->voted);
         if (self->params[VOTE_TIMEOUT] > 0) {
-            dasim_arm(self, VOTE_EXPIRED, self->params[VOTE_TIMEOUT]);
+            dasim_arm(self, resource, self->params[VOTE_TIMEOUT]);
         }
     }
 }
@@ -377,13 +381,10 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
     }
 }
 
-static void on_timer(dasim_node *self, uint32_t timer)
+static void on_timer(dasim_node *self, uint32_t resource)
 {
-    (void)timer;
-    for (uint32_t r = 0; r < self->resources; r++) {
-        if (state_of(self, r)->voted_for != DASIM_NO_NODE) {
-            vote(self, r);
-        }
+    if (state_of(self, resource)->voted_for != DASIM_NO_NODE) {
+        vote(self, resource);
     }
 }
 
@@ -407,6 +408,6 @@ DASIM_ALGORITHM(
                                       {"waiting time", "2*T", "isolated"},
                                       {0}},
         .messages = messages, .state = state_fields, .params = params,
-        .timers = (const char *const[]){[VOTE_EXPIRED] = "too_long", NULL},
+        .timers = (const char *const[]){"too_long", NULL}, .timer_count = timer_count,
         .state_size = state_size, .on_boot = on_boot, .on_request = on_request,
         .on_message = on_message, .on_timer = on_timer);

@@ -113,7 +113,11 @@ static const dasim_param params[] = {
     {0},
 };
 
-enum timer { MISSED };
+/* The timer of a resource has its index. */
+static uint32_t timer_count(const dasim_config *config)
+{
+    return config->params[REGENERATE] > 0 ? config->resources : 1;
+}
 
 static token *token_of(dasim_node *self, uint32_t resource)
 {
@@ -167,7 +171,7 @@ static void acquire(dasim_node *self, uint32_t resource)
     } else {
         dasim_broadcast(self, REQUEST, &m, sizeof m);
         if (self->params[REGENERATE] > 0) {
-            dasim_arm(self, MISSED, self->params[REGENERATE]);
+            dasim_arm(self, resource, self->params[REGENERATE]);
         }
     }
 }
@@ -221,6 +225,8 @@ static void on_token(dasim_node *self, const token *m)
     state_of(self, m->resource)->has_token = true;
     if (state_of(self, m->resource)->wanted) {
         enter(self, m->resource);
+    } else if (self->params[REGENERATE] > 0 && !state_of(self, m->resource)->inside) {
+        release(self, m->resource); /* a new token also visits nodes that were already served */
     }
 }
 
@@ -252,13 +258,10 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
     }
 }
 
-static void on_timer(dasim_node *self, uint32_t timer)
+static void on_timer(dasim_node *self, uint32_t resource)
 {
-    (void)timer;
-    for (uint32_t r = 0; r < self->resources; r++) {
-        if (state_of(self, r)->wanted) {
-            regenerate(self, r);
-        }
+    if (state_of(self, resource)->wanted) {
+        regenerate(self, resource);
     }
 }
 
@@ -284,6 +287,6 @@ DASIM_ALGORITHM(
                                       {"waiting time", "n*(E+T)-E", "saturated"},
                                       {0}},
         .messages = messages, .state = state_fields, .params = params,
-        .timers = (const char *const[]){[MISSED] = "missed", NULL}, .state_size = state_size,
-        .on_boot = on_boot, .on_request = on_request, .on_message = on_message,
-        .on_timer = on_timer);
+        .timers = (const char *const[]){"missed", NULL}, .timer_count = timer_count,
+        .state_size = state_size, .on_boot = on_boot, .on_request = on_request,
+        .on_message = on_message, .on_timer = on_timer);
