@@ -12,8 +12,8 @@
  * then becomes longer. So if delays have a bound, known or not, there is a last wrong suspicion.
  *
  * Cost:     one message per interval for each link and direction: n(n-1) if all nodes have links.
- * Assumes:  nothing. If interval + the largest difference of two delays < timeout, no suspicion is
- *           wrong.
+ * Assumes:  nothing. If interval + the largest difference of two delays < timeout, and the first
+ *           heartbeat arrives within the timeout, no suspicion is wrong.
  * Promises: every crashed node is suspected by its neighbours, at the latest `timeout` after its
  *           last heartbeat has arrived. Suspicions are only correct if the timeout is long enough;
  *           with `grow`, it is at some time.
@@ -157,6 +157,7 @@ DASIM_ALGORITHM(
             "arrives from it again, the suspicion ends, and the timeout for it can become longer.\n"
             "A live node is suspected, too, if heartbeats are lost, or if\n"
             "`timeout` is not longer than `interval` plus the largest difference of two delays.\n"
+            "At the start, `timeout` must also be longer than the delay itself.\n"
             "Only neighbours are monitored, even with routing; the cost below is for `full()`.",
         .provides = DASIM_DETECTOR, .assumes = DASIM_MONOTONIC_CLOCK,
         .costs = (const dasim_cost[]){{"messages per interval", "n*(n-1)", "always"}, {0}},

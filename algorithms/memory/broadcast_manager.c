@@ -241,6 +241,10 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
 static void on_boot(dasim_node *self, bool recovering)
 {
     (void)recovering; /* a crash loses the pages of the node */
+    if (sizeof(page_fault) + (words_per_page(self) + self->nodes) * sizeof(uint64_t) >
+        sizeof(page_message)) {
+        dasim_leave(self, "a page does not fit into a message; use smaller pages or fewer nodes");
+    }
     for (uint32_t index = 0; index < self->resources; index++) {
         page *p = page_at(self, index);
         p->valid = p->writable = p->owned = self->params[FIRST_OWNER] == self->id;

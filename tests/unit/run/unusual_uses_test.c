@@ -1,0 +1,128 @@
+/* Unusual but correct uses of the modules: each run ends normally, and a property holds. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+
+static void expect_holds(const char *name, const char *text)
+{
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, name)->finding;
+    cr_expect_eq(o.result->status, RUN_DONE);
+    cr_expect_eq(f->verdict, VERDICT_HOLDS, "%s", f->reason ? f->reason : name);
+    outcome_clear(&o);
+}
+
+Test (unusual_uses, a_recursive_mutex_protects_until_its_last_unlock) {
+    expect_holds("race_free",
+                 "local function f(p)\n"
+                 "  local m, s = p:mutex('m', { type = 'recursive' }), p:attach('s', 'rw')\n"
+                 "  p:lock(m) p:lock(m) p:unlock(m) p:write(s, 0, 1) p:unlock(m)\n"
+                 "end\n"
+                 "return scenario { nodes = 1, run = channel.shared_memory {},\n"
+                 "  processes = { process(0, f), process(0, f) } }\n");
+}
+
+Test (unusual_uses, a_lock_service_orders_a_process_before_its_first_system_call) {
+    expect_holds(
+        "race_free",
+        "local function f(p) p:lock(0) p:write(p:attach('s', 'rw'), 0, 1) p:unlock(0) end\n"
+        "return scenario { nodes = 1, processes = { process(0, f), process(0, f) },\n"
+        "  run = { channel.shared_memory {}, mutex.coordinator {} } }\n");
+}
+
+Test (unusual_uses, the_index_is_a_part_of_an_id) {
+    expect_holds(
+        "unique_ids",
+        "local ids = algorithm { name = 'ids', promises = { 'unique_ids' }, state = { n = 0 },\n"
+        "  requests = { GENERATE = {} }, answers = { GENERATE = 'GENERATE_OK' },\n"
+        "  indications = { GENERATE_OK = { origin = 0, index = 0 } },\n"
+        "  on_request = { GENERATE = function(me)\n"
+        "    me.n = me.n + 1 me:indicate('GENERATE_OK', { origin = me.id, index = me.n })\n"
+        "  end } }\n"
+        "return scenario { nodes = 2, run = ids {},\n"
+        "  workload = request_clients { requests = 3 } }\n");
+}
+
+Test (unusual_uses, a_write_to_a_pipe_can_be_longer_than_the_pool) {
+    expect_holds(
+        "every_process_ends",
+        "local function f(p)\n"
+        "  local r, w = p:pipe()\n"
+        "  local text, parts = ('abcdefg'):rep(100000), {}\n"
+        "  p:fork(function(c) c:close(r) assert(c:write(w, text) == #text) c:write(w, text) end)\n"
+        "  p:close(w)\n"
+        "  for i = 1, 250 do parts[i] = p:read(r) end\n"
+        "  p:close(r)\n"
+        "  assert(table.concat(parts):sub(1, #text) == text)\n"
+        "  assert(select(2, p:wait()) == 'SIGPIPE')\n"
+        "end\n"
+        "return scenario { nodes = 1, run = channel.pipe {}, processes = { process(0, f) } }\n");
+}
+
+Test (unusual_uses, a_datagram_that_waits_keeps_all_its_bytes) {
+    expect_holds(
+        "every_process_ends",
+        "local function f(p)\n"
+        "  local a, b = p:socket('unix', 'datagram'), p:socket('unix', 'datagram')\n"
+        "  local name, text = ('n'):rep(100), ('x'):rep(8150)\n"
+        "  p:bind(a, name)\n"
+        "  p:fork(function(c) c:send_to(b, name, text) c:send_to(b, name, text) end)\n"
+        "  p:sleep('1s')\n"
+        "  assert(p:read(a, 9000) == text and p:read(a, 9000) == text)\n"
+        "end\n"
+        "return scenario { nodes = 1, run = channel.socket {}, processes = { process(0, f) } }\n");
+}
+
+Test (unusual_uses, a_read_of_no_bytes_from_a_stream_does_not_wait) {
+    expect_holds(
+        "every_process_ends",
+        "local function f(p)\n"
+        "  local a, b = p:socketpair('stream')\n"
+        "  p:write(a, 'x')\n"
+        "  assert(p:read(b, 0) == '' and p:read(b) == 'x')\n"
+        "end\n"
+        "return scenario { nodes = 1, run = channel.socket {}, processes = { process(0, f) } }\n");
+}
+
+Test (unusual_uses, a_vote_expires_although_another_resource_is_busy) {
+    expect_holds(
+        "every_process_ends",
+        "local function busy(p) for _ = 1, 99 do p:lock(1) p:unlock(1) p:sleep('9ms') end end\n"
+        "local function late(p) p:sleep('9ms') assert(p:lock(0, { timeout = '200ms' })) end\n"
+        "return scenario { nodes = 2, resources = 2,\n"
+        "  run = mutex.maekawa { vote_timeout = '100ms' },\n"
+        "  processes = { process(0, function(p) p:lock(0) end), process(1, late),\n"
+        "                process(1, busy) } }\n");
+}
+
+Test (unusual_uses, a_token_is_regenerated_although_another_resource_is_busy) {
+    expect_holds("every_process_ends",
+                 "local function busy(p)\n"
+                 "  p:sleep('9ms')\n"
+                 "  for _ = 1, 99 do p:lock(1) p:unlock(1) p:sleep('9ms') end\n"
+                 "end\n"
+                 "local function first(p) assert(p:lock(0, { timeout = '200ms' })) end\n"
+                 "return scenario { nodes = 2, resources = 2, faults = { drop('TOKEN', nth(1)) },\n"
+                 "  run = mutex.suzuki_kasami { regenerate = '100ms' },\n"
+                 "  processes = { process(1, first), process(0, busy), process(1, busy) } }\n");
+}
+
+Test (unusual_uses, a_regenerated_token_passes_nodes_that_do_not_wait) {
+    expect_holds("single_token",
+                 "local function client(node, start)\n"
+                 "  return process(node, function(p)\n"
+                 "    p:sleep(start) p:lock(0) p:sleep('9ms') p:unlock(0)\n"
+                 "  end)\n"
+                 "end\n"
+                 "return scenario { nodes = 4, faults = { drop('TOKEN', nth(2)) },\n"
+                 "  run = mutex.suzuki_kasami { regenerate = '100ms' },\n"
+                 "  processes = { client(2, '1ms'), client(1, '20ms'), client(3, '122ms') } }\n");
+}
+
+Test (unusual_uses, broadcast_manager_refuses_pages_that_no_message_can_carry) {
+    outcome o = perform("return scenario { nodes = 4096, duration = '1ms',\n"
+                        "  run = memory.broadcast_manager { page_size = '32KiB' } }",
+                        1, NULL);
+    cr_expect_eq(o.result->status, RUN_CRASH);
+    outcome_clear(&o);
+}
