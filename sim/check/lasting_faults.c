@@ -25,13 +25,13 @@ void lasting_faults_append_cuts(const world *w, GString *text)
     }
 }
 
-/* Does this word follow "node 2" in the reason, before it names another node? */
-static bool says(const char *reason, uint32_t node, const char *word)
+/* Do these words follow "node 2" in the reason, before it names another node? */
+static bool says(const char *reason, uint32_t node, const char *words)
 {
     char name[24];
     size_t length = (size_t)g_snprintf(name, sizeof name, "node %" PRIu32, node);
     for (const char *at = strstr(reason, name); at; at = strstr(at + length, name)) {
-        const char *found = strstr(at, word), *next = strstr(at + length, "node ");
+        const char *found = strstr(at, words), *next = strstr(at + length, "node ");
         if (!g_ascii_isdigit(at[length]) && found && (next == NULL || found < next)) {
             return true;
         }
@@ -46,8 +46,10 @@ static const char *unnamed_state(const world *w, uint32_t node, const char *reas
         return "has never joined";
     }
     if (!world_is_up(w, node)) {
-        return says(reason, node, " crashed") || says(reason, node, " down") ? NULL
-                                                                             : "is still down";
+        bool is_named = says(reason, node, " crashed at ") ||
+                        says(reason, node, " is still down") ||
+                        says(reason, node, ", which is down");
+        return is_named ? NULL : "is still down";
     }
     return world_is_paused(w, node) && !says(reason, node, " paused") ? "is still paused" : NULL;
 }

@@ -71,6 +71,15 @@ Test (lasting_faults, each_liveness_property_names_each_of_them) {
     }
 }
 
+Test (lasting_faults, similar_words_in_a_reason_hide_none_of_them) {
+    outcome o = perform("property('own', 'x', function() return 'node 1 has no download' end, "
+                        "{ liveness = true }) return scenario { nodes = 2, duration = '1s', "
+                        "run = mutex.coordinator {}, faults = { at('1ms', crash(1)) } }",
+                        1, NULL);
+    cr_expect(strstr(verdict_of(&o, "own")->finding.reason, "at the end, node 1 is still down"));
+    outcome_clear(&o);
+}
+
 /* Ten requests, from 10 ms to 100 ms, which the node answers immediately. */
 #define TEN_REQUESTS(fault)                                                                        \
     "local a = algorithm { name = 'a', requests = { GO = {} }, indications = { DONE = {} }, "      \
