@@ -46,9 +46,9 @@ static const char *unnamed_state(const world *w, uint32_t node, const char *reas
         return "has never joined";
     }
     if (!world_is_up(w, node)) {
-        bool is_named = says(reason, node, " crashed at ") ||
-                        says(reason, node, " is still down") ||
-                        says(reason, node, ", which is down");
+        bool is_named =
+            says(reason, node, " crashed at ") || says(reason, node, " is still down") ||
+            says(reason, node, ", which is down") || says(reason, node, " receiver was down");
         return is_named ? NULL : "is still down";
     }
     return world_is_paused(w, node) && !says(reason, node, " paused") ? "is still paused" : NULL;

@@ -266,7 +266,7 @@ static guint count_up_to(const GArray *all, const message *wanted,
     return low;
 }
 
-/* The SEND of this message after `times` others; NULL: there is none. `sent` is sorted by_value(). */
+/* The SEND of this message after `times` others; NULL: none. `sent` is sorted by_value(). */
 static const message *find_send(const GArray *sent, const message *m, guint times)
 {
     const message wanted = {.stream = m->stream, .offset = INT64_MIN, .value = m->value};

@@ -14,8 +14,8 @@ typedef struct register_operation {
 } register_operation;
 
 /* `history` has the operations in the order of their requests. The first value is `zero` or
- * NO_VALUE. After a violation, *unexplained is the answer beyond which no order leads. If the world is
- * interrupted, only a small history is still decided; `w` can be NULL. */
+ * NO_VALUE. After a violation, *unexplained is the answer beyond which no order leads.
+ * If the world is interrupted, only a small history is still decided; `w` can be NULL. */
 verdict register_search(const world *w, const GArray *history, int64_t zero,
                         const register_operation **unexplained);
 
