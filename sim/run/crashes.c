@@ -196,14 +196,16 @@ static void on_crash(int number, siginfo_t *info, void *context)
 static void on_tick(int number)
 {
     static uint64_t last_step;
+    static uint32_t last_job; /* the next run has the same steps again */
     static int ticks;
     uint64_t step;
     (void)number;
     if (!module_is_running(&step)) {
         return;
     }
-    ticks = step == last_step ? ticks + 1 : 0;
+    ticks = step == last_step && modules_job() == last_job ? ticks + 1 : 0;
     last_step = step;
+    last_job = modules_job();
     if (ticks >= TICKS || (ticks >= 1 && is_interrupted && *is_interrupted)) {
         ticks = 0;
         module_abandon(MODULE_LOOP, "is there an endless loop?");
