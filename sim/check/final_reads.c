@@ -23,21 +23,22 @@ static const char *const read_answers[] = {"READ_OK", NULL};
 static const operation_names of_sets = {insertions, read_answers, .without_value = true};
 static const operation_names of_counters = {additions, read_answers, .without_value = true};
 
+/* With request() or processes, a node can have several requests at the same time, and answer them
+ * in any order. So the changes from the first request to the last answer form a batch. It is known
+ * how many of them were acknowledged, but not which ones. */
 typedef struct change {
     int64_t value, at;
     uint64_t record;
     uint32_t node;
-    bool is_acknowledged;
+    uint32_t next;                /* index + 1 of the next change of the batch; 0: none */
+    uint32_t count, acknowledged; /* of the batch if this is its first change, else 0 */
 } change;
 
-/* With request() or processes, a node can have several requests at the same time, and answer them
- * in any order. So they count as one, from the first request to the last answer. */
 typedef struct node_state {
     bool up;
-    uint32_t change, last_change;      /* index + 1 of the first and last of them; change 0: none */
+    uint32_t change, last_change;      /* index + 1 of the ends of the open batch; change 0: none */
     uint32_t changes_open, reads_open; /* number of missing answers */
-    bool is_uncertain; /* one of these changes had another answer than an acknowledgement */
-    uint64_t read_since, last_read; /* records: of READ without an answer, of the last READ_OK */
+    uint64_t read_since, last_read;    /* records: of READ without an answer, of the last READ_OK */
     int64_t read_since_at, last_read_at;
     uint64_t last_began; /* record of the READ that the last READ_OK has answered */
     GArray *values;      /* int64_t: of the last READ_OK */
@@ -53,9 +54,10 @@ typedef struct final_reads {
     node_state *of_node; /* [node] */
 
     /* While a counter is judged. */
-    uint64_t sure; /* the sum of the acknowledged additions */
-    guint unsure;  /* the number of the others ... */
-    map *sums;     /* ... and their possible sums */
+    uint64_t sure;        /* the sum of the batches with an acknowledgement */
+    guint unsure;         /* the number of additions without an acknowledgement */
+    map *sums;            /* the possible differences to `sure` */
+    bool has_mixed_batch; /* only some of its additions were acknowledged */
     bool lacks_sums;
 } final_reads;
 
@@ -87,6 +89,12 @@ static void destroy(void *state)
 
 /* ------------------------------------------------------------------------------- collecting */
 
+/* `number`: index + 1. Returns NULL for 0. */
+static change *change_at(const final_reads *self, uint32_t number)
+{
+    return number > 0 ? &g_array_index(self->changes, change, number - 1) : NULL;
+}
+
 static void on_request(final_reads *self, const record *r)
 {
     node_state *n = &self->of_node[r->node];
@@ -97,10 +105,15 @@ static void on_request(final_reads *self, const record *r)
         GArray *value = g_array_new(FALSE, TRUE, sizeof(int64_t));
         operations_values(&self->reader, r, &self->texts, value);
         change c = {value->len > 0 ? g_array_index(value, int64_t, 0) : 0, r->at, r->number,
-                    r->node, false};
+                    .node = r->node};
         g_array_append_val(self->changes, c);
+        if (n->changes_open++ > 0) {
+            change_at(self, n->last_change)->next = self->changes->len;
+        } else {
+            n->change = self->changes->len;
+        }
         n->last_change = self->changes->len;
-        n->change = n->changes_open++ > 0 ? n->change : n->last_change;
+        change_at(self, n->change)->count++;
         g_array_free(value, TRUE);
     }
 }
@@ -119,16 +132,8 @@ static void end_change(final_reads *self, const record *r, bool is_acknowledged)
 {
     node_state *n = &self->of_node[r->node];
     self->last_done = is_acknowledged ? r->number : self->last_done;
-    n->is_uncertain |= !is_acknowledged;
-    if (--n->changes_open > 0) {
-        return;
-    }
-    for (uint32_t i = n->change; i <= n->last_change && !n->is_uncertain; i++) {
-        change *c = &g_array_index(self->changes, change, i - 1);
-        c->is_acknowledged |= c->node == r->node;
-    }
-    n->change = 0;
-    n->is_uncertain = false;
+    change_at(self, n->change)->acknowledged += is_acknowledged;
+    n->change = --n->changes_open > 0 ? n->change : 0;
 }
 
 static void on_indication(final_reads *self, const record *r)
@@ -187,7 +192,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
             continue;
         }
         if (n->read_since > 0 || n->change > 0) {
-            const change *c = &g_array_index(self->changes, change, MAX(n->change, 1) - 1);
+            const change *c = change_at(self, n->change);
             bool reads = n->read_since > 0;
             GString *text = begin(node);
             g_string_append_printf(text, "has not answered %s since %s",
@@ -237,6 +242,40 @@ static GString *find_surplus(const final_reads *self, uint32_t node, GHashTable 
     return NULL;
 }
 
+/* The sentence if the node reads too few values of the batch that begins with `first`, or NULL. */
+static GString *find_missing(const final_reads *self, uint32_t node, const change *first,
+                             GHashTable *seen)
+{
+    const change *missing = NULL;
+    uint32_t found = 0;
+    for (const change *c = first; c && found < first->acknowledged; c = change_at(self, c->next)) {
+        if (g_hash_table_contains(seen, &c->value)) {
+            found++;
+        } else if (missing == NULL) {
+            missing = c;
+        }
+    }
+    if (found == first->acknowledged) {
+        return NULL;
+    }
+    GString *text = begin(node);
+    if (first->acknowledged == first->count) {
+        g_string_append_printf(text,
+                               "does not read %s, which node %" PRIu32
+                               " has acknowledged; its client added it at %s",
+                               value_text_of(&self->texts, missing->value).text, first->node,
+                               duration_format(missing->at).text);
+    } else {
+        g_string_append_printf(text,
+                               "reads %" PRIu32 " of the %" PRIu32
+                               " values that clients of node %" PRIu32
+                               " began to add at %s, but that node has acknowledged %" PRIu32,
+                               found, first->count, first->node, duration_format(first->at).text,
+                               first->acknowledged);
+    }
+    return text;
+}
+
 static GString *judge_set(const final_reads *self, uint32_t node)
 {
     GHashTable *known = g_hash_table_new(g_int64_hash, g_int64_equal);
@@ -246,54 +285,69 @@ static GString *judge_set(const final_reads *self, uint32_t node)
     }
     GString *text = find_surplus(self, node, known, seen);
     for (guint i = 0; i < self->changes->len && text == NULL; i++) {
-        const change *c = &g_array_index(self->changes, change, i);
-        if (c->is_acknowledged && !g_hash_table_contains(seen, &c->value)) {
-            text = begin(node);
-            g_string_append_printf(text,
-                                   "does not read %s, which node %" PRIu32
-                                   " has acknowledged; its client added it at %s",
-                                   value_text_of(&self->texts, c->value).text, c->node,
-                                   duration_format(c->at).text);
-        }
+        text = find_missing(self, node, change_at(self, i + 1), seen);
     }
     g_hash_table_destroy(known);
     g_hash_table_destroy(seen);
     return text;
 }
 
+/* Subtracts from the sums as many additions of the batch as can be without effect. */
+static void omit_additions(final_reads *self, const world *w, const change *first, guint *effort)
+{
+    GArray *numbers = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    for (const change *c = first; c; c = change_at(self, c->next)) {
+        g_array_append_vals(numbers, &c->value, 1);
+    }
+    guint most = first->count - first->acknowledged;
+    self->lacks_sums = !subset_sums_subtract(w, numbers, most, self->sums, effort);
+    self->has_mixed_batch = true;
+    g_array_free(numbers, TRUE);
+}
+
 /* Each addition without an acknowledgement counts or not. */
 static void find_sums(final_reads *self, const world *w)
 {
     GArray *unsure = g_array_new(FALSE, FALSE, sizeof(int64_t));
-    self->sure = 0;
-    for (guint i = 0; i < self->changes->len; i++) {
-        const change *c = &g_array_index(self->changes, change, i);
-        if (c->is_acknowledged) {
-            self->sure += (uint64_t)c->value;
-        } else {
-            g_array_append_vals(unsure, &c->value, 1);
+    self->sure = self->unsure = 0;
+    for (guint i = 1; i <= self->changes->len; i++) {
+        const change *first = change_at(self, i);
+        self->unsure += first->count - first->acknowledged;
+        for (const change *c = first; c && first->count > 0; c = change_at(self, c->next)) {
+            if (first->acknowledged > 0) {
+                self->sure += (uint64_t)c->value;
+            } else {
+                g_array_append_vals(unsure, &c->value, 1);
+            }
         }
     }
-    self->unsure = unsure->len;
     self->sums = map_new();
     self->lacks_sums = !subset_sums(w, unsure, self->sums);
     g_array_free(unsure, TRUE);
+    for (guint i = 1, effort = 0; i <= self->changes->len && !self->lacks_sums; i++) {
+        const change *first = change_at(self, i);
+        if (first->acknowledged > 0 && first->acknowledged < first->count) {
+            omit_additions(self, w, first, &effort);
+        }
+    }
 }
 
 static GString *judge_sum(const final_reads *self, uint32_t node)
 {
     const node_state *n = &self->of_node[node];
     int64_t value = n->values->len > 0 ? g_array_index(n->values, int64_t, 0) : 0;
-    GString *text = NULL;
-    if (!map_get(self->sums, operation_key((int64_t)((uint64_t)value - self->sure)), NULL)) {
-        text = begin(node);
-        g_string_append_printf(text,
-                               "reads %" PRId64 ", but the acknowledged additions make %" PRId64,
-                               value, (int64_t)self->sure);
-        if (self->unsure > 0) {
-            g_string_append_printf(text, ", and %u without an answer do not explain it",
-                                   self->unsure);
-        }
+    if (map_get(self->sums, operation_key((int64_t)((uint64_t)value - self->sure)), NULL)) {
+        return NULL;
+    }
+    GString *text = begin(node);
+    g_string_append_printf(text, "reads %" PRId64 ", but the acknowledged additions ", value);
+    if (self->has_mixed_batch) { /* their sum is not known */
+        g_string_append(text, "make another sum");
+    } else {
+        g_string_append_printf(text, "make %" PRId64, (int64_t)self->sure);
+    }
+    if (self->unsure > 0) {
+        g_string_append_printf(text, ", and %u without an answer do not explain it", self->unsure);
     }
     return text;
 }

@@ -13,10 +13,16 @@ static int ascending(const void *first, const void *second)
 
 static void add_if_new(map *sums, GArray *list, uint64_t sum)
 {
-    map_put(sums, operation_key((int64_t)sum), 1);
+    map_put(sums, operation_key((int64_t)sum), (int64_t)sum);
     if (map_count(sums) > list->len) {
         g_array_append_val(list, sum);
     }
+}
+
+static bool may_continue(const world *w, const map *sums, guint effort)
+{
+    return map_count(sums) <= SUMS_MAX &&
+           effort <= (world_is_interrupted(w) ? INTERRUPTED_EFFORT_MAX : EFFORT_MAX);
 }
 
 bool subset_sums(const world *w, GArray *numbers, map *sums)
@@ -26,8 +32,7 @@ bool subset_sums(const world *w, GArray *numbers, map *sums)
     g_array_sort(numbers, ascending);
     const int64_t *all = (const void *)numbers->data;
     add_if_new(sums, list, 0);
-    while (next < numbers->len && list->len <= SUMS_MAX &&
-           effort <= (world_is_interrupted(w) ? INTERRUPTED_EFFORT_MAX : EFFORT_MAX)) {
+    while (next < numbers->len && may_continue(w, sums, effort)) {
         guint first = next, known = list->len;
         uint64_t group = 0;
         group_max = first > 0 && all[first - 1] == all[first] ? 2 * group_max : 1;
@@ -40,5 +45,50 @@ bool subset_sums(const world *w, GArray *numbers, map *sums)
         effort += known;
     }
     g_array_free(list, TRUE);
+    return next == numbers->len;
+}
+
+/* A sum, and the fewest numbers that must be subtracted to get it. */
+typedef struct difference {
+    uint64_t sum;
+    int64_t count;
+} difference;
+
+typedef struct differences {
+    map *counts;  /* key of a sum -> its count; none: 0 */
+    GArray *list; /* difference: a copy, because each number is subtracted only once */
+} differences;
+
+static void list_difference(void *context, uint64_t key, int64_t sum)
+{
+    differences *all = context;
+    int64_t count;
+    difference d = {(uint64_t)sum, map_get(all->counts, key, &count) ? count : 0};
+    g_array_append_val(all->list, d);
+}
+
+bool subset_sums_subtract(const world *w, const GArray *numbers, guint most, map *sums,
+                          guint *effort)
+{
+    differences all = {map_new(), g_array_new(FALSE, FALSE, sizeof(difference))};
+    guint next = 0;
+    for (; next < numbers->len && may_continue(w, sums, *effort); next++) {
+        g_array_set_size(all.list, 0);
+        map_each(sums, list_difference, &all);
+        for (guint i = 0; i < all.list->len; i++) {
+            difference d = g_array_index(all.list, difference, i);
+            int64_t sum = (int64_t)(d.sum - g_array_index(numbers, uint64_t, next)), count;
+            uint64_t key = operation_key(sum);
+            bool is_better =
+                map_get(all.counts, key, &count) ? d.count + 1 < count : !map_get(sums, key, NULL);
+            if (d.count < most && is_better) {
+                map_put(sums, key, sum);
+                map_put(all.counts, key, d.count + 1);
+            }
+        }
+        *effort += 4 * all.list->len; /* about one unit for each access to a map */
+    }
+    map_free(all.counts);
+    g_array_free(all.list, TRUE);
     return next == numbers->len;
 }
