@@ -1,56 +1,67 @@
 #include "check/dependencies.h"
 
+#define FIRST(d, index) g_array_index((d)->first, guint, index)
+
 void dependencies_init(dependencies *d, guint count)
 {
     d->all = g_array_new(FALSE, FALSE, sizeof(dependency));
-    d->first = g_new0(guint, count + 1);
+    d->first = g_array_set_size(g_array_new(FALSE, TRUE, sizeof(guint)), count);
     d->count = count;
 }
 
 void dependencies_clear(dependencies *d)
 {
     g_array_free(d->all, TRUE);
-    g_free(d->first);
+    g_array_free(d->first, TRUE);
 }
 
 void dependencies_add(dependencies *d, guint from, guint to, unsigned kind, int64_t key)
 {
-    const dependency new = {from, to, d->first[from], kind, key};
-    if (from != to) {
+    if (from != to && from != EMPTY_GROUP) {
+        const dependency new = {from, to, FIRST(d, from), kind, key};
         g_array_append_val(d->all, new);
-        d->first[from] = d->all->len;
+        FIRST(d, from) = d->all->len;
     }
+}
+
+guint dependencies_group(dependencies *d, guint group, guint thing, unsigned kind, int64_t key)
+{
+    guint new = d->first->len;
+    g_array_set_size(d->first, new + 1);
+    dependencies_add(d, group, new, kind, key);
+    dependencies_add(d, thing, new, kind, key);
+    return new;
 }
 
 /* Returns a thing on a cycle; UINT32_MAX: there is none. */
 static guint find_on_cycle(const dependencies *d, unsigned kinds)
 {
     const dependency *all = (const void *)d->all->data;
-    guint removed = 0, found = UINT32_MAX;
-    guint *before = g_new0(guint, d->count + 1), *list = g_new0(guint, d->count + 1);
+    guint count = d->first->len, removed = 0, found = UINT32_MAX;
+    guint *before = g_new0(guint, count + 1), *list = g_new0(guint, count + 1);
     for (guint i = 0; i < d->all->len; i++) {
         before[all[i].to] += (all[i].kind & kinds) != 0;
     }
-    for (guint i = 0; i < d->count; i++) {
+    for (guint i = 0; i < count; i++) {
         if (before[i] == 0) {
             list[removed++] = i;
         }
     }
     for (guint i = 0; i < removed; i++) { /* nothing that is left must be before list[i] */
-        for (guint k = d->first[list[i]]; k > 0; k = all[k - 1].next) {
+        for (guint k = FIRST(d, list[i]); k > 0; k = all[k - 1].next) {
             if ((all[k - 1].kind & kinds) && --before[all[k - 1].to] == 0) {
                 list[removed++] = all[k - 1].to;
             }
         }
     }
-    if (removed < d->count) { /* of those that are left, each has another one before it */
+    if (removed < count) { /* of those that are left, each has another one before it */
         for (guint i = 0; i < d->all->len; i++) {
             if ((all[i].kind & kinds) && before[all[i].from] > 0) {
                 list[all[i].to] = all[i].from;
                 found = all[i].to;
             }
         }
-        for (guint i = 0; i < d->count; i++) {
+        for (guint i = 0; i < count || found >= d->count; i++) {
             found = list[found];
         }
     }
@@ -59,35 +70,62 @@ static guint find_on_cycle(const dependencies *d, unsigned kinds)
     return found;
 }
 
-/* For each thing, index + 1 of the dependency by which `start` reaches it; 0: none. `start` is on a
- * cycle, so it reaches itself. */
+typedef struct walk {
+    const dependencies *d;
+    guint *reached_by; /* see reach() */
+    GArray *now;       /* guint: the things that were reached, in this order */
+    GArray *ahead;     /* guint: things and groups, only for follow() */
+} walk;
+
+/* Reaches the end of dependency number k - 1, or all things that are after this group. */
+static void follow(walk *w, guint k)
+{
+    const dependency *all = (const void *)w->d->all->data;
+    g_array_set_size(w->ahead, 0);
+    g_array_append_vals(w->ahead, &all[k - 1].to, 1);
+    for (guint i = 0; i < w->ahead->len; i++) {
+        guint to = g_array_index(w->ahead, guint, i);
+        if (w->reached_by[to] > 0) {
+            continue;
+        }
+        w->reached_by[to] = k;
+        if (to < w->d->count) {
+            g_array_append_val(w->now, to);
+            continue;
+        }
+        for (guint next = FIRST(w->d, to); next > 0; next = all[next - 1].next) {
+            g_array_append_vals(w->ahead, &all[next - 1].to, 1);
+        }
+    }
+}
+
+/* For each thing, index + 1 of the last dependency from a thing on the way from `start`; 0: none.
+ * `start` is on a cycle, so it reaches itself. */
 static guint *reach(const dependencies *d, guint start, unsigned kinds, unsigned avoided)
 {
     const dependency *all = (const void *)d->all->data;
-    guint *reached_by = g_new0(guint, d->count);
-    GArray *now = g_array_new(FALSE, FALSE, sizeof(guint));
+    walk w = {.d = d,
+              .reached_by = g_new0(guint, d->first->len),
+              .now = g_array_new(FALSE, FALSE, sizeof(guint)),
+              .ahead = g_array_new(FALSE, FALSE, sizeof(guint))};
     GArray *later = g_array_new(FALSE, FALSE, sizeof(guint)); /* those to be avoided: index + 1 */
-    g_array_append_val(now, start);
-    for (guint i = 0, next = 0; reached_by[start] == 0; i++) {
-        while (i == now->len) {
-            guint k = g_array_index(later, guint, next++);
-            if (reached_by[all[k - 1].to] == 0) {
-                reached_by[all[k - 1].to] = k;
-                g_array_append_val(now, all[k - 1].to);
-            }
+    g_array_append_val(w.now, start);
+    for (guint i = 0, next = 0; w.reached_by[start] == 0; i++) {
+        while (i == w.now->len) {
+            follow(&w, g_array_index(later, guint, next++));
         }
-        for (guint k = d->first[g_array_index(now, guint, i)]; k > 0; k = all[k - 1].next) {
+        for (guint k = FIRST(d, g_array_index(w.now, guint, i)); k > 0; k = all[k - 1].next) {
             if (all[k - 1].kind & kinds & avoided) {
                 g_array_append_val(later, k);
-            } else if ((all[k - 1].kind & kinds) && reached_by[all[k - 1].to] == 0) {
-                reached_by[all[k - 1].to] = k;
-                g_array_append_val(now, all[k - 1].to);
+            } else if (all[k - 1].kind & kinds) {
+                follow(&w, k);
             }
         }
     }
-    g_array_free(now, TRUE);
+    g_array_free(w.now, TRUE);
+    g_array_free(w.ahead, TRUE);
     g_array_free(later, TRUE);
-    return reached_by;
+    return w.reached_by;
 }
 
 GArray *dependencies_cycle(const dependencies *d, unsigned kinds, unsigned avoided)
@@ -104,8 +142,10 @@ GArray *dependencies_cycle(const dependencies *d, unsigned kinds, unsigned avoid
     GArray *cycle = g_array_new(FALSE, FALSE, sizeof(dependency));
     at = first;
     do { /* from the last one to the first */
-        g_array_prepend_val(cycle, all[reached_by[at] - 1]);
-        at = all[reached_by[at] - 1].from;
+        dependency step = all[reached_by[at] - 1];
+        step.to = at; /* instead of a group */
+        g_array_prepend_val(cycle, step);
+        at = step.from;
     } while (at != first);
     g_free(reached_by);
     return cycle;

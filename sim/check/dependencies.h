@@ -16,9 +16,9 @@ typedef struct dependency {
 } dependency;
 
 typedef struct dependencies {
-    GArray *all;  /* dependency */
-    guint *first; /* by thing: index + 1 of its first one; 0: none */
-    guint count;  /* of things */
+    GArray *all;   /* dependency */
+    GArray *first; /* guint, by thing and then by group: index + 1 of its first one; 0: none */
+    guint count;   /* of things */
 } dependencies;
 
 void dependencies_init(dependencies *d, guint count);
@@ -26,6 +26,14 @@ void dependencies_clear(dependencies *d);
 
 /* Adds one; nothing depends on itself. */
 void dependencies_add(dependencies *d, guint from, guint to, unsigned kind, int64_t key);
+
+/* A group stands for many things: as `from` of dependencies_add(), it puts them all before `to`,
+ * which must not be one of them. So n things before m others need n + m dependencies, not n * m. */
+#define EMPTY_GROUP UINT32_MAX
+
+/* Returns a new group with the things of `group` and one more. All calls with these groups must
+ * have the same `kind` and `key`. */
+guint dependencies_group(dependencies *d, guint group, guint thing, unsigned kind, int64_t key);
 
 /* A cycle of dependencies of these kinds, with few of the kind `avoided`: GArray of dependency, in
  * order from the lowest thing. The caller frees it. NULL: there is none. */

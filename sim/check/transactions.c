@@ -111,6 +111,7 @@ static GHashTable *find_writers(transactions *self)
 typedef struct list {
     const part *longest; /* that was read; NULL: none */
     GArray *parts;       /* guint: their indices */
+    guint checked;       /* so many values of the longest one are known to be right */
 } list;
 
 static void free_list(void *l)
@@ -201,19 +202,23 @@ static int64_t appended_before(const transactions *self, guint index)
     return 0;
 }
 
-static void check_list(transactions *self, guint index, GHashTable *writers, const part *longest)
+static void check_list(transactions *self, guint index, GHashTable *writers, list *l)
 {
     const part *p = PART(self, index);
     guint writer = 0;
     for (guint i = 0; i < p->length && self->wrong.record == 0; i++) {
         int64_t value = VALUE(self, p->first + i);
+        bool is_in_order = value == VALUE(self, l->longest->first + i);
         writer = writer_of(writers, p->key, value);
+        if (is_in_order && i < l->checked) {
+            continue;
+        }
         int64_t before = writer > 0 ? appended_before(self, writer - 1) : 0;
         if (writer == 0) {
             report_list(self, p, "", "with a value that no client has appended:", value);
         } else if (contains(self, p, i, value)) {
             report_list(self, p, "", "with two times the value", value);
-        } else if (value != VALUE(self, longest->first + i)) {
+        } else if (!is_in_order) {
             report_list(self, p, "G0: ", "in another order than other transactions, from the value",
                         value);
         } else if (before != 0 && !contains(self, p, i, before)) {
@@ -221,6 +226,7 @@ static void check_list(transactions *self, guint index, GHashTable *writers, con
                         "with a later append of a transaction, but not after its value", before);
         } else {
             TRANSACTION(self, PART(self, writer - 1)->transaction)->is_committed = true;
+            l->checked = i + 1;
         }
     }
     if (self->wrong.record == 0) {
@@ -241,19 +247,29 @@ static guint appender(const transactions *self, GHashTable *writers, const part 
     return PART(self, writer - 1)->transaction;
 }
 
-/* Nobody has read this value, so it was appended after all that somebody has read. */
-static void depend_on_unread(transactions *self, GHashTable *writers, const list *l,
-                             const part *new)
+/* If nobody has read a value, it was appended after all that somebody has read. */
+static bool is_unread(const transactions *self, const list *l, const part *p)
 {
-    const part *all = l->longest;
-    if (all->length > 0) {
-        dependencies_add(&self->dependencies, appender(self, writers, all, all->length - 1),
-                         new->transaction, WW, new->key);
-    }
+    return p->value != 0 && TRANSACTION(self, p->transaction)->is_committed &&
+           !contains(self, l->longest, l->longest->length, p->value);
+}
+
+/* The readers of the longest list are before all other transactions with an unread value. This adds
+ * the pairs whose reader began first, or with `backwards` the other pairs. */
+static void depend_on_unread(transactions *self, const list *l, bool backwards)
+{
+    guint readers = EMPTY_GROUP, others = EMPTY_GROUP, current = 0;
     for (guint i = 0; i < l->parts->len; i++) {
-        const part *p = PART(self, g_array_index(l->parts, guint, i));
-        if (p->has_result && p->length == all->length) {
-            dependencies_add(&self->dependencies, p->transaction, new->transaction, RW, new->key);
+        guint index = backwards ? l->parts->len - 1 - i : i;
+        const part *p = PART(self, g_array_index(l->parts, guint, index));
+        if (p->transaction != current) {
+            current = p->transaction;
+            others = readers;
+        }
+        if (p->has_result && p->length == l->longest->length) {
+            readers = dependencies_group(&self->dependencies, readers, current, RW, p->key);
+        } else if (is_unread(self, l, p)) {
+            dependencies_add(&self->dependencies, others, current, RW, p->key);
         }
     }
 }
@@ -275,39 +291,31 @@ static void depend_on_list(transactions *self, GHashTable *writers, const list *
             dependencies_add(&self->dependencies, p->transaction,
                              appender(self, writers, all, p->length), RW, p->key);
         }
-        if (p->value != 0 && TRANSACTION(self, p->transaction)->is_committed &&
-            !contains(self, all, all->length, p->value)) {
-            depend_on_unread(self, writers, l, p);
+        if (all->length > 0 && is_unread(self, l, p)) {
+            dependencies_add(&self->dependencies, appender(self, writers, all, all->length - 1),
+                             p->transaction, WW, p->key);
         }
     }
+    depend_on_unread(self, l, false);
+    depend_on_unread(self, l, true);
 }
 
-/* From each transaction that has ended before this one begins; but not if a third one was between
- * them. The order of what happens at one instant is known only for the same node. */
+/* From each transaction that has ended before this one begins. The order of what happens at one
+ * instant is known only for the same node. */
 static void depend_on_time(transactions *self)
 {
     const GArray *ended = self->history.ended;
-    int64_t *latest = g_new(int64_t, ended->len + 1); /* begin of those that have ended before */
     /* index + 1 of the last transaction with an answer */
     guint *last_of_node = g_new0(guint, self->history.reader.nodes);
-    guint count = 0;
-    latest[0] = -1;
-    for (guint i = 0; i < ended->len; i++) {
-        latest[i + 1] = MAX(latest[i], TRANSACTION(self, g_array_index(ended, guint, i))->begin_at);
-    }
+    guint count = 0, earlier = EMPTY_GROUP;
     for (guint to = 0; to < self->history.all->len; to++) {
         const transaction *t = TRANSACTION(self, to);
         while (count < ended->len &&
                TRANSACTION(self, g_array_index(ended, guint, count))->end_at < t->begin_at) {
-            count++;
+            guint from = g_array_index(ended, guint, count++);
+            earlier = dependencies_group(&self->dependencies, earlier, from, RT, 0);
         }
-        for (guint i = count; i > 0; i--) {
-            guint from = g_array_index(ended, guint, i - 1);
-            if (TRANSACTION(self, from)->end_at < latest[count]) {
-                break;
-            }
-            dependencies_add(&self->dependencies, from, to, RT, 0);
-        }
+        dependencies_add(&self->dependencies, earlier, to, RT, 0);
         guint last = last_of_node[t->node];
         if (last > 0 && TRANSACTION(self, last - 1)->end_at == t->begin_at) {
             dependencies_add(&self->dependencies, last - 1, to, RT, 0);
@@ -315,7 +323,6 @@ static void depend_on_time(transactions *self)
         last_of_node[t->node] = t->end > 0 ? to + 1 : last;
     }
     g_free(last_of_node);
-    g_free(latest);
 }
 
 /* -------------------------------------------------------------------------------------- words */
@@ -390,8 +397,7 @@ static void judge(transactions *self, unsigned kinds, finding *result)
     GHashTable *writers = find_writers(self), *lists = find_lists(self);
     for (guint i = 0; i < self->history.parts->len && self->wrong.record == 0; i++) {
         if (PART(self, i)->has_result) {
-            const list *l = g_hash_table_lookup(lists, &PART(self, i)->key);
-            check_list(self, i, writers, l->longest);
+            check_list(self, i, writers, g_hash_table_lookup(lists, &PART(self, i)->key));
         } else if (PART(self, i)->value == 0 &&
                    TRANSACTION(self, PART(self, i)->transaction)->end) {
             report_list(self, PART(self, i), "", "but its answer has no result for list",

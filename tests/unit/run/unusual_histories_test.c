@@ -64,6 +64,19 @@ Test (unusual_histories, many_transactions_at_one_instant_need_little_memory) {
                    "strictly_serializable", VERDICT_VIOLATED);
 }
 
+/* With a dependency for each pair, this would need 10 GB. */
+Test (unusual_histories, many_reads_before_many_appends_need_little_memory) {
+    expect_verdict("local numbers = { values = list(8, 0) }\n"
+                   "return scenario { nodes = 1, processes = { process(0, function(p) "
+                   "for i = -20000, 20000 do p:ask('TXN', { values = { 1, math.max(i, 0) } }) end "
+                   "end) }, run = algorithm { name = 'a', promises = { 'strictly_serializable' }, "
+                   "requests = { TXN = numbers }, indications = { TXN_OK = numbers }, "
+                   "answers = { TXN = 'TXN_OK' }, on_request = { TXN = function(me, m) "
+                   "me:indicate('TXN_OK', { values = m.values[2] == 0 and { 0 } or {} }) "
+                   "end } } {} }",
+                   "strictly_serializable", VERDICT_HOLDS);
+}
+
 #define STREAMS                                                                                    \
     "SEND = { stream = 0, value = 0 }, POLL = v(list(8, 0))",                                      \
         "SEND_OK = v(0), POLL_OK = v(list(8, 0))"
