@@ -28,19 +28,20 @@ local two_phase = algorithm {
   on_request = { BEGIN = function(me) me.phase = "uncertain"; me:broadcast("PREPARE") end },
   on_message = {
     PREPARE = function(me, m)
-      me.phase = "uncertain"
-      me:send(m.from, "VOTE", { yes = true })
+      if me.phase == "idle" then me.phase = "uncertain" end
+      me:send(m.from, "VOTE", { yes = me.phase ~= "aborted" })
       if ask then me:arm("patience", "4s") end
     end,
     VOTE = function(me, m)
       me.votes[m.from] = m.yes
-      if me.votes:count() == me.nodes - 1 then
-        me:broadcast("DECISION", { commit = true })
-        decide(me, true)
+      if not m.yes or me.votes:count() == me.nodes - 1 then
+        me:broadcast("DECISION", { commit = m.yes })
+        decide(me, m.yes)
       end
     end,
     DECISION = function(me, m) decide(me, m.commit) end,
     WHAT = function(me, m)
+      if me.phase == "idle" then decide(me, false) end -- so it will vote no
       if me.phase ~= "uncertain" then
         me:send(m.from, "DECISION", { commit = me.phase == "committed" })
       end

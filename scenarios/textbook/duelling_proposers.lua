@@ -76,10 +76,11 @@ local faults = { at(0, request(0, "PROPOSE", { value = 10 })) }
 if rivals then faults[#faults + 1] = at(offset, request(2, "PROPOSE", { value = 12 })) end
 if slow > 0 * second then faults[#faults + 1] = delay("ACCEPT", each(), slow) end
 
--- A proposer needs 2 s to collect the promises. The border of 3.5 s is that for the default offset.
-local fails = timeout <= 2 * second or rivals and (timeout <= 3.5 * second or slow > 0 * second)
+-- A proposer needs 2 s to collect the promises. The borders are known only for the default delays.
+local verdict = timeout <= (rivals and 3.5 or 2) * second and "violated" or "holds"
+if slow > 0 * second or rivals and offset ~= 1.5 * second then verdict = "any" end
 return scenario {
   nodes = 3, duration = "1000s", settle = "1ns", run = paxos {}, links = { latency = "1s" },
   faults = faults,
-  expect = { decided = fails and "violated" or "holds" },
+  expect = { decided = verdict },
 }

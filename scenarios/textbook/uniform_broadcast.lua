@@ -53,14 +53,14 @@ property("uniform_agreement", "what any node delivers, all live nodes deliver", 
   end
 end)
 
+local nodes = param("nodes", 5)
 local faults = { at(0, request(0, "BROADCAST", { value = 7 })) }
 if die then
   faults = {
-    faults[1], drop("DATA", each(), { from = 1 }), drop("DATA", nth(2, 100), { from = 0 }),
+    faults[1], drop("DATA", each(), { from = 1 }), drop("DATA", nth(2, nodes), { from = 0 }),
     when("DATA", crash(0), crash(1)),
   }
 end
-local nodes = param("nodes", 5)
 local is_safe = uniform and nodes > 3 -- the majority must survive
 return scenario {
   nodes = nodes, duration = "60s", run = reliable {}, links = { latency = "1s" },
