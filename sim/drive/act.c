@@ -14,9 +14,8 @@
 #include "drive/fault_internal.h"
 
 #include "base/duration.h"
-#include "base/service.h"
 
-static node_mark *mark_of(const faults *f, world *w, uint32_t node)
+node_mark *fault_mark_of(const faults *f, world *w, uint32_t node)
 {
     fault_state *s = fault_state_of(f, w);
     node_mark *marks =
@@ -42,48 +41,6 @@ static uint32_t id_of(uint64_t bits)
     return id == ID_MASK ? NOBODY : id;
 }
 
-/* An answer names its access by the tag, so no two pending accesses of a node may have the same. */
-static uint32_t free_tag(const faults *f, node_mark *mark)
-{
-    if (mark->accesses++ > 0) {
-        return FAULT_TAGS + ++mark->overlaps;
-    }
-    return f->config.has_clients ? FAULT_TAGS : 0;
-}
-
-static bool is_access(const world *w, uint32_t component, uint32_t op, size_t size)
-{
-    return component == world_component(w, DASIM_MEMORY) && op < DASIM_OWN &&
-           size == sizeof(dasim_access);
-}
-
-void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
-                     const void *arg, size_t size)
-{
-    const faults *f = self;
-    node_mark *mark = mark_of(f, w, node);
-    if (mark->accesses > 0 && is_access(w, component, op, size)) {
-        uint32_t tag = ((const dasim_access *)arg)->tag;
-        mark->accesses -= tag >= FAULT_TAGS || (tag == 0 && !f->config.has_clients);
-    }
-}
-
-static void make_request(const faults *f, world *w, uint32_t node, uint32_t index)
-{
-    const kept_request *kept = &g_array_index(f->requests, kept_request, index);
-    const client_request *r = &kept->request;
-    mark_of(f, w, node)->requests--;
-    fault_state_of(f, w)->progress[kept->fault].effect = EFFECT_DONE;
-    fault_state_of(f, w)->progress[kept->fault].made++;
-    dasim_access access;
-    const void *argument = r->argument;
-    if (is_access(w, r->component, r->op, r->size)) {
-        argument = memcpy(&access, r->argument, sizeof access);
-        access.tag = access.tag != 0 ? access.tag : free_tag(f, mark_of(f, w, node));
-    }
-    world_request(w, node, r->component, r->op, argument, r->size);
-}
-
 bool fault_is_over(const faults *f, world *w, int64_t until)
 {
     bool has_end = until > 0 && until < INT64_MAX;
@@ -95,22 +52,22 @@ void fault_end(faults *f, world *w, uint64_t data)
     uint32_t a = id_of(data >> ID_BITS), number = (uint32_t)data & ID_MASK;
     switch (data >> 2 * ID_BITS) {
     case END_CRASH:
-        if (fault_is_over(f, w, mark_of(f, w, a)->down_until)) {
+        if (fault_is_over(f, w, fault_mark_of(f, w, a)->down_until)) {
             world_recover(w, a);
         }
         break;
     case END_PAUSE:
-        if (fault_is_over(f, w, mark_of(f, w, a)->paused_until)) {
+        if (fault_is_over(f, w, fault_mark_of(f, w, a)->paused_until)) {
             world_resume(w, a);
         }
         break;
     case END_SLOW:
-        if ((mark_of(f, w, a)->slows & ID_MASK) == number) {
+        if ((fault_mark_of(f, w, a)->slows & ID_MASK) == number) {
             world_slow(w, a, 0);
         }
         break;
     case END_DISK:
-        if ((mark_of(f, w, a)->disks & ID_MASK) == number) {
+        if ((fault_mark_of(f, w, a)->disks & ID_MASK) == number) {
             world_disk(w, a, &(disk_config){0});
         }
         break;
@@ -123,7 +80,7 @@ void fault_end(faults *f, world *w, uint64_t data)
         }
         break;
     case CLIENT_REQUEST:
-        make_request(f, w, a, number);
+        fault_make_request(f, w, a, number);
         break;
     default:
         if ((fault_state_of(f, w)->partitions & ID_MASK) == number) {
@@ -140,7 +97,7 @@ alarm_kind alarm_kind_of(uint64_t data)
 
 void fault_crashed(faults *f, world *w, uint32_t node)
 {
-    node_mark *mark = mark_of(f, w, node);
+    node_mark *mark = fault_mark_of(f, w, node);
     if (mark->in_broadcast > 0) {
         fault_state_of(f, w)->done++;
         fault_state_of(f, w)->progress[mark->in_broadcast - 1].effect = EFFECT_DONE;
@@ -165,109 +122,9 @@ bool action_has_end(const action *a)
     return ends && a->lasts > 0;
 }
 
-/* ---------------------------------------------------------------------------------- targets */
-
-bool faults_follow_election(const world_config *config)
-{
-    bool has_election = false;
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        has_election |= algorithm_provides(config->stack[i].algorithm, DASIM_ELECTION);
-    }
-    return has_election && world_role_values(config, ROLE_LEADER) == 0;
-}
-
-void fault_elected(faults *f, world *w, const record *r)
-{
-    dasim_leader named;
-    if (r->type == DASIM_LEADER && r->size == sizeof named) {
-        memcpy(&named, r->body, sizeof named);
-        mark_of(f, w, r->node)->leads = named.leader == r->node;
-    }
-}
-
-static uint32_t node_with_role(const faults *f, world *w, const target *t)
-{
-    if (f->election == STACK_MAX || t->number > 0 || strcmp(t->role, ROLE_LEADER) != 0) {
-        return world_role(w, t->role, t->number);
-    }
-    uint32_t node = 0;
-    while (node < world_nodes(w) && !mark_of(f, w, node)->leads) {
-        node++;
-    }
-    return node < world_nodes(w) ? node : NOBODY;
-}
-
-/* Returns true if the node can be a random target of the action. */
-static bool is_candidate(const world *w, const action *a, uint32_t node, uint32_t except)
-{
-    if (a->kind == ACTION_RECOVER) {
-        return !world_is_up(w, node);
-    }
-    if (a->kind == ACTION_RESUME) {
-        return world_is_paused(w, node);
-    }
-    if (a->kind == ACTION_PARTITION && a->groups[node] != a->others) {
-        return false;
-    }
-    return world_is_up(w, node) && node != except;
-}
-
-static uint32_t random_node(world *w, const action *a, uint32_t except, fault_progress *p,
-                            uint64_t who)
-{
-    uint32_t nodes = world_nodes(w), count = 0;
-    for (uint32_t i = 0; i < nodes; i++) {
-        count += is_candidate(w, a, i, except);
-    }
-    if (count == 0) {
-        return NOBODY;
-    }
-    uint64_t left = world_choose(w, PURPOSE_TARGET, who, p->draws++, count);
-    for (uint32_t i = 0; i < nodes; i++) {
-        if (is_candidate(w, a, i, except) && left-- == 0) {
-            return i;
-        }
-    }
-    return NOBODY;
-}
-
-/* Determines the node of a target; false: there is none. TARGET_ANY gives NOBODY, which means all
- * nodes. */
-static bool resolve(const faults *f, world *w, const action *a, const target *t,
-                    const occasion *event, uint32_t except, fault_progress *p, uint64_t who,
-                    uint32_t *node)
-{
-    switch (t->kind) {
-    case TARGET_NODE:
-        *node = t->number;
-        break;
-    case TARGET_ANY:
-        *node = NOBODY;
-        return true;
-    case TARGET_ROLE:
-        *node = node_with_role(f, w, t);
-        break;
-    case TARGET_RANDOM:
-        *node = random_node(w, a, except, p, who);
-        break;
-    case TARGET_SENDER:
-        *node = event->sender;
-        break;
-    case TARGET_RECEIVER:
-        *node = event->receiver;
-        break;
-    case TARGET_SELF:
-        *node = event->self;
-        break;
-    default:
-        *node = fault_state_of(f, w)->last - 1; /* 0 - 1 is NOBODY */
-    }
-    return *node < world_nodes(w);
-}
-
 /* ---------------------------------------------------------------------------------- actions */
 
-static void had_effect(fault_progress *p, fault_effect effect)
+void fault_had_effect(fault_progress *p, fault_effect effect)
 {
     p->effect = MAX(p->effect, effect);
 }
@@ -297,15 +154,15 @@ static void last_until(faults *f, world *w, const action *a, uint32_t node, bool
 static void crash(faults *f, world *w, const action *a, uint32_t node, fault_progress *p)
 {
     bool up = world_is_up(w, node);
-    node_mark *mark = mark_of(f, w, node);
+    node_mark *mark = fault_mark_of(f, w, node);
     fault_progress *all = fault_state_of(f, w)->progress;
     if (up && mark->in_broadcast > 0 && &all[mark->in_broadcast - 1] != p) {
-        had_effect(&all[mark->in_broadcast - 1], EFFECT_REPLACED);
+        fault_had_effect(&all[mark->in_broadcast - 1], EFFECT_REPLACED);
     }
     if (up && a->in_broadcast) {
         mark->down_for = a->lasts;
         mark->in_broadcast = (uint32_t)(p - all) + 1;
-        had_effect(p, EFFECT_IS_PENDING);
+        fault_had_effect(p, EFFECT_IS_PENDING);
         world_crash_in_broadcast(w, node, a->sends, a->immediately, a->lose_stable);
         return;
     }
@@ -322,13 +179,13 @@ static void pause(faults *f, world *w, const action *a, uint32_t node)
     if (world_is_up(w, node)) {
         bool begins = !world_is_paused(w, node);
         world_pause(w, node);
-        last_until(f, w, a, node, begins, &mark_of(f, w, node)->paused_until);
+        last_until(f, w, a, node, begins, &fault_mark_of(f, w, node)->paused_until);
     }
 }
 
 static void slow(faults *f, world *w, const action *a, uint32_t node)
 {
-    uint32_t number = ++mark_of(f, w, node)->slows;
+    uint32_t number = ++fault_mark_of(f, w, node)->slows;
     uint64_t before = world_records(w);
     world_slow(w, node, a->amount);
     if (a->lasts > 0) {
@@ -339,71 +196,11 @@ static void slow(faults *f, world *w, const action *a, uint32_t node)
 
 static void disk(faults *f, world *w, const action *a, uint32_t node)
 {
-    uint32_t number = ++mark_of(f, w, node)->disks;
+    uint32_t number = ++fault_mark_of(f, w, node)->disks;
     world_disk(w, node, &a->disk);
     if (a->lasts > 0) {
         fault_end_after(f, w, a->lasts, END_DISK, node, number);
     }
-}
-
-/* Returns its index + 1. A fault has only one request; those of functions differ in their argument.
- */
-static uint32_t keep_request(const faults *f, const kept_request *kept)
-{
-    const void *key = kept->fault < f->config.fault_count
-                          ? (const void *)&f->config.faults[kept->fault]
-                          : kept->request.argument;
-    uint32_t number = GPOINTER_TO_UINT(g_hash_table_lookup(f->request_index, key));
-    if (number == 0) {
-        g_array_append_val(f->requests, *kept);
-        number = f->requests->len;
-        g_hash_table_insert(f->request_index, (void *)(uintptr_t)key, GUINT_TO_POINTER(number));
-    }
-    return number;
-}
-
-void faults_continue(faults *f, const faults *before)
-{
-    for (guint i = 0; i < before->requests->len; i++) {
-        keep_request(f, &g_array_index(before->requests, kept_request, i));
-    }
-}
-
-static void request(const faults *f, world *w, uint32_t node, const client_request *r,
-                    fault_progress *p)
-{
-    p->requests++;
-    if (!world_is_up(w, node)) {
-        return;
-    }
-    const kept_request kept = {*r, (uint32_t)(p - fault_state_of(f, w)->progress)};
-    uint32_t number = keep_request(f, &kept);
-    uint64_t data = (uint64_t)CLIENT_REQUEST << 2 * ID_BITS | (uint64_t)node << ID_BITS;
-    data |= number - 1;
-    const dasim_algorithm *asked = world_config_of(w)->stack[r->component].algorithm;
-    if (world_is_paused(w, node) &&
-        operation_answers(asked, r->op) > 0) { /* for its response time */
-        world_waiting_alarm(w, f->driver, node, data, "a request waits for the end of the pause");
-    } else {
-        world_alarm(w, f->driver, world_now(w), node, data);
-    }
-    mark_of(f, w, node)->requests++;
-    had_effect(p, EFFECT_IS_PENDING);
-}
-
-bool faults_request_waits(const faults *f, world *w)
-{
-    bool waits = false;
-    for (uint32_t node = 0; f->requests->len > 0 && node < world_nodes(w) && !waits; node++) {
-        waits = mark_of(f, w, node)->requests > 0 && world_is_paused(w, node);
-    }
-    for (guint i = 0; i < f->requests->len && !waits; i++) {
-        const client_request *r = &g_array_index(f->requests, kept_request, i).request;
-        const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
-        waits = r->op < DASIM_OWN ? !algorithm_provides(a, DASIM_ELECTION)
-                                  : operation_answers(a, r->op) > 0;
-    }
-    return waits;
 }
 
 static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fault_progress *p)
@@ -431,7 +228,7 @@ static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fau
         world_clock_step(w, node, a->amount);
         break;
     case ACTION_REQUEST:
-        request(f, w, node, &a->request, p);
+        fault_request(f, w, node, &a->request, p);
         break;
     default:
         if (!a->keeps_larger || ABS(a->amount) > ABS(world_clock_own_drift(w, node))) {
@@ -453,9 +250,9 @@ static bool choose_members(faults *f, world *w, action *a, const occasion *event
             if ((m->who.kind == TARGET_RANDOM) != randoms) {
                 continue;
             }
-            if (!resolve(f, w, a, &m->who, event, NOBODY, p, who, &node)) {
+            if (!fault_find_target(f, w, a, &m->who, event, NOBODY, p, who, &node)) {
                 p->member = i;
-                had_effect(p, EFFECT_NO_TARGET);
+                fault_had_effect(p, EFFECT_NO_TARGET);
                 return false;
             }
             f->groups[node] = m->group;
@@ -522,19 +319,19 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
 {
     bool links = a->kind == ACTION_CUT || a->kind == ACTION_MEND || a->kind == ACTION_QUALITY;
     uint32_t first, second = NOBODY;
-    if (!resolve(f, w, a, &a->who, event, NOBODY, p, who, &first)) {
-        had_effect(p, EFFECT_NO_TARGET);
+    if (!fault_find_target(f, w, a, &a->who, event, NOBODY, p, who, &first)) {
+        fault_had_effect(p, EFFECT_NO_TARGET);
         return;
     }
-    if (links && !resolve(f, w, a, &a->whom, event, first, p, who, &second)) {
-        had_effect(p, EFFECT_NO_PEER);
+    if (links && !fault_find_target(f, w, a, &a->whom, event, first, p, who, &second)) {
+        fault_had_effect(p, EFFECT_NO_PEER);
         return;
     }
     if (links && names_no_link(w, a)) {
-        had_effect(p, EFFECT_NO_LINK);
+        fault_had_effect(p, EFFECT_NO_LINK);
         return;
     }
-    had_effect(p, needs_state(a->kind) ? EFFECT_NO_CHANGE : EFFECT_DONE);
+    fault_had_effect(p, needs_state(a->kind) ? EFFECT_NO_CHANGE : EFFECT_DONE);
     replace_by_node(&a->who, first);
     replace_by_node(&a->whom, second);
     if (first != NOBODY) {
@@ -591,12 +388,12 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
         world_heal(w);
         break;
     case ACTION_CALL:
-        had_effect(p, EFFECT_DONE);
+        fault_had_effect(p, EFFECT_DONE);
         f->config.call(f->config.context, w, a->function);
         return; /* its own actions are counted separately */
     case ACTION_KILL: {
         bool found = f->config.kill(f->config.context, w, a->process) > 0;
-        had_effect(p, found ? EFFECT_DONE : EFFECT_NO_TARGET);
+        fault_had_effect(p, found ? EFFECT_DONE : EFFECT_NO_TARGET);
         state->done += found;
         log_action(f, w, a, who);
         return; /* the records follow */
@@ -605,7 +402,7 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
         act_on_targets(f, w, a, event, p, who);
     }
     state->done += world_records(w) != before; /* every change writes a record */
-    had_effect(p, state->done > done ? EFFECT_DONE : EFFECT_NONE);
+    fault_had_effect(p, state->done > done ? EFFECT_DONE : EFFECT_NONE);
     if (state->done > done || a->in_broadcast || a->kind == ACTION_REQUEST) {
         log_action(f, w, a, who);
     }

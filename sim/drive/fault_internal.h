@@ -131,12 +131,30 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
 void fault_end(faults *f, world *w, uint64_t data);
 /* A node has crashed. If this was a planned crash in a broadcast, its end is planned now. */
 void fault_crashed(faults *f, world *w, uint32_t node);
+bool action_has_end(const action *a);
+node_mark *fault_mark_of(const faults *f, world *w, uint32_t node);
+void fault_had_effect(fault_progress *p, fault_effect effect);
+
+/* ---------------------------------------------------------------------------- act_targets.c */
+
+/* Determines the node of a target; false: there is none. TARGET_ANY gives NOBODY, which means all
+ * nodes. */
+bool fault_find_target(const faults *f, world *w, const action *a, const target *t,
+                       const occasion *event, uint32_t except, fault_progress *p, uint64_t who,
+                       uint32_t *node);
+/* The record is an indication of `election`. */
+void fault_elected(faults *f, world *w, const record *r);
+
+/* --------------------------------------------------------------------------- act_requests.c */
+
+/* Sets the alarm for a request, if the node is up. */
+void fault_request(const faults *f, world *w, uint32_t node, const client_request *r,
+                   fault_progress *p);
+/* At this alarm. `index`: in `requests`. */
+void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index);
 /* on_indication of the driver. */
 void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
                      const void *arg, size_t size);
-/* The record is an indication of `election`. */
-void fault_elected(faults *f, world *w, const record *r);
-bool action_has_end(const action *a);
 
 /* ------------------------------------------------------------------------------ act_links.c */
 

@@ -1,0 +1,106 @@
+/* Requests that faults make, as a client would. Each is an alarm of its node (see act.c). */
+#include "drive/fault_internal.h"
+
+#include "base/service.h"
+
+/* An answer names its access by the tag, so no two pending accesses of a node may have the same. */
+static uint32_t free_tag(const faults *f, node_mark *mark)
+{
+    if (mark->accesses++ > 0) {
+        return FAULT_TAGS + ++mark->overlaps;
+    }
+    return f->config.has_clients ? FAULT_TAGS : 0;
+}
+
+static bool is_access(const world *w, uint32_t component, uint32_t op, size_t size)
+{
+    return component == world_component(w, DASIM_MEMORY) && op < DASIM_OWN &&
+           size == sizeof(dasim_access);
+}
+
+void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
+                     const void *arg, size_t size)
+{
+    const faults *f = self;
+    node_mark *mark = fault_mark_of(f, w, node);
+    if (mark->accesses > 0 && is_access(w, component, op, size)) {
+        uint32_t tag = ((const dasim_access *)arg)->tag;
+        mark->accesses -= tag >= FAULT_TAGS || (tag == 0 && !f->config.has_clients);
+    }
+}
+
+void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index)
+{
+    const kept_request *kept = &g_array_index(f->requests, kept_request, index);
+    const client_request *r = &kept->request;
+    fault_mark_of(f, w, node)->requests--;
+    fault_state_of(f, w)->progress[kept->fault].effect = EFFECT_DONE;
+    fault_state_of(f, w)->progress[kept->fault].made++;
+    dasim_access access;
+    const void *argument = r->argument;
+    if (is_access(w, r->component, r->op, r->size)) {
+        argument = memcpy(&access, r->argument, sizeof access);
+        access.tag = access.tag != 0 ? access.tag : free_tag(f, fault_mark_of(f, w, node));
+    }
+    world_request(w, node, r->component, r->op, argument, r->size);
+}
+
+/* Returns its index + 1. A fault has only one request; those of functions differ in their argument.
+ */
+static uint32_t keep_request(const faults *f, const kept_request *kept)
+{
+    const void *key = kept->fault < f->config.fault_count
+                          ? (const void *)&f->config.faults[kept->fault]
+                          : kept->request.argument;
+    uint32_t number = GPOINTER_TO_UINT(g_hash_table_lookup(f->request_index, key));
+    if (number == 0) {
+        g_array_append_val(f->requests, *kept);
+        number = f->requests->len;
+        g_hash_table_insert(f->request_index, (void *)(uintptr_t)key, GUINT_TO_POINTER(number));
+    }
+    return number;
+}
+
+void faults_continue(faults *f, const faults *before)
+{
+    for (guint i = 0; i < before->requests->len; i++) {
+        keep_request(f, &g_array_index(before->requests, kept_request, i));
+    }
+}
+
+void fault_request(const faults *f, world *w, uint32_t node, const client_request *r,
+                   fault_progress *p)
+{
+    p->requests++;
+    if (!world_is_up(w, node)) {
+        return;
+    }
+    const kept_request kept = {*r, (uint32_t)(p - fault_state_of(f, w)->progress)};
+    uint32_t number = keep_request(f, &kept);
+    uint64_t data = (uint64_t)CLIENT_REQUEST << 2 * ID_BITS | (uint64_t)node << ID_BITS;
+    data |= number - 1;
+    const dasim_algorithm *asked = world_config_of(w)->stack[r->component].algorithm;
+    if (world_is_paused(w, node) &&
+        operation_answers(asked, r->op) > 0) { /* for its response time */
+        world_waiting_alarm(w, f->driver, node, data, "a request waits for the end of the pause");
+    } else {
+        world_alarm(w, f->driver, world_now(w), node, data);
+    }
+    fault_mark_of(f, w, node)->requests++;
+    fault_had_effect(p, EFFECT_IS_PENDING);
+}
+
+bool faults_request_waits(const faults *f, world *w)
+{
+    bool waits = false;
+    for (uint32_t node = 0; f->requests->len > 0 && node < world_nodes(w) && !waits; node++) {
+        waits = fault_mark_of(f, w, node)->requests > 0 && world_is_paused(w, node);
+    }
+    for (guint i = 0; i < f->requests->len && !waits; i++) {
+        const client_request *r = &g_array_index(f->requests, kept_request, i).request;
+        const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
+        waits = r->op < DASIM_OWN ? !algorithm_provides(a, DASIM_ELECTION)
+                                  : operation_answers(a, r->op) > 0;
+    }
+    return waits;
+}

@@ -1,0 +1,100 @@
+/* The nodes that the targets of an action stand for when it happens. */
+#include "drive/fault_internal.h"
+
+#include "base/service.h"
+
+bool faults_follow_election(const world_config *config)
+{
+    bool has_election = false;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        has_election |= algorithm_provides(config->stack[i].algorithm, DASIM_ELECTION);
+    }
+    return has_election && world_role_values(config, ROLE_LEADER) == 0;
+}
+
+void fault_elected(faults *f, world *w, const record *r)
+{
+    dasim_leader named;
+    if (r->type == DASIM_LEADER && r->size == sizeof named) {
+        memcpy(&named, r->body, sizeof named);
+        fault_mark_of(f, w, r->node)->leads = named.leader == r->node;
+    }
+}
+
+static uint32_t node_with_role(const faults *f, world *w, const target *t)
+{
+    if (f->election == STACK_MAX || t->number > 0 || strcmp(t->role, ROLE_LEADER) != 0) {
+        return world_role(w, t->role, t->number);
+    }
+    uint32_t node = 0;
+    while (node < world_nodes(w) && !fault_mark_of(f, w, node)->leads) {
+        node++;
+    }
+    return node < world_nodes(w) ? node : NOBODY;
+}
+
+/* Returns true if the node can be a random target of the action. */
+static bool is_candidate(const world *w, const action *a, uint32_t node, uint32_t except)
+{
+    if (a->kind == ACTION_RECOVER) {
+        return !world_is_up(w, node);
+    }
+    if (a->kind == ACTION_RESUME) {
+        return world_is_paused(w, node);
+    }
+    if (a->kind == ACTION_PARTITION && a->groups[node] != a->others) {
+        return false;
+    }
+    return world_is_up(w, node) && node != except;
+}
+
+static uint32_t random_node(world *w, const action *a, uint32_t except, fault_progress *p,
+                            uint64_t who)
+{
+    uint32_t nodes = world_nodes(w), count = 0;
+    for (uint32_t i = 0; i < nodes; i++) {
+        count += is_candidate(w, a, i, except);
+    }
+    if (count == 0) {
+        return NOBODY;
+    }
+    uint64_t left = world_choose(w, PURPOSE_TARGET, who, p->draws++, count);
+    for (uint32_t i = 0; i < nodes; i++) {
+        if (is_candidate(w, a, i, except) && left-- == 0) {
+            return i;
+        }
+    }
+    return NOBODY;
+}
+
+bool fault_find_target(const faults *f, world *w, const action *a, const target *t,
+                       const occasion *event, uint32_t except, fault_progress *p, uint64_t who,
+                       uint32_t *node)
+{
+    switch (t->kind) {
+    case TARGET_NODE:
+        *node = t->number;
+        break;
+    case TARGET_ANY:
+        *node = NOBODY;
+        return true;
+    case TARGET_ROLE:
+        *node = node_with_role(f, w, t);
+        break;
+    case TARGET_RANDOM:
+        *node = random_node(w, a, except, p, who);
+        break;
+    case TARGET_SENDER:
+        *node = event->sender;
+        break;
+    case TARGET_RECEIVER:
+        *node = event->receiver;
+        break;
+    case TARGET_SELF:
+        *node = event->self;
+        break;
+    default:
+        *node = fault_state_of(f, w)->last - 1; /* 0 - 1 is NOBODY */
+    }
+    return *node < world_nodes(w);
+}
