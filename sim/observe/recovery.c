@@ -234,6 +234,7 @@ bool recovery_on_record(recovery *y, const record *r, uint64_t waiting)
     if (y->service == SERVICE_ELECTION) {
         on_election(y, r);
     } else if (waiting < y->waiting && is_answer(y, r)) {
+        origin = waiting == 0 ? r->number : origin; /* no fault keeps a client waiting now */
         if (!is_hit(y, r)) {
             on_answer(y, r, origin);
         } else if (waiting == 0) {

@@ -10,8 +10,9 @@
  *    other access is in progress, and it does not count for the watch below.
  *  - Election: clients need it while the live nodes do not all name the same live leader. It works
  *    again when they do.
- * A grant or a completed access counts only if the message that caused it was sent after the fault.
- * A message of a node to itself is none: what caused that message counts.
+ * A grant or a completed access counts only if the message that caused it was sent after the fault,
+ * or if no other client waits. A message of a node to itself is none: what caused that message
+ * counts.
  *
  * A fault can also stop the service later: a token is used once more before it reaches the failed
  * node. So the watch goes on until as many requests from after the fault are answered as there are

@@ -1,0 +1,24 @@
+/* Times of clients whose true values can be calculated by hand. Each message takes 1 ms. */
+#include "test_run.h"
+
+#include "../observe/metric_text.h"
+
+#define LOCK(rest)                                                                                 \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, preempt = false, " rest " }"
+
+static void run_has(const char *text, const char *metric, const char *value)
+{
+    outcome o = perform(text, 1, NULL);
+    expect_metric(o.result->metrics, metric, value, text);
+    outcome_clear(&o);
+}
+
+#define DURING_GRANT(entries, fault)                                                               \
+    LOCK("workload = lock_clients { clients = { 1 }, think = '10s', hold = '1ms', entries "        \
+         "= " entries " }, faults = { at('10001500us', " fault ") }")
+
+Test (times, a_recovery_does_not_last_while_clients_think) {
+    run_has(DURING_GRANT("5", "pause(2, { lasts = '1ms' })"), "time_to_recover_ns", "2000000");
+    run_has(DURING_GRANT("1", "pause(2, { lasts = '1ms' })"), "not_recovered", "0");
+    run_has(DURING_GRANT("5", "crash(0)"), "not_recovered", "1");
+}
