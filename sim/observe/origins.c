@@ -60,9 +60,9 @@ static step *find(origins *o, uint64_t number)
 origin origins_record(origins *o, const record *r, bool is_request)
 {
     step *cause = find(o, r->cause);
-    origin of = cause ? cause->origin : (origin){0, false};
+    origin of = cause ? cause->origin : (origin){0, NOBODY, false};
     if (is_request) {
-        of = (origin){r->number, false};
+        of = (origin){r->number, r->node, false};
     } else if (cause && r->kind == RECORD_RECEIVE) {
         of.is_repeated |= cause->has_arrived;
         cause->has_arrived = true;

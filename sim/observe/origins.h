@@ -12,6 +12,7 @@ typedef struct origins origins;
 
 typedef struct origin {
     uint64_t request; /* number of its record; 0: none is known */
+    uint32_t node;    /* of the request; NOBODY: none is known */
     bool is_repeated; /* a message in between arrived a second time: a copy of it */
 } origin;
 

@@ -167,13 +167,15 @@ static guint find_request(responses *x, const GArray *requests, const record *r,
         x->differs[r->component] |= compare(x, request_at(requests, led_to_it), r) == OTHER_VALUES;
         return led_to_it;
     }
+    /* Other copies, for example of a heartbeat, can lead to the first answer to a stored request. */
+    bool is_second_answer = of.is_repeated && of.node == r->node;
     for (guint i = 0; i < none && !x->differs[r->component]; i++) {
         likeness found = compare(x, request_at(requests, i), r);
         if (found != OTHER_VALUES) {
-            return found == EQUAL_VALUES || !of.is_repeated ? i : none;
+            return found == EQUAL_VALUES || !is_second_answer ? i : none;
         }
     }
-    return x->differs[r->component] && !of.is_repeated ? 0 : none;
+    return x->differs[r->component] && !is_second_answer ? 0 : none;
 }
 
 static bool take_request(responses *x, const record *r, uint32_t answered, origin of,

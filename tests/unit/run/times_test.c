@@ -22,3 +22,16 @@ Test (times, a_recovery_does_not_last_while_clients_think) {
     run_has(DURING_GRANT("1", "pause(2, { lasts = '1ms' })"), "not_recovered", "0");
     run_has(DURING_GRANT("5", "crash(0)"), "not_recovered", "1");
 }
+
+Test (times, the_copy_of_a_heartbeat_can_lead_to_an_answer) {
+    const char *text =
+        "local a = algorithm { name = 'a', provides = 'x', requests = { GENERATE = {} },\n"
+        "indications = { OK = {} }, answers = { GENERATE = 'OK' }, messages = { BEAT = 'beat' },\n"
+        "state = { waits = false }, on_boot = function(me) me:send(1 - me.id, 'BEAT') end,\n"
+        "on_request = { GENERATE = function(me) me.waits = true end },\n"
+        "on_message = { BEAT = function(me) if me.waits then me:indicate('OK') end end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s', faults = {\n"
+        "duplicate('BEAT', nth(1), '5ms'), at('2ms', request(1, 'GENERATE')) } }";
+    run_has(text, "unanswered", "0");
+    run_has(text, "response_ns", "4000000");
+}
