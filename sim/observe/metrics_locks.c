@@ -61,12 +61,29 @@ static uint64_t only_client_of(uint32_t node)
     return UINT64_C(1) << 32 | node;
 }
 
-/* A client that has waited since a RECORD_CLIENT now holds the resource of its node. */
-static void take_wait(metrics *m, lock_use *held, uint64_t client)
+/* A client that has waited since a RECORD_CLIENT now holds the resource of its node. Returns
+ * false if there was no such record. */
+static bool take_wait(metrics *m, lock_use *held, uint64_t client)
 {
     int64_t since;
-    if (map_count(m->waits) > 0 && map_take(m->waits, client, &since) && held) {
+    bool has_waited = map_count(m->waits) > 0 && map_take(m->waits, client, &since);
+    if (has_waited && held) {
         held->waiting_from = since;
+    }
+    return has_waited;
+}
+
+/* A process that waits behind the holder on the same node has no request yet. */
+static void count_queued(metrics *m, uint32_t node, const client_body *body, int change)
+{
+    if (body->client < 0) {
+        return;
+    }
+    uint64_t key = client_of(m, node, body->resource);
+    int64_t *count = map_at(m->queued, key);
+    *count += change;
+    if (*count <= 0) {
+        map_take(m->queued, key, NULL);
     }
 }
 
@@ -160,7 +177,8 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     }
     const lock_use use = *open;
     map_take(&m->uses, client, NULL);
-    m->freed[resource] = m->waiters[resource] > 0 ? r->at : -1;
+    bool is_awaited = m->waiters[resource] > 0 || map_find(m->queued, client);
+    m->freed[resource] = is_awaited ? r->at : -1;
     m->freed_by_reader[resource] = use.is_shared;
     node_requests *of_node = &m->requests_of[r->node];
     int64_t since = use.waiting_from >= 0 ? use.waiting_from : use.requested_at;
@@ -209,8 +227,9 @@ static void on_refused(metrics *m, uint32_t node, uint32_t resource)
 
 static void on_crash(metrics *m, uint32_t node)
 {
-    for (uint32_t r = 0; map_count(&m->uses) > 0 && r < m->resources; r++) {
+    for (uint32_t r = 0; map_count(&m->uses) + map_count(m->queued) > 0 && r < m->resources; r++) {
         cancel(m, node, r);
+        map_take(m->queued, client_of(m, node, r), NULL);
     }
     map_take(m->waits, only_client_of(node), NULL);
 }
@@ -225,12 +244,16 @@ static void on_client(metrics *m, const record *r)
     switch (r->type) {
     case CLIENT_WAITS:
         map_put(m->waits, client, r->at);
+        count_queued(m, r->node, body, 1);
         break;
     case CLIENT_HOLDS:
-        take_wait(m, map_find(&m->uses, client_of(m, r->node, body->resource)), client);
+        if (take_wait(m, map_find(&m->uses, client_of(m, r->node, body->resource)), client)) {
+            count_queued(m, r->node, body, -1);
+        }
         break;
     case CLIENT_QUITS:
         map_take(m->waits, client, NULL);
+        count_queued(m, r->node, body, -1);
         m->waits_given_up += r->at >= m->warm_up;
         break;
     case CLIENT_REFUSES:
@@ -299,6 +322,7 @@ void metrics_lock_begin(metrics *m, const world *w, uint32_t component)
     }
     map_init(&m->uses, sizeof(lock_use));
     m->waits = map_new();
+    m->queued = map_new();
 }
 
 void metrics_lock_end(metrics *m)
@@ -317,6 +341,7 @@ void metrics_lock_free(metrics *m)
     g_free(m->fences);
     map_clear(&m->uses);
     map_free(m->waits);
+    map_free(m->queued);
 }
 
 uint64_t metrics_entries_of(const metrics *m, uint32_t node)

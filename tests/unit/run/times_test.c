@@ -35,3 +35,10 @@ Test (times, the_copy_of_a_heartbeat_can_lead_to_an_answer) {
     run_has(text, "unanswered", "0");
     run_has(text, "response_ns", "4000000");
 }
+
+Test (times, a_process_behind_the_holder_on_its_node_has_a_synchronisation_delay) {
+    run_has("local function twice(p)\n"
+            "for i = 1, 2 do p:lock(0) p:sleep('5ms') p:unlock(0) p:sleep('1s') end end\n" LOCK(
+                "processes = { process(1, twice), process(1, twice) }"),
+            "synchronisation_delay_ns", "2000000");
+}
