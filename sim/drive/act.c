@@ -401,7 +401,8 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
     default:
         act_on_targets(f, w, a, event, p, who);
     }
-    state->done += world_records(w) != before; /* every change writes a record */
+    /* Every change writes a record. The note of a request that waits is no change. */
+    state->done += a->kind != ACTION_REQUEST && world_records(w) != before;
     fault_had_effect(p, state->done > done ? EFFECT_DONE : EFFECT_NONE);
     if (state->done > done || a->in_broadcast || a->kind == ACTION_REQUEST) {
         log_action(f, w, a, who);

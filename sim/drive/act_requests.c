@@ -68,6 +68,14 @@ void faults_continue(faults *f, const faults *before)
     }
 }
 
+/* Does a metric measure the time until its answer? */
+static bool is_timed(const world *w, const client_request *r)
+{
+    const dasim_algorithm *asked = world_config_of(w)->stack[r->component].algorithm;
+    return operation_answers(asked, r->op) > 0 || is_access(w, r->component, r->op, r->size) ||
+           (algorithm_provides(asked, DASIM_MUTEX) && r->op < DASIM_OWN && r->op != DASIM_RELEASE);
+}
+
 void fault_request(const faults *f, world *w, uint32_t node, const client_request *r,
                    fault_progress *p)
 {
@@ -79,9 +87,7 @@ void fault_request(const faults *f, world *w, uint32_t node, const client_reques
     uint32_t number = keep_request(f, &kept);
     uint64_t data = (uint64_t)CLIENT_REQUEST << 2 * ID_BITS | (uint64_t)node << ID_BITS;
     data |= number - 1;
-    const dasim_algorithm *asked = world_config_of(w)->stack[r->component].algorithm;
-    if (world_is_paused(w, node) &&
-        operation_answers(asked, r->op) > 0) { /* for its response time */
+    if (world_is_paused(w, node) && is_timed(w, r)) {
         world_waiting_alarm(w, f->driver, node, data, "a request waits for the end of the pause");
     } else {
         world_alarm(w, f->driver, world_now(w), node, data);

@@ -8,6 +8,7 @@
 
 #include "base/map.h"
 #include "base/recent.h"
+#include "observe/paused_requests.h"
 
 #include <dasim.h>
 #include <glib.h>
@@ -44,6 +45,7 @@ struct accesses {
     map *open[ACCESS_KINDS];    /* open_key() -> time of the request */
     map *origins[ACCESS_KINDS]; /* open_key() -> origin */
     map *unfinished; /* origin of an access that is not completed -> its messages until now */
+    map *paused;     /* see paused_requests.h */
     node_accesses *of_node;
     uint32_t nodes, message_types;
     uint32_t *requester_at; /* by type of message: offset of this field; UINT32_MAX: none */
@@ -138,15 +140,15 @@ static bool close_access(accesses *a, const record *r, access_kind kind, int64_t
     return was_open;
 }
 
-static access_event on_request(accesses *a, const record *r)
+static access_event on_request(accesses *a, const record *r, int64_t made_at)
 {
     access_kind kind = r->type == DASIM_WRITE ? ACCESS_WRITE : ACCESS_READ;
-    bool counts = r->at >= a->warm_up;
+    bool counts = made_at >= a->warm_up;
     int64_t origin = counts ? (int64_t)(r->number * ORIGINS + kind) : NEITHER, since, replaced;
     remember(a, r->number, origin);
     a->asked[kind] += counts;
     close_access(a, r, kind, &since, &replaced);
-    map_put(a->open[kind], open_key(r), r->at);
+    map_put(a->open[kind], open_key(r), made_at);
     map_put(a->origins[kind], open_key(r), origin);
     count_open(a, r->node, origin, 1);
     if (counts) {
@@ -196,6 +198,7 @@ static void on_crash(accesses *a, uint32_t node)
 access_event accesses_on_record(accesses *a, const record *r)
 {
     access_event event = ACCESS_OTHER;
+    int64_t made_at = paused_requests_record(a->paused, r);
     bool is_access =
         r->component == a->component && r->body != NULL && r->size >= sizeof(dasim_access);
     switch ((record_kind)r->kind) {
@@ -208,7 +211,7 @@ access_event accesses_on_record(accesses *a, const record *r)
         break;
     case RECORD_REQUEST:
         if (is_access && (r->type == DASIM_READ || r->type == DASIM_WRITE)) {
-            event = on_request(a, r);
+            event = on_request(a, r, made_at);
         } else {
             remember(a, r->number, is_of_memory(a, r) ? origin_of(a, r->cause) : NEITHER);
         }
@@ -266,6 +269,7 @@ accesses *accesses_new(const world *w, int64_t warm_up)
     a->of_node = g_new0(node_accesses, a->nodes);
     find_requesters(a, world_config_of(w));
     recent_init(&a->in_flight);
+    a->paused = map_new();
     a->unfinished = map_new();
     for (int kind = 0; kind < ACCESS_KINDS; kind++) {
         a->open[kind] = map_new();
@@ -283,6 +287,7 @@ void accesses_free(accesses *a)
     g_free(a->of_node);
     g_free(a->requester_at);
     recent_clear(&a->in_flight);
+    map_free(a->paused);
     map_free(a->unfinished);
     for (int kind = 0; kind < ACCESS_KINDS; kind++) {
         map_free(a->open[kind]);

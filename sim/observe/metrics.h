@@ -95,6 +95,7 @@ typedef struct metrics {
     uint64_t *entries_of;              /* by node: 0 if it never requested, else entries + 1 */
     map uses;                          /* node and resource -> lock_use */
     map *waits;            /* process, if a RECORD_CLIENT says since when it waits -> this time */
+    map *paused;           /* see paused_requests.h */
     map *queued;           /* node and resource -> processes that wait, if the node has several */
     uint64_t all_waiters;  /* the sum of `waiters` */
     uint32_t *waiters;     /* by resource: requests that are not granted */

@@ -2,6 +2,7 @@
  * requests, only a counter of entries is stored for each node. */
 #include "observe/metrics_locks.h"
 
+#include "observe/paused_requests.h"
 #include "plugin/plugin.h"
 
 #include <glib.h>
@@ -32,10 +33,10 @@ static uint64_t client_of(const metrics *m, uint32_t node, uint32_t resource)
     return (uint64_t)node * m->resources + resource;
 }
 
-static void on_acquire(metrics *m, const record *r, uint32_t resource)
+static void on_acquire(metrics *m, const record *r, uint32_t resource, int64_t made_at)
 {
     uint64_t client = client_of(m, r->node, resource);
-    if (r->at >= m->warm_up) {
+    if (made_at >= m->warm_up) {
         m->requests++;
         m->entries_of[r->node] += m->entries_of[r->node] == 0;
     }
@@ -43,13 +44,13 @@ static void on_acquire(metrics *m, const record *r, uint32_t resource)
     lock_use *use = map_at(&m->uses, client);
     if (map_count(&m->uses) > others) { /* it has no request yet */
         bool begins = m->together == 1 || m->requests_of[r->node].open == 0;
-        if (r->at >= m->warm_up && begins) {
+        if (made_at >= m->warm_up && begins) {
             costs_request(&m->lock_costs, r->at, others, m->messages);
         }
         if (m->requests_of[r->node].open++ == 0) {
-            m->requests_of[r->node].since = r->at;
+            m->requests_of[r->node].since = made_at;
         }
-        *use = (lock_use){r->at, -1, -1, r->type == DASIM_ACQUIRE_SHARED};
+        *use = (lock_use){made_at, -1, -1, r->type == DASIM_ACQUIRE_SHARED};
         m->waiters[resource]++;
         m->all_waiters++;
     }
@@ -264,7 +265,7 @@ static void on_client(metrics *m, const record *r)
     }
 }
 
-static void on_lock(metrics *m, const record *r)
+static void on_lock(metrics *m, const record *r, int64_t made_at)
 {
     if (r->component != m->lock || r->body == NULL || r->size < sizeof(dasim_lock)) {
         return;
@@ -281,7 +282,7 @@ static void on_lock(metrics *m, const record *r)
         }
     } else if (request_acquires(r->type)) {
         m->is_of_timer = false;
-        on_acquire(m, r, resource);
+        on_acquire(m, r, resource, made_at);
     } else if (r->type == DASIM_RELEASE) {
         m->is_of_timer = false;
         on_release(m, r, resource);
@@ -290,8 +291,9 @@ static void on_lock(metrics *m, const record *r)
 
 void metrics_lock_record(metrics *m, const record *r)
 {
+    int64_t made_at = paused_requests_record(m->paused, r);
     if (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) {
-        on_lock(m, r);
+        on_lock(m, r, made_at);
     } else if (r->kind == RECORD_CLIENT) {
         on_client(m, r);
     } else if (r->kind == RECORD_CRASH) {
@@ -322,6 +324,7 @@ void metrics_lock_begin(metrics *m, const world *w, uint32_t component)
     }
     map_init(&m->uses, sizeof(lock_use));
     m->waits = map_new();
+    m->paused = map_new();
     m->queued = map_new();
 }
 
@@ -341,6 +344,7 @@ void metrics_lock_free(metrics *m)
     g_free(m->fences);
     map_clear(&m->uses);
     map_free(m->waits);
+    map_free(m->paused);
     map_free(m->queued);
 }
 

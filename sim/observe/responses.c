@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "observe/origins.h"
+#include "observe/paused_requests.h"
 #include "plugin/plugin.h"
 
 #include <glib.h>
@@ -86,7 +87,7 @@ static int64_t key_of(const record *r, uint32_t op)
     return (int64_t)((uint64_t)r->node << 32 | (uint64_t)r->component << 16 | op);
 }
 
-static void on_request(responses *x, const record *r)
+static void on_request(responses *x, const record *r, int64_t made_at)
 {
     int64_t key = key_of(r, r->type);
     GArray *requests = g_hash_table_lookup(x->open, &key);
@@ -97,8 +98,7 @@ static void on_request(responses *x, const record *r)
     }
     uint32_t size = r->body ? r->size : 0;
     request *made = g_malloc(sizeof *made + size);
-    *made = (request){r->number, r->at, size};
-    map_take(&x->waiting, r->cause, &made->at);
+    *made = (request){r->number, made_at, size};
     if (size > 0) {
         memcpy(made->body, r->body, size);
     }
@@ -216,12 +216,11 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
     const dasim_algorithm *a = x->algorithms[r->component];
     bool begins = r->kind == RECORD_REQUEST && a;
     origin of = origins_record(x->origins, r, begins);
+    int64_t made_at = paused_requests_record(&x->waiting, r);
     if (r->kind == RECORD_CRASH) {
         on_crash(x, r->node);
-    } else if (r->kind == RECORD_NOTE && r->reason == REASON_WAITS) {
-        map_put(&x->waiting, r->number, r->at);
     } else if (begins && operation_answers(a, r->type) > 0) {
-        on_request(x, r);
+        on_request(x, r, made_at);
     } else if (r->kind == RECORD_INDICATION && a && r->type >= DASIM_OWN) {
         const dasim_message *o = operation_of(a, false, r->type);
         return o && o->answers &&

@@ -42,3 +42,13 @@ Test (times, a_process_behind_the_holder_on_its_node_has_a_synchronisation_delay
                 "processes = { process(1, twice), process(1, twice) }"),
             "synchronisation_delay_ns", "2000000");
 }
+
+#define PAUSED "duration = '1s', faults = { at('1ms', pause(1, { lasts = '100ms' })), "
+
+Test (times, include_the_pause_for_which_a_request_waits) {
+    run_has(LOCK(PAUSED "at('2ms', request(1, 'ACQUIRE')), at('200ms', request(1, 'RELEASE')) }"),
+            "waiting_ns", "101000000");
+    run_has("return scenario { nodes = 3, run = memory.write_invalidate {}, " PAUSED
+            "at('2ms', request(1, 'READ')) } }",
+            "read_ns", "101000000");
+}
