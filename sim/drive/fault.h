@@ -59,6 +59,7 @@ typedef struct client_request {
     const void *argument; /* identifies the request, also if it has no bytes. Lives as long as the
                            * faults */
     const struct shape *shape; /* of the argument, to write it as Lua; needed if it has bytes */
+    int line;                  /* in the scenario */
 } client_request;
 
 /* A member of a group of a partition that is not given by its ID. */

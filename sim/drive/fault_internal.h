@@ -77,12 +77,20 @@ typedef struct kept_request {
     uint32_t fault; /* that makes it: index in `progress` */
 } kept_request;
 
+/* The requests that functions of the scenario make with one of its lines, as if this were a fault.
+ * They are only for faults_missed(), and so not part of the saved state. */
+typedef struct request_line {
+    fault fault;
+    fault_progress progress;
+} request_line;
+
 struct faults {
     faults_config config;
     world *world;
     uint32_t driver;           /* ID in the world */
     uint32_t election;         /* the component, if faults_follow_election(); otherwise STACK_MAX */
     GArray *requests;          /* kept_request: those that alarms refer to by their index */
+    GArray *request_lines;     /* request_line */
     GHashTable *request_index; /* index + 1 by the address of the fault or the argument */
     /* The number of each fault for its random draws and alarms, and the fault of each number. Calls
      * have the last numbers, so that a function that only watches changes no draw of a fault. */
@@ -150,7 +158,9 @@ void fault_elected(faults *f, world *w, const record *r);
 /* Sets the alarm for a request, if the node is up. */
 void fault_request(const faults *f, world *w, uint32_t node, const client_request *r,
                    fault_progress *p);
-/* At this alarm. `index`: in `requests`. */
+/* Adds the line if it is new. The address is valid until the next call. */
+request_line *fault_request_line(const faults *f, int line);
+/* At the alarm of a request. `index`: in `requests`. */
 void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index);
 /* on_indication of the driver. */
 void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,

@@ -32,16 +32,26 @@ static bool fault_is_missed(const fault *f, const fault_progress *p, missed_faul
     return p->effect != EFFECT_NONE || p->count < (waits ? f->event.nth : 1);
 }
 
+/* `i` counts the faults, then the rules, and then the lines with requests of functions. */
+static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault *out)
+{
+    const faults_config *c = &f->config;
+    uint32_t planned = c->fault_count + c->rule_count;
+    if (i >= planned) {
+        const request_line *line = &g_array_index(f->request_lines, request_line, i - planned);
+        return fault_is_missed(&line->fault, &line->progress, out);
+    }
+    const fault_progress *p = &fault_state_of(f, w)->progress[i];
+    return i < c->fault_count ? fault_is_missed(&c->faults[i], p, out)
+                              : rule_is_missed(&c->rules[i - c->fault_count], p, out);
+}
+
 bool faults_missed(const faults *f, const world *w, uint32_t *next, missed_fault *out)
 {
-    const fault_state *s = fault_state_of(f, w);
-    const faults_config *c = &f->config;
+    uint32_t count = f->config.fault_count + f->config.rule_count + f->request_lines->len;
     bool found = false;
-    for (; !found && *next < c->fault_count + c->rule_count; ++*next) {
-        const fault_progress *p = &s->progress[*next];
-        found = *next < c->fault_count ? fault_is_missed(&c->faults[*next], p, out)
-                                       : rule_is_missed(&c->rules[*next - c->fault_count], p, out);
-        found &= out->line > 0; /* not one that dasim has drawn */
+    for (; !found && *next < count; ++*next) {
+        found = is_missed(f, w, *next, out) && out->line > 0; /* not one that dasim has drawn */
     }
     return found;
 }

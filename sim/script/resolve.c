@@ -267,7 +267,7 @@ void request_resolve(lua_State *L, const action_plan *plan, int table, client_re
     } else {
         value_store(L, table, o->name, s, argument, 0, of->world.nodes);
     }
-    *out = (client_request){component, op, o->size, argument, s};
+    *out = (client_request){component, op, o->size, argument, s, plan->line};
     if (is_frame) {
         check_receiver(L, plan->line, out);
     } else if (op < DASIM_OWN) {

@@ -355,6 +355,20 @@ Test (summary, a_lost_request_is_named_although_another_fault_has_the_same_actio
                 DID_NOT "the node stayed paused or crashed");
 }
 
+#define READS_OF_A_FUNCTION(node, fault)                                                           \
+    "local function ask()\n"                                                                       \
+    "act(request(" node ", 'READ')) end\n"                                                         \
+    "return scenario { nodes = 3, run = memory.write_invalidate {}, duration = '1s',\n"            \
+    "faults = { every('10ms', call(ask), { times = 5 }), " fault " } }"
+
+Test (summary, lost_requests_of_functions_are_named) {
+    summary_has(READS_OF_A_FUNCTION("1", "at('1ms', crash(1))"), DID_NOT "the node was down\n");
+    summary_has(READS_OF_A_FUNCTION("1", "at('35ms', pause(1))"), "for 2 of its 5 requests");
+    summary_has(READS_OF_A_FUNCTION("last()", ""), DID_NOT "it found no node for last()\n");
+    cr_expect(
+        all_faults_happen(READS_OF_A_FUNCTION("1", "at('5ms', pause(1, { lasts = '99ms' }))")));
+}
+
 Test (summary, faults_that_trigger_each_other_without_end_end_the_run) {
     summary_has(LOCK("faults = { at('1ms', pause(1)), when('pause', each(), resume(self())), "
                      "when('resume', each(), pause(self())) }"),
