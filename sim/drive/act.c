@@ -298,17 +298,18 @@ static void replace_by_node(target *t, uint32_t node)
     }
 }
 
-/* Does the scenario name two nodes between which the topology has no link? */
-static bool names_no_link(const world *w, const action *a)
+/* Does the scenario name two nodes, by IDs, roles or a message, that have no link? */
+static bool names_no_link(const world *w, const action *a, uint32_t from, uint32_t to)
 {
-    if (a->who.kind != TARGET_NODE || a->whom.kind != TARGET_NODE) {
+    if (from == NOBODY || to == NOBODY || a->who.kind == TARGET_RANDOM ||
+        a->whom.kind == TARGET_RANDOM) {
         return false;
     }
     uint32_t count;
-    const uint32_t *neighbours = world_neighbours(w, a->who.number, &count);
-    bool is_linked = neighbours == NULL;
-    for (uint32_t i = 0; i < count && !is_linked; i++) {
-        is_linked = neighbours[i] == a->whom.number;
+    const uint32_t *neighbours = world_neighbours(w, from, &count);
+    bool is_linked = neighbours == NULL && from != to;
+    for (uint32_t i = 0; neighbours && i < count && !is_linked; i++) {
+        is_linked = neighbours[i] == to;
     }
     return !is_linked;
 }
@@ -327,7 +328,9 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
         fault_had_effect(p, EFFECT_NO_PEER);
         return;
     }
-    if (links && names_no_link(w, a)) {
+    if (links && names_no_link(w, a, first, second)) {
+        p->from = first;
+        p->to = second;
         fault_had_effect(p, EFFECT_NO_LINK);
         return;
     }

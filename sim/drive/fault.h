@@ -230,6 +230,7 @@ typedef struct missed_fault {
     const event_pattern *event; /* that it waited for; NULL: it was planned for the time `at` */
     uint64_t seen;              /* matching events */
     uint64_t requests, made;    /* with EFFECT_DONE: it has made only a part of its requests */
+    uint32_t from, to;          /* the nodes of EFFECT_NO_LINK */
     int64_t at;
     const action *action; /* NULL: a message rule */
     const target *target; /* for which it found no node; NULL: for none, or it needs a process */

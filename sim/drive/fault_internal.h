@@ -43,6 +43,7 @@ typedef struct fault_progress {
     uint64_t requests, made; /* of ACTION_REQUEST: all, and those that their node has received */
     uint32_t effect;         /* fault_effect; not of a message rule */
     uint32_t member;         /* of a partition, for which it has found no node: index in `chosen` */
+    uint32_t from, to;       /* the nodes of EFFECT_NO_LINK */
 } fault_progress;
 
 /* If faults of the same kind overlap, the node recovers or resumes when the last one ends. */

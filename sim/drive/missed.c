@@ -17,6 +17,8 @@ static bool fault_is_missed(const fault *f, const fault_progress *p, missed_faul
                           .seen = p->count,
                           .requests = p->requests,
                           .made = p->made,
+                          .from = p->from,
+                          .to = p->to,
                           .at = f->at,
                           .action = &f->action};
     if (f->action.chosen_count > 0) {

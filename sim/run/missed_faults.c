@@ -79,7 +79,7 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
     case EFFECT_NO_LINK:
         g_string_append_printf(text,
                                ": the topology has no link from node %" PRIu32 " to node %" PRIu32,
-                               missed->action->who.number, missed->action->whom.number);
+                               missed->from, missed->to);
         break;
     case EFFECT_NO_CHANGE:
         g_string_append(text, wrong_state(missed->action->kind));
@@ -101,9 +101,9 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
         }
         sends = missed->action->sends;
         g_string_append_printf(text,
-                               ": it waited for a handler that sends more than %" PRIu32
-                               " message%s",
-                               sends, plural_s(sends));
+                               ": it waited for a handler that sends %s %" PRIu32 " message%s",
+                               missed->action->immediately ? "at least" : "more than", sends,
+                               plural_s(sends));
         break;
     default:
         append_missed_trigger(text, missed, worked_until, r->ended_at);

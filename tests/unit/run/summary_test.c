@@ -334,6 +334,8 @@ Test (summary, a_fault_that_changes_nothing_is_named) {
                 DID_NOT "the node was down already\n");
     summary_has(LOCK("faults = { at('1ms', crash(2, { after_sends = 1 })) }"),
                 DID_NOT "it waited for a handler that sends more than 1 message\n");
+    summary_has(LOCK("faults = { at('1ms', crash(2, { after_sends = 2, immediately = true })) }"),
+                DID_NOT "it waited for a handler that sends at least 2 messages\n");
 }
 
 #define REQUEST_AFTER(fault)                                                                       \
@@ -380,6 +382,10 @@ Test (summary, faults_that_trigger_each_other_without_end_end_the_run) {
 Test (summary, a_fault_of_a_link_that_does_not_exist_is_named) {
     summary_has(LOCK(LINE "faults = { at('1ms', cut(0, 2)) }"),
                 DID_NOT "the topology has no link from node 0 to node 2\n");
+    summary_has(LOCK(LINE "faults = { at('1ms', cut(coordinator(), 2)) }"),
+                DID_NOT "the topology has no link from node 0 to node 2\n");
+    summary_has(LOCK("faults = { at('1ms', cut(coordinator(), 0)) }"),
+                DID_NOT "the topology has no link from node 0 to node 0\n");
     cr_expect(all_faults_happen(LOCK(LINE "faults = { at('1ms', cut(1, 2)) }")));
 }
 
