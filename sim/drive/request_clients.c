@@ -86,6 +86,7 @@ static const request_form of_streams[] = {
     {"COMMITTED", 0, "{}"},
 };
 static const request_form plain_read = {"READ", 0, "{}"};
+static const request_form cas = {"CAS", sizeof(value_pair), "{ from = 0, to = 0 }"};
 
 static bool find_service(const dasim_algorithm *a, request_service *found)
 {
@@ -106,7 +107,7 @@ static bool find_service(const dasim_algorithm *a, request_service *found)
         return found->read > 0 && found->commit > 0 && found->committed > 0;
     }
     found->read = find_request(a, "READ", 0);
-    found->cas = find_request(a, "CAS", sizeof(value_pair));
+    found->cas = find_request(a, cas.name, cas.size);
     return true;
 }
 
@@ -138,14 +139,15 @@ static char *flaw_of(const dasim_algorithm *a, const request_form *form, bool is
                : NULL;
 }
 
-char *request_service_flaw(const world_config *config)
+char *request_service_flaw(const world_config *config, bool needs_read)
 {
     request_service found;
+    char *flaw = NULL;
     if (request_service_find(config, &found)) {
         const dasim_algorithm *a = config->stack[found.component].algorithm;
-        return found.read == 0 ? flaw_of(a, &plain_read, false) : NULL;
+        flaw = needs_read && found.read == 0 ? flaw_of(a, &plain_read, false) : NULL;
+        return !flaw && strcmp(found.name, "WRITE") == 0 ? flaw_of(a, &cas, false) : flaw;
     }
-    char *flaw = NULL;
     for (uint32_t i = config->stack_size; i-- > 0 && !flaw;) {
         const dasim_algorithm *a = config->stack[i].algorithm;
         bool has_streams = find_request(a, "SEND", sizeof(stream_message)) > 0;

@@ -59,8 +59,8 @@ typedef struct request_service {
 bool request_service_find(const world_config *config, request_service *found);
 
 /* What the clients need for a request that a component declares, but that they cannot send; to be
- * freed. NULL: there is no such request. */
-char *request_service_flaw(const world_config *config);
+ * freed. NULL: there is no such request. READ counts only with `needs_read`. */
+char *request_service_flaw(const world_config *config, bool needs_read);
 
 /* Registers a driver. `config` is a requests_config; it is copied, but not what it points to. */
 client_load *request_clients_make(world *w, const void *config);

@@ -11,7 +11,7 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
     request_service found;
     clients_check(L, h, config->clients, config->client_count);
     bool is_found = request_service_find(&out->world, &found);
-    char *flaw = !is_found || config->reads > 0 ? request_service_flaw(&out->world) : NULL;
+    char *flaw = request_service_flaw(&out->world, config->reads > 0);
     if (flaw) {
         char words[300];
         g_strlcpy(words, flaw, sizeof words);
