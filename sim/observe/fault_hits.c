@@ -65,6 +65,13 @@ static bool begins_slow(const record *r)
     return service > 0;
 }
 
+/* Clocks wander and are synchronised at fixed times. That is no fault. */
+static bool is_regular(const clock_config *c, int64_t at)
+{
+    return at > 0 && ((c->wander_every > 0 && at % c->wander_every == 0) ||
+                      (c->sync_every > 0 && at % c->sync_every == 0));
+}
+
 static void follow(fault_hits *h, const record *r)
 {
     if (r->component == h->lock && r->kind == RECORD_REQUEST) {
@@ -91,7 +98,9 @@ static void on_record(void *self, const world *w, const record *r)
         }
         break;
     case RECORD_CLOCK:
-        hit(h, w, "drift", r->node);
+        if (!is_regular(&world_config_of(w)->clocks, r->at)) {
+            hit(h, w, "drift", r->node);
+        }
         break;
     case RECORD_LOST:
         hit_by_loss(h, w, r);

@@ -2,6 +2,7 @@
 #include "test_run.h"
 
 #include "../observe/metric_text.h"
+#include "drive/chaos.h"
 
 #define LOCK(rest)                                                                                 \
     "return scenario { nodes = 3, run = mutex.coordinator {}, preempt = false, " rest " }"
@@ -51,4 +52,16 @@ Test (times, include_the_pause_for_which_a_request_waits) {
     run_has("return scenario { nodes = 3, run = memory.write_invalidate {}, " PAUSED
             "at('2ms', request(1, 'READ')) } }",
             "read_ns", "101000000");
+}
+
+Test (times, the_synchronisation_of_clocks_is_no_fault) {
+    for (int drifts = 0; drifts < 2; drifts++) {
+        run_options options = {.chaos = 1u << (drifts ? CHAOS_DRIFT : CHAOS_PAUSE)};
+        outcome o = perform(LOCK("clocks = { sync = { every = '1s' } }, workload = lock_clients { "
+                                 "hold = '1s', entries = 4 }"),
+                            1, &options);
+        cr_expect_eq(strstr(o.result->suffered, "\"drift\":{") != NULL, drifts, "%s",
+                     o.result->suffered);
+        outcome_clear(&o);
+    }
 }
