@@ -6,7 +6,7 @@
 #include "base/map.h"
 #include "kernel/record.h"
 
-/* To be called for each NOTE and REQUEST. Returns the time since which a REQUEST has waited, or else
+/* To be called for each NOTE and REQUEST. Returns the time at which a REQUEST was made, or else
  * that of the record. `paused`: number of each note whose REQUEST has not followed -> its time. */
 static inline int64_t paused_requests_record(map *paused, const record *r)
 {

@@ -167,7 +167,7 @@ static guint find_request(responses *x, const GArray *requests, const record *r,
         x->differs[r->component] |= compare(x, request_at(requests, led_to_it), r) == OTHER_VALUES;
         return led_to_it;
     }
-    /* Other copies, for example of a heartbeat, can lead to the first answer to a stored request. */
+    /* Other copies, for example of a heartbeat, can cause the first answer to a stored request. */
     bool is_second_answer = of.is_repeated && of.node == r->node;
     for (guint i = 0; i < none && !x->differs[r->component]; i++) {
         likeness found = compare(x, request_at(requests, i), r);
