@@ -79,6 +79,7 @@ COMMON := -std=gnu17 $(WARNINGS) $(CFLAGS) -ffp-contract=off -fno-tree-slp-vecto
 HOST_CFLAGS = $(COMMON) -Isim -DDASIM_VERSION='"$(VERSION)"' \
     $(if $(strip $(INSTRUMENTS)),-DDASIM_INSTRUMENTED) $(HASH_CFLAGS) \
     $(if $(filter $(MAIN),$<),-include $(BUILD_DIR)/commit.h) \
+    $(if $(filter sim/sweep/cells.c,$<),-include $(BUILD_DIR)/run_sources.h) \
     $(if $(filter sim/base/% sim/kernel/%,$<),,$(GLIB_CFLAGS)) \
     $(if $(filter sim/script/% sim/sandbox/% tests/unit/script/% tests/unit/sandbox/%,$<),\
         $(LUA_CFLAGS)) \
@@ -280,6 +281,7 @@ help: ## print this list
 
 # ------------------------------------------------------------------------------------- rules
 $(call object,$(MAIN)): $(BUILD_DIR)/commit.h
+$(call object,sim/sweep/cells.c): $(BUILD_DIR)/run_sources.h
 
 $(BUILD_DIR)/dasim-unguarded: $(patsubst sim/kernel/%.c,$(BUILD_DIR)/unguarded/%.o,\
                                   $(filter sim/kernel/%,$(SOURCES)))
@@ -462,6 +464,15 @@ $(STAMP): FORCE
 $(BUILD_DIR)/commit.h: FORCE
 	@mkdir -p $(@D); commit=$$(git describe --always --dirty --abbrev=12 --exclude='*' 2>/dev/null); \
 	    printf '#define DASIM_COMMIT "%s"\n' "$${commit:+ ($$commit)}" >$@.new; \
+	    if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
+
+# The checksum of the sources that determine the result of a run. So a sweep does not take the
+# results of another simulator for its own. Each module has its own digest.
+RUN_FOLDERS := base check drive kernel observe plugin programs run sandbox script text
+$(BUILD_DIR)/run_sources.h: FORCE
+	@mkdir -p $(@D); sum=$$(cat $(sort $(wildcard include/*.h $(RUN_FOLDERS:%=sim/%/*.[ch]))) \
+	    sim/sweep/result.c sim/sweep/worker.c | cksum); \
+	    printf '#define DASIM_RUN_SOURCES "%08x"\n' "$${sum%% *}" >$@.new; \
 	    if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 
 # The checksum of what `make live` compiles. So dasim notices that the simulator for pages is old.

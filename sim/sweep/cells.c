@@ -7,6 +7,8 @@
 
 #include <string.h>
 
+const char cell_version[] = DASIM_VERSION "+" DASIM_RUN_SOURCES; /* from the Makefile */
+
 /* -------------------------------------------------------------------------------------- facts */
 
 static void parameter_clear(void *data)
@@ -220,7 +222,7 @@ static void put_chaos(GByteArray *out, const char *chaos)
 static digest_value key_of(const cell_facts *facts, const char *chaos)
 {
     GByteArray *text = g_byte_array_new();
-    frame_put_text(text, "dasim " DASIM_VERSION);
+    frame_put_text(text, cell_version);
     put_digest(text, facts->scenario);
     for (guint i = 0; i < facts->modules->len; i++) {
         const cell_module *m = &g_array_index(facts->modules, cell_module, i);

@@ -74,7 +74,7 @@ static int64_t add_sweep(store *s, const char *file, const cell_facts *facts, GE
     static const char find_sql[] = "SELECT id FROM sweeps WHERE digest = ?1 AND version = ?2";
     sqlite3_stmt *add = store_statement(s, add_sql), *find = store_statement(s, find_sql);
     bind_digest(add, 1, facts->scenario);
-    bind_text(add, 2, DASIM_VERSION);
+    bind_text(add, 2, cell_version);
     /* In the commands of the views, the name must not look like an option. */
     sqlite3_bind_text(add, 3, g_strconcat(*file == '-' ? "./" : "", file, NULL), -1, g_free);
     bind_text(add, 4, facts->question);
@@ -82,7 +82,7 @@ static int64_t add_sweep(store *s, const char *file, const cell_facts *facts, GE
         return -1;
     }
     bind_digest(find, 1, facts->scenario);
-    bind_text(find, 2, DASIM_VERSION);
+    bind_text(find, 2, cell_version);
     int64_t sweep = store_find_id(s, find, error);
     sweep = sweep >= 0 ? make_latest(s, sweep, error) : -1;
     return sweep >= 0 && set_hash(s, HASHED_SWEEPS, sweep, 0, error) ? sweep : -1;
