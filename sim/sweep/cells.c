@@ -30,7 +30,6 @@ static void facts_init(cell_facts *facts)
     *facts = (cell_facts){0};
     facts->parameters = g_array_new(FALSE, FALSE, sizeof(cell_parameter));
     facts->modules = g_array_new(FALSE, FALSE, sizeof(cell_module));
-    facts->properties = g_ptr_array_new_with_free_func(g_free);
     facts->measures = g_ptr_array_new_with_free_func(g_free);
     g_array_set_clear_func(facts->parameters, parameter_clear);
     g_array_set_clear_func(facts->modules, module_clear);
@@ -42,7 +41,6 @@ void cell_facts_clear(cell_facts *facts)
     g_free(facts->liveness);
     g_array_free(facts->parameters, TRUE);
     g_array_free(facts->modules, TRUE);
-    g_ptr_array_free(facts->properties, TRUE);
     g_ptr_array_free(facts->measures, TRUE);
 }
 
@@ -99,7 +97,6 @@ void cell_facts_put(GByteArray *out, const cell_facts *facts)
         frame_put_text(out, m->algorithm);
         put_digest(out, m->digest);
     }
-    put_texts(out, facts->properties);
     put_texts(out, facts->measures);
 }
 
@@ -128,7 +125,6 @@ bool cell_facts_take(frame *f, cell_facts *facts)
         m.digest = take_digest(f);
         g_array_append_val(facts->modules, m);
     }
-    take_texts(f, facts->properties);
     take_texts(f, facts->measures);
     if (f->bad) {
         cell_facts_clear(facts);
@@ -270,12 +266,6 @@ static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GErro
         const scenario_param *from = &g_array_index(s->params, scenario_param, i);
         cell_parameter p = {g_strdup(from->name), g_strdup(from->value), from->is_set};
         g_array_append_val(facts->parameters, p);
-    }
-    for (guint i = 0; s->properties->pdata[i]; i++) {
-        const property *p = s->properties->pdata[i];
-        if (property_find(p->name) == NULL) {
-            g_ptr_array_add(facts->properties, g_strdup(p->name));
-        }
     }
     for (guint i = 0; s->measures->pdata[i]; i++) {
         const property *p = s->measures->pdata[i];

@@ -35,8 +35,7 @@ typedef struct cell_facts {
     bool serves_all_seeds; /* as in script/scenario.h */
     GArray *parameters;    /* cell_parameter, in the order of the scenario */
     GArray *modules;       /* cell_module, bottom first */
-    GPtrArray *properties; /* char *: names of those that the scenario defines */
-    GPtrArray *measures;   /* char *: name and meaning of each metric that it defines */
+    GPtrArray *measures;   /* char *: name and meaning of each metric of the scenario */
 } cell_facts;
 
 void cell_facts_clear(cell_facts *facts);

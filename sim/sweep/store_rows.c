@@ -88,25 +88,6 @@ static int64_t add_sweep(store *s, const char *file, const cell_facts *facts, GE
     return sweep >= 0 && set_hash(s, HASHED_SWEEPS, sweep, 0, error) ? sweep : -1;
 }
 
-/* A database knows the properties of dasim since it was opened. A scenario adds its own. */
-static bool add_properties(store *s, const cell_facts *facts, GError **error)
-{
-    static const char add_sql[] = "INSERT OR IGNORE INTO properties (name) VALUES (?1)";
-    static const char find_sql[] = "SELECT id FROM properties WHERE name = ?1";
-    sqlite3_stmt *add = store_statement(s, add_sql), *find = store_statement(s, find_sql);
-    for (guint i = 0; i < facts->properties->len; i++) {
-        const char *name = facts->properties->pdata[i];
-        bind_text(add, 1, name);
-        bind_text(find, 1, name);
-        int64_t id = store_execute(s, add, error) ? store_find_id(s, find, error) : -1;
-        if (id < 0) {
-            return false;
-        }
-        g_hash_table_insert(s->properties, g_strdup(name), GSIZE_TO_POINTER((gsize)id));
-    }
-    return true;
-}
-
 static bool add_details(store *s, int64_t cell, const cell_facts *facts, GError **error)
 {
     static const char parameter_sql[] =
@@ -160,7 +141,7 @@ int64_t store_cell(store *s, const char *file, const cell_facts *facts, const ch
     }
     bind_digest(find, 1, facts->key);
     int64_t cell = store_find_id(s, find, error);
-    if (cell < 0 || !add_details(s, cell, facts, error) || !add_properties(s, facts, error) ||
+    if (cell < 0 || !add_details(s, cell, facts, error) ||
         !set_hash(s, HASHED_CELLS, cell, 0, error)) {
         return -1;
     }
@@ -247,6 +228,29 @@ static bool add_rows(store *s, run_table *t, int64_t cell, const result *r, guin
         fine = store_execute(s, add, error);
     }
     return fine;
+}
+
+/* A database knows the properties of dasim since it was opened. Those of a scenario can depend on
+ * the seed. */
+static bool add_own_properties(store *s, const result *r, GError **error)
+{
+    static const char add_sql[] = "INSERT OR IGNORE INTO properties (name) VALUES (?1)";
+    static const char find_sql[] = "SELECT id FROM properties WHERE name = ?1";
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const char *name = g_array_index(r->verdicts, result_verdict, i).property;
+        if (g_hash_table_contains(s->properties, name)) {
+            continue;
+        }
+        sqlite3_stmt *add = store_statement(s, add_sql), *find = store_statement(s, find_sql);
+        bind_text(add, 1, name);
+        bind_text(find, 1, name);
+        int64_t id = store_execute(s, add, error) ? store_find_id(s, find, error) : -1;
+        if (id < 0) {
+            return false;
+        }
+        g_hash_table_insert(s->properties, g_strdup(name), GSIZE_TO_POINTER((gsize)id));
+    }
+    return true;
 }
 
 static void bind_verdict(store *s, sqlite3_stmt *add, int index, const result *r, guint row)
@@ -386,7 +390,8 @@ static const char *add_run_sql(void)
 bool store_result(store *s, int64_t cell, const result *r, const void *packed, size_t size,
                   GError **error)
 {
-    if (!store_begin(s, error) || !has_known_units(s, r, error)) {
+    if (!store_begin(s, error) || !has_known_units(s, r, error) ||
+        !add_own_properties(s, r, error)) {
         return false;
     }
     s->has_new_runs = true;
