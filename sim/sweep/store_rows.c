@@ -387,6 +387,12 @@ static const char *add_run_sql(void)
     return sql;
 }
 
+static bool remove_failure(store *s, int64_t cell, uint64_t seed, GError **error)
+{
+    static const char sql[] = "DELETE FROM failures WHERE cell = ?1 AND seed = ?2";
+    return store_execute(s, statement_for_run(s, sql, cell, seed), error);
+}
+
 bool store_result(store *s, int64_t cell, const result *r, const void *packed, size_t size,
                   GError **error)
 {
@@ -406,13 +412,15 @@ bool store_result(store *s, int64_t cell, const result *r, const void *packed, s
         return false;
     }
     bool is_known = sqlite3_changes(s->db) == 0;
-    return is_known || add_details_of_run(s, cell, r, error);
+    return is_known ||
+           (add_details_of_run(s, cell, r, error) && remove_failure(s, cell, r->run.seed, error));
 }
 
 bool store_failure(store *s, int64_t cell, uint64_t seed, failure_kind kind, const char *reason,
                    GError **error)
 {
-    static const char sql[] = "INSERT OR IGNORE INTO failures VALUES (?1, ?2, ?3, ?4, x'')";
+    static const char sql[] = "INSERT OR REPLACE INTO failures SELECT ?1, ?2, ?3, ?4, x'' "
+                              "WHERE NOT EXISTS (SELECT 1 FROM runs WHERE cell = ?1 AND seed = ?2)";
     if (!store_begin(s, error)) {
         return false;
     }
@@ -420,15 +428,4 @@ bool store_failure(store *s, int64_t cell, uint64_t seed, failure_kind kind, con
     bind_text(add, 3, failure_name(kind));
     bind_text(add, 4, reason);
     return store_execute(s, add, error) && set_hash(s, HASHED_FAILURES, cell, seed, error);
-}
-
-bool store_forget_failures(store *s, int64_t cell, GError **error)
-{
-    static const char sql[] = "DELETE FROM failures WHERE cell = ?1";
-    if (!store_begin(s, error)) {
-        return false;
-    }
-    sqlite3_stmt *forget = store_statement(s, sql);
-    sqlite3_bind_int64(forget, 1, cell);
-    return store_execute(s, forget, error);
 }

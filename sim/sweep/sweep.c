@@ -143,12 +143,15 @@ static char *label_of(const grid *g, uint32_t cell)
 typedef struct known_cell {
     work *work;
     uint32_t cell;
+    bool retry;
 } known_cell;
 
 static void on_seed(void *context, uint64_t seed, bool failed)
 {
     const known_cell *known = context;
-    work_skip(known->work, known->cell, seed, failed);
+    if (!failed || !known->retry) {
+        work_skip(known->work, known->cell, seed, failed);
+    }
 }
 
 static bool open_cells(execution *x)
@@ -159,9 +162,9 @@ static bool open_cells(execution *x)
         const cell_facts *facts = &g_array_index(x->facts, cell_facts, i);
         char *label = label_of(x->options->grid, i), *settings = settings_text(x->options, facts);
         int64_t id = store_cell(s->store, x->options->file, facts, label, settings, &error);
-        known_cell known = {x->work, i};
+        known_cell known = {x->work, i, x->options->retry};
         bool fine = id >= 0 &&
-                    (!x->options->retry || store_forget_failures(s->store, id, &error)) &&
+
                     store_seeds(s->store, id, on_seed, &known, &error);
         g_array_append_val(s->cells, id);
         g_free(label);
