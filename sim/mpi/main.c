@@ -135,9 +135,6 @@ static bool step(void *self, int ms, char **error)
         }
         if (!any) {
             poll(NULL, 0, WAIT_MS);
-        } else if (dispatcher_exits_without_result(x->dispatcher) > 100) {
-            *error = g_strdup("the sweep stops because all workers exit before they finish a run");
-            return false;
         }
         until = dispatcher_is_over(x->dispatcher) ? 0 : until;
     } while (g_get_monotonic_time() < until);

@@ -24,7 +24,7 @@ typedef struct slot {
 
 struct dispatcher {
     work *work;
-    uint32_t slot_count, exits_without_result;
+    uint32_t slot_count;
     slot *slots;
     run_limits limits;
     dispatcher_events events;
@@ -105,11 +105,6 @@ bool dispatcher_is_over(const dispatcher *d)
     return work_is_over(d->work);
 }
 
-uint32_t dispatcher_exits_without_result(const dispatcher *d)
-{
-    return d->exits_without_result;
-}
-
 /* -------------------------------------------------------------------------------- receiving */
 
 /* Adapts the size of batches, so that each takes between SHORT_NS and LONG_NS. */
@@ -135,7 +130,6 @@ static bool is_next(const slot *s, uint32_t cell, uint64_t seed)
 static void count_run(dispatcher *d, slot *s, bool failed)
 {
     batch *first = &s->batches[0];
-    d->exits_without_result = 0;
     work_done(d->work, first->cell, failed);
     if (++first->reported == first->count) {
         adapt_size(s);
@@ -243,7 +237,6 @@ bool dispatcher_worker_exited(dispatcher *d, uint32_t index, int status)
 {
     slot *s = &d->slots[index];
     uint32_t count = s->count;
-    d->exits_without_result += status < WORKER_NOT_STARTED;
     s->count = 0;
     s->size = 1;
     if (status < WORKER_NOT_STARTED && count == 1 && s->batches[0].is_suspect) {

@@ -35,7 +35,5 @@ bool dispatcher_receive(dispatcher *d, uint32_t slot, frame *f, bool *is_over);
  * this, the slot is empty and ready for a new worker. Returns false if the sweep ends. */
 bool dispatcher_worker_exited(dispatcher *d, uint32_t slot, int status);
 bool dispatcher_is_over(const dispatcher *d); /* no runs are left */
-/* Number of workers that exited since the last result. */
-uint32_t dispatcher_exits_without_result(const dispatcher *d);
 
 #endif

@@ -11,8 +11,6 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-enum { EXITS_WITHOUT_RESULT_MAX = 100 };
-
 typedef struct worker {
     int socket; /* -1: its stream has ended */
     inbox in;
@@ -274,10 +272,6 @@ bool pool_step(pool *p, int ms, char **error)
     for (uint32_t slot = 0; slot < p->jobs; slot++) {
         send_batches(p, slot);
         p->polled[slot + 1] = (struct pollfd){p->workers[slot].socket, POLLIN, 0};
-    }
-    if (dispatcher_exits_without_result(p->dispatcher) > EXITS_WITHOUT_RESULT_MAX) {
-        *error = g_strdup("the sweep stops because all workers exit before they finish a run");
-        return false;
     }
     if (poll(p->polled, p->jobs + 1, ms) <= 0) {
         return true;
