@@ -70,7 +70,7 @@ static bool take_time(const arguments *a, int64_t *ms)
         complain("found --run-time '%s', expected seconds from 0 to 1000000", text);
         return false;
     }
-    *ms = (int64_t)(seconds * 1000 + 0.5);
+    *ms = seconds > 0 ? MAX((int64_t)(seconds * 1000 + 0.5), 1) : 0;
     return true;
 }
 
