@@ -199,6 +199,7 @@ static bool open_store(execution *x)
         return fail_with(x->sweep, error);
     }
     if (!open_cells(x)) {
+        g_array_set_size(x->sweep->cells, 0); /* the database may not have them */
         return false;
     }
     x->sweep->earlier_failures = work_failures(x->work);
