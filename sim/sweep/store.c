@@ -405,10 +405,10 @@ char *store_address(const char *file, bool for_reading)
     if (file == NULL) {
         return g_strdup(":memory:");
     }
-    char *path = g_canonicalize_filename(file, NULL), *uri = g_filename_to_uri(path, NULL, NULL);
-    char *address =
-        g_strconcat(uri, for_reading && is_unchangeable(path) ? "?immutable=1" : "", NULL);
-    g_free(uri);
+    /* The path stays as it is: after a link, ".." does not cancel the name before it. */
+    char *path = g_uri_escape_string(file, "/", FALSE);
+    char *address = g_strconcat(g_path_is_absolute(file) ? "file://" : "file:./", path,
+                                for_reading && is_unchangeable(file) ? "?immutable=1" : "", NULL);
     g_free(path);
     return address;
 }
