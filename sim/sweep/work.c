@@ -7,7 +7,8 @@
 #include <string.h>
 
 typedef struct cell_work {
-    uint8_t *assigned;  /* a bit for each seed; NULL: none is set */
+    uint8_t *assigned; /* a bit for each seed; NULL: none is set */
+    uint64_t assigned_count;
     uint64_t next;      /* index of the first seed that may be free */
     uint64_t limit;     /* number of seeds to do in the current step */
     uint64_t in_flight; /* assigned, but not done */
@@ -64,6 +65,7 @@ static void assign(work *w, cell_work *c, uint64_t i)
         c->assigned = g_malloc0((w->per_cell + 7) / 8);
     }
     c->assigned[i / 8] |= (uint8_t)(1 << i % 8);
+    c->assigned_count++;
 }
 
 /* The seed with index i in this shard. */
@@ -114,7 +116,7 @@ static void step(work *w, uint32_t cell)
         if (c->limit == w->per_cell || w->is_enough(w->context, cell, c->limit)) {
             c->is_complete = true;
             w->open--;
-            w->total -= w->per_cell - c->limit;
+            w->total -= w->per_cell - c->assigned_count; /* earlier sweeps can have done more */
         } else {
             c->limit = MIN(precision_next(c->limit), w->per_cell);
         }

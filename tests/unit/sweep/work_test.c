@@ -121,3 +121,22 @@ Test (work, in_steps_a_cell_ends_when_it_has_enough) {
     work_free(w);
     grid_free(g);
 }
+
+static bool is_always_enough(void *context, uint32_t cell, uint64_t count)
+{
+    (void)context, (void)cell, (void)count;
+    return true;
+}
+
+Test (work, the_total_includes_stored_runs_that_the_precision_does_not_need) {
+    grid *hundred = grid_new();
+    cr_assert(grid_set_seeds(hundred, "1..100", NULL));
+    work *all = work_new(hundred, 0, 1);
+    for (uint64_t seed = 1; seed <= 50; seed++) {
+        work_skip(all, 0, seed, false);
+    }
+    work_in_steps(all, is_always_enough, NULL);
+    cr_assert_eq(work_total(all), 50);
+    work_free(all);
+    grid_free(hundred);
+}
