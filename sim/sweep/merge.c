@@ -35,7 +35,7 @@ static const char names[] =
     "INSERT OR IGNORE INTO main.metrics (name, title, help, unit, less_is_better, hash) "
     "SELECT name, title, help, unit, less_is_better, hash FROM other.metrics ORDER BY id;";
 
-/* %s: the columns of a run. */
+/* %s: the columns of a run. The last statement adds the failures, so that they can be counted. */
 static const char rows[] =
     "INSERT OR IGNORE INTO main.parameters SELECT c.ours, name, value, is_set, position "
     "FROM other.parameters p JOIN cell_map c ON c.theirs = p.cell;"
@@ -53,11 +53,11 @@ static const char rows[] =
     "INSERT INTO main.histograms SELECT n.cell, h.seed, k.ours, packed "
     "FROM new_runs n JOIN other.histograms h ON h.cell = n.their_cell AND h.seed = n.seed "
     "JOIN metric_map k ON k.theirs = h.metric;"
+    "DELETE FROM main.failures WHERE EXISTS (SELECT 1 FROM main.runs r "
+    "WHERE r.cell = failures.cell AND r.seed = failures.seed);"
     "INSERT OR IGNORE INTO main.failures SELECT c.ours, f.seed, kind, reason, f.hash "
     "FROM other.failures f JOIN cell_map c ON c.theirs = f.cell "
-    "LEFT JOIN main.runs r ON r.cell = c.ours AND r.seed = f.seed WHERE r.seed IS NULL;"
-    "DELETE FROM main.failures WHERE EXISTS (SELECT 1 FROM main.runs r "
-    "WHERE r.cell = failures.cell AND r.seed = failures.seed);";
+    "LEFT JOIN main.runs r ON r.cell = c.ours AND r.seed = f.seed WHERE r.seed IS NULL;";
 
 static const char forget[] = "DROP TABLE IF EXISTS temp.cell_map;"
                              "DROP TABLE IF EXISTS temp.metric_map;"
@@ -132,7 +132,6 @@ static bool has_same_units(store *s, const char *from, GError **error)
 
 static bool copy(store *s, const char *from, merge_counts *counts, GError **error)
 {
-    uint64_t failures = count(s, "SELECT count(*) FROM main.failures");
     if (!agrees(s, from, error) || !has_same_units(s, from, error) || !execute(s, names, error) ||
         !execute(s, prepare, error)) {
         return false;
@@ -145,10 +144,9 @@ static bool copy(store *s, const char *from, merge_counts *counts, GError **erro
     if (!fine) {
         return false;
     }
-    uint64_t now = count(s, "SELECT count(*) FROM main.failures");
     counts->runs += added;
     counts->known += theirs - added;
-    counts->failures += now > failures ? now - failures : 0;
+    counts->failures += (uint64_t)sqlite3_changes(store_handle(s));
     return true;
 }
 
