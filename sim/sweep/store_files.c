@@ -30,22 +30,23 @@ static bool can_use(const char *name, const char *end, bool is_written, GError *
     return reason == NULL;
 }
 
+/* Leaves the rest of `bytes` unchanged if the file is shorter. Returns false if it has no byte. */
 static bool read_start(const char *file, void *bytes, size_t size)
 {
     int fd = open(file, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
         return false;
     }
-    bool is_complete = read(fd, bytes, size) == (ssize_t)size;
+    bool has_bytes = read(fd, bytes, size) > 0;
     close(fd);
-    return is_complete;
+    return has_bytes;
 }
 
 /* A writer would remove a file of the user, such as "lab-journal" beside the database "lab". The
  * files of SQLite begin with `magic`, or with zeros while they are incomplete. */
-static bool can_replace(const char *name, const char *end, const char *magic, GError **error)
+static bool can_replace(const char *name, const char *end, const void *magic, GError **error)
 {
-    char start[3], *file = g_strconcat(name, end, NULL);
+    char start[3] = "", *file = g_strconcat(name, end, NULL);
     bool can = !read_start(file, start, sizeof start) || memcmp(start, magic, sizeof start) == 0 ||
                memcmp(start, "\0\0\0", sizeof start) == 0;
     if (!can) {
@@ -61,7 +62,7 @@ static bool can_replace(const char *name, const char *end, const char *magic, GE
 static bool is_complete_without_log(const char *name)
 {
     enum { WRITE_VERSION_OFFSET = 18, WITHOUT_LOG = 1 };
-    char header[WRITE_VERSION_OFFSET + 1];
+    char header[WRITE_VERSION_OFFSET + 1] = "";
     return read_start(name, header, sizeof header) && header[WRITE_VERSION_OFFSET] == WITHOUT_LOG;
 }
 
@@ -99,6 +100,10 @@ bool store_can_use_files(const char *file, bool writes, GError **error)
     if (can && writes) {
         can = can_replace(name, "-journal", "\xd9\xd5\x05", error) &&
               can_replace(name, "-wal", "\x37\x7f\x06", error);
+    }
+    if (can && (writes || !is_complete_without_log(name))) {
+        static const uint32_t version = 3007000; /* in the byte order of the machine */
+        can = can_replace(name, "-shm", &version, error);
     }
     can = can && log_fits(name, error);
     free(real);
