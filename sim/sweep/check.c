@@ -273,6 +273,7 @@ static bool check_runs(store *s, GError **error)
     if (code != SQLITE_DONE) {
         store_set_error(s, error);
     } else if (damaged.runs > 0) {
+        s->is_damaged = true;
         g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
                     "%s: the file is damaged: %" G_GUINT64_FORMAT " %s checksum (first: %s)",
                     s->file, damaged.runs,
@@ -299,6 +300,7 @@ static bool finds_nothing(store *s, const char *sql, GError **error)
     }
     if (code == SQLITE_ROW) {
         const char *what = (const char *)sqlite3_column_text(row, 0);
+        s->is_damaged = true;
         g_set_error(error, STORE_ERROR, STORE_ERROR_FILE, "%s: the file is damaged: %s", s->file,
                     what ? what : "a row has no name");
     } else if (code != SQLITE_DONE) {

@@ -7,6 +7,7 @@
 #include "check/property.h"
 
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -104,6 +105,7 @@ void store_set_error(store *s, GError **error)
 {
     bool is_full;
     const char *reason = reason_of(s, &is_full);
+    s->is_damaged |= sqlite3_errcode(s->db) == SQLITE_CORRUPT;
     g_set_error(error, STORE_ERROR, STORE_ERROR_FILE, "%s: %s%s", s->file, reason,
                 is_full && s->has_new_runs
                     ? "; finished runs are stored, run the same command again to continue"
@@ -209,6 +211,7 @@ static bool check_schema(store *s, GError **error)
 {
     char *name = schema_find_difference(s->db);
     if (name) {
+        s->is_damaged = true;
         g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
                     "%s: the file is damaged: '%s' is missing or changed", s->file, name);
     }
@@ -389,13 +392,21 @@ static void free_store(store *s)
     g_free(s);
 }
 
-/* Returns true if the folder is read-only and the log has no rows. */
-static bool is_unchangeable(const char *path)
+static bool has_log(const char *file)
 {
     struct stat status;
-    char *folder = g_path_get_dirname(path), *log = g_strconcat(path, "-wal", NULL);
-    bool is = access(folder, W_OK) != 0 && (stat(log, &status) != 0 || status.st_size == 0);
+    char *real = realpath(file, NULL), *log = g_strconcat(real ? real : file, "-wal", NULL);
+    bool has_rows = stat(log, &status) == 0 && status.st_size > 0;
     g_free(log);
+    free(real);
+    return has_rows;
+}
+
+/* Returns true if the folder is read-only and the log has no rows. */
+static bool is_unchangeable(const char *file)
+{
+    char *folder = g_path_get_dirname(file);
+    bool is = access(folder, W_OK) != 0 && !has_log(file);
     g_free(folder);
     return is;
 }
@@ -424,6 +435,22 @@ static void fail_opening(store *s, store_mode mode, GError **error)
         store_set_error(s, error);
     }
     g_free(folder);
+}
+
+/* A log does not say to which state of the database it belongs. With a backup that was copied
+ * during a sweep, a later log looks like damage. SQLite would write it into the backup when it
+ * closes the file. */
+static void keep_log_apart(store *s, GError *error)
+{
+    sqlite3_db_config(s->db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
+    if (error) {
+        char *text = g_strconcat(error->message,
+                                 "; if this is a restored backup, the file beside it whose name "
+                                 "ends with -wal does not belong to it: move that file away",
+                                 NULL);
+        g_free(error->message);
+        error->message = text;
+    }
 }
 
 store *store_open(const char *file, store_mode mode, GError **error)
@@ -457,6 +484,9 @@ store *store_open(const char *file, store_mode mode, GError **error)
         fail_opening(s, mode, error);
     }
     if (!fine || !prepare(s, mode, error)) {
+        if (file && s->is_damaged && has_log(file)) {
+            keep_log_apart(s, error ? *error : NULL);
+        }
         free_store(s);
         return NULL;
     }

@@ -11,6 +11,7 @@ struct store {
     sqlite3 *db;
     char *file;
     bool is_open; /* store_open() has returned */
+    bool is_damaged;
     bool in_transaction;
     bool has_new_runs;                /* a sweep has added some */
     GHashTable *statements;           /* prepared statements, by the address of their text */
