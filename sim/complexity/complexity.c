@@ -1,6 +1,6 @@
 /*
- * Judges the measured costs. A formula for "always", "isolated" or "saturated" holds if every run
- * agrees with it exactly. Otherwise, and for "mean", it must be in the interval of the mean. This
+ * Judges the measured costs. A formula for "always" holds if every operation has this cost. Any
+ * other mean holds if every round of runs agrees with it exactly, or if it is in the interval. This
  * is the 99.99 % interval, because some hundred means are judged together and none should fail by
  * chance. "best" and "worst" are limits for the cost of a single operation.
  */
@@ -86,7 +86,7 @@ typedef struct evidence {
     moments moments;
     double formula;
     double min, max; /* of single operations */
-    bool is_exact;   /* every run agrees with the formula */
+    bool is_exact;   /* every round agrees with the formula */
 } evidence;
 
 static bool is_equal(double measured, double expected)
@@ -118,7 +118,6 @@ static void judge_limit(const evidence *v, bool is_best, cost_point *p)
 static void judge(const evidence *v, const char *when, cost_point *p)
 {
     bool is_best = strcmp(when, "best") == 0;
-    p->runs = v->moments.count;
     p->formula = v->formula;
     if (is_best || strcmp(when, "worst") == 0) {
         judge_limit(v, is_best, p);
@@ -126,6 +125,12 @@ static void judge(const evidence *v, const char *when, cost_point *p)
     }
     estimate mean = moments_interval(&v->moments, confidence);
     p->measured = mean.value;
+    if (strcmp(when, "always") == 0) {
+        p->low = v->min;
+        p->high = v->max;
+        p->finding = v->is_exact && v->min == v->max ? COST_EXACT : COST_WRONG;
+        return;
+    }
     p->low = mean.runs > 1 ? mean.low : mean.value;
     p->high = mean.runs > 1 ? mean.high : mean.value;
     p->finding = v->is_exact                                     ? COST_EXACT
@@ -138,11 +143,12 @@ static void judge(const evidence *v, const char *when, cost_point *p)
 typedef enum progress { CONTINUE, STOP, INTERRUPTED } progress;
 
 /* `runs`: see cost_method.runs. */
-static bool is_enough(const evidence *v, uint64_t runs)
+static bool is_enough(const evidence *v, const char *when, uint64_t runs)
 {
     uint64_t done = v->moments.count;
-    if (runs > 0) {
-        return done >= runs;
+    bool is_mean = strcmp(when, "mean") == 0 || strcmp(when, "isolated") == 0;
+    if (runs > 0 && (v->is_exact || !is_mean)) {
+        return done > 0;
     }
     if (v->is_exact && done >= EXACT_RUNS) {
         return true;
@@ -154,6 +160,23 @@ static bool is_enough(const evidence *v, uint64_t runs)
     return done >= RUNS_MAX || estimate_half_width(mean) <= narrow * fabs(mean.value);
 }
 
+/* A round has each of the different runs of a method, or one random run. Only rounds are a random
+ * sample: the differences between the runs of a round do not make their mean uncertain. */
+static bool measure_round(const experiment *e, const cost_method *m, uint32_t n, uint64_t runs,
+                          uint64_t round, cost_sample *all, char **error)
+{
+    experiment seeded = *e;
+    seeded.seed = round + 1;
+    for (uint64_t i = 0; i < MAX(runs, 1) && !(e->interrupted && *e->interrupted); i++) {
+        cost_sample s = {0};
+        if (!m->measure(&seeded, n, runs > 0 ? i : round, &s, error)) {
+            return false;
+        }
+        cost_sample_join(all, &s);
+    }
+    return true;
+}
+
 /* Adds the point for n nodes to the row. */
 static progress measure_point(const experiment *e, const cost_method *m, cost_row *row, uint32_t n,
                               double expected)
@@ -161,10 +184,10 @@ static progress measure_point(const experiment *e, const cost_method *m, cost_ro
     evidence v = {.formula = expected};
     cost_point p = {.n = n, .formula = expected, .finding = COST_FAILED};
     uint64_t runs = m->runs ? m->runs(e, n) : 1;
-    for (uint64_t run = 0; !is_enough(&v, runs); run++) {
+    for (uint64_t round = 0; !is_enough(&v, e->cost->when, runs); round++) {
         cost_sample s = {0};
         char *error = NULL;
-        bool fine = m->measure(e, n, run, &s, &error);
+        bool fine = measure_round(e, m, n, runs, round, &s, &error);
         if (e->interrupted && *e->interrupted) {
             g_free(error);
             return INTERRUPTED;
@@ -180,6 +203,7 @@ static progress measure_point(const experiment *e, const cost_method *m, cost_ro
             return CONTINUE; /* the method does not apply to so many nodes */
         }
         add_sample(&v, &s);
+        p.runs += MAX(runs, 1);
     }
     judge(&v, e->cost->when, &p);
     row->holds &= p.finding != COST_WRONG;
@@ -266,7 +290,7 @@ complexity *complexity_measure(catalogue *modules, const char *name, const uint3
         bool has_two_loads = m && m->depends_on_load && strcmp(cost->when, "always") == 0;
         bool is_saturated = strcmp(cost->when, "saturated") == 0;
         for (int load = 0; load <= has_two_loads && state != INTERRUPTED && !cause; load++) {
-            experiment e = {modules, a, cost, is_saturated || load == 1, interrupted, cache};
+            experiment e = {modules, a, cost, is_saturated || load == 1, interrupted, cache, 1};
             cost_row *row = row_new(a, cost, m, e.is_saturated);
             g_ptr_array_add(c->rows, row);
             state = m ? measure_row(&e, m, row, nodes, count, &cause) : CONTINUE;

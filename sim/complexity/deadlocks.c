@@ -30,7 +30,7 @@ static bool measure_search(const experiment *e, uint32_t n, uint64_t run, cost_s
                                  "links = { latency = '1ms', fifo = true }, processes = all, "
                                  "expect = { no_deadlock = 'violated' } }",
                                  (uint32_t)run + 2, n, n, component);
-    bool fine = measured_run_start(e, text, 1, NULL, &m, error);
+    bool fine = measured_run_start(e, text, e->seed, NULL, &m, error);
     if (fine) {
         cost_sample_add(s, measured_run_messages(&m, "PROBE"));
         measured_run_clear(&m);

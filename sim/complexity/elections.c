@@ -16,6 +16,11 @@ enum {
     INTERVALS = 10           /* of a failure detector */
 };
 
+static bool is_mean(const experiment *e)
+{
+    return strcmp(e->cost->when, "mean") == 0;
+}
+
 /* Runs the component with `params` and the rest of a scenario. */
 static bool run_with(const experiment *e, uint32_t n, const char *params, const char *rest,
                      measured_run *run, char **error)
@@ -24,7 +29,7 @@ static bool run_with(const experiment *e, uint32_t n, const char *params, const 
     char *text = g_strdup_printf("return scenario { nodes = %u, run = %s, "
                                  "links = { latency = '1ms', fifo = true }, %s }",
                                  n, component, rest);
-    bool fine = measured_run_start(e, text, 1, NULL, run, error);
+    bool fine = measured_run_start(e, text, e->seed, NULL, run, error);
     g_free(text);
     g_free(component);
     return fine;
@@ -46,11 +51,10 @@ static bool count_messages(const experiment *e, uint32_t n, const char *rest, in
 /* -------------------------------------------------------------------------- the leader crashes */
 
 /* First each of the other n - 1 nodes starts the election. Then a second node has crashed too, and
- * each of the remaining n - 2 starts it. */
+ * each of the remaining n - 2 starts it; a mean leaves this out. */
 static uint64_t election_runs(const experiment *e, uint32_t n)
 {
-    (void)e;
-    return n - 1 + (n <= CRASHES_NODES_MAX ? (uint64_t)(n - 1) * (n - 2) : 0);
+    return n - 1 + (n <= CRASHES_NODES_MAX && !is_mean(e) ? (uint64_t)(n - 1) * (n - 2) : 0);
 }
 
 static bool measure_election(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
@@ -158,11 +162,6 @@ static bool measure_message_of_one(const experiment *e, uint32_t n, uint64_t run
     bool fine = count_named(e, n, "", starter, s, error);
     g_free(starter);
     return fine;
-}
-
-static bool is_mean(const experiment *e)
-{
-    return strcmp(e->cost->when, "mean") == 0;
 }
 
 static uint64_t arranged_runs(const experiment *e, uint32_t n)

@@ -20,6 +20,7 @@ typedef struct experiment {
     const volatile sig_atomic_t *interrupted; /* or NULL */
     GHashTable *cache; /* results of earlier runs that other formulas need too: char * -> block of
                         * memory, both for g_free() */
+    uint64_t seed;     /* changes when the runs of a method are repeated */
 } experiment;
 
 /* The result of one run. */
@@ -45,6 +46,7 @@ typedef struct cost_method {
 extern const cost_method cost_methods_of_deadlocks[], cost_methods_of_elections[],
     cost_methods_of_locks[], cost_methods_of_memories[], cost_methods_of_transports[];
 
+void cost_sample_join(cost_sample *s, const cost_sample *more);
 void cost_sample_add(cost_sample *s, int64_t value);
 /* For `count` operations of which only the sum is known: min and max are the rounded mean. */
 cost_sample cost_sample_of(int64_t sum, int64_t count);

@@ -6,13 +6,21 @@
 
 #include <string.h>
 
+void cost_sample_join(cost_sample *s, const cost_sample *more)
+{
+    if (s->sum.denominator == 0) {
+        *s = *more;
+    } else if (more->sum.denominator > 0) {
+        s->min = MIN(s->min, more->min);
+        s->max = MAX(s->max, more->max);
+        s->sum.numerator += more->sum.numerator;
+        s->sum.denominator += more->sum.denominator;
+    }
+}
+
 void cost_sample_add(cost_sample *s, int64_t value)
 {
-    bool is_first = s->sum.denominator == 0;
-    s->min = is_first ? value : MIN(s->min, value);
-    s->max = is_first ? value : MAX(s->max, value);
-    s->sum.numerator += value;
-    s->sum.denominator++;
+    cost_sample_join(s, &(cost_sample){{value, 1}, value, value});
 }
 
 cost_sample cost_sample_of(int64_t sum, int64_t count)

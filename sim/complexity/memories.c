@@ -121,7 +121,7 @@ static bool measure_access(const experiment *e, uint32_t n, uint64_t run, cost_s
     if (is_about(e, "acknowledged")) {
         access_sequence_set(&a, "acknowledge", 1);
     }
-    add_random(&a, rng_key_of(2, n, run), has_sequencer ? 1 : 0, n);
+    add_random(&a, rng_key_of(e->seed + 1, n, run), has_sequencer ? 1 : 0, n);
     bool fine = run_accesses(&a, error);
     sample_accesses(&a, is_about(e, "write"), 0, s);
     return fine;
