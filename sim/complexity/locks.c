@@ -46,7 +46,7 @@ typedef struct totals {
     int64_t waited;    /* ns, sum */
     int64_t handovers; /* releases after which a client waits */
     int64_t delay;     /* ns, sum of the synchronisation delays */
-    int64_t delay_max;
+    int64_t delay_min, delay_max;
 } totals;
 
 /* Does a run with `entries` entries of each client. */
@@ -69,6 +69,7 @@ static bool run_saturated(const experiment *e, uint32_t n, uint32_t entries, tot
             .waited = (int64_t)histogram_sum(m->waiting),
             .handovers = (int64_t)histogram_count(delays),
             .delay = (int64_t)histogram_sum(delays),
+            .delay_min = histogram_min(delays),
             .delay_max = histogram_max(delays),
         };
         g_hash_table_insert(e->cache, g_strdup(text), g_memdup2(t, sizeof *t));
@@ -87,9 +88,13 @@ static bool measure_saturated(const experiment *e, uint32_t n, totals *t, char *
         !run_saturated(e, n, 2 * ROUNDS, &whole, error)) {
         return false;
     }
-    *t = (totals){whole.entries - half.entries, whole.messages - half.messages,
-                  whole.waited - half.waited,   whole.handovers - half.handovers,
-                  whole.delay - half.delay,     whole.delay_max};
+    *t = (totals){whole.entries - half.entries,
+                  whole.messages - half.messages,
+                  whole.waited - half.waited,
+                  whole.handovers - half.handovers,
+                  whole.delay - half.delay,
+                  whole.delay_min,
+                  whole.delay_max};
     return true;
 }
 
@@ -191,6 +196,7 @@ static bool measure_synchronisation(const experiment *e, uint32_t n, uint64_t ru
     bool fine = measure_saturated(e, n, &t, error);
     if (fine) {
         *s = cost_sample_of(t.delay, t.handovers);
+        s->min = t.delay_min;
         s->max = t.delay_max;
     }
     return fine;

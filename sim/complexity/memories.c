@@ -33,12 +33,19 @@ static void add_random(access_sequence *a, rng_key key, uint32_t first, uint32_t
     }
 }
 
-/* Adds the messages of all reads, or of all writes, that cost at least `min`. */
-static void sample_accesses(const access_sequence *a, bool writes, uint64_t min, cost_sample *s)
+/* The time or the messages, as the metric says. */
+static int64_t cost_of(const experiment *e, const access_step *step)
+{
+    return is_about(e, "time") ? step->took : (int64_t)step->messages;
+}
+
+/* Adds the costs of all reads, or of all writes, that need at least `min` messages. */
+static void sample_accesses(const experiment *e, const access_sequence *a, uint64_t min,
+                            cost_sample *s)
 {
     for (uint32_t i = 0; i < a->count; i++) {
-        if (a->steps[i].writes == writes && a->steps[i].messages >= min) {
-            cost_sample_add(s, (int64_t)a->steps[i].messages);
+        if (a->steps[i].writes == is_about(e, "write") && a->steps[i].messages >= min) {
+            cost_sample_add(s, cost_of(e, &a->steps[i]));
         }
     }
 }
@@ -49,7 +56,7 @@ static uint64_t fault_runs(const experiment *e, uint32_t n)
 {
     (void)n;
     bool is_limit = strcmp(e->cost->when, "best") == 0 || strcmp(e->cost->when, "worst") == 0;
-    return is_limit ? SEQUENCES : PLACEMENTS;
+    return is_limit && !is_about(e, "if all read") ? SEQUENCES : PLACEMENTS;
 }
 
 /* The owner writes, the other nodes read if they should have copies, then the reader has its
@@ -80,21 +87,11 @@ static bool measure_fault(const experiment *e, uint32_t n, uint64_t run, cost_sa
         access_sequence_init(&a, e->algorithm, n, 1);
         add_random(&a, rng_key_of(1, n, run), 0, n);
         bool fine = run_accesses(&a, error);
-        sample_accesses(&a, is_about(e, "write"), 1,
-                        s); /* an access without messages is no fault */
+        sample_accesses(e, &a, 1, s); /* an access without messages is no fault */
         return fine;
     }
     bool fine = cause_fault(e, n, run, &a, error);
-    cost_sample_add(s, (int64_t)a.steps[a.count - 1].messages);
-    return fine;
-}
-
-static bool measure_fault_time(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
-                               char **error)
-{
-    access_sequence a;
-    bool fine = cause_fault(e, n, run, &a, error);
-    cost_sample_add(s, a.steps[a.count - 1].took);
+    cost_sample_add(s, cost_of(e, &a.steps[a.count - 1]));
     return fine;
 }
 
@@ -123,7 +120,7 @@ static bool measure_access(const experiment *e, uint32_t n, uint64_t run, cost_s
     }
     add_random(&a, rng_key_of(e->seed + 1, n, run), has_sequencer ? 1 : 0, n);
     bool fine = run_accesses(&a, error);
-    sample_accesses(&a, is_about(e, "write"), 0, s);
+    sample_accesses(e, &a, 0, s);
     return fine;
 }
 
@@ -138,7 +135,7 @@ const cost_method cost_methods_of_memories[] = {
     {DASIM_MEMORY, "messages per write fault", false, false, 3, fault_runs, measure_fault},
     {DASIM_MEMORY, "messages per write fault if all read", false, false, 3, fault_runs,
      measure_fault},
-    {DASIM_MEMORY, "time of a read fault", true, false, 3, fault_runs, measure_fault_time},
-    {DASIM_MEMORY, "time of a write fault", true, false, 3, fault_runs, measure_fault_time},
+    {DASIM_MEMORY, "time of a read fault", true, false, 3, fault_runs, measure_fault},
+    {DASIM_MEMORY, "time of a write fault", true, false, 3, fault_runs, measure_fault},
     {0},
 };
