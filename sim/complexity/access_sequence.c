@@ -1,12 +1,12 @@
 /* A driver starts the accesses, and an observer counts their messages. */
 #include "complexity/access_sequence.h"
 
+#include "complexity/internal.h"
+
 #include <assert.h>
 #include <string.h>
 
 #define INTERVAL (100 * DASIM_MS)
-
-enum { EVENTS_MAX = 100000000 };
 
 void access_sequence_init(access_sequence *s, const dasim_algorithm *a, uint32_t nodes,
                           uint32_t objects)
@@ -68,11 +68,8 @@ static void on_record(void *self, const world *w, const record *r)
     }
 }
 
-static const char *error_of(const access_sequence *s, world_status status)
+static const char *error_of(const access_sequence *s)
 {
-    if (status != WORLD_IDLE) {
-        return "the memory does not stop sending messages";
-    }
     for (uint32_t i = 0; i < s->count; i++) {
         if (s->steps[i].took < 0) {
             return "an access did not complete";
@@ -84,11 +81,7 @@ static const char *error_of(const access_sequence *s, world_status status)
 const char *access_sequence_run(access_sequence *s)
 {
     const char *error;
-    world_config config = {.nodes = s->nodes, .resources = s->objects, .seed = 1, .stack_size = 1};
-    config.stack[0] = (component_config){.algorithm = s->algorithm, .params = s->params};
-    config.network.usual.delay =
-        (distribution){.kind = DISTRIBUTION_FIXED, .a = DASIM_MS, .min = 0, .max = INT64_MAX};
-    world *w = world_new(&config, &error);
+    world *w = cost_world_new(s->algorithm, s->params, s->nodes, s->objects, &error);
     if (w == NULL) {
         return error;
     }
@@ -96,8 +89,6 @@ const char *access_sequence_run(access_sequence *s)
     observer o = {s, on_record};
     s->driver = world_drive(w, &d);
     world_observe(w, &o);
-    world_start(w);
-    error = error_of(s, world_run(w, INT64_MAX, EVENTS_MAX));
-    world_free(w);
-    return error;
+    error = cost_world_run(w, INT64_MAX);
+    return error ? error : error_of(s);
 }

@@ -55,6 +55,13 @@ bool cost_has_param(const dasim_algorithm *a, const char *name);
 /* "mutex.raymond { PARAMS }", for a scenario. */
 char *cost_component(const experiment *e, const char *params);
 
+/* For experiments without a scenario: a world with only this algorithm, and links with the delay T.
+ * Returns NULL and a static text if that is not possible. */
+world *cost_world_new(const dasim_algorithm *a, const int64_t *params, uint32_t nodes,
+                      uint32_t resources, const char **error);
+/* Starts it, runs it and frees it. Returns NULL, or a static text that says what failed. */
+const char *cost_world_run(world *w, int64_t until);
+
 typedef struct measured_run {
     scenario *scenario;
     run_result *result;

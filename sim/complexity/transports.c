@@ -56,15 +56,11 @@ static const char *send_all(const experiment *e, sender *s)
 {
     const char *error;
     int64_t params[PARAMS_MAX];
-    world_config config = {.nodes = s->nodes, .resources = 1, .seed = 1, .stack_size = 1};
     for (size_t i = 0; e->algorithm->params && e->algorithm->params[i].name; i++) {
         g_assert(i < G_N_ELEMENTS(params));
         params[i] = e->algorithm->params[i].value;
     }
-    config.stack[0] = (component_config){.algorithm = e->algorithm, .params = params};
-    config.network.usual.delay =
-        (distribution){.kind = DISTRIBUTION_FIXED, .a = COST_DELAY, .min = 0, .max = INT64_MAX};
-    world *w = world_new(&config, &error);
+    world *w = cost_world_new(e->algorithm, params, s->nodes, 1, &error);
     if (w == NULL) {
         return error;
     }
@@ -72,9 +68,10 @@ static const char *send_all(const experiment *e, sender *s)
     observer o = {s, on_record};
     s->driver = world_drive(w, &d);
     world_observe(w, &o);
-    world_start(w);
-    world_run(w, (s->messages->len + 1) * INTERVAL, UINT64_MAX);
-    world_free(w);
+    error = cost_world_run(w, (s->messages->len + 1) * INTERVAL);
+    if (error) {
+        return error;
+    }
     return s->arrived == s->messages->len ? NULL : "a frame did not arrive";
 }
 

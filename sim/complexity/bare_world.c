@@ -1,0 +1,42 @@
+/* Experiments that drive one algorithm directly. A faulty module ends them as it ends a run. */
+#include "complexity/internal.h"
+
+#include "run/crashes.h"
+
+enum { EVENTS_MAX = 100000000, PENDING_MAX = 4000000, PENDING_BYTES_MAX = 256 << 20 };
+
+world *cost_world_new(const dasim_algorithm *a, const int64_t *params, uint32_t nodes,
+                      uint32_t resources, const char **error)
+{
+    world_config config = {.nodes = nodes, .resources = resources, .seed = 1, .stack_size = 1};
+    config.stack[0] = (component_config){.algorithm = a, .params = params};
+    config.network.usual.delay =
+        (distribution){.kind = DISTRIBUTION_FIXED, .a = COST_DELAY, .min = 0, .max = INT64_MAX};
+    crashes_catch(NULL, 0);
+    return world_new(&config, error);
+}
+
+static const char *failure_text(const module_failure *f)
+{
+    char *text = g_strdup_printf("%s failed in %s on node %u: %s",
+                                 f->error == MODULE_CHECK ? "an assertion" : "the module",
+                                 module_function_name(f->function), f->node, f->text);
+    const char *lasting = g_intern_string(text);
+    g_free(text);
+    return lasting;
+}
+
+const char *cost_world_run(world *w, int64_t until)
+{
+    world_limit_pending(w, PENDING_MAX, PENDING_BYTES_MAX);
+    world_start(w);
+    world_status status = world_run(w, until, EVENTS_MAX);
+    const char *error = NULL;
+    if (world_failure(w)) {
+        error = failure_text(world_failure(w));
+    } else if (status != WORLD_IDLE && status != WORLD_LIMIT) {
+        error = "its messages or timers never end";
+    }
+    world_free(w);
+    return error;
+}
