@@ -13,13 +13,13 @@ const uint32_t analysis_quantiles[ANALYSIS_QUANTILES] = {500000, 900000, 990000}
 
 typedef void (*row_function)(void *into, guint cell, sqlite3_stmt *row);
 
-/* Calls `take` for each row of a query; `key` is its only parameter. */
+/* Calls `take` for each row of a static query; `key` is its only parameter. */
 static bool each_row(store *s, void *into, guint cell, const char *sql, int64_t key,
                      row_function take, GError **error)
 {
-    sqlite3_stmt *query = NULL;
-    int code = sqlite3_prepare_v2(store_handle(s), sql, -1, &query, NULL);
-    if (code == SQLITE_OK) {
+    sqlite3_stmt *query = store_statement(s, sql);
+    int code = SQLITE_ERROR;
+    if (query) {
         sqlite3_bind_int64(query, 1, key);
         while ((code = sqlite3_step(query)) == SQLITE_ROW) {
             take(into, cell, query);
@@ -28,7 +28,7 @@ static bool each_row(store *s, void *into, guint cell, const char *sql, int64_t 
     if (code != SQLITE_DONE) {
         store_set_error(s, error);
     }
-    sqlite3_finalize(query);
+    sqlite3_reset(query);
     return code == SQLITE_DONE;
 }
 

@@ -27,7 +27,8 @@ static const char *compared_value(const analysis_cell *c, const char *parameter)
 analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
 {
     analysis_comparison *c = g_new0(analysis_comparison, 1);
-    GPtrArray *groups = g_ptr_array_new_with_free_func(g_free);
+    /* the other parameters -> index of the group */
+    GHashTable *groups = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     c->parameter = parameter;
     c->values = g_ptr_array_new();
     c->labels = g_ptr_array_new_with_free_func(g_free);
@@ -42,8 +43,11 @@ analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
         const analysis_cell *cell = a->cells->pdata[i];
         const char *value = compared_value(cell, parameter);
         char *group = analysis_other_parameters(cell, parameter);
-        guint none = G_MAXUINT, index = index_of(groups, group);
-        if (index + 1 == groups->len && groups->pdata[index] == group) { /* a new group */
+        void *found;
+        bool is_new = !g_hash_table_lookup_extended(groups, group, NULL, &found);
+        guint none = G_MAXUINT, index = is_new ? c->labels->len : GPOINTER_TO_UINT(found);
+        if (is_new) {
+            g_hash_table_insert(groups, group, GUINT_TO_POINTER(index));
             g_ptr_array_add(c->labels, analysis_label(a, cell, parameter));
             for (guint k = 0; k < c->values->len; k++) {
                 g_array_append_val(c->cells, none);
@@ -55,7 +59,7 @@ analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
             g_array_index(c->cells, guint, index * c->values->len + index_of(c->values, value)) = i;
         }
     }
-    g_ptr_array_free(groups, TRUE);
+    g_hash_table_destroy(groups);
     if (c->values->len < 2) {
         analysis_comparison_free(c);
         return NULL;

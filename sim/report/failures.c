@@ -28,7 +28,8 @@ typedef struct failure_group {
     char *small_text; /* that scenario; NULL: it does not exist yet */
     int64_t record;   /* number of the violating record; 0: unknown */
     int64_t length;   /* records of that run */
-    uint64_t count;
+    const analysis_cell *cell;
+    uint64_t seed, count;
 } failure_group;
 
 typedef struct failures {
@@ -241,8 +242,9 @@ static void add_row(failures *f, const analysis *a, const analysis_cell *c, sqli
                              .reason = text_of(row, 1),
                              .command = g_string_free(command, FALSE),
                              .record = sqlite3_column_int64(row, 3),
-                             .length = sqlite3_column_int64(row, 4)};
-    find_small(&example, a, c, seed);
+                             .length = sqlite3_column_int64(row, 4),
+                             .cell = c,
+                             .seed = seed};
     char *key = signature(example.what, example.reason);
     failure_group *group = g_hash_table_lookup(f->by_signature, key);
     if (group == NULL) {
@@ -263,9 +265,9 @@ static void add_row(failures *f, const analysis *a, const analysis_cell *c, sqli
 static bool read_rows(store *s, const analysis *a, const analysis_cell *c, const char *sql,
                       failures *f, GError **error)
 {
-    sqlite3_stmt *query = NULL;
-    int code = sqlite3_prepare_v2(store_handle(s), sql, -1, &query, NULL);
-    if (code == SQLITE_OK) {
+    sqlite3_stmt *query = store_statement(s, sql);
+    int code = SQLITE_ERROR;
+    if (query) {
         sqlite3_bind_int64(query, 1, c->id);
         while ((code = sqlite3_step(query)) == SQLITE_ROW) {
             add_row(f, a, c, query);
@@ -274,7 +276,7 @@ static bool read_rows(store *s, const analysis *a, const analysis_cell *c, const
     if (code != SQLITE_DONE) {
         store_set_error(s, error);
     }
-    sqlite3_finalize(query);
+    sqlite3_reset(query);
     return code == SQLITE_DONE;
 }
 
@@ -398,6 +400,10 @@ bool report_append_failures(store *s, const analysis *a, text_table_style style,
                read_rows(s, a, c, failed, &f, error);
     }
     g_ptr_array_sort(f.groups, by_count);
+    for (guint i = 0; i < f.groups->len; i++) {
+        failure_group *g = f.groups->pdata[i];
+        find_small(g, a, g->cell, g->seed);
+    }
     if (f.groups->len > 0) {
         (style == TEXT_TABLE_MARKDOWN ? append_table : append_list)(f.groups, out);
     }

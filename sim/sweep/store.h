@@ -70,6 +70,9 @@ bool store_commit(store *s, GError **error);
 
 /* For queries. */
 struct sqlite3 *store_handle(store *s);
+/* Prepares the statement only the first time. `sql` must be static. NULL is an error in every
+ * function of SQLite that uses the result. Reset it after its use. */
+struct sqlite3_stmt *store_statement(store *s, const char *sql);
 /* Sets the last error of SQLite. */
 void store_set_error(store *s, GError **error);
 

@@ -27,9 +27,6 @@ bool store_can_use_files(const char *file, bool writes, GError **error);
 
 /* Begins a transaction unless there is one. */
 bool store_begin(store *s, GError **error);
-/* Prepares the statement only the first time. `sql` must be static. NULL is an error in every
- * function of SQLite that uses the result. */
-sqlite3_stmt *store_statement(store *s, const char *sql);
 /* Executes a statement that returns no rows, and resets it. */
 bool store_execute(store *s, sqlite3_stmt *statement, GError **error);
 /* Does nothing if the database has a metric with this name. */
