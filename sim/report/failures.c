@@ -70,15 +70,21 @@ static char *without_numbers(const char *text)
 
 /* The same string for similar reasons. Of a violation, what follows a comma, semicolon or colon is
  * a detail of one run: "node 3 waits since 1.5 s, node 4 waits since 3 s". */
-static char *signature(const char *what, const char *reason)
+static char *signature(const char *what, const char *reason, const char *age)
 {
     char *plain = without_numbers(reason);
     if (g_str_has_suffix(what, " violated")) {
         plain[strcspn(plain, ",;:")] = '\0';
     }
-    char *text = g_strconcat(what, "\n", plain, NULL);
+    char *text = g_strconcat(what, "\n", plain, "\n", age, NULL);
     g_free(plain);
     return text;
+}
+
+/* "old" if the modules of the cell were built again, so that its commands run others; else NULL. */
+static const char *age_of(const analysis_cell *c)
+{
+    return analysis_parameter(c, ANALYSIS_MODULES);
 }
 
 static void clear_example(failure_group *g)
@@ -245,7 +251,7 @@ static void add_row(failures *f, const analysis *a, const analysis_cell *c, sqli
                              .length = sqlite3_column_int64(row, 4),
                              .cell = c,
                              .seed = seed};
-    char *key = signature(example.what, example.reason);
+    char *key = signature(example.what, example.reason, age_of(c));
     failure_group *group = g_hash_table_lookup(f->by_signature, key);
     if (group == NULL) {
         group = g_memdup2(&example, sizeof example);
@@ -320,7 +326,9 @@ static void append_table(const GPtrArray *groups, GString *out)
     for (guint i = 0; i < groups->len; i++) {
         const failure_group *g = groups->pdata[i];
         text_table_take(t, g_strdup_printf("%" PRIu64, g->count));
-        text_table_add(t, g->what);
+        const char *age = age_of(g->cell);
+        text_table_take(t, age ? g_strdup_printf("%s with " ANALYSIS_MODULES "=%s", g->what, age)
+                               : g_strdup(g->what));
         text_table_take(t, short_reason(g));
         text_table_take(t, g->record > 0 ? g_strdup_printf("%" PRId64, g->record) : g_strdup("-"));
         text_table_take_as(t, TEXT_CELL_CODE, g_strdup(g->command));
