@@ -75,7 +75,7 @@ static int report_all(const arguments *a, const char *const *names)
     }
     store *s = store_open(file, STORE_READ, &error);
     GString *text = g_string_new(NULL);
-    GArray *sweeps = s ? analysis_sweeps(s, &error) : NULL;
+    GArray *sweeps = s && store_freeze(s, &error) ? analysis_sweeps(s, &error) : NULL;
     if (sweeps == NULL) {
         complain("%s", error->message);
         status = g_error_matches(error, STORE_ERROR, STORE_ERROR_FOREIGN) ? EXIT_USAGE : EXIT_FILE;
@@ -87,16 +87,18 @@ static int report_all(const arguments *a, const char *const *names)
             status =
                 append_sweep(s, g_array_index(sweeps, int64_t, i), compare, names, varied, text);
         }
-        if (status == EXIT_AS_EXPECTED) {
-            const char *out = arguments_value(a, "out");
-            bool fits = can_compare(varied, compare) && cli_extension_fits(out, "Markdown");
-            status = fits ? write_report(text, out) : EXIT_USAGE;
+        if (status == EXIT_AS_EXPECTED && !can_compare(varied, compare)) {
+            status = EXIT_USAGE;
         }
         g_ptr_array_free(varied, TRUE);
         g_array_free(sweeps, TRUE);
     }
     if (s) {
         store_close(s, NULL);
+    }
+    if (status == EXIT_AS_EXPECTED) { /* only now, because a pager can take long */
+        const char *out = arguments_value(a, "out");
+        status = cli_extension_fits(out, "Markdown") ? write_report(text, out) : EXIT_USAGE;
     }
     g_string_free(text, TRUE);
     return status;

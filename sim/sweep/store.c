@@ -153,6 +153,12 @@ bool store_begin(store *s, GError **error)
     return s->in_transaction;
 }
 
+bool store_freeze(store *s, GError **error)
+{
+    static const char sql[] = "BEGIN";
+    return store_execute(s, store_statement(s, sql), error);
+}
+
 bool store_commit(store *s, GError **error)
 {
     static const char sql[] = "COMMIT";

@@ -68,6 +68,9 @@ bool store_failure(store *s, int64_t cell, uint64_t seed, failure_kind kind, con
 /* Writes everything since the last commit. */
 bool store_commit(store *s, GError **error);
 
+/* All further queries see the same results, although a sweep adds more. Close the store soon: that
+ * sweep cannot end before. */
+bool store_freeze(store *s, GError **error);
 /* For queries. */
 struct sqlite3 *store_handle(store *s);
 /* Prepares the statement only the first time. `sql` must be static. NULL is an error in every
