@@ -37,7 +37,7 @@ static void append_mean(GString *text, const char *words, estimate e)
     append_duration(text, (int64_t)e.value);
     if (e.runs > 1) {
         g_string_append(text, ", 95 % interval ");
-        append_duration(text, (int64_t)e.low);
+        append_duration(text, (int64_t)MAX(e.low, 0));
         g_string_append(text, " .. ");
         append_duration(text, (int64_t)e.high);
     }
