@@ -110,7 +110,6 @@ static cell_facts facts_new(void)
     cell_facts facts = {.question = "", .liveness = "", .nodes = 1, .together = 1};
     facts.parameters = g_array_new(FALSE, FALSE, sizeof(cell_parameter));
     facts.modules = g_array_new(FALSE, FALSE, sizeof(cell_module));
-    facts.properties = g_ptr_array_new_with_free_func(g_free);
     return facts;
 }
 
@@ -118,7 +117,6 @@ static void facts_free(cell_facts *facts)
 {
     g_array_free(facts->parameters, TRUE);
     g_array_free(facts->modules, TRUE);
-    g_ptr_array_free(facts->properties, TRUE);
 }
 
 static ssize_t exceed_quota(int file, const void *bytes, size_t size, int64_t offset)
@@ -184,13 +182,14 @@ Test (store, ten_megabytes_of_results_stay_in_the_log_until_the_end) {
 Test (store, a_run_can_have_any_number_of_verdicts) {
     enum { COUNT = 130 };
     cell_facts facts = facts_new();
+    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
     result r;
     result_init(&r);
     r.run.seed = 7;
     for (uint64_t i = 0; i < COUNT; i++) {
         char *name = g_strdup_printf("own_%" G_GUINT64_FORMAT, i);
         result_verdict v = {.property = name, .verdict = VERDICT_VIOLATED, .record = i + 1};
-        g_ptr_array_add(facts.properties, name);
+        g_ptr_array_add(names, name);
         g_array_append_val(r.verdicts, v);
     }
     store *s = store_open(NULL, STORE_CREATE, NULL);
@@ -207,6 +206,7 @@ Test (store, a_run_can_have_any_number_of_verdicts) {
     sqlite3_finalize(count);
     cr_assert(store_close(s, NULL));
     result_clear(&r);
+    g_ptr_array_free(names, TRUE);
     facts_free(&facts);
 }
 
