@@ -49,8 +49,8 @@ static void on_alarm(void *self, world *w, uint32_t node, uint64_t i)
 {
     const access_sequence *s = self;
     dasim_access access = {.object = s->steps[i].object, .tag = (uint32_t)i, .value = i + 1};
-    uint32_t operation = s->steps[i].writes ? DASIM_WRITE : DASIM_READ;
-    world_request(w, node, 0, operation, &access, sizeof access);
+    uint32_t request = s->steps[i].writes ? DASIM_WRITE : DASIM_READ;
+    world_request(w, node, 0, request, &access, sizeof access);
 }
 
 static void on_record(void *self, const world *w, const record *r)

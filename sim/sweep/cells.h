@@ -20,7 +20,7 @@ typedef struct cell_module {
     digest_value digest; /* of the module's file */
 } cell_module;
 
-/* "0.1.0+1a2b3c4d": the version of dasim, and the checksum of the sources that determine results. */
+/* "0.1.0+1a2b3c4d": the version of dasim, and a checksum of the sources that determine results. */
 extern const char cell_version[];
 
 /* The key is the digest of the version of dasim, the scenario and its data files, the modules of

@@ -60,7 +60,8 @@ bool store_make_current(store *s, GArray *cells, GError **error);
 /* Calls on_seed() for each run of the cell, with or without a result. */
 bool store_seeds(store *s, int64_t cell, void (*on_seed)(void *context, uint64_t seed, bool failed),
                  void *context, GError **error);
-/* Both replace a failure of the run, and do nothing if it has a result. `packed`: the bytes that the result was unpacked from. */
+/* Both replace a failure of the run, and do nothing if it has a result.
+ * `packed`: the bytes that the result was unpacked from. */
 bool store_result(store *s, int64_t cell, const result *r, const void *packed, size_t size,
                   GError **error);
 bool store_failure(store *s, int64_t cell, uint64_t seed, failure_kind kind, const char *reason,
