@@ -441,11 +441,14 @@ static void scenario_clear(void *data)
 
 GArray *analysis_scenarios(store *s, GError **error)
 {
+    /* If a later dasim has swept the same scenario, the checksum of the row distinguishes them. */
+    static const char sql[] =
+        "SELECT scenario, lower(hex("
+        "iif(id = max(id) OVER (PARTITION BY digest), digest, hash))), " VERSIONS
+        " FROM sweeps s ORDER BY id";
     GArray *all = g_array_new(FALSE, FALSE, sizeof(analysis_scenario));
     g_array_set_clear_func(all, scenario_clear);
-    if (!each_row(s, all, 0,
-                  "SELECT scenario, lower(hex(digest)), " VERSIONS " FROM sweeps s ORDER BY id", 0,
-                  take_scenario, error)) {
+    if (!each_row(s, all, 0, sql, 0, take_scenario, error)) {
         g_array_free(all, TRUE);
         return NULL;
     }
