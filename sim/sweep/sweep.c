@@ -163,9 +163,7 @@ static bool open_cells(execution *x)
         char *label = label_of(x->options->grid, i), *settings = settings_text(x->options, facts);
         int64_t id = store_cell(s->store, x->options->file, facts, label, settings, &error);
         known_cell known = {x->work, i, x->options->retry};
-        bool fine = id >= 0 &&
-
-                    store_seeds(s->store, id, on_seed, &known, &error);
+        bool fine = id >= 0 && store_seeds(s->store, id, on_seed, &known, &error);
         g_array_append_val(s->cells, id);
         g_free(label);
         g_free(settings);
