@@ -7,6 +7,7 @@ static const option options[] = {
     {"to", "FORMAT", "one of the formats below (default: by the end of the file name)"},
     {"out", "FILE", "or -o FILE: file to write (default: standard output); may be repeated"},
     {"no-state", NULL, "for .dtrace, .html and .svg: without the states of nodes"},
+    {"trace-limit", "SIZE", "cut a page when it has this size before compression (default: 500MB)"},
     WINDOW_OPTIONS,
     {0},
 };
@@ -18,9 +19,12 @@ static bool open_outputs(const arguments *a, const window *seen, writings *x, in
         return writings_open(x, a, "out", seen, status);
     }
     const exporter *as = cli_exporter("-", arguments_value(a, "to"));
+    int64_t limit = TRACE_LIMIT;
     *status = EXIT_USAGE;
-    if (as && writing_fits(as, seen)) {
+    if (as && writing_fits(as, seen) &&
+        arguments_quantity(a, "trace-limit", DIMENSION_BYTES, &limit)) {
         *status = writing_open(&x->all[0], "-", as, seen);
+        x->all[0].limit = (uint64_t)limit;
         x->all[0].without_state = arguments_value(a, "no-state") != NULL;
     }
     x->count = *status == EXIT_AS_EXPECTED;
@@ -35,6 +39,10 @@ static int write_all(native_trace *t, const char *file, world *w, writings *x)
         writing_begin(&x->all[i], w, *native_about(t));
     }
     int status = reading_replay(t, file, x->all, x->count);
+    if (status == EXIT_AS_EXPECTED && native_end(t)->explanation == page_is_full) {
+        complain("%s: %s", file, page_is_full);
+        status = EXIT_INCONCLUSIVE;
+    }
     for (size_t i = 0; i < x->count; i++) {
         writing_end(&x->all[i], w, native_end(t));
     }
@@ -52,7 +60,7 @@ static int export_two(const arguments *a)
     if (as && strcmp(as->name, "html") != 0) {
         complain("two traces need --to html; --to %s takes one trace", as->name);
     } else if (as) {
-        status = cli_page(a, &seen, INT64_MAX, name ? name : "-", &written);
+        status = cli_page(a, &seen, TRACE_LIMIT, name ? name : "-", &written);
     }
     window_clear(&seen);
     return status;

@@ -38,9 +38,6 @@ void cli_read_simulator(bool is_view)
     g_free(modules);
 }
 
-static const char page_is_full[] = "the page has reached its size limit: select a part of the run, "
-                                   "use --no-state, or set --trace-limit";
-
 typedef struct collection {
     html_run *run;
     const window *window;

@@ -9,8 +9,6 @@
 #include <string.h>
 #include <unistd.h>
 
-/* No run writes gigabytes unless the user asks for it. The help text names this size. */
-#define TRACE_LIMIT INT64_C(500000000)
 #define UNTRUSTED_TRACE_LIMIT INT64_C(50000000)
 
 /* ---------------------------------------------------------------------------- selected part */
@@ -140,7 +138,7 @@ bool writing_fits(const exporter *as, const window *seen)
 
 int writing_open(writing *x, const char *file, const exporter *as, const window *seen)
 {
-    *x = (writing){.as = as, .window = seen};
+    *x = (writing){.as = as, .window = seen, .limit = TRACE_LIMIT};
     bool is_dtrace = g_str_equal(as->extension, ".dtrace");
     int status = output_open_as(&x->out, file, is_dtrace ? OUTPUT_DTRACE : OUTPUT_OTHER);
     if (status == EXIT_AS_EXPECTED && as->is_binary && isatty(fileno(x->out.file))) {
@@ -304,12 +302,20 @@ typedef struct outputs {
     size_t count;
 } outputs;
 
+const char page_is_full[] = "the page has reached its size limit: select a part of the run, "
+                            "use --no-state, or set --trace-limit";
+
+/* Only a page has a limit here, because all of it stays in memory. */
 static const char *failed_output(const void *context)
 {
     const outputs *o = context;
     for (size_t i = 0; i < o->count; i++) {
-        if (ferror(o->all[i].out.file)) {
+        const writing *x = &o->all[i];
+        if (ferror(x->out.file)) {
             return "another output can no longer be written";
+        }
+        if (x->as == export_find("html") && x->as->size(x->self) >= x->limit) {
+            return page_is_full;
         }
     }
     return NULL;

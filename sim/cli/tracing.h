@@ -34,6 +34,12 @@ const exporter *cli_exporter(const char *file, const char *to);
 /* Appends a line for each format to a help text. */
 void cli_list_exporters(GString *text);
 
+/* No run writes gigabytes unless the user asks for it. The help texts name this size. */
+#define TRACE_LIMIT INT64_C(500000000)
+
+/* The explanation of a run that was cut because its page has reached the limit. */
+extern const char page_is_full[];
+
 /* A file that an exporter writes. */
 typedef struct writing {
     output out;
@@ -75,7 +81,7 @@ void writings_drop(writings *x);
 native_trace *reading_open(const char *file, world **w, int *status);
 /* Replays all valid records. If the trace is damaged, it reports the error and does not return
  * EXIT_AS_EXPECTED. It ends early after a signal, or if one of the `count` outputs can no longer be
- * written; writing_close() reports that. */
+ * written; writing_close() reports that. It also ends when a page is full. */
 int reading_replay(native_trace *t, const char *file, const writing *outputs, size_t count);
 /* The same, but it ends early after a signal, or when `reason` returns a text. */
 int reading_replay_until(native_trace *t, const char *file,
