@@ -49,6 +49,15 @@ static int write_all(native_trace *t, const char *file, world *w, writings *x)
     return writings_close(x) ? status : EXIT_FILE;
 }
 
+static guint count_outputs(const arguments *a)
+{
+    guint count = 0;
+    for (guint i = 0; i < a->names->len; i++) {
+        count += strcmp(a->names->pdata[i], "out") == 0;
+    }
+    return count;
+}
+
 /* Two traces can only be exported as an HTML page. */
 static int export_two(const arguments *a)
 {
@@ -59,6 +68,8 @@ static int export_two(const arguments *a)
     const exporter *as = good ? cli_exporter(name ? name : "-", to) : NULL;
     if (as && strcmp(as->name, "html") != 0) {
         complain("two traces need --to html; --to %s takes one trace", as->name);
+    } else if (as && count_outputs(a) > 1) {
+        complain("two traces give one page; use --out only once");
     } else if (as) {
         status = cli_page(a, &seen, TRACE_LIMIT, name ? name : "-", &written);
     }
