@@ -16,13 +16,18 @@
 
 enum { EVENTS_MAX = 5000, NODES_MAX = 4096, LOST_KEPT = 1024 };
 
+/* The clock of a node at a SEND. Messages share it until the clock changes. */
+typedef struct snapshot {
+    uint64_t users;
+    uint32_t clock[];
+} snapshot;
+
 typedef struct shiviz {
     lines out;
     uint32_t nodes;
     uint32_t *clocks;         /* [node][node] */
-    map sent;                 /* number of the SEND -> index in `copies` + 1 */
-    GPtrArray *copies;        /* uint32_t[nodes]: the clock of the sender at each SEND in flight */
-    GArray *free;             /* guint: indices of `copies` that can be used again */
+    snapshot **present;       /* by node: of its present clock, or NULL */
+    map sent;                 /* number of the SEND -> snapshot *, in an int64_t */
     uint64_t lost[LOST_KEPT]; /* the last messages that were lost; another copy can still arrive */
     uint64_t losses;
     uint64_t written, others; /* events */
@@ -36,9 +41,8 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     lines_init(&s->out, file);
     s->nodes = world_nodes(w);
     map_init(&s->sent, sizeof(uint64_t));
-    s->copies = g_ptr_array_new();
-    s->free = g_array_new(FALSE, FALSE, sizeof(guint));
     if (s->nodes <= NODES_MAX) {
+        s->present = g_new0(snapshot *, s->nodes);
         s->clocks = g_new0(uint32_t, (gsize)s->nodes * s->nodes);
     }
     g_string_append(s->out.text, "(?<host>\\S+) (?<clock>{.*})\\n(?<date>\\S+) (?<event>.*)\n\n");
@@ -52,46 +56,58 @@ static uint32_t *clock_of(const shiviz *s, uint32_t node)
 
 /* ------------------------------------------------------------------------------------- clocks */
 
-static void keep_clock(shiviz *s, const record *r)
+/* NULL is allowed. */
+static void release(snapshot *used)
 {
-    guint index = s->copies->len;
-    if (s->free->len > 0) {
-        index = g_array_index(s->free, guint, s->free->len - 1);
-        g_array_set_size(s->free, s->free->len - 1);
-    } else {
-        g_ptr_array_add(s->copies, g_new(uint32_t, s->nodes));
+    if (used && --used->users == 0) {
+        g_free(used);
     }
-    memcpy(s->copies->pdata[index], clock_of(s, r->node), s->nodes * sizeof(uint32_t));
-    *(uint64_t *)map_at(&s->sent, r->number) = index + 1;
 }
 
-/* Returns the clock that the sender had at this SEND, or NULL. It is valid until the next SEND. */
-static const uint32_t *take_clock(shiviz *s, uint64_t send)
+static void set_clock(shiviz *s, uint32_t node, uint32_t entry, uint32_t value)
 {
-    uint64_t index = 0;
-    if (!map_take(&s->sent, send, &index)) {
-        return NULL;
+    clock_of(s, node)[entry] = value;
+    release(s->present[node]);
+    s->present[node] = NULL;
+}
+
+static void keep_clock(shiviz *s, const record *r)
+{
+    snapshot *present = s->present[r->node];
+    if (present == NULL) {
+        size_t size = s->nodes * sizeof(uint32_t);
+        present = s->present[r->node] = g_malloc(sizeof *present + size);
+        present->users = 1;
+        memcpy(present->clock, clock_of(s, r->node), size);
     }
-    guint free = (guint)index - 1;
-    g_array_append_val(s->free, free);
-    return s->copies->pdata[free];
+    present->users++;
+    map_put(&s->sent, r->number, (int64_t)(intptr_t)present);
+}
+
+/* Returns the clock that the sender had at this SEND, or NULL. The caller releases it. */
+static snapshot *take_clock(shiviz *s, uint64_t send)
+{
+    int64_t address;
+    return map_take(&s->sent, send, &address) ? (snapshot *)(intptr_t)address : NULL;
 }
 
 /* After the first copy of a duplicated message, the others change nothing. */
 static void merge_clock(shiviz *s, const record *r)
 {
-    const uint32_t *sent = take_clock(s, r->cause);
-    uint32_t *clock = clock_of(s, r->node);
+    snapshot *sent = take_clock(s, r->cause);
     for (uint32_t i = 0; sent && i < s->nodes; i++) {
-        clock[i] = MAX(clock[i], sent[i]);
+        if (sent->clock[i] > clock_of(s, r->node)[i]) {
+            set_clock(s, r->node, i, sent->clock[i]);
+        }
     }
+    release(sent);
 }
 
 static void keep_lost(shiviz *s, const record *r)
 {
     uint64_t *oldest = &s->lost[s->losses++ % LOST_KEPT];
     if (*oldest != r->cause) {
-        take_clock(s, *oldest);
+        release(take_clock(s, *oldest));
     }
     *oldest = r->cause;
 }
@@ -145,7 +161,7 @@ static bool is_event(const record *r)
 static void on_record(void *self, const world *w, const record *r, bool selected)
 {
     shiviz *s = self;
-    if (s->clocks == NULL) {
+    if (s->clocks == NULL || s->written == EVENTS_MAX) {
         s->others += selected && is_event(r);
         return;
     }
@@ -155,18 +171,21 @@ static void on_record(void *self, const world *w, const record *r, bool selected
         keep_lost(s, r);
     }
     if (selected && is_event(r)) {
-        if (s->written == EVENTS_MAX) {
-            s->others++;
-        } else {
-            clock_of(s, r->node)[r->node]++;
-            s->last = r->node;
-            s->written++;
-            append_event(s, w, r);
-        }
+        set_clock(s, r->node, r->node, clock_of(s, r->node)[r->node] + 1);
+        s->last = r->node;
+        s->written++;
+        append_event(s, w, r);
     }
     if (r->kind == RECORD_SEND) {
         keep_clock(s, r);
     }
+}
+
+static void release_sent(void *context, uint64_t send, int64_t address)
+{
+    (void)context;
+    (void)send;
+    release((snapshot *)(intptr_t)address);
 }
 
 static void end(void *self, const world *w, const export_end *how)
@@ -194,10 +213,12 @@ static void end(void *self, const world *w, const export_end *how)
         g_string_append_c(s->out.text, '\n');
     }
     lines_clear(&s->out);
+    map_each(&s->sent, release_sent, NULL);
     map_clear(&s->sent);
-    g_ptr_array_set_free_func(s->copies, g_free);
-    g_ptr_array_free(s->copies, TRUE);
-    g_array_free(s->free, TRUE);
+    for (uint32_t node = 0; s->present && node < s->nodes; node++) {
+        release(s->present[node]);
+    }
+    g_free(s->present);
     g_free(s->clocks);
     g_free(s);
 }
