@@ -316,15 +316,19 @@ static bool is_violation(const picture *p, const export_verdict *v)
            v->verdict == VERDICT_VIOLATED;
 }
 
-/* Those of properties that the scenario names in `expect`; if it names none of them, all. */
+/* Violations that are not as expected, then those that `expect` names; if there are none, all. */
 static void add_violations(diagram *d, const export_end *how)
 {
-    for (int named = 1; named >= 0 && d->picture.violations->len == 0; named--) {
+    enum { UNEXPECTED, NAMED, OTHER };
+    for (int rank = UNEXPECTED; rank <= (d->picture.violations->len > 0 ? NAMED : OTHER); rank++) {
         for (size_t i = 0; i < how->verdict_count; i++) {
             const export_verdict *v = &how->verdicts[i];
             bool is_named =
                 g_ptr_array_find_with_equal_func(d->expected, v->property, g_str_equal, NULL);
-            if (is_named == named && is_violation(&d->picture, v)) {
+            int own = !verdict_is_expected(v->verdict, v->expected) ? UNEXPECTED
+                      : is_named                                    ? NAMED
+                                                                    : OTHER;
+            if (own == rank && is_violation(&d->picture, v)) {
                 violation_mark mark = {v->at, g_strdup_printf("%s is violated%s%s", v->property,
                                                               v->reason ? ": " : "",
                                                               v->reason ? v->reason : "")};
