@@ -147,7 +147,8 @@ static uint64_t size(const void *self)
 {
     enum { ROW_SIZE = 64 };
     const messages *m = self;
-    return lines_size(&m->csv->out) + (uint64_t)m->sent.count * ROW_SIZE;
+    uint64_t unwritten = m->sent.count - MIN(m->end_count, ENDED_KEPT);
+    return lines_size(&m->csv->out) + unwritten * ROW_SIZE;
 }
 
 const exporter export_csv_messages = {
