@@ -40,21 +40,24 @@ function entryKey(run, index) {
     return isSingle || isLong ? null : `${what} ${run.what[what].label === 'GRANTED' ? operationInWords(run, index).text : ''} ${bodyOf(run, index)}`;
 }
 
-/* A sentence names each node once, so a step that a node repeats is told again.
- * same: key -> the last entry with it, and the nodes that it names. */
-function addToStory(run, index, entries, same) {
+/* A sentence names each node once, so a step that a node repeats is told again. No step is told before or together with one
+ * that happened before it, except messages that a node sends in a row.
+ * same: key -> the last entry with it, its position, and the nodes that it names. after: the position of the last entry that
+ * happened before the record. Returns the position of the entry that tells the record; the first one has 1. */
+function addToStory(run, index, entries, same, after) {
     const key = entryKey(run, index), last = same.get(key);
-    const named = run.what[run.whatOf[index]].isMessage ? run.peer[index] : run.node[index];
-    if (last && !last.named.has(named)) {
+    const { isMessage } = run.what[run.whatOf[index]], named = isMessage ? run.peer[index] : run.node[index];
+    if (last && !last.named.has(named) && (isMessage ? last.position >= after : last.position > after)) {
         last.entry.all.push(index);
         last.named.add(named);
-        return;
+        return last.position;
     }
     const entry = { from: index, all: [index] };
     entries.push(entry);
     if (key !== null) {
-        same.set(key, { entry, named: new Set([named]) });
+        same.set(key, { entry, position: entries.length, named: new Set([named]) });
     }
+    return entries.length;
 }
 
 function listEntries(run) {
@@ -62,14 +65,17 @@ function listEntries(run) {
     for (const violation of run.violations) {
         violations.set(violation.index, [...violations.get(violation.index) ?? [], violation]);
     }
+    const ofRecord = new Uint32Array(run.count), ofNode = new Uint32Array(run.nodes); /* the position of the last entry in its causal past */
     let same = new Map(), at = -1;
     for (let i = 0; i < run.count; i++) {
         if (run.at[i] !== at) {
             at = run.at[i];
             same = new Map();
         }
-        if (isTold(run, i)) {
-            addToStory(run, i, entries, same);
+        const after = Math.max(isEvent(run, i) ? ofNode[run.node[i]] : 0, run.cause[i] >= 0 ? ofRecord[run.cause[i]] : 0);
+        ofRecord[i] = isTold(run, i) ? addToStory(run, i, entries, same, after) : after;
+        if (isEvent(run, i)) {
+            ofNode[run.node[i]] = ofRecord[i];
         }
         if (violations.has(i)) {
             entries.push({ from: i, all: [i], violations: violations.get(i) });
