@@ -27,8 +27,8 @@ function agree(text, isMany) {
     return isMany ? text.replace(/^\w+/, (verb) => PLURALS[verb] ?? verb.replace(/(sh|ch|ss|x)es$|([^s])s$/, '$1$2')) : text;
 }
 
-/* Operations of the services that dasim knows. {x} stands for the field x. Another service can have operations with the
- * same names, but other fields. */
+/* Operations of the services that dasim knows. {x} stands for the field x. An algorithm can declare operations with the
+ * same names, but another meaning. */
 const OPERATIONS = {
     ACQUIRE: ['requests {resource}', ''], ACQUIRE_SHARED: ['requests {resource} to read', ''], RELEASE: ['releases {resource}', ''],
     GRANTED: ['holds {resource} now', 'good'], 'INDICATION LOST': ['loses {resource} before it has released it', 'lost'],
@@ -42,9 +42,8 @@ const OPERATIONS = {
 
 function operationInWords(run, index) {
     const what = run.what[run.whatOf[index]], isRequest = what.kind === 'REQUEST';
-    const known = OPERATIONS[`${what.kind} ${what.label}`] ?? OPERATIONS[what.label];
-    const fields = [...known?.[0].matchAll(/\{(\w+)\}/g) ?? []].map(([, name]) => name);
-    if (known && fields.every((name) => name === 'resource' || fieldOf(run, index, name) !== undefined)) {
+    const known = !what.declared && (OPERATIONS[`${what.kind} ${what.label}`] ?? OPERATIONS[what.label]);
+    if (known) {
         const text = known[0].replace(/(n?)\{(\w+)\}/g, (whole, n, name) => {
             const value = fieldOf(run, index, name) ?? '';
             return name === 'resource' ? (run.about.resources > 1 ? `resource ${value}` : 'the resource') :
@@ -90,18 +89,22 @@ function previousOfKind(run, index) {
     return -1;
 }
 
-/* 'step', 'drift', 'exact' (its drift ends) or 'none'. */
+/* 'step', 'drift', 'exact' (its drift ends), 'right' (it has no drift now, but may have had one from the start) or 'none'. */
 function clockChange(run, index) {
     const rateAt = (i) => (i < 0 ? 0 : Number(fieldOf(run, i, 'rate')));
     if (Number(fieldOf(run, index, 'step') ?? 0) !== 0) {
         return 'step';
+    }
+    if (rateAt(index) === 0 && run.skew?.[index] && previousOfKind(run, index) < 0) {
+        return 'right';
     }
     return rateAt(index) === rateAt(previousOfKind(run, index)) ? 'none' : rateAt(index) === 0 ? 'exact' : 'drift';
 }
 
 function clockInWords(run, index) {
     const step = Number(fieldOf(run, index, 'step'));
-    return { none: 'does not change', exact: 'runs at the right speed again', drift: 'runs at another speed' }[clockChange(run, index)] ??
+    return { none: 'does not change', exact: 'runs at the right speed again', right: 'runs at the right speed',
+        drift: 'runs at another speed' }[clockChange(run, index)] ??
         `jumps ${step > 0 ? 'forward' : 'back'} by ${formatDuration(Math.abs(step))}`;
 }
 
@@ -113,6 +116,12 @@ function speedInWords(run, index) {
     return time > 0 ? `becomes slow: each message takes ${formatDuration(time)}` : 'is as fast as before';
 }
 
+/* "all" need not include the sender. */
+function receiversInWords(run, all) {
+    const receivers = all.map((i) => run.peer[i]);
+    return shortNames(run, receivers, receivers.includes(run.node[all[0]]) ? run.nodes : run.nodes - 1);
+}
+
 /* `all`: the indices of the records that share this sentence. */
 function tellRecords(run, all) {
     const index = all[0], what = run.what[run.whatOf[index]], isMany = new Set(all.map((i) => run.node[i])).size > 1;
@@ -122,9 +131,9 @@ function tellRecords(run, all) {
         return call;
     }
     switch (what.kind) {
-    case 'SEND': return { who: `${who} → ${shortNames(run, all.map((i) => run.peer[i]), run.nodes - 1)}`, label: what.label, text: wordsOf(run, index), tone: '' };
+    case 'SEND': return { who: `${who} → ${receiversInWords(run, all)}`, label: what.label, text: wordsOf(run, index), tone: '' };
     case 'RECEIVE': return { who, label: what.label, text: `receives ${what.label} from n${run.peer[index]}`, tone: 'quiet' };
-    case 'LOST': return { who: `${who} → ${shortNames(run, all.map((i) => run.peer[i]), run.nodes - 1)}`, label: what.label,
+    case 'LOST': return { who: `${who} → ${receiversInWords(run, all)}`, label: what.label,
         text: `${lostText(run, index) ?? ''} is lost${what.link ? ` between n${what.link[0]} and n${what.link[1]}` : ''}${{ 'receiver down': ': the receiver is down', dropped: '', loss: '' }[what.reason] ?? `: ${what.reason}`}`.trimStart(), tone: 'lost' };
     case 'REQUEST': case 'INDICATION': {
         const { text, tone } = operationInWords(run, index);

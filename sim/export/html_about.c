@@ -161,6 +161,10 @@ static void add_what(GString *json, const html_run *h)
         add_key(json, "name", what->name);
         g_string_append_c(json, ',');
         add_key(json, "reason", record_reason_name(what->reason));
+        bool is_operation = what->kind == RECORD_REQUEST || what->kind == RECORD_INDICATION;
+        if (is_operation && what->type >= DASIM_OWN) {
+            g_string_append(json, ",\"declared\":true");
+        }
         if (what->hop.from != what->hop.to) {
             g_string_append_printf(json, ",\"link\":[%u,%u]", what->hop.from, what->hop.to);
         }
