@@ -191,9 +191,9 @@ function whatHappened(run, violation) {
             return of(`${clientsInWords(run, rivals)} ${run.about.resources > 1 ? `hold resource ${rivals[0].resource}` : 'are in the critical section'} at the same time`, rivals);
         }
     } else if (property === 'one_leader_per_term') {
-        const leaders = leadersAt(run, index);
+        const named = nodesNamed(run, violation.reason), leaders = leadersAt(run, index).filter(({ node }) => named.includes(node)); /* others can have other terms */
         if (leaders.length > 1) {
-            return of(`${clientsInWords(run, leaders)} are ${leaders.length === 2 ? 'both' : 'all'} leaders at the same time`, leaders);
+            return of(`${clientsInWords(run, leaders)} are both leaders at the same time`, leaders);
         }
     } else if (property === 'no_deadlock') {
         const edges = deadlockAt(run, index), spans = [...new Set(edges.map(({ client }) => client))].map((client) => ({ ...client, since: index }));

@@ -55,7 +55,8 @@ function renderLegend() {
         const canvas = h('canvas', { width: 26 * ratio, height: 14 * ratio, 'aria-hidden': 'true' }), pen = canvas.getContext('2d');
         pen.scale(ratio, ratio);
         draw(pen);
-        return h('span', canvas, how ? `${name} (${how})` : name);
+        const words = name === 'in flight at the end' && app.runs.some(isPartOfRun) ? 'no arrival in this part' : name;
+        return h('span', canvas, how ? `${words} (${how})` : words);
     });
     const keys = [['← →', 'events of the node'], ['j k', 'all records'], ['[ ]', 'send, receive'], ['p f', 'past, future'], ['v', 'violation'],
         ['/', 'find'], ['t', 'axis'], ['0', 'all'], ['?', 'help']];

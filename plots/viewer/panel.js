@@ -60,7 +60,7 @@ function messageEnds(run, index) {
     } else if (kind === KIND.SEND) {
         for (let m = run.firstMessage[index]; run.messageSend[m] === index; m++) {
             const to = run.messageEnd[m];
-            links.push(to < 0 ? 'in flight at the end '
+            links.push(to < 0 ? (isPartOfRun(run) ? 'no arrival in this part ' : 'in flight at the end ')
                 : [run.kind[to] === KIND.LOST ? 'lost as ' : 'received as ', recordLink(run, to),
                     ` after ${formatDuration(run.at[to] - run.at[index])} `]);
         }

@@ -201,7 +201,8 @@ function oddMessages(run, scene) {
     const { index, named } = scene, found = [], late = lateLatency(run), overtaking = findOvertaking(run);
     for (let m = 0; m < run.messageSend.length && run.messageSend[m] <= index; m++) {
         const sent = run.messageSend[m], end = run.messageEnd[m], from = run.node[sent], to = run.peer[sent];
-        if (to < 0 || from === to || isBackground(run, sent) || !concerns(run, scene, m)) {
+        const isUnknown = end < 0 && isPartOfRun(run); /* it can have arrived in a record that is not in the page */
+        if (to < 0 || from === to || isUnknown || isBackground(run, sent) || !concerns(run, scene, m)) {
             continue;
         }
         const isOver = end >= 0 && end <= index, what = end >= 0 ? run.what[run.whatOf[end]] : null;
@@ -216,7 +217,7 @@ function oddMessages(run, scene) {
         if (isOver && ['changed', 'corrupt'].includes(what.reason)) {
             add('changed');
         }
-        if (m > run.firstMessage[sent]) { /* a copy of a message that has already arrived */
+        if (run.messageEnd.subarray(run.firstMessage[sent], m).some((copy) => run.kind[copy] === KIND.RECEIVE)) {
             if (isOver) {
                 add('twice', end === run.cause[index] ? 10 : 1); /* more if the violation is the reaction to it */
             }
