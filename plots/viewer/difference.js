@@ -46,11 +46,15 @@ function findDifference(a, b) {
 
 function differenceInWords() {
     const [a, b] = app.runs, difference = app.difference;
+    const cut = app.runs.find((run) => ['limit', 'interrupted'].includes(run.about.status) && (!difference || difference.index >= run.count));
+    if (cut) {
+        return h('span.open', `? no difference in this page, but run ${cut.side} is incomplete: ${cut.about.explanation}`);
+    }
     if (!difference) {
         const isWhole = !(isPartOfRun(a) || isPartOfRun(b));
         const limit = !haveSameFields(a, b) ? '; their states are not compared' : isWhole ? '' : '; their states are compared only in this part';
-        return a.about.digest === b.about.digest || isWhole ? h('span.good', `✓ the two runs are equal, record by record${limit}`)
-            : h('span.bad', '✕ the two runs differ, but not in this part');
+        return a.about.digest === b.about.digest ? h('span.good', `✓ the two runs are equal, record by record${limit}`)
+            : h('span.bad', `✕ the two runs differ, but ${isWhole ? 'only in bytes of records that the page does not show' : 'not in this part'}`);
     }
     if (difference.isOfState) {
         return h('span.bad', '✕ ', firstDifferenceLink(), h('span.quiet', '  the records are equal, but the states of the nodes are not'));

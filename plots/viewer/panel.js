@@ -137,7 +137,7 @@ function fieldValue(run, field, state, changed) {
         return valueOf(field.slot);
     }
     const parts = [], count = countInUse(run, field, state), isLong = count > 40;
-    let left = 0;
+    let left = 0, unlisted = 0;
     for (let i = 0; i < count; i++) {
         const slot = field.slot + i;
         if (isLong && !changed.has(slot) && state.values[slot] === 0) {
@@ -145,7 +145,7 @@ function fieldValue(run, field, state, changed) {
             continue;
         }
         if (parts.length > 1200) {
-            left++;
+            unlisted++;
             continue;
         }
         parts.push(isLong ? `${i}:` : '', valueOf(slot), ' ');
@@ -154,7 +154,8 @@ function fieldValue(run, field, state, changed) {
     if (left > 0 && left === count) {
         return h('span.quiet', `all ${left} are ${zero}`);
     }
-    return ['[', parts.slice(0, -1), ']', left > 0 && h('span.quiet', ` the other ${left === 1 ? 'one is' : `${left} are`} ${zero}`)];
+    return ['[', parts.slice(0, -1), unlisted > 0 && h('span.quiet', ` and ${unlisted} more`), ']',
+        left > 0 && h('span.quiet', ` the other ${left === 1 ? 'one is' : `${left} are`} ${zero}`)];
 }
 
 /* ---------------------------------------------------------------------------------------- why */
