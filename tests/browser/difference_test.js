@@ -1,8 +1,11 @@
 /* Two runs side by side: where they begin to differ, and in what. */
 'use strict';
 
+const fs = require('fs');
+const path = require('path');
+
 const { open, selected } = require('./browser');
-const { pair } = require('./truth');
+const { pair, record, work } = require('./truth');
 const { claim, equal } = require('./tap');
 
 /* The number of the first record that is not the same; 0: there is none. */
@@ -53,4 +56,30 @@ async function partsAreCompared(browser, name, a, b) {
     claim(after.includes(`in this part: record #${expected.toLocaleString('en')}`), `${name}: the record has its number in the run`, after);
 }
 
-module.exports = { differenceIsShown, partsAreCompared };
+/* The page says nothing of what it does not show: the rest of a run, of a text, or of a list. */
+async function restsAreNotEqual(browser, name) {
+    const runOf = (key, text, ...options) => {
+        const file = path.join(work, 'rest.lua');
+        fs.writeFileSync(file, text);
+        return record(`rest-${key}`, file, ...options);
+    };
+    const textOf = async (file, selector, how) => {
+        const page = await open(browser, file, how), text = await page.text(selector);
+        await page.close();
+        return text;
+    };
+    const locks = [900, 901].map((entries) => runOf(entries, `return scenario { nodes = 2, run = mutex.coordinator {},
+        workload = lock_clients { entries = ${entries} } }`, '--trace-limit', '10kB'));
+    const cut = await textOf(pair(...locks), '#verdict');
+    claim(cut.startsWith('? no difference in this page, but run A is incomplete'), `${name}: runs that were cut are not called equal`, cut);
+    const pipes = ['a', 'b'].map((last) => runOf(last, `return scenario { nodes = 1, run = channel.pipe {}, processes = {
+        process(0, function(p) local r, w = p:pipe() p:write(w, string.rep("x", 3000) .. "${last}") end) } }`, '--no-state'));
+    const long = await textOf(pair(...pipes), '#verdict');
+    claim(long.startsWith('✕'), `${name}: nor are runs that differ at the end of a long text`, long);
+    const list = runOf('list', `local a = algorithm { name = "a", state = { all = list(500, 0) },
+        on_boot = function(me) for i = 1, 500 do me.all:add(7) end end } return scenario { nodes = 1, run = a {}, duration = "1s" }`);
+    const state = await textOf(list.html, 'table.state', { hash: '#e=1' });
+    claim(state.includes('and 99 more]') && !state.includes('the other'), `${name}: values that are not listed are not called 0`, state.slice(-80));
+}
+
+module.exports = { differenceIsShown, partsAreCompared, restsAreNotEqual };

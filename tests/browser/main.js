@@ -18,7 +18,7 @@ const worker = require('./worker_test');
 const story = require('./story_test');
 const stage = require('./stage_test');
 const editor = require('./editor_test');
-const { differenceIsShown, partsAreCompared } = require('./difference_test');
+const { differenceIsShown, partsAreCompared, restsAreNotEqual } = require('./difference_test');
 const { emptyRunLoads, missedFaultIsNamed } = require('./absence_test');
 const { damageIsSaid } = require('./damage_test');
 const { lessonsAreReadable, makeContactSheets } = require('./layout_test');
@@ -26,6 +26,7 @@ const { hostileTextsAreTexts, hostileLinksAreHarmless } = require('./hostile_tes
 const { runsEqualNative, timesArePrinted } = require('./simulator_test');
 const { countsAgree } = require('./plural_test');
 const { policyRefusesAll } = require('./policy_test');
+const claims = require('./claims_test');
 const lessons = require('./lessons_test');
 const { writeLargeRun, opensLargeRun } = require('./speed_test');
 
@@ -110,7 +111,7 @@ const GROUPS = {
     words: { test: wordsAreFilledIn },
     ...Object.fromEntries(Object.entries(editor).map(([name, test]) => [`editor ${name}`, { test: (browser, words) =>
         test(browser, words, once(`edited ${name}`, () => record(name, ...EDITED[name] ?? EDITED.others))) }])),
-    ...Object.fromEntries(Object.entries({ ...lua, ...story, ...stage, ...worker }).map(([name, test]) => [`text ${name}`, { test, only: 'chromium' }])), /* without a browser */
+    ...Object.fromEntries(Object.entries({ ...lua, ...story, ...claims, ...stage, ...worker }).map(([name, test]) => [`text ${name}`, { test, only: 'chromium' }])), /* without a browser */
     moving: { test: (browser, words) => moveOne(browser, words, runOf('partition')) },
     keys: { test: (browser, words) => moving.keysStep(browser, words, runOf('partition')) },
     schemes: { test: (browser, words) => moving.schemesDiffer(browser, words, runOf('partition')), only: 'chromium' },
@@ -118,6 +119,7 @@ const GROUPS = {
     'absent records': { test: emptyRunLoads },
     'absent fault': { test: missedFaultIsNamed },
     difference: { test: compareTwo },
+    'difference of rests': { test: restsAreNotEqual },
     damage: { test: (browser, words) => damageIsSaid(browser, words, runOf('partition')) },
     policy: { test: (browser, words) => policyRefusesAll(browser, words, runOf('partition')) },
     'hostile texts': { test: hostileTextsAreTexts },

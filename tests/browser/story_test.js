@@ -1,10 +1,9 @@
 /* What the page says about a run: the explanations of violations, and the story. These tests need no browser. */
 'use strict';
 
-const fs = require('fs');
 const path = require('path');
 
-const { work, writePage } = require('./truth');
+const { work, writePage, runOfText } = require('./truth');
 const { claim, equal } = require('./tap');
 const { loadViewer, runInPage } = require('./viewer');
 
@@ -15,13 +14,6 @@ const viewer = loadViewer('readRun', 'indexRun', 'mainViolation', 'explain', 'ex
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(`scenarios/${scenario}.lua`, path.join(work, `story-${path.basename(scenario)}.html`), ...options));
     return viewer.indexRun(viewer.readRun(about, columns));
-}
-
-/* A scenario that is written in the test. */
-function runOfText(name, text, ...options) {
-    const file = path.join(work, `${name}.lua`);
-    fs.writeFileSync(file, text);
-    return viewer.indexRun(viewer.readRun(...Object.values(runInPage(writePage(file, path.join(work, `${name}.html`), ...options)))));
 }
 
 /* A reader who sees only this sentence must know why it happened. */

@@ -8,6 +8,9 @@ const fs = require('fs');
 const path = require('path');
 const { execFileSync } = require('child_process');
 
+const { loadViewer, runInPage } = require('./viewer');
+
+const { readRun, indexRun } = loadViewer('readRun', 'indexRun');
 const { DASIM, SRC, BUILD_DIR } = process.env;
 const work = path.join(BUILD_DIR, 'browser');
 
@@ -26,6 +29,14 @@ function dasim(args) {
 function writePage(scenario, html, ...options) {
     dasim(['run', path.resolve(SRC, scenario), ...options, '--quiet', '--trace', html]);
     return html;
+}
+
+/* The run of a scenario that is written in the test, as its page reads it. */
+function runOfText(name, text, ...options) {
+    const file = path.join(work, `${name}.lua`);
+    fs.writeFileSync(file, text);
+    const { about, columns } = runInPage(writePage(file, path.join(work, `${name}.html`), ...options));
+    return indexRun(readRun(about, columns));
 }
 
 /* One run in all forms. */
@@ -88,4 +99,4 @@ function pair(a, b, ...options) {
     return file;
 }
 
-module.exports = { dasim, work, writePage, record, pair, isEvent, vectorClocks, pastCount };
+module.exports = { dasim, work, writePage, runOfText, record, pair, isEvent, vectorClocks, pastCount };

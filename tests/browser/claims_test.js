@@ -1,0 +1,72 @@
+/* The page claims only what the records say. These tests need no browser. */
+'use strict';
+
+const { claim, equal } = require('./tap');
+const { runOfText } = require('./truth');
+const { loadViewer } = require('./viewer');
+
+const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt');
+
+const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
+    .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
+const explanationOf = (run) => viewer.explain(run, viewer.mainViolation(run));
+
+function storyKeepsOrder() {
+    const steps = runOfText('order', `local a = algorithm { name = "a", provides = "a", requests = { ON = {}, OFF = {} },
+            on_request = { ON = function() end, OFF = function() end } }
+        return scenario { nodes = 2, run = a {}, duration = "1s", faults = { at("1ms", request(0, "ON"), request(1, "OFF"), request(1, "ON")) } }`);
+    equal(storyOf(steps), ['n0 is asked to on', 'n1 is asked to off', 'n1 is asked to on'], 'the steps of a node are told in their order');
+    const lock = runOfText('instant', `return scenario { nodes = 3, run = mutex.suzuki_kasami {}, links = { latency = "0ms" },
+        workload = lock_clients { think = "0ms", hold = "0ms", entries = 1 } }`);
+    equal(storyOf(lock).filter((text) => /holds? the resource now|releases? the/.test(text)).map((text) => text.split(' ')[1]),
+        Array(3).fill(['holds', 'releases']).flat(), 'nodes that hold a resource one after the other do not hold it together');
+}
+
+function ownWordsAreKept() {
+    const run = runOfText('own_words', `local a = algorithm { name = "a", provides = "game", requests = { PLAY = {} }, indications = { LOST = {} },
+            messages = { M = {} }, on_message = { M = function() end },
+            on_request = { PLAY = function(me) me:send({ 0, 1, 2 }, "M") me:indicate("LOST") end } }
+        return scenario { nodes = 4, run = a {}, duration = "1s", faults = { at("1ms", request(0, "PLAY")) } }`);
+    equal(storyOf(run)[1], 'n0 → n0, n1 and n2 M', 'a message that one node does not get is not sent to all');
+    equal(storyOf(run)[2], 'n0 reports lost', 'an operation of the scenario is not that of a lock with the same name');
+}
+
+function rivalsAreThoseOfTheVerdict() {
+    const election = (faults) => explanationOf(runOfText('terms', `local a = algorithm { name = "a", provides = "election", promises = { "one_leader_per_term" },
+            on_request = { ELECT = function(me) me:indicate("LEADER", { leader = me.id, term = me.id == 0 and 1 or 2 }) end } }
+        return scenario { nodes = 3, run = a {}, duration = "1s", faults = { at("1ms", elect(0)), at("2ms", elect(1)), at("4ms", elect(2)), ${faults} } }`)).what;
+    equal(election(''), 'Nodes 1 and 2 are both leaders at the same time', 'the leader of an older term is no part of the violation');
+    equal(election('at("3ms", crash(1))'), 'Term 2 has two leaders: node 1 since 2.00 ms and node 2 since 4.00 ms', 'nor does it replace a leader that has crashed');
+}
+
+const withMessage = (faults, ...options) => explanationOf(runOfText('one_message', `local a = algorithm { name = "a", provides = "a", requests = { GO = {} },
+        indications = { HEAR = {} }, messages = { M = {} }, on_message = { M = function(me) me:indicate("HEAR") end },
+        on_request = { GO = function(me) me:send(1, "M") end } }
+    property("silent", "no node hears", function() return "node 1 hears it" end)
+    return scenario { nodes = 2, run = a {}, duration = "1s", faults = { at("10ms", request(0, "GO")), ${faults} } }`, ...options)).reasons.map(({ text }) => text);
+
+function copiesAreCounted() {
+    const reasons = withMessage('duplicate("M", nth(1), "5ms"), at("10500us", crash(1, { lasts = "1ms" }))');
+    claim(reasons.length > 0 && !reasons.some((text) => text.includes('twice')), 'a message whose first copy is lost does not arrive twice', reasons);
+}
+
+function partsMissNoMessage() {
+    equal(withMessage('', '--type', 'SEND,HEAR'), [], 'a message whose arrival is not in the page is not missing');
+}
+
+function firstDriftEnds() {
+    const run = runOfText('drift_ends', `return scenario { nodes = 1, run = mutex.coordinator {}, duration = "1s", clocks = { drift = "1%" },
+        faults = { at("5ms", set_drift(0, 0)) } }`);
+    equal(storyOf(run), ['The clock of n0 runs at the right speed'], 'the end of a drift that a clock had from the start is told');
+}
+
+const withCalls = (module, calls) => runOfText('bytes', `return scenario { nodes = 1, run = channel.${module} {},
+    processes = { process(0, { name = "a" }, function(p) ${calls} end) } }`);
+
+function bytesAreCounted() {
+    const run = withCalls('socket', `local a, b = p:socketpair("datagram") p:write(a, "") p:write(a, "hello") p:write(a, "you") p:read(b, 9) p:read(b, 2)`);
+    const { bytes, chunks } = viewer.systemAt(run, run.count - 1).objects[0];
+    equal([bytes, chunks.map(({ text }) => text)], [3, ['you']], 'a read takes a whole datagram, also if it asks for less');
+}
+
+module.exports = { storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };
