@@ -34,7 +34,8 @@ function afterComment(text, at) {
 function addItem(text, group, item, after = group.entries.length - 1) {
     const entry = group.entries[after], close = group.to - 1;
     if (!entry) {
-        return replaceRange(text, group.from + 1, close, ` ${item} `);
+        const comments = text.slice(group.from + 1, close);
+        return replaceRange(text, group.from + 1, close, comments.trim() ? ` ${item},${comments}` : ` ${item} `);
     }
     const comma = entry.hasComma ? '' : ',', isInLines = text.slice(group.from, group.entries[0].from).includes('\n');
     if (isInLines) {

@@ -51,9 +51,10 @@ function addressOfMessage(run, send) {
         : { first: `${pattern}, nth(${between})`, last: `, { from = ${run.node[send]}, to = ${run.peer[send]} }` };
 }
 
+/* In a part of a run, the page cannot count the messages before this one. */
 function faultsOfMessage(run, send) {
     const end = run.messageEnd[run.firstMessage[send]];
-    if (run.node[send] === run.peer[send] || end >= 0 && run.kind[end] === KIND.LOST) {
+    if (isPartOfRun(run) || run.node[send] === run.peer[send] || end >= 0 && run.kind[end] === KIND.LOST) {
         return [];
     }
     const { first, last } = addressOfMessage(run, send), late = roundDuration(run.usualLatency * 10);

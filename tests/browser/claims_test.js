@@ -5,7 +5,7 @@ const { claim, equal } = require('./tap');
 const { runOfText } = require('./truth');
 const { loadViewer } = require('./viewer');
 
-const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt');
+const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -67,6 +67,16 @@ function bytesAreCounted() {
     const run = withCalls('socket', `local a, b = p:socketpair("datagram") p:write(a, "") p:write(a, "hello") p:write(a, "you") p:read(b, 9) p:read(b, 2)`);
     const { bytes, chunks } = viewer.systemAt(run, run.count - 1).objects[0];
     equal([bytes, chunks.map(({ text }) => text)], [3, ['you']], 'a read takes a whole datagram, also if it asks for less');
+    const nothing = withCalls('socket', 'local a, b = p:socketpair("datagram") p:write(a, "x") p:write(a, "yy") p:read(b, 0) assert(p:read(b, 9) == "x")');
+    equal([nothing.about.status, viewer.systemAt(nothing, nothing.count - 1).objects[0].bytes], ['done', 2], 'a read of 0 bytes takes none');
 }
 
-module.exports = { storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };
+function editsDoNoHarm() {
+    const part = runOfText('later', `return scenario { nodes = 2, run = mutex.coordinator {},
+        workload = lock_clients { clients = { 1 }, think = "10ms", entries = 3 } }`, '--from', '20ms');
+    equal(viewer.faultsOfMessage(part, part.messageSend[0]), [], 'the first message of a part is not taken for the first one of the run');
+    equal(viewer.addToScenario('return scenario { faults = {\n  -- later\n} }', 'faults', 'x'), 'return scenario { faults = { x,\n  -- later\n} }',
+        'the first fault of a list does not delete its comments');
+}
+
+module.exports = { editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };
