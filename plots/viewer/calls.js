@@ -353,7 +353,7 @@ const ENDS = {
         process.files.set(answer.descriptor, file ?? {});
     },
     INPUT(system, process, request, answer, file) {
-        if (file?.reads?.keepsTexts && !asksForNothing(request)) { /* the rest of a datagram is lost */
+        if (file?.reads?.keepsTexts) { /* the rest of a datagram is lost */
             file.reads.bytes -= file.reads.chunks.shift()?.size ?? 0;
         } else if (file?.reads) {
             drain(file.reads, answer.value);

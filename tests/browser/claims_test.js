@@ -67,8 +67,8 @@ function bytesAreCounted() {
     const run = withCalls('socket', `local a, b = p:socketpair("datagram") p:write(a, "") p:write(a, "hello") p:write(a, "you") p:read(b, 9) p:read(b, 2)`);
     const { bytes, chunks } = viewer.systemAt(run, run.count - 1).objects[0];
     equal([bytes, chunks.map(({ text }) => text)], [3, ['you']], 'a read takes a whole datagram, also if it asks for less');
-    const nothing = withCalls('socket', 'local a, b = p:socketpair("datagram") p:write(a, "x") p:write(a, "yy") p:read(b, 0) assert(p:read(b, 9) == "x")');
-    equal([nothing.about.status, viewer.systemAt(nothing, nothing.count - 1).objects[0].bytes], ['done', 2], 'a read of 0 bytes takes none');
+    const nothing = withCalls('socket', 'local a, b = p:socketpair("datagram") p:write(a, "x") p:write(a, "yy") p:read(b, 0) assert(p:read(b, 9) == "yy")');
+    equal([nothing.about.status, viewer.systemAt(nothing, nothing.count - 1).objects[0].bytes], ['done', 0], 'so does a read of 0 bytes');
 }
 
 function editsDoNoHarm() {
