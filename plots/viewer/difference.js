@@ -46,7 +46,8 @@ function findDifference(a, b) {
 
 function differenceInWords() {
     const [a, b] = app.runs, difference = app.difference;
-    const cut = app.runs.find((run) => ['limit', 'interrupted'].includes(run.about.status) && (!difference || difference.index >= run.count));
+    const isAfterEnd = (run) => app.runs.every(({ number }) => (number[difference.index] ?? Infinity) > run.about.records);
+    const cut = app.runs.find((run) => ['limit', 'interrupted'].includes(run.about.status) && (!difference || isAfterEnd(run)));
     if (cut) {
         return h('span.open', `? no difference in this page, but run ${cut.side} is incomplete: ${cut.about.explanation}`);
     }
