@@ -319,8 +319,6 @@ struct world {
     uint32_t events_max, long_bodies_max; /* of `events` and `long_bodies` that can be pending */
     uint64_t records_at_halt;
     uint64_t last_crash; /* see world_last_crash() */
-    uint64_t sync_cause; /* the record whose handler has called dasim_sync() */
-    int64_t sync_delay;  /* how long that took: later messages of the same handler leave later */
     world_mode replays;
     uint64_t compact_at; /* number of stale events at which they are removed */
 

@@ -6,8 +6,8 @@
  * last dasim_sync(). A crash can take the node back to it. A run without such crashes needs no
  * copies, see world_keep_unsynced().
  *
- * A slow disk makes the node wait: messages that the handler sends after dasim_sync() leave later,
- * and so does everything that the node does next. The handler has ended by then, so a crash during
+ * A slow disk makes the node wait: no message that it sends after dasim_sync() leaves before the
+ * sync has ended, and its next events wait, too. The handler has ended by then, so a crash during
  * this time cannot undo the sync or these messages.
  */
 #include "kernel/internal.h"
@@ -79,8 +79,6 @@ static void take_time(world *w, uint32_t node, node_disk *d)
 {
     int64_t start = d->busy_until > w->g.now ? d->busy_until : w->g.now;
     d->busy_until = duration_after(start, d->config.slow);
-    w->sync_cause = w->cause;
-    w->sync_delay = d->busy_until - w->g.now;
     w->intercepted = true; /* its messages take the way on which they can have a delay */
     disk_delay_events(w, node);
 }

@@ -166,6 +166,7 @@ void world_restore(world *w, const void *image, size_t size)
     walk(w, &c);
     ALWAYS(c.from == c.end);
     w->blocked = w->g.cuts > 0 || w->g.partitioned;
+    w->intercepted |= w->disks != NULL; /* a disk can be busy */
     rules_summarise(w);
     calls_forget(w);
 }

@@ -338,7 +338,7 @@ void link_lose(world *w, const event *head, const void *body, record_reason reas
     }
 }
 
-/* Asks the drivers what they do with this message. */
+/* Asks the drivers what they do with this message. It also waits for the disk of its sender. */
 static interception intercept(world *w, const event *head, const void *body)
 {
     record send = {.at = w->g.now,
@@ -352,8 +352,9 @@ static interception intercept(world *w, const event *head, const void *body)
                    .kind = RECORD_SEND,
                    .component = head->component,
                    .body = body};
-    int64_t delay = w->sync_cause == w->cause ? w->sync_delay : 0;
-    interception all = {.body = w->changed_body, .delay = delay};
+    int64_t synced = disk_busy_until(w, head->peer);
+    int64_t delay = synced > w->g.now ? synced - w->g.now : 0;
+    interception all = {.body = w->changed_body, .delay = delay, .copy_delay = delay};
     if (head->size > 0) {
         memcpy(all.body, body, head->size);
     }

@@ -1,0 +1,46 @@
+/* What keeps a node busy, and what waits for it: slow disks and service times. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+
+/* Messages, and the request LOOK, note the time at which they are handled. */
+static char *busy_scenario(const char *keys, const char *faults)
+{
+    return g_strdup_printf(
+        "local function look(me) me:note(tostring(me:clock())) end "
+        "local low = algorithm { name = 'low', provides = 'carrier', requests = { PUT = {} }, "
+        "messages = { L = 'l' }, stable = { k = 0 }, on_message = { L = look }, "
+        "on_request = { PUT = function(me) me:send(1, 'L') end } } "
+        "local top = algorithm { name = 'top', uses = { 'carrier' }, stable = { n = 0 }, "
+        "requests = { SEND = {}, OFFER = {}, WRITE = {}, PASS = {}, LOOK = {}, ARM = {} }, "
+        "messages = { M = 'm', REFUSED = 'r' }, on_timer = { t = look }, on_indication = {}, "
+        "accepts = %s, on_request = { LOOK = look, "
+        "SEND = function(me) me:send(0, 'M') end, OFFER = function(me) me:send(0, 'REFUSED') end, "
+        "WRITE = function(me) me:sync() me:send(1, 'M') end, "
+        "PASS = function(me) me:sync() me:request('carrier', 'PUT') end, "
+        "ARM = function(me) me:arm('t', '2ms') end }, "
+        "on_message = { M = function(me) look(me) me:disarm('t') end, REFUSED = look } } "
+        "return scenario { nodes = 2, run = top { carrier = low {} }, duration = '1s', %s "
+        "faults = { %s } }",
+        strstr(faults, "OFFER") ? "{ REFUSED = function() return false end }" : "nil", keys,
+        faults);
+}
+
+static void expect_last_notes(const char *keys, const char *faults, const char *notes)
+{
+    char *text = busy_scenario(keys, faults);
+    for (uint64_t restore_after = 0; restore_after < 6; restore_after++) {
+        char *printed = notes_of(text, restore_after, false);
+        cr_expect(g_str_has_suffix(printed, notes), "%s: %s", faults, printed);
+        g_free(printed);
+    }
+    g_free(text);
+}
+
+#define SLOW_DISK "at('0ms', disk(0, { slow = '20ms' })), "
+
+Test (busy_nodes, no_message_leaves_before_a_slow_sync_has_ended) {
+    expect_last_notes("links = { duplicate = '100%' },", SLOW_DISK "at('0ms', request(0, 'WRITE'))",
+                      "21ms;21ms;");
+    expect_last_notes("", SLOW_DISK "at('0ms', request(0, 'PASS'))", "21ms;");
+}
