@@ -54,6 +54,10 @@ enum core_flag {
 
 enum { SENDS_MAX = 0x3FFFFFFF, CRASH_IMMEDIATELY = 0x40000000 }; /* in core.crash_after */
 
+/* WAKE_LOOKS: the node will look for an event that it can handle. WAKE_SERVED: by then, it has also
+ * spent the service time of one event. */
+typedef enum wake_kind { WAKE_NONE, WAKE_LOOKS, WAKE_SERVED } wake_kind;
+
 typedef struct core {
     uint64_t sent;   /* messages sent to other nodes: n of the draws of links */
     int64_t service; /* ns per handler, set by world_slow(); 0: as configured */
@@ -64,7 +68,7 @@ typedef struct core {
     uint32_t served; /* n of the draws of service times */
     uint16_t group;  /* in the current partition */
     uint8_t flags;
-    uint8_t wake_pending; /* an EVENT_WAKE of this incarnation is pending */
+    uint8_t wake_pending; /* wake_kind of the pending EVENT_WAKE of this incarnation */
 } core;
 
 typedef struct timer_slot {

@@ -69,7 +69,7 @@ void disk_delay_events(world *w, uint32_t node)
     if (!(c->flags & CORE_SLOW) && disk_busy_until(w, node) > w->g.now) {
         c->flags |= CORE_WAITING;
         if (!c->wake_pending) {
-            wake_later(w, node, c, disk_busy_until(w, node));
+            wake_later(w, node, c, disk_busy_until(w, node), WAKE_LOOKS);
         }
     }
 }

@@ -52,7 +52,7 @@ void world_crash(world *w, uint32_t node, stable_loss loss)
     }
     w->last_crash = emit(w, RECORD_CRASH, 0, node, NOBODY, loss, w->cause, NULL, 0, REASON_NONE);
     c->flags &= (uint8_t) ~(CORE_UP | CORE_PAUSED | CORE_CRASHING);
-    c->wake_pending = 0;
+    c->wake_pending = WAKE_NONE;
     c->crash_after = 0;
     disarm_all(w, c);
     drop_waiting(w, c);

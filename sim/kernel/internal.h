@@ -31,13 +31,14 @@ void module_fail(world *w, module_error error, const char *text, uint32_t line, 
 /* ----------------------------------------------------------------------- waiting events */
 
 void node_wake(world *w, uint32_t node, core *c); /* continue with waiting events */
-void wake_later(world *w, uint32_t node, core *c, int64_t at);
+void wake_later(world *w, uint32_t node, core *c, int64_t at, wake_kind kind);
 void wait_add(world *w, core *c, uint32_t node, uint32_t slot); /* adds one, which wakes the node */
 /* Does an alarm wait? Alarms pass the messages that wait at a slow node, but not each other. */
 bool wait_has_alarm(const world *w, core *c);
 void wait_put(world *w, core *c, uint32_t slot); /* adds a message that must wait */
-/* Removes the first event that can be handled and returns its slot; SLAB_NONE: there is none. */
-uint32_t wait_take(world *w, core *c);
+/* Removes the first event that can be handled and returns its slot. SLAB_NONE: there is none, or its
+ * service time begins only now. */
+uint32_t wait_take(world *w, core *c, wake_kind kind);
 /* Does the algorithm handle this message now? Only inside of modules_run(). */
 bool message_is_accepted(world *w, const event *e, const void *body);
 bool event_is_accepted(world *w, uint32_t slot); /* true for events that are no messages */

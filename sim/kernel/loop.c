@@ -103,15 +103,16 @@ static NOINLINE void handle_wake(world *w, core *c, uint32_t slot)
     if (!(c->flags & CORE_UP) || e.generation != c->incarnation) {
         return;
     }
-    c->wake_pending = 0;
+    const wake_kind kind = c->wake_pending;
+    c->wake_pending = WAKE_NONE;
     if (UNLIKELY(disk_busy_until(w, e.node) > w->g.now)) {
-        wake_later(w, e.node, c, disk_busy_until(w, e.node));
+        wake_later(w, e.node, c, disk_busy_until(w, e.node), kind);
         return;
     }
     c->flags &= (uint8_t)(c->wait_head == SLAB_NONE ? ~CORE_WAITING : ~0);
     uint32_t next = SLAB_NONE;
     bool again = !(c->flags & CORE_PAUSED);
-    while (again && (next = wait_take(w, c)) != SLAB_NONE) {
+    while (again && (next = wait_take(w, c, kind)) != SLAB_NONE) {
         uint32_t incarnation = c->incarnation;
         handle_event(w, c, next);
         calls_drain(w);

@@ -5,29 +5,48 @@
  */
 #include "kernel/events.h"
 
-void wake_later(world *w, uint32_t node, core *c, int64_t at)
+static bool is_message(const event *e)
+{
+    return (e->kind & ~EVENT_FLAGS) == EVENT_MESSAGE;
+}
+
+void wake_later(world *w, uint32_t node, core *c, int64_t at, wake_kind kind)
 {
     event e = {.node = node, .peer = NOBODY, .generation = c->incarnation, .kind = EVENT_WAKE};
-    c->wake_pending = 1;
+    c->wake_pending = (uint8_t)kind;
     event_new(w, at, &e, NULL, (uint64_t)w->g.now);
 }
 
+/* Alarms of clients take no time, and neither does a timer that was disarmed while it waited. */
+static bool needs_service(const world *w, const core *c, const event *e)
+{
+    return (c->flags & CORE_SLOW) &&
+           (is_message(e) || (e->kind == EVENT_TIMER && timer_is_valid(w, e)));
+}
+
+static void begin_service(world *w, uint32_t node, core *c)
+{
+    int64_t service = c->service;
+    if (service == 0) {
+        uint64_t draw = choose(w, PURPOSE_SERVICE, node, c->served++, 0);
+        service = distribution_sample(&w->config.service_time, draw);
+    }
+    int64_t synced = disk_busy_until(w, node);
+    int64_t start = service > 0 && synced > w->g.now ? synced : w->g.now;
+    wake_later(w, node, c, duration_after(start, service > 0 ? service : 0), WAKE_SERVED);
+}
+
+/* If messages can be refused, only wait_take() finds out which event is the next one. */
 void node_wake(world *w, uint32_t node, core *c)
 {
     if (c->wait_head == SLAB_NONE || c->wake_pending || (c->flags & CORE_PAUSED)) {
         return;
     }
-    int64_t service = 0;
-    if (c->flags & CORE_SLOW) {
-        service = c->service;
-        if (service == 0) {
-            uint64_t draw = choose(w, PURPOSE_SERVICE, node, c->served++, 0);
-            service = distribution_sample(&w->config.service_time, draw);
-        }
+    if (!w->is_selective && needs_service(w, c, event_at(w, c->wait_head))) {
+        begin_service(w, node, c);
+    } else {
+        wake_later(w, node, c, w->g.now, WAKE_LOOKS);
     }
-    int64_t synced = disk_busy_until(w, node);
-    int64_t start = service > 0 && synced > w->g.now ? synced : w->g.now;
-    wake_later(w, node, c, duration_after(start, service > 0 ? service : 0));
 }
 
 /* The time that nine of ten events need at most; 0 if the node handles none. */
@@ -87,11 +106,6 @@ void wait_add(world *w, core *c, uint32_t node, uint32_t slot)
     node_wake(w, node, c);
 }
 
-static bool is_message(const event *e)
-{
-    return (e->kind & ~EVENT_FLAGS) == EVENT_MESSAGE;
-}
-
 bool wait_has_alarm(const world *w, core *c)
 {
     uint32_t slot = c->flags & CORE_ALARMS ? c->wait_head : SLAB_NONE;
@@ -120,7 +134,7 @@ static bool overtakes(const world *w, const core *c, uint32_t slot)
     return earlier != slot;
 }
 
-uint32_t wait_take(world *w, core *c)
+uint32_t wait_take(world *w, core *c, wake_kind kind)
 {
     uint32_t before = SLAB_NONE, slot = c->wait_head;
     while (w->is_selective && slot != SLAB_NONE &&
@@ -129,6 +143,10 @@ uint32_t wait_take(world *w, core *c)
         slot = event_at(w, slot)->next;
     }
     if (slot == SLAB_NONE) {
+        return SLAB_NONE;
+    }
+    if (kind != WAKE_SERVED && needs_service(w, c, event_at(w, slot))) {
+        begin_service(w, event_at(w, slot)->node, c);
         return SLAB_NONE;
     }
     uint32_t next = event_at(w, slot)->next;
@@ -170,7 +188,7 @@ bool world_refuses(const world *w, record *message)
 {
     for (uint32_t node = 0; w->is_selective && node < w->node_count; node++) {
         const core *c = core_of(w, node);
-        bool continues = !(c->flags & (CORE_PAUSED | CORE_SLOW)) && !c->wake_pending;
+        bool continues = !(c->flags & CORE_PAUSED) && !c->wake_pending;
         if (continues && c->wait_head != SLAB_NONE) {
             const event *e = event_at(w, c->wait_head);
             *message = (record){.number = e->cause,

@@ -44,3 +44,27 @@ Test (busy_nodes, no_message_leaves_before_a_slow_sync_has_ended) {
                       "21ms;21ms;");
     expect_last_notes("", SLOW_DISK "at('0ms', request(0, 'PASS'))", "21ms;");
 }
+
+Test (busy_nodes, only_messages_and_timers_that_are_handled_take_the_service_time) {
+    const char *keys = "service_time = '5ms',";
+    expect_last_notes(keys,
+                      "at('0ms', pause(0, { lasts = '10ms' })), "
+                      "at('1ms', request(0, 'LOOK'), request(0, 'LOOK'))",
+                      "10ms;10ms;");
+    expect_last_notes(keys,
+                      "at('0ms', request(0, 'ARM'), request(1, 'SEND')), "
+                      "at('2ms', request(1, 'SEND'))",
+                      "6ms;11ms;");
+    expect_last_notes(keys,
+                      "at('0ms', request(1, 'OFFER')), at('20ms', request(0, 'LOOK')), "
+                      "at('23ms', request(1, 'SEND'))",
+                      "20ms;29ms;");
+}
+
+Test (busy_nodes, a_message_that_a_slow_node_never_accepts_is_reported) {
+    char *text = busy_scenario("service_time = '5ms',", "at('0ms', request(1, 'OFFER'))");
+    outcome o = perform(text, 1, NULL);
+    cr_expect(world_refuses(o.result->world, &(record){0}));
+    outcome_clear(&o);
+    g_free(text);
+}
