@@ -24,7 +24,7 @@ typedef struct node_disk {
     disk_config config;
     int64_t busy_until;
     uint64_t draws;
-    uint64_t has_copy;     /* a bit for each component that has called dasim_sync() */
+    uint64_t has_copy;     /* a bit for each component whose dasim_sync() has succeeded */
     uint64_t planned_loss; /* stable_loss: see disk_plan_loss() */
 } node_disk;
 
@@ -137,10 +137,12 @@ void world_disk(world *w, uint32_t node, const disk_config *config)
     }
     if (config->fails > 0) {
         enum { PERCENT = 10000000, PPM = 1000 }; /* in ppb */
-        bool is_percent = config->fails % PERCENT == 0;
+        int64_t unit = config->fails % PERCENT == 0 ? PERCENT : config->fails % PPM == 0 ? PPM : 1;
         snprintf(fails, sizeof fails, "%s %" PRId64 " %s of all syncs fail",
-                 config->slow > 0 ? "," : ":", config->fails / (is_percent ? PERCENT : PPM),
-                 is_percent ? "%" : "ppm");
+                 config->slow > 0 ? "," : ":", config->fails / unit,
+                 unit == PERCENT ? "%"
+                 : unit == PPM   ? "ppm"
+                                 : "ppb");
     }
     bool works = config->slow == 0 && config->fails == 0;
     int size = snprintf(text, sizeof text, "the disk %s%s%s",
@@ -187,10 +189,21 @@ uint32_t world_crashed_in_sync(const world *w)
     return w->crashed_in_sync > 0 ? w->crashed_in_sync - 1 : NOBODY;
 }
 
+/* Is there a component whose stable storage has never been written to the disk? */
+static bool lacks_copy(const world *w, uint32_t node)
+{
+    uint64_t has_copy = w->disks ? disk_of(w, node)->has_copy : 0;
+    for (uint32_t i = 0; i < w->config.stack_size; i++) {
+        if (w->stack[i].stable_size > 0 && (has_copy >> i & 1) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void disk_crash(world *w, uint32_t node, stable_loss loss)
 {
-    if ((loss == STABLE_UNSYNCED_LOST || loss == STABLE_TORN) && w->stable_stride > 0 &&
-        (w->disks == NULL || disk_of(w, node)->has_copy == 0)) {
+    if ((loss == STABLE_UNSYNCED_LOST || loss == STABLE_TORN) && lacks_copy(w, node)) {
         w->kept_unsynced = node + 1;
     }
     if (w->disks == NULL) {

@@ -375,9 +375,9 @@ static void put_harmless_crashes(page *p, const run_result *r)
 {
     uint32_t node = world_kept_unsynced(r->world);
     if (node != NOBODY) {
-        put_harmless(p, "stable storage", "nothing was lost",
+        put_harmless(p, "stable storage", "an algorithm lost nothing",
                      g_strdup_printf(" in a crash of node %" PRIu32
-                                     ": it had not called me:sync() or dasim_sync() before",
+                                     ": it had no successful me:sync() or dasim_sync() yet",
                                      node));
     }
     node = world_crashed_in_sync(r->world);

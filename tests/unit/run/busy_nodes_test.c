@@ -68,3 +68,17 @@ Test (busy_nodes, a_message_that_a_slow_node_never_accepts_is_reported) {
     outcome_clear(&o);
     g_free(text);
 }
+
+Test (busy_nodes, the_sync_of_one_component_does_not_hide_that_another_one_has_none) {
+    char *text =
+        busy_scenario("",
+                      "at('0ms', request(0, 'WRITE')), at('5ms', crash(0, { stable = 'torn' }))");
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(world_kept_unsynced(o.result->world), 0);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (busy_nodes, a_rare_failure_of_a_disk_is_not_rounded) {
+    expect_last_notes("", "at('0ms', disk(0, { fails = '500ppb' }))", "500 ppb of all syncs fail;");
+}
