@@ -98,15 +98,16 @@ typedef enum event_kind {
     EVENT_SYNC,     /* the node's clock is synchronised */
     EVENT_DOWNLINK, /* the message reaches the downlink of node `position` */
     EVENT_RELAY     /* node `position` must forward the message. If it is the sender, the message
-                    * has passed its uplink and reaches a full queue */
+                    * has passed an uplink and reaches a full queue */
 } event_kind;
 
 typedef struct event {
     uint64_t cause; /* number of the record that led to it; for a message, its SEND */
     uint32_t node, peer;
     union {
-        uint32_t next;   /* in the list of waiting events */
-        uint32_t number; /* EVENT_DOWNLINK, EVENT_RELAY: n of the sender, for the draws of links */
+        uint32_t next;    /* in the list of waiting events */
+        uint32_t number;  /* EVENT_DOWNLINK, EVENT_RELAY: n of the sender, for the draws of links */
+        uint32_t full_at; /* EVENT_RELAY to a full queue: the node that has this queue */
     };
     uint32_t size; /* of the body */
     union {

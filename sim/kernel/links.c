@@ -382,6 +382,7 @@ static void pass_link(transmission *t, const event *head, const void *body,
         event later = *head;
         later.kind = EVENT_RELAY | (head->kind & EVENT_FLAGS);
         later.position = head->peer;
+        later.full_at = t->from;
         event_new(t->w, leaves, &later, body, t->n);
         return;
     }
@@ -450,7 +451,8 @@ static void relay(world *w, const event *head, const void *body)
 void link_continue(world *w, const event *head, const void *body)
 {
     if ((head->kind & ~EVENT_FLAGS) == EVENT_RELAY && head->position == head->peer) {
-        link_lose(w, head, body, REASON_QUEUE, head->peer, hop_after(w, head->peer, head->node));
+        link_lose(w, head, body, REASON_QUEUE, head->full_at,
+                  hop_after(w, head->full_at, head->node));
         return;
     }
     if ((head->kind & ~EVENT_FLAGS) == EVENT_RELAY) {

@@ -156,3 +156,16 @@ Test (network, another_rate_keeps_the_header_and_the_queue) {
     expect_header_and_queue("link(0, 1, { bandwidth = '20B/s' })", "");
     expect_header_and_queue("", "at(0, set_links({ bandwidth = '20B/s' }))");
 }
+
+Test (network, a_full_queue_behind_an_uplink_is_named_with_its_own_link) {
+    char *trace = trace_of(
+        "local a = algorithm { name = 'a', messages = { M = 'm' }, "
+        "on_message = { M = function() end }, "
+        "on_boot = function(me) if me.id == 0 then me:send(2, 'M') me:send(2, 'M') end end } "
+        "return scenario { nodes = 3, run = a {}, topology = line(), routing = 'shortest', "
+        "duration = '9s', faults = { delay('M', nth(2), '5ms') }, links = { "
+        "link(1, 2, { uplink = '1MB/s', bandwidth = '10B/s', header = '10B', queue = '0B' }) } }",
+        TRACE_TEXT, 0);
+    cr_expect(strstr(trace, "queue full, on the link n1 -> n2"), "%s", trace);
+    free(trace);
+}
