@@ -75,7 +75,7 @@ NOINLINE void calls_forget(world *w)
     while (w->call_count > 0) {
         call_take(w, &call);
     }
-    w->post_count = 0;
+    w->posts_done = w->post_count = 0;
 }
 
 /* Calls the components that use this one, and the drivers if clients receive its indications. */
@@ -139,7 +139,6 @@ COLD static void end_endless_calls(world *w, uint64_t calls)
  * calls. */
 void calls_drain(world *w)
 {
-    uint32_t done = 0;
     uint64_t calls = 0;
     for (;;) {
         if (w->g.failed || w->halted) { /* the run is over */
@@ -154,12 +153,12 @@ void calls_drain(world *w)
             component_call next;
             const void *arg = call_take(w, &next);
             call_handle(w, &next, arg);
-        } else if (done < w->post_count) {
-            post next = w->posts[done++];
+        } else if (w->posts_done < w->post_count) {
+            post next = w->posts[w->posts_done++];
             w->cause = next.cause;
             w->drivers[next.driver].on_post(w->drivers[next.driver].self, w, next.data);
         } else {
-            w->post_count = 0;
+            w->posts_done = w->post_count = 0;
             return;
         }
     }

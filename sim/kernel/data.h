@@ -391,7 +391,7 @@ struct world {
     waiting_call *calls; /* ring buffer; empty between events */
     uint32_t call_first, call_count, call_capacity;
     post *posts;
-    uint32_t post_count, post_capacity;
+    uint32_t posts_done, post_count, post_capacity;
 
     unsigned char *changed_body; /* of a message that a driver can change */
     unsigned char *stable_copy;  /* of the node that crashes in the running handler */

@@ -304,7 +304,6 @@ bool modules_run(world *w, void (*work)(world *w, void *context), void *context)
     bool returned = jump_call(&w->exit, do_job, w, &j);
     if (!returned && !w->abandoned && w->handler.crashes) {
         /* Its node had crashed before, so this was no mistake. */
-        w->post_count = 0;
         handler_crash(w);
         modules_run(w, finish_calls, NULL);
     } else if (!returned) {
