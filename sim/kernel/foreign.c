@@ -165,12 +165,23 @@ bool foreign_is_after_variables(const void *address)
     return false;
 }
 
+static bool is_written(const foreign_module *m, uintptr_t page)
+{
+    for (uint32_t i = 0; i < m->written_count; i++) {
+        if (page_of(m->variables + m->written[i].offset) == page) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* An access that fails on a page that can be written is a jump into the variables. */
 bool module_needs_page(const void *address)
 {
     uintptr_t page = page_of(address);
     for (foreign_module *m = modules; m; m = m->next) {
         if (page >= page_of(m->variables) && page < (uintptr_t)m->variables + m->variables_size &&
-            mprotect((void *)page, PAGE, PROT_READ | PROT_WRITE) == 0) {
+            !is_written(m, page) && mprotect((void *)page, PAGE, PROT_READ | PROT_WRITE) == 0) {
             add_written(m, page);
             return true;
         }
@@ -312,6 +323,7 @@ static foreign_module *module_new(const dasim_algorithm *a)
     m->algorithm.on_timer = a->on_timer ? on_timer : NULL;
     m->algorithm.accepts = a->accepts ? accepts : NULL;
     m->heap_size = align16(a->heap_size > 0 ? a->heap_size : HEAP_USUAL);
+    m->heap_size = m->heap_size > heap_first() ? m->heap_size : heap_first(); /* for its lists */
     ALWAYS(dl_iterate_phdr(find_variables, m));
     m->first = kernel_allocate(m->variables_size);
     memcpy(m->first, m->variables, m->variables_size);
