@@ -46,9 +46,14 @@ static bool is_date(uint64_t clock)
     return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
 }
 
+/* The monotonic clock of Linux is always positive, however far the clock of the node is behind. */
 static int64_t at_0(const thread *t, uint64_t clock)
 {
-    return is_date(clock) ? date_at_0 + t->program->stepped : uptime_at_0;
+    const program *p = t->program;
+    if (is_date(clock)) {
+        return date_at_0 + p->stepped;
+    }
+    return p->began > -uptime_at_0 ? uptime_at_0 : uptime_at_0 - p->began;
 }
 
 static int64_t now_of(const thread *t)
@@ -115,7 +120,7 @@ static void look_at_clock(thread *t, const system_call *c)
 {
     t->program->clock += ++t->program->looks > LOOKS_MAX ? TIME_OF_LOOK : 0;
     const uint64_t first = c->arguments[0];
-    const int64_t uptime = now_of(t) + uptime_at_0;
+    const int64_t uptime = now_of(t) + at_0(t, CLOCK_MONOTONIC);
     const struct timespec now =
         to_timespec(now_of(t) + at_0(t, c->number == SYS_clock_gettime ? first : CLOCK_REALTIME));
     const struct timeval day = {now.tv_sec, now.tv_nsec / microsecond};
@@ -465,6 +470,7 @@ void call_begins(thread *t)
     }
     switch (c.number) {
     case SYS_read:
+    case SYS_readv:
         wait_for_line(t);
         break;
     case SYS_futex:

@@ -153,13 +153,14 @@ static bool drop_privileges(void)
 
 bool filter_calls(void)
 {
-    /* read() only from the standard input, futex() only to wait */
+    /* read() and readv() only from the standard input, futex() only to wait */
     const struct sock_filter begin[] = {
         LOAD(arch),
         IF_EQUAL(OWN_PROCESSOR, 0, 2),
         LOAD(nr),
         BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, FIRST_UNKNOWN, 0, 1),
         RETURN(SECCOMP_RET_ERRNO | ENOSYS),
+        IF_EQUAL(SYS_readv, 1, 0),
         IF_EQUAL(SYS_read, 0, 3),
         LOAD(args[0]),
         IF_EQUAL(0, 0, 6),
@@ -177,8 +178,8 @@ bool filter_calls(void)
     for (int i = 0; i < BEGIN; i++) {
         all[i] = begin[i];
     }
-    all[7].jf = ALLOWS - 8; /* a jump counts from the next instruction */
-    all[13].jf = ALLOWS - 14;
+    all[8].jf = ALLOWS - 9; /* a jump counts from the next instruction */
+    all[14].jf = ALLOWS - 15;
     for (int i = 0; i < CALLS + REFUSED; i++) {
         int at = BEGIN + i, call = i < CALLS ? calls[i] : refused[i - CALLS];
         all[at] =

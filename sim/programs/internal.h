@@ -48,6 +48,7 @@ struct program {
     int in, out, notes;       /* the ends of this process; `notes`: its standard error */
     int in_there;             /* the end of the program, to look at its flags */
     int64_t clock;            /* the time that the program sees, in ns; it never goes back */
+    int64_t began;            /* `clock` at its start */
     int64_t stepped;          /* the sum of all steps of the node's clock; dates follow them */
     uint32_t looks;           /* at the clock, since it has continued */
     uint64_t random;          /* the state of its random numbers */

@@ -89,6 +89,7 @@ static program *start(char **words, const char *path, uint64_t seed, int64_t now
                    .out = pipes[2],
                    .notes = pipes[4],
                    .clock = now,
+                   .began = now,
                    .random = seed,
                    .input = g_string_new(NULL),
                    .lines = g_string_new(NULL),

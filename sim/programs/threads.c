@@ -103,6 +103,19 @@ static void adapt_start(const thread *t)
 
 /* ---------------------------------------------------------------------------------- the stops */
 
+/* A thread that calls execve() gets the ID of its process. Linux never reports the end of its former
+ * ID, and what the first thread was doing no longer matters. */
+static void forget_former_id(thread *t)
+{
+    unsigned long former = (unsigned long)t->id;
+    ptrace(PTRACE_GETEVENTMSG, t->id, NULL, &former);
+    if ((pid_t)former != t->id) {
+        remove_thread(find_thread(t->program, (pid_t)former), 0);
+    }
+    *t =
+        (thread){.id = t->id, .process = t->process, .program = t->program, .until = PROGRAM_NEVER};
+}
+
 /* Linux stops a thread before a call of filter.c, after a call that is to be repeated, when it
  * starts, when it has started another one, and before a signal. */
 static void on_stop(thread *t, int status)
@@ -117,6 +130,7 @@ static void on_stop(thread *t, int status)
     } else if (signal == SIGSEGV && registers_give_counter(t->id, (uint64_t)t->program->clock)) {
         thread_continue(t, false);
     } else if (event == PTRACE_EVENT_EXEC) {
+        forget_former_id(t);
         adapt_start(t);
         thread_continue(t, false);
     } else if (event != 0) {
