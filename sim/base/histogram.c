@@ -382,27 +382,29 @@ static bool take_head(const unsigned char **at, const unsigned char *end, histog
     return true;
 }
 
-/* Checks that the steps are valid, ascending, and contain `wanted` values in all. */
-static bool are_steps(const unsigned char *at, const unsigned char *end, uint64_t wanted)
+/* Checks that the steps are valid, ascending, and contain the values that the head describes. A
+ * search for a quantile begins at the step of the minimum, so no value may be below it. */
+static bool are_steps(const unsigned char *at, const unsigned char *end, const histogram *head)
 {
+    const uint64_t wanted = head->count;
     uint64_t step = 0, difference, count, seen = 0;
     for (bool first = true; at < end; first = false) {
         if (!varint_take(&at, end, &difference) || !varint_take(&at, end, &count) ||
             difference >= STEPS - step || count == 0 || count > wanted - seen ||
-            (difference == 0 && !first)) {
+            (first ? difference != step_of(head->min) : difference == 0)) {
             return false;
         }
         step += difference;
         seen += count;
     }
-    return seen == wanted;
+    return seen == wanted && step == step_of(head->max);
 }
 
 bool histogram_is_packed(const void *bytes, size_t size)
 {
     const unsigned char *at = bytes, *end = at + size;
     histogram head = {0};
-    return take_head(&at, end, &head) && are_steps(at, end, head.count);
+    return take_head(&at, end, &head) && are_steps(at, end, &head);
 }
 
 bool histogram_merge_packed(histogram *into, const void *bytes, size_t size)
@@ -410,7 +412,7 @@ bool histogram_merge_packed(histogram *into, const void *bytes, size_t size)
     const unsigned char *at = bytes, *end = at + size;
     histogram from = {0};
     uint64_t step = 0, difference = 0, count = 0;
-    if (!take_head(&at, end, &from) || !are_steps(at, end, from.count)) {
+    if (!take_head(&at, end, &from) || !are_steps(at, end, &from)) {
         return false;
     }
     if (from.count == 0) {

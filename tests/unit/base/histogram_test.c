@@ -282,6 +282,8 @@ Test (histogram, damaged_packed_histograms_are_refused) {
         {{2, 4, 0, 3, 2, 2, 2}, 7},                          /* minimum greater than maximum */
         {{1, 2, 0, 2, 2, 0xFF, 0xFF, 0x7F, 1}, 9},           /* a step that does not exist */
         {{1, 2, 0, 2, 2, 2, 1, 5, 0}, 9},                    /* a step without values */
+        {{0x88, 0x27, 9, 0, 9, 9, 2, 0x88, 0x27}, 9},        /* values below the minimum */
+        {{1, 2, 0, 2, 9, 2, 1}, 7},                          /* no value is the maximum */
     };
     histogram *h = histogram_new();
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
