@@ -171,29 +171,49 @@ static void add_repeated(uint32_t kind, drawn d, int64_t end, GArray *out)
     g_array_append_val(out, f);
 }
 
-/* `lasts` is 0: for ever. */
-static void add_quality(const link_rule *links, uint32_t mask, int64_t lasts, GArray *out)
+/* Changes one key of these links at time 0. */
+static void add_quality(const action *links, link_key_id key, GArray *out)
 {
-    fault f = {.trigger = TRIGGER_AT, .until = INT64_MAX, .times = 1};
-    f.action = (action){.kind = ACTION_QUALITY,
-                        .who.kind = TARGET_ANY,
-                        .whom.kind = TARGET_ANY,
-                        .lasts = lasts,
-                        .quality = links->quality,
-                        .quality_mask = mask};
-    if (links->from != NOBODY) {
-        f.action.who = (target){.kind = TARGET_NODE, .number = links->from};
-    }
-    if (links->to != NOBODY) {
-        f.action.whom = (target){.kind = TARGET_NODE, .number = links->to};
-    }
+    fault f = {.trigger = TRIGGER_AT, .until = INT64_MAX, .times = 1, .action = *links};
+    f.action.quality_mask = LINK_BIT(key);
     g_array_append_val(out, f);
 }
 
-/* Index 0 is the rule for all links. Later rules win over earlier ones. */
-static link_rule rule_at(const network_config *network, uint32_t index)
+static target end_of_link(uint32_t node)
 {
-    return index == 0 ? (link_rule){NOBODY, NOBODY, network->usual} : network->rules[index - 1];
+    return node == NOBODY ? (target){.kind = TARGET_ANY}
+                          : (target){.kind = TARGET_NODE, .number = node};
+}
+
+static bool sets_at_start(const fault *f, link_key_id key)
+{
+    bool has_time =
+        f->trigger == TRIGGER_AT || (f->trigger == TRIGGER_EVERY && !f->draw_first && f->times > 0);
+    return has_time && f->at == 0 && f->action.kind == ACTION_QUALITY &&
+           (f->action.quality_mask & LINK_BIT(key));
+}
+
+/* All that the scenario says about a key before the random faults begin, as actions: for all links,
+ * in its rules, and in its faults at time 0. Later actions win over earlier ones. */
+static GArray *own_settings(link_key_id key, const network_config *network, const GArray *planned)
+{
+    GArray *settings = g_array_new(FALSE, FALSE, sizeof(action));
+    for (uint32_t i = 0; i <= network->rule_count; i++) {
+        link_rule rule =
+            i == 0 ? (link_rule){NOBODY, NOBODY, network->usual} : network->rules[i - 1];
+        action links = {.kind = ACTION_QUALITY,
+                        .who = end_of_link(rule.from),
+                        .whom = end_of_link(rule.to),
+                        .quality = rule.quality};
+        g_array_append_val(settings, links);
+    }
+    for (guint i = 0; i < planned->len; i++) {
+        const fault *f = &g_array_index(planned, fault, i);
+        if (sets_at_start(f, key)) {
+            g_array_append_vals(settings, &f->action, 1);
+        }
+    }
+    return settings;
 }
 
 static uint64_t probability_in(const link_quality *q, link_key_id key)
@@ -214,16 +234,19 @@ static void add_chance(link_key_id key, drawn d, int64_t end, const network_conf
                                  .reorder = {p,
                                              {DISTRIBUTION_EXPONENTIAL, d.lasts, 0, 0, INT64_MAX,
                                               NULL}}};
+    GArray *settings = own_settings(key, network, out);
     bool has_higher = false;
-    for (uint32_t i = 0; i <= network->rule_count; i++) {
-        link_rule links = rule_at(network, i);
+    for (guint i = 0; i < settings->len; i++) {
+        action links = g_array_index(settings, action, i);
         bool is_higher = probability_in(&links.quality, key) > p;
         links.quality = is_higher ? links.quality : faulty;
         has_higher |= is_higher;
         if (i == 0 || has_higher) {
-            add_quality(&links, LINK_BIT(key), end, out);
+            links.lasts = links.lasts > 0 ? MIN(links.lasts, end) : end;
+            add_quality(&links, key, out);
         }
     }
+    g_array_free(settings, TRUE);
 }
 
 /* Raises the minimum of `faulty` until none of its quantiles is below that of `own`. Returns false
@@ -245,9 +268,10 @@ static bool raise_above(distribution *faulty, const distribution *own)
 /* Longer delays, for ever. A link keeps its own if they are worse. */
 static void add_delays(drawn d, const network_config *network, GArray *out)
 {
+    GArray *settings = own_settings(LINK_LATENCY, network, out);
     bool has_changes = false;
-    for (uint32_t i = 0; i <= network->rule_count; i++) {
-        link_rule links = rule_at(network, i);
+    for (guint i = 0; i < settings->len; i++) {
+        action links = g_array_index(settings, action, i);
         distribution faulty = {DISTRIBUTION_EXPONENTIAL, d.amount / 10, 0, 0, INT64_MAX, NULL};
         if (raise_above(&faulty, &links.quality.delay)) {
             links.quality.delay = faulty;
@@ -258,9 +282,10 @@ static void add_delays(drawn d, const network_config *network, GArray *out)
             links.quality.delay = faulty;
         }
         if (has_changes) {
-            add_quality(&links, LINK_BIT(LINK_LATENCY), 0, out);
+            add_quality(&links, LINK_LATENCY, out);
         }
     }
+    g_array_free(settings, TRUE);
 }
 
 static void add_drifts(uint64_t seed, int64_t end, GArray *out)

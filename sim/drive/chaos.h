@@ -40,7 +40,7 @@ uint32_t chaos_allowed(const world_config *config);
  * is allowed. */
 uint32_t chaos_kinds(const char *list, const world_config *config);
 
-/* Appends the faults of a run to `out`, a GArray of fault. */
+/* Appends the faults of a run to `out`, a GArray of fault that has those of the scenario. */
 void chaos_draw(uint32_t kinds, uint64_t seed, const network_config *network, GArray *out);
 
 /* Those of `kinds` that occur in the run with this seed, as bits. */
