@@ -4,7 +4,7 @@
 #include <criterion/criterion.h>
 
 /* Messages, and the request LOOK, note the time at which they are handled. */
-static char *busy_scenario(const char *keys, const char *faults)
+static char *busy_scenario(const char *keys, const char *plan)
 {
     return g_strdup_printf(
         "local function look(me) me:note(tostring(me:clock())) end "
@@ -22,16 +22,15 @@ static char *busy_scenario(const char *keys, const char *faults)
         "on_message = { M = function(me) look(me) me:disarm('t') end, REFUSED = look } } "
         "return scenario { nodes = 2, run = top { carrier = low {} }, duration = '1s', %s "
         "faults = { %s } }",
-        strstr(faults, "OFFER") ? "{ REFUSED = function() return false end }" : "nil", keys,
-        faults);
+        strstr(plan, "OFFER") ? "{ REFUSED = function() return false end }" : "nil", keys, plan);
 }
 
-static void expect_last_notes(const char *keys, const char *faults, const char *notes)
+static void expect_last_notes(const char *keys, const char *plan, const char *expected)
 {
-    char *text = busy_scenario(keys, faults);
+    char *text = busy_scenario(keys, plan);
     for (uint64_t restore_after = 0; restore_after < 6; restore_after++) {
         char *printed = notes_of(text, restore_after, false);
-        cr_expect(g_str_has_suffix(printed, notes), "%s: %s", faults, printed);
+        cr_expect(g_str_has_suffix(printed, expected), "%s: %s", plan, printed);
         g_free(printed);
     }
     g_free(text);
