@@ -229,6 +229,20 @@ static bool wake_one(program *p)
     return false;
 }
 
+/* A thread that waits can be killed, for example by exit() in another thread. Linux reports its end
+ * only a little later, but immediately refuses to look at it. */
+static bool has_killed_thread(const program *p)
+{
+    unsigned long unused;
+    for (guint i = 0; i < p->threads->len; i++) {
+        const thread *t = p->threads->pdata[i];
+        if (ptrace(PTRACE_GETEVENTMSG, t->id, NULL, &unused) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static int64_t earliest(const program *p)
 {
     int64_t first = PROGRAM_NEVER;
@@ -255,7 +269,7 @@ threads_end threads_run(program *p, int owner, int64_t *wake)
         if (wake_one(p)) {
             continue;
         }
-        if (!runs) {
+        if (!runs && !has_killed_thread(p)) {
             *wake = earliest(p);
             return THREADS_WAIT;
         }
