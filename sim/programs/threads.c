@@ -103,8 +103,8 @@ static void adapt_start(const thread *t)
 
 /* ---------------------------------------------------------------------------------- the stops */
 
-/* A thread that calls execve() gets the ID of its process. Linux never reports the end of its former
- * ID, and what the first thread was doing no longer matters. */
+/* A thread that calls execve() gets the ID of its process. Linux never reports the end of its
+ * former ID, and what the first thread was doing no longer matters. */
 static void forget_former_id(thread *t)
 {
     unsigned long former = (unsigned long)t->id;
