@@ -206,12 +206,15 @@ static void plot_database(plot_job *job)
 {
     GError *error = NULL;
     store *s = store_open(job->file, STORE_READ, &error);
-    GArray *sweeps = s ? analysis_sweeps(s, &error) : NULL;
+    GArray *sweeps = s && store_freeze(s, &error) ? analysis_sweeps(s, &error) : NULL;
     GArray *scenarios = sweeps ? analysis_scenarios(s, &error) : NULL;
     analysis *a = NULL;
     guint chosen = scenarios && scenarios->len > 0 ? choose_sweep(job, scenarios) : 0;
     if (scenarios && chosen < scenarios->len) {
         a = analysis_of_sweep(s, g_array_index(sweeps, int64_t, chosen), &error);
+    }
+    if (s) { /* before gnuplot runs, because a sweep can wait for this */
+        store_close(s, NULL);
     }
     if (a) {
         draw_all(job, a);
@@ -233,9 +236,6 @@ static void plot_database(plot_job *job)
     }
     if (scenarios) {
         g_array_free(scenarios, TRUE);
-    }
-    if (s) {
-        store_close(s, NULL);
     }
 }
 

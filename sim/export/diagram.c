@@ -9,10 +9,9 @@ enum { ARROWS_MAX = 600, BARS_MAX = 5000, NODES_MAX = 100 };
 
 struct diagram {
     picture picture;
-    bool without_state; /* then the roles are not known */
-    bool *has_role;     /* by node: `roles` has been set */
-    uint32_t handling;  /* the node whose last handler can have changed its role; NOBODY: none */
-    const world *world;
+    bool without_state;  /* then the roles are not known */
+    bool *has_role;      /* by node: `roles` has been set */
+    uint32_t handling;   /* the node whose last handler can have changed its role; NOBODY: none */
     GPtrArray *expected; /* names of the properties in the scenario's `expect` */
     intervals *watch;
     local_locks *locks;
@@ -124,7 +123,6 @@ diagram *diagram_new(const world *w, const export_about *about)
     d->watch = intervals_new(w, on_interval, d);
     d->locks = local_locks_new(on_local_lock, d);
     d->without_state = about->without_state;
-    d->world = w;
     d->handling = NOBODY;
     d->has_role = g_new0(bool, nodes);
     d->expected = g_ptr_array_new_with_free_func(g_free);
@@ -251,12 +249,12 @@ static void begin(diagram *d)
 }
 
 /* A role is drawn beside the name of the node, so it must be the same all the time. */
-static void follow_role(diagram *d, uint32_t node)
+static void follow_role(diagram *d, const world *w, uint32_t node)
 {
     if (node == NOBODY) {
         return;
     }
-    const char *role = d->without_state ? NULL : node_role(d->world, node);
+    const char *role = d->without_state ? NULL : node_role(w, node);
     if (!d->has_role[node]) {
         d->has_role[node] = true;
         d->picture.roles[node] = role;
@@ -267,13 +265,13 @@ static void follow_role(diagram *d, uint32_t node)
 
 /* Looks before and after each handler: within it, the states in a live run and in its trace can
  * differ. A node that crashes keeps its role in the diagram, because a bar shows the crash. */
-static void follow_roles(diagram *d, const record *r)
+static void follow_roles(diagram *d, const world *w, const record *r)
 {
     if (r->kind == RECORD_RECEIVE || r->kind == RECORD_TIMER || r->kind == RECORD_REQUEST) {
         bool is_drawn = has_bars(d, r->node) && window_overlaps(d->window, r->at, r->at);
-        follow_role(d, d->handling);
+        follow_role(d, w, d->handling);
         d->handling = is_drawn ? r->node : NOBODY;
-        follow_role(d, d->handling);
+        follow_role(d, w, d->handling);
     } else if (r->kind == RECORD_CRASH && r->node == d->handling) {
         d->handling = NOBODY;
     }
@@ -305,7 +303,7 @@ void diagram_record(diagram *d, const world *w, const record *r, bool selected)
     } else if (selected && has_bars(d, r->node) && r->at <= d->until && !is_start) {
         widen(&d->picture, r->at);
     }
-    follow_roles(d, r);
+    follow_roles(d, w, r);
 }
 
 /* ----------------------------------------------------------------------------------------- end */
@@ -388,13 +386,13 @@ static void limit_bars(picture *p)
     g_array_set_size(p->intervals, BARS_MAX);
 }
 
-void diagram_end(diagram *d, const export_end *how)
+void diagram_end(diagram *d, const world *w, const export_end *how)
 {
     picture *p = &d->picture;
     if (!d->has_begun) {
         begin(d);
     }
-    follow_role(d, d->handling);
+    follow_role(d, w, d->handling);
     intervals_end(d->watch, how->ended_at);
     local_locks_end(d->locks, how->ended_at);
     find_indexes(p, how);

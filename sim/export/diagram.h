@@ -98,7 +98,7 @@ typedef struct diagram diagram;
 
 diagram *diagram_new(const world *w, const export_about *about);
 void diagram_record(diagram *d, const world *w, const record *r, bool selected);
-void diagram_end(diagram *d, const export_end *how);
+void diagram_end(diagram *d, const world *w, const export_end *how);
 void diagram_free(diagram *d);
 uint32_t diagram_nodes(const diagram *d); /* that have a line */
 

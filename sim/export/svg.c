@@ -137,10 +137,9 @@ static void on_record(void *self, const world *w, const record *r, bool selected
 
 static void end(void *self, const world *w, const export_end *how)
 {
-    (void)w;
     svg *s = self;
     GString *text = g_string_new(NULL);
-    diagram_end(s->diagram, how);
+    diagram_end(s->diagram, w, how);
     diagram_drawing *drawing =
         diagram_draw(s->diagram,
                      &(diagram_sheet){.width = WIDTH, .margin = MARGIN, .has_messages = true});
