@@ -54,6 +54,7 @@ typedef enum condition {
     IN_RANGE,  /* the argument is from `low` to `high` */
     NO_BIT_OF, /* no bit of `low` is set in the argument */
     A_BIT_OF,  /* one of them is */
+    BITS_ARE,  /* the bits of `high` in the argument are `low` */
     IS_NULL,   /* the argument is a null pointer: all 64 bits count */
 } condition;
 
@@ -146,7 +147,8 @@ static const rule rules[] = {
     /* files by name; Landlock says which */
     {SYS_openat, READS, NO_BIT_OF, 2, CHANGES_FILE},
     {SYS_openat, WRITES, NO_BIT_OF, 2, O_TRUNC},
-    {SYS_openat, WRITES, A_BIT_OF, 2, O_WRONLY | O_RDWR},
+    {SYS_openat, WRITES, BITS_ARE, 2, O_WRONLY, O_ACCMODE},
+    {SYS_openat, WRITES, BITS_ARE, 2, O_RDWR, O_ACCMODE}, /* both bits mean no access */
     {SYS_newfstatat, READS | WRITES},
     {SYS_statx, READS | WRITES},
     {SYS_faccessat, READS | WRITES},
@@ -167,7 +169,8 @@ static const rule rules[] = {
 #ifdef SYS_open
     {SYS_open, READS, NO_BIT_OF, 1, CHANGES_FILE},
     {SYS_open, WRITES, NO_BIT_OF, 1, O_TRUNC},
-    {SYS_open, WRITES, A_BIT_OF, 1, O_WRONLY | O_RDWR},
+    {SYS_open, WRITES, BITS_ARE, 1, O_WRONLY, O_ACCMODE},
+    {SYS_open, WRITES, BITS_ARE, 1, O_RDWR, O_ACCMODE},
     {SYS_stat, READS | WRITES},
     {SYS_lstat, READS | WRITES},
     {SYS_access, READS | WRITES},
@@ -334,13 +337,20 @@ static void add_plain_rules(filter *f, unsigned needs)
 static void add_rule(filter *f, const rule *r)
 {
     bool is_range = r->condition == IN_RANGE, is_set = r->condition == A_BIT_OF;
+    bool has_mask = r->condition == BITS_ARE;
     const size_t argument = offsetof(struct seccomp_data, args) + 8 * r->argument;
-    add_jump(f, BPF_JEQ, (uint32_t)r->call, 0, r->condition == IS_NULL ? 6 : is_range ? 5 : 4);
+    add_jump(f, BPF_JEQ, (uint32_t)r->call, 0,
+             r->condition == IS_NULL ? 6
+             : is_range || has_mask  ? 5
+                                     : 4);
     add_load(f, argument);
     if (r->condition == IS_NULL) {
         add_jump(f, BPF_JEQ, 0, 0, 3);
         add_load(f, argument + 4);
         add_jump(f, BPF_JEQ, 0, 0, 1);
+    } else if (has_mask) {
+        add(f, BPF_ALU | BPF_AND | BPF_K, r->high, 0, 0);
+        add_jump(f, BPF_JEQ, r->low, 0, 1);
     } else if (is_range) {
         add_jump(f, BPF_JGE, r->low, 0, 2);
         add_jump(f, BPF_JGT, r->high, 1, 0);

@@ -3,6 +3,7 @@
 #include "programs/internal.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <linux/audit.h>
 #include <linux/capability.h>
 #include <linux/filter.h>
@@ -56,6 +57,7 @@ static const int calls[] = {
 /* They would change files, other processes or the system in a way that Landlock does not prevent.
  * The error is EPERM. */
 static const int refused[] = {
+    SYS_truncate, /* before Linux 6.2 */
     SYS_fchmod,
     SYS_fchmodat,
     SYS_fchown,
@@ -125,7 +127,8 @@ enum { FIRST_UNKNOWN = 463 };
 
 enum { CALLS = sizeof calls / sizeof *calls, REFUSED = sizeof refused / sizeof *refused };
 
-#define LOAD(member) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, member))
+#define LOAD(member)                                                                               \
+    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (uint32_t)offsetof(struct seccomp_data, member))
 #define IF_EQUAL(value, then, otherwise)                                                           \
     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, (uint32_t)(value), then, otherwise)
 #define RETURN(value) BPF_STMT(BPF_RET | BPF_K, value)
@@ -149,6 +152,27 @@ static bool drop_privileges(void)
     kept[0].permitted = old[0].permitted & (1u << CAP_DAC_OVERRIDE | 1u << CAP_DAC_READ_SEARCH);
     kept[0].effective = old[0].effective & kept[0].permitted;
     return syscall(SYS_capset, &header, kept) == 0;
+}
+
+/* Before Linux 6.2, Landlock lets O_TRUNC empty a file that is not opened for writing. A filter
+ * cannot read the flags of openat2(), so that call does not exist. */
+static bool refuse_truncation(int call, unsigned flags_index)
+{
+    enum { OPENAT2 = 437 };
+    struct sock_filter all[] = {
+        LOAD(nr),
+        IF_EQUAL(OPENAT2, 0, 1),
+        RETURN(SECCOMP_RET_ERRNO | ENOSYS),
+        IF_EQUAL(call, 0, 5),
+        LOAD(args[flags_index]),
+        BPF_STMT(BPF_ALU | BPF_AND | BPF_K, O_TRUNC | O_ACCMODE),
+        IF_EQUAL(O_TRUNC | O_RDONLY, 1, 0),
+        IF_EQUAL(O_TRUNC | O_ACCMODE, 0, 1), /* neither for reading nor for writing */
+        RETURN(SECCOMP_RET_ERRNO | EPERM),
+        RETURN(SECCOMP_RET_ALLOW),
+    };
+    struct sock_fprog filter = {sizeof all / sizeof *all, all};
+    return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
 }
 
 bool filter_calls(void)
@@ -191,5 +215,9 @@ bool filter_calls(void)
     all[REFUSES] = (struct sock_filter)RETURN(SECCOMP_RET_ERRNO | EPERM);
     struct sock_fprog filter = {sizeof all / sizeof *all, all};
     return drop_privileges() && prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
+#ifdef SYS_open
+           refuse_truncation(SYS_open, 1) &&
+#endif
+           refuse_truncation(SYS_openat, 2) &&
            prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
 }

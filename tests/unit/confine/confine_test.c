@@ -94,6 +94,10 @@ static int empty_by_reading(void)
 {
     return open_as(in(allowed, "f"), O_RDONLY | O_TRUNC);
 }
+static int empty_without_access(void)
+{
+    return open_as(in(allowed, "f"), O_ACCMODE | O_TRUNC);
+}
 static int empty_by_name(void)
 {
     return truncate(in(allowed, "f"), 0) == 0 ? 0 : errno;
@@ -172,6 +176,7 @@ Test (confine, a_process_can_use_only_what_it_needs, .init = make_folders, .fini
         {"a folder can be written", &writes, create_allowed, 0},
         {"... but no other one", &writes, create_forbidden, EACCES},
         {"opening for reading still cannot empty a file", &writes, empty_by_reading, ENOSYS},
+        {"nor can opening without access", &writes, empty_without_access, ENOSYS},
         {"nor can truncate()", &writes, empty_by_name, ENOSYS},
         {"the mode of a file stays", &writes, change_mode, ENOSYS},
         {"... and its owner", &writes, change_owner, ENOSYS},
