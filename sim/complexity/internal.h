@@ -20,6 +20,7 @@ typedef struct experiment {
     const volatile sig_atomic_t *interrupted; /* or NULL */
     GHashTable *cache; /* results of earlier runs that other formulas need too: char * -> block of
                         * memory, both for g_free() */
+    uint64_t seed;     /* changes when the runs of a method are repeated */
 } experiment;
 
 /* The result of one run. */
@@ -45,6 +46,7 @@ typedef struct cost_method {
 extern const cost_method cost_methods_of_deadlocks[], cost_methods_of_elections[],
     cost_methods_of_locks[], cost_methods_of_memories[], cost_methods_of_transports[];
 
+void cost_sample_join(cost_sample *s, const cost_sample *more);
 void cost_sample_add(cost_sample *s, int64_t value);
 /* For `count` operations of which only the sum is known: min and max are the rounded mean. */
 cost_sample cost_sample_of(int64_t sum, int64_t count);
@@ -52,6 +54,13 @@ cost_sample cost_sample_of(int64_t sum, int64_t count);
 bool cost_has_param(const dasim_algorithm *a, const char *name);
 /* "mutex.raymond { PARAMS }", for a scenario. */
 char *cost_component(const experiment *e, const char *params);
+
+/* For experiments without a scenario: a world with only this algorithm, and links with the delay T.
+ * Returns NULL and a static text if that is not possible. */
+world *cost_world_new(const dasim_algorithm *a, const int64_t *params, uint32_t nodes,
+                      uint32_t resources, const char **error);
+/* Starts it, runs it and frees it. Returns NULL, or a static text that says what failed. */
+const char *cost_world_run(world *w, int64_t until);
 
 typedef struct measured_run {
     scenario *scenario;

@@ -10,7 +10,6 @@
 #include "observe/names.h"
 #include "observe/stack_name.h"
 #include "script/external.h"
-#include "script/external.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -375,9 +374,9 @@ static void put_harmless_crashes(page *p, const run_result *r)
 {
     uint32_t node = world_kept_unsynced(r->world);
     if (node != NOBODY) {
-        put_harmless(p, "stable storage", "nothing was lost",
+        put_harmless(p, "stable storage", "an algorithm lost nothing",
                      g_strdup_printf(" in a crash of node %" PRIu32
-                                     ": it had not called me:sync() or dasim_sync() before",
+                                     ": it had no successful me:sync() or dasim_sync() yet",
                                      node));
     }
     node = world_crashed_in_sync(r->world);
@@ -463,7 +462,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
     put_epilogue(p, r);
     put_missed_faults(p, r);
     put_remarks(p, s, r);
-    if (expects_nothing(r->verdicts)) {
+    if (r->exit_status == 0 && expects_nothing(r->verdicts)) {
         put_label(p, "exit status 0");
         put_wrapped_as(
             p, YELLOW,
