@@ -375,11 +375,12 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
         s->first_fact = s->facts->len;
         node_steps_load(s, node);
         node_steps_watch_comparisons(s, s->times.tick);
-        if (!node_steps_run(s, input)) {
-            node_steps_refuse(s, STEP_FAILED);
+        bool fine = node_steps_run(s, input);
+        bool has_read = steps_read_clock(s->world) || s->has_read_clock;
+        if (!fine) {
+            node_steps_note_failure(s, node, has_read);
             return 0;
         }
-        bool has_read = steps_read_clock(s->world) || s->has_read_clock;
         r.has_own = s->has_own;
         r.count = s->outputs->len - r.first;
         r.facts = s->facts->len - r.first_fact;

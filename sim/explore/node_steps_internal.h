@@ -117,6 +117,9 @@ compared_durations node_steps_watch_comparisons(node_steps *s, int64_t tick);
 /* Is the result `r` of a step right at any other time, too? If not, says why. */
 bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                             bool has_read_clock);
+/* A handler of the node has failed. If it could measure a duration that the search does not know,
+ * the problem is this duration, and not the failure. */
+void node_steps_note_failure(node_steps *s, uint32_t node, bool has_read_clock);
 /* Notes whether the result would be another one with other large random numbers. Returns false if
  * the module then fails. */
 bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, const node_result *r);

@@ -68,17 +68,44 @@ static bool acts_the_same(node_steps *s, uint32_t node, uint32_t input, const no
     return same;
 }
 
-/* Would the handler do the same if its clock were later by `by`? It may store the time. */
-static bool is_same_later(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
-                          int64_t by)
+/* The number of times that the node stores, and whose age the search does not know. */
+static int64_t old_times(node_steps *s, uint32_t node)
+{
+    const int64_t oldest = s->times.tick > 0 ? STEPS_NOW - s->times.memory : INT64_MAX;
+    node_steps_load(s, node);
+    return steps_shift_node(s->world, s->client.id, (time_shift){0, oldest, 0, 1}).floor;
+}
+
+/* Would the handler do the same with this clock, and with other stored times? It may store times,
+ * but no differences of them. */
+static bool ignores_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                          int64_t clock, time_shift stored)
 {
     static const time_shift none = {0};
     uint32_t then;
-    bool same = acts_the_same(s, node, input, r, STEPS_NOW + by, &none, &none, &then);
+    bool same = acts_the_same(s, node, input, r, clock, &stored, &none, &then);
     const char *a = node_steps_bytes(s, r->node, 0);
     const char *b = node_steps_bytes(s, then, 1);
     return same && memcmp(a, b, node_steps_head(s)) == 0 &&
-           steps_differ_by_time(s->world, a + node_steps_head(s), b + node_steps_head(s), by);
+           steps_differ_by_time(s->world, a + node_steps_head(s), b + node_steps_head(s));
+}
+
+/* Would the handler do the same if its clock were later by `by`? */
+static bool is_same_later(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                          int64_t by)
+{
+    return ignores_times(s, node, input, r, STEPS_NOW + by, (time_shift){0});
+}
+
+/* The same if the stored times were `by` apart, in ascending or descending order. */
+static bool is_same_apart(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                          int64_t by)
+{
+    const int64_t count = old_times(s, node), step = MIN(by, STEPS_NOW / 4 / count);
+    const time_shift ascending = {0, INT64_MAX, STEPS_NOW - count * step, step};
+    const time_shift descending = {0, INT64_MAX, STEPS_NOW - step, -step};
+    return ignores_times(s, node, input, r, STEPS_NOW, ascending) &&
+           ignores_times(s, node, input, r, STEPS_NOW, descending);
 }
 
 compared_durations node_steps_watch_comparisons(node_steps *s, int64_t tick)
@@ -186,23 +213,17 @@ static bool is_same_older_by(node_steps *s, uint32_t node, uint32_t input, const
     return is_same_older(s, node, input, r, by, 0);
 }
 
-static bool has_old_times(node_steps *s, uint32_t node)
-{
-    const int64_t oldest = STEPS_NOW - s->times.memory;
-    node_steps_load(s, node);
-    return steps_shift_node(s->world, s->client.id, (time_shift){0, oldest, oldest, 1}).floor !=
-           oldest;
-}
-
 /* Is `memory` long enough? It must not matter how long ago the oldest times are, nor in which
  * order. */
 static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                             bool has_read_clock)
 {
-    const int64_t second = INT64_C(1000000000);
-    bool same = is_same_older(s, node, input, r, an_hour, second) &&
-                is_same_older(s, node, input, r, an_hour, -second);
-    if (same && has_read_clock && has_old_times(s, node)) {
+    enum { MESSAGE_TIMES = 64 }; /* room for the times in a message */
+    const int64_t a_day = 24 * an_hour, count = old_times(s, node);
+    const int64_t step = a_day / (count + MESSAGE_TIMES);
+    bool same = is_same_older(s, node, input, r, a_day, step) &&
+                is_same_older(s, node, input, r, a_day, -step);
+    if (same && has_read_clock && count > 0) {
         same = is_same_at_all_ages(s, node, input, r, is_same_older_by);
     }
     if (!same) {
@@ -244,10 +265,21 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
         return has_declared_times(s, node, input, r, has_read_clock) &&
                has_short_ticks(s, uneven) && has_long_memory(s, node, input, r, has_read_clock);
     }
-    if (has_read_clock && !is_timeless(s, node, input, r)) {
+    if ((has_read_clock && !is_timeless(s, node, input, r)) ||
+        (old_times(s, node) > 0 && !is_same_at_all_ages(s, node, input, r, is_same_apart))) {
         node_steps_refuse(s, STEP_NEEDS_TIME);
     }
     return s->problem == STEP_FINE;
+}
+
+void node_steps_note_failure(node_steps *s, uint32_t node, bool has_read_clock)
+{
+    const bool can_have_times = !s->times.is_free && s->processes == NULL;
+    const bool can_measure = old_times(s, node) + has_read_clock >= 2;
+    if (can_have_times && can_measure && world_failure(s->world)->error == MODULE_CHECK) {
+        node_steps_refuse(s, s->times.tick > 0 ? STEP_NEEDS_MEMORY : STEP_NEEDS_TIME);
+    }
+    node_steps_refuse(s, STEP_FAILED);
 }
 
 /* A step runs with all values of its large random numbers if there are at most ALL_VALUES_MAX

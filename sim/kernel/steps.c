@@ -250,32 +250,37 @@ bool steps_read_clock(const world *w)
     return w->clock_readers != 0;
 }
 
+static bool is_time(int64_t value)
+{
+    return value >= STEPS_NOW / 2 && value < STEPS_NOW * 2;
+}
+
 /* Times are aligned to their size in a block. */
 static bool blocks_differ_by_time(const unsigned char *block, const unsigned char *later,
-                                  uint32_t size, int64_t by)
+                                  uint32_t size)
 {
     int64_t a, b;
     uint32_t at = 0;
     for (; size - at >= sizeof a; at += sizeof a) {
         memcpy(&a, block + at, sizeof a);
         memcpy(&b, later + at, sizeof b);
-        if (a != b && (uint64_t)b - (uint64_t)a != (uint64_t)by) {
+        if (a != b && !(is_time(a) && is_time(b))) {
             return false;
         }
     }
     return memcmp(block + at, later + at, size - at) == 0;
 }
 
-bool steps_differ_by_time(const world *w, const void *node, const void *later, int64_t by)
+bool steps_differ_by_time(const world *w, const void *node, const void *later)
 {
     const unsigned char *a = node, *b = later;
     size_t at = 2 + w->timer_count * sizeof(int64_t);
     bool same = memcmp(a, b, at) == 0;
     for (uint32_t i = 0; same && i < w->config.stack_size; i++) {
         const component_info *l = &w->stack[i];
-        same = blocks_differ_by_time(a + at, b + at, l->state_size, by) &&
-               blocks_differ_by_time(a + at + l->state_size, b + at + l->state_size, l->stable_size,
-                                     by);
+        same =
+            blocks_differ_by_time(a + at, b + at, l->state_size) &&
+            blocks_differ_by_time(a + at + l->state_size, b + at + l->state_size, l->stable_size);
         at += l->state_size + l->stable_size;
     }
     return same;
@@ -303,7 +308,7 @@ static void shift_fields(const world *w, const dasim_field *fields, void *block,
         uint32_t count = field_present(block, size, fields, i, nodes, resources);
         for (uint32_t k = 0; k < count; k++) {
             int64_t value = field_value(block, &fields[i], offset, k);
-            if (value >= STEPS_NOW / 2 && value < STEPS_NOW * 2) {
+            if (is_time(value)) {
                 field_set(block, &fields[i], offset, k, shifted(value, shift));
             }
         }

@@ -60,9 +60,8 @@ int64_t steps_timer_left(const world *w, uint32_t node, uint32_t timer);
 /* The time that the handlers of the next steps read; STEPS_NOW if never called. */
 void steps_set_clock(world *w, int64_t now);
 bool steps_read_clock(const world *w); /* a handler of the last step has read it */
-/* Are these the same node (see steps_save_node()), except that times in the second one are later by
- * `by`? */
-bool steps_differ_by_time(const world *w, const void *node, const void *later, int64_t by);
+/* Are these the same node (see steps_save_node()), except for the values of times? */
+bool steps_differ_by_time(const world *w, const void *node, const void *later);
 
 /* How times change: all become earlier by `by` (ns; it can be negative). Those that are then
  * `oldest` or earlier become `floor`, and each further one `step` later than the one before. A

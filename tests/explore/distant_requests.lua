@@ -1,0 +1,15 @@
+-- Two requests are 4 ms apart.
+-- explore | 0 | hold in all runs
+local limiter = algorithm {
+  name = "limiter", provides = "work", requests = { GO = {} },
+  state = { last = 0 * ms, has_worked = false },
+  on_request = { GO = function(me)
+    me:check(not me.has_worked or me:clock() - me.last >= 2 * ms, "the requests are 2 ms apart")
+    me.has_worked, me.last = true, me:clock()
+  end },
+}
+
+return scenario {
+  nodes = 2, run = limiter {}, duration = "1s",
+  faults = { at("1ms", request(0, "GO")), at("5ms", request(0, "GO")) },
+}
