@@ -1,5 +1,6 @@
 #include "explore/client_state.h"
 
+#include <glib.h>
 #include <string.h>
 
 static const interval any_time = {0, INTERVAL_ENDLESS};
@@ -7,7 +8,9 @@ static const interval any_time = {0, INTERVAL_ENDLESS};
 static void go_to(client *c, const client_program *p, uint32_t action)
 {
     c->next = action;
-    c->wait = c->rounds > 0 ? p->actions[action].wait : any_time;
+    const interval wait = c->rounds > 0 ? p->actions[action].wait : any_time;
+    c->wait = interval_after(wait, c->late);
+    c->late -= MIN(c->late, wait.min);
 }
 
 /* An action has ended. */
@@ -48,6 +51,7 @@ void client_stop(client *c, const client_program *p, bool restarts)
     if (restarts && client_acts_apart(p)) {
         c->next = before.next;
         c->wait = before.wait;
+        c->late = before.late;
     }
 }
 
@@ -56,6 +60,19 @@ void client_go_back(client *c, const client_program *p)
     if (c->rounds > 0 && !client_acts_apart(p)) {
         go_to(c, p, 0);
     }
+}
+
+void client_pass(client *c, const client_program *p, uint32_t ticks)
+{
+    if (client_acts_apart(p) && c->rounds > 0 && ticks > c->wait.max) {
+        uint32_t rest = 0; /* until the last request: a longer delay makes no difference */
+        for (uint32_t i = c->next + 1; i < p->count; i++) {
+            rest += p->actions[i].wait.min;
+        }
+        c->late = MIN(c->late + ticks - c->wait.max, rest);
+    }
+    c->wait = interval_after(c->wait, ticks);
+    c->resumes = interval_after(c->resumes, ticks);
 }
 
 bool client_act(client *c, const client_program *p, uint32_t action)

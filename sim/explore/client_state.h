@@ -12,15 +12,16 @@
 #include <dasim.h>
 
 typedef struct client {
-    uint32_t id;                 /* of its node */
-    uint32_t next;               /* index of its next action, or of the one for which it waits */
-    uint32_t rounds;             /* that are left, see client_program; 0: it does nothing more */
-    uint32_t held;               /* a bit for each resource */
-    uint32_t reads;              /* the same for those that it holds or requests as a reader */
-    uint32_t stray;              /* the same for those that it was granted without a request */
-    uint32_t is_granted_twice;   /* 1: it was granted a resource that it already had */
-    uint32_t waits;              /* 1: for the answer to its request */
-    interval wait;               /* until it acts */
+    uint32_t id;               /* of its node */
+    uint32_t next;             /* index of its next action, or of the one for which it waits */
+    uint32_t rounds;           /* that are left, see client_program; 0: it does nothing more */
+    uint32_t held;             /* a bit for each resource */
+    uint32_t reads;            /* the same for those that it holds or requests as a reader */
+    uint32_t stray;            /* the same for those that it was granted without a request */
+    uint32_t is_granted_twice; /* 1: it was granted a resource that it already had */
+    uint32_t waits;            /* 1: for the answer to its request */
+    interval wait;             /* until it acts */
+    uint32_t late;             /* ticks by which a pause has delayed a request with a fixed time */
     uint32_t has_called, leader; /* see node_view */
     led_terms led;
     uint32_t is_paused; /* 1: its node is */
@@ -46,6 +47,8 @@ void client_stop(client *c, const client_program *p, bool restarts);
 void client_go_back(client *c, const client_program *p); /* its node starts again */
 /* Does the client make its requests even if the node is down? */
 bool client_acts_apart(const client_program *p);
+
+void client_pass(client *c, const client_program *p, uint32_t ticks); /* time passes */
 
 /* Begins this action, which the caller then sends. Returns false if the client has lost the
  * resource that it would release: then there is nothing to send. */

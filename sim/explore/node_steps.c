@@ -497,8 +497,7 @@ uint32_t node_steps_pass(node_steps *s, uint32_t node, uint32_t ticks)
     if (*later == 0) {
         const time_shift usual = s->after;
         node_steps_load(s, node);
-        s->client.wait = interval_after(s->client.wait, ticks);
-        s->client.resumes = interval_after(s->client.resumes, ticks);
+        client_pass(&s->client, node_steps_program(s), ticks);
         s->after.by = ticks * s->times.tick;
         *later = node_steps_save(s);
         s->after = usual;
