@@ -166,12 +166,14 @@ static void append_cases(const exploration *x, GString *text)
         g_string_append_printf(text, "  %s", c->name);
         mark_false_verdicts(text, from);
         g_string_append_printf(text, "%*s", (int)MAX(26 - (gssize)(text->len - from), 1), "");
-        if (steps > 0) {
+        if (steps > 0 && !c->has_read_time) {
             g_string_append_printf(text, "reached after %" PRIu32 " step%s\n", steps - 1,
                                    plural_s(steps - 1));
         } else if (x->case_seeds && x->case_seeds[i] != 0) {
             g_string_append_printf(text, "reached in the run with seed %" PRIu64 "\n",
                                    x->case_seeds[i]);
+        } else if (c->has_read_time) {
+            g_string_append(text, "not checked: it reads a time of a node\n");
         } else {
             bool is_sure =
                 x->result.end == SEARCH_COMPLETE && !x->doubt[0] && !x->result.is_sampled;
@@ -241,7 +243,7 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
             append_lock_search(x, &x->of_lock[i], text);
         }
     }
-    if (explore_limit(x) && scenario_operations_read(s) > 0) {
+    if (explore_limit(x) && x->options.judge && scenario_operations_read(s) > 0) {
         g_string_append(text,
                         "  A property of the scenario reads past operations, as in run.history, so "
                         "each of them makes a\n  new state. If one can repeat without end, as in a "

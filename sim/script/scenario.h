@@ -50,6 +50,7 @@ typedef struct scenario_layer {
 /* A case that should be seen in some run. */
 typedef struct scenario_case {
     const char *name;
+    bool has_read_time; /* of a node, which a search through all runs does not know */
 } scenario_case;
 
 typedef struct scenario {
