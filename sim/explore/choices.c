@@ -21,7 +21,8 @@ uint64_t choices_draw(void *self, uint32_t purpose, uint64_t subject, uint64_t n
     if (purpose != PURPOSE_NODE) {
         return 0;
     }
-    if (bound == 0 || bound > CHOICE_BOUND_MAX || c->drawn == CHOICES_MAX) {
+    if (bound == 0 || bound > CHOICE_BOUND_MAX || c->drawn == CHOICES_MAX ||
+        c->combinations * bound > COMBINATIONS_MAX) {
         uint64_t before = c->large_values, count = MIN(bound - 1, UINT32_MAX - 1) + 1;
         c->has_large = true;
         c->large_values = MIN(before * count, UINT32_MAX);
@@ -31,6 +32,7 @@ uint64_t choices_draw(void *self, uint32_t purpose, uint64_t subject, uint64_t n
         c->values[c->count] = 0;
         c->bounds[c->count++] = bound;
     }
+    c->combinations *= bound;
     return c->values[c->drawn++];
 }
 
@@ -44,7 +46,7 @@ void choices_begin(choices *c)
 void choices_repeat(choices *c)
 {
     c->drawn = 0;
-    c->large_values = 1;
+    c->combinations = c->large_values = 1;
 }
 
 bool choices_next(choices *c)

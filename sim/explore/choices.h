@@ -11,10 +11,14 @@
 
 enum { CHOICES_MAX = 32, CHOICE_BOUND_MAX = 256, CHOICE_SAMPLES = 4 };
 
+/* A number counts as large if its step would have more combinations with it. */
+enum { COMBINATIONS_MAX = 1 << 15 };
+
 typedef struct choices {
     uint64_t values[CHOICES_MAX], bounds[CHOICES_MAX];
     uint32_t count;        /* numbers that the step draws */
     uint32_t drawn;        /* so far */
+    uint64_t combinations; /* of these numbers */
     uint32_t sample;       /* which values large numbers have; 0: they are 0 */
     bool tries_all;        /* `sample` is less than `large_values`; else than CHOICE_SAMPLES */
     uint64_t large_values; /* combinations of the large numbers so far; at most UINT32_MAX */

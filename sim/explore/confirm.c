@@ -9,7 +9,6 @@
 #include "shrink/draft.h"
 #include "shrink/trial.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -56,9 +55,9 @@ static void keep_reason(exploration *x, const char *reason)
     }
 }
 
-/* Returns the scenario with a seed with which it fails as the search says, or NULL. Takes `text`,
- * which can be NULL. If a function of the scenario fails and `*error` is NULL, sets it. */
-static char *that_fails(exploration *x, catalogue *modules, char *text, char **error)
+/* Returns the scenario with a seed with which it fails as the search says, or NULL. If
+ * a function of the scenario fails and `*error` is NULL, sets it. */
+static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, char **error)
 {
     const uint64_t seeds = has_random_steps(x) ? SEEDS_MAX : 1;
     trial t = {.file = x->scenario->file,
@@ -72,12 +71,11 @@ static char *that_fails(exploration *x, catalogue *modules, char *text, char **e
     t.is_of_function |= failure && failure->error == MODULE_CHECK && failure->line == 0;
     t.module = failure ? *failure : t.module;
     trial_begin(&t);
+    char *text = counterexample_text(x, x->scenario, attempt, t.seed);
     bool same = text && trial_fails(&t, text, NULL);
     for (t.seed = 2; text && !same && t.seed <= seeds; t.seed++) {
-        char *seed = g_strdup_printf("%" PRIu64, t.seed), *next = draft_set(text, "seed", seed);
         g_free(text);
-        g_free(seed);
-        text = next;
+        text = counterexample_text(x, x->scenario, attempt, t.seed);
         same = text && trial_fails(&t, text, NULL);
     }
     if (same) {
@@ -283,7 +281,7 @@ static char *repeat_violation(exploration *x, catalogue *modules)
     const char *violated = explore_violated(x);
     char *text = NULL, *error = NULL, *reason = NULL;
     for (uint32_t i = 0; !text && i < COUNTEREXAMPLES; i++) {
-        text = that_fails(x, modules, counterexample_text(x, x->scenario, i), &error);
+        text = that_fails(x, modules, i, &error);
     }
     if (text == NULL && x->result.repeats == x->result.steps->len) { /* the run has an end */
         char *words = violating_run(x, modules, violated ? violated : a_failure, false, &reason);

@@ -584,7 +584,7 @@ static char *text_with_params(const scenario *s)
     return changed;
 }
 
-char *counterexample_text(const exploration *x, const scenario *s, uint32_t attempt)
+char *counterexample_text(const exploration *x, const scenario *s, uint32_t attempt, uint64_t seed)
 {
     schedule t = {0};
     char *text = NULL;
@@ -593,6 +593,7 @@ char *counterexample_text(const exploration *x, const scenario *s, uint32_t atte
     }
     if (text) {
         GArray *changes = x->options.processes ? changes_of_order(x, &t) : changes_of(x, &t);
+        add_change(changes, "seed", seed == 1 ? NULL : g_strdup_printf("%" G_GUINT64_FORMAT, seed));
         char *comment = comment_of(x, s), *changed = edited(text, changes);
         changed = changed ? changed : wrapped(text, changes);
         g_free(text);

@@ -15,7 +15,7 @@ enum { COUNTEREXAMPLES = 4 };
  * Steps at the same tick happen a little later, one after the other. That can change what an
  * algorithm does that compares times. And the search can have an order that no run has, although it
  * does not matter. So there are several texts, with `attempt` from 0 to COUNTEREXAMPLES - 1: try
- * them until one violates the same. */
-char *counterexample_text(const exploration *x, const scenario *s, uint32_t attempt);
+ * them until one violates the same. `seed` replaces that of the scenario. */
+char *counterexample_text(const exploration *x, const scenario *s, uint32_t attempt, uint64_t seed);
 
 #endif

@@ -161,8 +161,11 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
     }
 }
 
+/* Limits are checked between blocks. So a block ends early if its states have very many steps. */
 static void explore_block(search *x, step_block *b, bool starts)
 {
+    enum { STEPS_MAX = 64 * BLOCK_STATES };
+    uint32_t repeated = 0;
     x->steps.block = b;
     for (uint32_t i = 0; i < b->count && b->end == SEARCH_COMPLETE; i++) {
         uint32_t state = x->found.first + b->first + i;
@@ -178,6 +181,10 @@ static void explore_block(search *x, step_block *b, bool starts)
             b->waiting[i] =
                 lasts ? waiting | (uint16_t)(has_unmet(x, state) << WAITING_PROPERTY) : 0;
             explore_state(x, state, waiting);
+        }
+        repeated += b->repeated[i];
+        if (b->step_count + repeated > STEPS_MAX) {
+            b->count = i + 1;
         }
     }
 }
@@ -195,7 +202,7 @@ static void explore_depth(search *x, uint32_t count, bool starts)
 {
     const search_options *o = x->options;
     search_end end = SEARCH_COMPLETE;
-    for (uint32_t i = 0; i < count && end == SEARCH_COMPLETE; i += BLOCK_STATES) {
+    for (uint32_t i = 0; i < count && end == SEARCH_COMPLETE;) {
         step_block *b = step_relay_next(x->relay);
         if (o->on_progress) {
             o->on_progress(o->progress_context, b->found, x->depth);
@@ -204,6 +211,7 @@ static void explore_depth(search *x, uint32_t count, bool starts)
         end = b->end != SEARCH_COMPLETE ? b->end : x->stopped;
         step_block_begin(b, i, end == SEARCH_COMPLETE ? MIN(count - i, BLOCK_STATES) : 0);
         explore_block(x, b, starts);
+        i += b->count;
         end = end != SEARCH_COMPLETE ? end : b->end;
         b->memory = node_steps_memory(x->steps.nodes) + channels_memory(x->steps.channels) +
                     judge_memory(o->judge) + process_steps_memory(o->processes) +

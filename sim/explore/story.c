@@ -224,7 +224,7 @@ static void tell_race(story *s)
     for (uint32_t i = 0; i < 2 && is_race; i++) {
         uint32_t node = process_steps_node(s->processes, race[i]);
         const process_view *v = process_steps_view(s->processes, s->numbers_of_processes[race[i]]);
-        tell_step(s, &(origin){.node = (uint8_t)node, .input = INPUT_CALL + v->call});
+        tell_step(s, &(origin){.node = node % 16, .input = INPUT_CALL + v->call});
     }
 }
 

@@ -17,7 +17,9 @@ typedef enum fate {
 typedef struct origin {
     uint32_t state; /* index of the state before it */
     uint32_t input;
-    uint8_t node, from, fate, choice; /* choice: which of the possible results */
+    uint8_t node : 4, from : 4;
+    uint8_t fate;
+    uint16_t choice : 15; /* which of the possible results, see COMBINATIONS_MAX */
 } origin;
 
 /* A fault never has to happen. */

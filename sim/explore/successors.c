@@ -1,5 +1,6 @@
 #include "explore/successors.h"
 
+#include "explore/choices.h"
 #include "explore/instants.h"
 #include "explore/judge.h"
 #include "explore/state_checks.h"
@@ -18,11 +19,21 @@ static bool is_beyond(const successors *s)
     return beyond;
 }
 
+static origin origin_of(const successors *s, uint32_t input, fate f, uint32_t choice)
+{
+    _Static_assert(SEARCH_NODES_MAX <= 16, "an origin has four bits for a node");
+    return (origin){.state = s->state,
+                    .input = input,
+                    .node = s->node % 16,
+                    .from = s->from % 16,
+                    .fate = (uint8_t)f,
+                    .choice = choice % COMBINATIONS_MAX};
+}
+
 /* A step is complete: notes the state that it led to, and goes back. */
 static void finish_step(successors *s, uint32_t input, fate f, uint32_t choice)
 {
-    const origin o = {s->state,         input,      (uint8_t)s->node,
-                      (uint8_t)s->from, (uint8_t)f, (uint8_t)choice};
+    const origin o = origin_of(s, input, f, choice);
     if (s->tried > 0) {
         instant_try(s, &o);
         row_undo(&s->row);
@@ -115,8 +126,7 @@ static void end_within(successors *s, search_end end, uint32_t input, uint32_t c
     s->block->is_within = true;
     s->block->is_second = s->tried == 2;
     s->block->first_of_two = s->first;
-    s->block->failing =
-        (origin){s->state, input, (uint8_t)s->node, (uint8_t)s->from, 0, (uint8_t)choice};
+    s->block->failing = origin_of(s, input, FATE_ARRIVES, choice);
 }
 
 /* Bits of the faults in the row. */

@@ -316,7 +316,7 @@ static const char *violated_with_timers(const char *list)
     cr_assert(list == NULL || explore_faults(&x, list, NULL));
     cr_assert(explore_prepare(&x, s, NULL) && explore_run(&x, NULL));
     cr_expect_eq(explore_verdict_of(&x), list ? EXPLORE_VIOLATED : EXPLORE_HOLDS);
-    char *run = list ? counterexample_text(&x, s, 0) : NULL;
+    char *run = list ? counterexample_text(&x, s, 0, 1) : NULL;
     cr_expect_eq(run != NULL, list != NULL, "timers that repeat need no place in it");
     g_free(run);
     const char *violated = explore_violated(&x);

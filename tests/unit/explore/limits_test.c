@@ -53,7 +53,7 @@ static void expect_same(const char *text, search_options options)
     for (uint32_t i = 0; i < 2; i++) {
         options.jobs = 1 + i;
         x[i] = explored_scenario(s, options);
-        found[i] = x[i].result.steps ? counterexample_text(&x[i], s, 0) : NULL;
+        found[i] = x[i].result.steps ? counterexample_text(&x[i], s, 0, 1) : NULL;
     }
     const search_result *a = &x[0].result, *b = &x[1].result;
     cr_expect_eq(a->end, b->end, "%d and %d", a->end, b->end);
