@@ -6,9 +6,19 @@ bool election_is_called(const electorate *e, uint32_t node)
     return v->is_up && !v->has_called && (v->leader == 0 || !e->nodes[v->leader - 1]->is_up);
 }
 
-static bool leads(const electorate *e, uint32_t node)
+static bool leads_without_term(const electorate *e, uint32_t node)
 {
-    return e->nodes[node]->is_up && e->nodes[node]->leader == node + 1;
+    const node_view *v = e->nodes[node];
+    return v->is_up && v->leader == node + 1 && v->led.terms[0] == 0;
+}
+
+bool election_has_rival(const electorate *e, uint32_t node)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < e->count; i++) {
+        has |= i != node && leads_without_term(e, i);
+    }
+    return has;
 }
 
 static bool share_term(const led_terms *a, const led_terms *b)
@@ -28,8 +38,7 @@ bool election_has_two_leaders(const electorate *e)
     for (uint32_t i = 0; i < e->count; i++) {
         for (uint32_t k = 0; k < i; k++) {
             const led_terms *a = &e->nodes[i]->led, *b = &e->nodes[k]->led;
-            has |= share_term(a, b) ||
-                   (a->terms[0] == 0 && b->terms[0] == 0 && leads(e, i) && leads(e, k));
+            has |= share_term(a, b) || (leads_without_term(e, i) && leads_without_term(e, k));
         }
     }
     return has;

@@ -19,5 +19,7 @@ bool election_is_called(const electorate *e, uint32_t node);
 bool election_has_two_leaders(const electorate *e);
 /* agreement_on_leader: bit n is set if node n is up, but does not name the highest live node. */
 uint16_t election_disagreeing(const electorate *e);
+/* Is another node a leader without a term? */
+bool election_has_rival(const electorate *e, uint32_t node);
 
 #endif

@@ -29,7 +29,7 @@ static bool have_same_facts(const node_steps *s, const node_result *a, const nod
 }
 
 /* Are the results, from the first ones `a` and `b` on, the same? A node that is still up in `b`
- * crashes after the handler. */
+ * crashes after the handler. A property that is checked during `a` can see what the crash erases. */
 static bool are_same(node_steps *s, uint32_t a, uint32_t b)
 {
     static const node_result nothing = {0};
@@ -43,7 +43,7 @@ static bool are_same(node_steps *s, uint32_t a, uint32_t b)
         bool is_up = node_steps_view(s, y.node)->is_up;
         uint32_t crash = is_up ? node_steps_take(s, y.node, INPUT_CRASH) : 0;
         const node_result then = crash ? *node_steps_result(s, crash) : nothing;
-        same = x.node == (is_up ? then.node : y.node) && x.answers == y.answers &&
+        same = x.node == (is_up ? then.node : y.node) && x.answers == y.answers && x.moments == 0 &&
                have_same_outputs(s, &x, &y) && have_same_facts(s, &x, &y, &then);
     }
     return same && a == b;

@@ -28,7 +28,9 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
         return;
     }
     if (component == s->election && op == DASIM_LEADER) {
-        client_hear_leader(&s->client, arg);
+        const dasim_leader *named = arg;
+        s->has_led |= named->leader == s->client.id && named->term == 0;
+        client_hear_leader(&s->client, named);
     }
     if (component == s->component && size >= sizeof *lock) {
         uint32_t held = s->client.held;
@@ -311,7 +313,7 @@ bool node_steps_run(node_steps *s, uint32_t input)
 {
     uint32_t doom = s->client.doom, id = s->client.id;
     const bool waits = s->client.lets_wait;
-    s->has_read_clock = false;
+    s->has_read_clock = s->has_led = false;
     if (input == INPUT_LET_WAIT) {
         s->client.lets_wait = 1;
         return true;
@@ -382,6 +384,7 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
             return 0;
         }
         r.has_own = s->has_own;
+        r.has_led = s->has_led && s->client.leader != s->client.id + 1;
         r.count = s->outputs->len - r.first;
         r.facts = s->facts->len - r.first_fact;
         r.moments = s->moments->len - r.first_moment;

@@ -100,6 +100,7 @@ typedef struct node_result {
     uint32_t first_moment, moments;
     uint32_t first_answer, answers; /* to processes of the node */
     bool has_own;                   /* it has sent itself messages */
+    bool has_led;                   /* without a term, and has already named another leader */
     uint32_t next;                  /* index of the next possible result; 0: this is the last */
 } node_result;
 

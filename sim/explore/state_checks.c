@@ -12,6 +12,13 @@ static electorate electorate_of(const node_steps *s, const uint32_t *row, uint32
     return e;
 }
 
+bool state_has_rival(const search_options *o, const node_steps *s, const uint32_t *row, uint32_t n,
+                     uint32_t node)
+{
+    const electorate e = electorate_of(s, row, n);
+    return (o->elects & ONE_LEADER_PER_TERM) && election_has_rival(&e, node);
+}
+
 bool state_calls_election(const search_options *o, const node_steps *s, const uint32_t *row,
                           uint32_t n, uint32_t node)
 {

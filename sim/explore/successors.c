@@ -120,13 +120,13 @@ static bool violates_during(successors *s, const node_result *r)
 }
 
 /* The search ends within a step. */
-static void end_within(successors *s, search_end end, uint32_t input, uint32_t choice)
+static void end_within(successors *s, search_end end, uint32_t input, fate f, uint32_t choice)
 {
     s->block->end = end;
     s->block->is_within = true;
     s->block->is_second = s->tried == 2;
     s->block->first_of_two = s->first;
-    s->block->failing = origin_of(s, input, FATE_ARRIVES, choice);
+    s->block->failing = origin_of(s, input, f, choice);
 }
 
 /* Bits of the faults in the row. */
@@ -160,18 +160,24 @@ static void crash_within(successors *s, uint32_t input, uint32_t place, uint32_t
     uint32_t next = node_steps_crashes(s->nodes, s->row.numbers[s->node], input);
     while (next != 0 && !is_over(s)) {
         const node_crash crash = *node_steps_crash(s->nodes, next);
+        const fate f = (fate)(FATE_CRASH + crash.moment);
         uint32_t index = crash.result;
         for (uint32_t choice = 0; index != 0; choice++) {
             const node_result *r = node_steps_result(s->nodes, index);
             index = r->next;
-            if (!node_steps_view(s->nodes, r->node)->is_up) {
-                if (place != 0) {
-                    row_set(&s->row, place, rest);
-                }
-                use(s, CRASHES);
-                apply(s, r);
-                finish_step(s, input, (fate)(FATE_CRASH + crash.moment), choice);
+            if (node_steps_view(s->nodes, r->node)->is_up) {
+                continue;
             }
+            if (violates_during(s, r)) {
+                end_within(s, SEARCH_JUDGED, input, f, choice);
+                return;
+            }
+            if (place != 0) {
+                row_set(&s->row, place, rest);
+            }
+            use(s, CRASHES);
+            apply(s, r);
+            finish_step(s, input, f, choice);
         }
         next = crash.next;
     }
@@ -183,7 +189,7 @@ static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32
     uint32_t node = node_steps_patient(s->nodes, s->row.numbers[s->node]);
     uint32_t index = node_steps_take(s->nodes, node, input);
     if (index == 0) {
-        end_within(s, SEARCH_PROBLEM, input, 0);
+        end_within(s, SEARCH_PROBLEM, input, FATE_ARRIVES, 0);
     }
     for (uint32_t choice = 0; index != 0 && index != STEP_MUST_WAIT && !is_over(s); choice++) {
         const node_result r = *node_steps_result(s->nodes, index);
@@ -215,14 +221,19 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
         return;
     }
     if (index == 0) {
-        end_within(s, SEARCH_PROBLEM, input, 0);
+        end_within(s, SEARCH_PROBLEM, input, FATE_ARRIVES, 0);
         return;
     }
     for (uint32_t choice = 0; index != 0; choice++) {
         const node_result *r = node_steps_result(s->nodes, index);
         index = r->next;
         if (r->moments > 0 && (s->tried == 0 || s->only_looks) && violates_during(s, r)) {
-            end_within(s, SEARCH_JUDGED, input, choice);
+            end_within(s, SEARCH_JUDGED, input, FATE_ARRIVES, choice);
+            return;
+        }
+        if (r->has_led && s->tried == 0 &&
+            state_has_rival(s->options, s->nodes, s->row.numbers, s->row.n, s->node)) {
+            end_within(s, SEARCH_TWO_LEADERS, input, FATE_ARRIVES, choice);
             return;
         }
         if (place != 0) {
