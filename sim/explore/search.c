@@ -147,6 +147,8 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
     if (b->end != SEARCH_COMPLETE) {
         return;
     }
+    /* A waiting client must not depend on further requests, but a property() may. */
+    x->steps.can_stop = waiting != 0 && b->waiting[x->steps.position] == waiting;
     successors_find(&x->steps, state);
     if (x->options->processes && process_steps_error(x->options->processes)) {
         b->end = SEARCH_PROBLEM;

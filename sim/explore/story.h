@@ -19,14 +19,9 @@ typedef struct origin {
     uint32_t input;
     uint8_t node : 4, from : 4;
     uint8_t fate;
-    uint16_t choice : 15; /* which of the possible results, see COMBINATIONS_MAX */
+    uint16_t choice : 15;     /* which of the possible results, see COMBINATIONS_MAX */
+    uint16_t is_optional : 1; /* a run can end, or go on for ever, without this step */
 } origin;
-
-/* A fault never has to happen. */
-static inline bool origin_is_fault(const origin *o)
-{
-    return o->fate != FATE_ARRIVES || o->input == INPUT_CRASH || o->input == INPUT_PAUSE;
-}
 
 /* What the search knows. */
 typedef struct story_source {

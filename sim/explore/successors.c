@@ -19,6 +19,22 @@ static bool is_beyond(const successors *s)
     return beyond;
 }
 
+/* Is it a request that a client without a limit of entries can delay until the end of the run? */
+static bool is_endless_request(const successors *s, uint32_t action)
+{
+    const client_program *p = &s->options->clients[s->node];
+    return p->has_entries && p->rounds == UINT32_MAX && p->actions[action].acquires &&
+           p->actions[action].wait.max == INTERVAL_ENDLESS;
+}
+
+static bool is_optional(const successors *s, uint32_t input, fate f)
+{
+    return f != FATE_ARRIVES || input == INPUT_CRASH || input == INPUT_PAUSE ||
+           (input == INPUT_RESTART && s->can_stay_down) ||
+           (input_action(input) != UINT32_MAX && s->can_stop &&
+            is_endless_request(s, input_action(input)));
+}
+
 static origin origin_of(const successors *s, uint32_t input, fate f, uint32_t choice)
 {
     _Static_assert(SEARCH_NODES_MAX <= 16, "an origin has four bits for a node");
@@ -27,7 +43,8 @@ static origin origin_of(const successors *s, uint32_t input, fate f, uint32_t ch
                     .node = s->node % 16,
                     .from = s->from % 16,
                     .fate = (uint8_t)f,
-                    .choice = choice % COMBINATIONS_MAX};
+                    .choice = choice % COMBINATIONS_MAX,
+                    .is_optional = is_optional(s, input, f)};
 }
 
 /* A step is complete: notes the state that it led to, and goes back. */
@@ -45,7 +62,7 @@ static void finish_step(successors *s, uint32_t input, fate f, uint32_t choice)
     } else {
         step_block_add(s->block, o, &s->row, is_left_out);
     }
-    s->events += !origin_is_fault(&o);
+    s->events += !o.is_optional;
     row_undo(&s->row);
 }
 
@@ -148,10 +165,24 @@ static bool can_crash(const successors *s, uint32_t node)
     return is_left(s, CRASHES) && (nodes == 0 || (nodes >> node & 1));
 }
 
+/* Are so few nodes down that all their crashes can be those without a restart? */
+static bool can_stay_down(const successors *s)
+{
+    uint32_t down = 0;
+    for (uint32_t i = 0; i < s->row.n; i++) {
+        down += !node_steps_view(s->nodes, s->row.numbers[i])->is_up;
+    }
+    return down + s->options->restarts <= s->options->crashes;
+}
+
+static uint32_t left_after(const successors *s, uint32_t fault)
+{
+    return s->row.numbers[row_faults(&s->row)] - (UINT32_C(1) << fault);
+}
+
 static void use(successors *s, uint32_t fault)
 {
-    row_set(&s->row, row_faults(&s->row),
-            s->row.numbers[row_faults(&s->row)] - (UINT32_C(1) << fault));
+    row_set(&s->row, row_faults(&s->row), left_after(s, fault));
 }
 
 /* The node crashes while it handles the input. */
@@ -206,7 +237,7 @@ static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32
 
 /* All possible results of an input of the node. If the input is a message, `rest` is what remains
  * of the channel at `place`. If it is a call of the process at `place`, the process is then
- * `rest`. */
+ * `rest`. If it is a fault, `rest` contains the faults that are left. */
 static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t rest)
 {
     uint32_t most = 0;
@@ -418,16 +449,13 @@ static void step_node(successors *s, uint32_t node)
         instant_begin(s, node);
     }
     if (can_restart(s, &v) && !is_over(s)) {
-        use(s, RESTARTS);
-        take_input(s, INPUT_RESTART, 0, 0);
+        take_input(s, INPUT_RESTART, row_faults(&s->row), left_after(s, RESTARTS));
     }
     if (v.is_up && can_crash(s, node) && !is_over(s)) {
-        use(s, CRASHES);
-        take_input(s, INPUT_CRASH, 0, 0);
+        take_input(s, INPUT_CRASH, row_faults(&s->row), left_after(s, CRASHES));
     }
     if (v.is_up && !v.is_paused && is_timed(s) && is_left(s, PAUSES) && !is_over(s)) {
-        use(s, PAUSES);
-        take_input(s, INPUT_PAUSE, 0, 0);
+        take_input(s, INPUT_PAUSE, row_faults(&s->row), left_after(s, PAUSES));
     }
 }
 
@@ -522,6 +550,7 @@ void successors_find(successors *s, uint32_t state)
 {
     s->state = state;
     s->events = 0;
+    s->can_stay_down = is_left(s, RESTARTS) && can_stay_down(s);
     if (step_alone(s)) {
         return;
     }

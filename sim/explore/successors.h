@@ -23,15 +23,17 @@ typedef struct successors {
     uint32_t position;    /* of this state among those of the block */
     bool reaches_senders; /* see search_result */
     /* Messages of a node to itself. */
-    bool has_own;      /* a step of this node has sent some */
-    bool is_patient;   /* they wait after the next step */
-    bool only_looks;   /* a step is only tried to see whether it violates a property */
-    uint32_t tried;    /* 1, 2: the step is only tried, as the first or second one of two */
-    origin first;      /* if it is the second one */
-    uint32_t before;   /* what the node is before both */
-    GArray *shown;     /* uint32_t: what it is after the first one, if others can see that */
-    GArray *after_two; /* uint64_t: fingerprints of the states after two steps */
-    uint32_t events;   /* steps of this state that are no faults */
+    bool has_own;       /* a step of this node has sent some */
+    bool is_patient;    /* they wait after the next step */
+    bool only_looks;    /* a step is only tried to see whether it violates a property */
+    uint32_t tried;     /* 1, 2: the step is only tried, as the first or second one of two */
+    origin first;       /* if it is the second one */
+    uint32_t before;    /* what the node is before both */
+    GArray *shown;      /* uint32_t: what it is after the first one, if others can see that */
+    GArray *after_two;  /* uint64_t: fingerprints of the states after two steps */
+    uint32_t events;    /* steps of this state that are not optional */
+    bool can_stay_down; /* in this state, no node must restart */
+    bool can_stop;      /* clients without a limit of entries need not request again */
     /* The step that is being taken: from this state, by this node, with a message of that one. */
     uint32_t state, node, from;
     const struct property *violated; /* SEARCH_JUDGED: this one */
