@@ -10,12 +10,13 @@ typedef struct recording {
     scenario *scenario;
     const world *world;
     uint32_t process;
-    GArray *actions;   /* client_action */
-    GArray *positions; /* uint64_t: of the process before each action */
-    time_bounds time;  /* since the last action */
-    time_bounds gap;   /* see client_action */
-    bool loses;        /* each p:unlock() returns false */
-    uint64_t token;    /* each p:lock() returns this fencing token; 0: true */
+    GArray *actions;     /* client_action */
+    GArray *positions;   /* uint64_t: of the process before each action */
+    time_bounds time;    /* since the last action */
+    time_bounds gap;     /* see client_action */
+    bool loses;          /* each p:unlock() returns false */
+    uint64_t token;      /* each p:lock() returns this fencing token; 0: true */
+    uint64_t *variables; /* of each process, see scenario_process_variables() */
     char error[200];
 } recording;
 
@@ -100,6 +101,23 @@ static bool has_repeated(const recording *r, client_program *program)
     return true;
 }
 
+/* Has the last step changed variables that other processes can read? Then what they do can depend
+ * on the order of all steps, even if a later step restores the value. */
+static bool changes_variables(recording *r)
+{
+    uint64_t own = scenario_process_variables(r->scenario, r->process);
+    if (own != 0 && own == r->variables[r->process]) {
+        return false;
+    }
+    bool changes = false;
+    for (uint32_t i = 0; i < r->scenario->process_count; i++) {
+        uint64_t now = scenario_process_variables(r->scenario, i);
+        changes |= i != r->process && (now == 0 || now != r->variables[i]);
+        r->variables[i] = now;
+    }
+    return changes;
+}
+
 /* Runs the process and answers all its operations. */
 static bool record_process(recording *r, client_program *program)
 {
@@ -107,13 +125,14 @@ static bool record_process(recording *r, client_program *program)
     answer last = {.kind = ANSWER_START};
     GArray *ignored = g_array_new(FALSE, TRUE, sizeof(action));
     uint64_t surprises = scenario_process_surprises(r->scenario, r->process);
-    bool is_fine = true, is_action = false;
+    bool is_fine = true, is_action = false, shares = false;
     uint32_t count = 0;
     *program = (client_program){.rounds = 1};
     r->gap = gap_after(r, 0, false);
     do {
         next = (operation){OPERATION_END, .timeout = -1};
         scenario_resume(r->scenario, r->world, r->process, &last, &next, ignored);
+        shares = shares || changes_variables(r);
         if (next.kind == OPERATION_END) {
             break;
         }
@@ -129,6 +148,9 @@ static bool record_process(recording *r, client_program *program)
     if (is_fine && count == CALLS_MAX) {
         is_fine = refuse(r, "does not come to an end");
     }
+    if (is_fine && shares) {
+        is_fine = refuse(r, "changes a variable that other processes can read");
+    }
     if (next.kind != OPERATION_END && next.kind != OPERATION_FAIL) {
         scenario_process_dead(r->scenario, r->process);
     }
@@ -138,36 +160,23 @@ static bool record_process(recording *r, client_program *program)
     return is_fine;
 }
 
-/* Does the process change variables that others can read? Then what they do can depend on the order
- * of all steps. `variables`: of each process, before this one has run. */
-static bool changes_variables(const scenario *s, uint32_t process, uint64_t *variables)
-{
-    bool changes = false;
-    for (uint32_t i = 0; i < s->process_count; i++) {
-        uint64_t now = scenario_process_variables(s, i);
-        changes |= i != process && (now == 0 || now != variables[i]);
-        variables[i] = now;
-    }
-    return changes;
-}
-
-static void read_process(recording *r, client_program *programs, uint64_t *variables)
+static void read_process(recording *r, client_program *programs)
 {
     client_program *program = &programs[r->scenario->processes[r->process].node];
     if (program->rounds > 0) {
         g_array_free(r->actions, TRUE);
         g_strlcpy(r->error, "a node has several processes", sizeof r->error);
-    } else if (record_process(r, program) &&
-               changes_variables(r->scenario, r->process, variables)) {
-        refuse(r, "changes a variable that other processes can read");
+    } else {
+        record_process(r, program);
     }
 }
 
-static recording recording_new(scenario *s, const world *w, uint32_t process)
+static recording recording_new(scenario *s, const world *w, uint32_t process, uint64_t *variables)
 {
     return (recording){.scenario = s,
                        .world = w,
                        .process = process,
+                       .variables = variables,
                        .actions = g_array_new(FALSE, TRUE, sizeof(client_action)),
                        .positions = g_array_new(FALSE, FALSE, sizeof(uint64_t))};
 }
@@ -184,12 +193,10 @@ static bool do_the_same(const client_program *a, const client_program *b)
 
 /* Does the process fail, or do something else, with the answers of this recording? `positions`:
  * receives those of the process, for g_array_unref(). */
-static bool reacts(recording r, const client_program *usual, uint64_t *variables,
-                   GArray **positions)
+static bool reacts(recording r, const client_program *usual, GArray **positions)
 {
     client_program other;
     bool same = record_process(&r, &other) && do_the_same(usual, &other);
-    same &= !changes_variables(r.scenario, r.process, variables);
     GError *error = scenario_take_error(r.scenario);
     g_clear_error(&error);
     g_free(other.actions);
@@ -209,13 +216,13 @@ static void find_reactions(scenario *s, const world *w, uint32_t process, client
                            uint64_t *variables)
 {
     GArray *positions[3];
-    recording r = recording_new(s, w, process);
+    recording r = recording_new(s, w, process, variables);
     r.loses = true;
-    program->reacts_to_loss = reacts(r, program, variables, &positions[0]);
+    program->reacts_to_loss = reacts(r, program, &positions[0]);
     for (uint64_t token = 1; token <= 2; token++) {
-        r = recording_new(s, w, process);
+        r = recording_new(s, w, process, variables);
         r.token = token;
-        program->reads_token |= reacts(r, program, variables, &positions[token]);
+        program->reads_token |= reacts(r, program, &positions[token]);
     }
     program->reads_token |= !are_equal(positions[1], positions[2]);
     for (size_t i = 0; i < G_N_ELEMENTS(positions); i++) {
@@ -232,8 +239,8 @@ const char *client_processes_read(scenario *s, const world *w, client_program *p
         variables[i] = scenario_process_variables(s, i);
     }
     for (uint32_t i = 0; i < s->process_count && error[0] == '\0'; i++) {
-        recording r = recording_new(s, w, i);
-        read_process(&r, programs, variables);
+        recording r = recording_new(s, w, i, variables);
+        read_process(&r, programs);
         g_array_free(r.positions, TRUE);
         g_strlcpy(error, r.error, sizeof error);
     }

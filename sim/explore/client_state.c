@@ -95,7 +95,7 @@ bool client_act(client *c, const client_program *p, uint32_t action)
 
 void client_hear_lock(client *c, const client_program *p, uint32_t op, uint32_t resource)
 {
-    if (c->rounds == 0 || resource >= CLIENT_RESOURCES_MAX) {
+    if ((c->rounds == 0 && c->held == 0) || resource >= CLIENT_RESOURCES_MAX) {
         return;
     }
     uint32_t bit = UINT32_C(1) << resource;
