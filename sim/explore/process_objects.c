@@ -179,6 +179,55 @@ bool process_steps_tries_lock(const process_steps *p, uint32_t number)
     return lock && lock->depth == 0;
 }
 
+bool process_steps_waits_in(const process_steps *p, uint32_t number, process_call_kind kind)
+{
+    uint32_t size;
+    return process_waits(number) &&
+           process_steps_call(p, process_steps_view(p, number)->call, &size)->kind == kind;
+}
+
+/* The call that has created the descriptor of `use`; DASIM_PIPE also for a pair of sockets. 0: there
+ * is none. */
+static uint32_t creator_of(const process_steps *p, const position *at, const process_call *use)
+{
+    int32_t descriptor = use->call.descriptor;
+    while (at->before != 0 && descriptor >= 0) {
+        uint32_t size;
+        const process_answer *a = numbers_bytes(p->answers, at->answer, &size);
+        at = &g_array_index(p->positions, position, at->before);
+        const process_call *c = process_steps_call(p, at->view.call, &size);
+        bool is_pair =
+            c->op == DASIM_PIPE || (c->op == DASIM_SOCKET && (c->call.flags & DASIM_CALL_PAIR));
+        bool returns_it =
+            a->call.descriptor == descriptor || (is_pair && a->call.value == descriptor);
+        if (c->components != use->components || a->call.value < 0 || !returns_it) {
+            continue;
+        }
+        if (c->op == DASIM_DUP) {
+            descriptor = c->call.descriptor;
+        } else if (is_pair || c->op == DASIM_OPEN || c->op == DASIM_SOCKET ||
+                   c->op == DASIM_ACCEPT) {
+            return is_pair ? DASIM_PIPE : c->op;
+        }
+    }
+    return 0;
+}
+
+/* As in check/blockers.c. There are no children, so only its creator has a pipe without a name. */
+uint32_t process_readers(const process_steps *p, const position *at)
+{
+    uint32_t size, readers = 0;
+    const process_call *c = process_steps_call(p, at->view.call, &size);
+    if (c->kind != PROCESS_MAKES_CALL || c->op != DASIM_OUTPUT) {
+        return 0;
+    }
+    uint32_t creator = creator_of(p, at, c);
+    for (uint32_t i = 0; i < p->count && creator != DASIM_PIPE; i++) {
+        readers |= (uint32_t)(creator != DASIM_OPEN || p->nodes[i] == c->node) << i;
+    }
+    return readers;
+}
+
 bool process_steps_waits_for_room(const process_steps *p, uint32_t number)
 {
     uint32_t size;

@@ -10,6 +10,7 @@ enum { POSITIONS_MAX = 1 << 20, RESTS_MAX = 100000 };
 /* What makes a position different from others. */
 typedef struct identity {
     uint32_t process, call, objects, next;
+    uint64_t known;    /* these components learn of its end */
     uint64_t position; /* a checksum; 0: not known */
     uint64_t path;     /* then: how the process came here */
 } identity;
@@ -219,7 +220,7 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
         number_call(p, process, o, o->kind == OPERATION_CALL ? 1u << o->object : new.known,
                     new.view.objects);
     new.view.serves = scenario_process_serves(p->scenario, process);
-    identity id = {process, new.view.call, new.view.objects, new.view.next, 0, 0};
+    identity id = {process, new.view.call, new.view.objects, new.view.next, new.known, 0, 0};
     id.position = o->kind < OPERATION_END ? scenario_process_exact_position(p->scenario, process)
                                           : UINT64_C(1) + new.view.serves;
     id.path = id.position == 0 ? (uint64_t)before << 32 | given : 0;
@@ -233,6 +234,7 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
                     : o->kind == OPERATION_CALL ? scenario_process_call(p->scenario, process)
                                                 : NULL;
         process_find_access(p, &new.view);
+        new.view.readers = process_readers(p, &new);
         p->has_plain_word |= new.view.word != 0 && !new.view.is_atomic;
         refuse_hidden_races(p);
         g_array_append_val(p->positions, new);

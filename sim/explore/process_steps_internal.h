@@ -71,6 +71,8 @@ void process_go_to(process_steps *p, uint32_t index);
 uint32_t process_objects_after(process_steps *p, uint32_t before, uint32_t answer);
 /* The same for the resources that it holds. */
 uint32_t process_held_after(const process_steps *p, uint32_t before);
+/* See `readers` of process_view. */
+uint32_t process_readers(const process_steps *p, const position *at);
 /* Sets `word`, `writes` and `is_private` of a position, from its call and what is open. */
 void process_find_access(process_steps *p, process_view *v);
 

@@ -72,6 +72,9 @@ void properties_find(exploration *x)
                                     (const expectation *)(const void *)s->expectations->data,
                                     s->expectations->len);
     set_election(x);
+    if ((x->options.promises & EVERY_PROCESS_ENDS) && is_expected(x, &every_request_granted)) {
+        x->options.promises |= EVERY_REQUEST_GRANTED;
+    }
     x->options.judge = judge_new(x->scenario, x->expected);
     x->options.may_overlap = explore_allows_violation(s, "mutual_exclusion");
     x->options.may_wait = x->client_kind == CLIENTS_OF_LOCK
@@ -103,6 +106,7 @@ const search_extent *explore_extent(const exploration *x, const property *p)
     bool is_first = (g_strv_contains(checked_properties(x->client_kind, &x->options), p->name) &&
                      !explore_allows_violation(x->scenario, p->name)) ||
                     judge_contains(x->options.judge, p) ||
+                    (p == &every_request_granted && g_strcmp0(p->name, explore_violated(x)) == 0) ||
                     (p == &single_writer_or_readers && (x->options.follows & FOLLOW_PAGES)) ||
                     (p == &bounded_bypass && x->client_kind == CLIENTS_OF_LOCK && !can_bypass(x));
     const search_extent *extent = is_first ? &x->first : NULL;
@@ -116,7 +120,8 @@ const search_extent *explore_extent(const exploration *x, const property *p)
     return extent;
 }
 
-/* If every process ends, all its requests have been granted and all its accesses are complete. */
+/* If every process ends, all its requests have been granted and all its accesses are complete.
+ * Those of servers are checked in the same search. */
 static bool follows_from_ends(const exploration *x, const property *p)
 {
     return (x->options.promises & EVERY_PROCESS_ENDS) &&

@@ -156,8 +156,9 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
                process_steps_are_endless(x->options->processes)) {
         b->end = SEARCH_COUNTS;
     } else if (b->end == SEARCH_COMPLETE && x->steps.events == 0 && can_end) {
+        bool stops = state_processes_left(x->options, x->steps.nodes, x->steps.row.numbers, x->n);
         b->end = waiting == 0                               ? judge_run(x, true)
-                 : x->options->processes                    ? SEARCH_STOPS
+                 : stops                                    ? SEARCH_STOPS
                  : x->options->elects & AGREEMENT_ON_LEADER ? SEARCH_DISAGREES
                                                             : SEARCH_WAITS;
     }
@@ -381,8 +382,8 @@ static void finish(search *x, const GArray *cycle, search_result *result)
                                                                                : x->stopped;
     if (f->violating && result->end != SEARCH_PROBLEM && result->end != SEARCH_AGAIN &&
         result->end != SEARCH_FLOOD && result->end != SEARCH_COUNTS) {
-        story_tell(&(story_source){nodes, x->n, x->first, f->origins, x->options->processes},
-                   f->violating, cycle, result);
+        story_tell(&(story_source){nodes, x->n, x->first, f->origins, x->options}, f->violating,
+                   cycle, result);
     }
     for (guint i = 0; i < x->cases->len; i++) {
         uint32_t *seen = &g_array_index(x->cases, uint32_t, i);

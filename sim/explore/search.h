@@ -18,7 +18,7 @@
 enum { FAULTS_MAX = 63 };
 
 /* What must hold of processes. */
-enum { RACE_FREE = 1, EVERY_PROCESS_ENDS = 2, MUTUAL_EXCLUSION = 4 };
+enum { RACE_FREE = 1, EVERY_PROCESS_ENDS = 2, MUTUAL_EXCLUSION = 4, EVERY_REQUEST_GRANTED = 8 };
 
 /* What must hold of leaders. */
 enum { ONE_LEADER_PER_TERM = 1, AGREEMENT_ON_LEADER = 2 };

@@ -96,7 +96,7 @@ static bool has_failed(const search_options *o, const uint32_t *row, uint32_t n)
  * wait for a monitor after a signal.
  *
  * An attempt counts as a wait. It matters only in a cycle of states in which the process makes no
- * other call. A write can get room from any process that is not locked out. */
+ * other call. A write can get room from any of its readers that is not locked out. */
 static uint32_t locked_out(const process_steps *p, const uint32_t *numbers, uint32_t out)
 {
     uint32_t count = process_steps_count(p), before, alive = 0, writers = 0;
@@ -112,8 +112,10 @@ static uint32_t locked_out(const process_steps *p, const uint32_t *numbers, uint
     out |= writers;
     do {
         before = out;
-        out &= out == alive ? out : ~writers;
         for (uint32_t i = 0; i < count; i++) {
+            if ((writers >> i & 1) && (process_steps_view(p, numbers[i])->readers & alive & ~out)) {
+                out &= ~(1u << i);
+            }
             uint32_t holders = 0;
             for (uint32_t k = 0; ((out & ~writers) >> i & 1) && k < count; k++) {
                 bool holds =
@@ -126,9 +128,9 @@ static uint32_t locked_out(const process_steps *p, const uint32_t *numbers, uint
     return out;
 }
 
-/* A server is meant to wait for requests, but not in a deadlock. */
-static uint16_t processes_left(const search_options *o, const node_steps *s, const uint32_t *row,
-                               uint32_t n)
+/* A server is meant to wait for requests, but not in a deadlock, nor for a memory. */
+uint16_t state_processes_left(const search_options *o, const node_steps *s, const uint32_t *row,
+                              uint32_t n)
 {
     uint32_t left = 0, signalled = 0;
     bool server_waits = false;
@@ -138,7 +140,9 @@ static uint16_t processes_left(const search_options *o, const node_steps *s, con
     for (uint32_t i = 0; i < process_steps_count(o->processes); i++) {
         uint32_t number = process_in(row, n, i);
         bool serves = number != 0 && process_steps_view(o->processes, number)->serves;
-        left |= (uint32_t)(number != 0 && !serves) << i;
+        bool accesses = serves && (process_steps_waits_in(o->processes, number, PROCESS_READS) ||
+                                   process_steps_waits_in(o->processes, number, PROCESS_WRITES));
+        left |= (uint32_t)((number != 0 && !serves) || accesses) << i;
         server_waits |=
             serves && (process_waits(number) || process_steps_tries_lock(o->processes, number));
         uint32_t node = row[process_steps_node(o->processes, i)];
@@ -148,12 +152,23 @@ static uint16_t processes_left(const search_options *o, const node_steps *s, con
                                    : left);
 }
 
+uint16_t state_requesting_servers(const search_options *o, const uint32_t *numbers)
+{
+    const process_steps *p = o->processes;
+    uint32_t servers = 0;
+    for (uint32_t i = 0; (o->promises & EVERY_REQUEST_GRANTED) && i < process_steps_count(p); i++) {
+        bool requests = process_steps_waits_in(p, numbers[i], PROCESS_LOCKS);
+        servers |= (uint32_t)(requests && process_steps_view(p, numbers[i])->serves) << i;
+    }
+    return (uint16_t)servers;
+}
+
 uint16_t state_waiting(const search_options *o, const node_steps *s, const uint32_t *row,
                        uint32_t n)
 {
     uint32_t nodes = 0;
     if (o->processes) {
-        return processes_left(o, s, row, n);
+        return state_processes_left(o, s, row, n) | state_requesting_servers(o, &row[n * (n + 1)]);
     }
     if (o->elects & AGREEMENT_ON_LEADER) {
         const electorate e = electorate_of(s, row, n);

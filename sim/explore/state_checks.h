@@ -10,9 +10,15 @@ search_end state_violation(const search_options *o, node_steps *s, const channel
                            const uint32_t *row, uint32_t n);
 
 /* Bit n is set if the client of node n waits, or if the node must still learn of its leader. With
- * processes: if process n has not ended, unless it is meant to go on for ever. */
+ * processes: the bits of the next two functions. */
 uint16_t state_waiting(const search_options *o, const node_steps *s, const uint32_t *row,
                        uint32_t n);
+
+/* A bit for each process that violates every_process_ends if it stays as it is. */
+uint16_t state_processes_left(const search_options *o, const node_steps *s, const uint32_t *row,
+                              uint32_t n);
+/* The same for servers and every_request_granted. `numbers`: the processes. */
+uint16_t state_requesting_servers(const search_options *o, const uint32_t *numbers);
 
 /* Finds two processes that access the same word next, and nothing orders these accesses. Returns
  * false if there are none. `nodes`: what each node is. `numbers`: the processes, see

@@ -144,7 +144,7 @@ static void append_endless(const exploration *x, const char *indent, GString *te
     } else if (x->options.processes) {
         g_string_append(text, "These steps can repeat for ever, and ");
         append_visible(text, scenario_process_name(x->scenario, x->result.starved));
-        g_string_append(text, " never ends:\n");
+        g_string_append(text, x->result.end == SEARCH_STARVES ? " waits:\n" : " never ends:\n");
     } else {
         g_string_append_printf(text, "%s node %" PRIu32 " %s for ever while these steps repeat:\n",
                                x->options.elects ? "The leader of" : "The client of",

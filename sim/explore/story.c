@@ -245,7 +245,7 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
                .result = result,
                .numbers = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
                .n = from->n,
-               .processes = from->processes};
+               .processes = from->options->processes};
     GArray *path = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     result->steps = g_array_new(FALSE, TRUE, sizeof(search_step));
     result->messages = g_array_new(FALSE, TRUE, sizeof(search_message));
@@ -265,6 +265,10 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
         tell_race(&s);
     }
     result->raised = result->end == SEARCH_RAISES ? find_raised(&s) : 0;
+    if (result->end == SEARCH_ENDLESS &&
+        (state_requesting_servers(from->options, s.numbers_of_processes) >> result->starved & 1)) {
+        result->end = SEARCH_STARVES;
+    }
     result->repeats = result->steps->len;
     for (guint i = 0; cycle && i < cycle->len; i++) {
         tell_step(&s, &g_array_index(cycle, origin, i));

@@ -27,13 +27,13 @@ typedef struct origin {
 typedef struct story_source {
     node_steps *nodes;
     uint32_t n;
-    const uint32_t *first;           /* what each node is before it starts */
-    GArray *origins;                 /* origin, by index of the state */
-    struct process_steps *processes; /* NULL: there are none */
+    const uint32_t *first; /* what each node is before it starts */
+    GArray *origins;       /* origin, by index of the state */
+    const search_options *options;
 } story_source;
 
 /* Sets `steps`, `repeats` and `messages` of the result. `cycle` (of origin): the steps that follow;
- * NULL: none. */
+ * NULL: none. SEARCH_ENDLESS becomes SEARCH_STARVES if a server waits for a resource in them. */
 void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
                 search_result *result);
 
