@@ -245,6 +245,12 @@ static void explain_success(const shrink_options *o, const run_result *result, G
 static bool run_until(const shrink_options *o, trial *t, first_run *run, uint64_t events,
                       GError **error)
 {
+    g_clear_pointer(&run->result, run_result_free);
+    scenario_free(run->scenario); /* an earlier run can have changed its variables */
+    run->scenario = trial_load(t, run->text, error);
+    if (run->scenario == NULL) {
+        return false;
+    }
     run_observer watches;
     run_options options = {.observers = &watches,
                            .observer_count = 1,
@@ -252,7 +258,6 @@ static bool run_until(const shrink_options *o, trial *t, first_run *run, uint64_
                            .faults_log = run->log,
                            .events = events,
                            .interrupted = o->interrupted};
-    g_clear_pointer(&run->result, run_result_free);
     g_clear_pointer(&run->messages, witness_free);
     g_array_set_size(run->log, 0);
     run->messages = witness_new();
@@ -375,9 +380,8 @@ static void explain_refusal(const shrink_options *o, trial *t, const candidate *
 static bool find_candidate(const shrink_options *o, trial *t, const char *text, first_run *run,
                            GPtrArray *pool, candidate *out, GError **error)
 {
-    run->scenario = trial_load(t, text, error);
-    if (run->scenario == NULL || !run_first(o, t, run, error) ||
-        !read_entries(o, text, run, error) || !can_write(o, run, error)) {
+    if (!run_first(o, t, run, error) || !read_entries(o, text, run, error) ||
+        !can_write(o, run, error)) {
         return false;
     }
     *out = candidate_new(run->scenario, text, o->seed);

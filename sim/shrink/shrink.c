@@ -104,6 +104,7 @@ bool search_try(search *s, candidate c)
     guint permanent = text && !is_over(s) ? permanent_in(s, text) : 0;
     bool fails = text && permanent <= s->permanent && trial_fails(&s->trial, text, NULL) &&
                  has_enough_requests(s, &c) && has_enough_nodes(s, &c);
+    fails = fails && !is_over(s); /* a run that was left out does not show that a draft works */
     g_free(text);
     if (fails) {
         candidate before = s->best;
@@ -444,23 +445,26 @@ static void shrink_all(search *s)
     reduce_all(s);
 }
 
-/* One entry of a list in the text can be several faults or processes, so this loads the text. */
+/* One entry of a list in the text can be several faults or processes, and the file can compute
+ * with its numbers. So this loads the text. */
 static shrink_size size_of(search *s)
 {
     const candidate *c = &s->best;
     char *text = candidate_text(c);
     s->trial.seed = c->seed;
     scenario *of = trial_load(&s->trial, text, NULL); /* it has failed in a run, so it is valid */
+    candidate loaded = candidate_new(of, text, c->seed);
     bool has_programs = g_strcmp0(c->parts_path, "workload") == 0;
     shrink_size size = {.processes = of->process_count,
                         .programs = has_programs && c->parts ? c->parts->len : 0,
-                        .nodes = c->nodes,
-                        .entries = candidate_entries(c),
+                        .nodes = loaded.nodes,
+                        .entries = candidate_entries(&loaded),
                         .has_accesses = g_strcmp0(c->entries_path, "workload.accesses") == 0};
     for (guint i = 0; i < of->faults->len; i++) {
         size.requests += g_array_index(of->faults, fault, i).action.kind == ACTION_REQUEST;
     }
     size.faults = of->faults->len + of->rules->len - size.requests;
+    candidate_clear(&loaded);
     scenario_free(of);
     g_free(text);
     return size;
