@@ -152,13 +152,20 @@ uint16_t state_processes_left(const search_options *o, const node_steps *s, cons
                                    : left);
 }
 
-uint16_t state_requesting_servers(const search_options *o, const uint32_t *numbers)
+/* A node makes no request while one of its processes holds the resource. */
+uint16_t state_requesting_servers(const search_options *o, const node_steps *s,
+                                  const uint32_t *nodes, const uint32_t *numbers)
 {
     const process_steps *p = o->processes;
     uint32_t servers = 0;
     for (uint32_t i = 0; (o->promises & EVERY_REQUEST_GRANTED) && i < process_steps_count(p); i++) {
-        bool requests = process_steps_waits_in(p, numbers[i], PROCESS_LOCKS);
-        servers |= (uint32_t)(requests && process_steps_view(p, numbers[i])->serves) << i;
+        const process_view *v = process_steps_view(p, numbers[i]);
+        if (v->serves && process_steps_waits_in(p, numbers[i], PROCESS_LOCKS)) {
+            uint32_t size;
+            const process_call *c = process_steps_call(p, v->call, &size);
+            bool is_held = node_steps_view(s, nodes[c->node])->held >> c->call.flags & 1;
+            servers |= (uint32_t)!is_held << i;
+        }
     }
     return (uint16_t)servers;
 }
@@ -168,7 +175,8 @@ uint16_t state_waiting(const search_options *o, const node_steps *s, const uint3
 {
     uint32_t nodes = 0;
     if (o->processes) {
-        return state_processes_left(o, s, row, n) | state_requesting_servers(o, &row[n * (n + 1)]);
+        return state_processes_left(o, s, row, n) |
+               state_requesting_servers(o, s, row, &row[n * (n + 1)]);
     }
     if (o->elects & AGREEMENT_ON_LEADER) {
         const electorate e = electorate_of(s, row, n);

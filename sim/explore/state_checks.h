@@ -17,8 +17,9 @@ uint16_t state_waiting(const search_options *o, const node_steps *s, const uint3
 /* A bit for each process that violates every_process_ends if it stays as it is. */
 uint16_t state_processes_left(const search_options *o, const node_steps *s, const uint32_t *row,
                               uint32_t n);
-/* The same for servers and every_request_granted. `numbers`: the processes. */
-uint16_t state_requesting_servers(const search_options *o, const uint32_t *numbers);
+/* The same for servers and every_request_granted. `nodes`, `numbers`: as for state_race(). */
+uint16_t state_requesting_servers(const search_options *o, const node_steps *s,
+                                  const uint32_t *nodes, const uint32_t *numbers);
 
 /* Finds two processes that access the same word next, and nothing orders these accesses. Returns
  * false if there are none. `nodes`: what each node is. `numbers`: the processes, see

@@ -266,7 +266,9 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
     }
     result->raised = result->end == SEARCH_RAISES ? find_raised(&s) : 0;
     if (result->end == SEARCH_ENDLESS &&
-        (state_requesting_servers(from->options, s.numbers_of_processes) >> result->starved & 1)) {
+        (state_requesting_servers(from->options, s.steps, s.nodes, s.numbers_of_processes) >>
+             result->starved &
+         1)) {
         result->end = SEARCH_STARVES;
     }
     result->repeats = result->steps->len;
