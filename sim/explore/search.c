@@ -130,7 +130,7 @@ static uint32_t find_cycle(search *x, uint32_t *starved, GArray *cycle, const pr
         }
         found = is_ever_false || count == 0 ? starvation_find(s, starved, cycle) : 0;
     } while (found == 0 && ++i < count);
-    return found;
+    return found == 0 && starvation_stop_requests(s) ? starvation_find(s, starved, cycle) : found;
 }
 
 static void explore_state(search *x, uint32_t state, uint16_t waiting)
@@ -147,9 +147,9 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
     if (b->end != SEARCH_COMPLETE) {
         return;
     }
-    /* A waiting client must not depend on further requests, but a property() may. */
-    x->steps.can_stop = waiting != 0 && b->waiting[x->steps.position] == waiting;
     successors_find(&x->steps, state);
+    /* A waiting client must not depend on further requests, but a property() may. */
+    can_end &= waiting != 0 || !x->steps.has_requests;
     if (x->options->processes && process_steps_error(x->options->processes)) {
         b->end = SEARCH_PROBLEM;
     } else if (b->end == SEARCH_COMPLETE && x->options->processes &&

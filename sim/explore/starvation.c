@@ -65,8 +65,8 @@ void starvation_set_property(starvation *s, uint32_t state, bool is_false)
 
 static uint32_t number_step(starvation *s, const origin *step)
 {
-    const uint64_t key = (uint64_t)step->choice << 48 | (uint64_t)step->from << 40 |
-                         (uint64_t)step->node << 32 | step->input;
+    const uint64_t key = (uint64_t)step->choice << 48 | (uint64_t)step->fate << 40 |
+                         (uint64_t)step->from << 36 | (uint64_t)step->node << 32 | step->input;
     uint64_t *number = map_at(&s->numbers, key);
     if (*number == 0) {
         g_array_append_vals(s->steps, step, 1);
@@ -75,16 +75,33 @@ static uint32_t number_step(starvation *s, const origin *step)
     return (uint32_t)*number - 1;
 }
 
-void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool is_optional)
+void starvation_note_step(starvation *s, const origin *step, uint32_t to)
 {
     if (g_array_index(s->waiting, uint16_t, s->waiting->len - 1) != 0) {
         uint32_t number = number_step(s, step);
+        bool is_optional = step->is_optional && !origin_can_stop(step);
         graph_edge e = {to, is_optional                  ? ACTION_OPTIONAL
                             : input_is_time(step->input) ? ACTION_TIME
                                                          : ACTION_FIRST + number};
         ARRAY_NEXT(s->edges, graph_edge) = e;
         ARRAY_NEXT(s->taken, uint32_t) = number;
     }
+}
+
+bool starvation_stop_requests(starvation *s)
+{
+    bool has_requests = false;
+    for (guint i = 0; i < s->edges->len; i++) {
+        uint32_t step = g_array_index(s->taken, uint32_t, i);
+        if (origin_can_stop(&g_array_index(s->steps, origin, step))) {
+            g_array_index(s->edges, graph_edge, i) = (graph_edge){0, ACTION_OPTIONAL};
+            has_requests = true;
+        }
+    }
+    for (guint state = 1; has_requests && state < s->waiting->len; state++) {
+        starvation_set_property(s, state, false);
+    }
+    return has_requests;
 }
 
 uint64_t starvation_memory(const starvation *s, uint64_t states, uint64_t steps)

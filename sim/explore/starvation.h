@@ -23,8 +23,7 @@ enum { WAITING_PROPERTY = 15 };
 void starvation_begin_state(starvation *s, uint16_t waiting);
 /* Changes the bit WAITING_PROPERTY. It may be set only if the state began with it. */
 void starvation_set_property(starvation *s, uint32_t state, bool is_false);
-/* `is_optional`: a run can leave out this step for ever, although it is possible. */
-void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool is_optional);
+void starvation_note_step(starvation *s, const origin *step, uint32_t to);
 
 /* Bytes that it needs after so many more steps from so many more states, also to find the answer.
  * `s` can be NULL. */
@@ -33,5 +32,9 @@ uint64_t starvation_memory(const starvation *s, uint64_t states, uint64_t steps)
 /* Returns 0, or a state from which one of them can wait for ever; then *node is its bit, and
  * `cycle` (of origin) gets the steps that can repeat for ever from there. */
 uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle);
+
+/* From now on, only clients that wait count, in runs whose requests have stopped. Returns false if
+ * there are no such requests, see origin_can_stop(). */
+bool starvation_stop_requests(starvation *s);
 
 #endif

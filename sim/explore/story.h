@@ -23,6 +23,12 @@ typedef struct origin {
     uint16_t is_optional : 1; /* a run can end, or go on for ever, without this step */
 } origin;
 
+/* Is it a request of a client without a limit of entries? All such requests stop together. */
+static inline bool origin_can_stop(const origin *o)
+{
+    return o->is_optional && o->fate == FATE_ARRIVES && input_action(o->input) != UINT32_MAX;
+}
+
 /* What the search knows. */
 typedef struct story_source {
     node_steps *nodes;

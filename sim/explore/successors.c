@@ -31,8 +31,7 @@ static bool is_optional(const successors *s, uint32_t input, fate f)
 {
     return f != FATE_ARRIVES || input == INPUT_CRASH || input == INPUT_PAUSE ||
            (input == INPUT_RESTART && s->can_stay_down) ||
-           (input_action(input) != UINT32_MAX && s->can_stop &&
-            is_endless_request(s, input_action(input)));
+           (input_action(input) != UINT32_MAX && is_endless_request(s, input_action(input)));
 }
 
 static origin origin_of(const successors *s, uint32_t input, fate f, uint32_t choice)
@@ -63,6 +62,7 @@ static void finish_step(successors *s, uint32_t input, fate f, uint32_t choice)
         step_block_add(s->block, o, &s->row, is_left_out);
     }
     s->events += !o.is_optional;
+    s->has_requests |= origin_can_stop(&o);
     row_undo(&s->row);
 }
 
@@ -550,6 +550,7 @@ void successors_find(successors *s, uint32_t state)
 {
     s->state = state;
     s->events = 0;
+    s->has_requests = false;
     s->can_stay_down = is_left(s, RESTARTS) && can_stay_down(s);
     if (step_alone(s)) {
         return;

@@ -33,7 +33,7 @@ typedef struct successors {
     GArray *after_two;  /* uint64_t: fingerprints of the states after two steps */
     uint32_t events;    /* steps of this state that are not optional */
     bool can_stay_down; /* in this state, no node must restart */
-    bool can_stop;      /* clients without a limit of entries need not request again */
+    bool has_requests;  /* this state has steps for which origin_can_stop() is true */
     /* The step that is being taken: from this state, by this node, with a message of that one. */
     uint32_t state, node, from;
     const struct property *violated; /* SEARCH_JUDGED: this one */
