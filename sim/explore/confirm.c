@@ -55,8 +55,8 @@ static void keep_reason(exploration *x, const char *reason)
     }
 }
 
-/* Returns the scenario with a seed with which it fails as the search says, or NULL. If
- * a function of the scenario fails and `*error` is NULL, sets it. */
+/* Returns the scenario with a seed with which it fails as the search says, or NULL. If a function
+ * of the scenario fails and `*error` is NULL, sets it. */
 static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, char **error)
 {
     const uint64_t seeds = has_random_steps(x) ? SEEDS_MAX : 1;

@@ -29,7 +29,7 @@ static bool have_same_facts(const node_steps *s, const node_result *a, const nod
 }
 
 /* Are the results, from the first ones `a` and `b` on, the same? A node that is still up in `b`
- * crashes after the handler. A property that is checked during `a` can see what the crash erases. */
+ * crashes after the handler. A property with `at` can see in `a` what the crash erases. */
 static bool are_same(node_steps *s, uint32_t a, uint32_t b)
 {
     static const node_result nothing = {0};

@@ -186,8 +186,8 @@ bool process_steps_waits_in(const process_steps *p, uint32_t number, process_cal
            process_steps_call(p, process_steps_view(p, number)->call, &size)->kind == kind;
 }
 
-/* The call that has created the descriptor of `use`; DASIM_PIPE also for a pair of sockets. 0: there
- * is none. */
+/* The call that has created the descriptor of `use`; DASIM_PIPE also for a pair of sockets.
+ * 0: there is none. */
 static uint32_t creator_of(const process_steps *p, const position *at, const process_call *use)
 {
     int32_t descriptor = use->call.descriptor;
