@@ -54,6 +54,10 @@ enum core_flag {
 
 enum { SENDS_MAX = 0x3FFFFFFF, CRASH_IMMEDIATELY = 0x40000000 }; /* in core.crash_after */
 
+/* WAKE_LOOKS: the node will look for an event that it can handle. WAKE_SERVED: by then, it has also
+ * spent the service time of one event. */
+typedef enum wake_kind { WAKE_NONE, WAKE_LOOKS, WAKE_SERVED } wake_kind;
+
 typedef struct core {
     uint64_t sent;   /* messages sent to other nodes: n of the draws of links */
     int64_t service; /* ns per handler, set by world_slow(); 0: as configured */
@@ -64,7 +68,7 @@ typedef struct core {
     uint32_t served; /* n of the draws of service times */
     uint16_t group;  /* in the current partition */
     uint8_t flags;
-    uint8_t wake_pending; /* an EVENT_WAKE of this incarnation is pending */
+    uint8_t wake_pending; /* wake_kind of the pending EVENT_WAKE of this incarnation */
 } core;
 
 typedef struct timer_slot {
@@ -94,15 +98,16 @@ typedef enum event_kind {
     EVENT_SYNC,     /* the node's clock is synchronised */
     EVENT_DOWNLINK, /* the message reaches the downlink of node `position` */
     EVENT_RELAY     /* node `position` must forward the message. If it is the sender, the message
-                    * has passed its uplink and reaches a full queue */
+                    * has passed an uplink and reaches a full queue */
 } event_kind;
 
 typedef struct event {
     uint64_t cause; /* number of the record that led to it; for a message, its SEND */
     uint32_t node, peer;
     union {
-        uint32_t next;   /* in the list of waiting events */
-        uint32_t number; /* EVENT_DOWNLINK, EVENT_RELAY: n of the sender, for the draws of links */
+        uint32_t next;    /* in the list of waiting events */
+        uint32_t number;  /* EVENT_DOWNLINK, EVENT_RELAY: n of the sender, for the draws of links */
+        uint32_t full_at; /* EVENT_RELAY to a full queue: the node that has this queue */
     };
     uint32_t size; /* of the body */
     union {
@@ -319,8 +324,6 @@ struct world {
     uint32_t events_max, long_bodies_max; /* of `events` and `long_bodies` that can be pending */
     uint64_t records_at_halt;
     uint64_t last_crash; /* see world_last_crash() */
-    uint64_t sync_cause; /* the record whose handler has called dasim_sync() */
-    int64_t sync_delay;  /* how long that took: later messages of the same handler leave later */
     world_mode replays;
     uint64_t compact_at; /* number of stale events at which they are removed */
 
@@ -388,7 +391,7 @@ struct world {
     waiting_call *calls; /* ring buffer; empty between events */
     uint32_t call_first, call_count, call_capacity;
     post *posts;
-    uint32_t post_count, post_capacity;
+    uint32_t posts_done, post_count, post_capacity;
 
     unsigned char *changed_body; /* of a message that a driver can change */
     unsigned char *stable_copy;  /* of the node that crashes in the running handler */
