@@ -130,7 +130,7 @@ static uint32_t find_cycle(search *x, uint32_t *starved, GArray *cycle, const pr
         }
         found = is_ever_false || count == 0 ? starvation_find(s, starved, cycle) : 0;
     } while (found == 0 && ++i < count);
-    return found;
+    return found == 0 && starvation_stop_requests(s) ? starvation_find(s, starved, cycle) : found;
 }
 
 static void explore_state(search *x, uint32_t state, uint16_t waiting)
@@ -148,21 +148,27 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
         return;
     }
     successors_find(&x->steps, state);
+    /* A waiting client must not depend on further requests, but a property() may. */
+    can_end &= waiting != 0 || !x->steps.has_requests;
     if (x->options->processes && process_steps_error(x->options->processes)) {
         b->end = SEARCH_PROBLEM;
     } else if (b->end == SEARCH_COMPLETE && x->options->processes &&
                process_steps_are_endless(x->options->processes)) {
         b->end = SEARCH_COUNTS;
     } else if (b->end == SEARCH_COMPLETE && x->steps.events == 0 && can_end) {
+        bool stops = state_processes_left(x->options, x->steps.nodes, x->steps.row.numbers, x->n);
         b->end = waiting == 0                               ? judge_run(x, true)
-                 : x->options->processes                    ? SEARCH_STOPS
+                 : stops                                    ? SEARCH_STOPS
                  : x->options->elects & AGREEMENT_ON_LEADER ? SEARCH_DISAGREES
                                                             : SEARCH_WAITS;
     }
 }
 
+/* Limits are checked between blocks. So a block ends early if its states have very many steps. */
 static void explore_block(search *x, step_block *b, bool starts)
 {
+    enum { STEPS_MAX = 64 * BLOCK_STATES };
+    uint32_t repeated = 0;
     x->steps.block = b;
     for (uint32_t i = 0; i < b->count && b->end == SEARCH_COMPLETE; i++) {
         uint32_t state = x->found.first + b->first + i;
@@ -178,6 +184,10 @@ static void explore_block(search *x, step_block *b, bool starts)
             b->waiting[i] =
                 lasts ? waiting | (uint16_t)(has_unmet(x, state) << WAITING_PROPERTY) : 0;
             explore_state(x, state, waiting);
+        }
+        repeated += b->repeated[i];
+        if (b->step_count + repeated > STEPS_MAX) {
+            b->count = i + 1;
         }
     }
 }
@@ -195,7 +205,7 @@ static void explore_depth(search *x, uint32_t count, bool starts)
 {
     const search_options *o = x->options;
     search_end end = SEARCH_COMPLETE;
-    for (uint32_t i = 0; i < count && end == SEARCH_COMPLETE; i += BLOCK_STATES) {
+    for (uint32_t i = 0; i < count && end == SEARCH_COMPLETE;) {
         step_block *b = step_relay_next(x->relay);
         if (o->on_progress) {
             o->on_progress(o->progress_context, b->found, x->depth);
@@ -204,6 +214,7 @@ static void explore_depth(search *x, uint32_t count, bool starts)
         end = b->end != SEARCH_COMPLETE ? b->end : x->stopped;
         step_block_begin(b, i, end == SEARCH_COMPLETE ? MIN(count - i, BLOCK_STATES) : 0);
         explore_block(x, b, starts);
+        i += b->count;
         end = end != SEARCH_COMPLETE ? end : b->end;
         b->memory = node_steps_memory(x->steps.nodes) + channels_memory(x->steps.channels) +
                     judge_memory(o->judge) + process_steps_memory(o->processes) +
@@ -371,8 +382,8 @@ static void finish(search *x, const GArray *cycle, search_result *result)
                                                                                : x->stopped;
     if (f->violating && result->end != SEARCH_PROBLEM && result->end != SEARCH_AGAIN &&
         result->end != SEARCH_FLOOD && result->end != SEARCH_COUNTS) {
-        story_tell(&(story_source){nodes, x->n, x->first, f->origins, x->options->processes},
-                   f->violating, cycle, result);
+        story_tell(&(story_source){nodes, x->n, x->first, f->origins, x->options}, f->violating,
+                   cycle, result);
     }
     for (guint i = 0; i < x->cases->len; i++) {
         uint32_t *seen = &g_array_index(x->cases, uint32_t, i);

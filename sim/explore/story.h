@@ -17,26 +17,29 @@ typedef enum fate {
 typedef struct origin {
     uint32_t state; /* index of the state before it */
     uint32_t input;
-    uint8_t node, from, fate, choice; /* choice: which of the possible results */
+    uint8_t node : 4, from : 4;
+    uint8_t fate;
+    uint16_t choice : 15;     /* which of the possible results, see COMBINATIONS_MAX */
+    uint16_t is_optional : 1; /* a run can end, or go on for ever, without this step */
 } origin;
 
-/* A fault never has to happen. */
-static inline bool origin_is_fault(const origin *o)
+/* Is it a request of a client without a limit of entries? All such requests stop together. */
+static inline bool origin_can_stop(const origin *o)
 {
-    return o->fate != FATE_ARRIVES || o->input == INPUT_CRASH || o->input == INPUT_PAUSE;
+    return o->is_optional && o->fate == FATE_ARRIVES && input_action(o->input) != UINT32_MAX;
 }
 
 /* What the search knows. */
 typedef struct story_source {
     node_steps *nodes;
     uint32_t n;
-    const uint32_t *first;           /* what each node is before it starts */
-    GArray *origins;                 /* origin, by index of the state */
-    struct process_steps *processes; /* NULL: there are none */
+    const uint32_t *first; /* what each node is before it starts */
+    GArray *origins;       /* origin, by index of the state */
+    const search_options *options;
 } story_source;
 
 /* Sets `steps`, `repeats` and `messages` of the result. `cycle` (of origin): the steps that follow;
- * NULL: none. */
+ * NULL: none. SEARCH_ENDLESS becomes SEARCH_STARVES if a server waits for a resource in them. */
 void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
                 search_result *result);
 

@@ -1,5 +1,6 @@
 #include "explore/successors.h"
 
+#include "explore/choices.h"
 #include "explore/instants.h"
 #include "explore/judge.h"
 #include "explore/state_checks.h"
@@ -18,11 +19,37 @@ static bool is_beyond(const successors *s)
     return beyond;
 }
 
+/* Is it a request that a client without a limit of entries can delay until the end of the run? */
+static bool is_endless_request(const successors *s, uint32_t action)
+{
+    const client_program *p = &s->options->clients[s->node];
+    return p->has_entries && p->rounds == UINT32_MAX && p->actions[action].acquires &&
+           p->actions[action].wait.max == INTERVAL_ENDLESS;
+}
+
+static bool is_optional(const successors *s, uint32_t input, fate f)
+{
+    return f != FATE_ARRIVES || input == INPUT_CRASH || input == INPUT_PAUSE ||
+           (input == INPUT_RESTART && s->can_stay_down) ||
+           (input_action(input) != UINT32_MAX && is_endless_request(s, input_action(input)));
+}
+
+static origin origin_of(const successors *s, uint32_t input, fate f, uint32_t choice)
+{
+    _Static_assert(SEARCH_NODES_MAX <= 16, "an origin has four bits for a node");
+    return (origin){.state = s->state,
+                    .input = input,
+                    .node = s->node % 16,
+                    .from = s->from % 16,
+                    .fate = (uint8_t)f,
+                    .choice = choice % COMBINATIONS_MAX,
+                    .is_optional = is_optional(s, input, f)};
+}
+
 /* A step is complete: notes the state that it led to, and goes back. */
 static void finish_step(successors *s, uint32_t input, fate f, uint32_t choice)
 {
-    const origin o = {s->state,         input,      (uint8_t)s->node,
-                      (uint8_t)s->from, (uint8_t)f, (uint8_t)choice};
+    const origin o = origin_of(s, input, f, choice);
     if (s->tried > 0) {
         instant_try(s, &o);
         row_undo(&s->row);
@@ -34,7 +61,8 @@ static void finish_step(successors *s, uint32_t input, fate f, uint32_t choice)
     } else {
         step_block_add(s->block, o, &s->row, is_left_out);
     }
-    s->events += !origin_is_fault(&o);
+    s->events += !o.is_optional;
+    s->has_requests |= origin_can_stop(&o);
     row_undo(&s->row);
 }
 
@@ -109,14 +137,13 @@ static bool violates_during(successors *s, const node_result *r)
 }
 
 /* The search ends within a step. */
-static void end_within(successors *s, search_end end, uint32_t input, uint32_t choice)
+static void end_within(successors *s, search_end end, uint32_t input, fate f, uint32_t choice)
 {
     s->block->end = end;
     s->block->is_within = true;
     s->block->is_second = s->tried == 2;
     s->block->first_of_two = s->first;
-    s->block->failing =
-        (origin){s->state, input, (uint8_t)s->node, (uint8_t)s->from, 0, (uint8_t)choice};
+    s->block->failing = origin_of(s, input, f, choice);
 }
 
 /* Bits of the faults in the row. */
@@ -138,10 +165,24 @@ static bool can_crash(const successors *s, uint32_t node)
     return is_left(s, CRASHES) && (nodes == 0 || (nodes >> node & 1));
 }
 
+/* Are so few nodes down that all their crashes can be those without a restart? */
+static bool can_stay_down(const successors *s)
+{
+    uint32_t down = 0;
+    for (uint32_t i = 0; i < s->row.n; i++) {
+        down += !node_steps_view(s->nodes, s->row.numbers[i])->is_up;
+    }
+    return down + s->options->restarts <= s->options->crashes;
+}
+
+static uint32_t left_after(const successors *s, uint32_t fault)
+{
+    return s->row.numbers[row_faults(&s->row)] - (UINT32_C(1) << fault);
+}
+
 static void use(successors *s, uint32_t fault)
 {
-    row_set(&s->row, row_faults(&s->row),
-            s->row.numbers[row_faults(&s->row)] - (UINT32_C(1) << fault));
+    row_set(&s->row, row_faults(&s->row), left_after(s, fault));
 }
 
 /* The node crashes while it handles the input. */
@@ -150,18 +191,24 @@ static void crash_within(successors *s, uint32_t input, uint32_t place, uint32_t
     uint32_t next = node_steps_crashes(s->nodes, s->row.numbers[s->node], input);
     while (next != 0 && !is_over(s)) {
         const node_crash crash = *node_steps_crash(s->nodes, next);
+        const fate f = (fate)(FATE_CRASH + crash.moment);
         uint32_t index = crash.result;
         for (uint32_t choice = 0; index != 0; choice++) {
             const node_result *r = node_steps_result(s->nodes, index);
             index = r->next;
-            if (!node_steps_view(s->nodes, r->node)->is_up) {
-                if (place != 0) {
-                    row_set(&s->row, place, rest);
-                }
-                use(s, CRASHES);
-                apply(s, r);
-                finish_step(s, input, (fate)(FATE_CRASH + crash.moment), choice);
+            if (node_steps_view(s->nodes, r->node)->is_up) {
+                continue;
             }
+            if (violates_during(s, r)) {
+                end_within(s, SEARCH_JUDGED, input, f, choice);
+                return;
+            }
+            if (place != 0) {
+                row_set(&s->row, place, rest);
+            }
+            use(s, CRASHES);
+            apply(s, r);
+            finish_step(s, input, f, choice);
         }
         next = crash.next;
     }
@@ -173,7 +220,7 @@ static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32
     uint32_t node = node_steps_patient(s->nodes, s->row.numbers[s->node]);
     uint32_t index = node_steps_take(s->nodes, node, input);
     if (index == 0) {
-        end_within(s, SEARCH_PROBLEM, input, 0);
+        end_within(s, SEARCH_PROBLEM, input, FATE_ARRIVES, 0);
     }
     for (uint32_t choice = 0; index != 0 && index != STEP_MUST_WAIT && !is_over(s); choice++) {
         const node_result r = *node_steps_result(s->nodes, index);
@@ -190,7 +237,7 @@ static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32
 
 /* All possible results of an input of the node. If the input is a message, `rest` is what remains
  * of the channel at `place`. If it is a call of the process at `place`, the process is then
- * `rest`. */
+ * `rest`. If it is a fault, `rest` contains the faults that are left. */
 static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t rest)
 {
     uint32_t most = 0;
@@ -205,14 +252,19 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
         return;
     }
     if (index == 0) {
-        end_within(s, SEARCH_PROBLEM, input, 0);
+        end_within(s, SEARCH_PROBLEM, input, FATE_ARRIVES, 0);
         return;
     }
     for (uint32_t choice = 0; index != 0; choice++) {
         const node_result *r = node_steps_result(s->nodes, index);
         index = r->next;
         if (r->moments > 0 && (s->tried == 0 || s->only_looks) && violates_during(s, r)) {
-            end_within(s, SEARCH_JUDGED, input, choice);
+            end_within(s, SEARCH_JUDGED, input, FATE_ARRIVES, choice);
+            return;
+        }
+        if (r->has_led && s->tried == 0 &&
+            state_has_rival(s->options, s->nodes, s->row.numbers, s->row.n, s->node)) {
+            end_within(s, SEARCH_TWO_LEADERS, input, FATE_ARRIVES, choice);
             return;
         }
         if (place != 0) {
@@ -397,16 +449,13 @@ static void step_node(successors *s, uint32_t node)
         instant_begin(s, node);
     }
     if (can_restart(s, &v) && !is_over(s)) {
-        use(s, RESTARTS);
-        take_input(s, INPUT_RESTART, 0, 0);
+        take_input(s, INPUT_RESTART, row_faults(&s->row), left_after(s, RESTARTS));
     }
     if (v.is_up && can_crash(s, node) && !is_over(s)) {
-        use(s, CRASHES);
-        take_input(s, INPUT_CRASH, 0, 0);
+        take_input(s, INPUT_CRASH, row_faults(&s->row), left_after(s, CRASHES));
     }
     if (v.is_up && !v.is_paused && is_timed(s) && is_left(s, PAUSES) && !is_over(s)) {
-        use(s, PAUSES);
-        take_input(s, INPUT_PAUSE, 0, 0);
+        take_input(s, INPUT_PAUSE, row_faults(&s->row), left_after(s, PAUSES));
     }
 }
 
@@ -501,6 +550,8 @@ void successors_find(successors *s, uint32_t state)
 {
     s->state = state;
     s->events = 0;
+    s->has_requests = false;
+    s->can_stay_down = is_left(s, RESTARTS) && can_stay_down(s);
     if (step_alone(s)) {
         return;
     }
