@@ -410,6 +410,17 @@ void native_end_at(native_trace *t, int64_t last)
     }
 }
 
+/* The verdicts and the digest in the file are not those of the records that were replayed. */
+static void end_early(native_trace *t, const char *reason)
+{
+    t->head->end = (export_end){.ended_at = world_now(t->world),
+                                .records = world_records(t->world),
+                                .digest = "",
+                                .status = RUN_INTERRUPTED,
+                                .explanation = reason,
+                                .worked_until = -1};
+}
+
 bool native_replay(native_trace *t, GError **error)
 {
     if (t->arrivals == NULL) {
@@ -418,16 +429,12 @@ bool native_replay(native_trace *t, GError **error)
     for (guint i = 1; i < t->frames.all->len; i++) {
         const char *reason = t->reason_to_stop ? t->reason_to_stop(t->stop_context) : NULL;
         if (reason) {
-            t->head->end = (export_end){.ended_at = world_now(t->world),
-                                        .records = world_records(t->world),
-                                        .digest = "",
-                                        .status = RUN_INTERRUPTED,
-                                        .explanation = reason,
-                                        .worked_until = -1};
+            end_early(t, reason);
             return true;
         }
         if (native_header(t, i)->kind == FRAME_OF_RECORDS && !show_frame(t, i)) {
             native_set_invalid(i, world_records(t->world) + 1, error);
+            end_early(t, "the trace is incomplete: the next record is invalid");
             return false;
         }
     }

@@ -103,6 +103,8 @@ static bool read_with_all(const char *file)
     checker_observe(j, w);
     world_observe(w, &(observer){&a, show_all});
     bool good = native_replay(t, NULL);
+    cr_expect(good || (export_cut(native_end(t)) && native_end(t)->verdict_count == 0),
+              "a trace with an invalid record keeps the end of the whole run");
     checker_finish(j, w, (run_end){true}, verdicts);
     for (size_t i = 0; export_all()[i]; i++) {
         export_all()[i]->end(a.self[i], w, native_end(t));
