@@ -5,8 +5,9 @@
  * sent, and one for each copy that arrives.
  *
  * If a message is lost, its first packet has the comment `LOST: reason`. So this packet is written
- * only after the message has arrived or is lost. If the payload is too long for a packet, the
- * fields of the message are left out.
+ * only after the message has arrived or is lost, or when WAITING_MAX bytes wait behind it; a later
+ * loss then has its own packet. If the payload is too long for a packet, the fields of the message
+ * are left out.
  *
  * The head of the file describes the first nodes. Any other gets its interface and its name when a
  * packet needs them, so that the size of the file depends on the messages and not on the nodes.
@@ -31,6 +32,7 @@ enum {
     INBOUND = 1,
     OUTBOUND = 2,
     NODES_IN_HEAD = 256,
+    WAITING_MAX = 1 << 24,
     WRITE_FROM = 1 << 16
 };
 
@@ -38,13 +40,15 @@ typedef struct packet {
     GByteArray *block; /* without comment and end */
     bool is_known;     /* it has arrived or is lost, so the packet can be written */
     char *comment;     /* owned; NULL: none */
+    uint64_t send;     /* its key in `sent`, while it is not known */
 } packet;
 
 typedef struct pcapng {
     FILE *file;
     GByteArray *out;
-    GQueue *waiting; /* packet *, in the order of their times */
-    map sent;        /* number of the SEND -> its packet * */
+    GQueue *waiting;      /* packet *, in the order of their times */
+    size_t waiting_bytes; /* of their blocks */
+    map sent;             /* number of the SEND -> its packet * */
     GString *payload;
     uint64_t size; /* of all that follows the head, also of the packets in `waiting` */
     uint32_t nodes;
@@ -260,6 +264,7 @@ static packet *add_payload(pcapng *p, int64_t at, uint32_t from, uint32_t to, bo
     const guint8 flags[4] = {leaves ? OUTBOUND : INBOUND};
     put_option(b, 2, flags, sizeof flags);
     p->size += b->len + 2 * sizeof(uint32_t); /* its end */
+    p->waiting_bytes += b->len;
     next->block = b;
     next->is_known = !leaves;
     g_queue_push_tail(p->waiting, next);
@@ -277,8 +282,13 @@ static packet *add_packet(pcapng *p, const world *w, const record *r, uint32_t f
 static void write_known(pcapng *p, bool all)
 {
     packet *next;
-    while ((next = g_queue_peek_head(p->waiting)) && (next->is_known || all)) {
+    while ((next = g_queue_peek_head(p->waiting)) &&
+           (next->is_known || all || p->waiting_bytes > WAITING_MAX)) {
         g_queue_pop_head(p->waiting);
+        p->waiting_bytes -= next->block->len;
+        if (!next->is_known) {
+            map_take(&p->sent, next->send, NULL);
+        }
         if (next->comment) {
             put_option(next->block, 1, next->comment, strlen(next->comment));
         }
@@ -314,7 +324,7 @@ static void on_lost(pcapng *p, const world *w, const record *r, bool selected)
 {
     packet *next = NULL;
     bool waits = map_take(&p->sent, r->cause, &next);
-    if (!waits && selected) { /* a second copy, or the SEND is not selected */
+    if (!waits && selected) { /* a second copy, or the SEND is written or not selected */
         next = add_packet(p, w, r, r->node, r->peer, true);
     }
     if (next) {
@@ -329,6 +339,7 @@ static void on_record(void *self, const world *w, const record *r, bool selected
     packet *next;
     if (r->kind == RECORD_SEND && selected) {
         next = add_packet(p, w, r, r->node, r->peer, true);
+        next->send = r->number;
         *(packet **)map_at(&p->sent, r->number) = next;
     } else if (r->kind == RECORD_RECEIVE) {
         if (map_take(&p->sent, r->cause, &next)) {
