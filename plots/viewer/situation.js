@@ -43,6 +43,19 @@ function makeSituation(run, index) {
 
 const NODES_WITH_ROLES = 64;
 
+/* The term that the node has named last; null if that record is not in the page. */
+function termAt(run, node, index) {
+    const named = run.events.subarray(run.eventStart[node], run.eventStart[node + 1])
+        .findLast((i) => i <= index && run.kind[i] === KIND.INDICATION && run.what[run.whatOf[i]].label === 'LEADER');
+    return named === undefined ? null : fieldOf(run, named, 'term');
+}
+
+/* The nodes that lead in the same term as another node. */
+function rivalLeaders(run, index) {
+    const leaders = leadersAt(run, index).map(({ node }) => ({ node, term: termAt(run, node, index) }));
+    return leaders.filter(({ node, term }) => term !== null && leaders.some((other) => other.node !== node && other.term === term)).map(({ node }) => node);
+}
+
 /* A violation is shown from its record until the nodes are correct again. */
 function wrongAt(run, index, holders) {
     const has = (property) => run.violations.some((v) => v.property === property && v.index <= index);
@@ -52,8 +65,7 @@ function wrongAt(run, index, holders) {
         Object.assign(wrong, { rivals: [...new Set(rivals.map((span) => span.node))], rivalsWord: 'both hold it' });
     }
     if (wrong.rivals.length < 2 && has('one_leader_per_term')) {
-        const leaders = [...new Set(spansAt(run, 'leads', index).map((span) => span.node))];
-        Object.assign(wrong, { rivals: leaders.length > 1 ? leaders : [], rivalsWord: 'both lead' });
+        Object.assign(wrong, { rivals: rivalLeaders(run, index), rivalsWord: 'both lead' });
     }
     if (has('no_deadlock')) {
         wrong.cycle = deadlockAt(run, index).map(({ client, holder }) => [client.node, holder.node]);
