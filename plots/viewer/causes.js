@@ -115,11 +115,15 @@ function waitsAt(run, index) {
 }
 
 /* In a part of a run, `from` and `to` of a span can be earlier records, so its times count, too. */
+function lastsAfter(run, span, index) {
+    const { spans } = run, at = run.at[index];
+    return spans.from[span] <= index && spans.fromAt[span] <= at && (spans.lasts[span] || index < spans.to[span] || at < spans.toAt[span]);
+}
+
 function findWaits(run, index) {
-    const spans = run.spans, at = run.at[index], waiting = [], holders = new Map();
+    const spans = run.spans, waiting = [], holders = new Map();
     for (let i = 0; i < spans.count; i++) {
-        const lasts = spans.from[i] <= index && spans.fromAt[i] <= at && (spans.lasts[i] || index < spans.to[i] || at < spans.toAt[i]);
-        if (!lasts) {
+        if (!lastsAfter(run, i, index)) {
             continue;
         }
         const span = { kind: run.about.spanKinds[spans.kind[i]], node: spans.node[i],

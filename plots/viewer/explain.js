@@ -57,7 +57,7 @@ function leadersAt(run, index) {
 function spansAt(run, kind, index) {
     const { spans } = run, number = run.about.spanKinds.indexOf(kind), found = [];
     for (let i = 0; i < spans.count; i++) {
-        if (spans.kind[i] === number && spans.from[i] <= index && (spans.lasts[i] || index < spans.to[i])) {
+        if (spans.kind[i] === number && lastsAfter(run, i, index)) {
             found.push({ kind, node: spans.node[i], client: spans.client[i], resource: spans.resource[i], since: spans.from[i], at: spans.fromAt[i] });
         }
     }

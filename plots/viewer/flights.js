@@ -12,7 +12,7 @@ function flightsAt(run, moment) {
     const recent = firstAtLeast(run.messageSend, first, 0, run.messageSend.length);
     /* Messages that never arrive can have been sent long ago. */
     run.unfinished ??= [...run.messageEnd.keys()].filter((m) => run.messageEnd[m] < 0).slice(0, FLIGHTS_MAX);
-    const isAfterPart = run.about.until < Math.min(at, run.about.ended); /* the page does not know when they arrive */
+    const hasGaps = hasGapsUntil(run, at); /* the page does not know when they arrive */
     const old = run.unfinished.filter((m) => m < recent);
     for (let k = 0; k < old.length + run.messageSend.length - recent; k++) {
         const m = k < old.length ? old[k] : recent + k - old.length, sent = run.messageSend[m], end = run.messageEnd[m];
@@ -20,7 +20,7 @@ function flightsAt(run, moment) {
             break;
         }
         const isLost = end >= 0 && run.kind[end] === KIND.LOST, arrival = end < 0 ? run.lastMoment + FLIGHT_SECONDS : run.moment[end];
-        if (moment >= arrival + (isLost ? LOST_SECONDS : 0) || (end < 0 && isAfterPart) || run.peer[sent] < 0 || run.peer[sent] === run.node[sent]) {
+        if (moment >= arrival + (isLost ? LOST_SECONDS : 0) || (end < 0 && hasGaps) || run.peer[sent] < 0 || run.peer[sent] === run.node[sent]) {
             continue;
         }
         const key = `${run.node[sent]},${run.peer[sent]},${run.at[sent]}`, lane = lanes.get(key) ?? 0;

@@ -179,6 +179,9 @@ function indexClocks(run) {
 /* Returns true if options have selected a part of the run for the page. */
 const isPartOfRun = (run) => run.count < run.about.records;
 
+/* Returns true if records of the selected nodes are missing between the beginning of the part and this time. */
+const hasGapsUntil = ({ about }, at) => about.lacksTypes || about.until < Math.min(at, about.ended);
+
 /* The nodes that are down at the start. A part of a run contains all starts after time 0. */
 function lateNodes(run) {
     return [...Array(run.count > 0 ? run.nodes : 0).keys()].filter((node) => {

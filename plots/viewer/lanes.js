@@ -54,9 +54,10 @@ function niceStep(least) {
     return [1, 2, 5, 10].map((n) => n * power).find((step) => step >= least * 0.9999);
 }
 
-function rulerText(position, step) {
+function rulerText(run, position, step) {
     if (view.axis === 'order') {
-        return `#${groupThousands(Math.round(position) + 1)}`;
+        const number = run.number[Math.round(position)];
+        return number ? `#${groupThousands(number)}` : '';
     }
     if (position === 0) {
         return '0';
@@ -80,7 +81,7 @@ function drawRuler(chart) {
             continue;
         }
         lines.push(x, RULER - 6, x, RULER);
-        const text = rulerText(n * step - shift, step);
+        const text = rulerText(chart.run, n * step - shift, step);
         pen.font = '11px system-ui, sans-serif';
         const half = pen.measureText(text).width / 2;
         if (x - half > GUTTER - 10) {

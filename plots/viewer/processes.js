@@ -13,6 +13,9 @@ function hasSharedObjects(run) {
     return run.sharesObjects;
 }
 
+/* The content of an object follows from all calls since the start, which a part of a run can lack. */
+const showsProcesses = (run, at) => run.about.from === 0 && !hasGapsUntil(run, at) && hasSharedObjects(run);
+
 /* node -> the indices of its processes: those that have a name or make a call. */
 function processesOf(run) {
     if (!run.processesOfNodes) {

@@ -299,7 +299,7 @@ function drawStage(canvas, run, moment) {
         return;
     }
     const reasons = reasonsByMessage(run, index), flights = flightsAt(run, moment);
-    if (hasSharedObjects(run)) {
+    if (showsProcesses(run, run.at[index])) {
         const { size, taken, areas } = drawProcessStage(pen, run, width, height, moment);
         const at = (node) => ({ x: areas[node].middle, y: height / 2 });
         drawFlights(pen, run, { width, height, size, taken, at, radius: areas[0].width / 4, hasLabels: true }, flights, reasons, false);

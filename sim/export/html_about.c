@@ -294,6 +294,8 @@ void html_add_lesson(GString *lessons, const export_about *about)
 {
     g_string_append(lessons, lessons->len > 0 ? ",\n{" : "{");
     add_key(lessons, "question", about->question);
+    g_string_append_printf(lessons, ",\"seed\":\"%" PRIu64 "\",", about->seed);
+    add_key(lessons, "settings", about->settings);
     g_string_append_c(lessons, ',');
     html_describe_files(lessons, about);
     g_string_append_c(lessons, '}');
@@ -316,6 +318,7 @@ void html_describe(html_run *h, const world *w, const export_end *how)
                            h->seed, world_nodes(w), world_config_of(w)->resources, h->kept,
                            how->records, h->changed, h->spans, CLAMP(h->from, 0, how->ended_at),
                            CLAMP(h->until, 0, how->ended_at), how->ended_at);
+    g_string_append_printf(json, "\"lacksTypes\":%s,", h->lacks_types ? "true" : "false");
     add_key(json, "digest", how->digest);
     g_string_append_c(json, ',');
     add_algorithms(json, w);

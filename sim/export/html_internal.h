@@ -55,6 +55,7 @@ struct html_run {
     uint64_t seed, kept, changed;
     size_t spans;
     bool has_states;
+    bool lacks_types; /* the window selects types of records */
     /* JSON: [{"name": ..., "text": ...}], the scenario first, then its data files */
     GString *files;
     GString *about; /* JSON; filled by html_run_end */

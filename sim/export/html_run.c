@@ -255,6 +255,7 @@ html_run *html_run_new(const world *w, const export_about *about)
     h->has_states = !about->without_state;
     h->from = about->window->from;
     h->until = about->window->until;
+    h->lacks_types = about->window->types && about->window->types->len > 0;
     h->files = g_string_new(NULL);
     html_describe_files(h->files, about);
     html_describe_latencies(h->files, about, w);
