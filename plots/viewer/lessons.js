@@ -7,7 +7,7 @@
  */
 
 const lessons = {
-    all: [], /* [{question, files}] */
+    all: [], /* [{question, seed, settings, files}] */
     now: 0,
     isNew: false, /* the run of the lesson has been requested, and starts at its beginning */
 };
@@ -55,7 +55,7 @@ function openLesson(index, { keepsVersion = false } = {}) {
     lessons.isNew = true;
     byId('answer').open = false;
     writeAddress({ lesson: index > 0 ? files[0].name : '', e: '', ...(keepsVersion ? {} : { v: '' }) });
-    startVersions({ files, seed: '1', settings: {} });
+    startVersions(versionOf(lessons.all[index]));
     renderFiles();
     showVersion(versions.now);
     scrollToCode();

@@ -149,6 +149,7 @@ static bool run_file(const char *file, const arguments *a, GString *lessons, col
         *status = EXIT_USAGE;
         if (lessons) {
             export_about about = run_about(s, seed);
+            run_about_remove_defaults(&about, s);
             html_add_lesson(lessons, &about);
             run_about_clear(&about);
         }

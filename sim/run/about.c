@@ -14,14 +14,17 @@ static char *as_utf8(char *text)
 }
 
 /* As words of a shell, so that a value can contain spaces. */
-static char *settings_of(const scenario *s)
+static char *settings_of(const scenario *s, bool with_defaults)
 {
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < s->params->len; i++) {
         const scenario_param *param = &g_array_index(s->params, scenario_param, i);
+        if (!with_defaults && !param->is_set) {
+            continue;
+        }
         bool is_word = strpbrk(param->value, " \t\r\n'\"\\") == NULL;
         char *value = is_word ? g_strdup(param->value) : g_shell_quote(param->value);
-        g_string_append_printf(text, "%s%s=%s", i > 0 ? " " : "", param->name, value);
+        g_string_append_printf(text, "%s%s=%s", text->len > 0 ? " " : "", param->name, value);
         g_free(value);
     }
     return g_string_free(text, FALSE);
@@ -32,7 +35,7 @@ export_about run_about(const scenario *s, uint64_t seed)
     return (export_about){
         .scenario = as_utf8(g_path_get_basename(s->file)),
         .question = s->question,
-        .settings = as_utf8(settings_of(s)),
+        .settings = as_utf8(settings_of(s, true)),
         .seed = seed,
         .warm_up = s->warm_up,
         .duration = s->duration,
@@ -41,6 +44,12 @@ export_about run_about(const scenario *s, uint64_t seed)
         .files = (const source_file *)(const void *)s->sources->data,
         .file_count = s->sources->len,
     };
+}
+
+void run_about_remove_defaults(export_about *about, const scenario *s)
+{
+    g_free((char *)(uintptr_t)about->settings);
+    about->settings = as_utf8(settings_of(s, false));
 }
 
 void run_about_add_chaos(export_about *about, const char *chaos)

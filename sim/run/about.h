@@ -8,6 +8,8 @@
 
 /* The caller sets `window` and `without_state`. */
 export_about run_about(const scenario *s, uint64_t seed);
+/* Keeps only the settings that --set has given. */
+void run_about_remove_defaults(export_about *about, const scenario *s);
 /* Adds the value of --chaos to the settings. NULL: the run has none. */
 void run_about_add_chaos(export_about *about, const char *chaos);
 void run_about_clear(export_about *about);

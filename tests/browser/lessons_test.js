@@ -1,6 +1,7 @@
 /* A page with several lessons: the question first, then the answer; keys; large letters; hints. */
 'use strict';
 
+const fs = require('fs');
 const path = require('path');
 const { execFileSync } = require('child_process');
 const { open, until } = require('./browser');
@@ -45,6 +46,17 @@ async function lessonsAskFirst(browser, name, file) {
     await linked.close();
 }
 
+async function lessonsKeepSeeds(browser, name) {
+    const [first, second, file] = ['first.lua', 'second.lua', 'html'].map((end) => path.join(work, `${browser.name}_seeds.${end}`));
+    [first, second].forEach((lesson) => fs.writeFileSync(lesson, 'return scenario { nodes = param("nodes", 2), seed = 7, run = mutex.coordinator {}, duration = "1s" }'));
+    execFileSync(process.env.DASIM, ['view', '--lessons', first, second, '--set', 'nodes=3', '--out', file]);
+    const page = await open(browser, file, { hash: `#lesson=${path.basename(second)}` });
+    await showsLesson(page, path.basename(second, '.lua'));
+    equal(await page.evaluate('[viewer.app.run.about.scenario, viewer.app.run.about.seed, viewer.app.run.nodes]'), [path.basename(second), '7', 3],
+        `${name}: a later lesson has its seed and its settings`);
+    await page.close();
+}
+
 async function lettersAreLarge(browser, name, run) {
     const page = await open(browser, run.html, { width: 1024, height: 768 });
     const height = async () => (await page.box('#now')).height;
@@ -81,4 +93,4 @@ async function slidesAreSaved(browser, name) {
     await page.close();
 }
 
-module.exports = { writeLessons, lessonsAskFirst, lettersAreLarge, hintsEnd, slidesAreSaved };
+module.exports = { writeLessons, lessonsAskFirst, lessonsKeepSeeds, lettersAreLarge, hintsEnd, slidesAreSaved };

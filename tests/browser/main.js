@@ -127,6 +127,7 @@ const GROUPS = {
     'equal runs': { test: (browser, words) => runsEqualNative(browser, words, runOf('philosophers')) },
     times: { test: (browser, words) => timesArePrinted(browser, words, runOf('philosophers')) },
     lessons: { test: (browser, words) => lessons.lessonsAskFirst(browser, words, once('lessons', lessons.writeLessons)) },
+    'lessons with seeds': { test: lessons.lessonsKeepSeeds },
     projector: { test: (browser, words) => lessons.lettersAreLarge(browser, words, runOf('partition')) },
     slides: { test: (browser, words) => lessons.slidesAreSaved(browser, words) },
     hints: { test: (browser, words) => lessons.hintsEnd(browser, words, runOf('partition')) },
