@@ -125,7 +125,7 @@ function controlOf({ group, entry, index, section, words, parameter }, nodes) {
 function paramControl(group, quantity, parameter, nodes) {
     const [name, value, help] = group.entries.map((entry) => textOfLua(entry.tokens[0]));
     const control = { id: `param ${name}`, label: spaced(name), help: help ?? '', section: 'param' };
-    if (quantity && (parameter?.unit === 'id' || NODE_NAMES.has(name))) {
+    if (quantity?.form === 'number' && (parameter?.unit === 'id' || NODE_NAMES.has(name))) {
         return { ...control, ...nodeOptions(quantity, nodes) };
     }
     if (quantity) {
@@ -140,13 +140,15 @@ function wordsToChoose(help) {
     return help.split(/,| or /).map((part) => part.trim().split(' ')).filter(([first]) => /^\w+$/.test(first)).map(([first]) => first);
 }
 
-/* Where the text writes the default of this parameter, if that is a single token: [{literal}]. */
+/* Where the text writes the default of this parameter: [{text, literal}]. literal: its token, or null if
+ * the default is computed. */
 function paramPlaces(text, name) {
     const found = [];
     const visit = (group) => group.entries.forEach((entry) => entry.groups.forEach((nested) => {
         const [first, value] = nested.head === 'param' ? nested.entries : [];
-        if (value?.tokens.length === 1 && textOfLua(first.tokens[0]) === name) {
-            found.push({ literal: value.tokens[0] });
+        if (value?.tokens.length > 0 && textOfLua(first.tokens[0]) === name) {
+            const [token] = value.tokens, isLiteral = value.tokens.length === 1 && token.kind !== 'name';
+            found.push({ text: text.slice(token.from, endOfValue(value)), literal: isLiteral ? token : null });
         }
         visit(nested);
     }));
@@ -178,8 +180,8 @@ function chooseFrom(options, text) {
 }
 
 function nodeOptions(quantity, nodes) {
-    const count = Math.max(nodes, quantity.amount + 1);
-    return chooseFrom(Array.from({ length: Math.min(count, 100) }, (_, i) => ({ text: String(i), words: `n${i}` })), String(quantity.amount));
+    const ids = new Set([...Array(Math.min(nodes, 100)).keys(), quantity.amount]);
+    return chooseFrom([...ids].map((id) => ({ text: String(id), words: `n${id}` })), String(quantity.amount));
 }
 
 function optionsFor(quantity, limits) {

@@ -51,6 +51,12 @@ function addItem(text, group, item, after = group.entries.length - 1) {
     return replaceRange(text, group.from + 1, close, `\n${indent}  ${inner},\n${indent}  ${item},\n${indent}`);
 }
 
+/* Returns true if the value of the entry is { ... } and nothing else. */
+function isPlainTable(entry) {
+    const [table] = entry.groups;
+    return table?.kind === '{' && table.head === '' && entry.tokens[0].from === table.from && table.to === endOfValue(entry);
+}
+
 /* Writes `item` into the table `key = { ... }` of the scenario. If the value is no table that one can read,
  * such as a variable, the item and the entries of that value make a new one. null: there is no scenario. */
 function addToScenario(text, key, item) {
@@ -58,22 +64,24 @@ function addToScenario(text, key, item) {
     if (!group || group.to < 0) {
         return null;
     }
-    const entry = group.entries.find((candidate) => candidate.key === key), table = entry?.groups[0];
+    const entry = group.entries.find((candidate) => candidate.key === key);
     if (!entry) {
         const expect = group.entries.findIndex((candidate) => candidate.key === 'expect');
         return addItem(text, group, `${key} = { ${item} }`, expect > 0 ? expect - 1 : undefined);
     }
-    if (table?.kind === '{' && table.head === '' && entry.tokens[0].from === table.from && table.to === endOfValue(entry)) {
-        return addItem(text, table, item);
+    if (isPlainTable(entry)) {
+        return addItem(text, entry.groups[0], item);
     }
     const from = entry.tokens[0].from, to = endOfValue(entry);
     return replaceRange(text, from, to, `{ ${item}, table.unpack(${text.slice(from, to)}) }`);
 }
 
-/* Not if the scenario has the key already, for example with a variable as its value. */
+/* Not if the scenario has the key already, for example with a variable as its value. Nor if the links are
+ * computed: table.unpack() would drop their keys, such as the latency. */
 function canAddLoss(text) {
     const links = findScenario(outlineOf(text))?.entries.find(({ key }) => key === 'links');
-    return !links?.groups[0]?.entries.some(({ key }) => key === 'loss') && addToScenario(text, 'links', 'loss = "1%"') !== null;
+    const hasRoom = !links || (isPlainTable(links) && !links.groups[0].entries.some(({ key }) => key === 'loss'));
+    return hasRoom && addToScenario(text, 'links', 'loss = "1%"') !== null;
 }
 
 function endOfValue(entry) {

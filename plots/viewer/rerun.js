@@ -13,8 +13,14 @@ const rerun = {
     whenShown: null, /* is called once, after the next run is shown */
 };
 
+/* A setting counts only until the user changes the default of its parameter in the text. */
+function settingsOf(version) {
+    const defaultIn = ({ files }, name) => paramPlaces(files[0].text, name).map(({ text }) => text).join();
+    return Object.fromEntries(Object.entries(version.settings).filter(([name]) => defaultIn(version, name) === defaultIn(versions.first, name)));
+}
+
 function requestOf(version, others = {}) {
-    return { files: version.files, seed: version.seed, settings: version.settings, maxRecords: RECORDS_MAX, onlyVerdicts: false, ...others };
+    return { files: version.files, seed: version.seed, settings: settingsOf(version), maxRecords: RECORDS_MAX, onlyVerdicts: false, ...others };
 }
 
 async function runVersion(version) {
@@ -113,8 +119,8 @@ function versionOf(about) {
     const settings = readSettings(about.settings), files = about.files.map(({ name, text }) => ({ name, text }));
     for (const [name, value] of Object.entries(settings)) {
         const places = paramPlaces(files[0].text, name);
-        const literals = places.map(({ literal }) => (literal.kind === 'string' ? `"${value}"` : value));
-        if (places.length > 0 && /^[\w.%/ ]*$/.test(value) && literals.every((text) => readTokens(text).length === 1)) {
+        const literals = places.map(({ literal }) => (literal?.kind === 'string' ? `"${value}"` : value));
+        if (places.length > 0 && places.every(({ literal }) => literal) && /^[\w.%/ ]*$/.test(value) && literals.every((text) => readTokens(text).length === 1)) {
             files[0].text = places.reduceRight((text, { literal }, i) => replaceRange(text, literal.from, literal.to, literals[i]), files[0].text);
             delete settings[name];
         }
@@ -151,24 +157,16 @@ async function startEditor() {
         renderSliders();
         showText(caret);
         renderEditTools();
-        planStrips();
         keepAddress();
         runVersion(version);
     });
-    onRunChange.push(() => { /* the new run can have other algorithms, nodes and messages */
-        const shape = () => sliders.controls.map(({ id, options }) => `${id} ${options.length}`).join(), before = shape();
-        renderSliders();
-        if (shape() !== before) {
-            planStrips();
-        }
-    });
+    onRunChange.push(renderSliders); /* the new run can have other algorithms, nodes and messages */
     listenToSliders();
     listenToEditTools();
     listenToFaults();
     renderSliders();
     renderEditTools();
     renderStripLegend();
-    planStrips();
     scrollToCode();
     await openSharedVersion();
 }

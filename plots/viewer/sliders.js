@@ -65,6 +65,7 @@ function renderSliders() {
     byId('more-sliders').hidden = !isLong;
     byId('more-sliders').textContent = sliders.showsAll ? 'fewer' : `${all.length - SLIDERS_SHOWN} more`;
     editor.places = sliders.controls.find(({ id }) => id === sliders.active)?.places ?? [];
+    planStrips();
 }
 
 /* The range of a slider stays the same while its value moves within it. */

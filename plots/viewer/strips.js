@@ -27,15 +27,17 @@ function othersOf(control) {
     return JSON.stringify([files.map(({ text }) => text), seed, settings]);
 }
 
-/* Begins anew after each edit. Results that no longer hold stay until they are replaced, but pale. */
+/* Begins anew whenever the sliders are rendered. Results that no longer hold stay until they are replaced, but pale. */
 function planStrips() {
     strips.round++;
     clearTimeout(strips.timer);
     for (const control of sliders.controls) {
         const others = othersOf(control), row = strips.rows.get(control.id);
-        if (row?.others !== others || row.cells.length !== control.options.length) {
-            strips.rows.set(control.id, { others, cells: control.options.map((_, i) => ({ result: row?.cells[i]?.result ?? '', isOld: true })) });
-        }
+        const cells = control.options.map(({ text }) => {
+            const known = row?.cells.find((cell) => cell.text === text);
+            return { text, result: known?.result ?? '', isOld: !known || known.isOld || row.others !== others };
+        });
+        strips.rows.set(control.id, { others, cells });
         renderStrip(control);
     }
     strips.timer = setTimeout(fillStrips, STRIP_PAUSE_MS);
@@ -48,17 +50,13 @@ async function fillStrips() {
     const cells = sliders.controls.flatMap((control) => control.options.map((_, option) => ({ control, option, distance: Math.abs(option - control.chosen) })));
     for (const { control, option } of cells.sort((a, b) => a.distance - b.distance)) {
         const row = strips.rows.get(control.id);
-        if (row.cells.length !== control.options.length) { /* the range of the slider has changed */
-            planStrips();
-            return;
-        }
         if (row.cells[option].isOld) {
             const reply = await simulate(requestOf(versionWith(control, option), { onlyVerdicts: true }));
             slow = reply?.milliseconds > STRIP_RUN_MS_MAX ? slow + 1 : 0;
             if (round !== strips.round || performance.now() > end || slow === SLOW_RUNS_MAX) {
                 return;
             }
-            row.cells[option] = { result: !reply ? '' : reply.error ? 'none' : resultOfStatus(JSON.parse(reply.about).exitStatus), isOld: false };
+            row.cells[option] = { ...row.cells[option], result: !reply ? '' : reply.error ? 'none' : resultOfStatus(JSON.parse(reply.about).exitStatus), isOld: false };
             renderStrip(control);
         }
     }

@@ -5,7 +5,8 @@ const { claim, equal } = require('./tap');
 const { runOfText } = require('./truth');
 const { loadViewer } = require('./viewer');
 
-const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario');
+const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
+    'flightsAt', 'wrongAt', 'spansAt', 'showsProcesses', 'rulerText', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -79,4 +80,42 @@ function editsDoNoHarm() {
         'the first fault of a list does not delete its comments');
 }
 
-module.exports = { editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };
+function rivalsHaveOneTerm() {
+    const rivals = (term) => {
+        const run = runOfText('stage_terms', `local a = algorithm { name = "a", provides = "election", promises = { "one_leader_per_term" },
+                on_request = { ELECT = function(me) me:indicate("LEADER", { leader = me.id, term = ${term} }) end } }
+            return scenario { nodes = 3, run = a {}, duration = "1s", faults = { at("1ms", elect(0)), at("2ms", elect(1)), at("4ms", elect(2)) } }`);
+        return viewer.wrongAt(run, run.count - 1, []).rivals;
+    };
+    equal(rivals('me.id == 0 and 1 or 2'), [1, 2], 'the stage does not mark the leader of an older term');
+    equal(rivals('0'), [0, 1, 2], 'without terms, all leaders are rivals');
+}
+
+function partsShowWhatTheyKnow() {
+    const sends = runOfText('sends', `return scenario { nodes = 2, run = mutex.coordinator {},
+        workload = lock_clients { clients = { 1 }, think = "10ms", hold = "3ms", entries = 3 } }`, '--type', 'SEND');
+    equal(viewer.flightsAt(sends, sends.lastMoment).length, 0, 'messages whose arrival is not selected do not stay in flight');
+    equal(viewer.spansAt(sends, 'waits', 2), [], 'a client does not wait before its next request');
+    viewer.view.axis = 'order';
+    equal(viewer.rulerText(sends, 4, 1), `#${sends.number[4]}`, 'the ruler has the numbers of the records');
+    const pipe = (...options) => runOfText('part_of_pipe', `return scenario { nodes = 2, run = channel.pipe {}, processes = {
+        process(0, function(p) local r, w = p:pipe() p:write(w, "abc") p:sleep("5ms") p:read(r, 3) p:pipe() end) } }`, ...options);
+    const parts = [[], ['--node', '0'], ['--type', 'PIPE,OUTPUT'], ['--from', '2ms'], ['--until', '2ms']];
+    equal(parts.map((options) => viewer.showsProcesses(pipe(...options), 5e6)), [true, true, false, false, false], 'the content of a pipe needs all earlier calls');
+}
+
+function slidersChangeTheirValue() {
+    equal(['slow', 'a and { latency = "1s" } or {}'].map((links) => viewer.canAddLoss(`return scenario { links = ${links} }`)), [false, false],
+        'the slider for losses does not delete the latency');
+    const filesWith = (value) => [{ name: 'x.lua', text: `local x = param("x", ${value})` }];
+    const first = viewer.versionOf({ files: filesWith('3 * second'), seed: '1', settings: 'x=3s' });
+    viewer.startVersions(first);
+    equal([first, { ...first, files: filesWith('4 * second') }].map((version) => viewer.requestOf(version).settings), [{ x: '3s' }, {}],
+        'the value of the first run does not replace a changed default');
+    equal(viewer.versionOf({ files: filesWith('usual'), seed: '1', settings: 'x=raymond' }).files, filesWith('usual'), 'a string does not become the name of a variable');
+    const [{ options, chosen }] = viewer.findControls('param("leader", 150)', [], 200);
+    equal(options[chosen].words, 'n150', 'a choice of nodes contains the present one');
+}
+
+module.exports = { rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
+    editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };

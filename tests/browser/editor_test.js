@@ -99,6 +99,20 @@ async function slidersMove(browser, name, run) {
     await page.close();
 }
 
+/* At its end, a slider gets another range with the same number of values. */
+async function stripsFollowRanges(browser, name, run) {
+    const page = await openLive(browser, run.html), slider = 'input[aria-label="limit"]';
+    const isFilled = () => page.of(slider, '[...element.nextSibling.children].every((part) => part.className && !part.matches(".old"))');
+    await changesRun(page, () => setText(page, `local limit = param("limit", 10 * ms)
+        assert(limit <= 100 * ms) return scenario { nodes = 1, run = mutex.coordinator {}, duration = limit + 1 * ms }`));
+    await until(isFilled);
+    await page.of(slider, 'element.focus()');
+    await page.press('End');
+    await until(isFilled);
+    equal(await page.of(slider, 'element.nextSibling.title'), 'as expected: 10ms to 100ms; cannot run: 120ms to 2.5s', `${name}: results stay with their values`);
+    await page.close();
+}
+
 /* A point of the stage on which hitAt() finds this. */
 async function pointWith(page, condition) {
     const { x, y, width, height } = await page.box('#scene');
@@ -184,5 +198,5 @@ async function runsAreCompared(browser, name, run) {
 }
 
 module.exports = {
-    textIsEdited, algorithmIsEdited, dataFileIsEdited, slidersMove, clicksBreak, changesAreKept, runsAreCompared,
+    stripsFollowRanges, textIsEdited, algorithmIsEdited, dataFileIsEdited, slidersMove, clicksBreak, changesAreKept, runsAreCompared,
 };
