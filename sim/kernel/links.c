@@ -338,7 +338,7 @@ void link_lose(world *w, const event *head, const void *body, record_reason reas
     }
 }
 
-/* Asks the drivers what they do with this message. */
+/* Asks the drivers what they do with this message. It also waits for the disk of its sender. */
 static interception intercept(world *w, const event *head, const void *body)
 {
     record send = {.at = w->g.now,
@@ -352,8 +352,9 @@ static interception intercept(world *w, const event *head, const void *body)
                    .kind = RECORD_SEND,
                    .component = head->component,
                    .body = body};
-    int64_t delay = w->sync_cause == w->cause ? w->sync_delay : 0;
-    interception all = {.body = w->changed_body, .delay = delay};
+    int64_t synced = disk_busy_until(w, head->peer);
+    int64_t delay = synced > w->g.now ? synced - w->g.now : 0;
+    interception all = {.body = w->changed_body, .delay = delay, .copy_delay = delay};
     if (head->size > 0) {
         memcpy(all.body, body, head->size);
     }
@@ -381,6 +382,7 @@ static void pass_link(transmission *t, const event *head, const void *body,
         event later = *head;
         later.kind = EVENT_RELAY | (head->kind & EVENT_FLAGS);
         later.position = head->peer;
+        later.full_at = t->from;
         event_new(t->w, leaves, &later, body, t->n);
         return;
     }
@@ -449,7 +451,8 @@ static void relay(world *w, const event *head, const void *body)
 void link_continue(world *w, const event *head, const void *body)
 {
     if ((head->kind & ~EVENT_FLAGS) == EVENT_RELAY && head->position == head->peer) {
-        link_lose(w, head, body, REASON_QUEUE, head->peer, hop_after(w, head->peer, head->node));
+        link_lose(w, head, body, REASON_QUEUE, head->full_at,
+                  hop_after(w, head->full_at, head->node));
         return;
     }
     if ((head->kind & ~EVENT_FLAGS) == EVENT_RELAY) {
