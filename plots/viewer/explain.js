@@ -58,11 +58,14 @@ function spansAt(run, kind, index) {
     const { spans } = run, number = run.about.spanKinds.indexOf(kind), found = [];
     for (let i = 0; i < spans.count; i++) {
         if (spans.kind[i] === number && lastsAfter(run, i, index)) {
-            found.push({ kind, node: spans.node[i], client: spans.client[i], resource: spans.resource[i], since: spans.from[i], at: spans.fromAt[i] });
+            found.push({ kind, node: spans.node[i], client: spans.client[i], resource: spans.resource[i], since: spans.from[i], at: spans.fromAt[i], lasts: spans.lasts[i] === 1 });
         }
     }
     return found;
 }
+
+/* In a part of a run, a wait can end after the last record. */
+const endlessWaits = (run) => spansAt(run, 'waits', run.count - 1).filter(({ lasts }) => lasts);
 
 /* The edges { client, holder } of the wait-for graph that belong to a cycle; both are spans. */
 function deadlockAt(run, index) {
@@ -183,7 +186,7 @@ function deadlockInWords(run, edges) {
 
 /* { text, nodes, anchors, because }: anchors are the events from which the nodes concluded that they may act. */
 function whatHappened(run, violation) {
-    const { property, index } = violation, end = run.count - 1;
+    const { property, index } = violation;
     const of = (text, spans) => ({ text, nodes: [...new Set(spans.map((span) => span.node))], anchors: spans.map((span) => span.since) });
     if (property === 'mutual_exclusion' || property === 'fencing_safe') {
         const rivals = rivalsAt(run, index);
@@ -198,12 +201,12 @@ function whatHappened(run, violation) {
     } else if (property === 'no_deadlock') {
         const edges = deadlockAt(run, index), spans = [...new Set(edges.map(({ client }) => client))].map((client) => ({ ...client, since: index }));
         if (spans.length > 1) {
-            const stuck = spansAt(run, 'waits', end).filter((span) => span.since <= index);
+            const stuck = endlessWaits(run).filter((span) => span.since <= index);
             const isForever = spans.every(({ node, client }) => stuck.some((span) => span.node === node && span.client === client)); /* no timeout and no victim has ended it */
             return { ...of(`${clientsInWords(run, spans)} wait for each other${isForever ? ' forever' : ''}`, spans), because: deadlockInWords(run, edges) };
         }
     } else if (property === 'every_request_granted') {
-        const spans = spansAt(run, 'waits', end);
+        const spans = endlessWaits(run);
         if (spans.length > 0) {
             const resources = [...new Set(spans.map((span) => span.resource))], areMany = resources.length > 1;
             const what = run.about.resources > 1 ? `resource${areMany ? 's' : ''} ${listWords(resources)}` : 'the resource';

@@ -6,7 +6,7 @@ const { runOfText } = require('./truth');
 const { loadViewer } = require('./viewer');
 
 const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
-    'flightsAt', 'wrongAt', 'spansAt', 'showsProcesses', 'rulerText', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf');
+    'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -96,6 +96,8 @@ function partsShowWhatTheyKnow() {
         workload = lock_clients { clients = { 1 }, think = "10ms", hold = "3ms", entries = 3 } }`, '--type', 'SEND');
     equal(viewer.flightsAt(sends, sends.lastMoment).length, 0, 'messages whose arrival is not selected do not stay in flight');
     equal(viewer.spansAt(sends, 'waits', 2), [], 'a client does not wait before its next request');
+    const early = runOfText('early', 'return scenario { nodes = 2, run = mutex.coordinator {}, workload = lock_clients { think = "10ms", entries = 1 } }', '--until', '10ms');
+    equal(viewer.endlessWaits(early), [], 'a wait that ends after the part is not endless');
     viewer.view.axis = 'order';
     equal(viewer.rulerText(sends, 4, 1), `#${sends.number[4]}`, 'the ruler has the numbers of the records');
     const pipe = (...options) => runOfText('part_of_pipe', `return scenario { nodes = 2, run = channel.pipe {}, processes = {
