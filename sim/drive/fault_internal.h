@@ -43,6 +43,7 @@ typedef struct fault_progress {
     uint64_t requests, made; /* of ACTION_REQUEST: all, and those that their node has received */
     uint32_t effect;         /* fault_effect; not of a message rule */
     uint32_t member;         /* of a partition, for which it has found no node: index in `chosen` */
+    uint32_t from, to;       /* the nodes of EFFECT_NO_LINK */
 } fault_progress;
 
 /* If faults of the same kind overlap, the node recovers or resumes when the last one ends. */
@@ -77,12 +78,20 @@ typedef struct kept_request {
     uint32_t fault; /* that makes it: index in `progress` */
 } kept_request;
 
+/* The requests that functions of the scenario make with one of its lines, as if this were a fault.
+ * They are only for faults_missed(), and so not part of the saved state. */
+typedef struct request_line {
+    fault fault;
+    fault_progress progress;
+} request_line;
+
 struct faults {
     faults_config config;
     world *world;
     uint32_t driver;           /* ID in the world */
     uint32_t election;         /* the component, if faults_follow_election(); otherwise STACK_MAX */
     GArray *requests;          /* kept_request: those that alarms refer to by their index */
+    GArray *request_lines;     /* request_line */
     GHashTable *request_index; /* index + 1 by the address of the fault or the argument */
     /* The number of each fault for its random draws and alarms, and the fault of each number. Calls
      * have the last numbers, so that a function that only watches changes no draw of a fault. */
@@ -131,12 +140,32 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
 void fault_end(faults *f, world *w, uint64_t data);
 /* A node has crashed. If this was a planned crash in a broadcast, its end is planned now. */
 void fault_crashed(faults *f, world *w, uint32_t node);
+bool action_has_end(const action *a);
+node_mark *fault_mark_of(const faults *f, world *w, uint32_t node);
+void fault_had_effect(fault_progress *p, fault_effect effect);
+
+/* ---------------------------------------------------------------------------- act_targets.c */
+
+/* Determines the node of a target; false: there is none. TARGET_ANY gives NOBODY, which means all
+ * nodes. */
+bool fault_find_target(const faults *f, world *w, const action *a, const target *t,
+                       const occasion *event, uint32_t except, fault_progress *p, uint64_t who,
+                       uint32_t *node);
+/* The record is an indication of `election`. */
+void fault_elected(faults *f, world *w, const record *r);
+
+/* --------------------------------------------------------------------------- act_requests.c */
+
+/* Sets the alarm for a request, if the node is up. */
+void fault_request(const faults *f, world *w, uint32_t node, const client_request *r,
+                   fault_progress *p);
+/* Adds the line if it is new. The address is valid until the next call. */
+request_line *fault_request_line(const faults *f, int line);
+/* At the alarm of a request. `index`: in `requests`. */
+void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index);
 /* on_indication of the driver. */
 void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
                      const void *arg, size_t size);
-/* The record is an indication of `election`. */
-void fault_elected(faults *f, world *w, const record *r);
-bool action_has_end(const action *a);
 
 /* ------------------------------------------------------------------------------ act_links.c */
 

@@ -1,0 +1,67 @@
+/* Times of clients whose true values can be calculated by hand. Each message takes 1 ms. */
+#include "test_run.h"
+
+#include "../observe/metric_text.h"
+#include "drive/chaos.h"
+
+#define LOCK(rest)                                                                                 \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, preempt = false, " rest " }"
+
+static void run_has(const char *text, const char *metric, const char *value)
+{
+    outcome o = perform(text, 1, NULL);
+    expect_metric(o.result->metrics, metric, value, text);
+    outcome_clear(&o);
+}
+
+#define DURING_GRANT(entries, fault)                                                               \
+    LOCK("workload = lock_clients { clients = { 1 }, think = '10s', hold = '1ms', entries "        \
+         "= " entries " }, faults = { at('10001500us', " fault ") }")
+
+Test (times, a_recovery_does_not_last_while_clients_think) {
+    run_has(DURING_GRANT("5", "pause(2, { lasts = '1ms' })"), "time_to_recover_ns", "2000000");
+    run_has(DURING_GRANT("1", "pause(2, { lasts = '1ms' })"), "not_recovered", "0");
+    run_has(DURING_GRANT("5", "crash(0)"), "not_recovered", "1");
+}
+
+Test (times, the_copy_of_a_heartbeat_can_lead_to_an_answer) {
+    const char *text =
+        "local a = algorithm { name = 'a', provides = 'x', requests = { GENERATE = {} },\n"
+        "indications = { OK = {} }, answers = { GENERATE = 'OK' }, messages = { BEAT = 'beat' },\n"
+        "state = { waits = false }, on_boot = function(me) me:send(1 - me.id, 'BEAT') end,\n"
+        "on_request = { GENERATE = function(me) me.waits = true end },\n"
+        "on_message = { BEAT = function(me) if me.waits then me:indicate('OK') end end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s', faults = {\n"
+        "duplicate('BEAT', nth(1), '5ms'), at('2ms', request(1, 'GENERATE')) } }";
+    run_has(text, "unanswered", "0");
+    run_has(text, "response_ns", "4000000");
+}
+
+Test (times, a_process_behind_the_holder_on_its_node_has_a_synchronisation_delay) {
+    run_has("local function twice(p)\n"
+            "for i = 1, 2 do p:lock(0) p:sleep('5ms') p:unlock(0) p:sleep('1s') end end\n" LOCK(
+                "processes = { process(1, twice), process(1, twice) }"),
+            "synchronisation_delay_ns", "2000000");
+}
+
+#define PAUSED "duration = '1s', faults = { at('1ms', pause(1, { lasts = '100ms' })), "
+
+Test (times, include_the_pause_for_which_a_request_waits) {
+    run_has(LOCK(PAUSED "at('2ms', request(1, 'ACQUIRE')), at('200ms', request(1, 'RELEASE')) }"),
+            "waiting_ns", "101000000");
+    run_has("return scenario { nodes = 3, run = memory.write_invalidate {}, " PAUSED
+            "at('2ms', request(1, 'READ')) } }",
+            "read_ns", "101000000");
+}
+
+Test (times, the_synchronisation_of_clocks_is_no_fault) {
+    for (int drifts = 0; drifts < 2; drifts++) {
+        run_options options = {.chaos = 1u << (drifts ? CHAOS_DRIFT : CHAOS_PAUSE)};
+        outcome o = perform(LOCK("clocks = { sync = { every = '1s' } }, workload = lock_clients { "
+                                 "hold = '1s', entries = 4 }"),
+                            1, &options);
+        cr_expect_eq(strstr(o.result->suffered, "\"drift\":{") != NULL, drifts, "%s",
+                     o.result->suffered);
+        outcome_clear(&o);
+    }
+}
