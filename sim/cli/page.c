@@ -38,9 +38,6 @@ void cli_read_simulator(bool is_view)
     g_free(modules);
 }
 
-static const char page_is_full[] = "the page has reached its size limit: select a part of the run, "
-                                   "use --no-state, or set --trace-limit";
-
 typedef struct collection {
     html_run *run;
     const window *window;
@@ -152,6 +149,7 @@ static bool run_file(const char *file, const arguments *a, GString *lessons, col
         *status = EXIT_USAGE;
         if (lessons) {
             export_about about = run_about(s, seed);
+            run_about_remove_defaults(&about, s);
             html_add_lesson(lessons, &about);
             run_about_clear(&about);
         }

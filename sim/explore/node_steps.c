@@ -28,7 +28,9 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
         return;
     }
     if (component == s->election && op == DASIM_LEADER) {
-        client_hear_leader(&s->client, arg);
+        const dasim_leader *named = arg;
+        s->has_led |= named->leader == s->client.id && named->term == 0;
+        client_hear_leader(&s->client, named);
     }
     if (component == s->component && size >= sizeof *lock) {
         uint32_t held = s->client.held;
@@ -311,7 +313,7 @@ bool node_steps_run(node_steps *s, uint32_t input)
 {
     uint32_t doom = s->client.doom, id = s->client.id;
     const bool waits = s->client.lets_wait;
-    s->has_read_clock = false;
+    s->has_read_clock = s->has_led = false;
     if (input == INPUT_LET_WAIT) {
         s->client.lets_wait = 1;
         return true;
@@ -375,12 +377,14 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
         s->first_fact = s->facts->len;
         node_steps_load(s, node);
         node_steps_watch_comparisons(s, s->times.tick);
-        if (!node_steps_run(s, input)) {
-            node_steps_refuse(s, STEP_FAILED);
+        bool fine = node_steps_run(s, input);
+        bool has_read = steps_read_clock(s->world) || s->has_read_clock;
+        if (!fine) {
+            node_steps_note_failure(s, node, has_read);
             return 0;
         }
-        bool has_read = steps_read_clock(s->world) || s->has_read_clock;
         r.has_own = s->has_own;
+        r.has_led = s->has_led && s->client.leader != s->client.id + 1;
         r.count = s->outputs->len - r.first;
         r.facts = s->facts->len - r.first_fact;
         r.moments = s->moments->len - r.first_moment;
@@ -496,8 +500,7 @@ uint32_t node_steps_pass(node_steps *s, uint32_t node, uint32_t ticks)
     if (*later == 0) {
         const time_shift usual = s->after;
         node_steps_load(s, node);
-        s->client.wait = interval_after(s->client.wait, ticks);
-        s->client.resumes = interval_after(s->client.resumes, ticks);
+        client_pass(&s->client, node_steps_program(s), ticks);
         s->after.by = ticks * s->times.tick;
         *later = node_steps_save(s);
         s->after = usual;

@@ -224,7 +224,7 @@ static void tell_race(story *s)
     for (uint32_t i = 0; i < 2 && is_race; i++) {
         uint32_t node = process_steps_node(s->processes, race[i]);
         const process_view *v = process_steps_view(s->processes, s->numbers_of_processes[race[i]]);
-        tell_step(s, &(origin){.node = (uint8_t)node, .input = INPUT_CALL + v->call});
+        tell_step(s, &(origin){.node = node % 16, .input = INPUT_CALL + v->call});
     }
 }
 
@@ -245,7 +245,7 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
                .result = result,
                .numbers = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
                .n = from->n,
-               .processes = from->processes};
+               .processes = from->options->processes};
     GArray *path = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     result->steps = g_array_new(FALSE, TRUE, sizeof(search_step));
     result->messages = g_array_new(FALSE, TRUE, sizeof(search_message));
@@ -265,6 +265,12 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
         tell_race(&s);
     }
     result->raised = result->end == SEARCH_RAISES ? find_raised(&s) : 0;
+    if (result->end == SEARCH_ENDLESS &&
+        (state_requesting_servers(from->options, s.steps, s.nodes, s.numbers_of_processes) >>
+             result->starved &
+         1)) {
+        result->end = SEARCH_STARVES;
+    }
     result->repeats = result->steps->len;
     for (guint i = 0; cycle && i < cycle->len; i++) {
         tell_step(&s, &g_array_index(cycle, origin, i));

@@ -11,6 +11,7 @@ struct diagram {
     picture picture;
     bool without_state;  /* then the roles are not known */
     bool *has_role;      /* by node: `roles` has been set */
+    uint32_t handling;   /* the node whose last handler can have changed its role; NOBODY: none */
     GPtrArray *expected; /* names of the properties in the scenario's `expect` */
     intervals *watch;
     local_locks *locks;
@@ -122,6 +123,7 @@ diagram *diagram_new(const world *w, const export_about *about)
     d->watch = intervals_new(w, on_interval, d);
     d->locks = local_locks_new(on_local_lock, d);
     d->without_state = about->without_state;
+    d->handling = NOBODY;
     d->has_role = g_new0(bool, nodes);
     d->expected = g_ptr_array_new_with_free_func(g_free);
     for (size_t i = 0; i < about->expectation_count; i++) {
@@ -249,12 +251,29 @@ static void begin(diagram *d)
 /* A role is drawn beside the name of the node, so it must be the same all the time. */
 static void follow_role(diagram *d, const world *w, uint32_t node)
 {
+    if (node == NOBODY) {
+        return;
+    }
     const char *role = d->without_state ? NULL : node_role(w, node);
     if (!d->has_role[node]) {
         d->has_role[node] = true;
         d->picture.roles[node] = role;
     } else if (g_strcmp0(role, d->picture.roles[node]) != 0) {
         d->picture.roles[node] = NULL;
+    }
+}
+
+/* Looks before and after each handler: within it, the states in a live run and in its trace can
+ * differ. A node that crashes keeps its role in the diagram, because a bar shows the crash. */
+static void follow_roles(diagram *d, const world *w, const record *r)
+{
+    if (r->kind == RECORD_RECEIVE || r->kind == RECORD_TIMER || r->kind == RECORD_REQUEST) {
+        bool is_drawn = has_bars(d, r->node) && window_overlaps(d->window, r->at, r->at);
+        follow_role(d, w, d->handling);
+        d->handling = is_drawn ? r->node : NOBODY;
+        follow_role(d, w, d->handling);
+    } else if (r->kind == RECORD_CRASH && r->node == d->handling) {
+        d->handling = NOBODY;
     }
 }
 
@@ -284,11 +303,7 @@ void diagram_record(diagram *d, const world *w, const record *r, bool selected)
     } else if (selected && has_bars(d, r->node) && r->at <= d->until && !is_start) {
         widen(&d->picture, r->at);
     }
-    /* Within a handler, the states in a live run and in its trace can differ. */
-    bool begins = r->kind == RECORD_RECEIVE || r->kind == RECORD_TIMER || r->kind == RECORD_REQUEST;
-    if (begins && has_bars(d, r->node) && window_overlaps(d->window, r->at, r->at)) {
-        follow_role(d, w, r->node);
-    }
+    follow_roles(d, w, r);
 }
 
 /* ----------------------------------------------------------------------------------------- end */
@@ -299,15 +314,19 @@ static bool is_violation(const picture *p, const export_verdict *v)
            v->verdict == VERDICT_VIOLATED;
 }
 
-/* Those of properties that the scenario names in `expect`; if it names none of them, all. */
+/* Violations that are not as expected, then those that `expect` names; if there are none, all. */
 static void add_violations(diagram *d, const export_end *how)
 {
-    for (int named = 1; named >= 0 && d->picture.violations->len == 0; named--) {
+    enum { UNEXPECTED, NAMED, OTHER };
+    for (int rank = UNEXPECTED; rank <= (d->picture.violations->len > 0 ? NAMED : OTHER); rank++) {
         for (size_t i = 0; i < how->verdict_count; i++) {
             const export_verdict *v = &how->verdicts[i];
             bool is_named =
                 g_ptr_array_find_with_equal_func(d->expected, v->property, g_str_equal, NULL);
-            if (is_named == named && is_violation(&d->picture, v)) {
+            int own = !verdict_is_expected(v->verdict, v->expected) ? UNEXPECTED
+                      : is_named                                    ? NAMED
+                                                                    : OTHER;
+            if (own == rank && is_violation(&d->picture, v)) {
                 violation_mark mark = {v->at, g_strdup_printf("%s is violated%s%s", v->property,
                                                               v->reason ? ": " : "",
                                                               v->reason ? v->reason : "")};
@@ -367,12 +386,13 @@ static void limit_bars(picture *p)
     g_array_set_size(p->intervals, BARS_MAX);
 }
 
-void diagram_end(diagram *d, const export_end *how)
+void diagram_end(diagram *d, const world *w, const export_end *how)
 {
     picture *p = &d->picture;
     if (!d->has_begun) {
         begin(d);
     }
+    follow_role(d, w, d->handling);
     intervals_end(d->watch, how->ended_at);
     local_locks_end(d->locks, how->ended_at);
     find_indexes(p, how);

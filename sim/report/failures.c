@@ -28,7 +28,8 @@ typedef struct failure_group {
     char *small_text; /* that scenario; NULL: it does not exist yet */
     int64_t record;   /* number of the violating record; 0: unknown */
     int64_t length;   /* records of that run */
-    uint64_t count;
+    const analysis_cell *cell;
+    uint64_t seed, count;
 } failure_group;
 
 typedef struct failures {
@@ -69,15 +70,21 @@ static char *without_numbers(const char *text)
 
 /* The same string for similar reasons. Of a violation, what follows a comma, semicolon or colon is
  * a detail of one run: "node 3 waits since 1.5 s, node 4 waits since 3 s". */
-static char *signature(const char *what, const char *reason)
+static char *signature(const char *what, const char *reason, const char *age)
 {
     char *plain = without_numbers(reason);
     if (g_str_has_suffix(what, " violated")) {
         plain[strcspn(plain, ",;:")] = '\0';
     }
-    char *text = g_strconcat(what, "\n", plain, NULL);
+    char *text = g_strconcat(what, "\n", plain, "\n", age, NULL);
     g_free(plain);
     return text;
+}
+
+/* "old" if the modules of the cell were built again, so that its commands run others; else NULL. */
+static const char *age_of(const analysis_cell *c)
+{
+    return analysis_parameter(c, ANALYSIS_MODULES);
 }
 
 static void clear_example(failure_group *g)
@@ -241,9 +248,10 @@ static void add_row(failures *f, const analysis *a, const analysis_cell *c, sqli
                              .reason = text_of(row, 1),
                              .command = g_string_free(command, FALSE),
                              .record = sqlite3_column_int64(row, 3),
-                             .length = sqlite3_column_int64(row, 4)};
-    find_small(&example, a, c, seed);
-    char *key = signature(example.what, example.reason);
+                             .length = sqlite3_column_int64(row, 4),
+                             .cell = c,
+                             .seed = seed};
+    char *key = signature(example.what, example.reason, age_of(c));
     failure_group *group = g_hash_table_lookup(f->by_signature, key);
     if (group == NULL) {
         group = g_memdup2(&example, sizeof example);
@@ -263,9 +271,9 @@ static void add_row(failures *f, const analysis *a, const analysis_cell *c, sqli
 static bool read_rows(store *s, const analysis *a, const analysis_cell *c, const char *sql,
                       failures *f, GError **error)
 {
-    sqlite3_stmt *query = NULL;
-    int code = sqlite3_prepare_v2(store_handle(s), sql, -1, &query, NULL);
-    if (code == SQLITE_OK) {
+    sqlite3_stmt *query = store_statement(s, sql);
+    int code = SQLITE_ERROR;
+    if (query) {
         sqlite3_bind_int64(query, 1, c->id);
         while ((code = sqlite3_step(query)) == SQLITE_ROW) {
             add_row(f, a, c, query);
@@ -274,7 +282,7 @@ static bool read_rows(store *s, const analysis *a, const analysis_cell *c, const
     if (code != SQLITE_DONE) {
         store_set_error(s, error);
     }
-    sqlite3_finalize(query);
+    sqlite3_reset(query);
     return code == SQLITE_DONE;
 }
 
@@ -318,7 +326,9 @@ static void append_table(const GPtrArray *groups, GString *out)
     for (guint i = 0; i < groups->len; i++) {
         const failure_group *g = groups->pdata[i];
         text_table_take(t, g_strdup_printf("%" PRIu64, g->count));
-        text_table_add(t, g->what);
+        const char *age = age_of(g->cell);
+        text_table_take(t, age ? g_strdup_printf("%s with " ANALYSIS_MODULES "=%s", g->what, age)
+                               : g_strdup(g->what));
         text_table_take(t, short_reason(g));
         text_table_take(t, g->record > 0 ? g_strdup_printf("%" PRId64, g->record) : g_strdup("-"));
         text_table_take_as(t, TEXT_CELL_CODE, g_strdup(g->command));
@@ -398,6 +408,10 @@ bool report_append_failures(store *s, const analysis *a, text_table_style style,
                read_rows(s, a, c, failed, &f, error);
     }
     g_ptr_array_sort(f.groups, by_count);
+    for (guint i = 0; i < f.groups->len; i++) {
+        failure_group *g = f.groups->pdata[i];
+        find_small(g, a, g->cell, g->seed);
+    }
     if (f.groups->len > 0) {
         (style == TEXT_TABLE_MARKDOWN ? append_table : append_list)(f.groups, out);
     }

@@ -20,6 +20,9 @@ typedef struct cell_module {
     digest_value digest; /* of the module's file */
 } cell_module;
 
+/* "0.1.0+1a2b3c4d": the version of dasim, and a checksum of the sources that determine results. */
+extern const char cell_version[];
+
 /* The key is the digest of the version of dasim, the scenario and its data files, the modules of
  * the stack, and all parameters. Cells with the same key have the same results. */
 typedef struct cell_facts {
@@ -32,8 +35,7 @@ typedef struct cell_facts {
     bool serves_all_seeds; /* as in script/scenario.h */
     GArray *parameters;    /* cell_parameter, in the order of the scenario */
     GArray *modules;       /* cell_module, bottom first */
-    GPtrArray *properties; /* char *: names of those that the scenario defines */
-    GPtrArray *measures;   /* char *: name and meaning of each metric that it defines */
+    GPtrArray *measures;   /* char *: name and meaning of each metric of the scenario */
 } cell_facts;
 
 void cell_facts_clear(cell_facts *facts);

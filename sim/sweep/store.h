@@ -60,18 +60,23 @@ bool store_make_current(store *s, GArray *cells, GError **error);
 /* Calls on_seed() for each run of the cell, with or without a result. */
 bool store_seeds(store *s, int64_t cell, void (*on_seed)(void *context, uint64_t seed, bool failed),
                  void *context, GError **error);
-/* Does nothing if the run has a result. `packed`: the bytes that the result was unpacked from. */
+/* Both replace a failure of the run, and do nothing if it has a result.
+ * `packed`: the bytes that the result was unpacked from. */
 bool store_result(store *s, int64_t cell, const result *r, const void *packed, size_t size,
                   GError **error);
 bool store_failure(store *s, int64_t cell, uint64_t seed, failure_kind kind, const char *reason,
                    GError **error);
-/* So that the runs are repeated. */
-bool store_forget_failures(store *s, int64_t cell, GError **error);
 /* Writes everything since the last commit. */
 bool store_commit(store *s, GError **error);
 
+/* All further queries see the same results, although a sweep adds more. Close the store soon: that
+ * sweep cannot end before. */
+bool store_freeze(store *s, GError **error);
 /* For queries. */
 struct sqlite3 *store_handle(store *s);
+/* Prepares the statement only the first time. `sql` must be static. NULL is an error in every
+ * function of SQLite that uses the result. Reset it after its use. */
+struct sqlite3_stmt *store_statement(store *s, const char *sql);
 /* Sets the last error of SQLite. */
 void store_set_error(store *s, GError **error);
 

@@ -11,6 +11,7 @@ struct store {
     sqlite3 *db;
     char *file;
     bool is_open; /* store_open() has returned */
+    bool is_damaged;
     bool in_transaction;
     bool has_new_runs;                /* a sweep has added some */
     GHashTable *statements;           /* prepared statements, by the address of their text */
@@ -26,9 +27,6 @@ bool store_can_use_files(const char *file, bool writes, GError **error);
 
 /* Begins a transaction unless there is one. */
 bool store_begin(store *s, GError **error);
-/* Prepares the statement only the first time. `sql` must be static. NULL is an error in every
- * function of SQLite that uses the result. */
-sqlite3_stmt *store_statement(store *s, const char *sql);
 /* Executes a statement that returns no rows, and resets it. */
 bool store_execute(store *s, sqlite3_stmt *statement, GError **error);
 /* Does nothing if the database has a metric with this name. */

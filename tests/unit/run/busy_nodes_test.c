@@ -1,0 +1,83 @@
+/* What keeps a node busy, and what waits for it: slow disks and service times. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+
+/* Messages, and the request LOOK, note the time at which they are handled. */
+static char *busy_scenario(const char *keys, const char *plan)
+{
+    return g_strdup_printf(
+        "local function look(me) me:note(tostring(me:clock())) end "
+        "local low = algorithm { name = 'low', provides = 'carrier', requests = { PUT = {} }, "
+        "messages = { L = 'l' }, stable = { k = 0 }, on_message = { L = look }, "
+        "on_request = { PUT = function(me) me:send(1, 'L') end } } "
+        "local top = algorithm { name = 'top', uses = { 'carrier' }, stable = { n = 0 }, "
+        "requests = { SEND = {}, OFFER = {}, WRITE = {}, PASS = {}, LOOK = {}, ARM = {} }, "
+        "messages = { M = 'm', REFUSED = 'r' }, on_timer = { t = look }, on_indication = {}, "
+        "accepts = %s, on_request = { LOOK = look, "
+        "SEND = function(me) me:send(0, 'M') end, OFFER = function(me) me:send(0, 'REFUSED') end, "
+        "WRITE = function(me) me:sync() me:send(1, 'M') end, "
+        "PASS = function(me) me:sync() me:request('carrier', 'PUT') end, "
+        "ARM = function(me) me:arm('t', '2ms') end }, "
+        "on_message = { M = function(me) look(me) me:disarm('t') end, REFUSED = look } } "
+        "return scenario { nodes = 2, run = top { carrier = low {} }, duration = '1s', %s "
+        "faults = { %s } }",
+        strstr(plan, "OFFER") ? "{ REFUSED = function() return false end }" : "nil", keys, plan);
+}
+
+static void expect_last_notes(const char *keys, const char *plan, const char *expected)
+{
+    char *text = busy_scenario(keys, plan);
+    for (uint64_t restore_after = 0; restore_after < 6; restore_after++) {
+        char *printed = notes_of(text, restore_after, false);
+        cr_expect(g_str_has_suffix(printed, expected), "%s: %s", plan, printed);
+        g_free(printed);
+    }
+    g_free(text);
+}
+
+#define SLOW_DISK "at('0ms', disk(0, { slow = '20ms' })), "
+
+Test (busy_nodes, no_message_leaves_before_a_slow_sync_has_ended) {
+    expect_last_notes("links = { duplicate = '100%' },", SLOW_DISK "at('0ms', request(0, 'WRITE'))",
+                      "21ms;21ms;");
+    expect_last_notes("", SLOW_DISK "at('0ms', request(0, 'PASS'))", "21ms;");
+}
+
+Test (busy_nodes, only_messages_and_timers_that_are_handled_take_the_service_time) {
+    const char *keys = "service_time = '5ms',";
+    expect_last_notes(keys,
+                      "at('0ms', pause(0, { lasts = '10ms' })), "
+                      "at('1ms', request(0, 'LOOK'), request(0, 'LOOK'))",
+                      "10ms;10ms;");
+    expect_last_notes(keys,
+                      "at('0ms', request(0, 'ARM'), request(1, 'SEND')), "
+                      "at('2ms', request(1, 'SEND'))",
+                      "6ms;11ms;");
+    expect_last_notes(keys,
+                      "at('0ms', request(1, 'OFFER')), at('20ms', request(0, 'LOOK')), "
+                      "at('23ms', request(1, 'SEND'))",
+                      "20ms;29ms;");
+}
+
+Test (busy_nodes, a_message_that_a_slow_node_never_accepts_is_reported) {
+    char *text = busy_scenario("service_time = '5ms',", "at('0ms', request(1, 'OFFER'))");
+    outcome o = perform(text, 1, NULL);
+    cr_expect(world_refuses(o.result->world, &(record){0}));
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (busy_nodes, the_sync_of_one_component_does_not_hide_that_another_one_has_none) {
+    char *text =
+        busy_scenario("",
+                      "at('0ms', request(0, 'WRITE')), at('5ms', crash(0, { stable = 'torn' }))");
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(world_kept_unsynced(o.result->world), 0);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (busy_nodes, a_rare_failure_of_a_disk_is_not_rounded) {
+    expect_last_notes("", "at('0ms', disk(0, { fails = '500ppb' }))", "500 ppb of all syncs fail;");
+}
