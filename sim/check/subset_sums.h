@@ -12,7 +12,7 @@
  * interrupted, far fewer sums are too many. */
 bool subset_sums(const world *w, GArray *numbers, map *sums);
 
-/* Adds to a result of subset_sums() each of its sums minus at most `most` of these numbers. `effort`
+/* Adds to a result of subset_sums() each of its sums minus at most `most` of the numbers. `effort`
  * counts the work of all calls for this result. Returns false if some sums can be missing. */
 bool subset_sums_subtract(const world *w, const GArray *numbers, guint most, map *sums,
                           guint *effort);
