@@ -97,8 +97,9 @@ typedef enum event_kind {
     EVENT_WANDER,   /* the node's drift changes */
     EVENT_SYNC,     /* the node's clock is synchronised */
     EVENT_DOWNLINK, /* the message reaches the downlink of node `position` */
-    EVENT_RELAY     /* node `position` must forward the message. If it is the sender, the message
+    EVENT_RELAY,    /* node `position` must forward the message. If it is the sender, the message
                     * has passed an uplink and reaches a full queue */
+    EVENT_DEPARTURE /* the message has waited for the disk of its sender and enters its link */
 } event_kind;
 
 typedef struct event {
@@ -106,7 +107,7 @@ typedef struct event {
     uint32_t node, peer;
     union {
         uint32_t next;    /* in the list of waiting events */
-        uint32_t number;  /* EVENT_DOWNLINK, EVENT_RELAY: n of the sender, for the draws of links */
+        uint32_t number;  /* EVENT_DOWNLINK, EVENT_RELAY, EVENT_DEPARTURE: n of the sender */
         uint32_t full_at; /* EVENT_RELAY to a full queue: the node that has this queue */
     };
     uint32_t size; /* of the body */
@@ -123,6 +124,14 @@ typedef struct event {
 _Static_assert(sizeof(event) == 32, "bodies are aligned to 16");
 
 enum { EVENT_CORRUPTED = 0x80, EVENT_CHANGED = 0x40, EVENT_FLAGS = 0xC0 }; /* in `kind` */
+
+/* Is it a message, on any part of its way? */
+static inline bool event_carries_message(const event *e)
+{
+    event_kind kind = e->kind & ~EVENT_FLAGS;
+    return kind == EVENT_MESSAGE || kind == EVENT_DOWNLINK || kind == EVENT_RELAY ||
+           kind == EVENT_DEPARTURE;
+}
 
 /* A component that uses another one as service number `use` of its list. It receives the
  * indications with numbers below DASIM_OWN, those from DASIM_OWN, or both. */
@@ -264,11 +273,20 @@ typedef struct quality_history {
 
 /* What a link remembers about a pair (from, to), if one of its features needs it. */
 typedef struct pair_state {
-    int64_t last_arrival; /* FIFO */
-    int64_t last_passed;  /* FIFO: when the last message has passed the downlink */
-    bool had_downlink;    /* FIFO: messages can still be there after the downlink has ended */
+    int64_t last_departure; /* FIFO: of the last message that had to wait for a sync */
+    int64_t last_arrival;   /* FIFO */
+    int64_t last_passed;    /* FIFO: when the last message has passed the downlink */
+    bool had_downlink;      /* FIFO: messages can still be there after the downlink has ended */
     bool in_burst;
 } pair_state;
+
+/* What was decided at the SEND of a message that waits for the disk of its sender. */
+typedef struct held_message {
+    int64_t sent_at;
+    uint64_t n;
+    int64_t delay, copy_delay; /* these four as in `interception` */
+    uint32_t drop, duplicate;
+} held_message;
 
 /* See transmitters.c. Its waiting messages have the indexes from `first` to `end` - 1. */
 typedef struct transmitter {
@@ -366,6 +384,7 @@ struct world {
     map quality_index; /* pattern -> index of its rule */
     quality_history quality_history;
     map pairs;            /* pair -> pair_state */
+    map held;             /* sender and `number` of an EVENT_DEPARTURE -> held_message */
     map transmitters;     /* pair, with NOBODY for an uplink or downlink */
     map waiting;          /* transmitter and index -> waiting_message */
     uint32_t **routes;    /* see routes.c; NULL: full mesh */

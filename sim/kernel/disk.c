@@ -79,7 +79,7 @@ static void take_time(world *w, uint32_t node, node_disk *d)
 {
     int64_t start = d->busy_until > w->g.now ? d->busy_until : w->g.now;
     d->busy_until = duration_after(start, d->config.slow);
-    w->intercepted = true; /* its messages take the way on which they can have a delay */
+    w->intercepted = true; /* its messages take the way on which they can wait */
     disk_delay_events(w, node);
 }
 

@@ -31,12 +31,6 @@ void events_overflow(world *w)
     world_halt(w);
 }
 
-static bool is_message(const event *e)
-{
-    uint32_t kind = e->kind & ~EVENT_FLAGS;
-    return kind == EVENT_MESSAGE || kind == EVENT_DOWNLINK || kind == EVENT_RELAY;
-}
-
 message_flood world_flood(const world *w)
 {
     uint32_t first[STACK_MAX + 1] = {0}; /* in `counts`, of each component */
@@ -47,7 +41,7 @@ message_flood world_flood(const world *w)
     message_flood flood = {.pending = w->events.live};
     for (uint32_t slot = 0; slot < w->events.used; slot++) {
         const event *e = event_at(w, slot);
-        if (slab_is_live(&w->events, slot) && is_message(e)) {
+        if (slab_is_live(&w->events, slot) && event_carries_message(e)) {
             uint64_t count = ++counts[first[e->component] + e->type];
             if (count > flood.messages) {
                 flood = (message_flood){flood.pending, count, e->component, e->type};

@@ -133,6 +133,7 @@ static void walk(world *w, cursor *c)
     part_slab(c, &w->long_bodies);
     part_map(c, &w->quality_index);
     part_map(c, &w->pairs);
+    part_map(c, &w->held);
     part_map(c, &w->transmitters);
     part_map(c, &w->waiting);
     part_map(c, &w->cuts);
@@ -295,8 +296,8 @@ static void hash_rules(digest *d, const quality_rule *rules, uint32_t count)
 
 static void hash_links(const world *w, digest *d)
 {
-    uint64_t maps[5] = {map_hash(&w->pairs), map_hash(&w->transmitters), map_hash(&w->waiting),
-                        map_hash(&w->cuts), w->g.partitioned};
+    uint64_t maps[6] = {map_hash(&w->pairs), map_hash(&w->transmitters), map_hash(&w->waiting),
+                        map_hash(&w->cuts),  map_hash(&w->held),         w->g.partitioned};
     digest_add(d, maps, sizeof maps);
     const quality_history *h = &w->quality_history;
     hash_rules(d, w->qualities, w->quality_count);
@@ -344,8 +345,7 @@ static uint64_t end_digest(digest *d)
 
 static bool belongs_to(const event *e, uint32_t components)
 {
-    event_kind kind = e->kind & ~EVENT_FLAGS;
-    bool has_component = kind == EVENT_MESSAGE || kind == EVENT_TIMER || is_on_the_way(e);
+    bool has_component = event_carries_message(e) || e->kind == EVENT_TIMER;
     return has_component ? components >> e->component & 1 : components == WHOLE_WORLD;
 }
 

@@ -6,6 +6,9 @@
  * reordering; FIFO; the queue of the downlink; FIFO again. If nodes forward messages, each link of
  * the way does the same again, except the rules of the scenario.
  *
+ * A message that is sent during a slow sync begins this way when the sync ends, and finds the links
+ * as they are then. Only the rules of the scenario select it at its SEND.
+ *
  * Random draws depend on source, destination and the number of messages that the source has sent
  * before, so links need no memory for them. A pair_state exists only for pairs whose links must
  * remember something (FIFO, bursts), from the first message of the pair on.
@@ -338,7 +341,7 @@ void link_lose(world *w, const event *head, const void *body, record_reason reas
     }
 }
 
-/* Asks the drivers what they do with this message. It also waits for the disk of its sender. */
+/* Asks the drivers what they do with this message. */
 static interception intercept(world *w, const event *head, const void *body)
 {
     record send = {.at = w->g.now,
@@ -352,9 +355,7 @@ static interception intercept(world *w, const event *head, const void *body)
                    .kind = RECORD_SEND,
                    .component = head->component,
                    .body = body};
-    int64_t synced = disk_busy_until(w, head->peer);
-    int64_t delay = synced > w->g.now ? synced - w->g.now : 0;
-    interception all = {.body = w->changed_body, .delay = delay, .copy_delay = delay};
+    interception all = {.body = w->changed_body};
     if (head->size > 0) {
         memcpy(all.body, body, head->size);
     }
@@ -411,6 +412,64 @@ static void pass_link(transmission *t, const event *head, const void *body,
     }
 }
 
+static ALWAYS_INLINE transmission first_link(world *w, const event *head, uint64_t n)
+{
+    uint32_t from = head->peer, to = w->forwards ? hop_after(w, from, head->node) : head->node;
+    const quality_rule *rule = w->quality_count == 1 ? w->qualities : rule_of(w, from, to);
+    return (transmission){w, rule, NULL, from, to, n};
+}
+
+/* Returns true if the message must wait for a sync, and schedules its departure. That includes a
+ * message that is sent exactly at the end of the sync: it must not overtake those that wait. */
+static NOINLINE bool hold_for_sync(const transmission *t, event head, const void *body,
+                                   const interception *by_drivers)
+{
+    world *w = t->w;
+    int64_t at = disk_busy_until(w, t->from);
+    if (has(t, LINK_FIFO)) { /* messages from before a crash can still wait */
+        pair_state *pair = map_at(&w->pairs, pair_key(t->from, t->to));
+        at = pair->last_departure = at > pair->last_departure ? at : pair->last_departure;
+    }
+    /* A missing link is an error of the running handler. */
+    if (at == 0 || at < w->g.now || link_block(w, t->from, t->to) == REASON_NO_LINK) {
+        return false;
+    }
+    head.kind = EVENT_DEPARTURE | (head.kind & EVENT_FLAGS);
+    head.number = (uint32_t)t->n;
+    held_message *held = map_at(&w->held, pair_key(head.peer, head.number));
+    *held = (held_message){.sent_at = w->g.now,
+                           .n = t->n,
+                           .delay = by_drivers->delay,
+                           .copy_delay = by_drivers->copy_delay,
+                           .drop = by_drivers->drop,
+                           .duplicate = by_drivers->duplicate};
+    event_new(w, at, &head, body, (uint64_t)at); /* equal tie draws keep the order of a pair */
+    return true;
+}
+
+int64_t link_usual_arrival(const world *w, const event *head, int64_t departure)
+{
+    const held_message *held = map_find(&w->held, pair_key(head->peer, head->number));
+    int64_t latency = world_usual_latency(w, head->peer, head->node);
+    return duration_after(duration_after(departure, held->delay), latency);
+}
+
+static void depart(world *w, event head, const void *body)
+{
+    held_message held;
+    ALWAYS(map_take(&w->held, pair_key(head.peer, head.number), &held));
+    const interception by_drivers = {.drop = held.drop,
+                                     .duplicate = held.duplicate,
+                                     .delay = held.delay,
+                                     .copy_delay = held.copy_delay};
+    head.kind = EVENT_MESSAGE | (head.kind & EVENT_FLAGS);
+    transmission t = first_link(w, &head, held.n);
+    pass_link(&t, &head, body, &by_drivers);
+    if (w->duplicates[head.component].number == head.cause) {
+        w->duplicates[head.component].at = held.sent_at;
+    }
+}
+
 /* The path of a message if not all links are the same, or if more than their latency matters. */
 static NOINLINE void send_with_features(world *w, event head, const void *body, uint64_t n)
 {
@@ -422,9 +481,10 @@ static NOINLINE void send_with_features(world *w, event head, const void *body, 
         head.kind |= EVENT_CHANGED;
         body = by_drivers.body;
     }
-    uint32_t from = head.peer, to = w->forwards ? hop_after(w, from, head.node) : head.node;
-    const quality_rule *rule = w->quality_count == 1 ? w->qualities : rule_of(w, from, to);
-    pass_link(&(transmission){w, rule, NULL, from, to, n}, &head, body, &by_drivers);
+    transmission t = first_link(w, &head, n);
+    if (LIKELY(w->disks == NULL) || !hold_for_sync(&t, head, body, &by_drivers)) {
+        pass_link(&t, &head, body, &by_drivers);
+    }
 }
 
 static void relay(world *w, const event *head, const void *body)
@@ -450,6 +510,10 @@ static void relay(world *w, const event *head, const void *body)
 
 void link_continue(world *w, const event *head, const void *body)
 {
+    if ((head->kind & ~EVENT_FLAGS) == EVENT_DEPARTURE) {
+        depart(w, *head, body);
+        return;
+    }
     if ((head->kind & ~EVENT_FLAGS) == EVENT_RELAY && head->position == head->peer) {
         link_lose(w, head, body, REASON_QUEUE, head->full_at,
                   hop_after(w, head->full_at, head->node));

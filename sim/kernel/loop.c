@@ -224,6 +224,7 @@ static NOINLINE void handle_other(world *w, uint32_t slot)
     case EVENT_WAKE:
         handle_wake(w, c, slot);
         break;
+    case EVENT_DEPARTURE:
     case EVENT_DOWNLINK:
     case EVENT_RELAY:
         continue_message(w, slot);

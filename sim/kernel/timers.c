@@ -145,10 +145,11 @@ static void look_at(void *context, const queue_entry *entry)
         return;
     }
     world_outlook *result = &l->result;
-    result->last = entry->at > result->last ? entry->at : result->last;
+    int64_t at = kind == EVENT_DEPARTURE ? link_usual_arrival(l->w, e, entry->at) : entry->at;
+    result->last = at > result->last ? at : result->last;
     if (kind != EVENT_ALARM) {
         result->next = entry->at < result->next ? entry->at : result->next;
-        result->last_step = entry->at > result->last_step ? entry->at : result->last_step;
+        result->last_step = at > result->last_step ? at : result->last_step;
         uint64_t cause = cause_of(l->w, e);
         result->oldest = cause < result->oldest ? cause : result->oldest;
     }
@@ -160,9 +161,8 @@ static void look_at(void *context, const queue_entry *entry)
         const core *c = core_of(l->w, e->node);
         result->has_busy_node |= c->wait_head != SLAB_NONE && c->wait_head != c->wait_tail;
     }
-    bool is_message = kind == EVENT_MESSAGE || kind == EVENT_DOWNLINK || kind == EVENT_RELAY;
-    if (is_message && entry->at > result->last_message) {
-        result->last_message = entry->at;
+    if (event_carries_message(e) && at > result->last_message) {
+        result->last_message = at;
     }
 }
 

@@ -70,6 +70,7 @@ static const char *build(world *w)
         return error;
     }
     rules_init(w);
+    map_init(&w->held, sizeof(held_message));
     map_init(&w->pairs, sizeof(pair_state));
     transmitters_init(w);
     map_init(&w->cuts, sizeof(uint64_t));
@@ -123,6 +124,7 @@ void world_free(world *w)
     }
     rules_free(w);
     map_clear(&w->pairs);
+    map_clear(&w->held);
     map_clear(&w->transmitters);
     map_clear(&w->waiting);
     routes_free(w);

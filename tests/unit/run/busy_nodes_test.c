@@ -44,6 +44,42 @@ Test (busy_nodes, no_message_leaves_before_a_slow_sync_has_ended) {
     expect_last_notes("", SLOW_DISK "at('0ms', request(0, 'PASS'))", "21ms;");
 }
 
+#define SLOW_WRITE SLOW_DISK "at('1ms', request(0, 'WRITE')), "
+
+Test (busy_nodes, a_message_finds_its_link_as_it_is_at_the_end_of_the_sync) {
+    expect_last_notes("", SLOW_WRITE "at('0ms', cut(0, 1, { lasts = '5ms' }))", "22ms;");
+    expect_last_notes("", SLOW_WRITE "at('5ms', set_links({ loss = '100%' }))", "takes 20.0 ms;");
+    expect_last_notes("", SLOW_WRITE "at('5ms', set_links({ latency = '7ms' }))", "28ms;");
+}
+
+Test (busy_nodes, a_message_that_waits_for_a_sync_keeps_its_rules_and_survives_a_crash) {
+    expect_last_notes("", SLOW_WRITE "delay('M', '5ms')", "27ms;");
+    expect_last_notes("", SLOW_WRITE "drop('M')", "takes 20.0 ms;");
+    expect_last_notes("", SLOW_WRITE "at('5ms', crash(0))", "22ms;");
+}
+
+Test (busy_nodes, messages_that_wait_for_a_sync_are_not_overtaken) {
+    static const char *const cases[][2] = {{"", ""},
+                                           {"links = { fifo = true }, shuffle_ties = true,", ""},
+                                           {"links = { fifo = true },",
+                                            "at('2ms', crash(0, { lasts = '1ms' }))"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "local a = algorithm { name = 'a', stable = { k = 0 }, messages = { M = { n = 0 } }, "
+            "requests = { WRITE = {}, SEND = {} }, on_request = { "
+            "WRITE = function(me) me:sync() for n = 1, 4 do me:send(1, 'M', { n = n }) end end, "
+            "SEND = function(me) me:send(1, 'M', { n = 5 }) end }, "
+            "on_message = { M = function(me, m) me:note(tostring(m.n)) end } } "
+            "return scenario { nodes = 2, run = a {}, duration = '1s', %s "
+            "faults = { " SLOW_WRITE "at('5ms', request(0, 'SEND')), %s } }",
+            cases[i][0], cases[i][1]);
+        char *printed = notes_of(text, 0, false);
+        cr_expect(g_str_has_suffix(printed, "1;2;3;4;5;"), "case %zu: %s", i, printed);
+        g_free(printed);
+        g_free(text);
+    }
+}
+
 Test (busy_nodes, only_messages_and_timers_that_are_handled_take_the_service_time) {
     const char *keys = "service_time = '5ms',";
     expect_last_notes(keys,
