@@ -105,8 +105,8 @@ void fault_request(const faults *f, world *w, uint32_t node, const client_reques
     uint32_t number = keep_request(f, &kept);
     uint64_t data = (uint64_t)CLIENT_REQUEST << 2 * ID_BITS | (uint64_t)node << ID_BITS;
     data |= number - 1;
-    if (world_is_paused(w, node) && is_timed(w, r)) {
-        world_waiting_alarm(w, f->driver, node, data, "a request waits for the end of the pause");
+    if (is_timed(w, r)) {
+        world_request_alarm(w, f->driver, node, data);
     } else {
         world_alarm(w, f->driver, world_now(w), node, data);
     }

@@ -205,7 +205,7 @@ void world_post(world *w, uint32_t driver_index, uint64_t data)
     w->posts[w->post_count++] = (post){w->cause, data, driver_index};
 }
 
-void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uint64_t data)
+static uint32_t add_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uint64_t data)
 {
     ALWAYS(driver_index < w->driver_count && w->drivers[driver_index].on_alarm);
     ALWAYS(at >= w->g.now && (node == NOBODY || node < w->node_count));
@@ -217,15 +217,16 @@ void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uin
                .component = (uint8_t)driver_index,
                .generation = node == NOBODY ? 0 : core_of(w, node)->incarnation};
     uint64_t n = (uint64_t)at ^ data * UINT64_C(0x9E3779B97F4A7C15); /* equal for equal alarms */
-    event_new(w, at, &e, &data, n);
+    return event_new(w, at, &e, &data, n);
 }
 
-void world_waiting_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_t data,
-                         const char *note)
+void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uint64_t data)
 {
-    uint64_t cause = w->cause;
-    w->cause = emit(w, RECORD_NOTE, 0, node, NOBODY, NOBODY, cause, note, (uint32_t)strlen(note),
-                    REASON_WAITS);
-    world_alarm(w, driver_index, w->g.now, node, data);
-    w->cause = cause;
+    add_alarm(w, driver_index, at, node, data);
+}
+
+void world_request_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_t data)
+{
+    uint32_t slot = add_alarm(w, driver_index, w->g.now, node, data);
+    event_at(w, slot)->is_request = true;
 }

@@ -177,6 +177,21 @@ static ALWAYS_INLINE bool is_usual_arrival(const world *w, const event *e)
            !(w->blocked | w->is_selective);
 }
 
+/* Records from when a request waits, unless the events before it take no time. */
+COLD static void note_waiting_request(world *w, const core *c, uint32_t slot)
+{
+    const event e = *event_at(w, slot);
+    if (!(c->flags & (CORE_PAUSED | CORE_SLOW)) && disk_sync_time(w, e.node) == 0 &&
+        disk_busy_until(w, e.node) <= w->g.now) {
+        return;
+    }
+    const char *text = c->flags & CORE_PAUSED ? "a request waits for the end of the pause"
+                                              : "a request waits because the node is busy";
+    w->cause = emit(w, RECORD_NOTE, 0, e.node, NOBODY, NOBODY, e.cause, text,
+                    (uint32_t)strlen(text), REASON_WAITS);
+    event_at(w, slot)->cause = w->cause;
+}
+
 static void alarm(world *w, uint32_t slot)
 {
     const event *e = event_at(w, slot);
@@ -189,8 +204,12 @@ static void alarm(world *w, uint32_t slot)
         event_drop(w, slot);
     } else if ((c->flags & CORE_PAUSED) ||
                (c->flags & (CORE_WAITING | CORE_SLOW)) == CORE_WAITING || wait_has_alarm(w, c)) {
+        uint32_t node = e->node; /* a record can move the events */
+        if (e->is_request) {
+            note_waiting_request(w, c, slot);
+        }
         c->flags |= CORE_ALARMS;
-        wait_add(w, c, e->node, slot); /* after the events that already wait */
+        wait_add(w, c, node, slot); /* after the events that already wait */
     } else {
         handle_alarm(w, slot);
     }

@@ -420,9 +420,9 @@ void world_process(world *w, uint32_t node, process_step step, uint64_t cause, c
 /* Calls on_alarm(node, data) at simulated time `at`. An alarm of a node is dropped if the node
  * crashes, and waits while the node is paused. With NOBODY it always arrives. */
 void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uint64_t data);
-/* The same for an alarm that is due now at a paused node. Its cause is a note with REASON_WAITS. */
-void world_waiting_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_t data,
-                         const char *note);
+/* The same for an alarm that is due now and makes a request. If it must wait because the node is
+ * paused or busy, a note with REASON_WAITS becomes its cause. */
+void world_request_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_t data);
 /* Calls visit() for each pending alarm of a driver, in no particular order. */
 typedef void (*alarm_visitor)(void *context, int64_t at, uint32_t node, uint64_t data);
 void world_each_alarm(const world *w, uint32_t driver_index, alarm_visitor visit, void *context);

@@ -1,5 +1,5 @@
-/* A request() at a paused node reaches its component when the pause ends, but its time begins
- * earlier: with a note (REASON_WAITS), which is the cause of the REQUEST. */
+/* A request() at a paused or busy node reaches its component when the node continues, but its time
+ * begins earlier: with a note (REASON_WAITS), which is the cause of the REQUEST. */
 #ifndef DASIM_OBSERVE_PAUSED_REQUESTS_H
 #define DASIM_OBSERVE_PAUSED_REQUESTS_H
 

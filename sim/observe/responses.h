@@ -1,7 +1,7 @@
 /*
  * The response time of a service: from a request to the indication that answers it (`answers` in
  * the declaration of the algorithm), on the same node, from records alone. If the request has
- * waited at a paused node, it begins with the note that says so (REASON_WAITS).
+ * waited at a paused or busy node, it begins with the note that says so (REASON_WAITS).
  *
  * A node can have several requests of one kind in progress, and some of them may never be answered.
  * An answer belongs to the request that led to it. If that cannot be seen, because the algorithm

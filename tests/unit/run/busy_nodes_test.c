@@ -117,3 +117,26 @@ Test (busy_nodes, the_sync_of_one_component_does_not_hide_that_another_one_has_n
 Test (busy_nodes, a_rare_failure_of_a_disk_is_not_rounded) {
     expect_last_notes("", "at('0ms', disk(0, { fails = '500ppb' }))", "500 ppb of all syncs fail;");
 }
+
+/* The plan makes three requests. The node answers each one and then syncs. */
+static void expect_longest_response(const char *plan, int64_t expected_ms)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', requests = { GO = {} }, indications = { DONE = {} }, "
+        "answers = { GO = 'DONE' }, stable = { k = 0 }, "
+        "on_request = { GO = function(me) me:indicate('DONE') me:sync() end } } "
+        "local go = request(0, 'GO') "
+        "return scenario { nodes = 1, run = a {}, duration = '1s', faults = { %s } }",
+        plan);
+    outcome o = perform(text, 1, &(run_options){.restore_after = 3});
+    cr_expect_eq(histogram_count(o.result->metrics->response), 3, "%s", plan);
+    cr_expect_eq(histogram_max(o.result->metrics->response), expected_ms * 1000000, "%s", plan);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (busy_nodes, the_response_time_includes_the_wait_for_the_node) {
+    expect_longest_response(SLOW_DISK "every('1ms', go, { times = 3 })", 38);
+    expect_longest_response(SLOW_DISK "at('1ms', go, go, go)", 40);
+    expect_longest_response("at('1ms', go, go, go, pause(0, { lasts = '7ms' }))", 7);
+}
