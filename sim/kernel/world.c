@@ -412,6 +412,7 @@ size_t world_bytes(const world *w)
     bytes += queue_bytes(w->pending) + (size_t)w->events.capacity * (w->events.stride + 4u);
     bytes += (size_t)w->long_bodies.capacity * (w->long_bodies.stride + 4u);
     bytes += (size_t)w->pairs.capacity * w->pairs.stride;
+    bytes += (size_t)w->held.capacity * w->held.stride;
     bytes += w->neighbours ? (w->node_count + 2u + w->neighbour_first[w->node_count]) * 4u : 0;
     return bytes;
 }
