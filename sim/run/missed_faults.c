@@ -91,7 +91,7 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
         append_grouped(text, missed->requests - missed->made);
         g_string_append(text, " of its ");
         append_grouped(text, missed->requests);
-        g_string_append(text, " requests, the node was down or stayed paused");
+        g_string_append(text, " requests, the node was down, or stayed paused or busy");
         break;
     case EFFECT_REPLACED:
         g_string_append(text, ": another crash() of the node replaced it while it waited");
