@@ -243,6 +243,15 @@ static int read_raw(lua_State *lua)
     return safe_call_wrapped(lua);
 }
 
+/* See SANDBOX_CHECK_IPAIRS. */
+static int checked_ipairs(lua_State *lua)
+{
+    luaL_checkany(lua, 1);
+    luaL_callmeta(lua, 1, SANDBOX_CHECK_IPAIRS);
+    lua_settop(lua, 1);
+    return safe_call_wrapped(lua);
+}
+
 void safe_base_open(lua_State *lua)
 {
     static const char *const harmless[] = {"assert",       "error",    "getmetatable",
@@ -260,6 +269,7 @@ void safe_base_open(lua_State *lua)
                                         {"rawlen", read_raw},
                                         {"setmetatable", set_metatable},
                                         {"tonumber", to_number},
+                                        {"ipairs", checked_ipairs},
                                         {"getmetatable", constant_get_metatable},
                                         {NULL, NULL}};
     /* luaopen_base() fills the table of globals, so this function replaces that table at its end.

@@ -91,6 +91,10 @@ static int me_get(lua_State *L)
                 "continue in the handler of the answer",
                 name);
     }
+    if (type == LUA_TNIL && strcmp(name, "now") == 0) {
+        fail_at(L, line_of_caller(L),
+                "me:now(): a node knows only its local time; write me:clock()");
+    }
     if (type == LUA_TNIL) {
         fail_field(L, lua_upvalueindex(1), "is not a field of `me`: declare it in state = { ... }");
     }

@@ -1,6 +1,7 @@
 /* Declared fields as the functions for property(), on() and call() see them. */
 #include "sandbox/sandbox.h"
 #include "script/script.h"
+#include "script/view.h"
 
 #include <string.h>
 
@@ -74,6 +75,9 @@ static void values_push(lua_State *L, const dasim_field *field, const void *bloc
         field_push(L, field, field_value(block, field, offset, first + i));
         lua_rawseti(L, -2, (lua_Integer)i + base);
     }
+    if (base == 0) {
+        value_mark_from_zero(L);
+    }
 }
 
 void field_push_all(lua_State *L, const world_config *config, const dasim_field *fields,
@@ -85,6 +89,7 @@ void field_push_all(lua_State *L, const world_config *config, const dasim_field 
     uint32_t count = field_present(block, size, fields, which, nodes, resources);
     if (field->count == DASIM_PER_RESOURCE_AND_NODE) {
         lua_createtable(L, (int)resources, 0);
+        value_mark_from_zero(L);
         for (uint32_t i = 0; i < count / nodes; i++) {
             values_push(L, field, block, offset, i * nodes, nodes, 0);
             lua_rawseti(L, -2, i);

@@ -65,6 +65,9 @@ static const char *hint_for_foreign_name(const char *name)
         {"null", "nil"},
         {"NULL", "nil"},
         {"len", "#list"},
+        {"min", "math.min(a, b), or a time such as \"2min\""},
+        {"max", "math.max(a, b)"},
+        {"abs", "math.abs(x)"},
         {"range", "for i = 1, 3 do ... end"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(forms); i++) {

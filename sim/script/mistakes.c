@@ -87,8 +87,9 @@ static void on_fact(void *context, const fact *f)
     lua_State *L = context;
     if (f->kind == FACT_DISCARDS && action_is_name(f->name)) {
         fail_at(L, f->line,
-                "%s() alone does nothing, because its result is an action; in a function write "
-                "act(%s(...)), otherwise put it into faults = { at(\"1s\", %s(...)) }",
+                "%s() alone does nothing, because its result is an action; in a process or in a "
+                "function for on() or call() write act(%s(...)), otherwise put it into faults = { "
+                "at(\"1s\", %s(...)) }",
                 f->name, f->name, f->name);
     }
     if (f->kind == FACT_DISCARDS && is_in(fault_functions, f->name)) {

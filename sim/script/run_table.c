@@ -10,6 +10,7 @@
 #include "sandbox/sandbox.h"
 #include "script/history.h"
 #include "script/script.h"
+#include "script/view.h"
 
 #include "base/duration.h"
 
@@ -372,12 +373,22 @@ const operation_entry *run_record(lua_State *L, int index)
     return is ? history_at(script_of(L)->history, part_at(L, index).index) : NULL;
 }
 
+static int check_ipairs(lua_State *L)
+{
+    judging(L);
+    return part_at(L, 1).kind == PART_NODES ? value_refuse_ipairs(L) : 0;
+}
+
 /* All light userdata have the same metatable. Scripts have no others. */
 void run_open(lua_State *L)
 {
-    static const luaL_Reg methods[] = {{"__index", get},        {"__newindex", set},
-                                       {"__len", length},       {"__pairs", entries},
-                                       {"__tostring", as_text}, {NULL, NULL}};
+    static const luaL_Reg methods[] = {{"__index", get},
+                                       {"__newindex", set},
+                                       {"__len", length},
+                                       {"__pairs", entries},
+                                       {"__tostring", as_text},
+                                       {SANDBOX_CHECK_IPAIRS, check_ipairs},
+                                       {NULL, NULL}};
     run_push(L);
     lua_newtable(L);
     luaL_setfuncs(L, methods, 0);

@@ -24,6 +24,14 @@ script *script_of(lua_State *L)
 
 void only_in_file(lua_State *L, const char *function)
 {
+    if (script_of(L)->running && strcmp(function, "wait") == 0) {
+        fail_at(L, line_of_caller(L),
+                "wait() is not for processes; write p:sleep(\"5ms\"), or p:wait(semaphore)");
+    }
+    char hint[96];
+    if (script_of(L)->running && did_you_mean_method(function, hint)[0]) {
+        fail_at(L, line_of_caller(L), "%s() needs a process%s", function, hint);
+    }
     if (script_of(L)->loaded) {
         fail_at(L, line_of_caller(L),
                 "%s() cannot be called during the run; call it outside of the functions for on(), "

@@ -38,6 +38,28 @@ static void push_record(lua_State *L, const shape *s, const unsigned char *bytes
     lua_setmetatable(L, -2);
 }
 
+int value_refuse_ipairs(lua_State *L)
+{
+    fail_at(L, line_of_caller(L),
+            "ipairs() begins at 1, but nodes and resources are numbered from 0; write pairs()");
+}
+
+void value_mark_from_zero(lua_State *L)
+{
+    static char key;
+    luaL_checkstack(L, 3, "value");
+    if (lua_rawgetp(L, LUA_REGISTRYINDEX, &key) != LUA_TTABLE) {
+        lua_pop(L, 1);
+        lua_newtable(L);
+        lua_pushcfunction(L, value_refuse_ipairs);
+        lua_setfield(L, -2, SANDBOX_CHECK_IPAIRS);
+        sandbox_protect(L);
+        lua_pushvalue(L, -1);
+        lua_rawsetp(L, LUA_REGISTRYINDEX, &key);
+    }
+    lua_setmetatable(L, -2);
+}
+
 void value_push_copy(lua_State *L, const shape *s, const unsigned char *bytes, uint32_t at)
 {
     sandbox_charge(L, 2);
@@ -56,5 +78,8 @@ void value_push_copy(lua_State *L, const shape *s, const unsigned char *bytes, u
     for (uint32_t i = 0; i < count; i++) {
         value_push_copy(L, s->parts, bytes, at * s->count + i);
         lua_rawseti(L, -2, (lua_Integer)i + is_list);
+    }
+    if (!is_list) {
+        value_mark_from_zero(L);
     }
 }
