@@ -53,8 +53,8 @@ Test (busy_nodes, a_message_finds_its_link_as_it_is_at_the_end_of_the_sync) {
 }
 
 Test (busy_nodes, a_message_that_waits_for_a_sync_keeps_its_rules_and_survives_a_crash) {
-    expect_last_notes("", SLOW_WRITE "delay('M', '5ms')", "27ms;");
-    expect_last_notes("", SLOW_WRITE "drop('M')", "takes 20.0 ms;");
+    expect_last_notes("", SLOW_WRITE "delay('M', nth(1), '5ms')", "27ms;");
+    expect_last_notes("", SLOW_WRITE "drop('M', nth(1))", "takes 20.0 ms;");
     expect_last_notes("", SLOW_WRITE "at('5ms', crash(0))", "22ms;");
 }
 
