@@ -1,17 +1,20 @@
 #include "observe/fault_hits.h"
 
+#include "observe/intervals.h"
 #include "observe/names.h"
-#include "plugin/plugin.h"
 
 #include <string.h>
 
 struct fault_hits {
-    GTree *counts;  /* "crash/holding" -> count */
-    uint8_t *state; /* of the client, by node */
-    uint32_t lock;  /* component; STACK_MAX: none */
+    GTree *counts; /* "crash/holding" -> count */
+    intervals *intervals;
 };
 
-enum { IDLE, WAITING, HOLDING };
+static void ignore_interval(void *self, const interval *ended)
+{
+    (void)self;
+    (void)ended;
+}
 
 static int compare(gconstpointer a, gconstpointer b, gpointer unused)
 {
@@ -23,8 +26,7 @@ fault_hits *fault_hits_new(const world *w)
 {
     fault_hits *h = g_new0(fault_hits, 1);
     h->counts = g_tree_new_full(compare, NULL, g_free, NULL);
-    h->state = g_new0(uint8_t, world_nodes(w));
-    h->lock = world_component(w, DASIM_MUTEX);
+    h->intervals = intervals_new(w, ignore_interval, NULL);
     return h;
 }
 
@@ -32,20 +34,38 @@ void fault_hits_free(fault_hits *h)
 {
     if (h) {
         g_tree_destroy(h->counts);
-        g_free(h->state);
+        intervals_free(h->intervals);
         g_free(h);
     }
 }
 
-static void hit(fault_hits *h, const world *w, const char *kind, uint32_t node)
+/* Of the node that the fault hits, immediately before this record. */
+static const char *state_before(const fault_hits *h, const world *w, const record *r)
 {
-    static const char *const words[] = {"idle", "waiting", "holding"};
-    const char *state = "links";
-    if (node != NOBODY) {
-        const char *role = node_role(w, node);
-        state = role ? role : words[h->state[node]];
+    uint32_t node = r->kind == RECORD_LOST ? r->peer : r->node;
+    if (node == NOBODY) {
+        return "links";
     }
-    char *key = g_strdup_printf("%s/%s", kind, state);
+    if (r->reason == REASON_DOWN || intervals_is_open(h->intervals, INTERVAL_CRASHED, node)) {
+        return "down";
+    }
+    const char *role = node_role(w, node);
+    if (role) {
+        return role;
+    }
+    if (intervals_is_open(h->intervals, INTERVAL_HOLDING, node)) {
+        return "holding";
+    }
+    bool waits = intervals_is_open(h->intervals, INTERVAL_WAITING, node) ||
+                 intervals_is_open(h->intervals, INTERVAL_ACCESSING, node) ||
+                 intervals_is_open(h->intervals, INTERVAL_CALLING, node) ||
+                 intervals_is_open(h->intervals, INTERVAL_ASKING, node);
+    return waits ? "waiting" : "idle";
+}
+
+static void hit(fault_hits *h, const world *w, const char *kind, const record *r)
+{
+    char *key = g_strdup_printf("%s/%s", kind, state_before(h, w, r));
     gsize count = GPOINTER_TO_SIZE(g_tree_lookup(h->counts, key));
     g_tree_insert(h->counts, key, GSIZE_TO_POINTER(count + 1));
 }
@@ -54,7 +74,7 @@ static void hit(fault_hits *h, const world *w, const char *kind, uint32_t node)
 static void hit_by_loss(fault_hits *h, const world *w, const record *r)
 {
     char *kind = g_strdup_printf("lost message (%s)", record_reason_name(r->reason));
-    hit(h, w, kind, r->peer);
+    hit(h, w, kind, r);
     g_free(kind);
 }
 
@@ -72,34 +92,24 @@ static bool is_regular(const clock_config *c, int64_t at)
                       (c->sync_every > 0 && at % c->sync_every == 0));
 }
 
-static void follow(fault_hits *h, const record *r)
-{
-    if (r->component == h->lock && r->kind == RECORD_REQUEST) {
-        h->state[r->node] = request_acquires(r->type) ? WAITING : IDLE;
-    } else if (r->component == h->lock && r->kind == RECORD_INDICATION) {
-        h->state[r->node] = r->type == DASIM_GRANTED ? HOLDING : IDLE;
-    }
-}
-
 static void on_record(void *self, const world *w, const record *r)
 {
     fault_hits *h = self;
     switch (r->kind) {
     case RECORD_CRASH:
-        hit(h, w, "crash", r->node);
-        h->state[r->node] = IDLE;
+        hit(h, w, "crash", r);
         break;
     case RECORD_PAUSE:
-        hit(h, w, "pause", r->node);
+        hit(h, w, "pause", r);
         break;
     case RECORD_SLOW:
         if (begins_slow(r)) {
-            hit(h, w, "slow", r->node);
+            hit(h, w, "slow", r);
         }
         break;
     case RECORD_CLOCK:
         if (!is_regular(&world_config_of(w)->clocks, r->at)) {
-            hit(h, w, "drift", r->node);
+            hit(h, w, "drift", r);
         }
         break;
     case RECORD_LOST:
@@ -109,11 +119,12 @@ static void on_record(void *self, const world *w, const record *r)
         if (r->reason == REASON_HEAL || r->reason == REASON_JOIN || r->reason == REASON_MEND) {
             break;
         }
-        hit(h, w, record_reason_name(r->reason), r->node);
+        hit(h, w, record_reason_name(r->reason), r);
         break;
     default:
-        follow(h, r);
+        break;
     }
+    intervals_record(h->intervals, r);
 }
 
 observer fault_hits_observer(fault_hits *h)

@@ -3,8 +3,9 @@
  * random search that never crashes a holder, for example, has tested little.
  *
  * The state is the role that the algorithm gives to the node (leader, coordinator, token_holder).
- * Without a role, it is the state of the client: "holding", "waiting" or "idle". For a lost
- * message, the node is the receiver. Faults of all links have the state "links".
+ * Without a role, it is "holding" if a client of the node holds a resource, else "waiting" if one
+ * waits for any service, else "idle". A node that does not run is "down". For a lost message, the
+ * node is the receiver. Faults of all links have the state "links".
  */
 #ifndef DASIM_OBSERVE_FAULT_HITS_H
 #define DASIM_OBSERVE_FAULT_HITS_H

@@ -18,10 +18,11 @@ struct intervals {
     uint32_t lock, memory, election; /* components; STACK_MAX: none */
     bool is_channel[STACK_MAX];      /* several can answer the calls of processes */
     uint32_t nodes, resources;
-    const world *world;
-    bool *has_started;        /* by node */
+    const dasim_algorithm *heard[STACK_MAX]; /* NULL: clients do not use the component */
+    bool *has_started;                       /* by node */
     bool has_boots;           /* the records begin with a BOOT, as those of a whole run do */
     map open[INTERVAL_KINDS]; /* key_of() -> interval */
+    uint32_t *open_counts;    /* [kind][node] */
     map shared;               /* the keys are the nodes whose processes are clients of their own */
     map reads; /* the keys are those of request_key(), if the last request only reads */
 };
@@ -64,6 +65,27 @@ int interval_compare(const void *a, const void *b)
 
 /* ---------------------------------------------------------------------------- open and close */
 
+/* A cut can have the node NOBODY. Such intervals are counted after those of the last node. */
+static inline uint32_t *open_count(const intervals *x, interval_kind kind, uint32_t node)
+{
+    return &x->open_counts[kind * ((size_t)x->nodes + 1) + MIN(node, x->nodes)];
+}
+
+bool intervals_is_open(const intervals *x, interval_kind kind, uint32_t node)
+{
+    return *open_count(x, kind, node) > 0;
+}
+
+/* Removes the interval with the key of `like`, without a report; false: it is not open. */
+static inline bool take(intervals *x, interval like, interval *found)
+{
+    bool was_open = map_take(&x->open[like.kind], key_of(&like), found);
+    if (was_open) {
+        *open_count(x, found->kind, found->node) -= 1;
+    }
+    return was_open;
+}
+
 /* Does nothing if the interval is open already. */
 static inline void open(intervals *x, interval begun, const record *r)
 {
@@ -72,6 +94,7 @@ static inline void open(intervals *x, interval begun, const record *r)
         *kept = begun;
         kept->from = r->at;
         kept->first = r->number;
+        *open_count(x, begun.kind, begun.node) += 1;
     }
 }
 
@@ -88,7 +111,7 @@ static void report(const intervals *x, interval *ended, int64_t at, uint64_t las
 static inline bool close_one(intervals *x, interval like, const record *r)
 {
     interval found;
-    bool was_open = map_take(&x->open[like.kind], key_of(&like), &found);
+    bool was_open = take(x, like, &found);
     if (was_open) {
         report(x, &found, r->at, r->number);
     }
@@ -136,7 +159,7 @@ static void close_all(intervals *x, uint32_t kinds, uint32_t node, int64_t at, u
     GArray *closed = select_open(x, kinds, node);
     for (guint i = 0; i < closed->len; i++) {
         interval *each = &g_array_index(closed, interval, i);
-        map_take(&x->open[each->kind], key_of(each), NULL);
+        take(x, *each, each);
         report(x, each, at, last);
     }
     g_array_free(closed, TRUE);
@@ -246,8 +269,8 @@ static void on_client(intervals *x, const record *r)
         hold(x, r, body->client, body->resource);
         break;
     case CLIENT_REFUSES: { /* the grant is no entry */
-        interval holding = of_lock(INTERVAL_HOLDING, r->node, body->client, body->resource);
-        map_take(&x->open[INTERVAL_HOLDING], key_of(&holding), NULL);
+        interval refused;
+        take(x, of_lock(INTERVAL_HOLDING, r->node, body->client, body->resource), &refused);
         break;
     }
     default:
@@ -300,10 +323,10 @@ static void on_leader(intervals *x, const record *r)
 /* An operation that the algorithm declares itself. */
 static void on_declared(intervals *x, const record *r)
 {
-    const dasim_algorithm *a = world_config_of(x->world)->stack[r->component].algorithm;
+    const dasim_algorithm *a = x->heard[r->component];
     interval of = {.kind = INTERVAL_ASKING, .node = r->node, .peer = r->component, .client = -1};
-    const dasim_message *o = operation_of(a, r->kind == RECORD_REQUEST, r->type);
-    if (o == NULL || !world_is_heard(x->world, r->component)) {
+    const dasim_message *o = a ? operation_of(a, r->kind == RECORD_REQUEST, r->type) : NULL;
+    if (o == NULL) {
         return;
     }
     if (r->kind == RECORD_REQUEST && operation_answers(a, r->type) > 0) {
@@ -444,14 +467,13 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
     x->lock = world_component(w, DASIM_MUTEX);
     x->memory = world_component(w, DASIM_MEMORY);
     for (uint32_t i = 0; i < world_config_of(w)->stack_size && i < STACK_MAX; i++) {
-        x->is_channel[i] =
-            world_is_heard(w, i) &&
-            algorithm_provides(world_config_of(w)->stack[i].algorithm, DASIM_CHANNEL);
+        x->heard[i] = world_is_heard(w, i) ? world_config_of(w)->stack[i].algorithm : NULL;
+        x->is_channel[i] = x->heard[i] && algorithm_provides(x->heard[i], DASIM_CHANNEL);
     }
     x->election = world_component(w, DASIM_ELECTION);
-    x->world = w;
     x->nodes = world_nodes(w);
     x->has_started = g_new0(bool, x->nodes);
+    x->open_counts = g_new0(uint32_t, INTERVAL_KINDS * ((size_t)x->nodes + 1));
     x->resources = world_config_of(w)->resources;
     for (int kind = 0; kind < INTERVAL_KINDS; kind++) {
         map_init(&x->open[kind], sizeof(interval));
@@ -470,6 +492,7 @@ void intervals_free(intervals *x)
         map_clear(&x->shared);
         map_clear(&x->reads);
         g_free(x->has_started);
+        g_free(x->open_counts);
         g_free(x);
     }
 }

@@ -49,6 +49,8 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
                          void *self);
 void intervals_free(intervals *x); /* NULL is allowed */
 void intervals_record(intervals *x, const record *r);
+/* Does the node have an open interval of this kind? Never true for INTERVAL_UNSTARTED. */
+bool intervals_is_open(const intervals *x, interval_kind kind, uint32_t node);
 /* Reports all open intervals as if the run ended at time `at`, but leaves them open.
  * INTERVAL_UNSTARTED is not among them. */
 void intervals_report_open(const intervals *x, int64_t at);
