@@ -45,6 +45,7 @@ static void *make(const property *p, const world *w)
     }
     self->pending = g_new0(pending_request, (gsize)self->nodes * self->kinds);
     self->setbacks = setbacks_new(w, NULL);
+    setbacks_prefer_own_losses(self->setbacks);
     return self;
 }
 

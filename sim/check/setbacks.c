@@ -26,6 +26,7 @@ typedef struct losses {
 struct setbacks {
     uint32_t components; /* bits */
     bool is_separate;    /* see setbacks_separate() */
+    bool prefers_own;    /* see setbacks_prefer_own_losses() */
     uint64_t served;     /* the latest beginning of a request that was served */
     map lost;            /* way of a message -> losses */
     map last_lost;       /* receiver and component -> record, even if later messages have arrived */
@@ -64,6 +65,11 @@ setbacks *setbacks_new(const world *w, const char *service)
 void setbacks_separate(setbacks *s)
 {
     s->is_separate = true;
+}
+
+void setbacks_prefer_own_losses(setbacks *s)
+{
+    s->prefers_own = true;
 }
 
 void setbacks_free(setbacks *s)
@@ -239,6 +245,17 @@ static void consider_lost(void *context, uint64_t way, int64_t unused)
     }
 }
 
+static void consider_own(void *context, uint64_t way, int64_t unused)
+{
+    (void)unused;
+    search *s = context;
+    const losses *all = map_find(&s->of->lost, way);
+    const lost_message *lost = all->first.request.record == s->since ? &all->first : &all->last;
+    if (lost->request.record == s->since && lost->request.node == s->node) {
+        consider(s, &lost->record);
+    }
+}
+
 static record first_after(const setbacks *s, uint32_t node, uint32_t ignored, uint64_t since)
 {
     search found = {.of = s, .node = node, .ignored = ignored, .since = since};
@@ -411,6 +428,14 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, 
 {
     bool is_earlier;
     record r = find(s, node, 0, *since, &is_earlier);
+    if (s->prefers_own && r.kind == RECORD_LOST) {
+        search own = {.of = s, .node = node, .since = *since};
+        map_each(&s->lost, consider_own, &own);
+        if (own.first.number > 0) {
+            r = own.first;
+            is_earlier = false;
+        }
+    }
     if (!is_lasting(w, &r)) {
         record overdue = followups_overdue(s->followups, world_now(w), s->is_paused);
         prepend_lasting(s, w, *since, text);

@@ -50,6 +50,10 @@ void setbacks_date(setbacks *s, uint32_t node, uint32_t components, moment_of_ru
  * later one of the same type does not help. To be called before the first record. */
 void setbacks_separate(setbacks *s);
 
+/* For services whose requests seldom depend on each other, unlike those of a lock. If the first
+ * fault is a lost message, one that follows from the request that waits is the better answer. */
+void setbacks_prefer_own_losses(setbacks *s);
+
 /* For what happens at most once, such as a decision: `node` has not done it, and nothing has
  * changed since *since. A message to this node that was lost after the record `own` is the answer.
  * If there is none, it is the first crash, lasting pause or lost message after *since, of a node
