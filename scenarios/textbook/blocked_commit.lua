@@ -6,8 +6,11 @@
 -- has received it (`ask = true`). Gray, 1978.
 local dies = param("dies", "before", "before the DECISION, after_one of them, or never")
 local ask = param("ask", false, "a node without a decision asks the others after 4s")
+local nodes = param("nodes", 4)
 assert(dies == "before" or dies == "after_one" or dies == "never",
        "dies must be before, after_one or never")
+local min_nodes = dies == "after_one" and 3 or 2
+assert(nodes >= min_nodes, "nodes must be at least " .. min_nodes .. " with dies = " .. dies)
 
 local function decide(me, commit)
   if me.phase ~= "committed" and me.phase ~= "aborted" then
@@ -68,10 +71,10 @@ end)
 local faults = { at(0, request(0, "BEGIN")) }
 if dies == "before" then faults[2] = at("1500ms", crash(0)) end
 if dies == "after_one" then
-  faults[2] = when("VOTE", nth(param("nodes", 4) - 2), crash(0, { after_sends = 1 }))
+  faults[2] = when("VOTE", nth(nodes - 2), crash(0, { after_sends = 1 }))
 end
 return scenario {
-  nodes = param("nodes", 4), duration = "60s", run = two_phase {}, links = { latency = "1s" },
+  nodes = nodes, duration = "60s", run = two_phase {}, links = { latency = "1s" },
   faults = faults,
   expect = {
     agreement = "holds",

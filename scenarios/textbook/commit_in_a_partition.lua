@@ -8,6 +8,8 @@ local fault = param("fault", "partition", "partition, crash, or none")
 local nodes = param("nodes", 4)
 assert(fault == "partition" or fault == "crash" or fault == "none",
        "fault must be partition, crash or none")
+local min_nodes = ({ partition = 4, crash = 3, none = 2 })[fault]
+assert(nodes >= min_nodes, "nodes must be at least " .. min_nodes .. " with fault = " .. fault)
 
 local function decide(me, commit)
   if me.phase == "committed" or me.phase == "aborted" then return end

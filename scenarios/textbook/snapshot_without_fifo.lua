@@ -6,6 +6,7 @@
 -- Lamport, 1985.
 local fifo = param("fifo", false, "messages between two nodes arrive in the order of sending")
 local nodes = param("nodes", 3)
+assert(nodes >= 3, "nodes must be at least 3")
 
 local function record(me)
   if me.recorded then return end

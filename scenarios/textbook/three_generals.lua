@@ -5,6 +5,7 @@
 -- changes what lieutenant 2 says to lieutenant 1 on its way. With three generals, 1 cannot know who
 -- lies; with four he can. Lamport, Shostak and Pease, 1982, algorithm OM(1).
 local nodes = param("nodes", 3, "generals, the commander included")
+assert(nodes >= 3, "nodes must be at least 3")
 
 local oral_messages = algorithm {
   name = "oral_messages", provides = "consensus",

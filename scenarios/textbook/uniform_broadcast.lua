@@ -56,6 +56,7 @@ end)
 local nodes = param("nodes", 5)
 local faults = { at(0, request(0, "BROADCAST", { value = 7 })) }
 if die then
+  assert(nodes >= 2, "nodes must be at least 2 with die = true")
   faults = {
     faults[1], drop("DATA", each(), { from = 1 }), drop("DATA", nth(2, nodes), { from = 0 }),
     when("DATA", crash(0), crash(1)),
