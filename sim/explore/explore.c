@@ -405,21 +405,24 @@ static bool search_with(exploration *x, times_allowed allowed, GError **error)
     return finish_search(x, error);
 }
 
-/* The search has allowed a little more than can happen. Is the violation among what can? */
+/* The search has allowed a little more than can happen. Is the violation among what can? If that
+ * stays open, so does the result: a search with fewer times says nothing about all runs. */
 static bool check_violation(exploration *x, GError **error)
 {
     const char *excess = times_excess(&x->times, x->clients);
     while (excess && explore_verdict_of(x) == EXPLORE_VIOLATED) {
         times_allowed last = times_have_base(&x->times) ? LONGEST_BASE : SHORTEST_BASE;
+        bool is_cut = false;
         for (times_allowed i = SHORTEST_BASE; i <= last; i++) {
             if (!search_with(x, i, error)) {
                 return false;
             }
-            if (x->result.end != SEARCH_COMPLETE) {
+            if (explore_verdict_of(x) == EXPLORE_VIOLATED) {
                 return true;
             }
+            is_cut |= x->result.end != SEARCH_COMPLETE;
         }
-        if (!times_refine(&x->times)) {
+        if (is_cut || !times_refine(&x->times)) {
             g_strlcpy(x->doubt, excess, sizeof x->doubt);
         } else if (!search_with(x, ALLOWS_MORE, error)) {
             return false;
@@ -467,6 +470,9 @@ static bool search_lock(exploration *x, lock_search *l, GError **error)
 static bool search_locks(exploration *x, GError **error)
 {
     bool fine = true;
+    if (x->result.has_extra_grants || !x->first.has_run) {
+        properties_find_of_lock(x, true);
+    }
     for (int i = 0; i < LOCK_SEARCHES && fine; i++) {
         lock_search *l = &x->of_lock[i];
         if ((l->judge || l->follows) && x->about == &x->first &&

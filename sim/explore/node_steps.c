@@ -36,7 +36,10 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
         uint32_t held = s->client.held;
         client_hear_lock(&s->client, node_steps_program(s), op, lock->resource);
         client_note_stray_grant(&s->client, op, lock->resource, held);
-        if (op == DASIM_LOST && s->client.held != held && node_steps_program(s)->reacts_to_loss) {
+        bool has_lost = op == DASIM_LOST && s->client.held != held;
+        s->has_extra_grants |= (has_lost && node_steps_program(s)->has_entries) ||
+                               (op == DASIM_GRANTED && s->client.held == held);
+        if (has_lost && node_steps_program(s)->reacts_to_loss) {
             node_steps_refuse(s, STEP_LOSES);
         }
         if (op == DASIM_GRANTED && s->client.held != held && lock->fencing != 0 &&
@@ -461,6 +464,11 @@ uint32_t node_steps_timer(node_steps *s, uint32_t node, uint32_t timer)
     int64_t left =
         world_is_up(s->world, s->client.id) ? steps_timer_left(s->world, s->client.id, timer) : -1;
     return left < 0 ? UINT32_MAX : left == 0 ? 0 : (uint32_t)(left / s->times.tick);
+}
+
+bool node_steps_have_extra_grants(const node_steps *s)
+{
+    return s->has_extra_grants;
 }
 
 step_problem node_steps_problem(const node_steps *s, int64_t *need, const char **text)

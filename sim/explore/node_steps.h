@@ -244,6 +244,10 @@ typedef enum step_problem {
 /* Why a step is not possible. `need`: see STEP_NEEDS_TICK; `text`: where the time is stored. */
 step_problem node_steps_problem(const node_steps *s, int64_t *need, const char **text);
 
+/* Can a client get more grants than it has entries? It has begun an entry again after it lost a
+ * resource, or has got a grant without a request. */
+bool node_steps_have_extra_grants(const node_steps *s);
+
 /* Returns false if the steps until now cannot form a part of a run that repeats, provided that no
  * time passes, and that a message arrives as it was sent, and only once unless a fault copies it.
  * It returns true after it has looked at `effort` steps without an answer. */

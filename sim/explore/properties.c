@@ -91,11 +91,17 @@ void properties_find(exploration *x)
     x->options.follows = follows & FOLLOW_PAGES;
     x->of_lock[0].follows = follows & FOLLOW_TOKENS;
     x->of_lock[1].follows = follows & FOLLOW_REQUESTS;
+    properties_find_of_lock(x, false);
+}
+
+void properties_find_of_lock(exploration *x, bool has_extra_grants)
+{
     if (x->client_kind == CLIENTS_OF_LOCK) {
         GPtrArray *others = g_ptr_array_copy(x->expected, NULL, NULL);
-        if (!can_bypass(x)) {
+        if (!has_extra_grants && !can_bypass(x)) {
             g_ptr_array_remove(others, (gpointer)(uintptr_t)&bounded_bypass);
         }
+        judge_free(x->of_lock[2].judge);
         x->of_lock[2].judge = judge_new_of_lock(x->scenario, others);
         g_ptr_array_free(others, TRUE);
     }
@@ -108,7 +114,8 @@ const search_extent *explore_extent(const exploration *x, const property *p)
                     judge_contains(x->options.judge, p) ||
                     (p == &every_request_granted && g_strcmp0(p->name, explore_violated(x)) == 0) ||
                     (p == &single_writer_or_readers && (x->options.follows & FOLLOW_PAGES)) ||
-                    (p == &bounded_bypass && x->client_kind == CLIENTS_OF_LOCK && !can_bypass(x));
+                    (p == &bounded_bypass && x->client_kind == CLIENTS_OF_LOCK && !can_bypass(x) &&
+                     !judge_contains(x->of_lock[2].judge, p));
     const search_extent *extent = is_first ? &x->first : NULL;
     for (int i = 0; i < LOCK_SEARCHES && !extent; i++) {
         const lock_search *l = &x->of_lock[i];

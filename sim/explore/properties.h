@@ -10,6 +10,9 @@
 
 /* Prepares the searches for all properties that are promised or expected. The clients are known. */
 void properties_find(exploration *x);
+/* Chooses the properties that need the entries of the clients again, before their search. With
+ * `has_extra_grants`, even a client with few entries can violate bounded_bypass. */
+void properties_find_of_lock(exploration *x, bool has_extra_grants);
 /* Is there a property that should hold, but has no verdict? */
 bool properties_are_left_out(const exploration *x);
 

@@ -373,6 +373,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
     node_steps *nodes = x->steps.nodes;
     const found_states *f = &x->found;
     const char *text;
+    result->has_extra_grants = node_steps_have_extra_grants(nodes);
     result->problem = node_steps_problem(nodes, &result->need, &text);
     g_strlcpy(result->text, text, sizeof result->text);
     result->property = x->steps.violated;
