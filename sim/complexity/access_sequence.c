@@ -3,6 +3,8 @@
 
 #include "complexity/internal.h"
 
+#include "base/duration.h"
+
 #include <assert.h>
 #include <string.h>
 
@@ -37,17 +39,29 @@ void access_sequence_add(access_sequence *s, uint32_t node, bool writes, uint32_
         (access_step){.node = node, .object = object, .writes = writes, .took = -1};
 }
 
+static void plan(const access_sequence *s, world *w, uint64_t i)
+{
+    if (i < s->count) {
+        int64_t now = world_now(w);
+        int64_t at = i == 0 ? 0 : duration_after(now - now % INTERVAL, INTERVAL);
+        world_alarm(w, s->driver, at, s->steps[i].node, i);
+    }
+}
+
 static void on_start(void *self, world *w)
 {
-    const access_sequence *s = self;
-    for (uint32_t i = 0; i < s->count; i++) {
-        world_alarm(w, s->driver, i * INTERVAL, s->steps[i].node, i);
-    }
+    plan(self, w, 0);
 }
 
 static void on_alarm(void *self, world *w, uint32_t node, uint64_t i)
 {
-    const access_sequence *s = self;
+    access_sequence *s = self;
+    if (i > 0 && s->arrives_at >= world_now(w)) {
+        plan(s, w, i);
+        return;
+    }
+    s->current = (uint32_t)i;
+    s->began_at = world_now(w);
     dasim_access access = {.object = s->steps[i].object, .tag = (uint32_t)i, .value = i + 1};
     uint32_t request = s->steps[i].writes ? DASIM_WRITE : DASIM_READ;
     world_request(w, node, 0, request, &access, sizeof access);
@@ -58,13 +72,21 @@ static void on_record(void *self, const world *w, const record *r)
     access_sequence *s = self;
     (void)w;
     if (r->kind == RECORD_SEND && r->node != r->peer) {
-        int64_t step = r->at / INTERVAL;
-        s->steps[step < s->count ? step : s->count - 1].messages++;
-    } else if (r->kind == RECORD_INDICATION) {
-        uint32_t tag = ((const dasim_access *)r->body)->tag;
-        if (tag < s->count) {
-            s->steps[tag].took = r->at - tag * INTERVAL;
-        }
+        s->steps[s->current].messages++;
+        s->arrives_at = duration_after(r->at, COST_DELAY);
+    }
+}
+
+static void on_indication(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
+                          const void *arg, size_t size)
+{
+    access_sequence *s = self;
+    const dasim_access *reply = arg;
+    access_step *step = &s->steps[s->current];
+    (void)node, (void)component, (void)op;
+    if (size >= sizeof *reply && reply->tag == s->current && step->took < 0) {
+        step->took = world_now(w) - s->began_at;
+        plan(s, w, s->current + 1);
     }
 }
 
@@ -85,7 +107,10 @@ const char *access_sequence_run(access_sequence *s)
     if (w == NULL) {
         return error;
     }
-    driver d = {.self = s, .on_start = on_start, .on_alarm = on_alarm};
+    driver d = {.self = s,
+                .on_start = on_start,
+                .on_alarm = on_alarm,
+                .on_indication = on_indication};
     observer o = {s, on_record};
     s->driver = world_drive(w, &d);
     world_observe(w, &o);

@@ -1,7 +1,8 @@
 /*
  * Measures the cost of accesses to a distributed shared memory, one after the other, with nothing
- * else going on. The world has only the memory, links with a delay of 1 ms, and no faults. Access i
- * begins at i * 100 ms; all messages until the next access belong to it.
+ * else going on. The world has only the memory, links with a delay of 1 ms, and no faults. An access
+ * begins at the next multiple of 100 ms at which the one before it is complete and no message is in
+ * flight. All messages until the next access belong to it.
  */
 #ifndef DASIM_COMPLEXITY_ACCESS_SEQUENCE_H
 #define DASIM_COMPLEXITY_ACCESS_SEQUENCE_H
@@ -29,6 +30,9 @@ typedef struct access_sequence {
     int64_t params[ACCESS_PARAMS_MAX];
     access_step steps[ACCESS_STEPS_MAX];
     uint32_t count, driver;
+    uint32_t current;   /* the last access that has begun */
+    int64_t began_at;   /* of this access */
+    int64_t arrives_at; /* of the last message */
 } access_sequence;
 
 /* Without steps; all parameters have their defaults. */
