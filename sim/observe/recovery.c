@@ -48,6 +48,7 @@ struct recovery {
     uint32_t component, nodes;
     uint64_t waiting;      /* after the last record */
     int64_t stalled_since; /* the last answer, release or first request; known only after a fault */
+    int64_t needed_until;  /* the last time at which a client has waited */
     leadership *election;
     int64_t agreed_at; /* the last time at which an agreement on a leader closed faults */
     bool has_latent;
@@ -181,6 +182,18 @@ static void on_answer(recovery *y, const record *r, uint64_t origin)
     y->stalled_since = r->at;
 }
 
+/* A time in which no client waits does not count for the open faults. */
+static void skip_idle_time(recovery *y, int64_t now, uint64_t waiting)
+{
+    if (y->waiting > 0) {
+        y->needed_until = now;
+    } else if (waiting > 0 && y->service != SERVICE_ELECTION) {
+        for (guint i = 0; i < y->open->len; i++) {
+            g_array_index(y->open, fault, i).since += now - y->needed_until;
+        }
+    }
+}
+
 static bool is_watching(const recovery *y)
 {
     return y->has_latent || y->open->len > 0 || y->unconfirmed->len > 0;
@@ -246,6 +259,7 @@ bool recovery_on_record(recovery *y, const record *r, uint64_t waiting)
     } else if (waiting == y->waiting && is_release(y, r)) {
         y->stalled_since = r->at;
     }
+    skip_idle_time(y, r->at, waiting);
     y->waiting = waiting;
     if (is_fault(r)) {
         confirm_faults(y, 0); /* if the service stops now, this fault can be the reason */

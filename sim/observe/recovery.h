@@ -12,7 +12,7 @@
  *    again when they do.
  * A grant or a completed access counts only if the message that caused it was sent after the fault,
  * or if no other client waits. A message of a node to itself is none: what caused that message
- * counts.
+ * counts. If all waiting clients crash, the time until the next request does not count.
  *
  * A fault can also stop the service later: a token is used once more before it reaches the failed
  * node. So the watch goes on until as many requests from after the fault are answered as there are

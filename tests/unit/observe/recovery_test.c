@@ -173,7 +173,7 @@ Test (recovery, begins_with_the_first_request_if_no_client_waits) {
         {"the waiting client crashes", "1A1 5X1", 0, 0, 0, 0},
         {"no client waits before the next fault", "5X0 9P2 20A1 22G1", 1, 0, 2, 2},
         {"the waiting client crashes after a pause of another node", "1A1 5P0 8X1 20A2 22G2", 2, 0,
-         2, 17},
+         2, 5},
     };
     EXPECT_ALL(&stub_lock, all);
 }
