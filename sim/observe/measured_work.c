@@ -122,6 +122,9 @@ void measured_work_end(metrics *m, int64_t worked_until)
     if (m->at_end_of_work && !goes_on) {
         restore_counts(m, m->at_end_of_work);
     }
+    if (m->responses && !goes_on) {
+        responses_end_work(m->responses, m->work_ends_at);
+    }
     continue_work(m);
 }
 

@@ -20,6 +20,7 @@ struct responses {
     bool differs[STACK_MAX]; /* an answer had other values than the request that led to it */
     uint32_t nodes, resources;
     uint64_t stray_answers;
+    int64_t work_ends_at;
     origins *origins;
     map waiting;     /* number of a note with REASON_WAITS -> its time, until its REQUEST follows */
     GArray *crashed; /* int64_t: times of the requests that a crash has ended */
@@ -63,6 +64,7 @@ responses *responses_new(const world *w)
     if (x) {
         x->nodes = config->nodes;
         x->resources = config->resources;
+        x->work_ends_at = INT64_MAX;
         x->origins = origins_new();
         map_init(&x->waiting, sizeof(int64_t));
         x->crashed = g_array_new(FALSE, FALSE, sizeof(int64_t));
@@ -234,8 +236,13 @@ uint64_t responses_stray_answers(const responses *x)
     return x->stray_answers;
 }
 
+void responses_end_work(responses *x, int64_t at)
+{
+    x->work_ends_at = at;
+}
+
 typedef struct waiting_count {
-    int64_t from;
+    int64_t from, until;
     uint64_t count;
 } waiting_count;
 
@@ -243,25 +250,24 @@ static void count_waiting(void *context, uint64_t number, int64_t at)
 {
     (void)number;
     waiting_count *waiting = context;
-    waiting->count += at >= waiting->from;
+    waiting->count += at >= waiting->from && at <= waiting->until;
 }
 
 uint64_t responses_unanswered(const responses *x, int64_t from)
 {
     GHashTableIter each;
     void *value;
-    waiting_count waiting = {from, 0};
+    waiting_count waiting = {from, x->work_ends_at, 0};
     map_each(&x->waiting, count_waiting, &waiting);
-    uint64_t count = waiting.count;
     for (guint i = 0; i < x->crashed->len; i++) {
-        count += g_array_index(x->crashed, int64_t, i) >= from;
+        count_waiting(&waiting, 0, g_array_index(x->crashed, int64_t, i));
     }
     g_hash_table_iter_init(&each, x->open);
     while (g_hash_table_iter_next(&each, NULL, &value)) {
         const GArray *requests = value;
         for (guint i = 0; i < requests->len; i++) {
-            count += request_at(requests, i)->at >= from;
+            count_waiting(&waiting, 0, request_at(requests, i)->at);
         }
     }
-    return count;
+    return waiting.count;
 }

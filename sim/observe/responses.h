@@ -21,6 +21,8 @@ void responses_free(responses *x);        /* NULL is allowed */
 bool responses_on_record(responses *x, const record *r, int64_t *since);
 /* Number of answers that came while their node had no request of this kind in progress. */
 uint64_t responses_stray_answers(const responses *x);
+/* Later requests, such as final reads, do not count as unanswered. */
+void responses_end_work(responses *x, int64_t at);
 /* Number of requests since this time that have no answer: they are still in progress, or their node
  * has crashed. */
 uint64_t responses_unanswered(const responses *x, int64_t from);

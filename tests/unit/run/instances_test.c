@@ -140,3 +140,18 @@ Test (instances, the_final_read_waits_for_a_delayed_message) {
     cr_expect_eq(verdict_of(&o, "every_value_read")->finding.verdict, VERDICT_HOLDS);
     outcome_clear(&o);
 }
+
+Test (instances, final_reads_do_not_count_as_unanswered) {
+    outcome o =
+        perform("local a = algorithm { name = 'a', provides = 'set',\n"
+                "  requests = { INSERT = { value = 0 }, READ = {} },\n"
+                "  indications = { INSERT_OK = {}, READ_OK = { values = list(20, 0) } },\n"
+                "  answers = { INSERT = 'INSERT_OK', READ = 'READ_OK' }, on_request = {\n"
+                "    INSERT = function(me) if me.id > 0 then me:indicate('INSERT_OK') end end,\n"
+                "    READ = function() end } }\n"
+                "return scenario { nodes = 3, run = a {}, duration = '1s',\n"
+                "  workload = request_clients { requests = 4, think = '2ms' } }",
+                1, NULL);
+    cr_expect_eq(responses_unanswered(o.result->metrics->responses, 0), 1);
+    outcome_clear(&o);
+}
