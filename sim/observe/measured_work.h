@@ -4,12 +4,12 @@
  *
  * - when all clients have finished,
  * - or else at the end of the `duration`,
+ * - or else when request_clients begin to wait for their final reads,
  * - or, if that is later, when the last request is completed that was made before.
  *
  * A run can go on: for a property, until clients have stopped waiting, or for a last read. What
  * happens then belongs to the verdicts, not to the costs. Only the messages that follow from the
- * last entry or access count as sent, as in costs.h. If there are neither clients that finish nor a
- * `duration`, everything counts.
+ * last entry or access count as sent, as in costs.h. If there is no such moment, everything counts.
  */
 #ifndef DASIM_OBSERVE_MEASURED_WORK_H
 #define DASIM_OBSERVE_MEASURED_WORK_H

@@ -11,6 +11,7 @@
 #include "base/duration.h"
 #include "confine/limits.h"
 #include "drive/chaos.h"
+#include "drive/request_clients.h"
 #include "script/external.h"
 
 #include <inttypes.h>
@@ -272,6 +273,21 @@ static bool run_experiment(execution *x, int64_t end)
     }
 }
 
+static bool clients_use(const world *w, const char *service)
+{
+    uint32_t component = world_component(w, service);
+    return component < STACK_MAX && world_is_heard(w, component);
+}
+
+/* Final reads follow the first phase, even if a client never finishes. But the rate of entries or
+ * accesses must not contain the time that dasim needs to notice such a client. */
+static bool work_ends_with_first_phase(const execution *x)
+{
+    const world *w = x->session->world;
+    return x->scenario->workload.make == request_clients_make && !clients_use(w, DASIM_MUTEX) &&
+           !clients_use(w, DASIM_MEMORY);
+}
+
 /* The measured work ends when all clients have finished and no request is planned, otherwise with
  * the `duration` (observe/measured_work.h). Whether events are left after a hang makes no
  * difference. */
@@ -281,7 +297,10 @@ static int64_t end_of_work(const execution *x, bool ended_early)
     if (session_is_complete(x->session)) {
         return MAX(x->completed_at, MIN(now, faults_last_request(x->session->faults)));
     }
-    return duration >= 0 && ended_early ? now : duration;
+    if (duration < 0) {
+        return work_ends_with_first_phase(x) ? now : -1;
+    }
+    return ended_early ? now : duration;
 }
 
 static int64_t end_of_experiment(const execution *x)
@@ -313,9 +332,8 @@ static bool continue_experiment(execution *x)
 static bool clients_have_left_work(const execution *x)
 {
     const world *w = x->session->world;
-    uint32_t election = world_component(w, DASIM_ELECTION);
-    return has_experiment_left(x) && (execution_has_unawaited_request(x) ||
-                                      (election < STACK_MAX && world_is_heard(w, election)));
+    return has_experiment_left(x) &&
+           (execution_has_unawaited_request(x) || clients_use(w, DASIM_ELECTION));
 }
 
 /* The run as it is without property() and measure(). */
