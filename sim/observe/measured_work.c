@@ -11,6 +11,7 @@ enum { TIMES = 3 };
 struct work_counts {
     uint64_t received, lost, lost_by[REASON_KINDS], leaders;
     histogram *times[TIMES]; /* in the order of times_of() */
+    guint timed_requests;
     message_count messages[];
 };
 
@@ -38,6 +39,7 @@ static void keep_counts(metrics *m)
     struct work_counts *kept = g_malloc(sizeof *kept + size);
     *kept = (struct work_counts){.received = m->received, .lost = m->lost, .leaders = m->leaders};
     memcpy(kept->lost_by, m->lost_by, sizeof m->lost_by);
+    kept->timed_requests = m->timed_requests ? m->timed_requests->len : 0;
     if (size > 0) {
         memcpy(kept->messages, m->messages, size);
     }
@@ -113,6 +115,9 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
     }
     for (int i = 0; i < TIMES; i++) {
         histogram_reset(*times_of(m, i));
+    }
+    if (m->timed_requests) {
+        g_array_set_size(m->timed_requests, kept->timed_requests);
     }
 }
 

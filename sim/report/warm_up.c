@@ -77,6 +77,7 @@ bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
     }
     bool fine = r != NULL && r->status != RUN_INTERRUPTED && !has_failed;
     if (fine) {
+        metrics_end(c.metrics, r->worked_until);
         g_array_sort(c.requests, by_time);
         g_ptr_array_add(w->runs, c.requests);
         w->unexpected_seed = w->unexpected == 0 ? seed : w->unexpected_seed;
