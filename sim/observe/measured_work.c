@@ -133,6 +133,13 @@ void measured_work_end(metrics *m, int64_t worked_until)
     continue_work(m);
 }
 
+bool measured_work_is_in_warm_up(const metrics *m)
+{
+    bool ends_before =
+        m->has_ended && m->worked_until >= 0 && MAX(m->worked_until, m->completed_at) < m->warm_up;
+    return ends_before || (m->warm_up > 0 && m->first_counted == 0 && metrics_span(m) == 0);
+}
+
 void measured_work_free(metrics *m)
 {
     continue_work(m);

@@ -30,5 +30,7 @@ void measured_work_changed(metrics *m, int64_t clients_end_at, const record *r);
 void measured_work_completed(metrics *m, int64_t since, int64_t now);
 /* At the end of the run: forgets what does not count. `worked_until` as for metrics_end(). */
 void measured_work_end(metrics *m, int64_t worked_until);
+/* Has the work ended during the warm-up? Then a count of 0 is no result. */
+bool measured_work_is_in_warm_up(const metrics *m);
 
 #endif

@@ -1,6 +1,8 @@
 /* The order of the table is the order in which metrics are printed and stored. */
 #include "observe/metric_table.h"
 
+#include "observe/measured_work.h"
+
 #include <inttypes.h>
 #include <string.h>
 
@@ -287,9 +289,7 @@ metric_value metric_read(const metric_kind *kind, const metrics *m)
             return own->value;
         }
     }
-    /* If the run has ended before the warm-up, a count of 0 would look like a result. */
-    bool is_too_short = m->warm_up > 0 && m->first_counted == 0 && metrics_span(m) == 0;
-    return kind->read && !is_too_short ? kind->read(m) : no_value;
+    return kind->read && !measured_work_is_in_warm_up(m) ? kind->read(m) : no_value;
 }
 
 /* ------------------------------------------------------------------------------------- printing */

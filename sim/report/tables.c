@@ -252,7 +252,7 @@ static void explain_stalled(const analysis *a, GString *out)
     }
 }
 
-/* Only a run that ended before the warm-up has no number of messages. */
+/* Only a run whose work ended before the warm-up has no number of messages. */
 static void explain_unmeasured(const analysis *a, GString *out)
 {
     uint64_t runs = 0, measured = 0;
@@ -267,7 +267,8 @@ static void explain_unmeasured(const analysis *a, GString *out)
     }
     if (measured < runs) {
         g_string_append_printf(out,
-                               "\n%" PRIu64 " of %" PRIu64 " run%s ended before `warm_up`. Such "
+                               "\n%" PRIu64 " of %" PRIu64
+                               " run%s ended before `warm_up`, or the workload did.\nSuch "
                                "runs have no metrics, except those of measure().\n",
                                runs - measured, runs, plural_s(runs));
     }

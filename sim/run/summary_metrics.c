@@ -3,6 +3,7 @@
 #include "run/summary_internal.h"
 
 #include "base/plural.h"
+#include "observe/measured_work.h"
 #include "observe/metric_table.h"
 #include "observe/names.h"
 
@@ -357,9 +358,10 @@ static void put_table(page *p, const metrics *m)
 void put_metrics(page *p, const scenario *s, const run_result *r)
 {
     const metrics *m = r->metrics;
-    if (r->ended_at < s->warm_up) {
+    if (r->ended_at < s->warm_up || measured_work_is_in_warm_up(m)) {
         put_label(p, "metrics");
-        g_string_append(p->text, "none: the run ended before `warm_up`, ");
+        g_string_append_printf(p->text, "none: the %s ended before `warm_up`, ",
+                               r->ended_at < s->warm_up ? "run" : "workload");
         append_duration(p->text, s->warm_up);
         g_string_append_c(p->text, '\n');
         put_single_lines(p, m); /* only those of measure() have values */
