@@ -190,6 +190,12 @@ bool costs_are_unknown(const costs *c)
     return c->completed > 0 && costs_completed(c) == 0;
 }
 
+bool costs_are_estimates(const costs *c)
+{
+    bool cuts_requests = c->is_steady || c->ended > c->completed || c->first.others > 0;
+    return cuts_requests && (c->completed > 0 || costs_completed(c) > 0);
+}
+
 costs_rate costs_rate_of(const costs *c, int64_t total, bool is_whole)
 {
     if (c->is_steady && !is_whole) {

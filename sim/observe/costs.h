@@ -107,6 +107,9 @@ void costs_end(costs *c, bool have_finished, bool is_busy, const message_count *
 
 /* True if requests were completed, but too few to divide messages by them. */
 bool costs_are_unknown(const costs *c);
+/* True if the results depend on where the measured part begins and ends between the requests. Then
+ * they are right only on average. */
+bool costs_are_estimates(const costs *c);
 /* Completed requests, and messages of type `message`: both about the same part of the run. */
 uint64_t costs_completed(const costs *c);
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent);
