@@ -11,6 +11,7 @@ enum { TIMES = 3 };
 struct work_counts {
     uint64_t received, lost, lost_by[REASON_KINDS], leaders;
     histogram *times[TIMES]; /* in the order of times_of() */
+    guint timed_requests;
     message_count messages[];
 };
 
@@ -38,6 +39,7 @@ static void keep_counts(metrics *m)
     struct work_counts *kept = g_malloc(sizeof *kept + size);
     *kept = (struct work_counts){.received = m->received, .lost = m->lost, .leaders = m->leaders};
     memcpy(kept->lost_by, m->lost_by, sizeof m->lost_by);
+    kept->timed_requests = m->timed_requests ? m->timed_requests->len : 0;
     if (size > 0) {
         memcpy(kept->messages, m->messages, size);
     }
@@ -114,6 +116,9 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
     for (int i = 0; i < TIMES; i++) {
         histogram_reset(*times_of(m, i));
     }
+    if (m->timed_requests) {
+        g_array_set_size(m->timed_requests, kept->timed_requests);
+    }
 }
 
 void measured_work_end(metrics *m, int64_t worked_until)
@@ -122,7 +127,17 @@ void measured_work_end(metrics *m, int64_t worked_until)
     if (m->at_end_of_work && !goes_on) {
         restore_counts(m, m->at_end_of_work);
     }
+    if (m->responses && !goes_on) {
+        responses_end_work(m->responses, m->work_ends_at);
+    }
     continue_work(m);
+}
+
+bool measured_work_is_in_warm_up(const metrics *m)
+{
+    bool ends_before =
+        m->has_ended && m->worked_until >= 0 && MAX(m->worked_until, m->completed_at) < m->warm_up;
+    return ends_before || (m->warm_up > 0 && m->first_counted == 0 && metrics_span(m) == 0);
 }
 
 void measured_work_free(metrics *m)

@@ -4,12 +4,12 @@
  *
  * - when all clients have finished,
  * - or else at the end of the `duration`,
+ * - or else when request_clients begin to wait for their final reads,
  * - or, if that is later, when the last request is completed that was made before.
  *
  * A run can go on: for a property, until clients have stopped waiting, or for a last read. What
  * happens then belongs to the verdicts, not to the costs. Only the messages that follow from the
- * last entry or access count as sent, as in costs.h. If there are neither clients that finish nor a
- * `duration`, everything counts.
+ * last entry or access count as sent, as in costs.h. If there is no such moment, everything counts.
  */
 #ifndef DASIM_OBSERVE_MEASURED_WORK_H
 #define DASIM_OBSERVE_MEASURED_WORK_H
@@ -30,5 +30,7 @@ void measured_work_changed(metrics *m, int64_t clients_end_at, const record *r);
 void measured_work_completed(metrics *m, int64_t since, int64_t now);
 /* At the end of the run: forgets what does not count. `worked_until` as for metrics_end(). */
 void measured_work_end(metrics *m, int64_t worked_until);
+/* Has the work ended during the warm-up? Then a count of 0 is no result. */
+bool measured_work_is_in_warm_up(const metrics *m);
 
 #endif
