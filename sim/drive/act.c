@@ -264,18 +264,39 @@ static bool choose_members(faults *f, world *w, action *a, const occasion *event
     return true;
 }
 
-/* Replaces random groups in `a` by those that were drawn. */
-static void partition(faults *f, world *w, action *a)
+static bool is_one_group(const uint16_t *groups, uint32_t nodes)
 {
-    fault_state *s = fault_state_of(f, w);
-    if (a->groups == NULL) {
-        uint64_t n = s->groupings++;
-        for (uint32_t i = 0; i < world_nodes(w); i++) {
-            f->groups[i] = (uint16_t)world_choose(w, PURPOSE_GROUP, i, n, 2);
-        }
-        a->groups = f->groups;
+    uint32_t same = 1;
+    while (same < nodes && groups[same] == groups[0]) {
+        same++;
     }
-    uint32_t number = ++s->partitions;
+    return same == nodes;
+}
+
+/* Two groups. If one of them is empty, it gets a random node. */
+static const uint16_t *draw_groups(faults *f, world *w)
+{
+    uint32_t nodes = world_nodes(w);
+    uint64_t n = fault_state_of(f, w)->groupings++;
+    for (uint32_t i = 0; i < nodes; i++) {
+        f->groups[i] = (uint16_t)world_choose(w, PURPOSE_GROUP, i, n, 2);
+    }
+    if (is_one_group(f->groups, nodes)) {
+        f->groups[world_choose(w, PURPOSE_GROUP, nodes, n, nodes)] ^= 1;
+    }
+    return f->groups;
+}
+
+/* Replaces random groups in `a` by those that were drawn. */
+static void partition(faults *f, world *w, action *a, fault_progress *p)
+{
+    a->groups = a->groups ? a->groups : draw_groups(f, w);
+    uint32_t number = ++fault_state_of(f, w)->partitions;
+    if (is_one_group(a->groups, world_nodes(w))) { /* it only ends the partition before it */
+        fault_had_effect(p, EFFECT_NO_CHANGE);
+        world_join(w);
+        return;
+    }
     world_partition(w, a->groups);
     if (a->lasts > 0) {
         fault_end_after(f, w, a->lasts, END_PARTITION, 0, number);
@@ -298,27 +319,11 @@ static void replace_by_node(target *t, uint32_t node)
     }
 }
 
-/* Does the scenario name two nodes, by IDs, roles or a message, that have no link? */
-static bool names_no_link(const world *w, const action *a, uint32_t from, uint32_t to)
-{
-    if (from == NOBODY || to == NOBODY || a->who.kind == TARGET_RANDOM ||
-        a->whom.kind == TARGET_RANDOM) {
-        return false;
-    }
-    uint32_t count;
-    const uint32_t *neighbours = world_neighbours(w, from, &count);
-    bool is_linked = neighbours == NULL && from != to;
-    for (uint32_t i = 0; neighbours && i < count && !is_linked; i++) {
-        is_linked = neighbours[i] == to;
-    }
-    return !is_linked;
-}
-
 /* Replaces the targets in `a` by the nodes that they were. */
 static void act_on_targets(faults *f, world *w, action *a, const occasion *event, fault_progress *p,
                            uint64_t who)
 {
-    bool links = a->kind == ACTION_CUT || a->kind == ACTION_MEND || a->kind == ACTION_QUALITY;
+    bool links = action_is_on_links(a);
     uint32_t first, second = NOBODY;
     if (!fault_find_target(f, w, a, &a->who, event, NOBODY, p, who, &first)) {
         fault_had_effect(p, EFFECT_NO_TARGET);
@@ -328,7 +333,7 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
         fault_had_effect(p, EFFECT_NO_PEER);
         return;
     }
-    if (links && names_no_link(w, a, first, second)) {
+    if (links && !fault_has_link(w, first, second)) {
         p->from = first;
         p->to = second;
         fault_had_effect(p, EFFECT_NO_LINK);
@@ -383,7 +388,7 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
     switch (a->kind) {
     case ACTION_PARTITION:
         if (a->chosen_count == 0 || choose_members(f, w, a, event, p, who)) {
-            partition(f, w, a);
+            partition(f, w, a, p);
         }
         break;
     case ACTION_HEAL:

@@ -3,6 +3,25 @@
 
 #include "base/duration.h"
 
+bool action_is_on_links(const action *a)
+{
+    return a->kind == ACTION_CUT || a->kind == ACTION_MEND || a->kind == ACTION_QUALITY;
+}
+
+bool fault_has_link(const world *w, uint32_t from, uint32_t to)
+{
+    if (from == NOBODY || to == NOBODY) {
+        return true;
+    }
+    uint32_t count;
+    const uint32_t *neighbours = world_neighbours(w, from, &count);
+    bool is_linked = neighbours == NULL && from != to;
+    for (uint32_t i = 0; neighbours && i < count && !is_linked; i++) {
+        is_linked = neighbours[i] == to;
+    }
+    return is_linked;
+}
+
 static void cut(faults *f, world *w, const action *a, uint32_t from, uint32_t to)
 {
     int64_t until = a->lasts > 0 ? duration_after(world_now(w), a->lasts) : INT64_MAX;

@@ -45,7 +45,12 @@ static bool is_candidate(const world *w, const action *a, uint32_t node, uint32_
     if (a->kind == ACTION_PARTITION && a->groups[node] != a->others) {
         return false;
     }
-    return world_is_up(w, node) && node != except;
+    if (action_is_on_links(a)) { /* `except` is the first end, if that is known */
+        uint32_t named = a->whom.kind == TARGET_NODE ? a->whom.number : NOBODY;
+        return world_is_up(w, node) && fault_has_link(w, except, node) &&
+               fault_has_link(w, node, named);
+    }
+    return world_is_up(w, node);
 }
 
 static uint32_t random_node(world *w, const action *a, uint32_t except, fault_progress *p,

@@ -169,7 +169,9 @@ void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, ui
 
 /* ------------------------------------------------------------------------------ act_links.c */
 
+bool action_is_on_links(const action *a);
 /* NOBODY is any node. */
+bool fault_has_link(const world *w, uint32_t from, uint32_t to);
 void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uint32_t to);
 
 #endif

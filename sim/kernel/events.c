@@ -3,7 +3,8 @@
 
 /* The tie draw of an event depends only on its own source and on `n`, so no other part of the run
  * can change the order. Events with equal draws keep the order in which they were scheduled. The
- * messages that a node sends to itself at one time have equal draws, so none overtakes another. */
+ * messages that a node sends to itself at one time have equal draws, so none overtakes another.
+ * So have the alarms of a driver that belong to no node: faults rely on their order. */
 static uint32_t tie_of(world *w, const event *head, int64_t at, uint64_t n)
 {
     uint32_t source = head->peer;

@@ -31,12 +31,13 @@ static void append_missing_target(GString *text, const missed_fault *missed)
 /* Why did an action change nothing that needs a node in another state? */
 static const char *wrong_state(action_kind kind)
 {
-    return kind == ACTION_RECOVER   ? ": the node was up already"
-           : kind == ACTION_RESUME  ? ": the node was not paused"
-           : kind == ACTION_REQUEST ? ": the node was down"
-           : kind == ACTION_MEND    ? ": the link was not cut"
-           : kind == ACTION_PAUSE   ? ": the node was down, or paused already"
-                                    : ": the node was down already";
+    return kind == ACTION_RECOVER     ? ": the node was up already"
+           : kind == ACTION_RESUME    ? ": the node was not paused"
+           : kind == ACTION_REQUEST   ? ": the node was down"
+           : kind == ACTION_MEND      ? ": the link was not cut"
+           : kind == ACTION_PARTITION ? ": all nodes were in one group"
+           : kind == ACTION_PAUSE     ? ": the node was down, or paused already"
+                                      : ": the node was down already";
 }
 
 /* The run can go on after its workload has ended, but then there are no new faults. */
