@@ -421,6 +421,9 @@ static int make_measure(lua_State *L)
             fail_at(L, name.line, "there are two measures '%s'", text);
         }
     }
+    if (s->out->measures->len > OWN_METRICS_MAX) { /* the list ends with NULL */
+        fail_at(L, name.line, "a scenario can have at most %d measures", OWN_METRICS_MAX);
+    }
     own_property *p = new_property(L, name.line);
     p->head.judge = measure_judge;
     p->is_measure = true;

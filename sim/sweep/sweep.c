@@ -24,6 +24,7 @@ typedef struct execution {
     GArray *facts; /* cell_facts */
     gint64 committed_at, reported_at;
     uint32_t uncommitted;
+    bool lacks_measures; /* the table of metrics is full */
     precision precision;
 } execution;
 
@@ -102,11 +103,13 @@ static void report_progress(execution *x)
 
 static void on_cell(void *context, uint32_t cell, cell_facts *facts)
 {
+    execution *x = context;
     (void)cell;
     for (guint i = 0; i + 1 < facts->measures->len; i += 2) {
-        metric_learn(facts->measures->pdata[i], facts->measures->pdata[i + 1], "", true);
+        x->lacks_measures |=
+            !metric_learn(facts->measures->pdata[i], facts->measures->pdata[i + 1], "", true);
     }
-    g_array_append_val(((execution *)context)->facts, *facts);
+    g_array_append_val(x->facts, *facts);
 }
 
 /* " --set nodes=4 --set loss=1%": the options of `dasim run` for this cell, without the seed. Only
@@ -261,6 +264,12 @@ static bool plan(execution *x)
     }
     if (!pool_plan(x->pool, on_cell, x, &error, &status)) {
         return fail(x->sweep, status, error);
+    }
+    if (x->lacks_measures) {
+        return fail(x->sweep, EXIT_USAGE,
+                    g_strdup_printf("the cells have more than %d different names of measure(); use "
+                                    "the same names in all cells",
+                                    OWN_METRICS_MAX));
     }
     cell_facts_unite(x->facts);
     if (x->options->on_loaded) {
