@@ -300,6 +300,13 @@ function drawBars(chart, bars, kind, names) {
     }
 }
 
+/* The label of the record that begins a span; '' if a part of a run may lack this record. */
+function nameOfCall(run, span) {
+    const { spans } = run, first = spans.from[span];
+    const isKnown = !isPartOfRun(run) || (!run.about.lacksTypes && run.at[first] === spans.fromAt[span] && run.node[first] === spans.node[span]);
+    return isKnown ? run.what[run.whatOf[first]].label : '';
+}
+
 /* The resource if there are several, and the client if its node has several. */
 function nameBar(chart, i, kind, left, right, y, thick) {
     const { pen, run } = chart, spans = run.spans;
@@ -312,10 +319,10 @@ function nameBar(chart, i, kind, left, right, y, thick) {
         return;
     }
     if (kind === 'call' || kind === 'ask') {
-        const name = run.what[run.whatOf[spans.from[i]]].label;
+        const name = nameOfCall(run, i);
         pen.font = '10px system-ui, sans-serif';
         const width = pen.measureText(name).width + 8;
-        if (right - start > width && takeRoom(chart, start, y - 15, width, 12)) {
+        if (name && right - start > width && takeRoom(chart, start, y - 15, width, 12)) {
             write(pen, name, start + 4, y - 9, colours.ink, '10px system-ui, sans-serif');
         }
         return;

@@ -63,7 +63,7 @@ function drawMinimapMarks(pen, run, x, high) {
         pen.fillRect(at - 1, 0, 2, high);
         write(pen, '✕', at + 4, 7, colours.violation, 'bold 10px system-ui, sans-serif');
     }
-    write(pen, 'whole run', GUTTER - 12, high / 2, colours.muted, '11px system-ui, sans-serif', 'right');
+    write(pen, isPartOfRun(run) ? 'this part' : 'whole run', GUTTER - 12, high / 2, colours.muted, '11px system-ui, sans-serif', 'right');
 }
 
 function drawMinimap() {

@@ -91,24 +91,23 @@ class SvgPen {
     }
 }
 
-/* All charts of the page, one below the other, and a line that describes them. */
+/* All charts of the page, one below the other, each with a line that describes it. */
 function windowAsSvg() {
     const parts = [];
-    let top = 0, width = 0, badge = '';
+    let top = 0, width = 0;
     for (const { run, canvas } of app.charts) {
         const pen = new SvgPen(canvas.clientWidth, canvas.clientHeight);
-        badge = badgeOf(drawChart(pen, layOut(run, pen.width, pen.height)));
-        parts.push(pen.toString(top));
-        top += pen.height;
+        const badge = badgeOf(drawChart(pen, layOut(run, pen.width, pen.height)));
+        const note = new SvgPen(pen.width, 24);
+        note.fillStyle = colours.paper;
+        note.fillRect(0, 0, note.width, note.height);
+        write(note, `${run.about.scenario}, seed ${run.about.seed} · ${badge}`, 8, 12, colours.muted, '10px sans-serif');
+        parts.push(pen.toString(top), note.toString(top + pen.height));
+        top += pen.height + note.height;
         width = Math.max(width, pen.width);
     }
-    const about = app.runs.map((run) => `${run.about.scenario}, seed ${run.about.seed}`).join(' and ');
-    const note = new SvgPen(width, 24);
-    note.fillStyle = colours.paper;
-    note.fillRect(0, 0, width, 24);
-    write(note, `${about} · ${badge}`, 8, 12, colours.muted, '10px sans-serif');
-    return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${top + 24}" viewBox="0 0 ${width} ${top + 24}" ` +
-        `font-family="system-ui, 'DejaVu Sans', sans-serif">\n${parts.join('')}${note.toString(top)}</svg>\n`;
+    return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${top}" viewBox="0 0 ${width} ${top}" ` +
+        `font-family="system-ui, 'DejaVu Sans', sans-serif">\n${parts.join('')}</svg>\n`;
 }
 
 function saveSvg() {

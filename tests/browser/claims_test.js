@@ -6,7 +6,7 @@ const { runOfText } = require('./truth');
 const { loadViewer } = require('./viewer');
 
 const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
-    'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf');
+    'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -106,6 +106,17 @@ function partsShowWhatTheyKnow() {
     equal(parts.map((options) => viewer.showsProcesses(pipe(...options), 5e6)), [true, true, false, false, false], 'the content of a pipe needs all earlier calls');
 }
 
+function callsHaveTheirOwnNames() {
+    const names = (...options) => {
+        const run = runOfText('part_of_call', `return scenario { nodes = 1, run = channel.pipe {}, processes = { process(0, function(p)
+            local r, w = p:pipe() p:fork(function(c) c:sleep("5ms") c:write(w, "abc") end) p:read(r, 3) end) } }`, ...options);
+        const { spans } = run;
+        return [...Array(spans.count).keys()].filter((i) => run.about.spanKinds[spans.kind[i]] === 'call' && spans.toAt[i] > spans.fromAt[i])
+            .map((i) => viewer.nameOfCall(run, i));
+    };
+    equal([names(), names('--from', '2ms'), names('--type', 'PIPE')], [['INPUT'], [''], ['']], 'a call does not have the name of another record');
+}
+
 function slidersChangeTheirValue() {
     equal(['slow', 'a and { latency = "1s" } or {}'].map((links) => viewer.canAddLoss(`return scenario { links = ${links} }`)), [false, false],
         'the slider for losses does not delete the latency');
@@ -119,5 +130,5 @@ function slidersChangeTheirValue() {
     equal(options[chosen].words, 'n150', 'a choice of nodes contains the present one');
 }
 
-module.exports = { rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
+module.exports = { callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };

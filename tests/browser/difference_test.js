@@ -24,6 +24,8 @@ async function differenceIsShown(browser, name, a, b) {
     const expected = firstDifference(a, b), head = await page.text('#verdict');
     equal(await page.evaluate('viewer.app.charts.map((c) => c.run.count)'), [a.records.length, b.records.length],
         `${name}: both runs are there, one below the other`);
+    const figure = await page.saved(() => page.press('s'));
+    equal(figure.match(/, seed \d+ · /g).length, 2, `${name}: the SVG has the counts of each run`);
     if (expected === 0) {
         claim(/the two runs are equal/.test(head), `${name}: the page says that they are equal`, head);
     } else {
