@@ -1,8 +1,9 @@
 /*
  * Measures the cost of accesses to a distributed shared memory, one after the other, with nothing
- * else going on. The world has only the memory, links with a delay of 1 ms, and no faults. An access
- * begins at the next multiple of 100 ms at which the one before it is complete and no message is in
- * flight. All messages until the next access belong to it.
+ * else going on. The world has only the memory, links with a delay of 1 ms, and no faults.
+ *
+ * An access begins at the next multiple of 100 ms at which the one before it is complete and no
+ * message is in flight. All messages until the next access belong to it.
  */
 #ifndef DASIM_COMPLEXITY_ACCESS_SEQUENCE_H
 #define DASIM_COMPLEXITY_ACCESS_SEQUENCE_H

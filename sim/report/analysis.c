@@ -246,13 +246,8 @@ static const char select_violations[] =
 static const char select_metrics[] =
     "SELECT k.name, seed, numerator, denominator FROM measurements m "
     "JOIN metrics k ON k.id = m.metric WHERE cell = ?1";
-/* All sweeps of a database can have more names than OWN_METRICS_MAX. Then only those with values in
- * this sweep are read. */
 static const char select_kinds[] =
-    "SELECT name, help, unit, less_is_better FROM metrics "
-    "WHERE (SELECT count(*) FROM metrics) <= 200 OR id IN ("
-    "SELECT metric FROM measurements JOIN cells c ON c.id = cell WHERE c.sweep = ?1 UNION "
-    "SELECT metric FROM histograms JOIN cells c ON c.id = cell WHERE c.sweep = ?1) ORDER BY id";
+    "SELECT name, help, unit, less_is_better FROM metrics WHERE ?1 = 0 ORDER BY id";
 static const char select_histograms[] = "SELECT k.name, packed FROM histograms h JOIN metrics k "
                                         "ON k.id = h.metric WHERE cell = ?1 ORDER BY seed";
 
@@ -371,7 +366,7 @@ static analysis *read_sweep(store *s, int64_t sweep, const GArray *cells, GError
         choose(a, cells);
     }
     fine = fine && read_cells(s, a, error);
-    fine = fine && each_row(s, NULL, 0, select_kinds, sweep, learn_metric, error);
+    fine = fine && each_row(s, NULL, 0, select_kinds, 0, learn_metric, error);
     make_metrics(a);
     for (guint i = 0; fine && i < a->cells->len; i++) {
         int64_t id = ((const analysis_cell *)a->cells->pdata[i])->id;

@@ -9,5 +9,6 @@ local sender = algorithm {
 }
 
 return scenario {
-  nodes = 2, run = sender {}, duration = "4s", shuffle_ties = true, links = { link(0, 1, { loss = "100%" }) },
+  nodes = 2, run = sender {}, duration = "4s", shuffle_ties = true,
+  links = { link(0, 1, { loss = "100%" }) },
 }

@@ -12,4 +12,6 @@ local counter = algorithm {
   },
 }
 
-return scenario { nodes = 2, run = counter {}, duration = "1s", links = { base = uniform("1ms", "5ms") } }
+return scenario {
+  nodes = 2, run = counter {}, duration = "1s", links = { base = uniform("1ms", "5ms") },
+}
