@@ -41,12 +41,12 @@ snapshot "money from after the snapshot" violated \
     's/at(0, request(0, "PAY"/at("1s", request(0, "PAY"/
      s/delay("MONEY", nth(1), "4s")/delay("MARKER", nth(1), "4s")/
      s/at("500ms", request(2, "SNAPSHOT"))/at(0, request(0, "SNAPSHOT"))/
-     s/"nodes", 3/"nodes", 2/'
+     s/"nodes", 3/"nodes", 2/; /^assert(nodes/d'
 snapshot "money from after the snapshot, taken for money in flight" violated \
     's/at(0, request(0, "PAY"/at("1s", request(0, "PAY"/
      s/delay("MONEY", nth(1), "4s")/delay("MARKER", nth(1), "4s")/
      s/at("500ms", request(2, "SNAPSHOT"))/at(0, request(0, "SNAPSHOT"), request(1, "SNAPSHOT"))/
-     s/"nodes", 3/"nodes", 2/'
+     s/"nodes", 3/"nodes", 2/; /^assert(nodes/d'
 
 # Services of Maelstrom: echoes, sets, transactions, ...
 judged=counting.lua
