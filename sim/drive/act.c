@@ -409,8 +409,7 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
     default:
         act_on_targets(f, w, a, event, p, who);
     }
-    /* Every change writes a record. The note of a request that waits is no change. */
-    state->done += a->kind != ACTION_REQUEST && world_records(w) != before;
+    state->done += world_records(w) != before; /* every change writes a record */
     fault_had_effect(p, state->done > done ? EFFECT_DONE : EFFECT_NONE);
     if (state->done > done || a->in_broadcast || a->kind == ACTION_REQUEST) {
         log_action(f, w, a, who);
