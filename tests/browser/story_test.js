@@ -328,9 +328,10 @@ function slowNodesAreNamed() {
 function faultsWithoutEffectAreToldTruly() {
     const run = runOfText('no_effect', `return scenario { nodes = 2, run = mutex.coordinator {}, duration = "1s", faults = { at("1ms", partition({ 0, 1 })),
         at("2ms", step_clock(0, 0)), at("3ms", set_drift(0, "1%")), at("4ms", step_clock(0, 0)), at("5ms", set_drift(0, 0)) } }`);
-    equal(sentencesOf(run), ['The network is not split: the partition has all nodes in one group', 'The clock of n0 does not change',
+    equal(sentencesOf(run), ['The clock of n0 does not change',
         'The clock of n0 runs at another speed', 'The clock of n0 does not change', 'The clock of n0 runs at the right speed again'], 'a fault that changes nothing is told so');
     equal(run.faults, [], 'a partition with one group is not drawn');
+    equal(run.about.missedFaults.map(({ text }) => text), ['did not happen: all nodes were in one group'], '... but named as a fault that did not happen');
 }
 
 function endsHaveTheirOwnCauses() {
