@@ -345,7 +345,7 @@ static int go_on(lua_State *L, int status, lua_KContext unused)
         return call_push_error(L, c->answer.value);
     }
     sandbox_charge(L, c->answer.size / CHARGE_BYTES);
-    return c->asked.form->finish(L, &c->asked, &c->answer, c->text);
+    return c->asked.form->finish(L, &c->asked, &c->answer, c->text ? c->text : "");
 }
 
 static int call_stop(lua_State *L, const call_asked *asked)

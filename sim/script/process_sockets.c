@@ -125,9 +125,9 @@ static int push_received_from(lua_State *L, const call_asked *asked, const dasim
                               const char *text)
 {
     (void)asked;
-    size_t size = (size_t)reply->value, rest = reply->size - size;
+    size_t size = MIN((size_t)reply->value, reply->size), rest = reply->size - size;
     int64_t address = -1;
-    lua_pushlstring(L, size > 0 ? text : "", size);
+    lua_pushlstring(L, text, size);
     if (!(reply->flags & DASIM_CALL_ADDRESS) && rest == ADDRESS_BYTES) {
         memcpy(&address, text + size, sizeof address);
     }
