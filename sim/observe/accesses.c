@@ -35,6 +35,7 @@ typedef struct node_accesses {
 } node_accesses;
 
 struct accesses {
+    early_messages *early;
     int64_t last_since; /* see accesses_last_since() */
     int64_t warm_up;
     uint32_t component;              /* the memory that clients use */
@@ -75,15 +76,21 @@ static bool is_of_memory(const accesses *a, const record *r)
     return a->components >> r->component & 1;
 }
 
-/* The access for which the message is sent, if it names the node; otherwise `origin`. */
-static int64_t origin_of_requester(const accesses *a, const record *r, int64_t origin)
+uint32_t accesses_requester(const accesses *a, const record *r)
 {
     uint32_t node;
     if (r->component != a->component || r->type >= a->message_types || r->body == NULL ||
         (uint64_t)a->requester_at[r->type] + sizeof node > r->size) {
-        return origin;
+        return NOBODY;
     }
     memcpy(&node, (const char *)r->body + a->requester_at[r->type], sizeof node);
+    return node;
+}
+
+/* The access for which the message is sent, if it names the node; otherwise `origin`. */
+static int64_t origin_of_requester(const accesses *a, const record *r, int64_t origin)
+{
+    uint32_t node = accesses_requester(a, r);
     return node < a->nodes && a->of_node[node].count == 1 ? a->of_node[node].origins : origin;
 }
 
@@ -137,6 +144,7 @@ static bool close_access(accesses *a, const record *r, access_kind kind, int64_t
                     map_take(a->origins[kind], open_key(r), origin);
     if (was_open) {
         count_open(a, r->node, *origin, -1);
+        early_messages_end(a->early, r->node, a->component, open_key(r));
     }
     return was_open;
 }
@@ -152,6 +160,7 @@ static access_event on_request(accesses *a, const record *r, int64_t made_at)
     map_put(a->open[kind], open_key(r), made_at);
     map_put(a->origins[kind], open_key(r), origin);
     count_open(a, r->node, origin, 1);
+    early_messages_request(a->early, r, open_key(r), made_at);
     if (counts) {
         map_put(a->unfinished, (uint64_t)origin, 0);
     }
@@ -257,7 +266,7 @@ static void find_requesters(accesses *a, const world_config *config)
     }
 }
 
-accesses *accesses_new(const world *w, int64_t warm_up)
+accesses *accesses_new(const world *w, int64_t warm_up, early_messages *early)
 {
     uint32_t component = world_component(w, DASIM_MEMORY);
     if (component == STACK_MAX || !world_is_heard(w, component)) {
@@ -265,6 +274,7 @@ accesses *accesses_new(const world *w, int64_t warm_up)
     }
     accesses *a = g_new0(accesses, 1);
     a->warm_up = warm_up;
+    a->early = early;
     a->component = component;
     a->components = world_below(w, component);
     a->nodes = world_config_of(w)->nodes;

@@ -9,7 +9,7 @@
 #ifndef DASIM_OBSERVE_ACCESSES_H
 #define DASIM_OBSERVE_ACCESSES_H
 
-#include "kernel/world.h"
+#include "observe/early_messages.h"
 
 #include "base/histogram.h"
 
@@ -25,11 +25,13 @@ typedef enum access_event {
 typedef struct accesses accesses;
 
 /* Returns NULL if clients use no shared memory. Accesses that were requested before `warm_up` (ns),
- * and the messages that belong to them, are not counted. */
-accesses *accesses_new(const world *w, int64_t warm_up);
+ * and the messages that belong to them, are not counted. All accesses are reported to `early`. */
+accesses *accesses_new(const world *w, int64_t warm_up, early_messages *early);
 void accesses_free(accesses *a);
 /* Says whether the record begins or completes a counted access. */
 access_event accesses_on_record(accesses *a, const record *r);
+/* The node in the field `requester` of a message; NOBODY if it has no such field. */
+uint32_t accesses_requester(const accesses *a, const record *r);
 
 uint64_t accesses_open(const accesses *a); /* in progress */
 uint64_t accesses_asked(const accesses *a, access_kind kind);

@@ -11,26 +11,14 @@
  * other without end, such as a token that circulates, do not count, even if a later fault or
  * a random loss ends them.
  *
- * It begins with the run or, if there is a warm-up, after it. Requests can be in progress at that
- * time, and a part of their messages was sent before. So that this makes no difference on average,
- * the measured part then ends as it begins:
+ * With a warm-up, the entries and accesses count that are requested after it, and the messages that
+ * belong to them (early_messages.h).
  *
- * 1. If there is a warm-up and clients request until the `duration`, it begins in the first tenth
- *    after the warm-up, and ends in the last tenth, each time at the first cut of the best kind.
- * 2. Otherwise, without a warm-up or without a request after it, everything counts.
- * 3. Otherwise it lasts from the first request that finds no other in progress until the end,
- *    unless more than half of the requests come before that one.
- * 4. Otherwise it lasts from the first request to the last one that finds as many others in
- *    progress. If there is no such request, the part is empty.
- *
- * With 3 and 4, the part can be untypical, because clients finish at different times. But the true
- * cost lies between all messages divided by the completed requests with, and without, those from
- * the warm-up. If the cost in the part is beyond one of these limits, the limit counts; if the part
- * is empty, a value between them.
- *
- * Messages and completed requests are counted in this part. So is the time if clients request until
- * the `duration`; otherwise it lasts until the end, from the end of the warm-up or of a request
- * that was then in progress.
+ * A rate is for the time until the end, from the end of the warm-up or of a request that was then
+ * in progress. But if clients request until the `duration`, it is for the time between two similar
+ * moments: the best cuts in the first and in the last tenth after the warm-up, if both exist.
+ * If the owners of messages are uncertain, messages and requests are also counted between these
+ * cuts. That is right on average; with owners, the cost of about one request can be missing.
  */
 #ifndef DASIM_OBSERVE_COSTS_H
 #define DASIM_OBSERVE_COSTS_H
@@ -41,7 +29,9 @@
 typedef struct message_count {
     uint32_t component, type;
     uint64_t sent, received, lost, bytes; /* bytes: of the bodies */
-    uint64_t measured;                    /* sent before the end of the measured part */
+    uint64_t measured; /* sent before the end of the measured part, and not early */
+    uint64_t early;    /* of `sent`: they belong to requests from the warm-up */
+    uint64_t unowned;  /* of `sent`: they will belong to the next completed request */
     /* Since the completion of an entry or access with the number `completion`: all messages, and
      * those that follow from what clients did. */
     uint64_t completion, since, following;
@@ -50,7 +40,6 @@ typedef struct message_count {
 /* From the worst to the best. A cut is just before a request, or at the end of a tenth. */
 typedef enum cut_kind {
     CUT_MISSING,
-    CUT_AT_TIME,
     CUT_AT_REQUEST,
     CUT_AT_IDLE_TIME,   /* no request is in progress */
     CUT_AT_IDLE_REQUEST /* no other request is in progress: the best place */
@@ -60,30 +49,22 @@ typedef enum cut_kind {
 typedef struct costs_cut {
     cut_kind kind;
     int64_t at;
-    uint64_t others; /* requests in progress */
-    uint64_t requests, completed, ended;
+    uint64_t ended;
     uint64_t *sent; /* by message */
 } costs_cut;
-
-typedef struct costs_part {
-    const costs_cut *begin, *end; /* NULL: those of the run */
-    uint64_t completed;           /* requests by which its messages are divided */
-} costs_part;
 
 typedef struct costs {
     uint32_t components; /* a bit for each: the service and all components that it uses */
     /* Private to costs.c. */
-    uint32_t messages;           /* number of message types */
-    int64_t warm_up, duration;   /* 0: there is no warm-up */
-    uint64_t requests;           /* after the warm-up */
-    uint64_t completed;          /* of these */
-    uint64_t ended;              /* all completed requests since the warm-up */
-    bool is_steady;              /* clients have requested until the duration */
-    costs_cut begin, end;        /* in the first and in the last tenth */
-    uint32_t passed;             /* how many of these two tenths have ended */
-    costs_cut first, idle, last; /* at the requests of the rules 3 and 4 */
-    int64_t early_end;  /* of the first completed request, if it is from the warm-up; else 0 */
-    costs_part limited; /* the measured part, if costs_end() has applied the limits */
+    uint32_t messages;         /* number of message types */
+    int64_t warm_up, duration; /* 0: there is no warm-up */
+    uint64_t completed;        /* requests that were made after the warm-up */
+    uint64_t ended;            /* all completed requests since the warm-up */
+    bool is_steady;            /* the rate is for the time from `begin` to `end` */
+    bool cuts_messages;        /* so are the messages */
+    costs_cut begin, end;      /* in the first and in the last tenth */
+    uint32_t passed;           /* how many of these two tenths have ended */
+    int64_t early_end; /* of the first completed request, if it is from the warm-up; else 0 */
 } costs;
 
 /* `messages`: number of message types; `duration`: -1 or INT64_MAX: none. */
@@ -96,21 +77,17 @@ void costs_clear(costs *c);
 int64_t costs_next(const costs *c);
 void costs_pass(costs *c, int64_t now, bool is_busy, const message_count *sent);
 
-/* A client requests something after the warm-up. `others`: requests that are in progress. `sent`:
- * the messages until now. */
+/* A client requests something after the warm-up. `others`: requests that are in progress. */
 void costs_request(costs *c, int64_t at, uint64_t others, const message_count *sent);
 /* A request is completed. `is_early`: it was made before the end of the
  * warm-up. */
 void costs_complete(costs *c, int64_t at, bool is_early);
-/* The run ends. `have_finished`: the clients had no more requests before the duration. */
-void costs_end(costs *c, bool have_finished, bool is_busy, const message_count *sent);
+/* The run ends. `have_finished`: the clients had no more requests before the duration.
+ * `uncertain`: see early_messages_uncertain(). */
+void costs_end(costs *c, bool have_finished, uint32_t uncertain, bool is_busy,
+               const message_count *sent);
 
-/* True if requests were completed, but too few to divide messages by them. */
-bool costs_are_unknown(const costs *c);
-/* True if the results depend on where the measured part begins and ends between the requests. Then
- * they are right only on average. */
-bool costs_are_estimates(const costs *c);
-/* Completed requests, and messages of type `message`: both about the same part of the run. */
+/* Completed requests, and their messages of type `message`. */
 uint64_t costs_completed(const costs *c);
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent);
 /* Messages of all types. */

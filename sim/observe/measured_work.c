@@ -96,7 +96,7 @@ void measured_work_completed(metrics *m, int64_t since, int64_t now)
 /* Messages that follow from the last entry or access are costs of it, so they were sent for it. */
 static void restore_message(const metrics *m, message_count *count, const message_count *kept)
 {
-    count->sent = m->completions > 0 ? MAX(kept->sent, count->measured) : kept->sent;
+    count->sent = m->completions > 0 ? MAX(kept->sent, count->measured + kept->early) : kept->sent;
     count->received = kept->received;
     count->lost = kept->lost;
     count->bytes = kept->bytes;

@@ -38,19 +38,39 @@ static NOINLINE void on_send(metrics *m, const record *r)
     message_count *count = count_of(m, r);
     m->sent++;
     count->sent++;
-    count->measured += r->at <= m->end;
     count->bytes += r->size;
     m->following += !m->is_of_timer;
-    if (r->at > m->completed_at) {
-        count_since_completion(m, count);
+    if (UNLIKELY(m->owner == OWNER_EARLY)) {
+        count->early++;
+    } else {
+        count->unowned += m->owner == OWNER_NONE;
+        count->measured += r->at <= m->end;
+        if (r->at > m->completed_at) {
+            count_since_completion(m, count);
+        }
     }
     recent_put(&m->in_flight, r->number, m->is_of_timer ? ~r->at : r->at);
 }
 
-void metrics_complete_at(metrics *m, int64_t at)
+/* Before the record is counted. */
+static void follow_early(metrics *m, const record *r)
 {
-    for (uint32_t i = 0; at > m->end && i < m->message_total; i++) {
-        m->messages[i].measured = m->messages[i].sent;
+    m->follows_early = early_messages_record(m->early, r);
+    m->owner = OWNER_MEASURED;
+    if (m->follows_early && r->kind == RECORD_SEND) {
+        uint32_t requester = m->accesses ? accesses_requester(m->accesses, r) : NOBODY;
+        m->owner = early_messages_send(m->early, r, requester);
+    }
+}
+
+void metrics_complete(metrics *m, costs *c, int64_t at, bool is_early)
+{
+    costs_complete(c, at, is_early);
+    for (uint32_t i = 0; (at > m->end || m->follows_early) && i < m->message_total; i++) {
+        message_count *count = &m->messages[i];
+        count->early += is_early ? count->unowned : 0;
+        count->unowned = 0;
+        count->measured = count->sent - count->early;
     }
     m->end = MAX(m->end, at);
     m->completed_at = at;
@@ -216,12 +236,11 @@ static void on_access(metrics *m, const record *r)
         costs_request(&m->memory_costs, r->at, accesses_open(m->accesses) - 1, m->messages);
         break;
     case ACCESS_COMPLETED:
-        costs_complete(&m->memory_costs, r->at, false);
         metrics_time_request(m, accesses_last_since(m->accesses), r->at);
-        metrics_complete_at(m, r->at);
+        metrics_complete(m, &m->memory_costs, r->at, false);
         break;
     case ACCESS_EARLY_COMPLETED:
-        costs_complete(&m->memory_costs, r->at, true);
+        metrics_complete(m, &m->memory_costs, r->at, true);
         break;
     case ACCESS_OTHER:
         break;
@@ -244,7 +263,7 @@ static void on_response(metrics *m, const record *r)
 
 static uint32_t service_records(const metrics *m)
 {
-    bool needs_all = m->follows_recovery || m->accesses || m->responses;
+    bool needs_all = m->follows_early || m->follows_recovery || m->accesses || m->responses;
     return needs_all ? EVERY_RECORD : m->recovery_records | (m->election ? ELECTION_RECORDS : 0);
 }
 
@@ -339,6 +358,10 @@ static NOINLINE void count_with_checks(metrics *m, const world *w, const record 
     if (m->first_counted == 0 && r->at >= m->warm_up) {
         m->first_counted = r->number;
     }
+    if (m->follows_early) {
+        follow_early(m, r);
+        m->service_records = service_records(m);
+    }
     if (m->service_records & RECORDS(r->kind)) {
         on_service(m, r);
     }
@@ -394,10 +417,11 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     m->holding = histogram_new();
     m->recovery = recovery_new(w, m->warm_up);
     m->responses = responses_new(w);
-    m->accesses = accesses_new(w, m->warm_up);
+    m->early = early_messages_new(config->nodes, m->warm_up);
+    m->owner = OWNER_MEASURED;
+    m->accesses = accesses_new(w, m->warm_up, m->early);
     m->election = leadership_new(w);
     m->recovery_records = recovery_records(m->recovery);
-    m->service_records = service_records(m);
     m->has_election = m->election != NULL;
     m->disagreed_at = -1;
     m->agreed_at = INT64_MAX;
@@ -410,6 +434,8 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     if (lock < STACK_MAX && world_is_heard(w, lock)) {
         metrics_lock_begin(m, w, lock);
     }
+    m->follows_early = m->warm_up > 0 && (m->has_lock || m->accesses);
+    m->service_records = service_records(m);
     m->part_ends_at = MIN(costs_next(&m->lock_costs), costs_next(&m->memory_costs));
     return m;
 }
@@ -427,6 +453,7 @@ void metrics_free(metrics *m)
     accesses_free(m->accesses);
     metrics_lock_free(m);
     costs_clear(&m->memory_costs);
+    early_messages_free(m->early);
     g_free(m->messages);
     recent_clear(&m->in_flight);
     g_free(m->lost_first);
@@ -462,12 +489,13 @@ void metrics_end(metrics *m, int64_t worked_until)
     for (uint32_t i = 0; have_ended && m->last > worked_until && i < m->message_total; i++) {
         message_count *count = &m->messages[i];
         if (m->completions > 0 && count->completion == m->completions) {
-            count->measured = count->sent - count->since;
+            count->measured = count->sent - count->early - count->since;
             count->measured += m->following == 0 && !m->is_cut_short ? count->following : 0;
         }
     }
-    costs_end(&m->lock_costs, have_ended, lock_is_busy(m), m->messages);
-    costs_end(&m->memory_costs, have_ended, memory_is_busy(m), m->messages);
+    uint32_t uncertain = early_messages_uncertain(m->early);
+    costs_end(&m->lock_costs, have_ended, uncertain, lock_is_busy(m), m->messages);
+    costs_end(&m->memory_costs, have_ended, uncertain, memory_is_busy(m), m->messages);
     measured_work_end(m, worked_until);
 }
 

@@ -78,6 +78,9 @@ typedef struct metrics {
     bool has_ended;         /* metrics_end() was called */
     int64_t work_ends_at, clients_end_at; /* these three: of measured_work.c */
     struct work_counts *at_end_of_work;
+    early_messages *early;
+    bool follows_early;  /* `early` still needs all records */
+    message_owner owner; /* of the message that is sent now */
     message_count *messages;
     uint32_t message_total, component_first[STACK_MAX + 1]; /* first message of a component */
     uint64_t first_counted;   /* number of the first record at or after warm_up; 0: not yet */

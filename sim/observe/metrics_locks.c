@@ -33,6 +33,12 @@ static uint64_t client_of(const metrics *m, uint32_t node, uint32_t resource)
     return (uint64_t)node * m->resources + resource;
 }
 
+/* An entry with several resources begins with the request of the first one. */
+static int64_t entry_requested_at(const metrics *m, uint32_t node, const lock_use *use)
+{
+    return m->together > 1 ? m->requests_of[node].since : use->requested_at;
+}
+
 static void on_acquire(metrics *m, const record *r, uint32_t resource, int64_t made_at)
 {
     uint64_t client = client_of(m, r->node, resource);
@@ -51,6 +57,7 @@ static void on_acquire(metrics *m, const record *r, uint32_t resource, int64_t m
             m->requests_of[r->node].since = made_at;
         }
         *use = (lock_use){made_at, -1, -1, r->type == DASIM_ACQUIRE_SHARED};
+        early_messages_request(m->early, r, resource, entry_requested_at(m, r->node, use));
         m->waiters[resource]++;
         m->all_waiters++;
     }
@@ -128,19 +135,13 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
     m->freed[resource] = -1;
 }
 
-static void complete_entry(metrics *m, const record *r)
-{
-    m->entries++;
-    m->entries_of[r->node]++;
-    metrics_complete_at(m, r->at);
-}
-
 /* Ends the request or the entry of a node without completing it. */
 static void cancel(metrics *m, uint32_t node, uint32_t resource)
 {
     lock_use use;
     bool requested = map_take(&m->uses, client_of(m, node, resource), &use);
     bool held = requested && use.granted_at >= 0;
+    early_messages_end(m->early, node, m->lock, resource);
     m->requests_of[node].held -= held;
     m->requests_of[node].open -= requested;
     m->all_waiters -= requested && !held;
@@ -154,7 +155,7 @@ static void on_entry_lost(metrics *m, uint32_t node, uint32_t resource)
     const lock_use *use = map_find(&m->uses, client_of(m, node, resource));
     bool held = use && use->granted_at >= 0;
     bool has_all = m->together == 1 || m->requests_of[node].held == m->together;
-    m->entries_lost += held && has_all && use->requested_at >= m->warm_up;
+    m->entries_lost += held && has_all && entry_requested_at(m, node, use) >= m->warm_up;
     cancel(m, node, resource);
 }
 
@@ -172,6 +173,7 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     if (open == NULL || open->granted_at < 0) {
         return;
     }
+    early_messages_release(m->early, r, resource);
     if (is_rejected(m, r->node, resource)) {
         on_entry_lost(m, r->node, resource);
         return;
@@ -189,10 +191,11 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
         granted_at = of_node->granted_at;
     }
     if (r->at >= m->warm_up && (m->together == 1 || of_node->held == m->together)) {
-        bool is_early = use.requested_at < m->warm_up;
-        costs_complete(&m->lock_costs, r->at, is_early);
+        bool is_early = entry_requested_at(m, r->node, &use) < m->warm_up;
+        metrics_complete(m, &m->lock_costs, r->at, is_early);
         if (!is_early) {
-            complete_entry(m, r);
+            m->entries++;
+            m->entries_of[r->node]++;
             histogram_add(m->waiting, granted_at - since);
             metrics_time_request(m, since, granted_at);
             histogram_add(m->holding, r->at - granted_at);

@@ -11,7 +11,7 @@ void metrics_lock_end(metrics *m);
 void metrics_lock_free(metrics *m); /* also without metrics_lock_begin() */
 
 /* An entry or an access is completed: everything until now belongs to the measured part. */
-void metrics_complete_at(metrics *m, int64_t at);
+void metrics_complete(metrics *m, costs *c, int64_t at, bool is_early);
 
 static inline void metrics_time_request(metrics *m, int64_t since, int64_t until)
 {

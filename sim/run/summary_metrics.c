@@ -216,24 +216,12 @@ static bool sends_any(const metrics *m, uint32_t components)
     return false;
 }
 
-static void put_unknown(page *p, const char *label)
-{
-    put_label(p, label);
-    g_string_append(p->text, "not measured: too few requests after `warm_up`\n");
-}
-
 /* Messages of a lock per entry, those of a memory per access, all others as plain counts. */
 static void put_messages(page *p, const scenario *s, const metrics *m)
 {
     message_row rows[3];
     uint32_t count = 0, shown = 0;
     const costs *lock = &m->lock_costs, *memory = &m->memory_costs;
-    if (costs_are_unknown(lock)) {
-        put_unknown(p, "messages per entry");
-    }
-    if (costs_are_unknown(memory)) {
-        put_unknown(p, "messages per access");
-    }
     if (costs_completed(lock) > 0) {
         rows[count++] =
             (message_row){"messages per entry", lock->components, "messages_per_entry", lock};
@@ -258,24 +246,6 @@ static void put_messages(page *p, const scenario *s, const metrics *m)
     if (m->lost > 0 && !has_all) {
         put_losses(p, m);
     }
-}
-
-/* Three decimals would otherwise look exact. */
-static void put_precision(page *p, const costs *c, const char *singular, const char *plural)
-{
-    if (!costs_are_estimates(c)) {
-        return;
-    }
-    GString *words = g_string_new("the rate is a rough estimate");
-    if (costs_completed(c) > 0) {
-        g_string_printf(words, "the rate and the messages per %s are estimates from ", singular);
-        append_count(words, costs_completed(c), singular, plural);
-    }
-    g_string_append(words, "; a longer run after `warm_up` makes the error smaller");
-    put_label(p, "precision");
-    put_wrapped(p, words->str, LABEL_WIDTH + 2);
-    g_string_append_c(p->text, '\n');
-    g_string_free(words, TRUE);
 }
 
 /* Without this line, more messages could seem to be lost than were sent. */
@@ -398,8 +368,6 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
         put_stray_answers(p, responses_stray_answers(m->responses), "service");
     }
     put_messages(p, s, m);
-    put_precision(p, &m->lock_costs, "entry", "entries");
-    put_precision(p, &m->memory_costs, "access", "accesses");
     put_duplicates(p, r);
     if (s->process_count > 0 && !m->has_lock && m->sent > 0) {
         put_traffic(p, m);

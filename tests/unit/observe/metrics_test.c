@@ -69,15 +69,15 @@ static const totals table[] = {
     {"nor do messages of such an entry cost anything", 10,
      "5A0 10M0>1 12G0 13R0 14A1 14M0>1 15G1 1000000010R1", 2, 2, 0, 1, 1, "1.000", "1.000",
      1000000},
-    {"if a client waits at the warm-up, costs are those between the first and the last request", 10,
+    {"if a client waits at the warm-up, the message of its release costs nothing", 10,
      "5A1 5M1>0 5M1>2 11G1 20A0 20M0>1 20M0>2 21R1 21M1>0 22G0 23R0 1000000020A1 1000000020M1>0 "
      "1000000020M1>2 1000000020M1>3 1000000020G1 2000000020R1",
-     6, 6, 0, 2, 2, "3.000", "1.000", 1000000},
+     6, 6, 0, 2, 2, "2.500", "1.000", 1000000},
     {"fairness of 3, 1 and 0 entries", 0,
      "0A0 0G0 0R0 0A0 0G0 0R0 0A0 0G0 0R0 0A1 0G1 0R1 1000000000A2", 0, 0, 0, 5, 4, "0.000",
      "4.000", 533333},
     {"a node that waits since the warm-up has no entries", 10, "5A1 20A0 20G0 21R0", 0, 0, 0, 1, 1,
-     "", "90909090.909", 500000},
+     "0.000", "90909090.909", 500000},
 };
 
 Test (metrics, are_defined_as_in_the_literature) {
@@ -97,22 +97,24 @@ Test (metrics, are_defined_as_in_the_literature) {
     }
 }
 
-/* The warm-up ends at 100 ns, the duration at 200 ns. So a tenth of the rest lasts 10 ns. */
+/* The warm-up ends at 100 ns, the duration at 200 ns. So a tenth of the rest lasts 10 ns. The
+ * first message belongs to no request. */
 Test (metrics, with_a_warm_up_costs_begin_and_end_at_similar_requests) {
     static const struct {
         const char *claim, *text, *per_entry, *per_second;
     } parts[] = {
         {"before requests that find no other in progress",
-         "95A0 101A1 101M1>0 102G0 103R0 104G1 106R1 107A2 107M2>0 108G2 109R2 150A1 150M1>0 "
+         "1M2>3 95A0 101A1 101M1>0 102G0 103R0 104G1 106R1 107A2 107M2>0 108G2 109R2 150A1 150M1>0 "
          "150M1>2 151G1 152R1 191A0 191M0>1 192A1 192M1>2 193G0 194R0 195G1 196R1 198A2 198M2>0 "
          "199G2 201R2",
          "1.500", "23809523.810"},
         {"if there are none, before the first request in each tenth",
-         "95A0 96A1 102G0 103R0 103A0 103M0>1 130G1 131R1 131A1 131M1>0 150G0 151R0 151A0 151M0>1 "
+         "1M2>3 95A0 96A1 102G0 103R0 103A0 103M0>1 130G1 131R1 131A1 131M1>0 150G0 151R0 151A0 "
+         "151M0>1 "
          "195G1 196R1 196A1 196M1>0 197G0 198R0 198A0 198M0>1 199G1 201R1",
          "1.000", "32258064.516"},
-        {"if there is no request, with the tenth", "105M0>1 120A0 120M0>1 121G0 122R0 201M0>1",
-         "1.000", "11111111.111"},
+        {"if there is no request, with the tenth",
+         "1M2>3 105M0>1 120A0 120M0>1 121G0 122R0 201M0>1", "1.000", "11111111.111"},
     };
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
         run r = {.h = records_of(4, 1)};

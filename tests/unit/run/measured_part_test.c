@@ -70,13 +70,13 @@ static const struct {
     {"nor do messages that follow from each other without end",
      ANNOUNCES("me:send((me.id + 1) % 5, 'FREE')", "", WATCHED, ", duration = '1s'"), "1",
      "142.857", "3.000"},
-    {"one request after the warm-up is too little to divide messages by it",
+    {"one request after the warm-up has its own messages",
      "return scenario { nodes = 11, warm_up = '470ms', run = mutex.coordinator { coordinator = 0 "
      "}, "
      "links = { latency = '1ms' }, workload = lock_clients { clients = { 1, 2, 3, 4, 5, 6, 7, 8, "
      "9, "
      "10 }, hold = '10ms', entries = 5 } }",
-     "1", "83.333", ""},
+     "1", "83.333", "3.000"},
     {"a token that circulates after the last entry costs nothing, even if a crash stops it",
      WATCHED RING "faults = { at('2s', crash(3)) } }", "20", "500.000", "1.050"},
     {"nor if it is lost by chance", WATCHED RING "links = { loss = '0.1%' }, duration = '10s' }",
