@@ -2,12 +2,14 @@
 
 #include "observe/intervals.h"
 #include "observe/names.h"
+#include "observe/responses.h"
 
 #include <string.h>
 
 struct fault_hits {
     GTree *counts; /* "crash/holding" -> count */
     intervals *intervals;
+    responses *responses; /* NULL: no service with answers */
 };
 
 static void ignore_interval(void *self, const interval *ended)
@@ -27,6 +29,7 @@ fault_hits *fault_hits_new(const world *w)
     fault_hits *h = g_new0(fault_hits, 1);
     h->counts = g_tree_new_full(compare, NULL, g_free, NULL);
     h->intervals = intervals_new(w, ignore_interval, NULL);
+    h->responses = responses_new(w);
     return h;
 }
 
@@ -35,6 +38,7 @@ void fault_hits_free(fault_hits *h)
     if (h) {
         g_tree_destroy(h->counts);
         intervals_free(h->intervals);
+        responses_free(h->responses);
         g_free(h);
     }
 }
@@ -59,7 +63,7 @@ static const char *state_before(const fault_hits *h, const world *w, const recor
     bool waits = intervals_is_open(h->intervals, INTERVAL_WAITING, node) ||
                  intervals_is_open(h->intervals, INTERVAL_ACCESSING, node) ||
                  intervals_is_open(h->intervals, INTERVAL_CALLING, node) ||
-                 intervals_is_open(h->intervals, INTERVAL_ASKING, node);
+                 (h->responses && responses_node_waits(h->responses, node));
     return waits ? "waiting" : "idle";
 }
 
@@ -125,6 +129,10 @@ static void on_record(void *self, const world *w, const record *r)
         break;
     }
     intervals_record(h->intervals, r);
+    if (h->responses) {
+        int64_t since;
+        responses_on_record(h->responses, r, &since);
+    }
 }
 
 observer fault_hits_observer(fault_hits *h)

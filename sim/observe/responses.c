@@ -19,6 +19,7 @@ struct responses {
     const dasim_algorithm *algorithms[STACK_MAX]; /* NULL: its service has no answers */
     bool differs[STACK_MAX]; /* an answer had other values than the request that led to it */
     uint32_t nodes, resources;
+    uint32_t *open_counts; /* by node */
     uint64_t stray_answers;
     int64_t work_ends_at;
     origins *origins;
@@ -64,6 +65,7 @@ responses *responses_new(const world *w)
     if (x) {
         x->nodes = config->nodes;
         x->resources = config->resources;
+        x->open_counts = g_new0(uint32_t, x->nodes);
         x->work_ends_at = INT64_MAX;
         x->origins = origins_new();
         map_init(&x->waiting, sizeof(int64_t));
@@ -80,6 +82,7 @@ void responses_free(responses *x)
         origins_free(x->origins);
         g_array_free(x->crashed, TRUE);
         g_hash_table_destroy(x->open);
+        g_free(x->open_counts);
         g_free(x);
     }
 }
@@ -105,6 +108,7 @@ static void on_request(responses *x, const record *r, int64_t made_at)
         memcpy(made->body, r->body, size);
     }
     g_array_append_val(requests, made);
+    x->open_counts[r->node]++;
 }
 
 /* ------------------------------------------------------------- which request an answer is about */
@@ -192,6 +196,7 @@ static bool take_request(responses *x, const record *r, uint32_t answered, origi
     }
     *since = request_at(requests, found)->at;
     g_array_remove_index(requests, found);
+    x->open_counts[r->node]--;
     return true;
 }
 
@@ -209,6 +214,7 @@ static void on_crash(responses *x, uint32_t node)
                 g_array_append_vals(x->crashed, &request_at(requests, i)->at, 1);
             }
             g_array_set_size(requests, 0);
+            x->open_counts[node] = 0;
         }
     }
 }
@@ -229,6 +235,11 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
                take_request(x, r, operation_find(a, true, o->answers), of, since);
     }
     return false;
+}
+
+bool responses_node_waits(const responses *x, uint32_t node)
+{
+    return x->open_counts[node] > 0;
 }
 
 uint64_t responses_stray_answers(const responses *x)

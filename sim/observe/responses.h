@@ -19,6 +19,8 @@ responses *responses_new(const world *w); /* NULL: clients use no service with a
 void responses_free(responses *x);        /* NULL is allowed */
 /* Returns true if the record answers a request; *since is the time of the request. */
 bool responses_on_record(responses *x, const record *r, int64_t *since);
+/* Returns true if the node has a request in progress. */
+bool responses_node_waits(const responses *x, uint32_t node);
 /* Number of answers that came while their node had no request of this kind in progress. */
 uint64_t responses_stray_answers(const responses *x);
 /* Later requests, such as final reads, do not count as unanswered. */
