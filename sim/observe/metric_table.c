@@ -109,7 +109,8 @@ READ_OF_ELECTION(time_to_agree, times_of(m->agreeing))
 #define LESS .less_is_better = true
 
 /* Those of scenarios are added at the end. */
-static metric_kind kinds[64 + OWN_METRICS_MAX] = {
+enum { BUILT_IN_MAX = 64 };
+static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
     {"requests", "requests for the lock", "requests for a resource by clients", COUNT,
      .line = LINE_WITH_OTHERS, .read = requests},
     {"entries", "completed entries", "passes through a critical section, from request to release",
@@ -190,6 +191,18 @@ static metric_kind kinds[64 + OWN_METRICS_MAX] = {
      LESS, .line = LINE_WITH_OTHERS, .read = unanswered},
 };
 
+static metric_kind *kinds = usual_kinds;
+static size_t capacity = G_N_ELEMENTS(usual_kinds);
+
+void metric_make_room(void)
+{
+    if (kinds == usual_kinds) {
+        capacity = BUILT_IN_MAX + STORED_METRICS_MAX;
+        kinds = g_new0(metric_kind, capacity);
+        memcpy(kinds, usual_kinds, sizeof usual_kinds);
+    }
+}
+
 const metric_kind *metric_all(void)
 {
     return kinds;
@@ -243,7 +256,7 @@ const metric_kind *metric_learn(const char *name, const char *help, const char *
     while (kind->name && strcmp(kind->name, name) != 0) {
         kind++;
     }
-    if (kind->read || kind == &kinds[G_N_ELEMENTS(kinds) - 1] || !metric_can_learn(name)) {
+    if (kind->read || kind == &kinds[capacity - 1] || !metric_can_learn(name)) {
         return NULL;
     }
     while (units[which] && strcmp(units[which], unit) != 0) {

@@ -53,6 +53,10 @@ metric_value metric_read(const metric_kind *kind, const metrics *m);
 enum { OWN_METRICS_MAX = 200 };
 const metric_kind *metric_learn(const char *name, const char *help, const char *unit,
                                 bool less_is_better);
+/* The sweeps of a database can have more names together than one scenario. After this call, the
+ * table has room for them. Earlier results of the functions above stay readable. */
+enum { STORED_METRICS_MAX = 5000 };
+void metric_make_room(void);
 bool metric_can_learn(const char *name); /* small letters, digits and _ */
 bool metric_is_own(const metric_kind *kind);
 /* Sets the value in this run. A histogram belongs to `m` from now on. */

@@ -198,14 +198,16 @@ static void values_clear(analysis_values *v)
 }
 
 /* The metrics of scenarios; those of dasim are known. */
-static void learn_metric(void *unused, guint cell, sqlite3_stmt *row)
+static void learn_metric(void *into, guint cell, sqlite3_stmt *row)
 {
-    (void)unused, (void)cell;
+    bool *is_full = into;
+    (void)cell;
     const char *name = (const char *)sqlite3_column_text(row, 0);
     const char *unit = (const char *)sqlite3_column_text(row, 2);
-    if (name && unit) {
+    if (name && unit && !*is_full) {
         metric_learn(name, (const char *)sqlite3_column_text(row, 1), unit,
                      sqlite3_column_int(row, 3) != 0);
+        *is_full = metric_can_learn(name) && metric_find(name) == NULL;
     }
 }
 
@@ -353,6 +355,22 @@ static bool read_quantiles(store *s, analysis *a, guint cell, int64_t id, GError
     return fine;
 }
 
+static bool learn_metrics(store *s, GError **error)
+{
+    bool is_full = false;
+    metric_make_room();
+    if (!each_row(s, &is_full, 0, select_kinds, 0, learn_metric, error)) {
+        return false;
+    }
+    if (is_full) {
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FOREIGN,
+                    "the sweeps of the database have more than %d names of measure() together; "
+                    "use several databases",
+                    STORED_METRICS_MAX);
+    }
+    return !is_full;
+}
+
 /* `cells`: NULL for all cells of the sweep. */
 static analysis *read_sweep(store *s, int64_t sweep, const GArray *cells, GError **error)
 {
@@ -366,7 +384,7 @@ static analysis *read_sweep(store *s, int64_t sweep, const GArray *cells, GError
         choose(a, cells);
     }
     fine = fine && read_cells(s, a, error);
-    fine = fine && each_row(s, NULL, 0, select_kinds, 0, learn_metric, error);
+    fine = fine && learn_metrics(s, error);
     make_metrics(a);
     for (guint i = 0; fine && i < a->cells->len; i++) {
         int64_t id = ((const analysis_cell *)a->cells->pdata[i])->id;
