@@ -3,15 +3,14 @@
 
 #include <string.h>
 
-/* Index of `text` in the list; appends it if it is not there. */
-static guint index_of(GPtrArray *list, const char *text)
+/* Index of `text` in the list; appends it if it is not there. `indexes`: text -> index. */
+static guint index_of(GPtrArray *list, GHashTable *indexes, const char *text)
 {
-    guint index;
-    if (!g_ptr_array_find_with_equal_func(list, text, g_str_equal, &index)) {
-        index = list->len;
+    if (!g_hash_table_contains(indexes, text)) {
+        g_hash_table_insert(indexes, (char *)(uintptr_t)text, GUINT_TO_POINTER(list->len));
         g_ptr_array_add(list, (char *)(uintptr_t)text);
     }
-    return index;
+    return GPOINTER_TO_UINT(g_hash_table_lookup(indexes, text));
 }
 
 /* Cells without random faults, or with the newest modules, are compared, too. */
@@ -29,6 +28,7 @@ analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
     analysis_comparison *c = g_new0(analysis_comparison, 1);
     /* the other parameters -> index of the group */
     GHashTable *groups = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    GHashTable *indexes = g_hash_table_new(g_str_hash, g_str_equal);
     c->parameter = parameter;
     c->values = g_ptr_array_new();
     c->labels = g_ptr_array_new_with_free_func(g_free);
@@ -36,7 +36,7 @@ analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
     for (guint i = 0; i < a->cells->len; i++) {
         const char *value = compared_value(a->cells->pdata[i], parameter);
         if (value) {
-            index_of(c->values, value);
+            index_of(c->values, indexes, value);
         }
     }
     for (guint i = 0; i < a->cells->len; i++) {
@@ -56,10 +56,12 @@ analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
             g_free(group);
         }
         if (value) {
-            g_array_index(c->cells, guint, index * c->values->len + index_of(c->values, value)) = i;
+            g_array_index(c->cells, guint,
+                          index * c->values->len + index_of(c->values, indexes, value)) = i;
         }
     }
     g_hash_table_destroy(groups);
+    g_hash_table_destroy(indexes);
     if (c->values->len < 2) {
         analysis_comparison_free(c);
         return NULL;

@@ -48,23 +48,22 @@ static bool append_seeds(const analysis *a, GString *out)
  * cannot describe them. */
 static guint append_axis(const analysis *a, const char *name, GString *out)
 {
-    GPtrArray *values = g_ptr_array_new();
+    GHashTable *values = g_hash_table_new(g_str_hash, g_str_equal);
     GString *pair = g_string_new(name);
     g_string_append_c(pair, '=');
     bool fine = strcmp(name, ANALYSIS_CHAOS) != 0;
     for (guint i = 0; i < a->cells->len; i++) {
         const char *value = analysis_parameter(a->cells->pdata[i], name);
         fine &= value && strchr(value, ',') == NULL && strstr(value, "..") == NULL;
-        if (fine && !g_ptr_array_find_with_equal_func(values, value, g_str_equal, NULL)) {
-            g_string_append_printf(pair, "%s%s", values->len > 0 ? "," : "", value);
-            g_ptr_array_add(values, (char *)(uintptr_t)value);
+        if (fine && g_hash_table_add(values, (char *)(uintptr_t)value)) {
+            g_string_append_printf(pair, "%s%s", i > 0 ? "," : "", value);
         }
     }
-    guint count = fine ? values->len : 0;
+    guint count = fine ? g_hash_table_size(values) : 0;
     g_string_append(out, " --grid ");
     append_shell_word(out, pair->str);
     g_string_free(pair, TRUE);
-    g_ptr_array_free(values, TRUE);
+    g_hash_table_destroy(values);
     return count;
 }
 

@@ -82,7 +82,8 @@ static int by_p(const void *first, const void *second)
     return order ? order : (a->index > b->index) - (a->index < b->index);
 }
 
-void holm_adjust(double *p, size_t count)
+/* `family`: the number of all tests. Those that are not in `p` count as if they had p = 1. */
+static void adjust_in_family(double *p, size_t count, size_t family)
 {
     ranked *all = malloc((count + 1) * sizeof *all);
     if (all == NULL) {
@@ -94,7 +95,7 @@ void holm_adjust(double *p, size_t count)
     qsort(all, count, sizeof *all, by_p);
     double max = 0; /* adjusted values never decrease */
     for (size_t i = 0; i < count; i++) {
-        double adjusted = all[i].p * (double)(count - i);
+        double adjusted = all[i].p * (double)(family - i);
         adjusted = adjusted > 1 ? 1 : adjusted;
         max = adjusted > max ? adjusted : max;
         p[all[i].index] = max;
@@ -102,14 +103,26 @@ void holm_adjust(double *p, size_t count)
     free(all);
 }
 
+void holm_adjust(double *p, size_t count)
+{
+    adjust_in_family(p, count, count);
+}
+
 /* ------------------------------------------------------------------------------- effect tables */
 
-/* Index of a pair of contenders among all pairs of `count` contenders. */
-static size_t pair_index(size_t a, size_t b, size_t count)
-{
-    size_t low = a < b ? a : b, high = a < b ? b : a;
-    return low * count - low * (low + 1) / 2 + (high - low - 1);
-}
+/* With more contenders, only the pairs with the winner are tested. */
+enum { ALL_PAIRS_MAX = 32 };
+
+typedef struct pair {
+    size_t cell, a, b;
+} pair;
+
+typedef struct tests {
+    pair *pairs;
+    double *p;
+    size_t count;
+    size_t family; /* all pairs with values, tested or not */
+} tests;
 
 static bool has_values(const contender *c)
 {
@@ -144,53 +157,64 @@ static void rank(const contender *all, size_t count, bool less_is_better, effect
     }
 }
 
-/* `p`: of all pairs of the cell, corrected. */
-static void test_winner(const contender *all, size_t count, const double *p, effect *e)
+static difference difference_of(const contender *a, const contender *b)
 {
-    const contender *winner = &all[e->winner], *second = &all[e->second];
-    e->lead = paired_difference(second->runs, second->count, winner->runs, winner->count);
-    e->lead.p = p[pair_index(e->winner, e->second, count)];
-    e->significant = true;
-    for (size_t i = 0; i < count; i++) {
-        if (i != e->winner && has_values(&all[i])) {
-            e->significant &= p[pair_index(e->winner, i, count)] < level;
+    return paired_difference(a->runs, a->count, b->runs, b->count);
+}
+
+static void add_test(tests *t, const contender *all, pair tested)
+{
+    t->pairs[t->count] = tested;
+    t->p[t->count++] = difference_of(&all[tested.a], &all[tested.b]).p;
+}
+
+/* In each pair with the winner, the winner is `a`. */
+static void test_cell(tests *t, const contender *all, size_t count, size_t cell, size_t winner)
+{
+    size_t others = 0;
+    for (size_t b = 0; b < count; b++) {
+        if (b == winner || !has_values(&all[b])) {
+            continue;
+        }
+        others++;
+        add_test(t, all, (pair){cell, winner, b});
+        for (size_t a = 0; count <= ALL_PAIRS_MAX && a < b; a++) {
+            if (a != winner && has_values(&all[a])) {
+                add_test(t, all, (pair){cell, a, b});
+            }
         }
     }
+    t->family += others * (others + 1) / 2;
 }
 
 void effect_table(const contender *cells, size_t cell_count, size_t contenders, bool less_is_better,
                   effect *effects)
 {
-    size_t pairs = contenders * (contenders - (contenders > 0)) / 2, tests = 0;
-    double *p = malloc((cell_count * pairs + 1) * 2 * sizeof *p);
-    size_t *pair = malloc((cell_count * pairs + 1) * sizeof *pair);
-    if (p == NULL || pair == NULL) {
+    size_t pairs = contenders <= ALL_PAIRS_MAX ? contenders * contenders / 2 : contenders;
+    tests t = {.pairs = calloc(cell_count * pairs + 1, sizeof *t.pairs),
+               .p = calloc(cell_count * pairs + 1, sizeof *t.p)};
+    if (t.pairs == NULL || t.p == NULL) {
         abort();
     }
-    double *family = p + cell_count * pairs + 1; /* the tests that are corrected together */
     for (size_t cell = 0; cell < cell_count; cell++) {
         const contender *all = cells + cell * contenders;
-        for (size_t a = 0; a < contenders; a++) {
-            for (size_t b = a + 1; b < contenders; b++) {
-                if (has_values(&all[a]) && has_values(&all[b])) {
-                    pair[tests] = cell * pairs + pair_index(a, b, contenders);
-                    family[tests++] =
-                        paired_difference(all[a].runs, all[a].count, all[b].runs, all[b].count).p;
-                }
-            }
+        effect *e = &effects[cell];
+        *e = (effect){0};
+        rank(all, contenders, less_is_better, e);
+        if (e->second != SIZE_MAX) {
+            e->lead = difference_of(&all[e->second], &all[e->winner]);
+            e->significant = true;
+            test_cell(&t, all, contenders, cell, e->winner);
         }
     }
-    holm_adjust(family, tests);
-    for (size_t i = 0; i < tests; i++) {
-        p[pair[i]] = family[i];
-    }
-    for (size_t cell = 0; cell < cell_count; cell++) {
-        effects[cell] = (effect){0};
-        rank(cells + cell * contenders, contenders, less_is_better, &effects[cell]);
-        if (effects[cell].second != SIZE_MAX) {
-            test_winner(cells + cell * contenders, contenders, p + cell * pairs, &effects[cell]);
+    adjust_in_family(t.p, t.count, t.family);
+    for (size_t i = 0; i < t.count; i++) {
+        effect *e = &effects[t.pairs[i].cell];
+        if (t.pairs[i].a == e->winner) {
+            e->significant &= t.p[i] < level;
+            e->lead.p = t.pairs[i].b == e->second ? t.p[i] : e->lead.p;
         }
     }
-    free(pair);
-    free(p);
+    free(t.pairs);
+    free(t.p);
 }

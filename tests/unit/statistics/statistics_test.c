@@ -242,6 +242,22 @@ static void noise(int64_t *values, size_t count, uint64_t series)
     }
 }
 
+/* All pairs would need more than 100 GB. */
+Test (effects, many_contenders_are_corrected_for_all_pairs) {
+    enum { COUNT = 100000, RUNS = 3 };
+    static const observation best[RUNS] = {{1, 1}, {2, 1}, {3, 1}};
+    static const observation other[RUNS] = {{1000000, 1}, {1000000, 1}, {1000000, 1}};
+    static contender all[COUNT];
+    for (size_t i = 0; i < COUNT; i++) {
+        all[i] = (contender){i == 7 ? best : other, RUNS};
+    }
+    effect e;
+    effect_table(all, 1, COUNT, true, &e);
+    cr_expect(e.winner == 7 && e.significant);
+    double p = paired_difference(best, RUNS, other, RUNS).p;
+    cr_expect_float_eq(e.lead.p, p * COUNT * (COUNT - 1) / 2, 1e-9);
+}
+
 Test (warm_up, a_higher_start_is_excluded_and_little_else) {
     int64_t values[1000];
     for (uint64_t series = 0; series < 50; series++) {
