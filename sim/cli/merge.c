@@ -93,7 +93,11 @@ static int merge(const arguments *a)
         }
         return status_of(error);
     }
-    return store_close(into, &error) ? print_counts(name, &counts) : status_of(error);
+    if (!store_close(into, &error) && g_error_matches(error, STORE_ERROR, STORE_ERROR_READER)) {
+        complain("%s", error->message);
+        g_clear_error(&error);
+    }
+    return error ? status_of(error) : print_counts(name, &counts);
 }
 
 static int run(int count, char **words)

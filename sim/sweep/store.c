@@ -515,7 +515,7 @@ static bool empty_log(store *s, GError **error)
     }
     bool is_full;
     const char *reason = reason_of(s, &is_full);
-    g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
+    g_set_error(error, STORE_ERROR, code == SQLITE_BUSY ? STORE_ERROR_READER : STORE_ERROR_FILE,
                 "%s: %s; some results are only in %s-wal: keep both files together, and run the "
                 "same command again to join them",
                 s->file, reason, s->file);
@@ -538,7 +538,8 @@ bool store_close(store *s, GError **error)
 {
     bool fine = store_commit(s, error);
     if (g_hash_table_size(s->properties) > 0) { /* opened for writing */
-        fine = empty_log(s, fine ? error : NULL) && fine && is_in_place(s, error);
+        fine = fine && is_in_place(s, error);
+        fine = empty_log(s, fine ? error : NULL) && fine;
     }
     free_store(s);
     return fine;

@@ -17,6 +17,7 @@ typedef struct store store;
 #define STORE_ERROR (store_error_quark())
 typedef enum store_error {
     STORE_ERROR_FILE,   /* exit status 4: cannot be opened, read or written */
+    STORE_ERROR_READER, /* 0: all results are stored, but a reader keeps some in FILE-wal */
     STORE_ERROR_FOREIGN /* 2: not a results database, of another version, or with another unit */
 } store_error;
 GQuark store_error_quark(void);
@@ -42,7 +43,7 @@ const store_contents *store_contents_of(const store *s);
 /* The URI of a database for SQLite, for g_free(). In a read-only folder SQLite could not create the
  * files that readers share with a writer; such a database is opened without them. */
 char *store_address(const char *file, bool for_reading);
-/* Commits, and frees in any case. Returns false if the last runs are lost. */
+/* Commits, and frees in any case. Returns false if the last runs are lost, or only in FILE-wal. */
 bool store_close(store *s, GError **error);
 /* Removes a database that this process has created but not filled. It stays if another process has
  * it open, or has stored a sweep in it. */

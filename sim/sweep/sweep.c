@@ -371,7 +371,10 @@ bool sweep_close(sweep *s)
     GError *error = NULL;
     bool fine = s->store == NULL || store_close(s->store, &error);
     s->store = NULL;
-    if (!fine && s->error == NULL) {
+    if (g_error_matches(error, STORE_ERROR, STORE_ERROR_READER)) { /* only a warning */
+        s->error = s->error ? s->error : g_strdup(error->message);
+        fine = true;
+    } else if (!fine && s->error == NULL) {
         return fail_with(s, error);
     }
     g_clear_error(&error);
