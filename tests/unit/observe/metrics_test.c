@@ -69,10 +69,10 @@ static const totals table[] = {
     {"nor do messages of such an entry cost anything", 10,
      "5A0 10M0>1 12G0 13R0 14A1 14M0>1 15G1 1000000010R1", 2, 2, 0, 1, 1, "1.000", "1.000",
      1000000},
-    {"if a client waits at the warm-up, the message of its release costs nothing", 10,
+    {"if a client waits at the warm-up, its deferred answer belongs to the later request", 10,
      "5A1 5M1>0 5M1>2 11G1 20A0 20M0>1 20M0>2 21R1 21M1>0 22G0 23R0 1000000020A1 1000000020M1>0 "
      "1000000020M1>2 1000000020M1>3 1000000020G1 2000000020R1",
-     6, 6, 0, 2, 2, "2.500", "1.000", 1000000},
+     6, 6, 0, 2, 2, "3.000", "1.000", 1000000},
     {"fairness of 3, 1 and 0 entries", 0,
      "0A0 0G0 0R0 0A0 0G0 0R0 0A0 0G0 0R0 0A1 0G1 0R1 1000000000A2", 0, 0, 0, 5, 4, "0.000",
      "4.000", 533333},

@@ -94,7 +94,7 @@ static const struct {
      VISITS "return scenario { nodes = 3, warm_up = '100ms', preempt = false, run = "
             "mutex.suzuki_kasami {}, processes = { process(1, visits(100, 0, '10ms')), process(2, "
             "visits(100, 0, '10ms')), process(0, visits(250, '1s', 0)) } }",
-     "440", "1.765", "1.310"},
+     "440", "1.765", "1.316"},
 };
 
 Test (measured_part, ends_with_the_duration_or_the_last_entry) {
