@@ -14,19 +14,27 @@ void costs_clear(costs *c)
 {
     g_free(c->begin.sent);
     g_free(c->end.sent);
+    g_free(c->first.sent);
+    g_free(c->last.sent);
 }
 
 /* ---------------------------------------------------------------------------------------- cuts */
+
+static void take(const costs *c, costs_cut *cut, cut_kind kind, int64_t at,
+                 const message_count *sent)
+{
+    uint64_t *before = cut->sent ? cut->sent : g_new(uint64_t, MAX(c->messages, 1));
+    for (uint32_t i = 0; i < c->messages; i++) {
+        before[i] = sent[i].sent;
+    }
+    *cut = (costs_cut){kind, at, c->ended, before};
+}
 
 static void take_better(const costs *c, costs_cut *cut, cut_kind kind, int64_t at,
                         const message_count *sent)
 {
     if (kind > cut->kind) {
-        uint64_t *before = cut->sent ? cut->sent : g_new(uint64_t, MAX(c->messages, 1));
-        for (uint32_t i = 0; i < c->messages; i++) {
-            before[i] = sent[i].sent;
-        }
-        *cut = (costs_cut){kind, at, c->ended, before};
+        take(c, cut, kind, at, sent);
     }
 }
 
@@ -67,6 +75,12 @@ void costs_request(costs *c, int64_t at, uint64_t others, const message_count *s
     } else if (has_tenths(c) && at >= c->duration - tenth_of(c) && at <= c->duration) {
         take_better(c, &c->end, kind, at, sent);
     }
+    if (c->warm_up > 0 && c->first.kind == CUT_MISSING) {
+        c->others = others;
+        take(c, &c->first, kind, at, sent);
+    } else if (others > 0 && others == c->others) {
+        take(c, &c->last, kind, at, sent);
+    }
 }
 
 void costs_complete(costs *c, int64_t at, bool is_early)
@@ -82,14 +96,20 @@ void costs_end(costs *c, bool have_finished, uint32_t uncertain, bool is_busy,
 {
     costs_pass(c, INT64_MAX, is_busy, sent);
     c->is_steady = !have_finished && c->begin.kind != CUT_MISSING && c->end.kind != CUT_MISSING;
-    c->cuts_messages = c->is_steady && (uncertain & c->components) && c->end.ended > c->begin.ended;
+    const costs_cut *from = c->is_steady ? &c->begin : &c->first;
+    const costs_cut *until = c->is_steady ? &c->end : &c->last;
+    bool is_typical = c->is_steady || c->ended - until->ended <= 2 * (c->others + 1);
+    if ((uncertain & c->components) && is_typical && until->ended > from->ended) {
+        c->from = from;
+        c->until = until;
+    }
 }
 
 /* -------------------------------------------------------------------------------------- results */
 
 uint64_t costs_completed(const costs *c)
 {
-    return c->cuts_messages ? c->end.ended - c->begin.ended : c->completed;
+    return c->from ? c->until->ended - c->from->ended : c->completed;
 }
 
 costs_rate costs_rate_of(const costs *c, int64_t total, bool is_whole)
@@ -109,8 +129,7 @@ costs_rate costs_rate_of(const costs *c, int64_t total, bool is_whole)
 
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent)
 {
-    return c->cuts_messages ? c->end.sent[message] - c->begin.sent[message]
-                            : sent[message].measured;
+    return c->from ? c->until->sent[message] - c->from->sent[message] : sent[message].measured;
 }
 
 uint64_t costs_messages(const costs *c, const message_count *sent)

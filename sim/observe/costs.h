@@ -19,6 +19,8 @@
  * moments: the best cuts in the first and in the last tenth after the warm-up, if both exist.
  * If the owners of messages are uncertain, messages and requests are also counted between these
  * cuts. That is right on average; with owners, the cost of about one request can be missing.
+ * Without these cuts, the first request and the last one that finds as many others in progress
+ * serve as cuts, if at most one round of requests follows.
  */
 #ifndef DASIM_OBSERVE_COSTS_H
 #define DASIM_OBSERVE_COSTS_H
@@ -61,10 +63,12 @@ typedef struct costs {
     uint64_t completed;        /* requests that were made after the warm-up */
     uint64_t ended;            /* all completed requests since the warm-up */
     bool is_steady;            /* the rate is for the time from `begin` to `end` */
-    bool cuts_messages;        /* so are the messages */
     costs_cut begin, end;      /* in the first and in the last tenth */
     uint32_t passed;           /* how many of these two tenths have ended */
-    int64_t early_end; /* of the first completed request, if it is from the warm-up; else 0 */
+    int64_t early_end;     /* of the first completed request, if it is from the warm-up; else 0 */
+    costs_cut first, last; /* before the first request, and the last one with as many others */
+    uint64_t others;       /* requests in progress at these two */
+    const costs_cut *from, *until; /* between which messages count; NULL: their owners decide */
 } costs;
 
 /* `messages`: number of message types; `duration`: -1 or INT64_MAX: none. */
