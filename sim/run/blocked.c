@@ -13,6 +13,7 @@ enum {
     EVENTS_OF_LOOPS_MAX = 20000,    /* if processes repeat the same steps: see process_repeat.c */
     BUDGET = 2000000,               /* events without progress, ... */
     BUDGET_PER_PAIR = 16,           /* ... or so many for each pair of nodes */
+    BUDGETS_OF_LOOPS = 5,
     CHECKS_PER_BUDGET = 8,
     NODES_NAMED_MAX = 5
 };
@@ -284,27 +285,45 @@ bool progress_watch_round(progress_watch *p, const session *s)
     return has_ended || !must_wait(p, s);
 }
 
-static process_activity activity_since(const session *s, int64_t since)
+static bool only_processes_work(const session *s, int64_t since)
 {
-    bool only_processes = s->processes != NULL;
-    for (uint32_t i = 0; only_processes && i < s->load_count; i++) {
+    bool only = s->processes != NULL;
+    for (uint32_t i = 0; only && i < s->load_count; i++) {
         const load_counts *counts = world_driver_state(s->world, s->loads[i]->driver);
-        only_processes = s->loads[i] == processes_load(s->processes) || counts->progress_at < since;
+        only = s->loads[i] == processes_load(s->processes) || counts->progress_at < since;
     }
-    return only_processes ? processes_activity(s->processes, s->world, since) : ACTIVITY_OTHER;
+    return only;
 }
 
-bool progress_watch_gives_up(progress_watch *p, const session *s)
+/* Has a process ended, or is it at a stage of its `for` loops at which no check has seen it? */
+static bool sees_new_stage(map *stages, const session *s)
+{
+    uint64_t known = map_count(stages);
+    for (uint32_t i = 0; i < s->scenario->process_count + s->scenario->child_count; i++) {
+        process_status status;
+        bool works = process_status_of(s->processes, s->world, i, &status) &&
+                     status.step != PROCESS_ENDED && !scenario_process_serves(s->scenario, i);
+        uint32_t stage = works ? (uint32_t)scenario_process_for_loops(s->scenario, i) : UINT32_MAX;
+        map_put(stages, (uint64_t)i << 32 | stage, 0);
+    }
+    return map_count(stages) > known;
+}
+
+bool progress_watch_gives_up(progress_watch *p, map *stages, const session *s)
 {
     event_budget *b = &p->budget;
     int64_t now = world_now(s->world);
-    b->activity = activity_since(s, b->checked_at);
-    if (b->checked_at < 0 || (last_hope(s) >= b->checked_at && b->activity == ACTIVITY_OTHER)) {
+    bool only_processes = only_processes_work(s, b->checked_at);
+    b->activity =
+        only_processes ? processes_activity(s->processes, s->world, b->checked_at) : ACTIVITY_OTHER;
+    bool has_steps = last_hope(s) >= b->checked_at && b->activity == ACTIVITY_OTHER;
+    b->only_loops = has_steps && only_processes && !sees_new_stage(stages, s);
+    if (b->checked_at < 0 || (has_steps && !b->only_loops)) {
         int64_t planned = MAX(world_look_ahead(s->world).last_planned, faults_last(s->faults));
         b->counts_from = duration_after(MAX(planned, now), load_patience(&s->scenario->world));
         b->used = 0;
     } else if (now > MAX(b->counts_from, b->checked_at)) { /* the kernel reports a standstill */
-        b->used += b->size / CHECKS_PER_BUDGET;
+        b->used += b->size / CHECKS_PER_BUDGET / (b->only_loops ? BUDGETS_OF_LOOPS : 1);
     }
     b->checked_at = now;
     b->next_check += b->size / CHECKS_PER_BUDGET;
@@ -314,7 +333,7 @@ bool progress_watch_gives_up(progress_watch *p, const session *s)
 
 bool progress_watch_cuts_processes(const progress_watch *p)
 {
-    return p->budget.is_used_up && p->budget.activity != ACTIVITY_OTHER;
+    return p->budget.is_used_up && (p->budget.activity != ACTIVITY_OTHER || p->budget.only_loops);
 }
 
 bool settling_client_waits(const session *s, uint32_t node)
@@ -408,7 +427,8 @@ char *progress_watch_words(const progress_watch *p, const session *s)
     if (progress_watch_cuts_processes(p) && since > p->budget.counts_from) {
         g_string_append_printf(
             text, "for millions of events, %s: set `duration` if this is not an endless loop",
-            p->budget.activity == ACTIVITY_SERVERS
+            p->budget.only_loops ? "no process has ended or come near the end of a `for` loop"
+            : p->budget.activity == ACTIVITY_SERVERS
                 ? "only servers have made steps"
                 : "processes have only tried again after timeouts");
         return g_string_free(text, FALSE);

@@ -24,6 +24,9 @@
  * run without a `duration`: the watch gives up after two million events without progress, or more
  * with many nodes. It counts them when all has happened that was planned at the last progress.
  * Steps of servers, and attempts that end with a timeout, are no progress for this rule.
+ * dasim does not know whether an answer means "done" or "try again". So other steps of processes
+ * are progress only if a process ends or advances in a `for` loop. But they can be real work, so
+ * the watch waits five times as long.
  *
  * All of this depends on the world alone, so it is the same in every repetition of the run.
  */
@@ -32,12 +35,15 @@
 
 #include "run/session.h"
 
+#include "base/map.h"
+
 typedef struct event_budget {
     uint64_t next_check; /* a number of events; 0: there is none */
     int64_t checked_at;
     int64_t counts_from; /* events before this time are free */
     uint64_t size, used;
     process_activity activity; /* between the last two checks */
+    bool only_loops; /* in this time, processes have worked without coming nearer to an end */
     bool is_used_up;
 } event_budget;
 
@@ -69,8 +75,9 @@ void progress_watch_stopped(progress_watch *p, const session *s);
 /* To be called at the end of a round; begins the next one. True: the clients are blocked, or they
  * have ended and nothing new happens. */
 bool progress_watch_round(progress_watch *p, const session *s);
-/* To be called after `budget.next_check` events. True: the watch gives up. */
-bool progress_watch_gives_up(progress_watch *p, const session *s);
+/* To be called after `budget.next_check` events. True: the watch gives up.
+ * `stages`: the same map in each call; it remembers how far the processes have been. */
+bool progress_watch_gives_up(progress_watch *p, map *stages, const session *s);
 /* It has given up while processes tried again or served. They could still do something else. */
 bool progress_watch_cuts_processes(const progress_watch *p);
 /* When the watch has ended the phase: have clients not finished? They can also crash each time they

@@ -21,6 +21,7 @@ typedef struct execution {
     fault_hits *hits;       /* NULL without chaos */
     uint64_t restore_after; /* 0: never, or it is done */
     progress_watch progress;
+    map *stages;               /* see progress_watch_gives_up() */
     bool outlives_clients;     /* a property is about more than the clients, see check/property.h */
     bool skips_endless_faults; /* after the clients, it does not wait for an endless every() */
     int64_t settles_until;     /* the latest end of the second phase, if that has begun */

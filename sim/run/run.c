@@ -131,7 +131,8 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
         events = MIN(events, left);
         const event_budget *budget = &x->progress.budget;
         if (budget->next_check > 0) {
-            if (done >= budget->next_check && progress_watch_gives_up(&x->progress, x->session)) {
+            if (done >= budget->next_check &&
+                progress_watch_gives_up(&x->progress, x->stages, x->session)) {
                 *status = WORLD_EVENTS;
                 return true;
             }
@@ -450,6 +451,7 @@ static void finish(execution *x)
     run_result *r = x->result;
     const world *w = x->session->world;
     unseen_clear(&x->unseen);
+    map_free(x->stages);
     /* Servers have no events only because they were stopped. They can still do what is missing. */
     r->no_events_left &= !x->leaves_servers;
     if (x->checker) {
@@ -511,6 +513,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.result->seed = seed;
     x.result->verdicts = verdicts_new();
     x.result->chaos = x.options->chaos;
+    x.stages = map_new();
     observers_make(&x);
     x.outlives_clients = property_outlives_clients(&x);
     prepare_world(&x);

@@ -417,3 +417,26 @@ void scenario_process_numbers(const scenario *of, uint32_t process,
         }
     }
 }
+
+/* Lua has three hidden variables for a loop over integers: its index, the rounds that are left, and
+ * its step. With ipairs(), the third one is the index. */
+uint64_t scenario_process_for_loops(const scenario *of, uint32_t process)
+{
+    enum { ROUNDS_MAX = 100000000 };
+    lua_State *thread = of->script->processes[process]->thread.lua;
+    lua_Debug call;
+    uint64_t sum = 0;
+    const char *name;
+    for (int level = 0; thread && lua_checkstack(thread, 2) && lua_getstack(thread, level, &call);
+         level++) {
+        for (int i = 1, nth = 0; (name = lua_getlocal(thread, &call, i)) != NULL; i++) {
+            nth = g_str_equal(name, "(for state)") ? nth + 1 : 0;
+            uint64_t value = (uint64_t)lua_tointeger(thread, -1);
+            if (nth > 1 && value < ROUNDS_MAX) {
+                sum = rng_mix(sum ^ RNG_SECRET_0, value ^ RNG_SECRET_1);
+            }
+            lua_pop(thread, 1);
+        }
+    }
+    return sum;
+}

@@ -152,3 +152,30 @@ Test (servers, that_count_do_not_keep_a_run_alive) {
     expect_with_locks(WAITS COUNTS("p:post(s)") ON(0, "p:sleep('30s')" POSTS), VERDICT_HOLDS,
                       "serving: p2");
 }
+
+#define ASKS " p:send(0, 'x') answer = p:receive() "
+
+Test (servers, retries_with_answers_end_the_run_but_long_work_does_not) {
+    static const struct {
+        const char *loop;
+        int exit_status;
+    } cases[] = {
+        {"for _ = 1, 9 do repeat n = n + 1" ASKS "until answer == 'ok' end", 3},
+        {"repeat n = n + 1 for _ = 1, 3 do" ASKS "end until answer == 'ok'", 3},
+        {"for _ = 1, math.huge do" ASKS "end", 3},
+        {"for _ = 1, 2 do for _ = 1, 4000 do" ASKS "end end", 0},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = 2, events = 100000, run = channel.mailbox {}, processes = { "
+            "process(0, function(p) p:serve() for i = 1, 1e7 do p:receive() "
+            "p:send(1, 'busy ' .. i) end end), "
+            "process(1, function(p) local n, answer = 0 %s end) } }",
+            cases[i].loop);
+        outcome o = perform(text, 1, &(run_options){.budget = 4000});
+        cr_expect_eq(o.result->exit_status, cases[i].exit_status, "%s", cases[i].loop);
+        cr_expect_lt(o.result->events, 100000, "%s", cases[i].loop);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
