@@ -391,14 +391,30 @@ static bool needs_epilogue(const execution *x)
            (has_experiment_left(x) || execution_has_settling_left(x));
 }
 
+/* Without measure(), the run would have ended before this limit. So only the measures are lost. */
+static void cut_measures(execution *x)
+{
+    GError *limit = scenario_take_error(x->scenario); /* that of instructions */
+    g_clear_error(&limit);
+    x->cuts_measures = true;
+    execution_end_early(x, RUN_DONE,
+                        g_strconcat("measure() has no value, because it needs a longer run; ",
+                                    x->result->explanation, NULL));
+}
+
 static void run_epilogue(execution *x)
 {
+    bool was_settled = x->result->settled;
     uint64_t faults_before = faults_done(x->session->faults, x->session->world);
     begin_epilogue(x);
     bool can_settle = continue_experiment(x);
     x->result->epilogue_faults = faults_done(x->session->faults, x->session->world) - faults_before;
     if (can_settle) {
         execution_settle(x);
+    }
+    if (x->result->status == RUN_LIMIT && !has_own_property(x->scenario)) {
+        x->result->settled = was_settled;
+        cut_measures(x);
     }
 }
 
@@ -461,7 +477,9 @@ static void finish(execution *x)
         end.has_events = !r->no_events_left;
         checker_finish(x->checker, w, end, r->verdicts);
         name_processes(x->scenario, r->verdicts);
-        observers_finish_measures(x, w, end);
+        if (!x->cuts_measures) {
+            observers_finish_measures(x, w, end);
+        }
         checker_free(x->checker);
         checker_free(x->measures);
         g_free(x->needed);

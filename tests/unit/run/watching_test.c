@@ -94,3 +94,16 @@ Test (watching, faults_still_hit_a_request_that_a_process_has_left) {
         g_free(text);
     }
 }
+
+Test (watching, a_limit_that_only_a_measure_reaches_does_not_change_the_exit_status) {
+    outcome o =
+        perform("measure('m', 'x', function() error('it sees only a part of the run') end) "
+                "local function tick(me) me:arm('t', '1ms') end "
+                "local a = algorithm { name = 'a', on_boot = tick, on_timer = { t = tick } } "
+                "return scenario { nodes = 1, run = a {}, duration = '1s', events = 100, "
+                "processes = { process(0, function(p) end) } }",
+                1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    cr_expect(g_str_has_prefix(o.result->explanation, "measure() has no value"));
+    outcome_clear(&o);
+}
