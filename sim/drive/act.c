@@ -100,7 +100,7 @@ void fault_crashed(faults *f, world *w, uint32_t node)
     node_mark *mark = fault_mark_of(f, w, node);
     if (mark->in_broadcast > 0) {
         fault_state_of(f, w)->done++;
-        fault_state_of(f, w)->progress[mark->in_broadcast - 1].effect = EFFECT_DONE;
+        fault_progress_at(f, w, mark->in_broadcast - 1)->effect = EFFECT_DONE;
     }
     mark->in_broadcast = 0;
     mark->requests = 0; /* the kernel drops their alarms */
@@ -155,13 +155,13 @@ static void crash(faults *f, world *w, const action *a, uint32_t node, fault_pro
 {
     bool up = world_is_up(w, node);
     node_mark *mark = fault_mark_of(f, w, node);
-    fault_progress *all = fault_state_of(f, w)->progress;
-    if (up && mark->in_broadcast > 0 && &all[mark->in_broadcast - 1] != p) {
-        fault_had_effect(&all[mark->in_broadcast - 1], EFFECT_REPLACED);
+    uint32_t index = fault_index_of(f, w, p);
+    if (up && mark->in_broadcast > 0 && mark->in_broadcast - 1 != index) {
+        fault_had_effect(fault_progress_at(f, w, mark->in_broadcast - 1), EFFECT_REPLACED);
     }
     if (up && a->in_broadcast) {
         mark->down_for = a->lasts;
-        mark->in_broadcast = (uint32_t)(p - all) + 1;
+        mark->in_broadcast = index + 1;
         fault_had_effect(p, EFFECT_IS_PENDING);
         world_crash_in_broadcast(w, node, a->sends, a->immediately, a->lose_stable);
         return;

@@ -29,28 +29,12 @@ void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, ui
     }
 }
 
-request_line *fault_request_line(const faults *f, int line)
-{
-    GArray *all = f->request_lines;
-    guint i = 0;
-    while (i < all->len && g_array_index(all, request_line, i).fault.line != line) {
-        i++;
-    }
-    if (i == all->len) {
-        request_line added = {.fault.line = line};
-        g_array_append_val(all, added);
-    }
-    return &g_array_index(all, request_line, i);
-}
-
 void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index)
 {
     const kept_request *kept = &g_array_index(f->requests, kept_request, index);
     const client_request *r = &kept->request;
     fault_mark_of(f, w, node)->requests--;
-    fault_progress *p = kept->fault < f->config.fault_count
-                            ? &fault_state_of(f, w)->progress[kept->fault]
-                            : &fault_request_line(f, r->line)->progress;
+    fault_progress *p = fault_progress_at(f, w, kept->fault);
     p->effect = EFFECT_DONE;
     p->made++;
     dasim_access access;
@@ -80,7 +64,7 @@ static uint32_t keep_request(const faults *f, const kept_request *kept)
 
 void faults_continue(faults *f, const faults *before)
 {
-    g_array_append_vals(f->request_lines, before->request_lines->data, before->request_lines->len);
+    g_array_append_vals(f->action_lines, before->action_lines->data, before->action_lines->len);
     for (guint i = 0; i < before->requests->len; i++) {
         keep_request(f, &g_array_index(before->requests, kept_request, i));
     }
@@ -101,7 +85,7 @@ void fault_request(const faults *f, world *w, uint32_t node, const client_reques
     if (!world_is_up(w, node)) {
         return;
     }
-    const kept_request kept = {*r, (uint32_t)(p - fault_state_of(f, w)->progress)};
+    const kept_request kept = {*r, fault_index_of(f, w, p)};
     uint32_t number = keep_request(f, &kept);
     uint64_t data = (uint64_t)CLIENT_REQUEST << 2 * ID_BITS | (uint64_t)node << ID_BITS;
     data |= number - 1;

@@ -240,7 +240,7 @@ faults *faults_new(world *w, const faults_config *config)
     f->config = *config;
     f->world = w;
     f->requests = g_array_new(FALSE, FALSE, sizeof(kept_request));
-    f->request_lines = g_array_new(FALSE, FALSE, sizeof(request_line));
+    f->action_lines = g_array_new(FALSE, FALSE, sizeof(action_line));
     f->request_index = g_hash_table_new(NULL, NULL);
     f->groups = g_new(uint16_t, nodes);
     f->posted = g_array_new(FALSE, FALSE, sizeof(posting));
@@ -273,7 +273,7 @@ void faults_free(faults *f)
         g_array_free(f->posted, TRUE);
         g_ptr_array_free(f->logged_groups, TRUE);
         g_array_free(f->requests, TRUE);
-        g_array_free(f->request_lines, TRUE);
+        g_array_free(f->action_lines, TRUE);
         g_hash_table_destroy(f->request_index);
         g_free(f->groups);
         g_free(f->by_kind);
@@ -522,19 +522,4 @@ uint64_t faults_series_hits(const faults *f)
 uint64_t faults_done(const faults *f, const world *w)
 {
     return fault_state_of(f, w)->done;
-}
-
-void faults_act(faults *f, world *w, const action *a)
-{
-    uint32_t index = f->config.fault_count + f->config.rule_count;
-    fault_progress *p = &fault_state_of(f, w)->progress[index];
-    *p = (fault_progress){.draws = p->draws};
-    fault_act(f, w, a, &no_occasion, p, UINT64_MAX);
-    if (a->kind == ACTION_REQUEST && p->effect != EFFECT_NONE) {
-        request_line *line = fault_request_line(f, a->request.line);
-        line->fault.action = *a;
-        line->progress.count++;
-        line->progress.requests += p->requests;
-        fault_had_effect(&line->progress, (fault_effect)p->effect);
-    }
 }

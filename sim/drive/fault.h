@@ -59,7 +59,6 @@ typedef struct client_request {
     const void *argument; /* identifies the request, also if it has no bytes. Lives as long as the
                            * faults */
     const struct shape *shape; /* of the argument, to write it as Lua; needed if it has bytes */
-    int line;                  /* in the scenario */
 } client_request;
 
 /* A member of a group of a partition that is not given by its ID. */
@@ -91,6 +90,7 @@ typedef struct action {
     int function;
     client_request request;
     char process[PROCESS_NAME_SIZE];
+    int line; /* in the scenario */
 } action;
 
 typedef enum trigger_kind {

@@ -78,12 +78,12 @@ typedef struct kept_request {
     uint32_t fault; /* that makes it: index in `progress` */
 } kept_request;
 
-/* The requests that functions of the scenario make with one of its lines, as if this were a fault.
+/* The actions of one kind in one line that functions give to act(), as if they were a fault.
  * They are only for faults_missed(), and so not part of the saved state. */
-typedef struct request_line {
+typedef struct action_line {
     fault fault;
     fault_progress progress;
-} request_line;
+} action_line;
 
 struct faults {
     faults_config config;
@@ -91,7 +91,8 @@ struct faults {
     uint32_t driver;           /* ID in the world */
     uint32_t election;         /* the component, if faults_follow_election(); otherwise STACK_MAX */
     GArray *requests;          /* kept_request: those that alarms refer to by their index */
-    GArray *request_lines;     /* request_line */
+    uint32_t acting;           /* during faults_act(): index in `action_lines` */
+    GArray *action_lines;      /* action_line */
     GHashTable *request_index; /* index + 1 by the address of the fault or the argument */
     /* The number of each fault for its random draws and alarms, and the fault of each number. Calls
      * have the last numbers, so that a function that only watches changes no draw of a fault. */
@@ -159,8 +160,10 @@ void fault_elected(faults *f, world *w, const record *r);
 /* Sets the alarm for a request, if the node is up. */
 void fault_request(const faults *f, world *w, uint32_t node, const client_request *r,
                    fault_progress *p);
-/* Adds the line if it is new. The address is valid until the next call. */
-request_line *fault_request_line(const faults *f, int line);
+/* The index under which a later effect of an action counts: that of `p` in `progress`, or for
+ * faults_act() one that stands for its line. */
+uint32_t fault_index_of(const faults *f, const world *w, const fault_progress *p);
+fault_progress *fault_progress_at(const faults *f, const world *w, uint32_t index);
 /* At the alarm of a request. `index`: in `requests`. */
 void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index);
 /* on_indication of the driver. */

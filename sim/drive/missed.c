@@ -34,13 +34,13 @@ static bool fault_is_missed(const fault *f, const fault_progress *p, missed_faul
     return p->effect != EFFECT_NONE || p->count < (waits ? f->event.nth : 1);
 }
 
-/* `i` counts the faults, then the rules, and then the lines with requests of functions. */
+/* `i` counts the faults, then the rules, and then the lines with actions of functions. */
 static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault *out)
 {
     const faults_config *c = &f->config;
     uint32_t planned = c->fault_count + c->rule_count;
     if (i >= planned) {
-        const request_line *line = &g_array_index(f->request_lines, request_line, i - planned);
+        const action_line *line = &g_array_index(f->action_lines, action_line, i - planned);
         return fault_is_missed(&line->fault, &line->progress, out);
     }
     const fault_progress *p = &fault_state_of(f, w)->progress[i];
@@ -50,7 +50,7 @@ static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault 
 
 bool faults_missed(const faults *f, const world *w, uint32_t *next, missed_fault *out)
 {
-    uint32_t count = f->config.fault_count + f->config.rule_count + f->request_lines->len;
+    uint32_t count = f->config.fault_count + f->config.rule_count + f->action_lines->len;
     bool found = false;
     for (; !found && *next < count; ++*next) {
         found = is_missed(f, w, *next, out) && out->line > 0; /* not one that dasim has drawn */

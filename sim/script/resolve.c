@@ -267,7 +267,7 @@ void request_resolve(lua_State *L, const action_plan *plan, int table, client_re
     } else {
         value_store(L, table, o->name, s, argument, 0, of->world.nodes);
     }
-    *out = (client_request){component, op, o->size, argument, s, plan->line};
+    *out = (client_request){component, op, o->size, argument, s};
     if (is_frame) {
         check_receiver(L, plan->line, out);
     } else if (op < DASIM_OWN) {
@@ -313,6 +313,7 @@ static void need_no_client(lua_State *L, const action_plan *plan, const action *
 void action_resolve(lua_State *L, const action_plan *plan, event_scope scope, action *out)
 {
     *out = plan->action;
+    out->line = plan->line;
     bool links = out->kind == ACTION_CUT || out->kind == ACTION_MEND || out->kind == ACTION_QUALITY;
     bool any = links || out->kind == ACTION_STEP || out->kind == ACTION_DRIFT ||
                out->kind == ACTION_REQUEST;

@@ -109,3 +109,26 @@ Test (lasting_faults, requests_for_a_node_that_is_down_are_reported) {
               o.result->missed_faults);
     outcome_clear(&o);
 }
+
+Test (lasting_faults, actions_of_functions_without_an_effect_are_reported) {
+    static const struct {
+        const char *actions, *words;
+    } cases[] = {
+        {"recover(1), pause(0)", "the node was up already"},
+        {"crash(role('holding'))", "no node with the role holding"},
+        {"crash(1, { after_sends = 5 })", "it waited for a handler"},
+        {"crash(1, { after_sends = 1, immediately = true })", "[]"},
+        {"crash(1), crash(1), heal()", "[]"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf("return scenario { nodes = 2, run = mutex.coordinator {}, "
+                                     "workload = lock_clients { think = '5ms', entries = 2 }, "
+                                     "faults = { at('1ms', call(function() act(%s) end)) } }",
+                                     cases[i].actions);
+        outcome o = perform(text, 1, &(run_options){.restore_after = 1});
+        cr_expect(strstr(o.result->missed_faults, cases[i].words), "%s: %s", cases[i].actions,
+                  o.result->missed_faults);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
