@@ -51,13 +51,14 @@ static void plan_repetition(faults *f, world *w, uint32_t i, int64_t from, uint6
     }
 }
 
-static void on_start(void *self, world *w)
+/* Sets the first alarms: either those for time 0, or all others. */
+static void plan_first(faults *f, world *w, bool at_zero)
 {
-    faults *f = self;
     for (uint32_t i = 0; i < f->config.fault_count; i++) {
         const fault *t = &f->config.faults[i];
         bool repeats = t->trigger == TRIGGER_EVERY;
-        if (t->trigger == TRIGGER_WHEN || (repeats && t->times == 0)) {
+        bool is_at_zero = t->at == 0 && !(repeats && t->draw_first);
+        if (t->trigger == TRIGGER_WHEN || (repeats && t->times == 0) || is_at_zero != at_zero) {
             continue;
         }
         if (repeats && t->draw_first) {
@@ -66,6 +67,11 @@ static void on_start(void *self, world *w)
             plan(f, w, i, t->at);
         }
     }
+}
+
+static void on_start(void *self, world *w)
+{
+    plan_first(self, w, false);
 }
 
 static void on_alarm(void *self, world *w, uint32_t node, uint64_t data)
@@ -264,6 +270,7 @@ faults *faults_new(world *w, const faults_config *config)
                 .on_record = watches ? on_record : NULL,
                 .on_send = config->rule_count > 0 ? on_send : NULL};
     f->driver = world_drive(w, &d);
+    plan_first(f, w, true); /* before the nodes start, and their clients set alarms */
     return f;
 }
 

@@ -132,3 +132,13 @@ Test (lasting_faults, actions_of_functions_without_an_effect_are_reported) {
         g_free(text);
     }
 }
+
+Test (lasting_faults, a_fault_at_time_0_comes_before_the_first_request) {
+    outcome o = perform(
+        "return scenario { nodes = 2, preempt = false, run = channel.mailbox {}, "
+        "faults = { at(0, crash(0)) }, processes = { process(0, function(p) p:send(1, 'x') end), "
+        "process(1, function(p) assert(not p:receive({ timeout = '1s' })) end) } }",
+        1, &(run_options){.restore_after = 1});
+    cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
+    outcome_clear(&o);
+}
