@@ -367,12 +367,14 @@ static int64_t wait(dasim_node *self, process_state *t, opened *its)
     if (o->kind == DASIM_ATTACH_SEGMENT || (waits && !owns)) {
         return o->kind == DASIM_ATTACH_MUTEX ? DASIM_EPERM : DASIM_EINVAL;
     }
-    if (waits) { /* with a result, its timeout has already passed */
-        queue_up(self, t, t->result ? QUEUEING : CONDITION, index);
+    bool is_late = t->result != 0; /* its timeout has already passed */
+    if (waits) {
+        queue_up(self, t, is_late ? QUEUEING : CONDITION, index);
         unlock_mutex(o);
         serve(self, index);
         return 0;
     }
+    t->result = 0;
     if (owns && o->type == DASIM_ATTACH_RECURSIVE) {
         o->count++;
         answer(self, t, 0);
@@ -387,7 +389,7 @@ static int64_t wait(dasim_node *self, process_state *t, opened *its)
     }
     t->opened = (uint32_t)(its - opened_of(self));
     queue_up(self, t, QUEUEING, index);
-    return !take(self, t) && tries ? DASIM_EAGAIN : 0;
+    return take(self, t) ? 0 : tries ? DASIM_EAGAIN : is_late ? DASIM_ETIMEDOUT : 0;
 }
 
 /* Processes that are signalled join the end of the queue for the mutex. */
@@ -506,7 +508,8 @@ static void on_timer(dasim_node *self, uint32_t process)
 }
 
 /* A process that waits for a condition must receive the mutex first, also if it has already been
- * signalled. As in POSIX, it releases the mutex even if the timeout is shorter than the call. */
+ * signalled. As in POSIX, it releases the mutex even if the timeout is shorter than the call,
+ * and a call that need not wait has no timeout. */
 static void cancel(dasim_node *self, process_state *t)
 {
     bool is_signalled = t->phase == QUEUEING && t->call.size > 0;
@@ -514,7 +517,7 @@ static void cancel(dasim_node *self, process_state *t)
         t->result = -DASIM_ETIMEDOUT;
         queue_up(self, t, QUEUEING, t->object);
         serve(self, t->object);
-    } else if (t->phase == STEPPING && t->op == DASIM_WAIT && t->call.size > 0) {
+    } else if (t->phase == STEPPING && t->op == DASIM_WAIT) {
         t->result = -DASIM_ETIMEDOUT;
     } else if (t->phase != AT_REST && t->result == 0 && !is_signalled) {
         dasim_disarm(self, t->call.process);

@@ -402,3 +402,14 @@ Test (system_calls, select_answers_for_the_list_as_it_was_at_the_call) {
                          "p:note(p:select(all)[1] == r)"),
                  "a: true;");
 }
+
+Test (system_calls, a_short_timeout_fails_only_if_the_call_must_wait) {
+    outcome o = perform(
+        "return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
+        "process(0, function(p) local s, soon = p:semaphore('s', 1), { timeout = '10ns' } "
+        "assert(p:wait(s, soon)) assert(not p:wait(s, soon)) p:post(s) assert(p:try_wait(s)) "
+        "assert(p:lock(p:mutex('m'), soon)) end) } }",
+        1, NULL);
+    cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
+    outcome_clear(&o);
+}
