@@ -107,7 +107,7 @@ static void describe(int number, const siginfo_t *info, void *context, char *tex
     if (number == SIGSEGV) {
         describe_access(info, context, text, size);
     } else if (number == SIGFPE) {
-        snprintf(text, size, "it divided an integer by 0");
+        snprintf(text, size, "it divided an integer by 0, or the most negative integer by -1");
     } else if (number == SIGILL || number == SIGTRAP) {
         snprintf(text, size,
                  "it reached an invalid instruction; does a function end without "
