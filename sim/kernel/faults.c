@@ -239,7 +239,7 @@ void world_partition(world *w, const uint16_t *group)
     w->g.partitioned = 1;
     w->blocked = true;
     emit(w, RECORD_LINKS, 0, NOBODY, NOBODY, 0, w->cause, group,
-         w->node_count <= 32768 ? w->node_count * 2 : 65536, REASON_PARTITION);
+         w->node_count <= ARGUMENT_MAX / 2 ? w->node_count * 2 : ARGUMENT_MAX, REASON_PARTITION);
 }
 
 static void end_partition(world *w)

@@ -142,3 +142,21 @@ Test (lasting_faults, a_fault_at_time_0_comes_before_the_first_request) {
     cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
     outcome_clear(&o);
 }
+
+static void take_group_count(void *count, const world *w, const record *r)
+{
+    (void)w;
+    if (r->kind == RECORD_LINKS && r->reason == REASON_PARTITION) {
+        *(size_t *)count = r->size / sizeof(uint16_t);
+    }
+}
+
+Test (lasting_faults, the_record_of_a_large_partition_has_all_nodes) {
+    size_t count = 0;
+    run_observer counter = {.self = &count, .on_record = take_group_count};
+    outcome o = perform("return scenario { nodes = 40000, run = algorithm { name = 'a' } {}, "
+                        "duration = '1s', faults = { at('1ms', partition({ 39999 })) } }",
+                        1, &(run_options){.observers = &counter, .observer_count = 1});
+    cr_expect_eq(count, 40000);
+    outcome_clear(&o);
+}
