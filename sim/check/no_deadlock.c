@@ -14,7 +14,9 @@
  *
  * A reader waits for other readers only if a writer is before it in the queue, which only later
  * grants show. So a cycle with such an edge is a candidate. It was no deadlock if one of these
- * readers receives its resource before any writer does.
+ * readers receives its resource before any writer does. If no grant follows, the candidate is a
+ * deadlock, unless a fault can explain that: the node of such a reader has lost a message since its
+ * last grant, or a node stays paused. Then the property is inconclusive.
  *
  * The state is not flat: processes become clients during the run.
  */
@@ -39,6 +41,7 @@ typedef struct deadlocks {
     uint32_t component, resources;
     GArray *suspects;   /* suspect: all of the same instant */
     GArray *candidates; /* candidate: the oldest first */
+    bool *has_lost;     /* by node: a message from or to it, since its last grant */
 } deadlocks;
 
 static void start(void *state, const world *w)
@@ -49,6 +52,7 @@ static void start(void *state, const world *w)
     self->resources = world_config_of(w)->resources;
     self->suspects = g_array_new(FALSE, FALSE, sizeof(suspect));
     self->candidates = g_array_new(FALSE, FALSE, sizeof(candidate));
+    self->has_lost = g_new0(bool, world_nodes(w));
 }
 
 static void clear_candidate(candidate *c)
@@ -61,6 +65,7 @@ static void clear(void *state)
 {
     deadlocks *self = state;
     wait_graph_free(self->graph);
+    g_free(self->has_lost);
     g_array_free(self->suspects, TRUE);
     for (guint i = 0; i < self->candidates->len; i++) {
         clear_candidate(&g_array_index(self->candidates, candidate, i));
@@ -166,6 +171,7 @@ static bool check_guesses(const wait_graph *graph, GArray *guesses, uint32_t nod
 
 static bool on_granted(deadlocks *self, const record *r, uint32_t resource, finding *v)
 {
+    self->has_lost[r->node] = false;
     for (guint i = 0; i < self->candidates->len;) {
         candidate *c = &g_array_index(self->candidates, candidate, i);
         if (!check_guesses(self->graph, c->guesses, r->node, resource)) {
@@ -184,8 +190,10 @@ static bool on_granted(deadlocks *self, const record *r, uint32_t resource, find
 
 static bool step(void *state, const world *w, const record *r, finding *v)
 {
-    (void)w;
     deadlocks *self = state;
+    if (r->kind == RECORD_LOST && r->node < world_nodes(w) && r->peer < world_nodes(w)) {
+        self->has_lost[r->node] = self->has_lost[r->peer] = true;
+    }
     if (self->suspects->len > 0 && r->at > g_array_index(self->suspects, suspect, 0).at) {
         if (check_suspects(self, v)) {
             return true;
@@ -201,17 +209,40 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     return change == LOCK_GRANTED && on_granted(self, r, resource, v);
 }
 
+/* Can a fault be the reason why a reader of the cycle has not received its resource? */
+static bool fault_explains(const deadlocks *self, const world *w, const candidate *c)
+{
+    bool explains = false;
+    for (guint i = 0; i < c->guesses->len; i++) {
+        uint32_t reader = g_array_index(c->guesses, wait_edge, i).client;
+        explains |= self->has_lost[wait_graph_node(self->graph, reader)];
+    }
+    for (uint32_t node = 0; node < world_nodes(w) && !explains; node++) {
+        explains = world_is_paused(w, node);
+    }
+    return explains;
+}
+
 /* The suspects stay: `dasim explore` asks for the verdict of one state twice. */
 static void finish(void *state, const world *w, finding *result)
 {
-    (void)w;
     const deadlocks *self = state;
     wait_edge edge;
     if (check_suspects(state, result)) {
         return;
     }
-    if (self->candidates->len > 0) { /* its readers have never received their resources */
-        report(&g_array_index(self->candidates, candidate, 0), result);
+    for (guint i = 0; i < self->candidates->len; i++) {
+        const candidate *c = &g_array_index(self->candidates, candidate, i);
+        if (!fault_explains(self, w, c)) {
+            report(c, result);
+            return;
+        }
+    }
+    if (self->candidates->len > 0) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        result->reason = g_strdup(
+            "clients wait in a cycle if a reader is behind a writer; records do not show whether "
+            "it is, or whether it waits because of a lost message or a paused node");
     } else if (wait_graph_without_holder(self->graph, &edge)) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason =
@@ -223,7 +254,7 @@ static void finish(void *state, const world *w, finding *result)
 }
 
 static const safety_rule rule = {
-    .records = WAIT_RECORDS,
+    .records = WAIT_RECORDS | RECORDS(RECORD_LOST),
     .size = sizeof(deadlocks),
     .start = start,
     .step = step,

@@ -160,3 +160,18 @@ Test (lasting_faults, the_record_of_a_large_partition_has_all_nodes) {
     cr_expect_eq(count, 40000);
     outcome_clear(&o);
 }
+
+/* The coordinator grants both resources to both readers, long before the writers request them. */
+Test (lasting_faults, readers_whose_grants_were_lost_are_not_called_a_deadlock) {
+    outcome o = perform(
+        "local function reads(a, b) return function(p) p:lock(a, { shared = true }) "
+        "p:sleep('10ms') p:lock(b, { shared = true }) end end "
+        "local function writes(r) return function(p) p:sleep('50ms') p:lock(r) end end "
+        "return scenario { nodes = 5, resources = 2, run = mutex.read_write { coordinator = 0 }, "
+        "faults = { drop('GRANT', nth(3)), drop('GRANT', nth(4)) }, processes = { "
+        "process(1, reads(0, 1)), process(2, reads(1, 0)), "
+        "process(3, writes(0)), process(4, writes(1)) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "no_deadlock")->finding.verdict, VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
+}
