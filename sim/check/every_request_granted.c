@@ -255,7 +255,8 @@ static void find_beginning(const granting *self, const world *w, request *oldest
         oldest->since = reason.since.at;
         g_free(reason.text);
     } else {
-        setbacks_find(self->setbacks, w, oldest->node, &oldest->record, &oldest->since, why);
+        setbacks_find(self->setbacks, w, oldest->node, oldest->resource, &oldest->record,
+                      &oldest->since, why);
     }
     if (unasked->record > 0 && unasked->resource == oldest->resource) { /* this explains more */
         bool is_later = unasked->record > first.record;

@@ -68,7 +68,8 @@ static void date_silence(const process_graph *g, const world *w, process *p)
     if (p->body.awaits == AWAITS_RESOURCE) {
         take_later(&p->hopeless, wait_graph_last_end(g->locks, p->body.object).at);
     }
-    setbacks_date(g->setbacks, p->node, setbacks_components(w, component), &p->hopeless);
+    uint32_t resource = p->body.awaits == AWAITS_RESOURCE ? p->body.object : NOBODY;
+    setbacks_date(g->setbacks, p->node, resource, setbacks_components(w, component), &p->hopeless);
 }
 
 void process_graph_record(process_graph *g, const world *w, const record *r)

@@ -215,6 +215,7 @@ void setbacks_served(setbacks *s, uint64_t issued)
 typedef struct search {
     const setbacks *of;
     uint32_t node;    /* that waits */
+    uint32_t object;  /* only for consider_lost(); NOBODY: any */
     uint32_t ignored; /* bits: components whose messages do not count */
     uint64_t since;
     record first; /* number 0: none yet */
@@ -237,7 +238,9 @@ static void consider_lost(void *context, uint64_t way, int64_t unused)
     const lost_message *lost = is_old ? &all->last : &all->first;
     const record *r = &lost->record;
     bool was_for_node = lost->request.node == s->node && lost->request.record >= s->since;
-    if (s->ignored >> r->component & 1) {
+    bool is_unrelated =
+        s->object != NOBODY && lost->request.node != NOBODY && lost->request.object != s->object;
+    if (is_unrelated || s->ignored >> r->component & 1) {
         return;
     }
     if (r->number > s->of->served || r->node == s->node || r->peer == s->node || was_for_node) {
@@ -256,9 +259,10 @@ static void consider_own(void *context, uint64_t way, int64_t unused)
     }
 }
 
-static record first_after(const setbacks *s, uint32_t node, uint32_t ignored, uint64_t since)
+static record first_after(const setbacks *s, uint32_t node, uint32_t object, uint32_t ignored,
+                          uint64_t since)
 {
-    search found = {.of = s, .node = node, .ignored = ignored, .since = since};
+    search found = {.of = s, .node = node, .object = object, .ignored = ignored, .since = since};
     map_each(&s->lost, consider_lost, &found);
     for (guint i = 0; i < s->stops->len; i++) {
         const record *r = &g_array_index(s->stops, record, i);
@@ -270,22 +274,26 @@ static record first_after(const setbacks *s, uint32_t node, uint32_t ignored, ui
 }
 
 /* *is_earlier: the fault came before the request. */
-static record find(const setbacks *s, uint32_t node, uint32_t ignored, uint64_t since,
-                   bool *is_earlier)
+static record find(const setbacks *s, uint32_t node, uint32_t object, uint32_t ignored,
+                   uint64_t since, bool *is_earlier)
 {
-    record r = first_after(s, node, ignored, since);
+    record r = first_after(s, node, object, ignored, since);
     *is_earlier = false;
     if (r.number == 0) {
-        r = first_after(s, node, ignored, s->served);
+        r = first_after(s, node, object, ignored, s->served);
         *is_earlier = r.number > 0;
+    }
+    if (r.number == 0 && object != NOBODY) {
+        return find(s, node, NOBODY, ignored, since, is_earlier);
     }
     return r.number > 0 ? r : followups_last_arrival(s->followups, node, since);
 }
 
-void setbacks_date(setbacks *s, uint32_t node, uint32_t components, moment_of_run *since)
+void setbacks_date(setbacks *s, uint32_t node, uint32_t object, uint32_t components,
+                   moment_of_run *since)
 {
     bool is_earlier;
-    record r = find(s, node, ~components, since->record, &is_earlier);
+    record r = find(s, node, object, ~components, since->record, &is_earlier);
     bool is_of_component = r.kind == RECORD_RECEIVE || r.kind == RECORD_TIMER;
     /* If nothing has arrived on this way since before the wait, the last loss decides nothing. */
     const losses *all =
@@ -423,11 +431,11 @@ static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, G
     g_string_free(all, TRUE);
 }
 
-void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, int64_t *at,
-                   GString *text)
+void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, uint64_t *since,
+                   int64_t *at, GString *text)
 {
     bool is_earlier;
-    record r = find(s, node, 0, *since, &is_earlier);
+    record r = find(s, node, object, 0, *since, &is_earlier);
     if (s->prefers_own && r.kind == RECORD_LOST) {
         search own = {.of = s, .node = node, .since = *since};
         map_each(&s->lost, consider_own, &own);

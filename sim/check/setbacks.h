@@ -14,6 +14,9 @@
  * is the last message that arrived because of the request and after which its receiver sent
  * nothing. In a long run, such messages are forgotten; then the request was without hope from the
  * start.
+ *
+ * `object` is the resource for which the node waits, or NOBODY. A lost message that follows
+ * from a request for another one is the answer only if no other fault counts.
  */
 #ifndef DASIM_CHECK_SETBACKS_H
 #define DASIM_CHECK_SETBACKS_H
@@ -44,7 +47,8 @@ void setbacks_served(setbacks *s, uint64_t issued);
 
 /* Replaces *since, from which on the node has waited, by the first fault that counts, if there is
  * one. Only the messages of these components count. */
-void setbacks_date(setbacks *s, uint32_t node, uint32_t components, moment_of_run *since);
+void setbacks_date(setbacks *s, uint32_t node, uint32_t object, uint32_t components,
+                   moment_of_run *since);
 
 /* Messages that follow from different requests do not replace each other: if one of them is lost, a
  * later one of the same type does not help. To be called before the first record. */
@@ -70,8 +74,8 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
  * that still last follow it, because one of them can be the true reason. So do a link that loses
  * every repetition of a message, and a message that has been in flight for much longer than all
  * others. */
-void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, int64_t *at,
-                   GString *text);
+void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, uint64_t *since,
+                   int64_t *at, GString *text);
 
 /* If a message to this node, of this component or one that it uses, was lost, and no other one of
  * its type has arrived on its way since then: puts the first one before the text, and returns true.

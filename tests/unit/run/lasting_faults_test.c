@@ -175,3 +175,18 @@ Test (lasting_faults, readers_whose_grants_were_lost_are_not_called_a_deadlock) 
     cr_expect_eq(verdict_of(&o, "no_deadlock")->finding.verdict, VERDICT_INCONCLUSIVE);
     outcome_clear(&o);
 }
+
+Test (lasting_faults, a_lost_message_for_another_resource_is_not_the_cause) {
+    outcome o =
+        perform("return scenario { nodes = 3, resources = 2, preempt = false, "
+                "run = mutex.coordinator { coordinator = 0 }, "
+                "faults = { drop('RELEASE', nth(1)), drop('GRANT', nth(2)) }, processes = { "
+                "process(1, function(p) p:lock(1) p:sleep('8500us') p:unlock(1) end), "
+                "process(2, function(p) p:sleep('10ms') p:lock(0) end) } }",
+                1, NULL);
+    const finding *found = &verdict_of(&o, "every_request_granted")->finding;
+    cr_expect(g_str_has_prefix(found->reason, "the GRANT from node 0 to node 2"), "%s",
+              found->reason);
+    cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.at, found->at);
+    outcome_clear(&o);
+}
