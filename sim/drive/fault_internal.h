@@ -51,7 +51,7 @@ typedef struct node_mark {
     int64_t down_until, paused_until; /* end of the crash or pause; 0: none is planned */
     int64_t down_for;                 /* duration of a planned crash in a broadcast; 0: no end */
     uint32_t slows;        /* number of the last slowness; the end of an earlier one is ignored */
-    uint32_t in_broadcast; /* a crash in its next broadcast is planned: index in `progress` + 1 */
+    uint32_t in_broadcast; /* a crash in its next broadcast is planned: fault_index_of() + 1 */
     uint32_t disks;    /* number of the last ACTION_DISK; the end of an earlier one is ignored */
     uint32_t requests; /* of ACTION_REQUEST, whose alarms are pending */
     uint32_t accesses; /* of these, accesses to a memory that have no answer yet */
@@ -75,7 +75,7 @@ typedef struct fault_state {
 /* A request of a client that an alarm refers to. */
 typedef struct kept_request {
     client_request request;
-    uint32_t fault; /* that makes it: index in `progress` */
+    uint32_t fault; /* that makes it: fault_index_of() */
 } kept_request;
 
 /* The actions of one kind in one line that functions give to act(), as if they were a fault.
