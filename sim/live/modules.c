@@ -89,6 +89,13 @@ const char *catalogue_file(const catalogue *c, const char *name)
     return name;
 }
 
+bool catalogue_is_of_user(const catalogue *c, const char *name)
+{
+    (void)c;
+    (void)name;
+    return false;
+}
+
 char *catalogue_source(catalogue *c, const char *name)
 {
     (void)c;

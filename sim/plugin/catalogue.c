@@ -361,6 +361,18 @@ const char *catalogue_file(const catalogue *c, const char *name)
     return e && e->algorithm ? e->file : NULL;
 }
 
+bool catalogue_is_of_user(const catalogue *c, const char *name)
+{
+    const char *loaded = catalogue_file(c, name);
+    bool is_of_user = loaded && c->own && !is_own(c, loaded);
+    for (guint i = 0; is_of_user && i < c->folders->len; i++) {
+        char *file = g_strdup_printf("%s/%s.so", (const char *)c->folders->pdata[i], name);
+        is_of_user = !is_own(c, file) || access(file, F_OK) != 0;
+        g_free(file);
+    }
+    return is_of_user;
+}
+
 char *catalogue_source(catalogue *c, const char *name)
 {
     for (char **folder = c->path; *folder; folder++) {

@@ -4,7 +4,7 @@ uint32_t repetition_needed(const session *s)
 {
     uint32_t components = 0;
     for (uint32_t i = 0; !s->scenario->has_settle && i < s->scenario->world.stack_size; i++) {
-        components |= (uint32_t)s->scenario->stack[i].is_in_lua << i;
+        components |= (uint32_t)s->scenario->stack[i].is_of_user << i;
     }
     return components;
 }

@@ -3,8 +3,8 @@
  * round (see blocked.h) are as after an earlier round, and they have used neither clocks nor random
  * numbers. Then something that is missing will never come.
  *
- * While clients wait, this is asked only of algorithms in Lua, which can have any limit in their
- * code. The limits of a module are taken to be its parameters, and the usual `settle` exceeds them.
+ * While clients wait, this is asked only of algorithms of the user, which can have any limit in
+ * their code. The limits of dasim's own are their parameters, and the usual `settle` exceeds them.
  */
 #ifndef DASIM_RUN_REPETITION_H
 #define DASIM_RUN_REPETITION_H

@@ -199,7 +199,7 @@ static bool can_elect(const execution *x)
     return can;
 }
 
-/* An algorithm in Lua can count its timers or read its clock, and answer at any later time. */
+/* An algorithm of the user can count its timers or read its clock, and answer at any later time. */
 static bool can_answer_later(const execution *x)
 {
     const session *s = x->session;
