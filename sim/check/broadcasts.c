@@ -127,6 +127,7 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
                                self->up[witness] ? "has delivered it"
                                                  : "delivered it before it crashed");
     }
+    setbacks_begin_reason(self->setbacks, end);
     setbacks_explain(self->setbacks, w, node, since.record, &since, text);
     return finding_at_end(end, since.record, since.at, text);
 }

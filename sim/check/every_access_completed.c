@@ -116,6 +116,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     if (self->pending->len > 0) {
         pending_access first = g_array_index(self->pending, pending_access, 0);
         GString *reason = sentence(self->pending);
+        setbacks_begin_reason(self->setbacks, end);
         setbacks_find(self->setbacks, w, first.node, NOBODY, &first.record, &first.since, reason);
         *result = finding_at_end(end, first.record, first.since, reason);
     }

@@ -178,6 +178,9 @@ static void append_wait(const process_graph *g, GString *text, const process *p)
 {
     process *child;
     append_name(g, text, p);
+    if (is_frozen(g, p)) {
+        setbacks_note(g->setbacks, LASTING_PAUSE, p->node);
+    }
     if (is_frozen(g, p) && p->body.line == 0) {
         g_string_append_printf(text, " has not started on node %" PRIu32 ", which stays paused",
                                p->node);
@@ -478,6 +481,7 @@ static void name_earlier_fault(const process_graph *g, const world *w, GString *
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     process_graph *g = state;
+    setbacks_begin_reason(g->setbacks, end);
     g->is_final = end.settled;
     g->keeps_trying = false;
     mark_stuck_servers(g);

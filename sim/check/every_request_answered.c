@@ -109,6 +109,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         g_string_append_printf(reason, "; %" PRIu32 " more %s no answer", count - 1,
                                plural_of(count - 1, "request has", "requests have"));
     }
+    setbacks_begin_reason(self->setbacks, end);
     setbacks_find(self->setbacks, w, node, NOBODY, &oldest.record, &oldest.since, reason);
     *result = finding_at_end(end, oldest.record, oldest.since, reason);
 }

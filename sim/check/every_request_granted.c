@@ -228,10 +228,14 @@ static void append_reason(const granting *self, wait_reason *reason, GString *wh
 {
     uint32_t holder = reason->holder;
     g_string_append(why, reason->text);
+    setbacks_note(self->setbacks, LASTING_CRASH, reason->crashed);
     if (holder != NOBODY) {
         const moment_of_run *ended = map_find(&self->ended, holder);
         const moment_of_run *paused = map_find(&self->paused, wait_graph_node(self->graph, holder));
         const moment_of_run *stopped = ended ? ended : paused;
+        if (paused && !ended) {
+            setbacks_note(self->setbacks, LASTING_PAUSE, wait_graph_node(self->graph, holder));
+        }
         if (stopped) {
             take_later(&reason->since, *stopped);
             g_string_append_printf(why, "%s at %s",
@@ -248,17 +252,18 @@ static void find_beginning(const granting *self, const world *w, request *oldest
     wait_reason reason;
     const request *unasked = &self->unasked, first = *oldest;
     GString *why = g_string_new(NULL);
-    if (wait_graph_reason(self->graph, oldest->resource, &reason)) {
+    bool was_unasked = unasked->record > 0 && unasked->resource == oldest->resource;
+    if (!was_unasked && wait_graph_reason(self->graph, oldest->resource, &reason)) {
         take_later(&reason.since, (moment_of_run){oldest->record, oldest->since});
         append_reason(self, &reason, why);
         oldest->record = reason.since.record;
         oldest->since = reason.since.at;
         g_free(reason.text);
-    } else {
+    } else if (!was_unasked) {
         setbacks_find(self->setbacks, w, oldest->node, oldest->resource, &oldest->record,
                       &oldest->since, why);
     }
-    if (unasked->record > 0 && unasked->resource == oldest->resource) { /* this explains more */
+    if (was_unasked) { /* this explains more */
         bool is_later = unasked->record > first.record;
         oldest->record = is_later ? unasked->record : first.record;
         oldest->since = is_later ? unasked->since : first.since;
@@ -285,6 +290,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     if (requests->len > 0) {
         request first = g_array_index(requests, request, 0);
         GString *reason = sentence(self->graph, requests);
+        setbacks_begin_reason(self->setbacks, end);
         find_beginning(self, w, &first, reason);
         *result = finding_at_end(end, first.record, first.since, reason);
     }

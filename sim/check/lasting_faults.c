@@ -1,7 +1,5 @@
 #include "check/lasting_faults.h"
 
-#include <string.h>
-
 typedef struct lasting_cuts {
     uint32_t count, from, to; /* the nodes of one of them */
 } lasting_cuts;
@@ -25,40 +23,55 @@ void lasting_faults_append_cuts(const world *w, GString *text)
     }
 }
 
-/* Do these words follow "node 2" in the reason, before it names another node? */
-static bool says(const char *reason, uint32_t node, const char *words)
+static uint64_t key_of(lasting_fault kind, uint32_t node)
 {
-    char name[24];
-    size_t length = (size_t)g_snprintf(name, sizeof name, "node %" PRIu32, node);
-    for (const char *at = strstr(reason, name); at; at = strstr(at + length, name)) {
-        const char *found = strstr(at, words), *next = strstr(at + length, "node ");
-        if (!g_ascii_isdigit(at[length]) && found && (next == NULL || found < next)) {
-            return true;
-        }
+    return (uint64_t)kind << 32 | node;
+}
+
+void lasting_faults_note(map *named, lasting_fault kind, uint32_t node)
+{
+    if (named) {
+        map_put(named, key_of(kind, node), 0);
     }
-    return false;
+}
+
+void lasting_faults_note_record(map *named, const record *r)
+{
+    if (r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE) {
+        lasting_faults_note(named, r->kind == RECORD_CRASH ? LASTING_CRASH : LASTING_PAUSE,
+                            r->node);
+    } else if (r->kind == RECORD_LOST && r->reason == REASON_DOWN) {
+        lasting_faults_note(named, LASTING_CRASH, r->peer);
+    } else if (r->kind == RECORD_LOST && r->reason == REASON_PARTITION) {
+        lasting_faults_note(named, LASTING_SPLIT, NOBODY);
+    } else if (r->kind == RECORD_LOST && r->reason == REASON_CUT) {
+        lasting_faults_note(named, LASTING_CUTS, NOBODY);
+    }
+}
+
+static bool is_named(const map *named, lasting_fault kind, uint32_t node)
+{
+    return map_find(named, key_of(kind, node)) != NULL;
 }
 
 /* NULL: the node runs, or the reason says why it does not. */
-static const char *unnamed_state(const world *w, uint32_t node, const char *reason)
+static const char *unnamed_state(const world *w, uint32_t node, const map *named)
 {
     if (world_incarnation(w, node) == 0) {
         return "has never joined";
     }
     if (!world_is_up(w, node)) {
-        bool is_named =
-            says(reason, node, " crashed at ") || says(reason, node, " is still down") ||
-            says(reason, node, ", which is down") || says(reason, node, " receiver was down");
-        return is_named ? NULL : "is still down";
+        return is_named(named, LASTING_CRASH, node) ? NULL : "is still down";
     }
-    return world_is_paused(w, node) && !says(reason, node, " paused") ? "is still paused" : NULL;
+    return world_is_paused(w, node) && !is_named(named, LASTING_PAUSE, node) ? "is still paused"
+                                                                             : NULL;
 }
 
-static void append_nodes(const world *w, const char *reason, GString *text)
+static void append_nodes(const world *w, const map *named, GString *text)
 {
     enum { NODES_NAMED_MAX = 3 };
     for (uint32_t node = 0, count = 0; node < world_nodes(w) && count <= NODES_NAMED_MAX; node++) {
-        const char *state = unnamed_state(w, node, reason);
+        const char *state = unnamed_state(w, node, named);
         if (state && count++ < NODES_NAMED_MAX) {
             g_string_append_printf(text, ", node %" PRIu32 " %s", node, state);
         } else if (state) {
@@ -67,15 +80,15 @@ static void append_nodes(const world *w, const char *reason, GString *text)
     }
 }
 
-void lasting_faults_complete(const world *w, finding *violation)
+void lasting_faults_complete(const world *w, const map *named, finding *violation)
 {
     char *reason = violation->reason;
     GString *missing = g_string_new(NULL);
-    append_nodes(w, reason, missing);
-    if (world_is_split(w) && !strstr(reason, "of a partition") && !strstr(reason, "still split")) {
+    append_nodes(w, named, missing);
+    if (world_is_split(w) && !is_named(named, LASTING_SPLIT, NOBODY)) {
         g_string_append(missing, ", the network is still split");
     }
-    if (!strstr(reason, "was cut") && !strstr(reason, "still cut")) {
+    if (!is_named(named, LASTING_CUTS, NOBODY)) {
         lasting_faults_append_cuts(w, missing);
     }
     if (missing->len > 0) {

@@ -42,6 +42,7 @@ typedef struct run_end {
     bool is_short;   /* but `settle` was shorter than the delays of what is still pending, or dasim
                     * has cut the run while the nodes could still change */
     bool has_events; /* the run would have gone on */
+    struct map *named_faults; /* see lasting_faults_note(); can be NULL */
 } run_end;
 
 run_end end_of_status(run_status status);

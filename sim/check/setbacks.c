@@ -1,7 +1,6 @@
 #include "check/setbacks.h"
 
 #include "check/followups.h"
-#include "check/lasting_faults.h"
 
 #include "base/duration.h"
 #include "base/hints.h"
@@ -35,6 +34,7 @@ struct setbacks {
     uint64_t
         *missed; /* by node: the last record of a message, of any component, that found it down */
     followups *followups;
+    map *named; /* only during judge() */
 };
 
 uint32_t setbacks_components(const world *w, uint32_t top)
@@ -336,9 +336,20 @@ static const char *fault_of(const record *r)
                                             : "";
 }
 
-/* "node 3 crashed at 12.0 ms; " */
-static void prepend(const world *w, const record *r, GString *text)
+void setbacks_begin_reason(setbacks *s, run_end end)
 {
+    s->named = end.named_faults;
+}
+
+void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node)
+{
+    lasting_faults_note(s->named, kind, node);
+}
+
+/* "node 3 crashed at 12.0 ms; " */
+static void prepend(const setbacks *s, const world *w, const record *r, GString *text)
+{
+    lasting_faults_note_record(s->named, r);
     char *what = words_of(w, r);
     char hop[48] = "";
     if (record_has_hop(r)) {
@@ -418,11 +429,14 @@ static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, G
         if ((is_down || is_paused) && stopped++ < NODES_NAMED_MAX) {
             g_string_append_printf(all, ", node %" PRIu32 " is still %s", node,
                                    is_down ? "down" : "paused");
+            setbacks_note(s, is_down ? LASTING_CRASH : LASTING_PAUSE, node);
         }
     }
     g_string_append(all, stopped > NODES_NAMED_MAX ? ", more nodes are down or paused" : "");
     g_string_append(all, world_is_split(w) ? ", the network is still split" : "");
     lasting_faults_append_cuts(w, all);
+    setbacks_note(s, LASTING_SPLIT, NOBODY);
+    setbacks_note(s, LASTING_CUTS, NOBODY);
     append_lossy_link(s, w, since, all);
     if (all->len > 0) {
         g_string_append(all, "; ");
@@ -449,7 +463,7 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, 
         prepend_lasting(s, w, *since, text);
         bool is_fault = r.number > 0 && r.kind != RECORD_RECEIVE && r.kind != RECORD_TIMER;
         if (overdue.number > 0 && is_fault) {
-            prepend(w, &overdue, text);
+            prepend(s, w, &overdue, text);
         } else if (overdue.number > 0) { /* it explains more than a message without an effect */
             r = overdue;
             is_earlier = r.number < *since;
@@ -462,7 +476,7 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, 
         *since = r.number;
         *at = r.at;
     }
-    prepend(w, &r, text);
+    prepend(s, w, &r, text);
 }
 
 /* ------------------------------------------------------------------- what happens at most once */
@@ -517,7 +531,7 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
     }
     if (r->number > 0) {
         take_later(since, (moment_of_run){r->number, r->at});
-        prepend(w, r, text);
+        prepend(s, w, r, text);
     }
 }
 
@@ -549,7 +563,7 @@ bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32
     search found = {.of = s, .node = node, .ignored = ~setbacks_components(w, component)};
     map_each(&s->lost, is_repeated ? consider_repeated : consider_received, &found);
     if (found.first.number > 0) {
-        prepend(w, &found.first, text);
+        prepend(s, w, &found.first, text);
     }
     return found.first.number > 0;
 }
@@ -559,7 +573,7 @@ bool setbacks_name_any_lost(const setbacks *s, const world *w, uint32_t node, ui
 {
     const record *r = map_find(&s->last_lost, (uint64_t)node * STACK_MAX + component);
     if (r) {
-        prepend(w, r, text);
+        prepend(s, w, r, text);
     }
     return r != NULL;
 }
@@ -577,7 +591,7 @@ bool setbacks_name_loss(const setbacks *s, const world *w, uint64_t number, GStr
     search found = {.of = s, .since = number};
     map_each(&s->lost, consider_number, &found);
     if (found.first.number > 0) {
-        prepend(w, &found.first, text);
+        prepend(s, w, &found.first, text);
     }
     return found.first.number > 0;
 }
@@ -587,7 +601,7 @@ bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GSt
     for (guint i = 0; i < s->stops->len; i++) {
         const record *r = &g_array_index(s->stops, record, i);
         if (r->number == number && r->kind == RECORD_CRASH) {
-            prepend(w, r, text);
+            prepend(s, w, r, text);
             return true;
         }
     }

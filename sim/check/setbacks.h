@@ -21,7 +21,7 @@
 #ifndef DASIM_CHECK_SETBACKS_H
 #define DASIM_CHECK_SETBACKS_H
 
-#include "check/property.h"
+#include "check/lasting_faults.h"
 
 typedef struct setbacks setbacks;
 
@@ -57,6 +57,11 @@ void setbacks_separate(setbacks *s);
 /* For services whose requests seldom depend on each other, unlike those of a lock. If the first
  * fault is a lost message, one that follows from the request that waits is the better answer. */
 void setbacks_prefer_own_losses(setbacks *s);
+
+/* To be called in each judge(), before the functions below: they note the faults that they name. */
+void setbacks_begin_reason(setbacks *s, run_end end);
+/* The property names a fault itself. */
+void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node);
 
 /* For what happens at most once, such as a decision: `node` has not done it, and nothing has
  * changed since *since. A message to this node that was lost after the record `own` is the answer.

@@ -500,6 +500,7 @@ static char *holder_sentence(const wait_graph *self, const member *holder, uint3
 static bool crash_reason(const lock_end *end, uint32_t resource, wait_reason *reason)
 {
     if (end->has_crashed) {
+        reason->crashed = end->node;
         take_later(&reason->since, end->at);
         reason->text =
             g_strdup_printf("node %" PRIu32 " crashed at %s while it held resource %" PRIu32,
@@ -521,7 +522,7 @@ static const member *next_edge(const wait_graph *self, uint32_t id)
  * every edge of a cycle. */
 bool wait_graph_reason(const wait_graph *self, uint32_t resource, wait_reason *reason)
 {
-    *reason = (wait_reason){.holder = NOBODY};
+    *reason = (wait_reason){.holder = NOBODY, .crashed = NOBODY};
     for (uint32_t i = 0; i < self->clients->len; i++) {
         if (self->holders[resource].count == 0) {
             return crash_reason(&self->ends[resource], resource, reason);

@@ -73,6 +73,7 @@ lock_end wait_graph_last_end(const wait_graph *g, uint32_t resource);
 typedef struct wait_reason {
     moment_of_run since; /* the last of these edges was added */
     uint32_t holder;     /* that does not wait; NOBODY: there is none */
+    uint32_t crashed;    /* the node of the last holder, if that is the reason; or NOBODY */
     char *text;          /* "node 2 has held resource 0 since 3.00 ms". To be freed */
 } wait_reason;
 

@@ -307,10 +307,12 @@ static void judge_once(check *c, const world *w, run_end end)
     }
     c->is_judged = true;
     c->records = 0;
+    end.named_faults = map_new();
     c->property->judge(c->self, w, end, &c->finding);
     if (c->property->liveness && c->finding.verdict == VERDICT_VIOLATED && c->finding.reason) {
-        lasting_faults_complete(w, &c->finding);
+        lasting_faults_complete(w, end.named_faults, &c->finding);
     }
+    map_free(end.named_faults);
     if (!end.settled && c->finding.verdict == VERDICT_HOLDS) {
         c->finding.verdict = VERDICT_INCONCLUSIVE; /* the rest of the run could violate it */
     }

@@ -190,3 +190,12 @@ Test (lasting_faults, a_lost_message_for_another_resource_is_not_the_cause) {
     cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.at, found->at);
     outcome_clear(&o);
 }
+
+Test (lasting_faults, the_words_of_dasim_in_a_reason_of_the_user_hide_none_of_them) {
+    outcome o = perform("property('own', 'x', function() return 'the log was cut' end, "
+                        "{ liveness = true }) return scenario { nodes = 2, duration = '1s', "
+                        "run = mutex.coordinator {}, faults = { at('1ms', cut(0, 1)) } }",
+                        1, NULL);
+    cr_expect(strstr(verdict_of(&o, "own")->finding.reason, "from node 0 to node 1 is still cut"));
+    outcome_clear(&o);
+}
