@@ -31,6 +31,7 @@ typedef enum dependency_kind { WW = 1, WR = 2, RW = 4, RT = 8 } dependency_kind;
 typedef struct transactions {
     transaction_history history;
     dependencies dependencies; /* while the run is judged */
+    const world *world;        /* the same */
     finding wrong;
 } transactions;
 
@@ -56,6 +57,18 @@ static void destroy(void *state)
     transactions_clear(&self->history);
     finding_clear(&self->wrong);
     g_free(self);
+}
+
+/* After an interrupt, only a small history is still judged. */
+static bool is_given_up(const transactions *self)
+{
+    enum { INTERRUPTED_PARTS_MAX = 10000 };
+    return self->history.parts->len > INTERRUPTED_PARTS_MAX && world_is_interrupted(self->world);
+}
+
+static bool goes_on(const transactions *self)
+{
+    return self->wrong.record == 0 && !is_given_up(self);
 }
 
 /* ------------------------------------------------------------------------------------ lists */
@@ -96,7 +109,7 @@ static void report_repetition(transactions *self, const part *p)
 static GHashTable *find_writers(transactions *self)
 {
     GHashTable *writers = g_hash_table_new_full(element_hash, element_equal, g_free, NULL);
-    for (guint i = 0; i < self->history.parts->len && self->wrong.record == 0; i++) {
+    for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
         const element e = {PART(self, i)->key, PART(self, i)->value};
         if (writer_of(writers, e.key, e.value) > 0) {
             report_repetition(self, PART(self, i));
@@ -391,11 +404,12 @@ static void check_surplus(transactions *self, const transaction *t)
 }
 
 /* `kinds`: which dependencies must have no cycle. */
-static void judge(transactions *self, unsigned kinds, finding *result)
+static void judge(transactions *self, const world *w, unsigned kinds, finding *result)
 {
     static const unsigned worst_first[] = {WW, WW | WR, WW | WR | RW};
+    self->world = w;
     GHashTable *writers = find_writers(self), *lists = find_lists(self);
-    for (guint i = 0; i < self->history.parts->len && self->wrong.record == 0; i++) {
+    for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
         if (PART(self, i)->has_result) {
             check_list(self, i, writers, g_hash_table_lookup(lists, &PART(self, i)->key));
         } else if (PART(self, i)->value == 0 &&
@@ -404,20 +418,20 @@ static void judge(transactions *self, unsigned kinds, finding *result)
                         PART(self, i)->key);
         }
     }
-    for (guint i = 0; i < self->history.all->len && self->wrong.record == 0; i++) {
+    for (guint i = 0; i < self->history.all->len && goes_on(self); i++) {
         check_surplus(self, TRANSACTION(self, i));
     }
     dependencies_init(&self->dependencies, self->history.all->len);
-    for (guint i = 0; i < self->history.parts->len && self->wrong.record == 0; i++) {
+    for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
         const list *l = g_hash_table_lookup(lists, &PART(self, i)->key);
         if (l->longest == PART(self, i)) {
             depend_on_list(self, writers, l);
         }
     }
-    if (kinds & RT) {
+    if (kinds & RT && goes_on(self)) {
         depend_on_time(self);
     }
-    for (unsigned k = 0; k < 2 * G_N_ELEMENTS(worst_first) && self->wrong.record == 0; k++) {
+    for (unsigned k = 0; k < 2 * G_N_ELEMENTS(worst_first) && goes_on(self); k++) {
         bool in_time = k >= G_N_ELEMENTS(worst_first);
         unsigned some = (worst_first[k % G_N_ELEMENTS(worst_first)] | (in_time ? RT : 0)) & kinds;
         GArray *cycle = dependencies_cycle(&self->dependencies, some, RW);
@@ -429,6 +443,10 @@ static void judge(transactions *self, unsigned kinds, finding *result)
     dependencies_clear(&self->dependencies);
     g_hash_table_destroy(writers);
     g_hash_table_destroy(lists);
+    if (self->wrong.record == 0 && is_given_up(self)) {
+        self->wrong.verdict = VERDICT_INCONCLUSIVE;
+        self->wrong.reason = g_strdup("the check was interrupted");
+    }
     *result = self->wrong;
     self->wrong.reason = NULL;
     result->is_empty = self->history.all->len == 0;
@@ -437,20 +455,20 @@ static void judge(transactions *self, unsigned kinds, finding *result)
 
 static void judge_committed(void *state, const world *w, run_end end, finding *result)
 {
-    (void)w, (void)end;
-    judge(state, WW | WR, result);
+    (void)end;
+    judge(state, w, WW | WR, result);
 }
 
 static void judge_serializable(void *state, const world *w, run_end end, finding *result)
 {
-    (void)w, (void)end;
-    judge(state, WW | WR | RW, result);
+    (void)end;
+    judge(state, w, WW | WR | RW, result);
 }
 
 static void judge_strictly(void *state, const world *w, run_end end, finding *result)
 {
-    (void)w, (void)end;
-    judge(state, WW | WR | RW | RT, result);
+    (void)end;
+    judge(state, w, WW | WR | RW | RT, result);
 }
 
 #define TRANSACTIONS(its_name, its_statement, its_judge)                                           \

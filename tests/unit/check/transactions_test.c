@@ -148,3 +148,24 @@ Test (transactions, a_list_can_be_wrong_by_itself) {
               "G1b: the transaction of node 1 at 2 ns reads list 1 between two appends of another "
               "one, after the value 5");
 }
+
+Test (transactions, an_interrupt_ends_the_check_of_a_long_history) {
+    static const volatile sig_atomic_t interrupted = 1;
+    record_script h = records_of_stack(4, 1, NULL, &stub);
+    GString *text = g_string_new(NULL);
+    finding f;
+    for (int i = 0; i < 6000; i++) {
+        g_string_append(text, "0:r1r2 0=.. ");
+    }
+    h.self = serializable.make(&serializable, h.world);
+    h.watch = serializable.on_record;
+    play(&h, text->str);
+    world_set_interrupt(h.world, &interrupted);
+    serializable.judge(h.self, h.world, (run_end){.settled = true}, &f);
+    cr_expect_eq(f.verdict, VERDICT_INCONCLUSIVE);
+    cr_expect_str_eq(f.reason, "the check was interrupted");
+    serializable.destroy(h.self);
+    records_end(&h);
+    finding_clear(&f);
+    g_string_free(text, TRUE);
+}
