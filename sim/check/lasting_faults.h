@@ -17,7 +17,7 @@ typedef enum lasting_fault {
     LASTING_CUTS
 } lasting_fault;
 
-/* A property calls this if its reason names the fault. `named`: from its run_end. `node`: NOBODY for
+/* A property calls this if its reason names the fault. `named`: see run_end. `node`: NOBODY for
  * faults of the network. */
 void lasting_faults_note(map *named, lasting_fault kind, uint32_t node);
 /* The same for a crash, a pause, or the reason of a lost message. Other records name no fault. */

@@ -232,7 +232,7 @@ void scenario_process_numbers(const scenario *s, uint32_t process,
                               void (*take)(void *context, uint32_t index, const char *name,
                                            int64_t value),
                               void *context);
-/* A checksum of how far the process is in its `for` loops, without those that are too long to end. */
+/* A checksum of how far the process is in its `for` loops, except in nearly endless ones. */
 uint64_t scenario_process_for_loops(const scenario *s, uint32_t process);
 /* A checksum of the variables outside of its function that the process can use; 0: unknown. */
 uint64_t scenario_process_variables(const scenario *s, uint32_t process);
