@@ -269,5 +269,6 @@ const property no_deadlock = {
                  "3(2), 1971",
     .service = DASIM_MUTEX,
     .rule = &rule,
+    .deciding = WAIT_RECORDS,
     SAFETY_FUNCTIONS,
 };

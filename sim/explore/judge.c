@@ -55,7 +55,7 @@ static judged *at(const property_judge *j, uint32_t i)
 
 static uint32_t records_of(const property *p)
 {
-    return p->rule ? p->rule->records : p->deciding ? p->deciding : p->records;
+    return p->deciding ? p->deciding : p->rule ? p->rule->records : p->records;
 }
 
 /* Does it depend only on the order at each node, and on that of operations with the same value? */
@@ -78,7 +78,7 @@ static bool can_judge_lock(const property *p)
     static const char *const by_search[] = {"mutual_exclusion", "every_request_granted", NULL};
     return p->service && g_str_equal(p->service, DASIM_MUTEX) && p->rule &&
            !g_strv_contains(by_search, p->name) &&
-           !(p->rule->records & ~(uint32_t)(KNOWN_RECORDS | RECORDS(RECORD_CLIENT)));
+           !(records_of(p) & ~(uint32_t)(KNOWN_RECORDS | RECORDS(RECORD_CLIENT)));
 }
 
 static property_judge *judge_those(scenario *s, const GPtrArray *properties,
