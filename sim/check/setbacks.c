@@ -1,7 +1,6 @@
 #include "check/setbacks.h"
 
 #include "check/followups.h"
-#include "check/lasting_faults.h"
 
 #include "base/duration.h"
 #include "base/hints.h"
@@ -35,6 +34,7 @@ struct setbacks {
     uint64_t
         *missed; /* by node: the last record of a message, of any component, that found it down */
     followups *followups;
+    map *named; /* only during judge() */
 };
 
 uint32_t setbacks_components(const world *w, uint32_t top)
@@ -215,6 +215,7 @@ void setbacks_served(setbacks *s, uint64_t issued)
 typedef struct search {
     const setbacks *of;
     uint32_t node;    /* that waits */
+    uint32_t object;  /* only for consider_lost(); NOBODY: any */
     uint32_t ignored; /* bits: components whose messages do not count */
     uint64_t since;
     record first; /* number 0: none yet */
@@ -237,7 +238,9 @@ static void consider_lost(void *context, uint64_t way, int64_t unused)
     const lost_message *lost = is_old ? &all->last : &all->first;
     const record *r = &lost->record;
     bool was_for_node = lost->request.node == s->node && lost->request.record >= s->since;
-    if (s->ignored >> r->component & 1) {
+    bool is_unrelated =
+        s->object != NOBODY && lost->request.node != NOBODY && lost->request.object != s->object;
+    if (is_unrelated || s->ignored >> r->component & 1) {
         return;
     }
     if (r->number > s->of->served || r->node == s->node || r->peer == s->node || was_for_node) {
@@ -256,9 +259,10 @@ static void consider_own(void *context, uint64_t way, int64_t unused)
     }
 }
 
-static record first_after(const setbacks *s, uint32_t node, uint32_t ignored, uint64_t since)
+static record first_after(const setbacks *s, uint32_t node, uint32_t object, uint32_t ignored,
+                          uint64_t since)
 {
-    search found = {.of = s, .node = node, .ignored = ignored, .since = since};
+    search found = {.of = s, .node = node, .object = object, .ignored = ignored, .since = since};
     map_each(&s->lost, consider_lost, &found);
     for (guint i = 0; i < s->stops->len; i++) {
         const record *r = &g_array_index(s->stops, record, i);
@@ -270,22 +274,26 @@ static record first_after(const setbacks *s, uint32_t node, uint32_t ignored, ui
 }
 
 /* *is_earlier: the fault came before the request. */
-static record find(const setbacks *s, uint32_t node, uint32_t ignored, uint64_t since,
-                   bool *is_earlier)
+static record find(const setbacks *s, uint32_t node, uint32_t object, uint32_t ignored,
+                   uint64_t since, bool *is_earlier)
 {
-    record r = first_after(s, node, ignored, since);
+    record r = first_after(s, node, object, ignored, since);
     *is_earlier = false;
     if (r.number == 0) {
-        r = first_after(s, node, ignored, s->served);
+        r = first_after(s, node, object, ignored, s->served);
         *is_earlier = r.number > 0;
+    }
+    if (r.number == 0 && object != NOBODY) {
+        return find(s, node, NOBODY, ignored, since, is_earlier);
     }
     return r.number > 0 ? r : followups_last_arrival(s->followups, node, since);
 }
 
-void setbacks_date(setbacks *s, uint32_t node, uint32_t components, moment_of_run *since)
+void setbacks_date(setbacks *s, uint32_t node, uint32_t object, uint32_t components,
+                   moment_of_run *since)
 {
     bool is_earlier;
-    record r = find(s, node, ~components, since->record, &is_earlier);
+    record r = find(s, node, object, ~components, since->record, &is_earlier);
     bool is_of_component = r.kind == RECORD_RECEIVE || r.kind == RECORD_TIMER;
     /* If nothing has arrived on this way since before the wait, the last loss decides nothing. */
     const losses *all =
@@ -328,9 +336,20 @@ static const char *fault_of(const record *r)
                                             : "";
 }
 
-/* "node 3 crashed at 12.0 ms; " */
-static void prepend(const world *w, const record *r, GString *text)
+void setbacks_begin_reason(setbacks *s, run_end end)
 {
+    s->named = end.named_faults;
+}
+
+void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node)
+{
+    lasting_faults_note(s->named, kind, node);
+}
+
+/* "node 3 crashed at 12.0 ms; " */
+static void prepend(const setbacks *s, const world *w, const record *r, GString *text)
+{
+    lasting_faults_note_record(s->named, r);
     char *what = words_of(w, r);
     char hop[48] = "";
     if (record_has_hop(r)) {
@@ -410,11 +429,14 @@ static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, G
         if ((is_down || is_paused) && stopped++ < NODES_NAMED_MAX) {
             g_string_append_printf(all, ", node %" PRIu32 " is still %s", node,
                                    is_down ? "down" : "paused");
+            setbacks_note(s, is_down ? LASTING_CRASH : LASTING_PAUSE, node);
         }
     }
     g_string_append(all, stopped > NODES_NAMED_MAX ? ", more nodes are down or paused" : "");
     g_string_append(all, world_is_split(w) ? ", the network is still split" : "");
     lasting_faults_append_cuts(w, all);
+    setbacks_note(s, LASTING_SPLIT, NOBODY);
+    setbacks_note(s, LASTING_CUTS, NOBODY);
     append_lossy_link(s, w, since, all);
     if (all->len > 0) {
         g_string_append(all, "; ");
@@ -423,11 +445,11 @@ static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, G
     g_string_free(all, TRUE);
 }
 
-void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, int64_t *at,
-                   GString *text)
+void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, uint64_t *since,
+                   int64_t *at, GString *text)
 {
     bool is_earlier;
-    record r = find(s, node, 0, *since, &is_earlier);
+    record r = find(s, node, object, 0, *since, &is_earlier);
     if (s->prefers_own && r.kind == RECORD_LOST) {
         search own = {.of = s, .node = node, .since = *since};
         map_each(&s->lost, consider_own, &own);
@@ -441,7 +463,7 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, 
         prepend_lasting(s, w, *since, text);
         bool is_fault = r.number > 0 && r.kind != RECORD_RECEIVE && r.kind != RECORD_TIMER;
         if (overdue.number > 0 && is_fault) {
-            prepend(w, &overdue, text);
+            prepend(s, w, &overdue, text);
         } else if (overdue.number > 0) { /* it explains more than a message without an effect */
             r = overdue;
             is_earlier = r.number < *since;
@@ -454,7 +476,7 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, 
         *since = r.number;
         *at = r.at;
     }
-    prepend(w, &r, text);
+    prepend(s, w, &r, text);
 }
 
 /* ------------------------------------------------------------------- what happens at most once */
@@ -509,7 +531,7 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
     }
     if (r->number > 0) {
         take_later(since, (moment_of_run){r->number, r->at});
-        prepend(w, r, text);
+        prepend(s, w, r, text);
     }
 }
 
@@ -541,7 +563,7 @@ bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32
     search found = {.of = s, .node = node, .ignored = ~setbacks_components(w, component)};
     map_each(&s->lost, is_repeated ? consider_repeated : consider_received, &found);
     if (found.first.number > 0) {
-        prepend(w, &found.first, text);
+        prepend(s, w, &found.first, text);
     }
     return found.first.number > 0;
 }
@@ -551,7 +573,7 @@ bool setbacks_name_any_lost(const setbacks *s, const world *w, uint32_t node, ui
 {
     const record *r = map_find(&s->last_lost, (uint64_t)node * STACK_MAX + component);
     if (r) {
-        prepend(w, r, text);
+        prepend(s, w, r, text);
     }
     return r != NULL;
 }
@@ -569,7 +591,7 @@ bool setbacks_name_loss(const setbacks *s, const world *w, uint64_t number, GStr
     search found = {.of = s, .since = number};
     map_each(&s->lost, consider_number, &found);
     if (found.first.number > 0) {
-        prepend(w, &found.first, text);
+        prepend(s, w, &found.first, text);
     }
     return found.first.number > 0;
 }
@@ -579,7 +601,7 @@ bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GSt
     for (guint i = 0; i < s->stops->len; i++) {
         const record *r = &g_array_index(s->stops, record, i);
         if (r->number == number && r->kind == RECORD_CRASH) {
-            prepend(w, r, text);
+            prepend(s, w, r, text);
             return true;
         }
     }

@@ -14,11 +14,14 @@
  * is the last message that arrived because of the request and after which its receiver sent
  * nothing. In a long run, such messages are forgotten; then the request was without hope from the
  * start.
+ *
+ * `object` is the resource for which the node waits, or NOBODY. A lost message that follows
+ * from a request for another one is the answer only if no other fault counts.
  */
 #ifndef DASIM_CHECK_SETBACKS_H
 #define DASIM_CHECK_SETBACKS_H
 
-#include "check/property.h"
+#include "check/lasting_faults.h"
 
 typedef struct setbacks setbacks;
 
@@ -44,7 +47,8 @@ void setbacks_served(setbacks *s, uint64_t issued);
 
 /* Replaces *since, from which on the node has waited, by the first fault that counts, if there is
  * one. Only the messages of these components count. */
-void setbacks_date(setbacks *s, uint32_t node, uint32_t components, moment_of_run *since);
+void setbacks_date(setbacks *s, uint32_t node, uint32_t object, uint32_t components,
+                   moment_of_run *since);
 
 /* Messages that follow from different requests do not replace each other: if one of them is lost, a
  * later one of the same type does not help. To be called before the first record. */
@@ -53,6 +57,11 @@ void setbacks_separate(setbacks *s);
 /* For services whose requests seldom depend on each other, unlike those of a lock. If the first
  * fault is a lost message, one that follows from the request that waits is the better answer. */
 void setbacks_prefer_own_losses(setbacks *s);
+
+/* To be called in each judge(), before the functions below: they note the faults that they name. */
+void setbacks_begin_reason(setbacks *s, run_end end);
+/* The property names a fault itself. */
+void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node);
 
 /* For what happens at most once, such as a decision: `node` has not done it, and nothing has
  * changed since *since. A message to this node that was lost after the record `own` is the answer.
@@ -70,8 +79,8 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
  * that still last follow it, because one of them can be the true reason. So do a link that loses
  * every repetition of a message, and a message that has been in flight for much longer than all
  * others. */
-void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, int64_t *at,
-                   GString *text);
+void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, uint64_t *since,
+                   int64_t *at, GString *text);
 
 /* If a message to this node, of this component or one that it uses, was lost, and no other one of
  * its type has arrived on its way since then: puts the first one before the text, and returns true.

@@ -51,13 +51,14 @@ static void plan_repetition(faults *f, world *w, uint32_t i, int64_t from, uint6
     }
 }
 
-static void on_start(void *self, world *w)
+/* Sets the first alarms: either those for time 0, or all others. */
+static void plan_first(faults *f, world *w, bool at_zero)
 {
-    faults *f = self;
     for (uint32_t i = 0; i < f->config.fault_count; i++) {
         const fault *t = &f->config.faults[i];
         bool repeats = t->trigger == TRIGGER_EVERY;
-        if (t->trigger == TRIGGER_WHEN || (repeats && t->times == 0)) {
+        bool is_at_zero = t->at == 0 && !(repeats && t->draw_first);
+        if (t->trigger == TRIGGER_WHEN || (repeats && t->times == 0) || is_at_zero != at_zero) {
             continue;
         }
         if (repeats && t->draw_first) {
@@ -66,6 +67,11 @@ static void on_start(void *self, world *w)
             plan(f, w, i, t->at);
         }
     }
+}
+
+static void on_start(void *self, world *w)
+{
+    plan_first(self, w, false);
 }
 
 static void on_alarm(void *self, world *w, uint32_t node, uint64_t data)
@@ -240,7 +246,7 @@ faults *faults_new(world *w, const faults_config *config)
     f->config = *config;
     f->world = w;
     f->requests = g_array_new(FALSE, FALSE, sizeof(kept_request));
-    f->request_lines = g_array_new(FALSE, FALSE, sizeof(request_line));
+    f->action_lines = g_array_new(FALSE, FALSE, sizeof(action_line));
     f->request_index = g_hash_table_new(NULL, NULL);
     f->groups = g_new(uint16_t, nodes);
     f->posted = g_array_new(FALSE, FALSE, sizeof(posting));
@@ -264,6 +270,7 @@ faults *faults_new(world *w, const faults_config *config)
                 .on_record = watches ? on_record : NULL,
                 .on_send = config->rule_count > 0 ? on_send : NULL};
     f->driver = world_drive(w, &d);
+    plan_first(f, w, true); /* before the nodes start, and their clients set alarms */
     return f;
 }
 
@@ -273,7 +280,7 @@ void faults_free(faults *f)
         g_array_free(f->posted, TRUE);
         g_ptr_array_free(f->logged_groups, TRUE);
         g_array_free(f->requests, TRUE);
-        g_array_free(f->request_lines, TRUE);
+        g_array_free(f->action_lines, TRUE);
         g_hash_table_destroy(f->request_index);
         g_free(f->groups);
         g_free(f->by_kind);
@@ -522,19 +529,4 @@ uint64_t faults_series_hits(const faults *f)
 uint64_t faults_done(const faults *f, const world *w)
 {
     return fault_state_of(f, w)->done;
-}
-
-void faults_act(faults *f, world *w, const action *a)
-{
-    uint32_t index = f->config.fault_count + f->config.rule_count;
-    fault_progress *p = &fault_state_of(f, w)->progress[index];
-    *p = (fault_progress){.draws = p->draws};
-    fault_act(f, w, a, &no_occasion, p, UINT64_MAX);
-    if (a->kind == ACTION_REQUEST && p->effect != EFFECT_NONE) {
-        request_line *line = fault_request_line(f, a->request.line);
-        line->fault.action = *a;
-        line->progress.count++;
-        line->progress.requests += p->requests;
-        fault_had_effect(&line->progress, (fault_effect)p->effect);
-    }
 }

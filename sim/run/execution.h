@@ -21,6 +21,7 @@ typedef struct execution {
     fault_hits *hits;       /* NULL without chaos */
     uint64_t restore_after; /* 0: never, or it is done */
     progress_watch progress;
+    map *stages;               /* see progress_watch_gives_up() */
     bool outlives_clients;     /* a property is about more than the clients, see check/property.h */
     bool skips_endless_faults; /* after the clients, it does not wait for an endless every() */
     int64_t settles_until;     /* the latest end of the second phase, if that has begun */
@@ -28,6 +29,7 @@ typedef struct execution {
     int64_t completed_at;      /* when the workload became complete, the last time */
     bool is_blocked;           /* the first phase ended because the clients seemed to be blocked */
     bool leaves_servers;       /* it ended while only servers were still at work */
+    bool cuts_measures;        /* a limit has ended an epilogue that only measure() needs */
     unseen unseen;             /* when the first phase ended */
     bool is_at_rest;           /* clients have sent no new requests for a while */
     repetition repetition;

@@ -41,7 +41,7 @@ typedef struct scenario_layer {
     int64_t *params;
     char *file;              /* of the module */
     bool has_name_of_module; /* it is written in Lua with the name of a module; see OWN_PREFIX */
-    bool is_in_lua;
+    bool is_of_user;         /* in Lua, or a module that dasim does not have */
 } scenario_layer;
 
 /* Such an algorithm runs with this before its name, so that no output can confuse the two. */
@@ -232,6 +232,8 @@ void scenario_process_numbers(const scenario *s, uint32_t process,
                               void (*take)(void *context, uint32_t index, const char *name,
                                            int64_t value),
                               void *context);
+/* A checksum of how far the process is in its `for` loops, except in nearly endless ones. */
+uint64_t scenario_process_for_loops(const scenario *s, uint32_t process);
 /* A checksum of the variables outside of its function that the process can use; 0: unknown. */
 uint64_t scenario_process_variables(const scenario *s, uint32_t process);
 /* Before and after a search through all runs. Between these calls, a change that a function of

@@ -109,3 +109,93 @@ Test (lasting_faults, requests_for_a_node_that_is_down_are_reported) {
               o.result->missed_faults);
     outcome_clear(&o);
 }
+
+Test (lasting_faults, actions_of_functions_without_an_effect_are_reported) {
+    static const struct {
+        const char *actions, *words;
+    } cases[] = {
+        {"recover(1), pause(0)", "the node was up already"},
+        {"crash(role('holding'))", "no node with the role holding"},
+        {"crash(1, { after_sends = 5 })", "it waited for a handler"},
+        {"crash(1, { after_sends = 1, immediately = true })", "[]"},
+        {"crash(1), crash(1), heal()", "[]"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf("return scenario { nodes = 2, run = mutex.coordinator {}, "
+                                     "workload = lock_clients { think = '5ms', entries = 2 }, "
+                                     "faults = { at('1ms', call(function() act(%s) end)) } }",
+                                     cases[i].actions);
+        outcome o = perform(text, 1, &(run_options){.restore_after = 1});
+        cr_expect(strstr(o.result->missed_faults, cases[i].words), "%s: %s", cases[i].actions,
+                  o.result->missed_faults);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
+
+Test (lasting_faults, a_fault_at_time_0_comes_before_the_first_request) {
+    outcome o = perform(
+        "return scenario { nodes = 2, preempt = false, run = channel.mailbox {}, "
+        "faults = { at(0, crash(0)) }, processes = { process(0, function(p) p:send(1, 'x') end), "
+        "process(1, function(p) assert(not p:receive({ timeout = '1s' })) end) } }",
+        1, &(run_options){.restore_after = 1});
+    cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
+    outcome_clear(&o);
+}
+
+static void take_group_count(void *count, const world *w, const record *r)
+{
+    (void)w;
+    if (r->kind == RECORD_LINKS && r->reason == REASON_PARTITION) {
+        *(size_t *)count = r->size / sizeof(uint16_t);
+    }
+}
+
+Test (lasting_faults, the_record_of_a_large_partition_has_all_nodes) {
+    size_t count = 0;
+    run_observer counter = {.self = &count, .on_record = take_group_count};
+    outcome o = perform("return scenario { nodes = 40000, run = algorithm { name = 'a' } {}, "
+                        "duration = '1s', faults = { at('1ms', partition({ 39999 })) } }",
+                        1, &(run_options){.observers = &counter, .observer_count = 1});
+    cr_expect_eq(count, 40000);
+    outcome_clear(&o);
+}
+
+/* The coordinator grants both resources to both readers, long before the writers request them. */
+Test (lasting_faults, readers_whose_grants_were_lost_are_not_called_a_deadlock) {
+    outcome o = perform(
+        "local function reads(a, b) return function(p) p:lock(a, { shared = true }) "
+        "p:sleep('10ms') p:lock(b, { shared = true }) end end "
+        "local function writes(r) return function(p) p:sleep('50ms') p:lock(r) end end "
+        "return scenario { nodes = 5, resources = 2, run = mutex.read_write { coordinator = 0 }, "
+        "faults = { drop('GRANT', nth(3)), drop('GRANT', nth(4)) }, processes = { "
+        "process(1, reads(0, 1)), process(2, reads(1, 0)), "
+        "process(3, writes(0)), process(4, writes(1)) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "no_deadlock")->finding.verdict, VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
+}
+
+Test (lasting_faults, a_lost_message_for_another_resource_is_not_the_cause) {
+    outcome o =
+        perform("return scenario { nodes = 3, resources = 2, preempt = false, "
+                "run = mutex.coordinator { coordinator = 0 }, "
+                "faults = { drop('RELEASE', nth(1)), drop('GRANT', nth(2)) }, processes = { "
+                "process(1, function(p) p:lock(1) p:sleep('8500us') p:unlock(1) end), "
+                "process(2, function(p) p:sleep('10ms') p:lock(0) end) } }",
+                1, NULL);
+    const finding *found = &verdict_of(&o, "every_request_granted")->finding;
+    cr_expect(g_str_has_prefix(found->reason, "the GRANT from node 0 to node 2"), "%s",
+              found->reason);
+    cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.at, found->at);
+    outcome_clear(&o);
+}
+
+Test (lasting_faults, the_words_of_dasim_in_a_reason_of_the_user_hide_none_of_them) {
+    outcome o = perform("property('own', 'x', function() return 'the log was cut' end, "
+                        "{ liveness = true }) return scenario { nodes = 2, duration = '1s', "
+                        "run = mutex.coordinator {}, faults = { at('1ms', cut(0, 1)) } }",
+                        1, NULL);
+    cr_expect(strstr(verdict_of(&o, "own")->finding.reason, "from node 0 to node 1 is still cut"));
+    outcome_clear(&o);
+}
