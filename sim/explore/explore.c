@@ -354,7 +354,7 @@ static bool adapt_times(exploration *x, GError **error)
                    r->text,
                    has_foreign_module(x) ? "; a time in the heap or the variables of a C library "
                                            "cannot be declared, so use dasim sweep"
-                                         : "");
+                                         : " (in Lua: with the default 0 * ms)");
         return refuse(x->scenario, error, "run", text);
     }
     if (x->times.tick == 0 || x->options.times.memory > STEPS_NOW / 4) {

@@ -163,7 +163,7 @@ node_steps *node_steps_new(world *w, uint32_t component, const client_program *c
                       .packed = g_byte_array_new(),
                       .times = *times};
     int64_t oldest = STEPS_NOW - times->memory;
-    s->after = (time_shift){0, oldest, oldest, 0};
+    s->after = (time_shift){0, oldest, oldest, 0, 0};
     g_array_set_size(s->views, 1);
     g_array_set_size(s->results, 1);
     g_array_set_size(s->crashes, 1);

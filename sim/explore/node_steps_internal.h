@@ -52,6 +52,7 @@ struct node_steps {
     uint32_t desk_count;
     uint64_t tried_numbers;    /* how often handlers have run with other large random numbers */
     uint64_t aged_steps;       /* that were tried with other ages of their times */
+    uint64_t scattered_steps;  /* the same with irregular distances of their times */
     bool has_read_clock;       /* a handler of the step, before the last one */
     bool has_extra_grants;     /* in any step so far */
     bool has_led;              /* the step has made its node a leader without a term */

@@ -18,9 +18,11 @@ static const int64_t odd_times[] = {INT64_C(2711383844008), INT64_C(110864244503
  * first steps of a search try all of them; each later step tries one, and the longest. */
 enum { AGES = 120, THOROUGH_STEPS = 256, COMPARED_AGES = 256 };
 
-static bool tries_age(const node_steps *s, uint32_t index)
+enum { MESSAGE_TIMES = 64 }; /* room for the times in a message */
+
+static bool tries_age(uint64_t step, uint32_t index)
 {
-    return s->aged_steps < THOROUGH_STEPS || s->aged_steps % AGES == index || index == AGES - 1;
+    return step < THOROUGH_STEPS || step % AGES == index || index == AGES - 1;
 }
 
 static int64_t age_at(uint32_t index)
@@ -73,21 +75,26 @@ static int64_t old_times(node_steps *s, uint32_t node)
 {
     const int64_t oldest = s->times.tick > 0 ? STEPS_NOW - s->times.memory : INT64_MAX;
     node_steps_load(s, node);
-    return steps_shift_node(s->world, s->client.id, (time_shift){0, oldest, 0, 1}).floor;
+    return steps_shift_node(s->world, s->client.id, (time_shift){0, oldest, 0, 1, 0}).floor;
 }
 
-/* Would the handler do the same with this clock, and with other stored times? It may store times,
- * but no differences of them. */
+/* What the node would be if all its declared times were the same. */
+static uint32_t without_times(node_steps *s, uint32_t node)
+{
+    node_steps_load(s, node);
+    steps_shift_node(s->world, s->client.id, (time_shift){.oldest = INT64_MAX, .floor = STEPS_NOW});
+    return node_steps_save(s);
+}
+
+/* Would the handler do the same with this clock, and with other stored times? Only declared times
+ * may differ afterwards, because later handlers are tried with other values of only these. */
 static bool ignores_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                           int64_t clock, time_shift stored)
 {
     static const time_shift none = {0};
     uint32_t then;
-    bool same = acts_the_same(s, node, input, r, clock, &stored, &none, &then);
-    const char *a = node_steps_bytes(s, r->node, 0);
-    const char *b = node_steps_bytes(s, then, 1);
-    return same && memcmp(a, b, node_steps_head(s)) == 0 &&
-           steps_differ_by_time(s->world, a + node_steps_head(s), b + node_steps_head(s));
+    return acts_the_same(s, node, input, r, clock, &stored, &none, &then) &&
+           (then == r->node || without_times(s, then) == without_times(s, r->node));
 }
 
 /* Would the handler do the same if its clock were later by `by`? */
@@ -97,15 +104,24 @@ static bool is_same_later(node_steps *s, uint32_t node, uint32_t input, const no
     return ignores_times(s, node, input, r, STEPS_NOW + by, (time_shift){0});
 }
 
-/* The same if the stored times were `by` apart, in ascending or descending order. */
+/* Gives the times up to `oldest` irregular distances of about `by`, in an order that depends on
+ * `by`. Equal distances would hide a comparison of two differences. */
+static time_shift scattered(int64_t oldest, int64_t count, int64_t by)
+{
+    const int64_t step = MIN(by, STEPS_NOW / 128 / count);
+    return (time_shift){0, oldest, MIN(oldest, STEPS_NOW) - count * step, step, (uint32_t)by | 1};
+}
+
+/* The same if the stored times were `by` apart, in ascending, descending or irregular order. */
 static bool is_same_apart(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                           int64_t by)
 {
     const int64_t count = old_times(s, node), step = MIN(by, STEPS_NOW / 4 / count);
-    const time_shift ascending = {0, INT64_MAX, STEPS_NOW - count * step, step};
-    const time_shift descending = {0, INT64_MAX, STEPS_NOW - step, -step};
+    const time_shift ascending = {0, INT64_MAX, STEPS_NOW - count * step, step, 0};
+    const time_shift descending = {0, INT64_MAX, STEPS_NOW - step, -step, 0};
     return ignores_times(s, node, input, r, STEPS_NOW, ascending) &&
-           ignores_times(s, node, input, r, STEPS_NOW, descending);
+           ignores_times(s, node, input, r, STEPS_NOW, descending) &&
+           ignores_times(s, node, input, r, STEPS_NOW, scattered(INT64_MAX, count, by));
 }
 
 compared_durations node_steps_watch_comparisons(node_steps *s, int64_t tick)
@@ -127,7 +143,7 @@ static bool is_same_at_all_ages(node_steps *s, uint32_t node, uint32_t input, co
 {
     bool same = true;
     for (uint32_t i = 0; i < AGES && same; i++) {
-        same = !tries_age(s, i) || is_same(s, node, input, r, age_at(i));
+        same = !tries_age(s->aged_steps, i) || is_same(s, node, input, r, age_at(i));
     }
     s->aged_steps++;
     /* A handler in Lua shows what it compares. The age grows by the smallest difference each time,
@@ -174,7 +190,7 @@ static bool moves_along(node_steps *s, uint32_t node, uint32_t input, const node
                         int64_t by, uint32_t *then)
 {
     const int64_t oldest = STEPS_NOW - s->times.memory;
-    const time_shift later = {-by, INT64_MIN, INT64_MIN, 0}, back = {by, oldest, oldest, 0};
+    const time_shift later = {-by, INT64_MIN, INT64_MIN, 0, 0}, back = {by, oldest, oldest, 0, 0};
     return acts_the_same(s, node, input, r, STEPS_NOW + by, &later, &back, then) &&
            *then == r->node;
 }
@@ -202,7 +218,7 @@ static bool is_same_older(node_steps *s, uint32_t node, uint32_t input, const no
                           int64_t by, int64_t step)
 {
     const int64_t oldest = STEPS_NOW - s->times.memory;
-    const time_shift usual = {0, oldest, oldest, 0}, older = {0, oldest, oldest - by, step};
+    const time_shift usual = {0, oldest, oldest, 0, 0}, older = {0, oldest, oldest - by, step, 0};
     uint32_t then;
     return acts_the_same(s, node, input, r, STEPS_NOW, &older, &usual, &then) && then == r->node;
 }
@@ -213,12 +229,20 @@ static bool is_same_older_by(node_steps *s, uint32_t node, uint32_t input, const
     return is_same_older(s, node, input, r, by, 0);
 }
 
+static bool is_same_scattered(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                              int64_t by)
+{
+    const time_shift usual = s->after;
+    const time_shift older = scattered(usual.oldest, old_times(s, node) + MESSAGE_TIMES, by);
+    uint32_t then;
+    return acts_the_same(s, node, input, r, STEPS_NOW, &older, &usual, &then) && then == r->node;
+}
+
 /* Is `memory` long enough? It must not matter how long ago the oldest times are, nor in which
  * order. */
 static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                             bool has_read_clock)
 {
-    enum { MESSAGE_TIMES = 64 }; /* room for the times in a message */
     const int64_t a_day = 24 * an_hour, count = old_times(s, node);
     const int64_t step = a_day / (count + MESSAGE_TIMES);
     bool same = is_same_older(s, node, input, r, a_day, step) &&
@@ -226,6 +250,10 @@ static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const 
     if (same && has_read_clock && count > 0) {
         same = is_same_at_all_ages(s, node, input, r, is_same_older_by);
     }
+    for (uint32_t i = 0; i < AGES && same && count > 1; i++) {
+        same = !tries_age(s->scattered_steps, i) || is_same_scattered(s, node, input, r, age_at(i));
+    }
+    s->scattered_steps += count > 1;
     if (!same) {
         node_steps_refuse(s, STEP_NEEDS_MEMORY);
     }

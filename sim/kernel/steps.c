@@ -255,42 +255,12 @@ static bool is_time(int64_t value)
     return value >= STEPS_NOW / 2 && value < STEPS_NOW * 2;
 }
 
-/* Times are aligned to their size in a block. */
-static bool blocks_differ_by_time(const unsigned char *block, const unsigned char *later,
-                                  uint32_t size)
-{
-    int64_t a, b;
-    uint32_t at = 0;
-    for (; size - at >= sizeof a; at += sizeof a) {
-        memcpy(&a, block + at, sizeof a);
-        memcpy(&b, later + at, sizeof b);
-        if (a != b && !(is_time(a) && is_time(b))) {
-            return false;
-        }
-    }
-    return memcmp(block + at, later + at, size - at) == 0;
-}
-
-bool steps_differ_by_time(const world *w, const void *node, const void *later)
-{
-    const unsigned char *a = node, *b = later;
-    size_t at = 2 + w->timer_count * sizeof(int64_t);
-    bool same = memcmp(a, b, at) == 0;
-    for (uint32_t i = 0; same && i < w->config.stack_size; i++) {
-        const component_info *l = &w->stack[i];
-        same =
-            blocks_differ_by_time(a + at, b + at, l->state_size) &&
-            blocks_differ_by_time(a + at + l->state_size, b + at + l->state_size, l->stable_size);
-        at += l->state_size + l->stable_size;
-    }
-    return same;
-}
-
 static int64_t shifted(int64_t time, time_shift *shift)
 {
     time -= shift->by;
     if (time <= shift->oldest) {
-        time = shift->floor;
+        shift->scatter *= UINT32_C(2891336453); /* a multiplicative random generator */
+        time = shift->floor - (shift->scatter >> 28) * shift->step;
         shift->floor += shift->step;
     }
     return time;

@@ -60,8 +60,6 @@ int64_t steps_timer_left(const world *w, uint32_t node, uint32_t timer);
 /* The time that the handlers of the next steps read; STEPS_NOW if never called. */
 void steps_set_clock(world *w, int64_t now);
 bool steps_read_clock(const world *w); /* a handler of the last step has read it */
-/* Are these the same node (see steps_save_node()), except for the values of times? */
-bool steps_differ_by_time(const world *w, const void *node, const void *later);
 
 /* How times change: all become earlier by `by` (ns; it can be negative). Those that are then
  * `oldest` or earlier become `floor`, and each further one `step` later than the one before. A
@@ -69,6 +67,7 @@ bool steps_differ_by_time(const world *w, const void *node, const void *later);
  * STEPS_NOW * 2; other values, such as 0, have a meaning of their own. */
 typedef struct time_shift {
     int64_t by, oldest, floor, step;
+    uint32_t scatter; /* not 0: a seed; each old time is earlier by a further 0 to 15 `step`s */
 } time_shift;
 
 /* The times in the declared fields of a node, and its timers. Returns the shift for further times:
