@@ -73,6 +73,12 @@ static void append_verdict(const exploration *x, const char *name, bool is_final
     g_string_append_c(text, '\n');
 }
 
+static bool violates_assertion(const exploration *x)
+{
+    return (x->result.end == SEARCH_FAILED || x->result.end == SEARCH_RAISES) &&
+           !explore_mistake(x);
+}
+
 static void append_assertions(const exploration *x, GString *text)
 {
     g_string_append_printf(text, "  %-23s ", "assertions");
@@ -81,8 +87,7 @@ static void append_assertions(const exploration *x, GString *text)
     } else if (x->result.end == SEARCH_COMPLETE) {
         g_string_append(text, x->result.is_sampled ? "hold with the random numbers that were tried"
                                                    : "hold in all runs");
-    } else if (x->result.end == SEARCH_FAILED ||
-               (x->result.end == SEARCH_RAISES && !explore_mistake(x))) {
+    } else if (violates_assertion(x)) {
         g_string_append(text, "violated");
     } else {
         append_inconclusive(&x->first, text);
@@ -120,7 +125,7 @@ static void append_verdicts(const exploration *x, GString *text)
             append_verdict(x, p->name, false, explore_extent(x, p), text);
         }
     }
-    if (text->len == before || (x->result.end == SEARCH_RAISES && !explore_mistake(x))) {
+    if (text->len == before || violates_assertion(x)) {
         append_assertions(x, text);
     }
 }

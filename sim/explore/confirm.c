@@ -66,9 +66,8 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ch
                .runs_max = seeds,
                .events = REPEATED_EVENTS,
                .property = explore_violated(x),
-               .is_of_function = x->result.end == SEARCH_RAISES};
+               .is_of_function = x->result.end == SEARCH_RAISES || explore_mistake(x)};
     const module_failure *failure = world_failure(x->world);
-    t.is_of_function |= failure && failure->error == MODULE_CHECK && failure->line == 0;
     t.module = failure ? *failure : t.module;
     trial_begin(&t);
     char *text = counterexample_text(x, x->scenario, attempt, t.seed);
@@ -335,6 +334,12 @@ char *explore_confirm(exploration *x, catalogue *modules)
 
 const char *explore_mistake(const exploration *x)
 {
+    if (x->result.end == SEARCH_FAILED) {
+        /* Only errors of handlers in Lua, and assertions of foreign modules, have no line. */
+        const module_failure *f = world_failure(x->world);
+        bool is_foreign = x->config.stack[f->component].algorithm->foreign;
+        return f->error == MODULE_CHECK && f->line == 0 && !is_foreign ? f->text : NULL;
+    }
     const process_steps *p = x->options.processes;
     return x->result.end == SEARCH_RAISES && process_steps_view(p, x->result.raised)->is_mistake
                ? process_steps_failure(p, x->result.raised)

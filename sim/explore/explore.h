@@ -69,7 +69,7 @@ typedef struct exploration {
 /* Does `expect` say that any verdict of the property is right? */
 bool explore_allows_violation(const scenario *s, const char *name);
 
-/* The error of a process at which the search has ended, unless it is a failed assert(). It makes
+/* The error of a process or of a handler in Lua at which the search has ended, unless it is a failed assert(). It makes
  * the scenario invalid, as in a run. NULL: there is none. */
 const char *explore_mistake(const exploration *x);
 

@@ -6,6 +6,7 @@
 
 #include <lauxlib.h>
 #include <locale.h>
+#include <stdlib.h>
 #include <string.h>
 
 G_DEFINE_QUARK(dasim - sandbox - error, sandbox_error)
@@ -50,6 +51,17 @@ static void to_text(lua_State *lua)
     }
 }
 
+bool sandbox_is_assertion(const sandbox *s, lua_State *thread, int level)
+{
+    lua_Debug frame;
+    if (s->end != END_NONE || !lua_checkstack(thread, 1) || !lua_getstack(thread, level, &frame))
+        return false;
+    lua_getinfo(thread, "f", &frame);
+    bool is_so = s->assertion && lua_tocfunction(thread, -1) == s->assertion;
+    lua_pop(thread, 1);
+    return is_so;
+}
+
 /* Error handler: remembers the line, and makes a string of the error object. */
 static int on_error(lua_State *lua)
 {
@@ -57,6 +69,7 @@ static int on_error(lua_State *lua)
     if (s->end != END_NONE)
         return 1;
     sandbox_where(lua, s->where);
+    s->has_asserted = sandbox_is_assertion(s, lua, 1);
     to_text(lua);
     sandbox_continue(lua);
     return 1;
@@ -196,6 +209,7 @@ bool sandbox_call(sandbox *s, int arguments, int results, uint64_t instructions,
     lua_checkstack(s->lua, 8);
     lua_pushcfunction(s->lua, on_error);
     lua_insert(s->lua, base);
+    s->has_asserted = false;
     locale_t locale = sandbox_begin(s, s->lua, instructions);
     int status = lua_pcall(s->lua, arguments, results, base);
     sandbox_finish(s, locale);
@@ -210,6 +224,18 @@ bool sandbox_call(sandbox *s, int arguments, int results, uint64_t instructions,
     }
     sandbox_set_error(s, SANDBOX_ERROR_RAISED, error);
     return false;
+}
+
+const char *sandbox_failed_assertion(const sandbox *s, const GError *error, uint32_t *line)
+{
+    if (!s->has_asserted || error->code != SANDBOX_ERROR_RAISED ||
+        !g_str_has_prefix(error->message, s->file))
+        return NULL;
+    char *rest = error->message + strlen(s->file);
+    *line = *rest == ':' ? (uint32_t)strtol(rest + 1, &rest, 10) : 0;
+    if (*line == 0 || !g_str_has_prefix(rest, ": "))
+        return NULL;
+    return strcmp(rest + 2, "assertion failed!") == 0 ? "assert()" : rest + 2;
 }
 
 /* -------------------------------------------------------------------------------- loading */

@@ -86,6 +86,9 @@ bool sandbox_load(sandbox *s, const char *file, const char *text, size_t size, G
  * the script can continue after a limit. Protected calls do not nest: functions that Lua calls use
  * lua_call(). The sandbox can be used again after any error. */
 bool sandbox_call(sandbox *s, int arguments, int results, uint64_t instructions, GError **error);
+/* If assert() has raised this error of the last sandbox_call(), returns its text, which is valid as
+ * long as the error, and sets its line. Otherwise returns NULL. */
+const char *sandbox_failed_assertion(const sandbox *s, const GError *error, uint32_t *line);
 
 /* The functions up to the next heading may only be used in a protected call. */
 

@@ -33,6 +33,7 @@ struct sandbox {
     sandbox_order_check check_order; /* NULL: none */
     struct lua_string *equal_name;   /* "__eq", which Lua never frees */
     lua_CFunction assertion;         /* assert(), whatever name the script gives to it */
+    bool has_asserted;               /* it has raised the error of the last sandbox_call() */
 
     lua_State *running; /* the thread that runs now or ran last; at first `lua` */
     bool is_open;       /* a protected call is in progress */
@@ -103,6 +104,8 @@ int sandbox_no_memory(lua_State *lua);
 bool sandbox_is_no_memory(lua_State *lua, int status);
 /* Collects garbage if `size` more bytes would not fit: the buffers of lauxlib do not. */
 void sandbox_make_room(lua_State *lua, size_t size);
+/* Is assert() the function at this level of the stack? */
+bool sandbox_is_assertion(const sandbox *s, lua_State *thread, int level);
 /* Writes "file:line" of the innermost Lua function, or "". */
 void sandbox_where(lua_State *lua, char where[static SANDBOX_WHERE_MAX]);
 

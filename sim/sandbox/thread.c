@@ -51,18 +51,6 @@ void sandbox_thread_drop(sandbox *s, sandbox_thread *thread)
     *thread = (sandbox_thread){NULL, LUA_NOREF};
 }
 
-/* Was the error of this thread raised by assert()? */
-static bool is_assertion(const sandbox *s, lua_State *thread)
-{
-    lua_Debug frame;
-    if (s->end != END_NONE || !lua_checkstack(thread, 1) || !lua_getstack(thread, 0, &frame))
-        return false;
-    lua_getinfo(thread, "f", &frame);
-    bool is_so = s->assertion && lua_tocfunction(thread, -1) == s->assertion;
-    lua_pop(thread, 1);
-    return is_so;
-}
-
 /* Moves the error object to the main state, where code can run. */
 static void take_error(sandbox *s, lua_State *thread)
 {
@@ -86,7 +74,7 @@ sandbox_outcome sandbox_resume(sandbox *s, sandbox_thread *thread, uint64_t inst
     sandbox_check_levels(s);
     int status = lua_resume(lua, s->lua, arguments, &results);
     bool failed = status != LUA_OK && status != LUA_YIELD;
-    bool has_asserted = status == LUA_ERRRUN && is_assertion(s, lua);
+    bool has_asserted = status == LUA_ERRRUN && sandbox_is_assertion(s, lua, 0);
     if (failed) {
         take_error(s, lua);
         if (s->end == END_NONE && sandbox_is_no_memory(s->lua, status))

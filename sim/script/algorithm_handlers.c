@@ -112,11 +112,18 @@ static void carry_out(lua_component *c, dasim_node *self)
     }
 }
 
-/* For a search through all runs, this is a failure of the module: it then shows the steps. */
-static void fail(const call *what, dasim_node *self, world *w, GError *error)
+/* A failed assert() is the same as a failed me:check(). Any other error is a mistake of the
+ * scenario. For a search through all runs, it is a failure without a line, whose steps it shows. */
+static void fail(const call *what, dasim_node *self, world *w, const GError *error)
 {
     const lua_component *c = what->component;
     script *s = c->script;
+    uint32_t line;
+    const char *assertion = sandbox_failed_assertion(s->box, error, &line);
+    if (assertion) {
+        self->api->fail(self, assertion, line);
+        return;
+    }
     if (steps_have_begun(w)) {
         self->api->fail(self, error->message, 0);
     } else if (s->failure == NULL) {
@@ -130,7 +137,6 @@ static void fail(const call *what, dasim_node *self, world *w, GError *error)
                    duration_format(world_now(w)).text, world_records(w));
         script_fail(s, error, where);
     }
-    g_error_free(error);
     world_stop(w);
 }
 
@@ -169,6 +175,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     carry_out(c, self); /* also what the function did before an error: it helps to find the cause */
     if (!fine) {
         fail(&what, self, context.world, error);
+        g_error_free(error);
     }
     g_array_set_size(c->effects, 0);
     g_byte_array_set_size(c->bytes, 0);
