@@ -1,6 +1,7 @@
 #include "explore/clients.h"
 
 #include "explore/client_process.h"
+#include "explore/node_steps.h"
 
 #include "drive/lock_clients.h"
 #include "drive/memory_clients.h"
@@ -8,6 +9,9 @@
 
 #include <inttypes.h>
 #include <string.h>
+
+/* Each action of a client is an input of its node. */
+enum { ACTIONS_MAX = INPUT_TIMER - INPUT_ACTION };
 
 static const interval any_time = {0, INTERVAL_ENDLESS};
 
@@ -155,7 +159,7 @@ static void add_access(GArray *actions, const world *w, const memory_config *c, 
                                                    : 0;
     uint32_t last = c->pick == PICK_RANDOM ? objects - 1 : first;
     bool is_other = false;
-    for (uint32_t i = 0; i < (last - first + 1) * 2; i++) {
+    for (uint32_t i = 0; i < (last - first + 1) * 2 && actions->len <= ACTIONS_MAX; i++) {
         bool writes = i % 2 == 1;
         if (writes ? c->writes > 0 : c->writes < UINT64_MAX) {
             client_action a =
@@ -303,8 +307,8 @@ uint64_t client_programs_entries(const scenario *s)
                                                      : 0;
 }
 
-const char *client_programs_read(scenario *s, const world *w, uint32_t entries,
-                                 client_program *programs)
+static const char *read_any_clients(scenario *s, const world *w, uint32_t entries,
+                                    client_program *programs)
 {
     if (s->process_count > 0) {
         return s->workload.make ? "it has processes and a workload"
@@ -320,6 +324,18 @@ const char *client_programs_read(scenario *s, const world *w, uint32_t entries,
         }
     }
     return "not all runs of its workload can be searched";
+}
+
+const char *client_programs_read(scenario *s, const world *w, uint32_t entries,
+                                 client_program *programs)
+{
+    const char *reason = read_any_clients(s, w, entries, programs);
+    for (uint32_t i = 0; i < s->world.nodes && reason == NULL; i++) {
+        if (programs[i].count > ACTIONS_MAX) {
+            reason = "a client has too many possible requests; use fewer objects or requests";
+        }
+    }
+    return reason;
 }
 
 void client_programs_clear(client_program *programs, uint32_t nodes)

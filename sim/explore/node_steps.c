@@ -190,6 +190,12 @@ void node_steps_bound(node_steps *s, const field_bound *bounds, uint32_t count)
     s->limit_count = count;
 }
 
+void node_steps_limit(node_steps *s, bool (*must_stop)(void *context), void *context)
+{
+    s->must_stop = must_stop;
+    s->stop_context = context;
+}
+
 void node_steps_watch_leaders(node_steps *s, uint32_t component)
 {
     s->election = component;
@@ -312,6 +318,11 @@ static bool run_handler(node_steps *s, uint32_t input)
     }
 }
 
+static bool is_doom(uint32_t input)
+{
+    return input >= INPUT_DOOM && input < INPUT_ACTION;
+}
+
 bool node_steps_run(node_steps *s, uint32_t input)
 {
     uint32_t doom = s->client.doom, id = s->client.id;
@@ -321,7 +332,7 @@ bool node_steps_run(node_steps *s, uint32_t input)
         s->client.lets_wait = 1;
         return true;
     }
-    if (input >= INPUT_DOOM && input < INPUT_ACTION) {
+    if (is_doom(input)) {
         s->client.doom = input - INPUT_DOOM + 1;
         return true;
     }
@@ -372,7 +383,11 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
     if (input < INPUT_BOOT && !node_steps_accepts(s, node, input)) {
         return STEP_MUST_WAIT;
     }
+    const bool has_handler = input != INPUT_LET_WAIT && !is_doom(input);
     do {
+        if (has_handler && s->must_stop && s->must_stop(s->stop_context)) {
+            return 0;
+        }
         node_result r = {.first = s->outputs->len,
                          .first_fact = s->facts->len,
                          .first_moment = s->moments->len,

@@ -155,6 +155,10 @@ void node_steps_free(node_steps *s);
 /* Sets `is_outside` of all nodes. The bounds must exist as long as this. */
 void node_steps_bound(node_steps *s, const field_bound *bounds, uint32_t count);
 
+/* `must_stop` is called before each handler; NULL: nothing is. If it returns true, the step has no
+ * result, and the search must end. */
+void node_steps_limit(node_steps *s, bool (*must_stop)(void *context), void *context);
+
 /* Do messages not say who has sent them? */
 void node_steps_hide_senders(node_steps *s, bool are_hidden);
 /* Nodes can start again after a crash. */

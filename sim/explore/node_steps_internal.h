@@ -71,6 +71,8 @@ struct node_steps {
     uint32_t limit_count;
     time_shift before,
         after; /* of a step: how it changes the times that its handler sees, and back */
+    bool (*must_stop)(void *context); /* see node_steps_limit() */
+    void *stop_context;
     step_problem problem;
     int64_t need;
     char text[160];

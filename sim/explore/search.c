@@ -27,6 +27,7 @@ typedef struct search {
     uint32_t starts;    /* states in which all nodes have just started */
     GArray *cases;      /* uint32_t: the first state in which each case was seen; 0: none */
     search_end stopped; /* from outside; SEARCH_COMPLETE: not */
+    search_end cut;     /* the same for a limit that is reached within a state */
     recent_steps *recent;
     bool judges_endless; /* it notes all steps, so runs that never end can be judged */
     numbers *unmets;     /* of `unmet` */
@@ -164,12 +165,33 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
     }
 }
 
-/* Limits are checked between blocks. So a block ends early if its states have very many steps. */
+static search_end outside_end(const search *x)
+{
+    const search_options *o = x->options;
+    return o->interrupted && *o->interrupted                     ? SEARCH_INTERRUPTED
+           : o->end_at > 0 && g_get_monotonic_time() > o->end_at ? SEARCH_TIMEOUT
+                                                                 : SEARCH_COMPLETE;
+}
+
+/* One state can have thousands of steps, each of which leads to a new, large node. */
+static bool must_stop(void *context)
+{
+    search *x = context;
+    const uint64_t max = x->options->memory;
+    if (x->cut == SEARCH_COMPLETE) {
+        x->cut =
+            max > 0 && node_steps_memory(x->steps.nodes) > max ? SEARCH_MEMORY : outside_end(x);
+    }
+    return x->cut != SEARCH_COMPLETE;
+}
+
+/* The found states are counted between blocks. So a block ends early if its states have very many steps. */
 static void explore_block(search *x, step_block *b, bool starts)
 {
     enum { STEPS_MAX = 64 * BLOCK_STATES };
     uint32_t repeated = 0;
     x->steps.block = b;
+    node_steps_limit(x->steps.nodes, must_stop, x);
     for (uint32_t i = 0; i < b->count && b->end == SEARCH_COMPLETE; i++) {
         uint32_t state = x->found.first + b->first + i;
         row_load(&x->steps.row, found_states_row(&x->found, b->first + i));
@@ -185,19 +207,17 @@ static void explore_block(search *x, step_block *b, bool starts)
                 lasts ? waiting | (uint16_t)(has_unmet(x, state) << WAITING_PROPERTY) : 0;
             explore_state(x, state, waiting);
         }
+        if (x->cut != SEARCH_COMPLETE) { /* steps are missing, so the state shows no violation */
+            b->end = x->cut;
+            b->violating = 0;
+            b->is_within = false;
+        }
         repeated += b->repeated[i];
         if (b->step_count + repeated > STEPS_MAX) {
             b->count = i + 1;
         }
     }
-}
-
-static search_end outside_end(const search *x)
-{
-    const search_options *o = x->options;
-    return o->interrupted && *o->interrupted                     ? SEARCH_INTERRUPTED
-           : o->end_at > 0 && g_get_monotonic_time() > o->end_at ? SEARCH_TIMEOUT
-                                                                 : SEARCH_COMPLETE;
+    node_steps_limit(x->steps.nodes, NULL, NULL);
 }
 
 /* Explores the states of a depth. */
