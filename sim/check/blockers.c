@@ -71,7 +71,7 @@ static void add_blockers(const descriptors *d, const caller *c, int32_t descript
 {
     const open_end *end = end_at(c, descriptor);
     blocker_scope scope = BLOCKED_BY_ANY;
-    if (end && end->kind == KIND_PIPE) {
+    if (end && end->users == USERS_HEIRS) {
         scope = BLOCKED_BY_ENDS;
         add_users(d, c, end->object, READS + WRITES - end->side, 0, out);
         take_leaving(&out->since, &d->left, end->object);
@@ -86,7 +86,7 @@ static void add_blockers(const descriptors *d, const caller *c, int32_t descript
         } else {
             add_users(d, c, end->object, 0, 0, out);
         }
-    } else if (end) {
+    } else if (end && end->users == USERS_OF_NODE) {
         scope = BLOCKED_BY_NODE;
     }
     out->scope = MAX(out->scope, scope);

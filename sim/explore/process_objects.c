@@ -2,6 +2,7 @@
  * calls are described. */
 #include "explore/process_steps_internal.h"
 
+#include "observe/descriptors.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -186,9 +187,8 @@ bool process_steps_waits_in(const process_steps *p, uint32_t number, process_cal
            process_steps_call(p, process_steps_view(p, number)->call, &size)->kind == kind;
 }
 
-/* The call that has created the descriptor of `use`; DASIM_PIPE also for a pair of sockets.
- * 0: there is none. */
-static uint32_t creator_of(const process_steps *p, const position *at, const process_call *use)
+/* Looks for the call that has created the descriptor of `use`. */
+static object_users users_of(const process_steps *p, const position *at, const process_call *use)
 {
     int32_t descriptor = use->call.descriptor;
     while (at->before != 0 && descriptor >= 0) {
@@ -196,8 +196,8 @@ static uint32_t creator_of(const process_steps *p, const position *at, const pro
         const process_answer *a = numbers_bytes(p->answers, at->answer, &size);
         at = &g_array_index(p->positions, position, at->before);
         const process_call *c = process_steps_call(p, at->view.call, &size);
-        bool is_pair =
-            c->op == DASIM_PIPE || (c->op == DASIM_SOCKET && (c->call.flags & DASIM_CALL_PAIR));
+        const object_users users = object_users_of(c->op, c->call.flags);
+        bool is_pair = users == USERS_HEIRS;
         bool returns_it =
             a->call.descriptor == descriptor || (is_pair && a->call.value == descriptor);
         if (c->components != use->components || a->call.value < 0 || !returns_it) {
@@ -207,13 +207,13 @@ static uint32_t creator_of(const process_steps *p, const position *at, const pro
             descriptor = c->call.descriptor;
         } else if (is_pair || c->op == DASIM_OPEN || c->op == DASIM_SOCKET ||
                    c->op == DASIM_ACCEPT) {
-            return is_pair ? DASIM_PIPE : c->op;
+            return users;
         }
     }
-    return 0;
+    return USERS_ANY;
 }
 
-/* As in check/blockers.c. There are no children, so only its creator has a pipe without a name. */
+/* A search has no children, so only its creator has a pipe without a name. */
 uint32_t process_readers(const process_steps *p, const position *at)
 {
     uint32_t size, readers = 0;
@@ -221,9 +221,9 @@ uint32_t process_readers(const process_steps *p, const position *at)
     if (c->kind != PROCESS_MAKES_CALL || c->op != DASIM_OUTPUT) {
         return 0;
     }
-    uint32_t creator = creator_of(p, at, c);
-    for (uint32_t i = 0; i < p->count && creator != DASIM_PIPE; i++) {
-        readers |= (uint32_t)(creator != DASIM_OPEN || p->nodes[i] == c->node) << i;
+    const object_users users = users_of(p, at, c);
+    for (uint32_t i = 0; i < p->count && users != USERS_HEIRS; i++) {
+        readers |= (uint32_t)(users == USERS_ANY || p->nodes[i] == c->node) << i;
     }
     return readers;
 }

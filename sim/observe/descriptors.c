@@ -254,17 +254,30 @@ uint32_t descriptors_namesake(const descriptors *d, uint32_t node, const char *n
     return lowest;
 }
 
-static open_end new_end(descriptors *d, uint32_t kind, uint32_t side, uint64_t object)
+object_users object_users_of(uint32_t op, uint32_t flags)
 {
-    return (open_end){.kind = kind, .side = side, .object = object, .opened = ++d->opened};
+    if (op == DASIM_PIPE || (op == DASIM_SOCKET && (flags & DASIM_CALL_PAIR))) {
+        return USERS_HEIRS;
+    }
+    return op == DASIM_OPEN || op == DASIM_ATTACH ? USERS_OF_NODE : USERS_ANY;
+}
+
+static open_end new_end(descriptors *d, object_users users, uint32_t kind, uint32_t side,
+                        uint64_t object)
+{
+    return (open_end){.kind = kind,
+                      .side = side,
+                      .users = users,
+                      .object = object,
+                      .opened = ++d->opened};
 }
 
 /* Two descriptors that only the process has, and those that inherit them. */
 static void open_pair(descriptors *d, caller *c, const dasim_call *answer)
 {
     uint64_t object = UNNAMED_BIT | ++d->unnamed;
-    add_end(c, answer->descriptor, new_end(d, KIND_PIPE, READS, object));
-    add_end(c, (int32_t)answer->value, new_end(d, KIND_PIPE, WRITES, object));
+    add_end(c, answer->descriptor, new_end(d, USERS_HEIRS, KIND_PIPE, READS, object));
+    add_end(c, (int32_t)answer->value, new_end(d, USERS_HEIRS, KIND_PIPE, WRITES, object));
 }
 
 static void on_wait(descriptors *d, const caller *c, const open_end *end, const dasim_call *answer)
@@ -310,22 +323,21 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
 {
     const open_end *end = end_at(c, c->call.descriptor);
     uint32_t kind = c->call.flags & DASIM_ATTACH_KIND;
+    const object_users users = object_users_of(r->type, c->call.flags);
     switch (r->type) {
     case DASIM_PIPE:
-        open_pair(d, c, answer);
-        break;
     case DASIM_SOCKET:
-        if (c->call.flags & DASIM_CALL_PAIR) {
+        if (users == USERS_HEIRS) {
             open_pair(d, c, answer);
         }
         break;
     case DASIM_OPEN:
         add_end(c, answer->descriptor,
-                new_end(d, KIND_NAMED_PIPE, READS | WRITES, name_of(d, c, KIND_NAMED_PIPE)));
+                new_end(d, users, KIND_NAMED_PIPE, READS | WRITES, name_of(d, c, KIND_NAMED_PIPE)));
         break;
     case DASIM_ATTACH:
         kind = MIN(kind, DASIM_ATTACH_MUTEX);
-        add_end(c, answer->descriptor, new_end(d, kind, 0, name_of(d, c, kind)));
+        add_end(c, answer->descriptor, new_end(d, users, kind, 0, name_of(d, c, kind)));
         break;
     case DASIM_DUP:
         if (end && answer->descriptor != c->call.descriptor) {

@@ -19,11 +19,22 @@ enum {
     KIND_NAMED_PIPE
 };
 
+/* The processes that can use the object of a descriptor, now or later. */
+typedef enum object_users {
+    USERS_HEIRS,   /* its creator, and the children that inherit it */
+    USERS_OF_NODE, /* any process of the node can open it by its name */
+    USERS_ANY
+} object_users;
+
+/* `op`, `flags`: of the call that has created the descriptor. */
+object_users object_users_of(uint32_t op, uint32_t flags);
+
 /* A descriptor of a process. Descriptors that were duplicated or inherited share `opened`, and the
  * lock of a file belongs to that. */
 typedef struct open_end {
     int32_t descriptor;
     uint32_t kind, side;
+    object_users users;
     uint64_t object, opened;
 } open_end;
 
