@@ -120,8 +120,9 @@ static bool is_same_apart(node_steps *s, uint32_t node, uint32_t input, const no
     const time_shift ascending = {0, INT64_MAX, STEPS_NOW - count * step, step, 0};
     const time_shift descending = {0, INT64_MAX, STEPS_NOW - step, -step, 0};
     return ignores_times(s, node, input, r, STEPS_NOW, ascending) &&
-           ignores_times(s, node, input, r, STEPS_NOW, descending) &&
-           ignores_times(s, node, input, r, STEPS_NOW, scattered(INT64_MAX, count, by));
+           (count == 1 ||
+            (ignores_times(s, node, input, r, STEPS_NOW, descending) &&
+             ignores_times(s, node, input, r, STEPS_NOW, scattered(INT64_MAX, count, by))));
 }
 
 compared_durations node_steps_watch_comparisons(node_steps *s, int64_t tick)

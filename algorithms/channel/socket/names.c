@@ -123,6 +123,9 @@ void port_rest(dasim_node *self, const socket *s)
     }
     *oldest =
         (resting_port){s->id, s->port, s->reuses, 0, dasim_clock(self) + self->params[TIME_WAIT]};
+    if (oldest >= r + socket_state(self)->rested) {
+        socket_state(self)->rested = (uint32_t)(oldest - r) + 1;
+    }
 }
 
 void port_frame(dasim_node *self, uint32_t id, bool is_shut)

@@ -87,9 +87,10 @@ typedef struct wait {
 
 typedef struct state {
     uint32_t ids, names, waiting;
-    uint32_t is_probing, unused; /* the timer PROBE runs; no padding */
-    uint32_t port;               /* the latest port for a socket that requested any port; 0: none */
-    uint32_t order[PROCESSES];   /* waiting processes, the longest first */
+    uint32_t is_probing;       /* the timer PROBE runs */
+    uint32_t rested;           /* entries of `resting` that were ever used */
+    uint32_t port;             /* the latest port for a socket that requested any port; 0: none */
+    uint32_t order[PROCESSES]; /* waiting processes, the longest first */
     wait waits[PROCESSES];
     uint16_t files[PROCESSES][DESCRIPTORS]; /* index of the socket + 1 */
     socket sockets[SOCKETS_MAX];
