@@ -240,7 +240,7 @@ static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32
  * `rest`. If it is a fault, `rest` contains the faults that are left. */
 static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t rest)
 {
-    uint32_t most = 0;
+    bool sends = false;
     bool has_own = false, waits = node_steps_view(s->nodes, s->row.numbers[s->node])->has_own;
     if (s->is_patient) {
         take_patiently(s, input, place, rest);
@@ -270,13 +270,13 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
         if (place != 0) {
             row_set(&s->row, place, rest);
         }
-        most = MAX(most, r->count);
+        sends |= r->count > 0 || r->has_own;
         has_own |= r->has_own;
         apply(s, r);
         finish_step(s, input, FATE_ARRIVES, choice);
     }
     s->has_own |= has_own;
-    if (most > 0 && input != INPUT_BOOT && can_crash(s, s->node) && !waits && s->tried == 0) {
+    if (sends && input != INPUT_BOOT && can_crash(s, s->node) && !waits && s->tried == 0) {
         crash_within(s, input, place, rest);
     }
 }
