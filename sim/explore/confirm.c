@@ -59,7 +59,8 @@ static void keep_reason(exploration *x, const char *reason)
  * of the scenario fails and `*error` is NULL, sets it. */
 static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, char **error)
 {
-    const uint64_t seeds = has_random_steps(x) ? SEEDS_MAX : 1;
+    const bool draws_order = attempt == COUNTEREXAMPLE_EXACT && x->scenario->world.shuffle_ties;
+    const uint64_t seeds = draws_order || has_random_steps(x) ? SEEDS_MAX : 1;
     trial t = {.file = x->scenario->file,
                .modules = modules,
                .seed = 1,

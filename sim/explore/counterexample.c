@@ -25,12 +25,16 @@ static const int64_t ms = 1000000;
 typedef struct attempt_kind {
     bool ascends;
     bool is_loose; /* at the same tick, nodes can do things in another order than in the search */
+    bool is_exact; /* no time passes between the steps of a tick */
 } attempt_kind;
 
-static const attempt_kind attempts[COUNTEREXAMPLES] = {{false, false},
-                                                       {true, false},
-                                                       {false, true},
-                                                       {true, true}};
+static const attempt_kind attempts[COUNTEREXAMPLES] = {
+    {0},
+    {.ascends = true},
+    {.is_loose = true},
+    {.ascends = true, .is_loose = true},
+    [COUNTEREXAMPLE_EXACT] = {.is_exact = true},
+};
 
 typedef struct schedule {
     int64_t *at; /* ns, by index of the step; the last element is the end */
@@ -121,9 +125,9 @@ static bool schedule_make(schedule *s, const exploration *x, const attempt_kind 
     int64_t tick = x->options.times.tick;
     for (s->gap = ms / 10; tick > 0 && s->gap * 1000 > tick; s->gap /= 10) {
     }
-    s->gap = MAX(s->gap, 1);
+    s->gap = a->is_exact ? 0 : MAX(s->gap, 1);
     s->at = g_new0(int64_t, count + 1);
-    bool is_possible = tick == 0 || order_ticks(x, s->gap, a, s->at);
+    bool is_possible = tick == 0 ? !a->is_exact : order_ticks(x, s->gap, a, s->at);
     for (guint i = nodes; i < count; i++) {
         int64_t after = (1 + (step_at(x, i)->slept + ms - 1) / ms) * ms;
         s->at[i] = tick == 0 ? s->at[i - 1] + after : s->at[i] + step_at(x, i)->at * tick;
@@ -380,7 +384,7 @@ static char *faults_of(const exploration *x, const schedule *t)
                                         .immediately = s->is_immediate}};
             append_fault(x, &f, out);
         }
-        if (begins_instant(x, i)) {
+        if (t->gap > 0 && begins_instant(x, i)) {
             append_pause_of(x, s->node, t->at[i] - t->gap / 2, handled_at(x, t, i), out);
         }
         if (!s->is_message && s->input == INPUT_PAUSE) {
@@ -437,6 +441,7 @@ static char *links_of(const exploration *x, const schedule *t)
 {
     GString *out = g_string_new("{ latency = ");
     write_quantity(out, DIMENSION_DURATION, t->gap);
+    g_string_append(out, t->gap == 0 && x->options.fifo ? ", fifo = true" : "");
     for (guint i = 0; i < x->lost_links->len; i++) {
         const link_rule *lost = &g_array_index(x->lost_links, link_rule, i);
         g_string_append_printf(out, ", link(%u, %u, { loss = \"100%%\" })", lost->from, lost->to);
@@ -547,11 +552,14 @@ static GArray *changes_of_order(const exploration *x, const schedule *t)
 
 static GArray *changes_of(const exploration *x, const schedule *t)
 {
-    static const char *const unneeded[] = {"workload", "duration",     "warm_up",
-                                           "clocks",   "service_time", "shuffle_ties"};
+    static const char *const unneeded[] = {"workload", "duration", "warm_up", "clocks",
+                                           "service_time"};
     GArray *changes = g_array_new(FALSE, FALSE, sizeof(change));
     for (size_t i = 0; i < G_N_ELEMENTS(unneeded); i++) {
         add_change(changes, unneeded[i], NULL);
+    }
+    if (t->gap > 0) {
+        add_change(changes, "shuffle_ties", NULL);
     }
     add_change(changes, "links", links_of(x, t));
     add_change(changes, "preempt", g_strdup("false"));

@@ -7,7 +7,8 @@
 
 #include "explore/explore.h"
 
-enum { COUNTEREXAMPLES = 4 };
+/* The last attempt keeps the exact times, so the run decides the order at each instant. */
+enum { COUNTEREXAMPLES = 5, COUNTEREXAMPLE_EXACT = COUNTEREXAMPLES - 1 };
 
 /* The text of the scenario, for g_free(). NULL: the run never ends, or no run has its steps in this
  * order.
