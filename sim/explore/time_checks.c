@@ -70,12 +70,18 @@ static bool acts_the_same(node_steps *s, uint32_t node, uint32_t input, const no
     return same;
 }
 
-/* The number of times that the node stores, and whose age the search does not know. */
+/* The number of times that the node stores, and that are not later than `latest`. */
+static int64_t times_until(node_steps *s, uint32_t node, int64_t latest)
+{
+    node_steps_load(s, node);
+    return steps_shift_node(s->world, s->client.id, (time_shift){.oldest = latest, .step = 1})
+        .floor;
+}
+
+/* The number of stored times whose age the search does not know. */
 static int64_t old_times(node_steps *s, uint32_t node)
 {
-    const int64_t oldest = s->times.tick > 0 ? STEPS_NOW - s->times.memory : INT64_MAX;
-    node_steps_load(s, node);
-    return steps_shift_node(s->world, s->client.id, (time_shift){0, oldest, 0, 1, 0}).floor;
+    return times_until(s, node, s->times.tick > 0 ? STEPS_NOW - s->times.memory : INT64_MAX);
 }
 
 /* What the node would be if all its declared times were the same. */
@@ -304,7 +310,8 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
 void node_steps_note_failure(node_steps *s, uint32_t node, bool has_read_clock)
 {
     const bool can_have_times = !s->times.is_free && s->processes == NULL;
-    const bool can_measure = old_times(s, node) + has_read_clock >= 2;
+    const bool can_measure =
+        old_times(s, node) > 0 && times_until(s, node, INT64_MAX) + has_read_clock >= 2;
     if (can_have_times && can_measure && world_failure(s->world)->error == MODULE_CHECK) {
         node_steps_refuse(s, s->times.tick > 0 ? STEP_NEEDS_MEMORY : STEP_NEEDS_TIME);
     }

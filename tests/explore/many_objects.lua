@@ -3,5 +3,5 @@
 -- explore --set objects=17000 | 2 | a client has too many possible requests
 return scenario {
   nodes = 2, objects = param("objects", 16000), run = memory.write_invalidate {},
-  workload = memory_clients { accesses = 1, think = "1ms" },
+  workload = memory_clients { accesses = 1, writes = "50%", think = "1ms" },
 }
