@@ -255,6 +255,9 @@ static const char *gap_of(const exploration *x)
            : x->scenario->has_drawn
                ? "the scenario itself draws random numbers, and only those of one "
                  "seed were tried"
+           : r->misses_orders
+               ? "with `shuffle_ties` or a timer of 0, events can overtake the messages of a node "
+                 "to itself, and not all these orders were searched; --own-first leaves them out"
            : r->is_partial ? "not all random numbers were tried, but they matter"
                            : NULL;
 }

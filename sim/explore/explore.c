@@ -204,6 +204,7 @@ bool explore_prepare(exploration *x, scenario *s, GError **error)
     }
     x->config = s->world;
     x->options.times.compared = scenario_compared_durations(s);
+    x->options.times.shuffles_ties = s->world.shuffle_ties;
     const char *reason = set_links(x);
     if (reason) {
         return refuse(s, error, "links", reason);

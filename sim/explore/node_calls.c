@@ -100,7 +100,7 @@ static bool request(node_steps *s, uint32_t component, uint32_t op, const void *
     bool fine =
         steps_request(s->world, s->client.id, component, op, arg, size, node_steps_take_message, s);
     s->has_read_clock |= steps_read_clock(s->world);
-    return fine && node_steps_handle_own(s);
+    return fine && node_steps_handle_own(s, false, 0);
 }
 
 /* A channel needs some time for a call, and then the call has its effect at one instant. Until then
@@ -128,7 +128,7 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
         }
         fine = steps_expire(s->world, s->client.id, (uint32_t)__builtin_ctzll(armed),
                             node_steps_take_message, s) &&
-               node_steps_handle_own(s);
+               node_steps_handle_own(s, false, 0);
     }
     return fine;
 }

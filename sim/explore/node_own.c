@@ -30,7 +30,21 @@ void node_steps_load_own(node_steps *s)
     s->has_own = false;
 }
 
-bool node_steps_handle_own(node_steps *s)
+uint64_t node_steps_due_timers(const node_steps *s)
+{
+    uint64_t due = 0;
+    for (uint32_t i = 0; s->times.tick > 0 && i < steps_timers(s->world); i++) {
+        due |= (uint64_t)(steps_timer_left(s->world, s->client.id, i) == 0) << i;
+    }
+    return due;
+}
+
+bool node_steps_miss_orders(const node_steps *s)
+{
+    return s->misses_orders;
+}
+
+bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before)
 {
     enum { OWN_MAX = 10000 };
     bool fine = true;
@@ -38,6 +52,9 @@ bool node_steps_handle_own(node_steps *s)
         if (i == OWN_MAX) {
             node_steps_refuse(s, STEP_ENDLESS);
             break;
+        }
+        if (i > 0 || has_booted) { /* the search lets nothing come before this message */
+            s->misses_orders |= s->times.shuffles_ties || (node_steps_due_timers(s) & ~due_before);
         }
         s->has_read_clock |= steps_read_clock(s->world);
         fine = node_steps_step_message(s, g_array_index(s->own, uint32_t, i), false);

@@ -326,7 +326,7 @@ static bool is_doom(uint32_t input)
 bool node_steps_run(node_steps *s, uint32_t input)
 {
     uint32_t doom = s->client.doom, id = s->client.id;
-    const bool waits = s->client.lets_wait;
+    const bool waits = s->client.lets_wait, boots = input == INPUT_BOOT || input == INPUT_RESTART;
     s->has_read_clock = s->has_led = false;
     if (input == INPUT_LET_WAIT) {
         s->client.lets_wait = 1;
@@ -344,10 +344,12 @@ bool node_steps_run(node_steps *s, uint32_t input)
     s->hands = (token_hands){s->mark_fields.followed & FOLLOW_TOKENS
                                  ? marks_of(&s->mark_fields, s->world, id).tokens
                                  : 0,
-                             NO_TOKEN, input == INPUT_BOOT || input == INPUT_RESTART};
+                             NO_TOKEN, boots};
     const guint first = s->outputs->len;
+    const uint64_t expires = input_is_timer(input) ? UINT64_C(1) << (input - INPUT_TIMER) : 0;
+    const uint64_t due = node_steps_due_timers(s) & ~expires;
     node_steps_load_own(s);
-    bool fine = run_handler(s, input) && (waits || node_steps_handle_own(s));
+    bool fine = run_handler(s, input) && (waits || node_steps_handle_own(s, boots, due));
     if (doom > 0 && !world_is_up(s->world, id)) {
         stop_clients(s);
     }

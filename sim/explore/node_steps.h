@@ -21,10 +21,11 @@
 #include <stdbool.h>
 
 typedef struct step_times {
-    int64_t tick;   /* ns; 0: any time can pass between two steps */
-    bool is_free;   /* if tick is 0: timers can expire at any moment, else there must be none */
-    int64_t memory; /* ns: times that were stored longer ago are all the same */
-    interval pause; /* how long a node pauses, in ticks */
+    int64_t tick;       /* ns; 0: any time can pass between two steps */
+    bool is_free;       /* if tick is 0: timers can expire at any moment, else there must be none */
+    bool shuffles_ties; /* in a run, events of the same instant have any order */
+    int64_t memory;     /* ns: times that were stored longer ago are all the same */
+    interval pause;     /* how long a node pauses, in ticks */
     struct compared_durations *compared; /* by handlers in Lua, see units.h */
 } step_times;
 
@@ -158,6 +159,9 @@ void node_steps_bound(node_steps *s, const field_bound *bounds, uint32_t count);
 /* `must_stop` is called before each handler; NULL: nothing is. If it returns true, the step has no
  * result, and the search must end. */
 void node_steps_limit(node_steps *s, bool (*must_stop)(void *context), void *context);
+
+/* Can an event of a run come before a message of a node to itself, where a search allows none? */
+bool node_steps_miss_orders(const node_steps *s);
 
 /* Do messages not say who has sent them? */
 void node_steps_hide_senders(node_steps *s, bool are_hidden);

@@ -55,6 +55,7 @@ struct node_steps {
     uint64_t scattered_steps;  /* the same with irregular distances of their times */
     bool has_read_clock;       /* a handler of the step, before the last one */
     bool has_extra_grants;     /* in any step so far */
+    bool misses_orders;        /* the same, see node_steps_miss_orders() */
     bool has_led;              /* the step has made its node a leader without a term */
     map known;                 /* node and input -> index of the first result */
     GArray *crashes;           /* node_crash; the first is unused */
@@ -97,8 +98,11 @@ bool node_steps_step_message(node_steps *s, uint32_t message, bool only_asks);
 /* node_own.c: the messages of the present node to itself. Before a step, those that wait are the
  * first ones of `own`. */
 void node_steps_load_own(node_steps *s);
-/* They arrive, in the order of sending. */
-bool node_steps_handle_own(node_steps *s);
+/* A bit for each timer of the present node that expires now; 0 in a search without times. */
+uint64_t node_steps_due_timers(const node_steps *s);
+/* Its messages arrive, in the order of sending. `due_before`: timers that were already due before
+ * this step, and did not expire in it. */
+bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before);
 bool node_steps_handle_first_own(node_steps *s); /* the others still wait */
 /* They wait. `first`: of the outputs of this step. */
 void node_steps_save_own(node_steps *s, guint first);

@@ -412,6 +412,11 @@ static void finish(search *x, const GArray *cycle, search_result *result)
     }
     result->cases = x->cases;
     result->reaches_senders = x->steps.reaches_senders;
+    if (x->options->own_first || x->options->processes) { /* the result names this restriction */
+        result->reaches_senders |= node_steps_miss_orders(nodes);
+    } else {
+        result->misses_orders = node_steps_miss_orders(nodes);
+    }
     result->is_sampled = node_steps_are_sampled(nodes);
     result->is_partial = node_steps_are_partial(nodes);
 }

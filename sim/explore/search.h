@@ -154,7 +154,8 @@ typedef struct search_result {
     uint32_t raised;  /* SEARCH_RAISES: the process that fails, as a number */
     GArray *messages; /* search_message, in the order of sending */
     GByteArray *bodies;
-    char *reason; /* why a property of the scenario is false in this run; NULL: not known */
+    char *reason;       /* why a property of the scenario is false in this run; NULL: not known */
+    bool misses_orders; /* see node_steps_miss_orders() */
 } search_result;
 
 /* `component`: the lock. The world must be new, and still belongs to the caller. `result` is to be
