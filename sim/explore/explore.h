@@ -69,8 +69,8 @@ typedef struct exploration {
 /* Does `expect` say that any verdict of the property is right? */
 bool explore_allows_violation(const scenario *s, const char *name);
 
-/* The error of a process or of a handler in Lua at which the search has ended, unless it is a failed assert(). It makes
- * the scenario invalid, as in a run. NULL: there is none. */
+/* The error of a process or of a handler in Lua at which the search has ended, unless it is a
+ * failed assert(). It makes the scenario invalid, as in a run. NULL: there is none. */
 const char *explore_mistake(const exploration *x);
 
 typedef enum explore_verdict { EXPLORE_HOLDS, EXPLORE_VIOLATED, EXPLORE_UNKNOWN } explore_verdict;

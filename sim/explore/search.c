@@ -185,7 +185,7 @@ static bool must_stop(void *context)
     return x->cut != SEARCH_COMPLETE;
 }
 
-/* The found states are counted between blocks. So a block ends early if its states have very many steps. */
+/* States are counted between blocks. So a block ends early if its states have very many steps. */
 static void explore_block(search *x, step_block *b, bool starts)
 {
     enum { STEPS_MAX = 64 * BLOCK_STATES };

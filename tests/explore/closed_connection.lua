@@ -2,7 +2,9 @@
 -- explore | 0 | every_process_ends +holds in all runs
 return scenario {
   nodes = 1,
-  run = channel.socket { sockets = 3, buffer = "2KiB", transport = transport.sliding_window { pool = 8 } },
+  run = channel.socket {
+    sockets = 3, buffer = "2KiB", transport = transport.sliding_window { pool = 8 },
+  },
   processes = {
     process(0, function(p)
       local listener, client = p:socket("internet", "stream"), p:socket("internet", "stream")

@@ -1,4 +1,4 @@
--- In a run, a timer of 0 expires between two messages of a node to itself. The search has no such order.
+-- In a run, a timer of 0 expires between two messages of a node to itself, but not in a search.
 -- explore | 3 | not all these orders were searched
 -- explore --set after=1ms | 0 | hold in all runs
 -- explore --set after=1ms --set shuffles=true | 3 | not all these orders were searched

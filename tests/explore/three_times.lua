@@ -1,4 +1,4 @@
--- A handler compares two round trips. Stored times with equal distances do not show that they matter.
+-- A handler compares two round trips. Equal distances of the stored times would hide this.
 -- explore | 1 | assertions +violated
 -- explore --set timer=true | 1 | assertions +violated
 -- explore --set limit=9ms | 0 | hold in all runs
