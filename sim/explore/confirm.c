@@ -59,16 +59,16 @@ static void keep_reason(exploration *x, const char *reason)
  * of the scenario fails and `*error` is NULL, sets it. */
 static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, char **error)
 {
-    const uint64_t seeds = has_random_steps(x) ? SEEDS_MAX : 1;
+    const bool draws_order = attempt == COUNTEREXAMPLE_EXACT && x->scenario->world.shuffle_ties;
+    const uint64_t seeds = draws_order || has_random_steps(x) ? SEEDS_MAX : 1;
     trial t = {.file = x->scenario->file,
                .modules = modules,
                .seed = 1,
                .runs_max = seeds,
                .events = REPEATED_EVENTS,
                .property = explore_violated(x),
-               .is_of_function = x->result.end == SEARCH_RAISES};
+               .is_of_function = x->result.end == SEARCH_RAISES || explore_mistake(x)};
     const module_failure *failure = world_failure(x->world);
-    t.is_of_function |= failure && failure->error == MODULE_CHECK && failure->line == 0;
     t.module = failure ? *failure : t.module;
     trial_begin(&t);
     char *text = counterexample_text(x, x->scenario, attempt, t.seed);
@@ -255,6 +255,9 @@ static const char *gap_of(const exploration *x)
            : x->scenario->has_drawn
                ? "the scenario itself draws random numbers, and only those of one "
                  "seed were tried"
+           : r->misses_orders
+               ? "with `shuffle_ties` or a timer of 0, events can overtake the messages of a node "
+                 "to itself, and not all these orders were searched; --own-first leaves them out"
            : r->is_partial ? "not all random numbers were tried, but they matter"
                            : NULL;
 }
@@ -335,6 +338,12 @@ char *explore_confirm(exploration *x, catalogue *modules)
 
 const char *explore_mistake(const exploration *x)
 {
+    if (x->result.end == SEARCH_FAILED) {
+        /* Only errors of handlers in Lua, and assertions of foreign modules, have no line. */
+        const module_failure *f = world_failure(x->world);
+        bool is_foreign = x->config.stack[f->component].algorithm->foreign;
+        return f->error == MODULE_CHECK && f->line == 0 && !is_foreign ? f->text : NULL;
+    }
     const process_steps *p = x->options.processes;
     return x->result.end == SEARCH_RAISES && process_steps_view(p, x->result.raised)->is_mistake
                ? process_steps_failure(p, x->result.raised)

@@ -163,7 +163,7 @@ node_steps *node_steps_new(world *w, uint32_t component, const client_program *c
                       .packed = g_byte_array_new(),
                       .times = *times};
     int64_t oldest = STEPS_NOW - times->memory;
-    s->after = (time_shift){0, oldest, oldest, 0};
+    s->after = (time_shift){0, oldest, oldest, 0, 0};
     g_array_set_size(s->views, 1);
     g_array_set_size(s->results, 1);
     g_array_set_size(s->crashes, 1);
@@ -188,6 +188,12 @@ void node_steps_bound(node_steps *s, const field_bound *bounds, uint32_t count)
 {
     s->limits = bounds;
     s->limit_count = count;
+}
+
+void node_steps_limit(node_steps *s, bool (*must_stop)(void *context), void *context)
+{
+    s->must_stop = must_stop;
+    s->stop_context = context;
 }
 
 void node_steps_watch_leaders(node_steps *s, uint32_t component)
@@ -312,16 +318,21 @@ static bool run_handler(node_steps *s, uint32_t input)
     }
 }
 
+static bool is_doom(uint32_t input)
+{
+    return input >= INPUT_DOOM && input < INPUT_ACTION;
+}
+
 bool node_steps_run(node_steps *s, uint32_t input)
 {
     uint32_t doom = s->client.doom, id = s->client.id;
-    const bool waits = s->client.lets_wait;
+    const bool waits = s->client.lets_wait, boots = input == INPUT_BOOT || input == INPUT_RESTART;
     s->has_read_clock = s->has_led = false;
     if (input == INPUT_LET_WAIT) {
         s->client.lets_wait = 1;
         return true;
     }
-    if (input >= INPUT_DOOM && input < INPUT_ACTION) {
+    if (is_doom(input)) {
         s->client.doom = input - INPUT_DOOM + 1;
         return true;
     }
@@ -333,10 +344,12 @@ bool node_steps_run(node_steps *s, uint32_t input)
     s->hands = (token_hands){s->mark_fields.followed & FOLLOW_TOKENS
                                  ? marks_of(&s->mark_fields, s->world, id).tokens
                                  : 0,
-                             NO_TOKEN, input == INPUT_BOOT || input == INPUT_RESTART};
+                             NO_TOKEN, boots};
     const guint first = s->outputs->len;
+    const uint64_t expires = input_is_timer(input) ? UINT64_C(1) << (input - INPUT_TIMER) : 0;
+    const uint64_t due = node_steps_due_timers(s) & ~expires;
     node_steps_load_own(s);
-    bool fine = run_handler(s, input) && (waits || node_steps_handle_own(s));
+    bool fine = run_handler(s, input) && (waits || node_steps_handle_own(s, boots, due));
     if (doom > 0 && !world_is_up(s->world, id)) {
         stop_clients(s);
     }
@@ -372,7 +385,11 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
     if (input < INPUT_BOOT && !node_steps_accepts(s, node, input)) {
         return STEP_MUST_WAIT;
     }
+    const bool has_handler = input != INPUT_LET_WAIT && !is_doom(input);
     do {
+        if (has_handler && s->must_stop && s->must_stop(s->stop_context)) {
+            return 0;
+        }
         node_result r = {.first = s->outputs->len,
                          .first_fact = s->facts->len,
                          .first_moment = s->moments->len,
