@@ -2,6 +2,7 @@
 #include "run/execution.h"
 
 #include "base/duration.h"
+#include "drive/request_clients.h"
 
 static bool has_election(const scenario *s)
 {
@@ -89,6 +90,19 @@ static bool run_aftermath(execution *x)
     return true;
 }
 
+/* The wait before the final reads must not use up `settle`: they would be left out, or have no time
+ * for their answers. */
+static int64_t longest_settling(const scenario *s)
+{
+    request_service service;
+    if (s->workload.make != request_clients_make || !request_service_find(&s->world, &service) ||
+        service.read == 0) {
+        return s->settle;
+    }
+    const requests_config *clients = s->workload.config;
+    return duration_after(clients->final_read, s->settle);
+}
+
 /* Clients that were blocked without any fault or loss are still so if nothing is lost. But a
  * process in an endless loop needs time to stop at the step that it repeats, and a call in
  * progress needs time for its answer. */
@@ -98,7 +112,7 @@ static int64_t end_of_settling(const execution *x)
     bool is_certain = x->is_blocked && x->progress.has_waited &&
                       !progress_watch_is_guess(&x->progress, s) && !progress_watch_sees_loop(s) &&
                       !(s->processes && processes_repeat(s->processes, s->world));
-    return duration_after(world_now(s->world), is_certain ? 0 : x->scenario->settle);
+    return duration_after(world_now(s->world), is_certain ? 0 : longest_settling(x->scenario));
 }
 
 static bool has_busy_node(const execution *x)

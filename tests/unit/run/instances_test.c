@@ -155,3 +155,27 @@ Test (instances, final_reads_do_not_count_as_unanswered) {
     cr_expect_eq(responses_unanswered(o.result->metrics->responses, 0), 1);
     outcome_clear(&o);
 }
+
+/* A register that forgets all writes. Only the final read shows it. */
+#define FORGETS(clients, rest)                                                                     \
+    "local a = algorithm { name = 'a', provides = 'register', uses = { 'log' },\n"                 \
+    "  promises = { 'atomic_register' }, requests = { WRITE = { value = 0 }, READ = {} },\n"       \
+    "  indications = { WRITE_OK = {}, READ_OK = { value = 0 } },\n"                                \
+    "  answers = { WRITE = 'WRITE_OK', READ = 'READ_OK' },\n"                                      \
+    "  on_request = { WRITE = function(me) me:indicate('WRITE_OK') end,\n"                         \
+    "    READ = function(me) me:request('log', 'CONFIRM') end },\n"                                \
+    "  on_indication = { APPLIED = function() end, APPENDED = function() end,\n"                   \
+    "    CONFIRMED = function(me) me:indicate('READ_OK', { value = -1 }) end } }\n"                \
+    "return scenario { nodes = 3, run = a { log = log.raft {} }, " rest "\n"                       \
+    "  workload = request_clients { requests = 2, think = '2ms', " clients " } }"
+
+Test (instances, the_wait_for_the_final_read_does_not_use_up_settle) {
+    const char *const texts[] = {FORGETS("", ""), FORGETS("", "settle = '5s',"),
+                                 FORGETS("final_read = '20s'", "")};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        outcome o = perform(texts[i], 1, NULL);
+        cr_expect_eq(verdict_of(&o, "atomic_register")->finding.verdict, VERDICT_VIOLATED);
+        cr_expect_eq(verdict_of(&o, "every_request_answered")->finding.verdict, VERDICT_HOLDS);
+        outcome_clear(&o);
+    }
+}
