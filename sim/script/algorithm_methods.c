@@ -358,6 +358,11 @@ static int me_check(lua_State *L)
                 "it, for example me.count > 0 or entry ~= nil",
                 describe(L, 2, found));
     }
+    if (is_nobody(L, 2)) {
+        fail_at(L, line_of_caller(L),
+                "argument 1 of me:check() is nobody, which counts as true; compare it, for example "
+                "me.leader ~= nobody");
+    }
     if (!lua_toboolean(L, 2)) {
         lua_settop(L, 3);
         if (lua_isnil(L, 3)) {

@@ -172,9 +172,15 @@ static bool is_message(const script *of, const char *name)
 static void check_property_comparison(lua_State *L, const fact *f)
 {
     const script *of = script_of(L);
-    if (g_strcmp0(f->object, "run") == 0 && g_ascii_isupper(*f->name) &&
-        operation_like(of, f->name) &&
-        (f->with == COMPARED_NUMBER || f->with == COMPARED_EMPTY_TABLE)) {
+    bool is_list = g_strcmp0(f->object, "run") == 0 && g_ascii_isupper(*f->name) &&
+                   operation_like(of, f->name);
+    if (is_list && (f->with == COMPARED_NIL || f->with == COMPARED_AS_CONDITION)) {
+        fail_at(
+            L, f->line,
+            "run.%s is a list, so it is never nil or false; #run.%s == 0 tests whether it is empty",
+            f->name, f->name);
+    }
+    if (is_list && (f->with == COMPARED_NUMBER || f->with == COMPARED_EMPTY_TABLE)) {
         fail_at(L, f->line,
                 "run.%s is a list, so it is never equal to %s; write #run.%s for its length",
                 f->name, f->with == COMPARED_NUMBER ? "a number" : "{}", f->name);
