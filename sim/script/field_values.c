@@ -77,6 +77,8 @@ static void values_push(lua_State *L, const dasim_field *field, const void *bloc
     }
     if (base == 0) {
         value_mark_from_zero(L);
+    } else {
+        value_mark_list(L);
     }
 }
 

@@ -5,6 +5,57 @@
 
 #include <lauxlib.h>
 
+static uint64_t count_entries(lua_State *L, int table)
+{
+    uint64_t count = 0;
+    for (lua_pushnil(L); lua_next(L, table); lua_pop(L, 1)) {
+        count++;
+    }
+    sandbox_charge(L, 1 + 2 * count);
+    return count;
+}
+
+/* Compares the two values on top of the stack, and pops them. It does not stop at a difference: its
+ * cost must not depend on the order of lua_next(). */
+static bool pop_equal(lua_State *L, int depth)
+{
+    enum { DEPTH_MAX = 32 };
+    int b = lua_gettop(L), a = b - 1;
+    bool is;
+    if (depth > DEPTH_MAX) {
+        fail_at(L, line_of_caller(L), "these tables are nested too deeply to compare them");
+    }
+    luaL_checkstack(L, 6, "value");
+    if (lua_istable(L, a) && lua_istable(L, b)) {
+        sandbox_open_constant(L, a);
+        sandbox_open_constant(L, b);
+        is = count_entries(L, a) == count_entries(L, b);
+        for (lua_pushnil(L); lua_next(L, a);) {
+            lua_pushvalue(L, -2);
+            lua_rawget(L, b);
+            is &= pop_equal(L, depth + 1);
+        }
+    } else {
+        is = lua_compare(L, a, b, LUA_OPEQ);
+    }
+    lua_pop(L, 2);
+    return is;
+}
+
+/* __eq. Each read of a field makes a new table, so Lua itself would never find two of them equal. */
+static int are_equal(lua_State *L)
+{
+    lua_pushboolean(L, pop_equal(L, 0));
+    return 1;
+}
+
+static void new_metatable(lua_State *L)
+{
+    lua_newtable(L);
+    lua_pushcfunction(L, are_equal);
+    lua_setfield(L, -2, "__eq");
+}
+
 /* __index of a record: argument 2 is the name. */
 static int refuse_field(lua_State *L)
 {
@@ -18,7 +69,7 @@ static void push_metatable(lua_State *L, const shape *s)
         return;
     }
     lua_pop(L, 1);
-    lua_newtable(L);
+    new_metatable(L);
     lua_pushlightuserdata(L, (void *)(uintptr_t)s);
     lua_pushcclosure(L, refuse_field, 1);
     lua_setfield(L, -2, "__index");
@@ -50,10 +101,25 @@ void value_mark_from_zero(lua_State *L)
     luaL_checkstack(L, 3, "value");
     if (lua_rawgetp(L, LUA_REGISTRYINDEX, &key) != LUA_TTABLE) {
         lua_pop(L, 1);
-        lua_newtable(L);
+        new_metatable(L);
         lua_pushcfunction(L, value_refuse_ipairs);
         lua_setfield(L, -2, SANDBOX_CHECK_IPAIRS);
         sandbox_protect(L);
+        lua_pushvalue(L, -1);
+        lua_rawsetp(L, LUA_REGISTRYINDEX, &key);
+    }
+    lua_setmetatable(L, -2);
+}
+
+void value_mark_list(lua_State *L)
+{
+    static char key;
+    luaL_checkstack(L, 3, "value");
+    if (lua_rawgetp(L, LUA_REGISTRYINDEX, &key) != LUA_TTABLE) {
+        lua_pop(L, 1);
+        new_metatable(L);
+        lua_pushboolean(L, false); /* otherwise all nodes could share variables in it */
+        lua_setfield(L, -2, "__metatable");
         lua_pushvalue(L, -1);
         lua_rawsetp(L, LUA_REGISTRYINDEX, &key);
     }
@@ -79,7 +145,9 @@ void value_push_copy(lua_State *L, const shape *s, const unsigned char *bytes, u
         value_push_copy(L, s->parts, bytes, at * s->count + i);
         lua_rawseti(L, -2, (lua_Integer)i + is_list);
     }
-    if (!is_list) {
+    if (is_list) {
+        value_mark_list(L);
+    } else {
         value_mark_from_zero(L);
     }
 }

@@ -63,6 +63,7 @@ static void push_entries(lua_State *L, const view *v, const unsigned char *bytes
         view_push_copy(L, v, bytes, v->at * v->shape->count + i);
         lua_rawseti(L, -2, (lua_Integer)(i - from) + 1);
     }
+    value_mark_list(L);
 }
 
 /* list:remove(1) returns the entry, list:remove(3, 5) a table of them. */
@@ -102,7 +103,7 @@ int list_sub(lua_State *L)
     uint32_t used = list_used(v, bytes), from, until;
     location p = argument_of(L, "sub", 1);
     if (take_integer(L, 2, &p, INT64_MIN, INT64_MAX) > used) {
-        lua_newtable(L);
+        push_entries(L, v, bytes, used, used);
         return 1;
     }
     if (lua_isnoneornil(L, 3)) {

@@ -106,3 +106,28 @@ Test (lua_fields, observers_see_the_defaults_before_on_boot_and_after_the_loss_o
     cr_expect_eq(verdict_of(&o, "kept")->finding.verdict, VERDICT_HOLDS);
     outcome_clear(&o);
 }
+
+Test (lua_fields, parts_of_lists_are_compared_by_their_values) {
+    boot("state = { a = list(4, { x = 0 }), b = list(4, { x = 0 }), c = list(4, 0) }",
+         "me.a = { { x = 1 }, { x = 2 } } me.b = { { x = 1 }, { x = 3 } } me.c = { 1, 2 } "
+         "assert(me.a:sub(1, 1) == me.b:sub(1, 1)) assert(me.a:sub(1, 2) ~= me.b:sub(1, 2)) "
+         "assert(me.a:sub(1, 1) ~= me.a:sub(1, 2)) assert(me.c:sub(1, 2) == { 1, 2 })",
+         NULL);
+    boot("state = { a = list(4, 0) }",
+         "local x, y = me.a:sub(1, 0), {} x[1], y[1] = x, y assert(x == y)", "nested too deeply");
+}
+
+Test (lua_fields, a_property_compares_fields_by_their_values) {
+    outcome o = perform(
+        "local a = algorithm { name = 'a', state = { log = list(4, 0), at = per_node(0 * ms) },\n"
+        "  on_boot = function(me) me.log:add(me.id // 2) me.at[0] = me.id // 2 * ms end }\n"
+        "property('same', 'only nodes 0 and 1 are equal', function(run)\n"
+        "  local x, y, z = run.nodes[0], run.nodes[1], run.nodes[2]\n"
+        "  if x.log ~= y.log or x.at ~= y.at or x.log ~= { 0 } then return 'different' end\n"
+        "  if x.log == z.log or x.at == z.at or x.log == {} then return 'equal' end\n"
+        "end)\n"
+        "return scenario { nodes = 3, run = a {}, duration = '1s' }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "same")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
