@@ -103,6 +103,23 @@ static void append_messages(GString *text, const char *title, const dasim_messag
     }
 }
 
+/* Those of its service, too: an algorithm above it needs their names and fields. System calls are
+ * left out, because processes have methods for them. */
+static void append_operations(GString *text, const dasim_algorithm *a, bool is_request)
+{
+    dasim_message all[OPERATIONS_MAX + 1] = {{.name = NULL}};
+    uint32_t first = algorithm_provides(a, DASIM_CHANNEL) ? DASIM_OWN : 0;
+    for (uint32_t op = first, count = 0; op < OPERATIONS_MAX; op++) {
+        const dasim_message *declared = operation_of(a, is_request, op);
+        bool shares =
+            is_request && op == DASIM_ACQUIRE_SHARED && algorithm_provides(a, DASIM_MUTEX);
+        if (declared && (!shares || a->assumes & DASIM_SHARES)) {
+            all[count++] = *declared;
+        }
+    }
+    append_messages(text, is_request ? "Requests" : "Indications", all);
+}
+
 /* Explains the conditions that the costs name. */
 static void append_conditions(GString *text, const dasim_cost *declared)
 {
@@ -257,8 +274,8 @@ static void append_algorithm(GString *text, const dasim_algorithm *a, const char
     append_costs(text, a);
     append_params(text, a->params);
     append_messages(text, "Messages", a->messages);
-    append_messages(text, "Requests", a->requests);
-    append_messages(text, "Indications", a->indications);
+    append_operations(text, a, true);
+    append_operations(text, a, false);
     append_fields(text, "State", a->state);
     append_fields(text, "Stable storage", a->stable);
     if (file) {
