@@ -501,9 +501,10 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
     }
     const record *r = found.to_node.first.number > 0 ? &found.to_node.first : &found.any.first;
     record overdue = {0};
-    if (r->number == 0 && !s->is_separate) {
+    if (r->number == 0) {
         overdue = followups_overdue(s->followups, world_now(w), s->is_paused);
-        r = &overdue;
+        bool can_help = !s->is_separate || (overdue.peer == node && overdue.number > since->record);
+        r = can_help ? &overdue : r;
     } else if (r->kind == RECORD_LOST && r->reason == REASON_LOSS) {
         prepend_lasting(s, w, since->record, text);
     }
