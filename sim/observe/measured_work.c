@@ -12,6 +12,8 @@ struct work_counts {
     uint64_t received, lost, lost_by[REASON_KINDS], leaders;
     histogram *times[TIMES]; /* in the order of times_of() */
     guint timed_requests;
+    bool has_aftermath; /* messages that follow from the requests are still in flight */
+    int64_t last_at;    /* the time of the last record since then */
     message_count messages[];
 };
 
@@ -47,6 +49,8 @@ static void keep_counts(metrics *m)
         kept->times[i] = *times_of(m, i);
     }
     begin_times(m);
+    kept->has_aftermath = m->has_own_request && m->following > 0 &&
+                          (m->duration < 0 || m->clients_end_at < m->duration);
     m->at_end_of_work = kept;
 }
 
@@ -74,15 +78,37 @@ static void end_work_at(metrics *m, int64_t at)
     m->work_ends_at = at;
 }
 
+/* Until the end of its instant, the last arrival can lead to more messages. */
+static void end_aftermath(metrics *m, int64_t now)
+{
+    const struct work_counts *kept = m->at_end_of_work;
+    if (kept && kept->has_aftermath && m->following == 0 && now > kept->last_at) {
+        end_work_at(m, kept->last_at);
+    }
+}
+
+void measured_work_requested(metrics *m)
+{
+    m->has_own_request = true;
+    m->is_of_timer = false;
+    if (m->at_end_of_work) { /* a final read, whose messages must not count */
+        m->at_end_of_work->has_aftermath = false;
+    }
+}
+
 void measured_work_changed(metrics *m, int64_t clients_end_at, const record *r)
 {
     if (clients_end_at != m->clients_end_at) {
         m->clients_end_at = clients_end_at;
         end_work_at(m, clients_end_at);
     }
+    end_aftermath(m, r->at);
     /* Records about processes can follow when the metrics have ended. */
     if (r->at > m->work_ends_at && m->at_end_of_work == NULL && !m->has_ended) {
         keep_counts(m);
+    }
+    if (m->at_end_of_work) {
+        m->at_end_of_work->last_at = r->at;
     }
 }
 
@@ -123,6 +149,7 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
 
 void measured_work_end(metrics *m, int64_t worked_until)
 {
+    end_aftermath(m, INT64_MAX);
     bool goes_on = worked_until < 0 || worked_until > m->work_ends_at;
     if (m->at_end_of_work && !goes_on) {
         restore_counts(m, m->at_end_of_work);

@@ -7,6 +7,9 @@
  * - or else when request_clients begin to wait for their final reads,
  * - or, if that is later, when the last request is completed that was made before.
  *
+ * A request of a service of the user, such as BROADCAST, can cause messages after its client has
+ * finished. The work ends when the last of them arrives, unless they go on for ever.
+ *
  * A run can go on: for a property, until clients have stopped waiting, or for a last read. What
  * happens then belongs to the verdicts, not to the costs. Only the messages that follow from the
  * last entry or access count as sent, as in costs.h. If there is no such moment, everything counts.
@@ -26,6 +29,8 @@ static inline bool measured_work_changes(const metrics *m, const world *w, const
 }
 /* If so, this must be called before the record is counted: it counts only if the work goes on. */
 void measured_work_changed(metrics *m, int64_t clients_end_at, const record *r);
+/* A client makes a request of such a service. */
+void measured_work_requested(metrics *m);
 /* A request from the time `since` is completed now. */
 void measured_work_completed(metrics *m, int64_t since, int64_t now);
 /* At the end of the run: forgets what does not count. `worked_until` as for metrics_end(). */

@@ -295,7 +295,7 @@ static bool is_fault(const record *r)
     return (RECORDS(r->kind) & kinds) || (r->kind == RECORD_LOST && r->reason == REASON_DROPPED);
 }
 
-static NOINLINE void on_other(metrics *m, const record *r)
+static NOINLINE void on_other(metrics *m, const world *w, const record *r)
 {
     if (is_fault(r)) {
         m->first_fault_at = MIN(m->first_fault_at, r->at);
@@ -311,6 +311,9 @@ static NOINLINE void on_other(metrics *m, const record *r)
     default:
         if (m->has_lock) {
             metrics_lock_record(m, r);
+        } else if (r->kind == RECORD_REQUEST && r->type >= DASIM_OWN && !m->accesses &&
+                   world_is_heard(w, r->component)) {
+            measured_work_requested(m);
         }
     }
 }
@@ -322,7 +325,7 @@ static ALWAYS_INLINE void count_record(metrics *m, const world *w, const record 
     } else if (r->kind == RECORD_RECEIVE) {
         on_receive(m, w, r);
     } else {
-        on_other(m, r);
+        on_other(m, w, r);
     }
 }
 

@@ -76,7 +76,8 @@ typedef struct metrics {
     int64_t completed_at;   /* the last entry or access; -1: none */
     int64_t worked_until;   /* of metrics_end() */
     bool has_ended;         /* metrics_end() was called */
-    int64_t work_ends_at, clients_end_at; /* these three: of measured_work.c */
+    int64_t work_ends_at, clients_end_at; /* these four: of measured_work.c */
+    bool has_own_request;
     struct work_counts *at_end_of_work;
     message_count *messages;
     uint32_t message_total, component_first[STACK_MAX + 1]; /* first message of a component */

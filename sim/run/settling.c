@@ -58,21 +58,22 @@ static void look_for_repetition(execution *x, uint32_t rounds)
     }
 }
 
-/* What does an entry or an access cost? If the algorithm does not declare it, the run shows it. */
+/* What does an entry, an access or another request cost? If the algorithm does not declare it, the
+ * run shows it. */
 static bool measures_costs(const execution *x)
 {
-    static const char *const services[] = {DASIM_MUTEX, DASIM_MEMORY};
-    const world *w = x->session->world;
+    const world_config *config = &x->scenario->world;
     bool measures = false;
-    for (size_t i = 0; i < G_N_ELEMENTS(services); i++) {
-        uint32_t component = world_component(w, services[i]);
-        measures |= component < STACK_MAX && world_is_heard(w, component) &&
-                    x->scenario->world.stack[component].algorithm->costs == NULL;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        measures |= world_is_heard(x->session->world, i) && a->costs == NULL &&
+                    (algorithm_provides(a, DASIM_MUTEX) || algorithm_provides(a, DASIM_MEMORY) ||
+                     operation_of(a, true, DASIM_OWN));
     }
     return measures;
 }
 
-/* After the last release, the run goes on until the messages in flight have arrived, and those that
+/* After the last request, the run goes on until the messages in flight have arrived, and those that
  * follow from them: they belong to the costs. Returns false if the run must end now. */
 static bool run_aftermath(execution *x)
 {
