@@ -42,7 +42,7 @@ static bool pop_equal(lua_State *L, int depth)
     return is;
 }
 
-/* __eq. Each read of a field makes a new table, so Lua itself would never find two of them equal. */
+/* __eq. Each read of a field makes a new table, so Lua would never find two of them equal. */
 static int are_equal(lua_State *L)
 {
     lua_pushboolean(L, pop_equal(L, 0));
