@@ -2,6 +2,7 @@
 #include "run/execution.h"
 
 #include "base/duration.h"
+#include "drive/request_clients.h"
 
 static bool has_election(const scenario *s)
 {
@@ -57,21 +58,22 @@ static void look_for_repetition(execution *x, uint32_t rounds)
     }
 }
 
-/* What does an entry or an access cost? If the algorithm does not declare it, the run shows it. */
+/* What does an entry, an access or another request cost? If the algorithm does not declare it, the
+ * run shows it. */
 static bool measures_costs(const execution *x)
 {
-    static const char *const services[] = {DASIM_MUTEX, DASIM_MEMORY};
-    const world *w = x->session->world;
+    const world_config *config = &x->scenario->world;
     bool measures = false;
-    for (size_t i = 0; i < G_N_ELEMENTS(services); i++) {
-        uint32_t component = world_component(w, services[i]);
-        measures |= component < STACK_MAX && world_is_heard(w, component) &&
-                    x->scenario->world.stack[component].algorithm->costs == NULL;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        measures |= world_is_heard(x->session->world, i) && a->costs == NULL &&
+                    (algorithm_provides(a, DASIM_MUTEX) || algorithm_provides(a, DASIM_MEMORY) ||
+                     operation_of(a, true, DASIM_OWN));
     }
     return measures;
 }
 
-/* After the last release, the run goes on until the messages in flight have arrived, and those that
+/* After the last request, the run goes on until the messages in flight have arrived, and those that
  * follow from them: they belong to the costs. Returns false if the run must end now. */
 static bool run_aftermath(execution *x)
 {
@@ -89,6 +91,19 @@ static bool run_aftermath(execution *x)
     return true;
 }
 
+/* The wait before the final reads must not use up `settle`: they would be left out, or have no time
+ * for their answers. */
+static int64_t longest_settling(const scenario *s)
+{
+    request_service service;
+    if (s->workload.make != request_clients_make || !request_service_find(&s->world, &service) ||
+        service.read == 0) {
+        return s->settle;
+    }
+    const requests_config *clients = s->workload.config;
+    return duration_after(clients->final_read, s->settle);
+}
+
 /* Clients that were blocked without any fault or loss are still so if nothing is lost. But a
  * process in an endless loop needs time to stop at the step that it repeats, and a call in
  * progress needs time for its answer. */
@@ -98,7 +113,7 @@ static int64_t end_of_settling(const execution *x)
     bool is_certain = x->is_blocked && x->progress.has_waited &&
                       !progress_watch_is_guess(&x->progress, s) && !progress_watch_sees_loop(s) &&
                       !(s->processes && processes_repeat(s->processes, s->world));
-    return duration_after(world_now(s->world), is_certain ? 0 : x->scenario->settle);
+    return duration_after(world_now(s->world), is_certain ? 0 : longest_settling(x->scenario));
 }
 
 static bool has_busy_node(const execution *x)
