@@ -23,6 +23,11 @@ typedef struct losses {
     bool has_several_hops; /* these were lost on different links of their route */
 } losses;
 
+typedef struct last_crash {
+    record record;
+    uint64_t last_message; /* that its node had sent or been sent until then */
+} last_crash;
+
 struct setbacks {
     uint32_t components; /* bits */
     bool is_separate;    /* see setbacks_separate() */
@@ -30,6 +35,7 @@ struct setbacks {
     uint64_t served;     /* the latest beginning of a request that was served */
     map lost;            /* way of a message -> losses */
     map last_lost;       /* receiver and component -> record, even if later messages have arrived */
+    map crashes;         /* node -> last_crash */
     GArray *stops;       /* record: crashes, and pauses that have not ended; after `served` */
     bool *is_paused;     /* by node */
     uint64_t
@@ -57,6 +63,7 @@ setbacks *setbacks_new(const world *w, const char *service)
     s->missed = g_new0(uint64_t, world_nodes(w));
     map_init(&s->lost, sizeof(losses));
     map_init(&s->last_lost, sizeof(record));
+    map_init(&s->crashes, sizeof(last_crash));
     s->stops = g_array_new(FALSE, FALSE, sizeof(record));
     s->followups = followups_new(world_nodes(w), s->components);
     return s;
@@ -76,6 +83,7 @@ void setbacks_free(setbacks *s)
 {
     map_clear(&s->lost);
     map_clear(&s->last_lost);
+    map_clear(&s->crashes);
     g_array_free(s->stops, TRUE);
     g_free(s->is_paused);
     g_free(s->missed);
@@ -126,6 +134,10 @@ static void on_stop(setbacks *s, const record *r)
     s->is_paused[r->node] = r->kind == RECORD_PAUSE;
     if (r->kind != RECORD_RESUME) {
         g_array_append_vals(s->stops, r, 1);
+    }
+    if (r->kind == RECORD_CRASH) {
+        *(last_crash *)map_at(&s->crashes, r->node) =
+            (last_crash){*r, followups_last_message(s->followups, r->node)};
     }
 }
 
@@ -423,6 +435,37 @@ static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, G
     g_string_free(all, TRUE);
 }
 
+static void consider_received(void *context, uint64_t way, int64_t unused)
+{
+    (void)unused;
+    search *s = context;
+    const record *r = &((const losses *)map_find(&s->of->lost, way))->first.record;
+    if (r->peer == s->node && !(s->ignored >> r->component & 1)) {
+        s->first = s->first.number == 0 || r->number < s->first.number ? *r : s->first;
+    }
+}
+
+/* A node has sent nothing because of the request with the record `since`. Returns a fault that can
+ * explain this, although later requests were served. Number 0: none. */
+static record fault_of_silence(const setbacks *s, const world *w, uint32_t silent, uint64_t since)
+{
+    const last_crash *own = map_find(&s->crashes, silent);
+    if (own && own->record.number > since) {
+        return own->record;
+    }
+    search found = {.of = s, .node = silent, .since = since};
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        const last_crash *crash = map_find(&s->crashes, node);
+        if (crash && crash->last_message > since) {
+            consider(&found, &crash->record);
+        }
+    }
+    if (found.first.number == 0) {
+        map_each(&s->lost, consider_received, &found);
+    }
+    return found.first.number == 0 && own ? own->record : found.first;
+}
+
 void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, int64_t *at,
                    GString *text)
 {
@@ -450,11 +493,16 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint64_t *since, 
     if (r.number == 0) {
         return;
     }
+    bool is_silence = r.kind == RECORD_RECEIVE || r.kind == RECORD_TIMER;
+    record fault = is_silence ? fault_of_silence(s, w, r.node, *since) : (record){0};
     if (!is_earlier) {
-        *since = r.number;
-        *at = r.at;
+        *since = MAX(r.number, fault.number);
+        *at = MAX(r.at, fault.at);
     }
     prepend(w, &r, text);
+    if (fault.number > 0) {
+        prepend(w, &fault, text);
+    }
 }
 
 /* ------------------------------------------------------------------- what happens at most once */
@@ -522,16 +570,6 @@ static void consider_repeated(void *context, uint64_t way, int64_t unused)
     if ((r->peer == s->node || r->node == s->node) && !(s->ignored >> r->component & 1) &&
         r->number < all->last.record.number && r->reason != REASON_DOWN) {
         consider(s, r);
-    }
-}
-
-static void consider_received(void *context, uint64_t way, int64_t unused)
-{
-    (void)unused;
-    search *s = context;
-    const record *r = &((const losses *)map_find(&s->of->lost, way))->first.record;
-    if (r->peer == s->node && !(s->ignored >> r->component & 1)) {
-        s->first = s->first.number == 0 || r->number < s->first.number ? *r : s->first;
     }
 }
 

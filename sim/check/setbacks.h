@@ -14,6 +14,10 @@
  * is the last message that arrived because of the request and after which its receiver sent
  * nothing. In a long run, such messages are forgotten; then the request was without hope from the
  * start.
+ *
+ * A fault can harm one request and spare later ones: a node that restarts forgets its queue. So a
+ * message without an effect is named together with a crash of its receiver or of another node that
+ * took part, or with a message that its receiver has missed. The later of the two gives the time.
  */
 #ifndef DASIM_CHECK_SETBACKS_H
 #define DASIM_CHECK_SETBACKS_H

@@ -104,6 +104,14 @@ Test (every_request_granted, is_violated_since_the_fault_that_left_no_hope) {
          "resource 0 at 2 ns and never received it (its client has given up)"},
         {"a crash after which others are served", "1B3 2A0 3X3 4A1 5G1 6R1", VERDICT_VIOLATED, 2, 2,
          WAITS},
+        {"a restart that loses the queue, although others are served",
+         "2A0 3M0>3 4X3 5B3 6A1 7G1 8R1", VERDICT_VIOLATED, 4, 4,
+         "node 3 crashed at 4 ns; node 3 sent nothing when it received the ANSWER from node 0 at 3 "
+         "ns; " WAITS},
+        {"an earlier restart of the node that does not answer", "0X3 0B3 1A1 1G1 1R1 2A0 3M0>3",
+         VERDICT_VIOLATED, 8, 3,
+         "node 3 crashed at 0; node 3 sent nothing when it received the ANSWER from node 0 at 3 "
+         "ns; " WAITS},
         {"a lost request, although others are served", "1B3 2A0 3S0>3 4L 5A1 6G1 7R1",
          VERDICT_VIOLATED, 4, 4, "the ANSWER from node 0 to node 3 was lost at 4 ns; " WAITS},
         {"a lost message that another node has forwarded, although others are served",
