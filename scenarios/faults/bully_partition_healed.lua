@@ -2,8 +2,8 @@
 --
 -- Both leaders announce themselves regularly, also to higher nodes. When the partition heals, node
 -- 4 receives the announcement of the lower leader and takes over. During the partition there are
--- two leaders; this cannot be avoided, because no node can distinguish a partition from a crash.
--- But they have different terms, so other nodes can reject the older one.
+-- two leaders; no node can distinguish a partition from a crash, and the bully algorithm needs no
+-- majority. But they have different terms, so other nodes can reject the older one.
 
 return scenario {
   nodes = 5,

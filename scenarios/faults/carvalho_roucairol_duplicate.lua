@@ -1,8 +1,8 @@
 -- Permissions stay valid. What does a duplicated permission do?
 --
 -- It breaks mutual exclusion. The second copy arrives 8 ms late. Meanwhile node 0 has returned the
--- permission, but now it has it again. So it enters without a REQUEST, while node 1 holds the
--- resource.
+-- permission and requested it again. It takes the copy for the answer and enters, while node 1
+-- holds the resource.
 
 return scenario {
   nodes = 2,

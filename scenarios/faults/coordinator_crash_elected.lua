@@ -3,7 +3,8 @@
 -- Yes, with an election. Node 3 crashes after it has granted the resource to node 0. The other
 -- clients repeat their requests without success and then start an election, which node 2 wins. Node
 -- 2 asks all nodes, and from their answers it knows the holder and the queue. Node 3 does not
--- answer; after 60 ms node 2 treats it as crashed.
+-- answer. Each HOLD starts the timeout of 60 ms again, so only at 283 ms does node 2 treat node 3
+-- as crashed.
 
 return scenario {
   nodes = 4,

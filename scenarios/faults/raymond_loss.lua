@@ -1,8 +1,8 @@
 -- The token moves along the edges of a tree. Is it enough if the token is never lost?
 --
--- No. Here the first REQUEST is lost. A node that has requested the token does not request it
--- again, so it waits forever. All nodes whose requests go through it also wait; the others
--- continue.
+-- No. Here the first REQUEST of node 2 is lost. A node that has requested the token does not
+-- request it again, so it waits forever. All nodes whose requests go through it also wait; the
+-- others continue.
 
 return scenario {
   nodes = 7,

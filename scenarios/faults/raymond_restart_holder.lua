@@ -1,7 +1,8 @@
 -- What happens if another holder of the token restarts without its memory?
 --
 -- The token is lost. Node 1 has forgotten that it had the token and assumes that it is at its
--- parent. The parent assumes that it is at node 1. Each requests it from the other forever.
+-- parent. The parent assumes that it is at node 1. Each requests it from the other and waits
+-- forever.
 
 return scenario {
   nodes = 4,

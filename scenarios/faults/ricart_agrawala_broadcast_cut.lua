@@ -1,7 +1,7 @@
 -- A node crashes while it sends its request to all others. What happens?
 --
--- All other nodes wait forever. Node 0 crashes after two of its four REQUESTs. Nodes 1 and 2
--- receive them, nodes 3 and 4 do not. But all need a REPLY from node 0.
+-- Each node that requests later waits forever. Node 0 crashes after two of its four REQUESTs. Nodes
+-- 1 and 2 receive them, nodes 3 and 4 do not. But all need a REPLY from node 0.
 
 return scenario {
   nodes = 5,

@@ -1,8 +1,9 @@
 -- What must a node remember after a crash?
 --
--- Only its logical clock. The crash is the same as in ricart_agrawala_restart.lua. But the new
--- request of node 1 has a higher timestamp than all requests that it has agreed to, so it waits for
--- node 0.
+-- For mutual exclusion, only its logical clock. The crash is the same as in
+-- ricart_agrawala_restart.lua. But the new request of node 1 has a higher timestamp than all
+-- requests that it has agreed to, so it waits for node 0. A node that crashes while it defers a
+-- REPLY forgets to send it; then the others must repeat their requests (`request_timeout`).
 
 return scenario {
   nodes = 3,

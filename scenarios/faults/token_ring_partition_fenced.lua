@@ -1,7 +1,8 @@
 -- Both sides of a partition have a token. What protects the data?
 --
--- Fencing tokens. As in token_ring_partition.lua, there is a holder on each side. But the new token
--- has a higher epoch. After the resource has seen it, it rejects the other side.
+-- Fencing tokens. As in token_ring_partition.lua, there is a holder on each side. But the two
+-- tokens have different epochs, and the resource rejects the lower one. That can be the newer
+-- token: at 169 ms node 0 creates one of epoch 10, but the other side already has epoch 14.
 
 return scenario {
   nodes = 5,

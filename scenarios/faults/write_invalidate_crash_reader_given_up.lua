@@ -1,7 +1,7 @@
 -- A node with a copy of a page has crashed. How can other nodes write the page?
 --
--- With a limit. After five repetitions without an answer, the manager treats the copy as lost, and
--- the writer continues.
+-- With a limit. After five attempts without an answer, the manager treats the copy as lost, and the
+-- writer continues.
 
 return scenario {
   nodes = 4, objects = 1,

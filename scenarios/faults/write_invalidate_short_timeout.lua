@@ -1,8 +1,8 @@
 -- The manager treats a reader as crashed, but it is only slow. What happens?
 --
 -- The reader reads an old value. Every message from the manager to node 2 takes 60 ms. After two
--- repetitions, 20 ms, the manager treats its copy as lost, and node 3 writes. Node 2 still reads
--- its old copy.
+-- attempts, 20 ms, the manager treats its copy as lost, and node 3 writes. Node 2 still reads its
+-- old copy.
 
 return scenario {
   nodes = 4, objects = 1,

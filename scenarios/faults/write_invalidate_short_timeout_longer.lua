@@ -1,7 +1,7 @@
 -- How long must the manager wait before it treats a reader as crashed?
 --
--- Longer than a message to the reader and the answer can take, here 60 ms + 1 ms. Ten repetitions
--- take 100 ms, which is enough.
+-- Longer than a message to the reader and the answer can take, here 60 ms + 1 ms. Ten attempts take
+-- 100 ms, which is enough.
 
 return scenario {
   nodes = 4, objects = 1,

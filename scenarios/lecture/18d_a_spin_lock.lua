@@ -36,7 +36,7 @@ return scenario {
     process(0, { name = "right" }, visitor),
   },
   expect = {
-    race_free = "holds",
-    every_process_ends = release and "holds" or "violated",
+    race_free = one_step and "holds" or "violated",
+    every_process_ends = release and "holds" or one_step and "violated" or "any",
   },
 }

@@ -3,7 +3,8 @@
 -- Node 3 crashes after it has granted the resource to node 0. Nodes 1 and 2 repeat their requests
 -- without success, and then they elect node 2. The new coordinator does not know the holder or the
 -- queue, so it sends a QUERY to all nodes. Node 0 answers HOLD and node 1 answers REQUEST. Node 3
--- does not answer; after 20 ms node 2 treats it as crashed and continues with the queue.
+-- does not answer. Each HOLD starts the timeout of 20 ms again, so only at 90 ms does node 2 treat
+-- node 3 as crashed and continue with the queue.
 
 return scenario {
   nodes = 4,

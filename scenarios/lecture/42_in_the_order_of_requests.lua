@@ -1,8 +1,8 @@
 -- Can the order of grants be fair without a coordinator?
 --
 -- Yes, with logical clocks. As in 23_arrival_is_not_happened_before.lua, node 1 requests resource 0
--- at 10 ms, but its two REQUESTs take 21 ms. Node 2 requests the same resource at 23 ms. Since then
--- it has received a message from node 1, so its timestamp is higher. Node 1 compares the
+-- at 10 ms, but its two REQUESTs take 21 ms. Node 2 requests the same resource at 23 ms. Before
+-- that it has received a message from node 1, so its timestamp is higher. Node 1 compares the
 -- timestamps, defers its REPLY and enters first.
 
 return scenario {

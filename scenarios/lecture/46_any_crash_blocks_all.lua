@@ -1,8 +1,8 @@
 -- All nodes must agree. Who can enter after one node has crashed?
 --
--- Nobody. Node 3 crashes at 18 ms, although it has never requested the resource. From then on one
--- REPLY is always missing, and nodes 0, 1 and 2 wait forever. Instead of one point of failure there
--- are n.
+-- Only the nodes that already have its REPLY. Node 3 has never requested the resource, and it
+-- crashes at 18 ms. Nodes 1 and 2 still enter once. For each later request one REPLY is missing, so
+-- nodes 0, 1 and 2 wait forever. Instead of one point of failure there are n.
 
 return scenario {
   nodes = 4,

@@ -1,8 +1,10 @@
 -- What must a node remember after a crash?
 --
--- Only its logical clock. Node 1 crashes as in 49_a_lost_clock.lua, but it writes its clock to
--- stable storage before each message. After the recovery it requests with timestamp 3, so it waits
--- until node 0 has released the resource.
+-- For mutual exclusion, only its logical clock. Node 1 crashes as in 49_a_lost_clock.lua, but it
+-- writes its clock to stable storage before each message. After the recovery it requests with
+-- timestamp 3, so it waits until node 0 has released the resource. A node that crashes while it
+-- defers a REPLY forgets to send it; then the others must repeat their requests
+-- (`request_timeout`).
 
 return scenario {
   nodes = 3,

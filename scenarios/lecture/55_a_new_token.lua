@@ -2,8 +2,9 @@
 --
 -- A node creates a new token if it has not seen the old one for longer than a round can take, here
 -- 30 ms. Node 0 saw the token at 12 ms and creates a new one at 42 ms. The new token has a higher
--- epoch, so nodes would reject the old one if it returned. Each node has a different timeout; node
--- 1 waits twice as long, so that two nodes do not create a token at the same time.
+-- epoch, so nodes that have seen it would reject the old one if it returned. Each node has a
+-- different timeout; node 1 waits twice as long, so that two nodes do not create a token at the
+-- same time.
 
 return scenario {
   nodes = 4,

@@ -19,8 +19,8 @@ return scenario {
     [4] = { wait("10ms"), read(1), read(0) },
   },
   faults = {
-    delay({ sent = "UPDATE", from = 1, to = 4 }, nth(1), "20ms"),
-    delay({ sent = "UPDATE", from = 2, to = 3 }, nth(1), "20ms"),
+    delay({ sent = "UPDATE", to = 4 }, nth(1), "20ms"),
+    delay({ sent = "UPDATE", to = 3 }, nth(2), "20ms"),
   },
   expect = { sequentially_consistent = sequencer and "holds" or "violated", coherent = "holds" },
 }

@@ -17,8 +17,8 @@ return scenario {
     [4] = { wait("10ms"), read(0), wait("20ms"), read(0) },
   },
   faults = {
-    delay({ sent = "UPDATE", from = 1, to = 4 }, nth(1), "20ms"),
-    delay({ sent = "UPDATE", from = 2, to = 3 }, nth(1), "20ms"),
+    delay({ sent = "UPDATE", to = 4 }, nth(1), "20ms"),
+    delay({ sent = "UPDATE", to = 3 }, nth(2), "20ms"),
   },
   expect = { coherent = sequencer and "holds" or "violated",
              sequentially_consistent = sequencer and "holds" or "violated" },
