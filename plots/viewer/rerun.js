@@ -128,6 +128,19 @@ function versionOf(about) {
     return { files, seed: about.seed, settings };
 }
 
+/* A run lists all its parameters as settings. One that the text computes anyway must follow the text. */
+async function withoutComputedSettings(version) {
+    let { settings } = version;
+    for (const [name, value] of Object.entries(version.settings)) {
+        const others = Object.fromEntries(Object.entries(settings).filter(([other]) => other !== name));
+        const { about } = await simulate({ ...version, settings: others, maxRecords: 1, onlyVerdicts: true });
+        if (about && readSettings(JSON.parse(about).settings)[name] === value) {
+            settings = others;
+        }
+    }
+    return settings === version.settings ? version : { ...version, settings };
+}
+
 async function startEditor() {
     const [run] = app.runs, { about } = run;
     if (app.runs.length > 1 || !about.files?.length || about.files[0].text === null) {
@@ -141,6 +154,10 @@ async function startEditor() {
     showText();
     const tooLarge = about.files.find(({ text }) => text === null);
     const reason = tooLarge ? `${tooLarge.name} is too large for it` : await whyNotRun(requestOf(versions.now));
+    if (reason === '') {
+        startVersions(await withoutComputedSettings(versions.now));
+        rerun.known[0].version = versions.now;
+    }
     rerun.isLive = reason === '';
     byId('text').readOnly = !rerun.isLive;
     document.body.classList.toggle('live', rerun.isLive);

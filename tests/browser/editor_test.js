@@ -6,7 +6,7 @@ const path = require('path');
 const { execFileSync } = require('child_process');
 
 const { open, until } = require('./browser');
-const { work } = require('./truth');
+const { work, writePage } = require('./truth');
 const { claim, equal } = require('./tap');
 
 const { DASIM } = process.env;
@@ -197,6 +197,20 @@ async function runsAreCompared(browser, name, run) {
     await page.close();
 }
 
+async function computedDefaultsFollow(browser, name) {
+    const file = path.join(work, `computed-${name.split(',')[0]}.lua`);
+    fs.writeFileSync(file, `local n = param("n", 2)
+        return scenario { nodes = param("nodes", n + 1), run = mutex.coordinator {}, workload = lock_clients { entries = param("entries", n * n) } }`);
+    const page = await openLive(browser, writePage(file, `${file}.html`, '--set', 'entries=1'));
+    await setText(page, (await shownText(page)).replace('"n", 2', '"n", 4'));
+    const settings = () => page.evaluate('viewer.readSettings(viewer.app.run.about.settings)');
+    await until(async () => (await settings()).n === '4');
+    const { nodes, entries } = await settings();
+    equal([nodes, entries], ['5', '1'], `${name}: a computed default follows the text, unless --set has changed it`);
+    await page.close();
+}
+
 module.exports = {
+    computedDefaultsFollow,
     stripsFollowRanges, textIsEdited, algorithmIsEdited, dataFileIsEdited, slidersMove, clicksBreak, changesAreKept, runsAreCompared,
 };
