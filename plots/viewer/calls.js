@@ -452,6 +452,8 @@ function isQuietCall(run, index) {
     }
 }
 
+const endOfPipe = ({ reads, writes } = {}) => (reads && !writes ? 'its read end of ' : writes && !reads ? 'its write end of ' : '');
+
 const quoted = (call, max = 40) => `“${(call.text ?? '').slice(0, max)}${sizeOf((call.text ?? '').slice(0, max)) < call.size ? '…' : ''}”`;
 
 function callInWords(run, index) {
@@ -547,7 +549,7 @@ const CALL_WORDS = {
     OPEN: (run, request, answer) => (answer ? `has opened ${request.text}` : `opens ${request.text}`),
     FORK: (run, request, answer, object, index) => `starts ${nameOfChild(run, request.node, request.value, answer ? answer.partner : index)}`,
     EXIT: () => 'ends',
-    CLOSE: (run, request, answer, object) => `${request.text ? 'removes' : 'closes'} ${object}`,
+    CLOSE: (run, request, answer, object, index) => (request.text ? `removes ${object}` : `closes ${endOfPipe(fileOf(run, index))}${object}`),
     DETACH: (run, request, answer, object, index) => `detaches ${object}${!answer && hasFileLock(fileOf(run, index), request) ? ', which unlocks it' : ''}`,
     OUTPUT: (run, request, answer, object) => `writes ${quoted(request)} to ${object}`,
     INPUT: (run, request, answer, object) => (!answer ? `waits for data from ${object}` : readInWords(run, request, answer, object)),

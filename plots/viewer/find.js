@@ -3,33 +3,40 @@
  * node. Any other word may be in the kind, type, component, reason or body, in upper or lower case.
  */
 
-/* The byte offsets of the word. */
+/* Where the word is in these bytes: [from, to]. The two cases of a letter can differ in their size. */
 function* occurrences(bytes, word) {
-    const lower = new TextEncoder().encode(word.toLowerCase());
-    const fold = (b) => (b >= 65 && b <= 90 ? b + 32 : b);
-    const end = bytes.length - lower.length;
-    for (let i = 0; i <= end; i++) {
-        if (fold(bytes[i]) === lower[0]) {
-            let k = 1;
-            while (k < lower.length && fold(bytes[i + k]) === lower[k]) {
-                k++;
-            }
-            if (k === lower.length) {
-                yield i;
-            }
+    const encoder = new TextEncoder();
+    const letters = [...word].map((letter) => [...new Set([letter, letter.toLowerCase(), letter.toUpperCase()])].map((form) => encoder.encode(form)));
+    const canBegin = new Uint8Array(256);
+    letters[0].forEach((form) => { canBegin[form[0]] = 1; });
+    for (let from = 0; from < bytes.length; from++) {
+        const to = canBegin[bytes[from]] ? endOfLetters(bytes, from, letters) : -1;
+        if (to >= 0) {
+            yield [from, to];
         }
     }
 }
 
+/* The offset behind the letters if they begin at `at`, each in one of its forms; otherwise -1. */
+function endOfLetters(bytes, at, letters) {
+    for (const forms of letters) {
+        const found = forms.find((form) => form[0] === bytes[at] && (form.length === 1 || form.every((byte, k) => bytes[at + k] === byte)));
+        if (!found) {
+            return -1;
+        }
+        at += found.length;
+    }
+    return at;
+}
+
 /* Marks the records whose body contains the word. */
 function markBodies(run, word, marks) {
-    const size = new TextEncoder().encode(word).length;
     let index = 0;
-    for (const offset of occurrences(run.text, word)) {
-        while (run.bodyEnd[index] < offset + size) {
+    for (const [from, to] of occurrences(run.text, word)) {
+        while (run.bodyEnd[index] < to) {
             index++;
         }
-        if (offset >= (index > 0 ? run.bodyEnd[index - 1] : 0)) {
+        if (from >= (index > 0 ? run.bodyEnd[index - 1] : 0)) {
             marks[index] = 1;
         }
     }

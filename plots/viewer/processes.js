@@ -161,11 +161,29 @@ function lastSteps(run) {
 const WAITS_TO = { INPUT: 'waits', OUTPUT: 'waits', WAIT: 'waits', SELECT: 'waits', ACCEPT: 'waits', CONNECT: 'connects', LOAD: 'reads', STORE: 'writes', OPEN: 'waits', POST: 'unlocks',
     TEST_AND_SET: 'tests', COMPARE_AND_SWAP: 'compares', FETCH_AND_ADD: 'adds' };
 
+/* A call that is answered immediately does not wait. */
+function wordOfCall(call) {
+    const word = WAITS_TO[call.name] ?? '';
+    return word === 'waits' && !call.hasWaited ? { INPUT: 'reads', OUTPUT: 'writes' }[call.name] ?? '' : word;
+}
+
+/* Many steps can have the same time. Does the process make another call at the time of this record? */
+function callsAgain(run, node, process, index) {
+    for (let i = index + 1; run.at[i] === run.at[index]; i++) {
+        const call = run.calls.get(i);
+        if (call?.isRequest && call.node === node && call.process === process) {
+            return true;
+        }
+    }
+    return false;
+}
+
 function drawProcess(pen, run, area, process, state, isBad, index) {
     const { x, y, radius } = area.places.get(process), { size } = area, call = state && state.call >= 0 ? run.calls.get(state.call) : null;
-    const last = lastSteps(run).get(`${area.node},${nameOfProcess(run, area.node, process, index)}`), step = run.at[index] >= last?.since ? last.step : '';
+    const last = lastSteps(run).get(`${area.node},${nameOfProcess(run, area.node, process, index)}`);
+    const step = run.at[index] >= last?.since && !callsAgain(run, area.node, process, index) ? last.step : '';
     const isNodeDown = isDown(run, area.node, index), hasEnded = isNodeDown || state?.hasEnded || step === 'ENDED';
-    const word = isNodeDown ? 'down' : hasEnded ? 'has ended' : (call && WAITS_TO[call.name]) || (step === 'WAITS' ? 'waits' : '');
+    const word = isNodeDown ? 'down' : hasEnded ? 'has ended' : (call && wordOfCall(call)) || (step === 'WAITS' ? 'waits' : '');
     pen.fillStyle = hasEnded ? colours.panel : word ? colours.wait : colours.paper;
     pen.beginPath();
     pen.arc(x, y, radius, 0, 2 * Math.PI);

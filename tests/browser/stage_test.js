@@ -9,7 +9,7 @@ const { claim, equal } = require('./tap');
 const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
-    'findControls');
+    'findControls', 'wordOfCall', 'callsAgain', 'markWord');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
@@ -56,8 +56,10 @@ function onlyEndedWritesAreCalledWritten() {
 function reasonsFitTheirViolation() {
     equal(explanationOf(runOf('scenarios/lecture/13_opposite_order.lua', '--chaos', 'all', '--seed', '13'), 'every_request_granted'),
         'Processes left and right wait for resources 1 and 0 and never get them.', 'no later fault explains a deadlock');
-    const later = explanationOf(runOf('scenarios/faults/carvalho_roucairol_restart.lua'), 'every_request_granted');
-    claim(later.endsWith('During the wait, node 0 crashed at 12.0 ms.'), 'a fault after the place of the violation is not before it', later);
+    const restart = explanationOf(runOf('scenarios/faults/carvalho_roucairol_restart.lua'), 'every_request_granted');
+    claim(restart.endsWith('Before that, node 0 crashed at 12.0 ms.'), 'a violation does not precede the restart that causes it', restart);
+    const later = explanationOf(runOf('scenarios/lecture/36_readers_together.lua', '--chaos', 'all', '--seed', '24'), 'every_request_granted');
+    claim(/During the wait, REQUEST .* twice, the second time at 184 ms/.test(later), 'a fault after the place of the violation is not before it', later);
     const grant = explanationOf(runOf('scenarios/lecture/36_readers_together.lua', '--chaos', 'all', '--seed', '3'), 'every_request_granted');
     claim(/at 255 ms without a request.* Before that, node 1 crashed/.test(grant), 'the reason of a grant without a request precedes it', grant);
     const leaders = explanationOf(runOf('scenarios/lecture/67_two_coordinators_one_lock.lua'), 'one_leader_per_term');
@@ -115,6 +117,23 @@ function sharedMemoryIsToldExactly() {
         ['a0', 'b1', 'c2'], 'a note stands in the row of its process');
 }
 
+function onlyBlockedCallsWait() {
+    const run = runOfProcesses('pipe', 'local r, w = p:pipe() p:write(w, "a") p:read(r) p:read(r)');
+    const requests = [...run.calls].filter(([, call]) => call.isRequest).slice(1);
+    equal(requests.map(([index, call]) => [viewer.wordOfCall(call), viewer.callsAgain(run, 0, 0, index)]), [['writes', true], ['reads', true], ['waits', false]],
+        'a process waits only in a call that blocks');
+}
+
+function pipesHaveTwoEnds() {
+    equal(sentencesOf(runOfProcesses('pipe', 'local r, w = p:pipe() p:close(w) p:close(r)'), /closes/),
+        ['a closes its write end of the pipe', 'a closes its read end of the pipe'], 'the story names the end that a process closes');
+}
+
+function searchIgnoresEveryCase() {
+    const run = runOfProcesses('pipe', 'p:note("Übung") p:note("übung") p:note("Öbung")');
+    equal(['Übung', 'üBUNG'].map((word) => viewer.markWord(run, word).filter(Boolean).length), [2, 2], 'the search finds capitals outside of ASCII');
+}
+
 function slidersFitTheScenario() {
     equal(viewer.findControls('p:lock(0, { timeout = "2ms" })').map(({ label }) => label), ['lock resource 0 timeout'], 'a resource is no node');
     const { canAddLoss } = loadViewer('canAddLoss');
@@ -122,4 +141,4 @@ function slidersFitTheScenario() {
 }
 
 module.exports = { copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
-    framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, slidersFitTheScenario };
+    framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario };
