@@ -17,6 +17,10 @@
  *
  * `object` is the resource for which the node waits, or NOBODY. A lost message that follows
  * from a request for another one is the answer only if no other fault counts.
+ *
+ * A fault can harm one request and spare later ones: a node that restarts forgets its queue. So a
+ * message without an effect is named together with a crash of its receiver or of another node that
+ * took part, or with a message that its receiver has missed. The later of the two gives the time.
  */
 #ifndef DASIM_CHECK_SETBACKS_H
 #define DASIM_CHECK_SETBACKS_H
