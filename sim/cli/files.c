@@ -238,6 +238,9 @@ static const char *work_in(const char *file, output_kind kind)
         begins_with(file, "dasim trace ", strlen("dasim trace "))) { /* of any version */
         return "is a trace, which would be lost";
     }
+    if (g_str_has_suffix(file, ".c") || g_str_has_suffix(file, ".h")) {
+        return "is source code, which would be lost";
+    }
     if (kind == OUTPUT_SCENARIO) {
         bool is_other = status.st_size > 0 && !cli_runs_as_scenario(file);
         return is_other ? "is not a scenario, and would be lost" : NULL;
