@@ -80,6 +80,11 @@ static bool take_option(arguments *a, const option *o, const char *value)
         return take_setting(a, value);
     }
     if (strcmp(o->name, "plugin-path") == 0) {
+        /* Otherwise a module of dasim with the same name would run in place of the user's. */
+        if (!g_file_test(value, G_FILE_TEST_IS_DIR)) {
+            complain("--plugin-path '%s' is not a folder", value);
+            return false;
+        }
         g_ptr_array_add(a->path, (char *)(uintptr_t)value);
         return true;
     }
