@@ -264,6 +264,8 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
     } else if (part == GUARDED_INPUT) {
         snprintf(text, sizeof text,
                  "it changed the body of a message or an argument, which it may only read");
+    } else if (l->algorithm->foreign && !is_stable) { /* its `state_size` includes the heap */
+        snprintf(text, sizeof text, "it wrote outside of its state, its variables and its heap");
     } else {
         const unsigned char *begin =
             is_stable ? w->stable + (size_t)w->handler.node * w->stable_stride + l->stable_offset
