@@ -48,11 +48,11 @@ static _Noreturn void become(char **words, char **environment, const char *path,
     dup2(pipes[0], 0);
     dup2(pipes[3], 1);
     dup2(pipes[5], 2);
+    limit_memory();
     confine_program(path);
     if (ptrace(PTRACE_TRACEME, 0, NULL, NULL) != 0 || !filter_calls()) {
         _exit(STATUS_UNWATCHED);
     }
-    limit_memory();
     execve(path, words, environment);
     _exit(STATUS_UNKNOWN);
 }
