@@ -58,6 +58,7 @@ struct program {
     GString *lines, *remarks; /* what it has written to its standard output and error */
     GString *last_remarks;    /* earlier remarks since its last message; they can explain its end */
     GString *input;           /* lines for which its pipe has no room yet */
+    gint64 measured_at;       /* its memory; real time in us */
     bool has_begun;           /* the program itself has started */
     bool has_ended;
     int status;   /* of waitpid() */

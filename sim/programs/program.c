@@ -10,7 +10,6 @@
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
-#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -19,19 +18,6 @@ enum { KEPT_MAX = 1 << 14 }; /* bytes of last_remarks */
 enum { SUBSTITUTE = 0x1A };  /* for a zero byte, which would end the text */
 
 /* ------------------------------------------------------------------------------------- start */
-
-/* A list that grows in an endless loop must not fill the machine. A limit of the user or of a sweep
- * stays. RLIMIT_DATA does not count the addresses that Go and Node.js only reserve. */
-static void limit_memory(void)
-{
-    const uint64_t bytes = UINT64_C(4) << 30;
-    struct rlimit all, data;
-    if (getrlimit(RLIMIT_AS, &all) == 0 && all.rlim_cur == RLIM_INFINITY &&
-        getrlimit(RLIMIT_DATA, &data) == 0 && data.rlim_cur == RLIM_INFINITY) {
-        data.rlim_cur = (rlim_t)MIN(bytes, data.rlim_max);
-        setrlimit(RLIMIT_DATA, &data);
-    }
-}
 
 /* In the new process. */
 static _Noreturn void become(char **words, char **environment, const char *path, const int pipes[6])
@@ -48,7 +34,6 @@ static _Noreturn void become(char **words, char **environment, const char *path,
     dup2(pipes[0], 0);
     dup2(pipes[3], 1);
     dup2(pipes[5], 2);
-    limit_memory();
     confine_program(path);
     if (ptrace(PTRACE_TRACEME, 0, NULL, NULL) != 0 || !filter_calls()) {
         _exit(STATUS_UNWATCHED);

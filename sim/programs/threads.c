@@ -10,7 +10,9 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
+#include <string.h>
 #include <sys/ptrace.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <time.h>
 
@@ -20,19 +22,23 @@ static GHashTable *all_threads; /* ID -> thread *, of all programs */
 
 /* -------------------------------------------------------------------------------- the threads */
 
-/* 0 if the thread has ended. */
-static pid_t process_of(pid_t id)
+/* The number after `key` in the status of a thread; 0 if the thread has ended. */
+static uint64_t status_of(pid_t id, const char *key)
 {
     char file[64], line[128];
-    int process = 0;
+    uint64_t value = 0;
     snprintf(file, sizeof file, "/proc/%d/status", id);
     FILE *status = fopen(file, "re");
-    while (status && fgets(line, sizeof line, status) && sscanf(line, "Tgid: %d", &process) != 1) {
+    while (status && fgets(line, sizeof line, status)) {
+        if (g_str_has_prefix(line, key)) {
+            value = g_ascii_strtoull(line + strlen(key), NULL, 10);
+            break;
+        }
     }
     if (status) {
         fclose(status);
     }
-    return process;
+    return value;
 }
 
 /* It runs until its first stop. */
@@ -40,7 +46,7 @@ static thread *add_thread(program *p, pid_t id)
 {
     thread *t = g_new0(thread, 1);
     *t = (thread){.id = id,
-                  .process = process_of(id),
+                  .process = (pid_t)status_of(id, "Tgid:"),
                   .program = p,
                   .is_new = true,
                   .until = PROGRAM_NEVER};
@@ -186,6 +192,48 @@ static bool wait_for_event(void)
     return sigtimedwait(&signals, NULL, &(struct timespec){.tv_nsec = PAUSE_NS}) > 0;
 }
 
+/* ------------------------------------------------------------------------------------- memory */
+
+/* Also child processes, wherever they are. */
+static void kill_all(const program *p)
+{
+    for (guint i = 0; i < p->threads->len; i++) {
+        kill(((const thread *)p->threads->pdata[i])->id, SIGKILL);
+    }
+}
+
+static uint64_t used_kib(const program *p)
+{
+    uint64_t sum = 0;
+    for (guint i = 0; i < p->threads->len; i++) {
+        const thread *t = p->threads->pdata[i];
+        if (t->id == t->process) {
+            sum += status_of(t->id, "VmRSS:") + status_of(t->id, "VmSwap:");
+        }
+    }
+    return sum;
+}
+
+/* A list that grows in an endless loop must not fill the machine. The limits that Linux enforces
+ * also count unused addresses: the stacks of threads, and terabytes for a sanitizer. */
+static void limit_memory(program *p, gint64 now)
+{
+    enum { USUAL_KIB = 4 << 20, PERIOD_US = 50000 };
+    if (now - p->measured_at < PERIOD_US || !p->has_begun || p->ending) {
+        return;
+    }
+    p->measured_at = now;
+    struct rlimit of_user;
+    bool is_set = getrlimit(RLIMIT_RSS, &of_user) == 0 && of_user.rlim_cur != RLIM_INFINITY;
+    guint64 max_kib = is_set ? of_user.rlim_cur / 1024 : USUAL_KIB;
+    if (used_kib(p) > max_kib) {
+        p->ending = g_strdup_printf("its program has used more than %" G_GUINT64_FORMAT
+                                    " MiB of memory; `ulimit -m` sets another limit",
+                                    max_kib / 1024);
+        kill_all(p);
+    }
+}
+
 /* -------------------------------------------------------------------------------- who is next */
 
 static bool process_runs(const program *p, pid_t process)
@@ -265,6 +313,7 @@ threads_end threads_run(program *p, int owner, int64_t *wake)
         last_event = last_event ? last_event : now;
         begin += MAX(now - last_round - ROUND_MAX_US, 0); /* dasim was stopped, as by Ctrl-Z */
         last_round = now;
+        limit_memory(p, now);
         bool runs = start_next(p, now - last_event > ALONE_US);
         if (wake_one(p)) {
             continue;
@@ -299,9 +348,7 @@ void threads_begin(program *p)
 void threads_kill(program *p)
 {
     while (p->threads->len > 0) {
-        for (guint i = 0; i < p->threads->len; i++) { /* also child processes, wherever they are */
-            kill(((const thread *)p->threads->pdata[i])->id, SIGKILL);
-        }
+        kill_all(p);
         if (!take_event(p)) {
             wait_for_event();
         }
