@@ -73,13 +73,30 @@ static bool measures_costs(const execution *x)
     return measures;
 }
 
+static bool has_final_reads(const scenario *s)
+{
+    request_service service;
+    return s->workload.make == request_clients_make && request_service_find(&s->world, &service) &&
+           service.read > 0;
+}
+
+/* Would the second phase take no time? request_clients become idle only in this phase; without
+ * final reads, they do so immediately. */
+static bool ends_with_clients(const execution *x)
+{
+    const scenario *s = x->scenario;
+    bool become_idle = s->workload.make == request_clients_make && !has_final_reads(s) &&
+                       !has_election(s) && !x->outlives_clients;
+    return session_is_complete(x->session) && (become_idle || is_idle(x, 0));
+}
+
 /* After the last request, the run goes on until the messages in flight have arrived, and those that
  * follow from them: they belong to the costs. Returns false if the run must end now. */
 static bool run_aftermath(execution *x)
 {
     enum { HOPS_MAX = 100 }; /* a token circulates for ever */
     world_status status = WORLD_LIMIT;
-    bool goes_on = session_is_complete(x->session) && is_idle(x, 0) && measures_costs(x);
+    bool goes_on = ends_with_clients(x) && measures_costs(x);
     for (uint32_t hops = 0; goes_on && hops < HOPS_MAX; hops++) {
         int64_t last = world_look_ahead(x->session->world).last_message;
         goes_on = last >= world_now(x->session->world);
@@ -95,9 +112,7 @@ static bool run_aftermath(execution *x)
  * for their answers. */
 static int64_t longest_settling(const scenario *s)
 {
-    request_service service;
-    if (s->workload.make != request_clients_make || !request_service_find(&s->world, &service) ||
-        service.read == 0) {
+    if (!has_final_reads(s)) {
         return s->settle;
     }
     const requests_config *clients = s->workload.config;

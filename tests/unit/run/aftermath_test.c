@@ -42,3 +42,15 @@ Test (aftermath, the_verdict_names_a_message_that_is_still_in_flight) {
     cr_expect(strstr(verdict_of(&o, "reliable_delivery")->finding.reason, "still in flight"));
     outcome_clear(&o);
 }
+
+Test (aftermath, the_last_request_of_a_workload_costs_all_its_messages) {
+    const char *text =
+        "local function hear(me) if not me.knows then me.knows = true me:broadcast('M') end end\n"
+        "local a = algorithm { name = 'a', messages = { M = 'news' }, state = { knows = false },\n"
+        "  requests = { BROADCAST = { value = 0 } }, indications = { OK = {} },\n"
+        "  answers = { BROADCAST = 'OK' }, on_message = { M = hear },\n"
+        "  on_request = { BROADCAST = function(me) hear(me) me:indicate('OK') end } }\n"
+        "return scenario { nodes = 5, run = a {},\n"
+        "  workload = request_clients { clients = { 0 }, requests = 1 } }";
+    cr_expect_eq(sent_in(text), 20);
+}
