@@ -14,6 +14,7 @@ struct work_counts {
     guint timed_requests;
     bool has_aftermath; /* messages that follow from the requests are still in flight */
     int64_t last_at;    /* the time of the last record since then */
+    bool is_cut;        /* such messages are in flight, but the `duration` is over */
     message_count messages[];
 };
 
@@ -49,8 +50,9 @@ static void keep_counts(metrics *m)
         kept->times[i] = *times_of(m, i);
     }
     begin_times(m);
-    kept->has_aftermath = m->has_own_request && m->following > 0 &&
-                          (m->duration < 0 || m->clients_end_at < m->duration);
+    bool is_unfinished = m->has_own_request && m->following > 0;
+    kept->is_cut = is_unfinished && m->duration >= 0 && m->clients_end_at >= m->duration;
+    kept->has_aftermath = is_unfinished && !kept->is_cut;
     m->at_end_of_work = kept;
 }
 
@@ -130,6 +132,7 @@ static void restore_message(const metrics *m, message_count *count, const messag
 
 static void restore_counts(metrics *m, const struct work_counts *kept)
 {
+    uint64_t all_sent = m->sent;
     m->sent = 0;
     m->received = kept->received;
     m->lost = kept->lost;
@@ -139,6 +142,7 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
         restore_message(m, &m->messages[i], &kept->messages[i]);
         m->sent += m->messages[i].sent;
     }
+    m->sent_later = kept->is_cut ? all_sent - m->sent : 0;
     for (int i = 0; i < TIMES; i++) {
         histogram_reset(*times_of(m, i));
     }

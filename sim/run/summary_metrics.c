@@ -248,6 +248,16 @@ static void put_messages(page *p, const scenario *s, const metrics *m)
     }
 }
 
+/* Without this line, the last requests would seem to be cheap. */
+static void put_later_messages(page *p, const metrics *m)
+{
+    if (m->sent_later > 0) {
+        put_label(p, "not counted");
+        append_count(p->text, m->sent_later, "message", "messages");
+        g_string_append(p->text, " after the end of `duration`\n");
+    }
+}
+
 /* Without this line, more messages could seem to be lost than were sent. */
 static void put_duplicates(page *p, const run_result *r)
 {
@@ -368,6 +378,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
         put_stray_answers(p, responses_stray_answers(m->responses), "service");
     }
     put_messages(p, s, m);
+    put_later_messages(p, m);
     put_duplicates(p, r);
     if (s->process_count > 0 && !m->has_lock && m->sent > 0) {
         put_traffic(p, m);
