@@ -99,7 +99,8 @@ void costs_end(costs *c, bool have_finished, uint32_t uncertain, bool is_busy,
     const costs_cut *from = c->is_steady ? &c->begin : &c->first;
     const costs_cut *until = c->is_steady ? &c->end : &c->last;
     bool is_typical = c->is_steady || c->ended - until->ended <= 2 * (c->others + 1);
-    if ((uncertain & c->components) && is_typical && until->ended > from->ended) {
+    c->is_uncertain = uncertain & c->components;
+    if (c->is_uncertain && c->completed > 0 && is_typical && until->ended > from->ended) {
         c->from = from;
         c->until = until;
     }
@@ -110,6 +111,16 @@ void costs_end(costs *c, bool have_finished, uint32_t uncertain, bool is_busy,
 uint64_t costs_completed(const costs *c)
 {
     return c->from ? c->until->ended - c->from->ended : c->completed;
+}
+
+bool costs_messages_are_estimate(const costs *c)
+{
+    return c->from || (c->is_uncertain && c->completed > 0 && c->ended > c->completed);
+}
+
+bool costs_rate_is_estimate(const costs *c)
+{
+    return c->completed > 0 && (c->is_steady || c->ended > c->completed);
 }
 
 costs_rate costs_rate_of(const costs *c, int64_t total, bool is_whole)

@@ -63,6 +63,7 @@ typedef struct costs {
     uint64_t completed;        /* requests that were made after the warm-up */
     uint64_t ended;            /* all completed requests since the warm-up */
     bool is_steady;            /* the rate is for the time from `begin` to `end` */
+    bool is_uncertain;         /* see early_messages_uncertain() */
     costs_cut begin, end;      /* in the first and in the last tenth */
     uint32_t passed;           /* how many of these two tenths have ended */
     int64_t early_end;     /* of the first completed request, if it is from the warm-up; else 0 */
@@ -96,6 +97,11 @@ uint64_t costs_completed(const costs *c);
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent);
 /* Messages of all types. */
 uint64_t costs_messages(const costs *c, const message_count *sent);
+
+/* Can these messages differ from those that the requests after the warm-up have needed? */
+bool costs_messages_are_estimate(const costs *c);
+/* Can the rate be for other requests than those after the warm-up? */
+bool costs_rate_is_estimate(const costs *c);
 
 typedef struct costs_rate {
     uint64_t completed;

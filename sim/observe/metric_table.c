@@ -35,7 +35,9 @@ static metric_value times_of(const histogram *h)
  * costs.h leaves out. So after a fault, the rate is for the whole time. */
 static metric_value rate_of(const metrics *m, const costs *c)
 {
-    int64_t span = metrics_span(m);
+    /* If clients hang in a run without a `duration`, the last counted request ends the time. */
+    bool has_end = m->worked_until >= 0 || costs_completed(c) > 0;
+    int64_t span = has_end ? metrics_span(m) : 0;
     bool is_whole = m->warm_up > 0 && m->first_fault_at - m->warm_up < span;
     costs_rate rate = costs_rate_of(c, span, is_whole);
     unsigned __int128 billion = (unsigned __int128)rate.completed * 1000000000;

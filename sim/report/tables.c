@@ -274,6 +274,58 @@ static void explain_unmeasured(const analysis *a, GString *out)
     }
 }
 
+/* 0 / 0 if the run has no value. */
+static observation value_in_run(const analysis *a, const char *name, guint cell, guint run)
+{
+    for (guint i = 0; i < a->metrics->len; i++) {
+        const analysis_metric *m = a->metrics->pdata[i];
+        if (m->cells[cell].runs && g_str_equal(m->kind->name, name)) {
+            return g_array_index(m->cells[cell].runs, observation, run);
+        }
+    }
+    return (observation){0, 0};
+}
+
+/* Results do not contain the warm-up. But only with a warm-up can the rate or the messages be for
+ * other requests than the completed ones (observe/costs.h). */
+static bool are_estimates(int64_t completed, observation rate, observation messages)
+{
+    enum { NS_PER_SECOND = 1000000000 };
+    return (rate.denominator > 0 && rate.numerator / NS_PER_SECOND != completed) ||
+           (messages.denominator > 0 && messages.denominator != completed);
+}
+
+static bool has_estimates(const analysis *a, guint cell, guint run)
+{
+    int64_t entries = value_in_run(a, "entries", cell, run).numerator;
+    int64_t reads = value_in_run(a, "reads", cell, run).numerator;
+    int64_t writes = value_in_run(a, "writes", cell, run).numerator;
+    return are_estimates(entries, value_in_run(a, "entries_per_second", cell, run),
+                         value_in_run(a, "messages_per_entry", cell, run)) ||
+           are_estimates((int64_t)((uint64_t)reads + (uint64_t)writes),
+                         value_in_run(a, "accesses_per_second", cell, run),
+                         value_in_run(a, "messages_per_access", cell, run));
+}
+
+/* All runs of a cell have the same warm-up, so a sample of them is enough. */
+static void explain_estimates(const analysis *a, GString *out)
+{
+    enum { SAMPLE = 100 };
+    for (guint cell = 0; cell < a->cells->len; cell++) {
+        const analysis_cell *c = a->cells->pdata[cell];
+        for (guint run = 0; run < c->seeds->len && run < SAMPLE; run++) {
+            if (has_estimates(a, cell, run)) {
+                g_string_append(
+                    out,
+                    "\nWith `warm_up`, rates are estimates. So are messages per entry or access "
+                    "if nodes forward\nmessages or send heartbeats. Confidence intervals do not "
+                    "show an error that all runs share.\nLonger runs make it smaller.\n");
+                return;
+            }
+        }
+    }
+}
+
 void report_append_cells(const analysis *a, const char *const *names, text_table_style style,
                          GString *out)
 {
@@ -314,6 +366,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
     explain_stalled(a, out);
     analysis_explain_equal_cells(a, out);
     explain_unmeasured(a, out);
+    explain_estimates(a, out);
 }
 
 /* ----------------------------------------------------------------------------------- a metric */

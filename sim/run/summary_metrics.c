@@ -248,6 +248,27 @@ static void put_messages(page *p, const scenario *s, const metrics *m)
     }
 }
 
+/* Three decimals would otherwise look exact. `request`: "entry" or "access". */
+static void put_precision(page *p, const costs *c, const char *request)
+{
+    bool has_rate = costs_rate_is_estimate(c), has_messages = costs_messages_are_estimate(c);
+    if (!has_rate && !has_messages) {
+        return;
+    }
+    GString *words = g_string_new(NULL);
+    if (has_messages) {
+        g_string_printf(words, "%sthe messages per %s are estimates",
+                        has_rate ? "the rate and " : "", request);
+    } else {
+        g_string_printf(words, "the %s rate is an estimate", request);
+    }
+    g_string_append(words, "; a longer run after `warm_up` makes the error smaller");
+    put_label(p, "precision");
+    put_wrapped(p, words->str, LABEL_WIDTH + 2);
+    g_string_append_c(p->text, '\n');
+    g_string_free(words, TRUE);
+}
+
 /* Without this line, the last requests would seem to be cheap. */
 static void put_later_messages(page *p, const metrics *m)
 {
@@ -378,6 +399,8 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
         put_stray_answers(p, responses_stray_answers(m->responses), "service");
     }
     put_messages(p, s, m);
+    put_precision(p, &m->lock_costs, "entry");
+    put_precision(p, &m->memory_costs, "access");
     put_later_messages(p, m);
     put_duplicates(p, r);
     if (s->process_count > 0 && !m->has_lock && m->sent > 0) {
