@@ -132,6 +132,14 @@ char *number_quantile(estimate e, number_unit unit)
     return number_with_interval(e, unit);
 }
 
+char *number_percent(double share, double half_width)
+{
+    static const number_unit percent = {0.01, "%"};
+    double value = share / percent.divisor;
+    int needed = decimals_of(fmin(value, 100 - value), 0.51);
+    return fixed(value, MAX(needed, decimals_for(share, half_width, percent)));
+}
+
 char *number_p(double p)
 {
     return p < 0.001 ? g_strdup("<0.001") : fixed(p, 3);

@@ -23,6 +23,8 @@ char *number_with_interval(estimate e, number_unit unit);
 /* The same for a quantile. A histogram knows a value from 2048 only to one part in 1024. So a
  * narrower interval is not shown, and a value without an interval has three digits. */
 char *number_quantile(estimate e, number_unit unit);
+/* A share from 0 to 1 in percent. It has more decimals if it would be rounded to 0 or 100. */
+char *number_percent(double share, double half_width);
 char *number_p(double p); /* "<0.001", "0.012" */
 
 #endif

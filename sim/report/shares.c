@@ -40,14 +40,13 @@ static uint64_t count_seeds(const analysis *a)
 static void add_share(text_table *t, uint64_t count, uint64_t runs, uint64_t undecided,
                       uint64_t seeds)
 {
-    static const number_unit percent = {0.01, "%"};
     uint64_t all = runs + undecided;
     estimate e = share_of_seeds(count, all, seeds);
     double width = estimate_half_width(e);
     e.high = share_of_seeds(count + undecided, all, seeds).high;
     text_table_take(t, g_strdup_printf("%" PRIu64 " of %" PRIu64, count, runs));
-    char *share = number_text(e.value, width, percent), *low = number_text(e.low, width, percent),
-         *high = number_text(e.high, width, percent);
+    char *share = number_percent(e.value, width), *low = number_percent(e.low, width),
+         *high = number_percent(e.high, width);
     GString *text = g_string_new(NULL);
     if (runs == 0) {
         g_string_append_c(text, '-');

@@ -48,11 +48,13 @@ static void append_imprecise(const analysis *a, const sweep_options *o, GString 
         const analysis_cell *c = a->cells->pdata[worst_cell];
         g_string_append_printf(text, "\nprecision of %g %% not reached: %s ", wanted * 100,
                                worst->kind->title);
-        g_string_append_printf(text,
-                               is_zero           ? "is still 0"
-                               : isfinite(width) ? "%.2g %%"
-                                                 : "unknown",
-                               width * 100);
+        if (is_zero || !isfinite(width)) {
+            g_string_append(text, is_zero ? "is still 0" : "unknown");
+        } else { /* two digits, or enough to differ from the wanted precision */
+            char *percent = number_percent(width, fmin(width, 10 * (width - wanted)));
+            g_string_append_printf(text, "%s %%", percent);
+            g_free(percent);
+        }
         g_string_append_printf(text, " after %u run%s%s%s; %s\n", c->seeds->len,
                                plural_s(c->seeds->len), *c->label ? " of " : "", c->label,
                                is_zero ? "0 has no relative precision" : "more --seeds are needed");

@@ -97,10 +97,11 @@ static char *mean_text(const analysis *a, const analysis_metric *m, guint cell, 
     if (is_partial(a, m, cell)) {
         g_string_append_printf(text, " from %" PRIu64 " run%s", e.runs, plural_s(e.runs));
     }
-    double percent = 100 * unanswered_share(a, m, cell);
-    if (percent > 0) {
-        g_string_append_printf(text, percent < 10 ? ", %.2g %% unanswered" : ", %.0f %% unanswered",
-                               percent);
+    double share = unanswered_share(a, m, cell);
+    if (share > 0) {
+        char *percent = number_percent(share, share); /* two digits */
+        g_string_append_printf(text, ", %s %% unanswered", percent);
+        g_free(percent);
     }
     g_free(mean);
     return g_string_free(text, FALSE);

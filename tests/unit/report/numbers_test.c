@@ -62,3 +62,13 @@ Test (numbers, the_largest_value_decides_the_unit) {
     cr_expect_eq(number_unit_for("ppm", 5e5).divisor, 1e6);
     cr_expect_str_eq(number_unit_for("per_second", 5).name, "");
 }
+
+Test (numbers, only_none_and_all_are_0_and_100_percent) {
+    expect_text(number_percent(0.997, 0.997), "99.7");
+    expect_text(number_percent(0.995, 0.5), "99.5");
+    expect_text(number_percent(0.0021, 0.2), "0.2");
+    expect_text(number_percent(0.323, 0.03), "32.3");
+    expect_text(number_percent(0, 0.2), "0");
+    expect_text(number_percent(1, 0.2), "100");
+    expect_text(number_percent(2.5, 2.5), "250");
+}
