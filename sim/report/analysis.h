@@ -49,7 +49,7 @@ typedef struct analysis_values {
 typedef struct analysis_metric {
     const metric_kind *kind;
     analysis_values *cells; /* same indexes as analysis.cells */
-    bool is_nonzero;        /* at least one run has a value other than 0 */
+    bool is_notable;        /* a run has a value other than 0, or any value of measure() */
 } analysis_metric;
 
 typedef struct analysis {

@@ -283,7 +283,7 @@ static GPtrArray *keep_chosen(GPtrArray *all, const plot_choice *choice, GError 
 static bool is_drawn(const analysis_metric *m, const plot_choice *choice)
 {
     static const char *const omitted[] = {"entries", "messages_received", "requests", NULL};
-    return m->is_nonzero && (choice->only || !g_strv_contains(omitted, m->kind->name));
+    return m->is_notable && (choice->only || !g_strv_contains(omitted, m->kind->name));
 }
 
 GPtrArray *plots_of(const analysis *a, const plot_choice *choice, GError **error)

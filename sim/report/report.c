@@ -31,7 +31,7 @@ static bool is_wanted(const analysis_metric *m, const char *const *names)
     if (names) {
         return g_strv_contains(names, m->kind->name);
     }
-    return m->is_nonzero && !g_strv_contains(omitted, m->kind->name);
+    return m->is_notable && !g_strv_contains(omitted, m->kind->name);
 }
 
 static void append_heading(const analysis *a, GString *out)
