@@ -233,6 +233,8 @@ void process_die(const processes *self, world *w, uint32_t id)
             process_stop_asking(self, w, id);
         }
     }
+    /* The end of its sleep or timeout must not prolong the run. */
+    world_cancel_alarms(w, self->load.driver, (uint64_t)id << 32, (uint64_t)id << 32 | UINT32_MAX);
     self->config.dead(self->config.context, id);
     process_end(self, w, id, STATUS_SIGNAL + SIGNAL_KILL);
     load_check_end(&self->load, w);

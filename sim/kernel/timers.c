@@ -196,6 +196,33 @@ void world_each_alarm(const world *w, uint32_t driver_index, alarm_visitor visit
     queue_each(w->pending, visit_alarm, &(alarm_search){w, driver_index, visit, context});
 }
 
+typedef struct alarm_range {
+    world *w;
+    uint32_t driver;
+    uint64_t min, max;
+} alarm_range;
+
+static bool cancel_alarm(void *context, const queue_entry *entry)
+{
+    const alarm_range *range = context;
+    const event *e = event_at(range->w, entry->item);
+    if ((e->kind & ~EVENT_FLAGS) != EVENT_ALARM || e->component != range->driver) {
+        return false;
+    }
+    uint64_t data;
+    memcpy(&data, event_body(range->w, entry->item), sizeof data);
+    bool is_cancelled = entry->at > range->w->g.now && data >= range->min && data <= range->max;
+    if (is_cancelled) {
+        event_drop(range->w, entry->item);
+    }
+    return is_cancelled;
+}
+
+void world_cancel_alarms(world *w, uint32_t driver_index, uint64_t min, uint64_t max)
+{
+    queue_sweep(w->pending, cancel_alarm, NULL, &(alarm_range){w, driver_index, min, max});
+}
+
 /* -------------------------------------------------------------------------- free memory */
 
 typedef struct renumbering {

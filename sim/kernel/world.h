@@ -423,6 +423,9 @@ void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uin
 /* The same for an alarm that is due now and makes a request. If it must wait because the node is
  * paused or busy, a note with REASON_WAITS becomes its cause. */
 void world_request_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_t data);
+/* Removes the future alarms of a driver whose data is from `min` to `max`. It looks at all pending
+ * events. */
+void world_cancel_alarms(world *w, uint32_t driver_index, uint64_t min, uint64_t max);
 /* Calls visit() for each pending alarm of a driver, in no particular order. */
 typedef void (*alarm_visitor)(void *context, int64_t at, uint32_t node, uint64_t data);
 void world_each_alarm(const world *w, uint32_t driver_index, alarm_visitor visit, void *context);

@@ -179,3 +179,15 @@ Test (servers, retries_with_answers_end_the_run_but_long_work_does_not) {
         g_free(text);
     }
 }
+
+Test (servers, the_sleep_of_a_killed_process_does_not_prolong_a_deadlock) {
+    const char *text =
+        "return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
+        "process(0, { name = 'a' }, function(p) p:lock(p:mutex('m')) p:sleep('1s') end), "
+        "process(0, function(p) p:sleep('1ms') p:lock(p:mutex('m')) end) }, "
+        "faults = { at('5ms', kill('a')) } }";
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(o.result->exit_status, 1);
+    cr_expect_lt(o.result->ended_at, 10000000);
+    outcome_clear(&o);
+}
