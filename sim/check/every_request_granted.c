@@ -260,8 +260,10 @@ static void find_beginning(const granting *self, const world *w, request *oldest
         oldest->since = reason.since.at;
         g_free(reason.text);
     } else if (!was_unasked) {
-        setbacks_find(self->setbacks, w, oldest->node, oldest->resource, &oldest->record,
-                      &oldest->since, why);
+        /* A holder waits for another resource, so the messages for that one matter, too. */
+        uint32_t resource = reason.is_held ? NOBODY : oldest->resource;
+        setbacks_find(self->setbacks, w, oldest->node, resource, &oldest->record, &oldest->since,
+                      why);
     }
     if (was_unasked) { /* this explains more */
         bool is_later = unasked->record > first.record;

@@ -523,6 +523,7 @@ static const member *next_edge(const wait_graph *self, uint32_t id)
 bool wait_graph_reason(const wait_graph *self, uint32_t resource, wait_reason *reason)
 {
     *reason = (wait_reason){.holder = NOBODY, .crashed = NOBODY};
+    reason->is_held = self->holders[resource].count > 0;
     for (uint32_t i = 0; i < self->clients->len; i++) {
         if (self->holders[resource].count == 0) {
             return crash_reason(&self->ends[resource], resource, reason);

@@ -74,6 +74,7 @@ typedef struct wait_reason {
     moment_of_run since; /* the last of these edges was added */
     uint32_t holder;     /* that does not wait; NOBODY: there is none */
     uint32_t crashed;    /* the node of the last holder, if that is the reason; or NOBODY */
+    bool is_held;        /* the resource has a holder; also set if there is no reason */
     char *text;          /* "node 2 has held resource 0 since 3.00 ms". To be freed */
 } wait_reason;
 
