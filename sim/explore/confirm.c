@@ -60,7 +60,8 @@ static void keep_reason(exploration *x, const char *reason)
 static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, char **error)
 {
     const bool draws_order = attempt == COUNTEREXAMPLE_EXACT && x->scenario->world.shuffle_ties;
-    const uint64_t seeds = draws_order || has_random_steps(x) ? SEEDS_MAX : 1;
+    const uint64_t most = attempt > COUNTEREXAMPLE_EXACT ? SEEDS_MAX / COUNTEREXAMPLES : SEEDS_MAX;
+    const uint64_t seeds = draws_order || has_random_steps(x) ? most : 1;
     trial t = {.file = x->scenario->file,
                .modules = modules,
                .seed = 1,
@@ -255,9 +256,14 @@ static const char *gap_of(const exploration *x)
            : x->scenario->has_drawn
                ? "the scenario itself draws random numbers, and only those of one "
                  "seed were tried"
-           : r->misses_orders
-               ? "with `shuffle_ties` or a timer of 0, events can overtake the messages of a node "
-                 "to itself, and not all these orders were searched; --own-first leaves them out"
+           : r->omissions & OMITS_OWN_REQUEST
+               ? "a request at time 0, or directly after an answer, overtakes a message of its "
+                 "node to itself, and this order was not searched; delay the request, or use "
+                 "--own-first"
+           : r->omissions & OMITS_OWN_BETWEEN
+               ? "with `shuffle_ties`, `service_time`, `accepts`, or a timer or latency of 0, "
+                 "events can overtake the messages of a node to itself, and not all these orders "
+                 "were searched; --own-first leaves them out"
            : r->is_partial ? "not all random numbers were tried, but they matter"
                            : NULL;
 }

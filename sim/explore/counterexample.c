@@ -1,156 +1,12 @@
-/*
- * Messages are fast, and wait for their turn by a delay. If times do not matter, one step happens
- * in each millisecond. Otherwise each step happens at its time, and those at the same time follow
- * each other closely. A timer expires as long after its tick as it was armed after one.
- *
- * A process that sleeps before a call does so in its turn, so this step is later by that time.
- *
- * If several steps of a node happen at the same instant, before its messages to itself arrive, the
- * node pauses until the last one: then it handles all of them at once, in their order.
- */
 #include "explore/counterexample.h"
 
 #include "explore/process_order.h"
+#include "explore/schedule.h"
 #include "script/writer.h"
 #include "shrink/draft.h"
 #include "text/escape.h"
 
 #include <string.h>
-
-static const int64_t ms = 1000000;
-
-/* The attempts differ in what they keep of the run. `ascends`: a message is at least as late as the
- * timers that have expired on its node before, so the time since then is not shorter than in the
- * search. */
-typedef struct attempt_kind {
-    bool ascends;
-    bool is_loose; /* at the same tick, nodes can do things in another order than in the search */
-    bool is_exact; /* no time passes between the steps of a tick */
-} attempt_kind;
-
-static const attempt_kind attempts[COUNTEREXAMPLES] = {
-    {0},
-    {.ascends = true},
-    {.is_loose = true},
-    {.ascends = true, .is_loose = true},
-    [COUNTEREXAMPLE_EXACT] = {.is_exact = true},
-};
-
-typedef struct schedule {
-    int64_t *at; /* ns, by index of the step; the last element is the end */
-    int64_t gap; /* ns between steps at the same tick, and the latency of the links */
-} schedule;
-
-static const search_step *step_at(const exploration *x, guint i)
-{
-    return &g_array_index(x->result.steps, search_step, i);
-}
-
-static bool delay_until(int64_t *late, int64_t value)
-{
-    bool is_later = value > *late;
-    *late = is_later ? value : *late;
-    return is_later;
-}
-
-static bool is_timer(const search_step *s)
-{
-    return !s->is_message && input_is_timer(s->input);
-}
-
-static bool is_pause(const search_step *s)
-{
-    return !s->is_message && (s->input == INPUT_PAUSE || s->input == INPUT_RESUME);
-}
-
-/* The step whose time decides when step i happens: a timer expires as long after its tick as it was
- * armed, also one that was armed by another timer. Late timers expire when their node resumes. 0:
- * the start of the nodes, which cannot be late. */
-static guint source_of(const exploration *x, guint i)
-{
-    while (i >= x->config.nodes && is_timer(step_at(x, i))) {
-        i = step_at(x, i)->armed;
-    }
-    return i < x->config.nodes ? 0 : i;
-}
-
-/* Must step i come after step k of the same tick? A module fails because of what its node has done
- * and received before. Other violations can depend on the order of all steps, but not on when nodes
- * pause. */
-static bool must_follow(const exploration *x, guint i, guint k, bool is_loose)
-{
-    const search_step *s = step_at(x, i), *before = step_at(x, k);
-    bool is_alone = is_loose || x->result.end == SEARCH_FAILED || is_pause(s) || is_pause(before);
-    return s->at == before->at &&
-           (!is_alone || s->node == before->node ||
-            (s->is_message &&
-             g_array_index(x->result.messages, search_message, s->input).sent == k));
-}
-
-/* How long after its tick each step happens; less than 0: before it. Returns false if no times give
- * this order. */
-static bool order_ticks(const exploration *x, int64_t gap, const attempt_kind *a, int64_t *late)
-{
-    guint count = x->result.repeats; /* what repeats for ever happens by itself */
-    guint *source = g_new(guint, count + 1);
-    bool changes = true;
-    for (guint i = 0; i < count; i++) {
-        source[i] = source_of(x, i);
-    }
-    for (guint round = 0; changes && round <= count; round++) {
-        changes = false;
-        for (guint i = x->config.nodes; i < count; i++) {
-            const search_step *s = step_at(x, i);
-            for (guint k = 0; k < i; k++) {
-                int64_t *later = &late[source[i]], before = late[source[k]];
-                changes |= source[i] != source[k] && must_follow(x, i, k, a->is_loose) &&
-                           delay_until(later, before + gap);
-                changes |= a->ascends && s->is_message && s->node == step_at(x, k)->node &&
-                           is_timer(step_at(x, k)) && delay_until(later, before);
-            }
-        }
-    }
-    const int64_t start = late[0];
-    for (guint i = count; i-- > 0;) {
-        late[i] = late[source[i]] - start;
-    }
-    g_free(source);
-    return !changes;
-}
-
-/* Returns false if the order of the run is not possible. The nodes start together at time 0. */
-static bool schedule_make(schedule *s, const exploration *x, const attempt_kind *a)
-{
-    guint count = x->result.steps->len, nodes = x->config.nodes;
-    int64_t tick = x->options.times.tick;
-    for (s->gap = ms / 10; tick > 0 && s->gap * 1000 > tick; s->gap /= 10) {
-    }
-    s->gap = a->is_exact ? 0 : MAX(s->gap, 1);
-    s->at = g_new0(int64_t, count + 1);
-    bool is_possible = tick == 0 ? !a->is_exact : order_ticks(x, s->gap, a, s->at);
-    for (guint i = nodes; i < count; i++) {
-        int64_t after = (1 + (step_at(x, i)->slept + ms - 1) / ms) * ms;
-        s->at[i] = tick == 0 ? s->at[i - 1] + after : s->at[i] + step_at(x, i)->at * tick;
-    }
-    s->at[count] = s->at[count - 1] + MAX(tick, ms);
-    return is_possible;
-}
-
-/* Does step i happen at the same instant as another one? */
-static bool shares_instant(const exploration *x, guint i)
-{
-    return step_at(x, i)->is_first || (i > 0 && step_at(x, i - 1)->is_first);
-}
-
-/* When the node handles step i. Several steps of the same instant wait for the last one. */
-static int64_t handled_at(const exploration *x, const schedule *t, guint i)
-{
-    bool waits = shares_instant(x, i);
-    while (i + 1 < x->result.steps->len && step_at(x, i)->is_first) {
-        i++;
-    }
-    return t->at[i] + (waits ? t->gap / 2 : 0);
-}
 
 /* ---------------------------------------------------------------------------------- the clients */
 
@@ -209,7 +65,7 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
             unreleased = owes ? unreleased | bit : unreleased & ~bit;
         }
         if (s->node == node && s->is_granted) {
-            now = handled_at(x, t, i); /* p:lock() returns */
+            now = schedule_handled_at(x, t, i); /* p:lock() returns */
             held |= UINT32_C(1) << x->clients[node].actions[s->action].resource;
         }
     }
@@ -278,7 +134,8 @@ static char *clients_of(const exploration *x, const schedule *t)
 static int64_t delay_of(const exploration *x, const schedule *t, const search_message *m)
 {
     int64_t after = t->at[x->result.steps->len - 1] + t->gap;
-    int64_t delay = (m->arrived ? t->at[m->arrived] : after) - handled_at(x, t, m->sent) - t->gap;
+    int64_t delay =
+        (m->arrived ? t->at[m->arrived] : after) - schedule_handled_at(x, t, m->sent) - t->gap;
     return MAX(delay, 0);
 }
 
@@ -356,11 +213,36 @@ static void append_pause(const exploration *x, const schedule *t, guint i, GStri
 /* Is step i the first one of its node at an instant with several steps? */
 static bool begins_instant(const exploration *x, guint i)
 {
-    bool is_first = shares_instant(x, i);
+    bool is_first = schedule_waits(x, i);
     for (guint k = i; k > 0 && step_at(x, k - 1)->is_first; k--) {
         is_first &= step_at(x, k - 1)->node != step_at(x, i)->node;
     }
     return is_first;
+}
+
+/* A crash within step i. A time can select only the first event of an instant. */
+static void append_crash(const exploration *x, const schedule *t, guint i, GString *out)
+{
+    const search_crash *crash = &step_at(x, i)->crash;
+    const target node = {.kind = TARGET_NODE, .number = step_at(x, i)->node},
+                 any = {.kind = TARGET_ANY};
+    fault f = {.at = t->at[i] - t->gap / 2,
+               .action = {.kind = ACTION_CRASH,
+                          .who = node,
+                          .in_broadcast = !crash->is_between,
+                          .sends = crash->sends,
+                          .immediately = crash->is_immediate && !crash->is_between}};
+    if (crash->is_between || crash->own > 0 || (i > 0 && step_at(x, i - 1)->is_first) ||
+        t->gap == 0) {
+        const bool arrives = crash->after == RECORD_RECEIVE;
+        f.trigger = TRIGGER_WHEN;
+        f.event = (event_pattern){.kind = crash->after,
+                                  .from = arrives ? any : node,
+                                  .to = arrives ? node : any,
+                                  .nth = crash->nth,
+                                  .times = 1};
+    }
+    append_fault(x, &f, out);
 }
 
 static char *faults_of(const exploration *x, const schedule *t)
@@ -375,17 +257,11 @@ static char *faults_of(const exploration *x, const schedule *t)
     for (guint i = 0; i < x->result.steps->len; i++) {
         const search_step *s = step_at(x, i);
         append_request(x, t, i, out);
-        if (s->crashes) { /* in its next handler, which is this one */
-            const fault f = {.at = t->at[i] - t->gap / 2,
-                             .action = {.kind = ACTION_CRASH,
-                                        .who = {.kind = TARGET_NODE, .number = s->node},
-                                        .in_broadcast = true,
-                                        .sends = s->sends,
-                                        .immediately = s->is_immediate}};
-            append_fault(x, &f, out);
+        if (s->crashes) {
+            append_crash(x, t, i, out);
         }
         if (t->gap > 0 && begins_instant(x, i)) {
-            append_pause_of(x, s->node, t->at[i] - t->gap / 2, handled_at(x, t, i), out);
+            append_pause_of(x, s->node, t->at[i] - t->gap / 2, schedule_handled_at(x, t, i), out);
         }
         if (!s->is_message && s->input == INPUT_PAUSE) {
             append_pause(x, t, i, out);
@@ -411,7 +287,7 @@ static const char *heading_of(const exploration *x)
 {
     bool has_timers = false;
     for (guint i = x->config.nodes; i < x->result.steps->len; i++) {
-        has_timers |= is_timer(step_at(x, i));
+        has_timers |= step_is_timer(step_at(x, i));
     }
     return x->options.times.tick > 0 || x->options.processes ? "The steps"
            : has_timers ? "In this scenario, timers expire at their usual times, so its steps can "
@@ -437,11 +313,22 @@ static char *comment_of(const exploration *x, const scenario *s)
     return g_string_free(out, FALSE);
 }
 
+/* A message that is not accepted blocks later ones only if its link has `fifo`. */
+static bool is_selective(const exploration *x)
+{
+    bool is = false;
+    for (uint32_t i = 0; i < x->config.stack_size; i++) {
+        is |= x->config.stack[i].algorithm->accepts != NULL;
+    }
+    return is;
+}
+
 static char *links_of(const exploration *x, const schedule *t)
 {
     GString *out = g_string_new("{ latency = ");
     write_quantity(out, DIMENSION_DURATION, t->gap);
-    g_string_append(out, t->gap == 0 && x->options.fifo ? ", fifo = true" : "");
+    g_string_append(out,
+                    x->options.fifo && (t->gap == 0 || is_selective(x)) ? ", fifo = true" : "");
     for (guint i = 0; i < x->lost_links->len; i++) {
         const link_rule *lost = &g_array_index(x->lost_links, link_rule, i);
         g_string_append_printf(out, ", link(%u, %u, { loss = \"100%%\" })", lost->from, lost->to);
@@ -538,8 +425,8 @@ static GArray *changes_of_order(const exploration *x, const schedule *t)
 {
     GArray *changes = g_array_new(FALSE, FALSE, sizeof(change));
     bool has_times = false;
-    for (guint i = x->config.nodes; i < x->result.steps->len; i++) {
-        has_times |= !step_at(x, i)->is_call || step_at(x, i)->crashes;
+    for (guint i = 0; i < x->result.steps->len; i++) {
+        has_times |= (i >= x->config.nodes && !step_at(x, i)->is_call) || step_at(x, i)->crashes;
     }
     add_change(changes, "preempt", process_order_of(x, has_times ? t->at : NULL));
     add_change(changes, "faults", has_times ? faults_of(x, t) : NULL);
@@ -596,7 +483,7 @@ char *counterexample_text(const exploration *x, const scenario *s, uint32_t atte
 {
     schedule t = {0};
     char *text = NULL;
-    if (!goes_on(x) && schedule_make(&t, x, &attempts[attempt])) {
+    if (!goes_on(x) && schedule_make(&t, x, attempt)) {
         text = text_with_params(s);
     }
     if (text) {

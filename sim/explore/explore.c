@@ -204,11 +204,13 @@ bool explore_prepare(exploration *x, scenario *s, GError **error)
     }
     x->config = s->world;
     x->options.times.compared = scenario_compared_durations(s);
-    x->options.times.shuffles_ties = s->world.shuffle_ties;
     const char *reason = set_links(x);
     if (reason) {
         return refuse(s, error, "links", reason);
     }
+    const bool is_slow = bounds_of(&s->world.service_time).max > 0;
+    x->options.times.overtakes_own = s->world.shuffle_ties || is_slow || x->links.has_instant;
+    x->options.times.delays_own = is_slow || x->options.pauses > 0;
     x->config.clocks = (clock_config){0};
     x->config.service_time = (distribution){0};
     x->config.shuffle_ties = false;

@@ -83,7 +83,7 @@ static void try_two(successors *s, uint32_t node, bool is_first)
  * Not if each other step before they arrive leads to a state in which the node can also be if
  * another step comes first, and then one that sends such messages. For then each such run of
  * several steps at an instant is also one that begins with a complete step, and goes on with fewer
- * of them. */
+ * of them. A crash within the second step is one of its results. */
 static bool is_order_seen(successors *s, uint32_t node)
 {
     s->before = s->row.numbers[node];
@@ -106,11 +106,19 @@ static bool is_order_seen(successors *s, uint32_t node)
     return is_seen;
 }
 
-void instant_begin(successors *s, uint32_t node)
+bool instant_is_searched(successors *s)
 {
     if (s->options->processes || s->options->own_first) {
-        s->reaches_senders = true;
-    } else if ((s->options->sees_nodes || is_order_seen(s, node)) && !is_over(s)) {
+        node_steps_omit(s->nodes, OMITS_OWN_LAST);
+        return false;
+    }
+    return true;
+}
+
+void instant_begin(successors *s, uint32_t node)
+{
+    if (instant_is_searched(s) && (s->options->sees_nodes || is_order_seen(s, node)) &&
+        !is_over(s)) {
         s->is_patient = true;
         successors_step_running(s, node);
         s->is_patient = false;
@@ -162,6 +170,7 @@ static bool show_own_steps(successors *s)
 void instant_go_on(successors *s, uint32_t node)
 {
     const uint32_t others = s->row.n - node - 1;
+    node_steps_omit(s->nodes, OMITS_OWN_CYCLE);
     if (s->options->sees_nodes && show_own_steps(s)) {
         return;
     }

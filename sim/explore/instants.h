@@ -14,6 +14,8 @@
 /* The last node of the state in the row whose messages to itself wait; the number of nodes if there
  * is none. */
 uint32_t instant_node(const successors *s);
+/* Can such messages wait in this search? If not, notes that the result must say so. */
+bool instant_is_searched(successors *s);
 /* The node can send itself messages now. Takes the steps after which they wait, if that matters. */
 void instant_begin(successors *s, uint32_t node);
 /* Takes all steps from a state in which messages of this node to itself wait. */

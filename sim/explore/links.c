@@ -53,6 +53,8 @@ link_view link_view_of(const world *w, GArray *rules)
         links++;
         fifo += quality->fifo;
         view.keeps_order = view.keeps_order && has_one_latency(quality);
+        view.has_instant |= !quality->use_matrix && bounds_of(&quality->delay).max == 0 &&
+                            bounds_of(&quality->base).max == 0;
         view.left_out |= faults_of(quality);
     }
     view.is_fifo = fifo == links;

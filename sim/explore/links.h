@@ -14,6 +14,7 @@ typedef struct link_view {
     bool is_fifo;      /* all links have `fifo` */
     bool is_mixed;     /* some have it, and others do not */
     bool keeps_order;  /* without `fifo`, too: the latency of each link is always the same */
+    bool has_instant;  /* the latency of some link is always 0 */
     uint32_t left_out; /* LINK_BIT of faults that some link has, but not the search */
 } link_view;
 

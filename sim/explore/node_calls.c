@@ -41,6 +41,7 @@ static void hear_lock(node_steps *s, world *w, uint32_t op, const dasim_lock *lo
     uint32_t id = s->client.id, bit = UINT32_C(1) << lock->resource, held = s->client.held;
     node_desk *desk = &s->desks[lock->resource];
     if (op == DASIM_GRANTED && node_desk_refuses(desk)) {
+        node_steps_omit(s, OMITS_LOST_GRANT);
         ask_for(s, w, DASIM_RELEASE, lock->resource);
         return;
     }
@@ -109,6 +110,7 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
 {
     enum { EXPIRATIONS_MAX = 1000 };
     uint32_t expirations = 0;
+    const guint seen = s->facts->len + s->moments->len;
     uint32_t process = process_steps_find(s->processes, s->client.id, c->call.process);
     uint64_t before = armed_timers(s), armed;
     bool fine = true;
@@ -125,6 +127,9 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
             process_steps_refuse(s->processes, process,
                                  "makes a call after which a timer expires again and again");
             break;
+        }
+        if (s->facts->len + s->moments->len > seen && process_steps_count(s->processes) > 1) {
+            node_steps_omit(s, OMITS_OVERLAP); /* a property has seen the request */
         }
         fine = steps_expire(s->world, s->client.id, (uint32_t)__builtin_ctzll(armed),
                             node_steps_take_message, s) &&

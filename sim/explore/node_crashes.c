@@ -1,9 +1,48 @@
 /*
- * The moments of a handler at which its node can crash: before its first message, directly after
- * it, before the second message, and so on. What the handler stores and indicates between two
- * messages makes a difference; if there is nothing between them, both moments are the same.
+ * The moments of a step at which its node can crash, see node_crash. What a handler stores and
+ * indicates between two messages makes a difference; if there is nothing between them, both moments
+ * are the same.
  */
 #include "explore/node_steps_internal.h"
+
+/* ------------------------------------------------------------------------------- during a step */
+
+static void add_trigger(node_steps *s, uint8_t kind)
+{
+    g_byte_array_append(s->triggers, &kind, 1);
+}
+
+void node_steps_note_trigger(node_steps *s, const record *r)
+{
+    if (r->kind == RECORD_RECEIVE || r->kind == RECORD_TIMER || r->kind == RECORD_REQUEST ||
+        r->kind == RECORD_BOOT) {
+        add_trigger(s, r->kind);
+    }
+}
+
+const uint8_t *node_steps_triggers(const node_steps *s, const node_result *r, uint32_t *count)
+{
+    *count = 0;
+    return r->triggers ? numbers_bytes(s->trigger_lists, r->triggers, count) : NULL;
+}
+
+void node_steps_begin_event(node_steps *s)
+{
+    const uint32_t index = s->events++, moment = s->doom - 1, id = s->client.id;
+    if (s->doom == 0 || index < crash_event(moment) || !world_is_up(s->world, id)) {
+        return;
+    }
+    add_trigger(s, TRIGGERS_CRASH);
+    if (index == crash_event(moment)) {
+        world_crash_in_broadcast(s->world, id, crash_sends(moment), crash_is_immediate(moment),
+                                 STABLE_KEPT);
+    } else {
+        s->crashes_between = true;
+        steps_crash(s->world, id, node_steps_take_message, s);
+    }
+}
+
+/* --------------------------------------------------------------------------- the ways to crash */
 
 static bool have_same_outputs(const node_steps *s, const node_result *a, const node_result *b)
 {
@@ -37,8 +76,8 @@ static bool are_same(node_steps *s, uint32_t a, uint32_t b)
     for (node_result x, y; same && a != 0 && b != 0; a = x.next, b = y.next) {
         x = *node_steps_result(s, a);
         y = *node_steps_result(s, b);
-        if (node_steps_view(s, x.node)->is_up) { /* the handler sends fewer messages */
-            continue;
+        if (node_steps_view(s, x.node)->is_up || x.crashes_between) {
+            continue; /* the handler sends fewer messages */
         }
         bool is_up = node_steps_view(s, y.node)->is_up;
         uint32_t crash = is_up ? node_steps_take(s, y.node, INPUT_CRASH) : 0;
@@ -49,19 +88,81 @@ static bool are_same(node_steps *s, uint32_t a, uint32_t b)
     return same && a == b;
 }
 
-/* Does the node crash in one of these results? */
-static bool crashes(const node_steps *s, uint32_t result)
+/* Does the node crash in one of these results: between two events, or else within a handler? */
+static bool crashes(const node_steps *s, uint32_t result, bool is_between)
 {
-    bool is_up = true;
-    for (; result != 0 && is_up; result = node_steps_result(s, result)->next) {
-        is_up = node_steps_view(s, node_steps_result(s, result)->node)->is_up;
+    for (const node_result *r; result != 0; result = r->next) {
+        r = node_steps_result(s, result);
+        if (!node_steps_view(s, r->node)->is_up && r->crashes_between == is_between) {
+            return true;
+        }
     }
-    return !is_up;
+    return false;
 }
 
 static uint32_t result_at(node_steps *s, uint32_t node, uint32_t input, uint32_t moment)
 {
     return node_steps_take(s, node_steps_doomed(s, node, moment), input);
+}
+
+static void add_crash(node_steps *s, uint32_t moment, uint32_t result)
+{
+    const node_crash c = {moment, result, 0};
+    g_array_append_val(s->crashes, c);
+}
+
+/* Adds the crashes within this event of the step, and after it. Returns false if it is the last. */
+static bool add_crashes_of(node_steps *s, uint32_t node, uint32_t input, uint32_t event)
+{
+    uint32_t moment = event * EVENT_MOMENTS, now = result_at(s, node, input, moment);
+    for (; crashes(s, now, false); moment++) {
+        if (crash_event(moment + 1) != event) {
+            node_steps_omit(s, OMITS_STEP_CRASH);
+            return false;
+        }
+        uint32_t next = result_at(s, node, input, moment + 1);
+        if (!crash_is_immediate(moment) || !are_same(s, now, next)) {
+            add_crash(s, moment, now);
+        }
+        now = next;
+    }
+    if (!crashes(s, now, true)) {
+        return false;
+    }
+    add_crash(s, moment, now);
+    return true;
+}
+
+/* Does one of the crashes from `first` on leave exactly so many messages to other nodes? */
+static bool has_crash_after(const node_steps *s, uint32_t first, uint32_t count)
+{
+    for (uint32_t i = first; i < s->crashes->len; i++) {
+        const node_result *r;
+        for (uint32_t index = node_steps_crash(s, i)->result; index != 0; index = r->next) {
+            r = node_steps_result(s, index);
+            if (r->count == count && !node_steps_view(s, r->node)->is_up) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* As in a run, a crash counts the messages of one handler, and only of a node that is up. So it
+ * cannot separate those of on_boot, or of several requests to a component below. */
+static void note_inseparable(node_steps *s, uint32_t node, uint32_t input, uint32_t first)
+{
+    const bool boots = input == INPUT_BOOT || input == INPUT_RESTART;
+    uint32_t most = 0, index = node_steps_take(s, node, input);
+    for (; index != 0; index = node_steps_result(s, index)->next) {
+        most = MAX(most, node_steps_result(s, index)->count);
+    }
+    for (uint32_t count = 0; count < most; count++) {
+        if (!has_crash_after(s, first, count)) {
+            node_steps_omit(s, boots ? OMITS_BOOT_CRASH : OMITS_STEP_CRASH);
+            return;
+        }
+    }
 }
 
 uint32_t node_steps_crashes(node_steps *s, uint32_t node, uint32_t input)
@@ -70,15 +171,15 @@ uint32_t node_steps_crashes(node_steps *s, uint32_t node, uint32_t input)
     if (*known != 0) {
         return (uint32_t)*known - 1;
     }
-    uint32_t first = s->crashes->len, now = result_at(s, node, input, 0);
-    for (uint32_t moment = 0; moment < MOMENTS_MAX && crashes(s, now); moment++) {
-        uint32_t next = result_at(s, node, input, moment + 1);
-        if (!crash_is_immediate(moment) || !are_same(s, now, next)) {
-            const node_crash c = {moment, now, 0};
-            g_array_append_val(s->crashes, c);
-        }
-        now = next;
+    uint32_t first = s->crashes->len, event = 0;
+    while (s->crashes->len - first <= STEP_CRASHES_MAX && add_crashes_of(s, node, input, event)) {
+        event++;
     }
+    if (s->crashes->len - first > STEP_CRASHES_MAX) {
+        g_array_set_size(s->crashes, first + STEP_CRASHES_MAX);
+        node_steps_omit(s, OMITS_STEP_CRASH);
+    }
+    note_inseparable(s, node, input, first);
     for (uint32_t i = first; i + 1 < s->crashes->len; i++) {
         g_array_index(s->crashes, node_crash, i).next = i + 1;
     }

@@ -39,24 +39,61 @@ uint64_t node_steps_due_timers(const node_steps *s)
     return due;
 }
 
-bool node_steps_miss_orders(const node_steps *s)
+/* Message `index` is the next one. Returns the first one that a request without a delay overtakes in
+ * a run, but not in the search; G_MAXUINT: none. Such a request waits for the messages that are
+ * already sent, unless it directly follows a release or a grant. */
+static guint first_overtaken(const node_steps *s, guint index, bool has_booted)
 {
-    return s->misses_orders;
+    const client *c = &s->client;
+    const client_program *p = node_steps_program(s);
+    const client_action *a = c->rounds > 0 && !c->waits ? &p->actions[c->next] : NULL;
+    if (a == NULL || a->time.max > 0 || a->gap.max > 0) {
+        return G_MAXUINT;
+    }
+    if (has_booted) {
+        return p->start.max > 0 ? G_MAXUINT : s->own->len;
+    }
+    const bool follows_release = c->next > 0 && p->actions[c->next - 1].releases;
+    if (client_acts_apart(p) || a->acquires || follows_release) {
+        return index == 0 ? G_MAXUINT : index; /* see instants.h for the first message */
+    }
+    return s->own->len;
+}
+
+/* Notes what can happen in a run, but not in the search, before message `index` arrives. */
+static void note_omissions(node_steps *s, guint index, bool has_booted, uint64_t due_before)
+{
+    if ((index > 0 || has_booted) &&
+        (s->times.overtakes_own || (node_steps_due_timers(s) & ~due_before))) {
+        node_steps_omit(s, OMITS_OWN_BETWEEN);
+    }
+    if (index > 0 && !has_booted && s->is_selective) { /* a waiting message can be accepted now */
+        node_steps_omit(s, OMITS_OWN_BETWEEN);
+    }
+    if (s->times.delays_own) {
+        node_steps_omit(s, OMITS_OWN_DELAY);
+    }
 }
 
 bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before)
 {
     enum { OWN_MAX = 10000 };
+    guint overtaken = G_MAXUINT;
+    bool has_waited = true; /* the client, before the last event */
     bool fine = true;
     for (guint i = 0; i < s->own->len && fine; i++) {
         if (i == OWN_MAX) {
             node_steps_refuse(s, STEP_ENDLESS);
             break;
         }
-        if (i > 0 || has_booted) { /* the search lets nothing come before this message */
-            s->misses_orders |= s->times.shuffles_ties || (node_steps_due_timers(s) & ~due_before);
+        overtaken = has_waited ? first_overtaken(s, i, has_booted) : overtaken;
+        has_waited = s->client.waits;
+        if (i >= overtaken) {
+            node_steps_omit(s, OMITS_OWN_REQUEST);
         }
+        note_omissions(s, i, has_booted, due_before);
         s->has_read_clock |= steps_read_clock(s->world);
+        node_steps_begin_event(s);
         fine = node_steps_step_message(s, g_array_index(s->own, uint32_t, i), false);
     }
     g_array_set_size(s->own, 0);

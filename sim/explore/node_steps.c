@@ -17,6 +17,19 @@ const client_program *node_steps_program(const node_steps *s)
     return s->clients ? &s->clients[s->client.id] : NULL;
 }
 
+static void hear_leader(node_steps *s, const dasim_leader *named)
+{
+    const uint32_t before = s->client.leader, oldest = s->client.led.terms[LED_TERMS - 1];
+    s->has_led |= named->leader == s->client.id && named->term == 0;
+    client_hear_leader(&s->client, named);
+    if (oldest != 0 && oldest != s->client.led.terms[LED_TERMS - 1]) {
+        node_steps_omit(s, OMITS_OLD_TERMS);
+    }
+    if (s->client.leader < before) { /* each cycle of leaders has such a change */
+        node_steps_omit(s, OMITS_LEADER_CYCLE);
+    }
+}
+
 static void on_indication(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
                           const void *arg, size_t size)
 {
@@ -28,9 +41,7 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
         return;
     }
     if (component == s->election && op == DASIM_LEADER) {
-        const dasim_leader *named = arg;
-        s->has_led |= named->leader == s->client.id && named->term == 0;
-        client_hear_leader(&s->client, named);
+        hear_leader(s, arg);
     }
     if (component == s->component && size >= sizeof *lock) {
         uint32_t held = s->client.held;
@@ -55,6 +66,10 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
 static void on_record(void *self, world *w, const record *r)
 {
     node_steps *s = self;
+    node_steps_note_trigger(s, r);
+    if (s->judge == NULL) {
+        return;
+    }
     uint32_t fact = judge_fact(s->judge, w, r);
     step_moment moment = {s->facts->len - s->first_fact, judge_selects(s->judge, w, r), 0};
     if (moment.record != 0) {
@@ -158,6 +173,8 @@ node_steps *node_steps_new(world *w, uint32_t component, const client_program *c
                       .moments = g_array_new(FALSE, FALSE, sizeof(step_moment)),
                       .crashes = g_array_new(FALSE, TRUE, sizeof(node_crash)),
                       .then = numbers_new(),
+                      .triggers = g_byte_array_new(),
+                      .trigger_lists = numbers_new(),
                       .judge = judge,
                       .buffer = g_byte_array_new(),
                       .packed = g_byte_array_new(),
@@ -169,15 +186,15 @@ node_steps *node_steps_new(world *w, uint32_t component, const client_program *c
     g_array_set_size(s->crashes, 1);
     map_init(&s->known, sizeof(uint64_t));
     map_init(&s->crashes_of, sizeof(uint64_t));
+    map_init(&s->timeless, sizeof(uint64_t));
+    map_init(&s->old_times, sizeof(uint64_t));
     map_init(&s->accepted, sizeof(uint64_t));
     map_init(&s->later, sizeof(uint64_t));
     map_init(&s->later_messages, sizeof(uint64_t));
     for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
         s->is_selective |= world_config_of(w)->stack[i].algorithm->accepts != NULL;
     }
-    world_drive(w, &(driver){.self = s,
-                             .on_indication = on_indication,
-                             .on_record = judge ? on_record : NULL});
+    world_drive(w, &(driver){.self = s, .on_indication = on_indication, .on_record = on_record});
     world_check_calls(w, operation_check);
     world_set_chooser(w, choices_draw, &s->choices);
     steps_begin(w, times->tick > 0);
@@ -234,6 +251,8 @@ void node_steps_free(node_steps *s)
         g_array_free(s->moments, TRUE);
         g_array_free(s->crashes, TRUE);
         numbers_free(s->then);
+        g_byte_array_free(s->triggers, TRUE);
+        numbers_free(s->trigger_lists);
         g_byte_array_free(s->buffer, TRUE);
         g_byte_array_free(s->packed, TRUE);
         g_free(s->desks);
@@ -241,6 +260,8 @@ void node_steps_free(node_steps *s)
         g_free(s->unpacked[1]);
         map_clear(&s->known);
         map_clear(&s->crashes_of);
+        map_clear(&s->timeless);
+        map_clear(&s->old_times);
         map_clear(&s->accepted);
         map_clear(&s->later);
         map_clear(&s->later_messages);
@@ -325,9 +346,10 @@ static bool is_doom(uint32_t input)
 
 bool node_steps_run(node_steps *s, uint32_t input)
 {
-    uint32_t doom = s->client.doom, id = s->client.id;
+    const uint32_t id = s->client.id;
     const bool waits = s->client.lets_wait, boots = input == INPUT_BOOT || input == INPUT_RESTART;
-    s->has_read_clock = s->has_led = false;
+    s->has_read_clock = s->has_led = s->crashes_between = false;
+    g_byte_array_set_size(s->triggers, 0);
     if (input == INPUT_LET_WAIT) {
         s->client.lets_wait = 1;
         return true;
@@ -336,11 +358,9 @@ bool node_steps_run(node_steps *s, uint32_t input)
         s->client.doom = input - INPUT_DOOM + 1;
         return true;
     }
-    if (doom > 0) {
-        s->client.doom = 0;
-        world_crash_in_broadcast(s->world, id, crash_sends(doom - 1), crash_is_immediate(doom - 1),
-                                 STABLE_KEPT);
-    }
+    s->doom = s->client.doom;
+    s->client.doom = s->events = 0;
+    node_steps_begin_event(s);
     s->hands = (token_hands){s->mark_fields.followed & FOLLOW_TOKENS
                                  ? marks_of(&s->mark_fields, s->world, id).tokens
                                  : 0,
@@ -349,8 +369,9 @@ bool node_steps_run(node_steps *s, uint32_t input)
     const uint64_t expires = input_is_timer(input) ? UINT64_C(1) << (input - INPUT_TIMER) : 0;
     const uint64_t due = node_steps_due_timers(s) & ~expires;
     node_steps_load_own(s);
-    bool fine = run_handler(s, input) && (waits || node_steps_handle_own(s, boots, due));
-    if (doom > 0 && !world_is_up(s->world, id)) {
+    bool fine =
+        run_handler(s, input) && (waits || node_steps_handle_own(s, input == INPUT_BOOT, due));
+    if (s->doom > 0 && !world_is_up(s->world, id)) {
         stop_clients(s);
     }
     if (waits) {
@@ -404,14 +425,18 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
             return 0;
         }
         r.has_own = s->has_own;
+        r.crashes_between = s->crashes_between;
+        if (s->triggers->len > 0) {
+            r.triggers = numbers_of(s->trigger_lists, s->triggers->data, s->triggers->len);
+        }
         r.has_led = s->has_led && s->client.leader != s->client.id + 1;
         r.count = s->outputs->len - r.first;
         r.facts = s->facts->len - r.first_fact;
         r.moments = s->moments->len - r.first_moment;
         r.answers = s->answers->len - r.first_answer;
         r.node = node_steps_save(s);
-        if (!node_steps_check_times(s, node, input, &r, has_read) ||
-            !node_steps_check_numbers(s, node, input, &r)) {
+        if (has_handler && (!node_steps_check_times(s, node, input, &r, has_read) ||
+                            !node_steps_check_numbers(s, node, input, &r))) {
             return 0;
         }
         g_array_append_val(s->results, r);
@@ -483,6 +508,16 @@ uint32_t node_steps_timer(node_steps *s, uint32_t node, uint32_t timer)
     return left < 0 ? UINT32_MAX : left == 0 ? 0 : (uint32_t)(left / s->times.tick);
 }
 
+void node_steps_omit(node_steps *s, omission kind)
+{
+    s->omissions |= kind;
+}
+
+uint32_t node_steps_omissions(const node_steps *s)
+{
+    return s->omissions;
+}
+
 bool node_steps_have_extra_grants(const node_steps *s)
 {
     return s->has_extra_grants;
@@ -502,8 +537,9 @@ uint64_t node_steps_memory(const node_steps *s)
            s->results->len * sizeof(node_result) + s->outputs->len * sizeof(node_output) +
            s->answers->len * sizeof(node_answer) + s->facts->len * sizeof(uint32_t) +
            s->moments->len * sizeof(step_moment) + s->crashes->len * sizeof(node_crash) +
-           numbers_memory(s->then) + numbers_memory(s->waiting) + map_bytes(&s->known) +
-           map_bytes(&s->crashes_of) + map_bytes(&s->accepted) + map_bytes(&s->later) +
+           numbers_memory(s->then) + numbers_memory(s->trigger_lists) + numbers_memory(s->waiting) +
+           map_bytes(&s->known) + map_bytes(&s->crashes_of) + map_bytes(&s->timeless) +
+           map_bytes(&s->old_times) + map_bytes(&s->accepted) + map_bytes(&s->later) +
            map_bytes(&s->later_messages);
 }
 

@@ -15,6 +15,7 @@
 #include "explore/led_terms.h"
 #include "explore/client_program.h"
 #include "explore/marks.h"
+#include "explore/omissions.h"
 #include "kernel/steps.h"
 
 #include <glib.h>
@@ -23,7 +24,8 @@
 typedef struct step_times {
     int64_t tick;       /* ns; 0: any time can pass between two steps */
     bool is_free;       /* if tick is 0: timers can expire at any moment, else there must be none */
-    bool shuffles_ties; /* in a run, events of the same instant have any order */
+    bool overtakes_own; /* in a run, events can come between two messages of a node to itself */
+    bool delays_own;    /* in a run, time can pass before such a message arrives */
     int64_t memory;     /* ns: times that were stored longer ago are all the same */
     interval pause;     /* how long a node pauses, in ticks */
     struct compared_durations *compared; /* by handlers in Lua, see units.h */
@@ -70,10 +72,10 @@ typedef enum node_input {
     INPUT_ELECT,               /* the client calls an election */
     INPUT_LET_WAIT,            /* see node_steps_patient() */
     INPUT_OWN,                 /* the first of its waiting messages to itself arrives */
-    INPUT_DOOM = 0x7F000010,   /* + moment of the next handler at which the node crashes */
-    INPUT_ACTION = 0x7F000100, /* + index in the program of the client */
-    INPUT_TIMER = 0x7F008000,  /* + number of the timer */
-    INPUT_TIME = 0x7F010000,   /* + number of ticks; only for steps of all nodes */
+    INPUT_DOOM = 0x7F000010,   /* + moment of the next step at which the node crashes */
+    INPUT_ACTION = 0x7F010000, /* + index in the program of the client */
+    INPUT_TIMER = 0x7F018000,  /* + number of the timer */
+    INPUT_TIME = 0x7F020000,   /* + number of ticks; only for steps of all nodes */
     INPUT_CALL = 0x7F100000    /* + number of a call of a process, see process_steps.h */
 } node_input;
 
@@ -102,21 +104,29 @@ typedef struct node_result {
     uint32_t first_answer, answers; /* to processes of the node */
     bool has_own;                   /* it has sent itself messages */
     bool has_led;                   /* without a term, and has already named another leader */
+    bool crashes_between;           /* two events, and not within a handler */
+    uint32_t triggers;              /* see node_steps_triggers() */
     uint32_t next;                  /* index of the next possible result; 0: this is the last */
 } node_result;
 
-/* The node crashes within a handler: before its first message (moment 0), directly after it, before
- * the second one, and so on. */
+/* The events of a step are its input, and then the messages of the node to itself. Each event has
+ * EVENT_MOMENTS moments for a crash: before the first message of a handler, directly after it,
+ * before the second one, and so on. If the event ends earlier, the node crashes before the next. */
 typedef struct node_crash {
     uint32_t moment;
     uint32_t result; /* index of the first one; in some of them, the node can still be up */
     uint32_t next;   /* index of the next crash; 0: this is the last */
 } node_crash;
-enum { MOMENTS_MAX = 200 };
+enum { EVENT_MOMENTS = 200, STEP_CRASHES_MAX = 250 };
+
+static inline uint32_t crash_event(uint32_t moment)
+{
+    return moment / EVENT_MOMENTS;
+}
 
 static inline uint32_t crash_sends(uint32_t moment)
 {
-    return (moment + 1) / 2;
+    return (moment % EVENT_MOMENTS + 1) / 2;
 }
 
 static inline bool crash_is_immediate(uint32_t moment)
@@ -160,8 +170,9 @@ void node_steps_bound(node_steps *s, const field_bound *bounds, uint32_t count);
  * result, and the search must end. */
 void node_steps_limit(node_steps *s, bool (*must_stop)(void *context), void *context);
 
-/* Can an event of a run come before a message of a node to itself, where a search allows none? */
-bool node_steps_miss_orders(const node_steps *s);
+/* What the steps until now leave out: OMITS_... */
+uint32_t node_steps_omissions(const node_steps *s);
+void node_steps_omit(node_steps *s, omission kind);
 
 /* Do messages not say who has sent them? */
 void node_steps_hide_senders(node_steps *s, bool are_hidden);
@@ -190,7 +201,7 @@ void node_steps_load(node_steps *s, uint32_t node);
 /* What the node, or the message, is some ticks later if nothing happens. */
 uint32_t node_steps_pass(node_steps *s, uint32_t node, uint32_t ticks);
 uint32_t node_steps_pass_message(node_steps *s, uint32_t message, uint32_t ticks);
-/* The node that will crash at this moment of its next handler. If the handler ends before, the node
+/* The node that will crash at this moment of its next step. If the step ends before, the node
  * is still up after it. */
 uint32_t node_steps_doomed(node_steps *s, uint32_t node, uint32_t moment);
 /* The node that will let the messages to itself wait that its next handler sends: in a run, they
@@ -200,10 +211,14 @@ uint32_t node_steps_patient(node_steps *s, uint32_t node);
 void node_steps_show(node_steps *s);
 /* How often has the node sent this message since then? It cannot arrive at the same instant. */
 uint32_t node_steps_just_sent(node_steps *s, uint32_t node, uint32_t to, uint32_t message);
-/* The index of the first way to crash within the handler; 0: there is none. Only the ways that
- * differ from each other, and from a crash after the handler. */
+/* The index of the first way to crash within the step; 0: there is none. The others have the next
+ * indices. */
 uint32_t node_steps_crashes(node_steps *s, uint32_t node, uint32_t input);
 const node_crash *node_steps_crash(const node_steps *s, uint32_t index);
+/* The kinds of the records with which handlers of the step begin, a byte each: when() of a scenario
+ * can count them. TRIGGERS_CRASH follows the one that must cause the crash. */
+const uint8_t *node_steps_triggers(const node_steps *s, const node_result *r, uint32_t *count);
+enum { TRIGGERS_CRASH = UINT8_MAX };
 /* The index of the first possible result. 0: none, see node_steps_problem(); STEP_MUST_WAIT: the
  * node does not accept this message yet. */
 uint32_t node_steps_take(node_steps *s, uint32_t node, uint32_t input);

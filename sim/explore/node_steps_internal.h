@@ -50,16 +50,23 @@ struct node_steps {
     node_waiter *waiters;     /* of that node; in the block of `desks`, at its end */
     size_t desks_size;        /* bytes of this block */
     uint32_t desk_count;
-    uint64_t tried_numbers;    /* how often handlers have run with other large random numbers */
-    uint64_t aged_steps;       /* that were tried with other ages of their times */
-    uint64_t scattered_steps;  /* the same with irregular distances of their times */
-    bool has_read_clock;       /* a handler of the step, before the last one */
-    bool has_extra_grants;     /* in any step so far */
-    bool misses_orders;        /* the same, see node_steps_miss_orders() */
+    uint64_t tried_numbers;   /* how often handlers have run with other large random numbers */
+    uint64_t aged_steps;      /* that were tried with other ages of their times */
+    uint64_t scattered_steps; /* the same with irregular distances of their times */
+    bool has_read_clock;      /* a handler of the step, before the last one */
+    bool has_extra_grants;    /* in any step so far */
+    uint32_t omissions;       /* the same: OMITS_... */
+    uint32_t doom;            /* of the present step, see `client` */
+    uint32_t events;          /* of the present step that have begun */
+    bool crashes_between;     /* see node_result */
+    GByteArray *triggers;     /* of the present step, see node_steps_triggers() */
+    numbers *trigger_lists;
     bool has_led;              /* the step has made its node a leader without a term */
     map known;                 /* node and input -> index of the first result */
     GArray *crashes;           /* node_crash; the first is unused */
     map crashes_of;            /* node and input -> 1 + index of the first one */
+    map timeless;              /* node -> what it is if all its declared times are the same */
+    map old_times;             /* node -> 1 + the count of its times whose age is not known */
     map accepted;              /* node and message -> 1: no, 2: yes */
     map later, later_messages; /* node or message, and ticks -> what it is then */
     GByteArray *buffer, *packed;
@@ -106,6 +113,10 @@ bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before);
 bool node_steps_handle_first_own(node_steps *s); /* the others still wait */
 /* They wait. `first`: of the outputs of this step. */
 void node_steps_save_own(node_steps *s, guint first);
+
+/* node_crashes.c: before each event of a step. Lets a doomed node crash now, or within the event. */
+void node_steps_begin_event(node_steps *s);
+void node_steps_note_trigger(node_steps *s, const record *r);
 
 /* node_calls.c: a process makes a call; a component answers one. */
 bool node_steps_make_call(node_steps *s, uint32_t number);

@@ -146,6 +146,32 @@ static bool has_tied_requests(const exploration *x)
     return has;
 }
 
+/* They limit what "all runs" means, so they do not matter after a violation. */
+static void append_omissions(const exploration *x, GString *text)
+{
+    static const struct {
+        omission kind;
+        const char *words;
+    } restrictions[] = {
+        {OMITS_OWN_LAST, "a node handles its messages to itself at once"},
+        {OMITS_OWN_DELAY, "no pause or `service_time` delays a message of a node to itself"},
+        {OMITS_BOOT_CRASH, "no node crashes within on_boot"},
+        {OMITS_STEP_CRASH, "some crashes between two messages of one step are left out"},
+        {OMITS_OLD_TERMS, "only the last 8 terms of each leader are compared"},
+        {OMITS_LOST_GRANT, "a grant to a killed process does not count"},
+        {OMITS_OFF_TICK, "clocks are read only at whole ticks"},
+        {OMITS_OVERLAP, "system calls do not overlap"},
+        {OMITS_LEADER_CYCLE, "leaders that change without end are not found"},
+        {OMITS_OWN_CYCLE, "events do not overtake the messages of a node to itself for ever"},
+    };
+    _Static_assert(LED_TERMS == 8, "the words contain this number");
+    for (size_t i = 0; i < G_N_ELEMENTS(restrictions) && !x->result.steps; i++) {
+        if (x->result.omissions & restrictions[i].kind) {
+            g_string_append_printf(text, "; %s", restrictions[i].words);
+        }
+    }
+}
+
 void explore_append_bounds(const exploration *x, GString *text)
 {
     const char *separator = ", with at most ";
@@ -193,9 +219,7 @@ void explore_append_bounds(const exploration *x, GString *text)
     if (has_tied_requests(x)) {
         g_string_append(text, "; requests of a node at the same time keep their order");
     }
-    if (x->result.reaches_senders) {
-        g_string_append(text, "; a node handles its messages to itself at once");
-    }
+    append_omissions(x, text);
     if (x->result.is_partial) {
         g_string_append(text, "; random numbers with more than 256 values are always 0");
     } else if (x->result.is_sampled) {

@@ -23,6 +23,7 @@ typedef struct search {
     uint32_t n;
     uint32_t first[SEARCH_NODES_MAX]; /* the nodes before they start */
     uint64_t depth;
+    uint32_t started;   /* nodes, in the states of this depth */
     uint32_t begun;     /* states that are not counted, because some nodes have not started */
     uint32_t starts;    /* states in which all nodes have just started */
     GArray *cases;      /* uint32_t: the first state in which each case was seen; 0: none */
@@ -186,7 +187,7 @@ static bool must_stop(void *context)
 }
 
 /* States are counted between blocks. So a block ends early if its states have very many steps. */
-static void explore_block(search *x, step_block *b, bool starts)
+static void explore_block(search *x, step_block *b)
 {
     enum { STEPS_MAX = 64 * BLOCK_STATES };
     uint32_t repeated = 0;
@@ -198,8 +199,8 @@ static void explore_block(search *x, step_block *b, bool starts)
         x->steps.position = i;
         b->repeated[i] = 0;
         b->waiting[i] = state_waiting(x->options, x->steps.nodes, x->steps.row.numbers, x->n);
-        if (starts) {
-            successors_start_node(&x->steps, state);
+        if (x->started < x->n) {
+            successors_start_node(&x->steps, state, x->started);
         } else {
             uint16_t waiting = b->waiting[i];
             bool lasts = instant_node(&x->steps) == x->n;
@@ -221,7 +222,7 @@ static void explore_block(search *x, step_block *b, bool starts)
 }
 
 /* Explores the states of a depth. */
-static void explore_depth(search *x, uint32_t count, bool starts)
+static void explore_depth(search *x, uint32_t count)
 {
     const search_options *o = x->options;
     search_end end = SEARCH_COMPLETE;
@@ -233,7 +234,7 @@ static void explore_depth(search *x, uint32_t count, bool starts)
         x->stopped = outside_end(x);
         end = b->end != SEARCH_COMPLETE ? b->end : x->stopped;
         step_block_begin(b, i, end == SEARCH_COMPLETE ? MIN(count - i, BLOCK_STATES) : 0);
-        explore_block(x, b, starts);
+        explore_block(x, b);
         i += b->count;
         end = end != SEARCH_COMPLETE ? end : b->end;
         b->memory = node_steps_memory(x->steps.nodes) + channels_memory(x->steps.channels) +
@@ -276,7 +277,8 @@ static void explore_all(search *x)
             x->found.states_max = x->begun + (uint32_t)MIN(most, UINT32_MAX - 2 - x->begun);
             x->found.steps = 0;
         }
-        explore_depth(x, count, depth < x->n);
+        x->started = (uint32_t)MIN(depth, x->n);
+        explore_depth(x, count);
         x->depth = depth >= x->n ? depth - x->n + 1 : 0;
     }
 }
@@ -324,8 +326,8 @@ static uint32_t steps_to(const search *x, uint32_t state)
     const GArray *origins = x->found.origins;
     uint32_t steps = 0;
     for (; state > 1; state = g_array_index(origins, origin, state).state) {
-        uint32_t input = g_array_index(origins, origin, state).input;
-        steps += input != INPUT_BOOT && !input_is_time(input);
+        const origin *o = &g_array_index(origins, origin, state);
+        steps += (o->input != INPUT_BOOT || o->fate >= FATE_CRASH) && !input_is_time(o->input);
     }
     return steps;
 }
@@ -388,6 +390,21 @@ static void count(const search *x, search_result *result)
     result->seen = x->depth > 1 ? x->depth - 2 : 0;
 }
 
+/* Those omissions of the steps that matter in this search. */
+static uint32_t omissions_of(const search *x)
+{
+    const search_options *o = x->options;
+    const uint32_t of_own = OMITS_OWN_BETWEEN | OMITS_OWN_REQUEST | OMITS_OWN_DELAY;
+    uint32_t all = node_steps_omissions(x->steps.nodes), needless = 0;
+    if ((all & of_own) && (o->own_first || o->processes)) {
+        all = (all & ~of_own) | OMITS_OWN_LAST; /* it includes them */
+    }
+    needless |= x->judges_endless && x->found.may_repeat ? 0 : OMITS_LEADER_CYCLE | OMITS_OWN_CYCLE;
+    needless |= o->elects & AGREEMENT_ON_LEADER ? 0 : OMITS_LEADER_CYCLE;
+    needless |= o->elects & ONE_LEADER_PER_TERM ? 0 : OMITS_OLD_TERMS;
+    return all & ~needless;
+}
+
 static void finish(search *x, const GArray *cycle, search_result *result)
 {
     node_steps *nodes = x->steps.nodes;
@@ -411,12 +428,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
         *seen = *seen ? 1 + steps_to(x, *seen) : 0;
     }
     result->cases = x->cases;
-    result->reaches_senders = x->steps.reaches_senders;
-    if (x->options->own_first || x->options->processes) { /* the result names this restriction */
-        result->reaches_senders |= node_steps_miss_orders(nodes);
-    } else {
-        result->misses_orders = node_steps_miss_orders(nodes);
-    }
+    result->omissions = omissions_of(x);
     result->is_sampled = node_steps_are_sampled(nodes);
     result->is_partial = node_steps_are_partial(nodes);
 }

@@ -102,6 +102,16 @@ typedef struct search_message {
     bool is_copy; /* of an earlier one that was duplicated, which has the same `nth` */
 } search_message;
 
+/* Where within a step its node crashes. */
+typedef struct search_crash {
+    uint32_t own;      /* so many messages to itself have arrived */
+    bool is_between;   /* it crashes before the next one; otherwise within a handler, */
+    uint32_t sends;    /* after so many messages, */
+    bool is_immediate; /* directly after the last of them */
+    record_kind after; /* the last complete event of the node has a record of this kind, */
+    uint32_t nth;      /* which is its first, second, ... one */
+} search_crash;
+
 /* One step of a run. The first ones start the nodes. That time passes is no step. */
 typedef struct search_step {
     uint32_t node;
@@ -109,18 +119,18 @@ typedef struct search_step {
     uint32_t at;    /* ticks since the start */
     uint32_t armed; /* if a timer expires: the index of the step in which it was armed, or in which
                      * its node resumed because it should have expired before */
+    uint32_t stops; /* if it stops a timer that is due: 1 + the index of the step that armed it */
     bool is_message;
     bool is_duplicated; /* the message has not arrived, but now there is another copy of it */
     bool is_random;     /* what happens depends on random numbers */
     bool is_ignored;    /* the message arrives at a node that has crashed */
-    bool crashes;       /* the node crashes while it sends, */
-    uint32_t sends;     /* after so many messages, */
-    bool is_immediate;  /* directly after the last of them */
-    bool is_first;      /* the next step happens at the same instant, on the same node, and before
+    bool crashes;       /* the node crashes within the step */
+    search_crash crash;
+    bool is_first;    /* the next step happens at the same instant, on the same node, and before
                          * its messages to itself arrive */
-    bool is_granted;    /* the client of the node receives a resource */
-    bool is_answered;   /* it receives the answer to a request */
-    uint32_t action;    /* index in its program: what it does, or which answer it receives */
+    bool is_granted;  /* the client of the node receives a resource */
+    bool is_answered; /* it receives the answer to a request */
+    uint32_t action;  /* index in its program: what it does, or which answer it receives */
     /* Of a process; see process_steps.h. */
     bool is_call;     /* it makes a call, or ends */
     uint32_t process; /* its index, ... */
@@ -138,10 +148,9 @@ typedef struct search_result {
     char text[160];
     bool may_repeat; /* some runs may never end: SEARCH_COMPLETE does not say who waits in them */
     bool is_bounded; /* states beyond a bound were left out */
-    bool reaches_senders;  /* a node has sent itself messages: they arrived before anything else */
-    bool is_sampled;       /* only a few values of some random numbers were tried */
-    bool is_partial;       /* so were values of random numbers: see node_steps_are_partial() */
-    bool has_extra_grants; /* see node_steps_have_extra_grants() */
+    bool is_sampled; /* only a few values of some random numbers were tried */
+    bool is_partial; /* so were values of random numbers: see node_steps_are_partial() */
+    bool has_extra_grants;        /* see node_steps_have_extra_grants() */
     uint64_t states, transitions; /* since all nodes have started */
     uint64_t starts;              /* those of the states in which they have just started */
     uint64_t depth;               /* states in the shortest run to the last state, with both ends */
@@ -155,7 +164,7 @@ typedef struct search_result {
     GArray *messages; /* search_message, in the order of sending */
     GByteArray *bodies;
     char *reason;       /* why a property of the scenario is false in this run; NULL: not known */
-    bool misses_orders; /* see node_steps_miss_orders() */
+    uint32_t omissions; /* OMITS_... */
 } search_result;
 
 /* `component`: the lock. The world must be new, and still belongs to the caller. `result` is to be

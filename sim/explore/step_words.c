@@ -80,6 +80,26 @@ static void append_call(const exploration *x, const search_step *step, bool has_
     }
 }
 
+static void append_crash(uint32_t node, const search_crash *crash, GString *text)
+{
+    g_string_append_printf(text, ", and node %" PRIu32 " ", node);
+    if (crash->own > 0) {
+        g_string_append_printf(text, "receives %" PRIu32 " message%s from itself and ", crash->own,
+                               plural_s(crash->own));
+    }
+    g_string_append(text, "crashes ");
+    if (crash->is_between) {
+        g_string_append(text, crash->own > 0 ? "before the next one"
+                                             : "before its message to itself arrives");
+    } else if (crash->sends == 0) {
+        g_string_append_printf(text, "before it sends anything%s", crash->own > 0 ? " more" : "");
+    } else {
+        g_string_append_printf(text, "%s it has sent %" PRIu32 " %smessage%s",
+                               crash->is_immediate ? "immediately after" : "after", crash->sends,
+                               crash->own > 0 ? "more " : "", plural_s(crash->sends));
+    }
+}
+
 static void append_step(const exploration *x, const search_step *step, bool has_lines,
                         GString *text)
 {
@@ -92,6 +112,8 @@ static void append_step(const exploration *x, const search_step *step, bool has_
         append_action(x, action_of(x, step), step->node, text);
     } else if (step->input == INPUT_CRASH) {
         g_string_append_printf(text, "node %" PRIu32 " crashes", step->node);
+    } else if (step->input == INPUT_BOOT) {
+        g_string_append_printf(text, "node %" PRIu32 " starts", step->node);
     } else if (step->input == INPUT_RESTART) {
         g_string_append_printf(text, "node %" PRIu32 " starts again", step->node);
     } else if (step->input == INPUT_PAUSE || step->input == INPUT_RESUME) {
@@ -106,14 +128,7 @@ static void append_step(const exploration *x, const search_step *step, bool has_
         g_string_append_printf(text, "a timer of node %" PRIu32 " expires", step->node);
     }
     if (step->crashes) {
-        g_string_append_printf(text, ", and node %" PRIu32 " crashes ", step->node);
-        if (step->sends == 0) {
-            g_string_append(text, "before it sends anything");
-        } else {
-            g_string_append_printf(text, "%s it has sent %" PRIu32 " message%s",
-                                   step->is_immediate ? "immediately after" : "after", step->sends,
-                                   plural_s(step->sends));
-        }
+        append_crash(step->node, &step->crash, text);
     }
     if (step->is_first) {
         g_string_append(text, "; what it sends itself arrives later");
@@ -168,7 +183,8 @@ void explore_append_steps(const exploration *x, const char *indent, bool has_lin
         if (i == x->result.repeats) {
             append_endless(x, indent, text);
         }
-        if ((step->input != INPUT_BOOT || step->is_message) && !is_minor(x, step)) {
+        if ((step->input != INPUT_BOOT || step->is_message || step->crashes) &&
+            !is_minor(x, step)) {
             g_string_append_printf(text, "%s%3u  ", indent, ++number);
             if (x->options.times.tick > 0) {
                 g_string_append_printf(text, "%-9s",

@@ -16,6 +16,8 @@ typedef struct story {
     process_steps *processes;             /* NULL: there are none */
     uint32_t numbers_of_processes[SEARCH_PROCESSES_MAX];
     int64_t slept[SEARCH_PROCESSES_MAX]; /* ns, before the next call of each process */
+    uint32_t triggers[SEARCH_NODES_MAX][RECORD_KINDS]; /* counts, see node_steps_triggers() */
+    record_kind last_trigger[SEARCH_NODES_MAX];
 } story;
 
 static search_message *message_at(const story *s, guint i)
@@ -111,14 +113,18 @@ static void pass_time(story *s, uint32_t ticks)
     }
 }
 
-/* Notes which timers the next step of the story arms. `before`, `after`: what the node is. */
-static void note_timers(story *s, const origin *o, uint32_t before, uint32_t after)
+/* Notes which timers the next step of the story arms and stops. `before`, `after`: what the node is. */
+static void note_timers(story *s, const origin *o, uint32_t before, uint32_t after,
+                        search_step *step)
 {
     for (uint32_t i = 0; i < node_steps_timers(s->steps); i++) {
         uint32_t left = node_steps_timer(s->steps, after, i);
         bool was_late = o->input == INPUT_RESUME && (s->late[o->node] >> i & 1);
-        if (o->input == INPUT_TIMER + i || left != node_steps_timer(s->steps, before, i) ||
-            was_late) {
+        uint32_t left_before = node_steps_timer(s->steps, before, i);
+        if (o->input != INPUT_TIMER + i && left_before == 0 && left != 0) {
+            step->stops = 1 + s->armed[o->node][i];
+        }
+        if (o->input == INPUT_TIMER + i || left != left_before || was_late) {
             s->armed[o->node][i] = s->result->steps->len;
             s->late[o->node] &= ~(UINT64_C(1) << i);
         }
@@ -156,6 +162,22 @@ static void tell_answers(story *s, const node_result *r, search_step *step)
     }
 }
 
+static void count_triggers(story *s, uint32_t node, const node_result *r, search_crash *crash)
+{
+    uint32_t count;
+    const uint8_t *kinds = node_steps_triggers(s->steps, r, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        if (kinds[i] == TRIGGERS_CRASH) {
+            crash->is_between = r->crashes_between;
+            crash->after = s->last_trigger[node];
+            crash->nth = s->triggers[node][crash->after];
+        } else {
+            s->last_trigger[node] = (record_kind)kinds[i];
+            s->triggers[node][kinds[i]]++;
+        }
+    }
+}
+
 static void tell_step(story *s, const origin *o)
 {
     if (input_is_time(o->input)) {
@@ -185,9 +207,11 @@ static void tell_step(story *s, const origin *o)
     }
     if (o->fate >= FATE_CRASH) {
         step.crashes = true;
-        uint32_t moment = o->fate - (uint32_t)FATE_CRASH;
-        step.sends = crash_sends(moment);
-        step.is_immediate = crash_is_immediate(moment);
+        uint32_t first = node_steps_crashes(s->steps, s->nodes[o->node], o->input);
+        uint32_t moment = node_steps_crash(s->steps, first + o->fate - FATE_CRASH)->moment;
+        step.crash = (search_crash){.own = crash_event(moment),
+                                    .sends = crash_sends(moment),
+                                    .is_immediate = crash_is_immediate(moment)};
         s->nodes[o->node] = node_steps_doomed(s->steps, s->nodes[o->node], moment);
     }
     if (o->fate == FATE_FIRST) {
@@ -205,8 +229,9 @@ static void tell_step(story *s, const origin *o)
             add_message(s, o->node, node_steps_output(s->steps, r.first + i));
         }
         tell_answers(s, &r, &step);
+        count_triggers(s, o->node, &r, &step.crash);
         if (index != 0) {
-            note_timers(s, o, s->nodes[o->node], r.node);
+            note_timers(s, o, s->nodes[o->node], r.node, &step);
             s->nodes[o->node] = r.node;
         }
         const node_view *after = node_steps_view(s->steps, s->nodes[o->node]);

@@ -10,7 +10,7 @@ typedef enum fate {
     FATE_LOST,
     FATE_DUPLICATE,
     FATE_FIRST, /* it arrives, or there is none; what the node then sends itself must wait */
-    FATE_CRASH /* + moment: it arrives, or there is none, and the node crashes within its handler */
+    FATE_CRASH  /* + position in node_steps_crashes(): the node crashes within the step */
 } fate;
 
 /* The step that first led to a state. */

@@ -185,13 +185,20 @@ static void use(successors *s, uint32_t fault)
     row_set(&s->row, row_faults(&s->row), left_after(s, fault));
 }
 
+static bool can_crash_in(successors *s, uint32_t input)
+{
+    const uint32_t node = s->row.numbers[s->node];
+    return can_crash(s, s->node) && !is_over(s) &&
+           (input >= INPUT_BOOT || node_steps_accepts(s->nodes, node, input));
+}
+
 /* The node crashes while it handles the input. */
 static void crash_within(successors *s, uint32_t input, uint32_t place, uint32_t rest)
 {
     uint32_t next = node_steps_crashes(s->nodes, s->row.numbers[s->node], input);
-    while (next != 0 && !is_over(s)) {
+    _Static_assert(FATE_CRASH + STEP_CRASHES_MAX <= UINT8_MAX, "an origin has a byte for a fate");
+    for (fate f = FATE_CRASH; next != 0 && !is_over(s); f++) {
         const node_crash crash = *node_steps_crash(s->nodes, next);
-        const fate f = (fate)(FATE_CRASH + crash.moment);
         uint32_t index = crash.result;
         for (uint32_t choice = 0; index != 0; choice++) {
             const node_result *r = node_steps_result(s->nodes, index);
@@ -199,7 +206,7 @@ static void crash_within(successors *s, uint32_t input, uint32_t place, uint32_t
             if (node_steps_view(s->nodes, r->node)->is_up) {
                 continue;
             }
-            if (violates_during(s, r)) {
+            if (s->tried == 0 && violates_during(s, r)) {
                 end_within(s, SEARCH_JUDGED, input, f, choice);
                 return;
             }
@@ -244,6 +251,9 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
     bool has_own = false, waits = node_steps_view(s->nodes, s->row.numbers[s->node])->has_own;
     if (s->is_patient) {
         take_patiently(s, input, place, rest);
+        if (s->tried == 2 && can_crash_in(s, input)) {
+            crash_within(s, input, place, rest);
+        }
         return;
     }
     uint32_t index = node_steps_take(s->nodes, s->row.numbers[s->node], input);
@@ -276,7 +286,7 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
         finish_step(s, input, FATE_ARRIVES, choice);
     }
     s->has_own |= has_own;
-    if (sends && input != INPUT_BOOT && can_crash(s, s->node) && !waits && s->tried == 0) {
+    if ((sends || waits) && s->tried == 0 && can_crash_in(s, input)) {
         crash_within(s, input, place, rest);
     }
 }
@@ -435,6 +445,16 @@ void successors_step_own(successors *s, uint32_t node)
     take_patiently(s, INPUT_OWN, 0, 0);
 }
 
+/* Nothing can reach the node before it starts, so the order of its own messages always matters. */
+static void restart(successors *s)
+{
+    const uint32_t place = row_faults(&s->row), rest = left_after(s, RESTARTS);
+    take_input(s, INPUT_RESTART, place, rest);
+    if (s->has_own && !is_over(s) && instant_is_searched(s)) {
+        take_patiently(s, INPUT_RESTART, place, rest);
+    }
+}
+
 static void step_node(successors *s, uint32_t node)
 {
     const node_view v = *node_steps_view(s->nodes, s->row.numbers[node]);
@@ -449,7 +469,7 @@ static void step_node(successors *s, uint32_t node)
         instant_begin(s, node);
     }
     if (can_restart(s, &v) && !is_over(s)) {
-        take_input(s, INPUT_RESTART, row_faults(&s->row), left_after(s, RESTARTS));
+        restart(s);
     }
     if (v.is_up && can_crash(s, node) && !is_over(s)) {
         take_input(s, INPUT_CRASH, row_faults(&s->row), left_after(s, CRASHES));
@@ -535,12 +555,8 @@ uint32_t successors_faults(const search_options *o)
            o->pauses << PAUSES | o->restarts << RESTARTS;
 }
 
-void successors_start_node(successors *s, uint32_t state)
+void successors_start_node(successors *s, uint32_t state, uint32_t node)
 {
-    uint32_t node = 0;
-    while (node_steps_view(s->nodes, s->row.numbers[node])->is_up) {
-        node++;
-    }
     s->state = state;
     s->node = s->from = node;
     take_input(s, INPUT_BOOT, 0, 0);

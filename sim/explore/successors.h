@@ -21,7 +21,6 @@ typedef struct successors {
     step_block *block;    /* gets the steps */
     recent_steps *recent; /* NULL: it gets all of them */
     uint32_t position;    /* of this state among those of the block */
-    bool reaches_senders; /* see search_result */
     /* Messages of a node to itself. */
     bool has_own;       /* a step of this node has sent some */
     bool is_patient;    /* they wait after the next step */
@@ -42,7 +41,7 @@ typedef struct successors {
 /* Takes all steps from the state in the row. `state`: its index. */
 void successors_find(successors *s, uint32_t state);
 /* The nodes start one after the other, in the order of their IDs, before anything else happens. */
-void successors_start_node(successors *s, uint32_t state);
+void successors_start_node(successors *s, uint32_t state, uint32_t node);
 
 /* What a running node does by itself, and which messages arrive at it. */
 void successors_step_running(successors *s, uint32_t node);

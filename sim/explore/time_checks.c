@@ -35,8 +35,8 @@ static int64_t age_at(uint32_t index)
 }
 
 /* Runs the handler once more, with the same random numbers and other times: `before` changes the
- * times that it sees, and `after` changes them back. Is the result the same? `node`: what the node
- * then is. */
+ * times that it sees, and `after` changes them back. Is the result the same? `then`: gets what the node
+ * then is; NULL: it only stays in the world. */
 static bool acts_the_same(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                           int64_t clock, const time_shift *before, const time_shift *after,
                           uint32_t *then)
@@ -64,7 +64,9 @@ static bool acts_the_same(node_steps *s, uint32_t node, uint32_t input, const no
     g_array_set_size(s->facts, first_fact);
     g_array_set_size(s->moments, moments);
     g_array_set_size(s->answers, answers);
-    *then = node_steps_save(s);
+    if (then) {
+        *then = node_steps_save(s);
+    }
     s->before = (time_shift){0};
     s->after = usual;
     return same;
@@ -81,15 +83,29 @@ static int64_t times_until(node_steps *s, uint32_t node, int64_t latest)
 /* The number of stored times whose age the search does not know. */
 static int64_t old_times(node_steps *s, uint32_t node)
 {
-    return times_until(s, node, s->times.tick > 0 ? STEPS_NOW - s->times.memory : INT64_MAX);
+    uint64_t *known = map_at(&s->old_times, node);
+    if (*known == 0) {
+        const int64_t latest = s->times.tick > 0 ? STEPS_NOW - s->times.memory : INT64_MAX;
+        *known = 1 + (uint64_t)times_until(s, node, latest);
+    }
+    return (int64_t)*known - 1;
 }
 
-/* What the node would be if all its declared times were the same. */
-static uint32_t without_times(node_steps *s, uint32_t node)
+/* What the present node would be if all its declared times were the same. */
+static uint32_t save_without_times(node_steps *s)
 {
-    node_steps_load(s, node);
     steps_shift_node(s->world, s->client.id, (time_shift){.oldest = INT64_MAX, .floor = STEPS_NOW});
     return node_steps_save(s);
+}
+
+static uint32_t without_times(node_steps *s, uint32_t node)
+{
+    uint64_t *known = map_at(&s->timeless, node);
+    if (*known == 0) {
+        node_steps_load(s, node);
+        *known = save_without_times(s);
+    }
+    return (uint32_t)*known;
 }
 
 /* Would the handler do the same with this clock, and with other stored times? Only declared times
@@ -98,9 +114,9 @@ static bool ignores_times(node_steps *s, uint32_t node, uint32_t input, const no
                           int64_t clock, time_shift stored)
 {
     static const time_shift none = {0};
-    uint32_t then;
-    return acts_the_same(s, node, input, r, clock, &stored, &none, &then) &&
-           (then == r->node || without_times(s, then) == without_times(s, r->node));
+    const uint32_t expected = without_times(s, r->node);
+    return acts_the_same(s, node, input, r, clock, &stored, &none, NULL) &&
+           save_without_times(s) == expected;
 }
 
 /* Would the handler do the same if its clock were later by `by`? */
@@ -297,6 +313,9 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
         return false;
     }
     if (s->times.tick > 0) {
+        if (has_read_clock) {
+            node_steps_omit(s, OMITS_OFF_TICK);
+        }
         return has_declared_times(s, node, input, r, has_read_clock) &&
                has_short_ticks(s, uneven) && has_long_memory(s, node, input, r, has_read_clock);
     }

@@ -317,7 +317,8 @@ Test (explore, lets_only_the_named_nodes_crash) {
         search_end end;
     } cases[] = {{"crash 1", "with at most 1 crash; crashed nodes stay down", SEARCH_STARVES},
                  {"crash 2 of 1 2",
-                  "with at most 2 crashes among nodes 1, 2; crashed nodes stay down",
+                  "with at most 2 crashes among nodes 1, 2; crashed nodes stay down; clocks are "
+                  "read only at whole ticks",
                   SEARCH_COMPLETE}};
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         scenario *s =

@@ -10,6 +10,8 @@
 
 enum { N_MAX = 3, PROCESSES_MAX = 3, CHANNEL_MAX = 12, NEVER = UINT32_MAX };
 
+enum { AFTER_EVENT = 8 }; /* a moment for a crash that no handler reaches */
+
 /* From `first` to `last`, in ticks since the start. Without times always 0 and NEVER. */
 typedef struct window {
     uint32_t first, last;
@@ -67,12 +69,14 @@ typedef struct plain {
     plain_state *now;            /* changed by the step */
     uint32_t node;               /* that makes the step */
     GPtrArray *tried; /* plain_state: gets the states of steps that are only tried; else NULL */
-    bool is_shown;  /* only while messages of the node to itself wait, its client holds the lock */
-    bool lets_wait; /* this step does not end with the messages of the node to itself */
-    uint32_t doom;  /* 1 + the moment of this step at which the node crashes; 0: it does not */
-    bool is_quiet;  /* nothing can happen in this state any more, except faults */
-    GPtrArray *steps; /* form: where the steps from this state lead to; NULL: beyond a bound */
-    bool is_dull;     /* nothing can happen in this tick, except faults */
+    bool is_shown;   /* only while messages of the node to itself wait, its client holds the lock */
+    bool lets_wait;  /* this step does not end with the messages of the node to itself */
+    uint32_t doom;   /* 1 + the moment of this step at which the node crashes; 0: it does not */
+    uint32_t events; /* of this step that have begun */
+    bool is_quiet;   /* nothing can happen in this state any more, except faults */
+    GPtrArray *steps;     /* form: where the steps from this state lead to; NULL: beyond a bound */
+    bool is_dull;         /* nothing can happen in this tick, except faults */
+    uint32_t most_events; /* of any step so far */
     plain_result result;
 } plain;
 
@@ -223,16 +227,31 @@ static void load(plain *p, uint32_t node, const plain_state *from)
     steps_set_clock(p->world, STEPS_NOW + p->tick * p->options->times.tick);
 }
 
+/* A doomed node crashes within this event of its step, or before it. */
+static void begin_event(plain *p)
+{
+    const uint32_t index = p->events++, moment = p->doom - 1;
+    if (p->doom == 0) {
+        return;
+    }
+    if (index == crash_event(moment)) {
+        world_crash_in_broadcast(p->world, p->node, crash_sends(moment), crash_is_immediate(moment),
+                                 STABLE_KEPT);
+    } else if (index > crash_event(moment) && moment % EVENT_MOMENTS == AFTER_EVENT) {
+        steps_crash(p->world, p->node, take, p);
+    } else if (index > crash_event(moment)) {
+        world_crash_in_broadcast(p->world, p->node, EVENT_MOMENTS, false, STABLE_KEPT); /* never */
+    }
+}
+
 /* Begins a step: a copy of `from`, whose node the world now contains. */
 static void begin(plain *p, const plain_state *from, uint32_t node)
 {
     memcpy(p->now, from, p->size);
     p->node = node;
     load(p, node, from);
-    if (p->doom > 0) {
-        world_crash_in_broadcast(p->world, node, crash_sends(p->doom - 1),
-                                 crash_is_immediate(p->doom - 1), STABLE_KEPT);
-    }
+    p->events = 0;
+    begin_event(p);
 }
 
 /* --------------------------------------------------------------------------- times since a tick */
@@ -360,6 +379,8 @@ static void receive_own(plain *p)
         const plain_message m = p->now->own.messages[0];
         const sent_message sent = received(p, p->node, &m);
         remove_message(&p->now->own, 0);
+        begin_event(p);
+        p->most_events = MAX(p->most_events, p->events);
         steps_receive(p->world, p->node, p->node, &sent, take, p);
     }
 }
@@ -598,6 +619,28 @@ static void step_again(plain *p, const plain_state *from, uint32_t node, bool le
     p->is_dull = was_dull;
 }
 
+static bool can_crash(const plain *p, const plain_state *from, uint32_t node)
+{
+    uint64_t nodes = p->options->crash_nodes ? p->options->crash_nodes : UINT64_MAX;
+    return from->nodes[node].is_up && from->crashes > 0 && (nodes >> node & 1);
+}
+
+/* Steps within which the node crashes. */
+static void step_doomed(plain *p, const plain_state *from, uint32_t node)
+{
+    if (!can_crash(p, from, node) || from->nodes[node].is_paused) {
+        return;
+    }
+    for (uint32_t index = 0; index < MAX(p->most_events, 1); index++) {
+        /* Only a property can see what a handler does directly after a message. */
+        for (uint32_t moment = 0; moment <= AFTER_EVENT; moment += p->properties ? 1 : 2) {
+            p->doom = 1 + index * EVENT_MOMENTS + moment;
+            step_again(p, from, node, false);
+        }
+    }
+    p->doom = 0;
+}
+
 /* The states (GBytes, set) after two steps of the node, of which the first or the second one sends
  * it messages, which have not arrived. */
 static GHashTable *after_two(plain *p, const plain_state *from, uint32_t node, bool is_first)
@@ -613,7 +656,8 @@ static GHashTable *after_two(plain *p, const plain_state *from, uint32_t node, b
         const plain_state *s = one->pdata[i];
         bool holds = s->nodes[node].is_holding > from->nodes[node].is_holding;
         p->is_shown = is_first ? p->is_shown || holds : p->is_shown && !holds;
-        step_again(p, one->pdata[i], node, true);
+        step_again(p, s, node, true);
+        step_doomed(p, s, node);
     }
     p->tried = NULL;
     for (guint i = 0; i < two->len; i++) {
@@ -652,22 +696,17 @@ static void step_node(plain *p, const plain_state *from, uint32_t node)
     }
     if (!n->is_up && from->restarts > 0) {
         step_restart(p, from, node);
+        p->lets_wait = true;
+        step_restart(p, from, node);
+        p->lets_wait = false;
     }
     if (!n->is_paused && p->process_count == 0 && is_order_seen(p, from, node)) {
         step_again(p, from, node, true);
     }
-    uint64_t can_crash = p->options->crash_nodes ? p->options->crash_nodes : UINT64_MAX;
-    if (n->is_up && from->crashes > 0 && (can_crash >> node & 1)) {
-        bool was_quiet = p->is_quiet, was_dull = p->is_dull;
+    if (can_crash(p, from, node)) {
         step_crash(p, from, node);
-        /* Only a property can see what a handler does directly after a message. */
-        for (p->doom = 1; p->doom <= 7 && !n->is_paused; p->doom += p->properties ? 1 : 2) {
-            step_running_node(p, from, node);
-        }
-        p->doom = 0;
-        p->is_quiet = was_quiet;
-        p->is_dull = was_dull;
     }
+    step_doomed(p, from, node);
 }
 
 /* Must something happen in this tick? */
@@ -738,6 +777,7 @@ static void explore_state(plain *p, GBytes *state, uint32_t ticks)
         if (from->owner != 0) {
             step_again(p, from, from->owner - 1, false);
             step_again(p, from, from->owner - 1, true);
+            step_doomed(p, from, from->owner - 1);
             p->is_quiet = false;
         }
         judge(p, from);

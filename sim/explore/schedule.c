@@ -1,0 +1,177 @@
+/*
+ * Messages are fast, and wait for their turn by a delay. If times do not matter, one step happens
+ * in each millisecond. Otherwise each step happens at its time, and those at the same time follow
+ * each other closely. A timer expires as long after its tick as it was armed after one.
+ *
+ * A process that sleeps before a call does so in its turn, so this step is later by that time.
+ *
+ * If several steps of a node happen at the same instant, before its messages to itself arrive, the
+ * node pauses until the last one: then it handles all of them at once, in their order. But if
+ * the first one is a restart, they all get its time.
+ */
+#include "explore/schedule.h"
+
+#include "base/rng.h"
+
+static const int64_t ms = 1000000;
+
+enum { RANDOM_GAPS = 100 }; /* a tick has at least 1,000 */
+
+/* The attempts differ in what they keep of the run. `ascends`: a message is at least as late as the
+ * timers that have expired on its node before, so the time since then is not shorter than in the
+ * search. */
+typedef struct attempt_kind {
+    bool ascends;
+    bool is_loose; /* at the same tick, nodes can do things in another order than in the search */
+    bool stops_timers; /* a step that stops a timer at its tick comes before it would expire */
+    bool is_exact;     /* no time passes between the steps of a tick */
+    uint32_t seed; /* not 0: steps are late by random times, so durations are longer or shorter */
+} attempt_kind;
+
+static const attempt_kind attempts[COUNTEREXAMPLE_EXACT + 1] = {
+    {0},
+    {.ascends = true},
+    {.is_loose = true},
+    {.ascends = true, .is_loose = true},
+    [COUNTEREXAMPLE_EXACT] = {.is_exact = true},
+};
+
+static bool delay_until(int64_t *late, int64_t value)
+{
+    bool is_later = value > *late;
+    *late = is_later ? value : *late;
+    return is_later;
+}
+
+static bool is_pause(const search_step *s)
+{
+    return !s->is_message && (s->input == INPUT_PAUSE || s->input == INPUT_RESUME);
+}
+
+/* The restart with which the instant of step i begins; 0: it begins with another step. */
+static guint restart_of(const exploration *x, guint i)
+{
+    while (i > 0 && step_at(x, i - 1)->is_first) {
+        i--;
+    }
+    return !step_at(x, i)->is_message && step_at(x, i)->input == INPUT_RESTART ? i : 0;
+}
+
+/* If step i comes between a step of its node and a timer of 0 that this step arms, it needs the same
+ * time. Returns that step, or else i. */
+static guint tied_to(const exploration *x, guint i)
+{
+    const search_step *s = step_at(x, i);
+    for (guint k = i + 1; k < x->result.repeats && step_at(x, k)->at == s->at; k++) {
+        const search_step *later = step_at(x, k), *arms = step_at(x, later->armed);
+        if (later->node == s->node && step_is_timer(later) && later->armed < i &&
+            arms->at == s->at) {
+            return later->armed;
+        }
+    }
+    return i;
+}
+
+/* The step whose time decides when step i happens: a timer expires as long after its tick as it was
+ * armed, also one that was armed by another timer. Late timers expire when their node resumes. 0:
+ * the start of the nodes, which cannot be late. */
+static guint source_of(const exploration *x, guint i)
+{
+    while (i >= x->config.nodes) {
+        const guint earlier = step_is_timer(step_at(x, i)) ? step_at(x, i)->armed
+                              : restart_of(x, i) > 0       ? restart_of(x, i)
+                                                           : tied_to(x, i);
+        if (earlier == i) {
+            return i;
+        }
+        i = earlier;
+    }
+    return 0;
+}
+
+/* Must step i come after step k of the same tick? A module fails because of what its node has done
+ * and received before. Other violations can depend on the order of all steps, but not on when nodes
+ * pause. */
+static bool must_follow(const exploration *x, guint i, guint k, bool is_loose)
+{
+    const search_step *s = step_at(x, i), *before = step_at(x, k);
+    bool is_alone = is_loose || x->result.end == SEARCH_FAILED || is_pause(s) || is_pause(before);
+    return s->at == before->at &&
+           (!is_alone || s->node == before->node ||
+            (s->is_message &&
+             g_array_index(x->result.messages, search_message, s->input).sent == k));
+}
+
+/* How long after its tick each step happens; less than 0: before it. Returns false if no times give
+ * this order. */
+static bool order_ticks(const exploration *x, int64_t gap, const attempt_kind *a, int64_t *late)
+{
+    guint count = x->result.repeats; /* what repeats for ever happens by itself */
+    guint *source = g_new(guint, count + 1);
+    bool changes = true;
+    for (guint i = 0; i < count; i++) {
+        source[i] = source_of(x, i);
+        if (a->seed > 0 && step_at(x, i)->at > 0) {
+            late[i] = gap * (int64_t)rng_below(rng_draw(rng_key_of(a->seed, 0, 0), i), RANDOM_GAPS);
+        }
+    }
+    for (guint round = 0; changes && round <= count; round++) {
+        changes = false;
+        for (guint i = x->config.nodes; i < count; i++) {
+            const search_step *s = step_at(x, i);
+            if (a->stops_timers && s->stops > 0 && source[s->stops - 1] != source[i]) {
+                changes |= delay_until(&late[source[s->stops - 1]], late[source[i]] + gap);
+            }
+            for (guint k = 0; k < i; k++) {
+                int64_t *later = &late[source[i]], before = late[source[k]];
+                changes |= source[i] != source[k] && must_follow(x, i, k, a->is_loose) &&
+                           delay_until(later, before + gap);
+                changes |= a->ascends && s->is_message && s->node == step_at(x, k)->node &&
+                           step_is_timer(step_at(x, k)) && delay_until(later, before);
+            }
+        }
+    }
+    const int64_t start = late[0];
+    for (guint i = count; i-- > 0;) {
+        late[i] = late[source[i]] - start;
+    }
+    g_free(source);
+    return !changes;
+}
+
+bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
+{
+    const attempt_kind drawn = {.is_loose = attempt % 2 == 0,
+                                .stops_timers = attempt % 4 < 2,
+                                .seed = attempt};
+    const attempt_kind *a = attempt < G_N_ELEMENTS(attempts) ? &attempts[attempt] : &drawn;
+    guint count = x->result.steps->len, nodes = x->config.nodes;
+    int64_t tick = x->options.times.tick;
+    for (s->gap = ms / 10; tick > 0 && s->gap * 1000 > tick; s->gap /= 10) {
+    }
+    s->gap = a->is_exact ? 0 : MAX(s->gap, 1);
+    s->at = g_new0(int64_t, count + 1);
+    bool is_possible = tick == 0 ? attempt == 0 : order_ticks(x, s->gap, a, s->at);
+    for (guint i = nodes; i < count; i++) {
+        int64_t after = (1 + (step_at(x, i)->slept + ms - 1) / ms) * ms;
+        after = restart_of(x, i) > 0 && restart_of(x, i) < i ? 0 : after;
+        s->at[i] = tick == 0 ? s->at[i - 1] + after : s->at[i] + step_at(x, i)->at * tick;
+    }
+    s->at[count] = s->at[count - 1] + MAX(tick, ms);
+    return is_possible;
+}
+
+bool schedule_waits(const exploration *x, guint i)
+{
+    return (step_at(x, i)->is_first || (i > 0 && step_at(x, i - 1)->is_first)) &&
+           restart_of(x, i) == 0;
+}
+
+int64_t schedule_handled_at(const exploration *x, const schedule *t, guint i)
+{
+    bool waits = schedule_waits(x, i);
+    while (i + 1 < x->result.steps->len && step_at(x, i)->is_first) {
+        i++;
+    }
+    return t->at[i] + (waits ? t->gap / 2 : 0);
+}

@@ -1,0 +1,30 @@
+/* When the steps of the run that a search has found happen in the scenario that repeats it. */
+#ifndef DASIM_EXPLORE_SCHEDULE_H
+#define DASIM_EXPLORE_SCHEDULE_H
+
+#include "explore/counterexample.h"
+
+typedef struct schedule {
+    int64_t *at; /* ns, by index of the step; the last element is the end */
+    int64_t gap; /* ns between steps at the same tick, and the latency of the links */
+} schedule;
+
+static inline const search_step *step_at(const exploration *x, guint i)
+{
+    return &g_array_index(x->result.steps, search_step, i);
+}
+
+static inline bool step_is_timer(const search_step *s)
+{
+    return !s->is_message && input_is_timer(s->input);
+}
+
+/* Returns false if the order of the run is not possible in this attempt. The nodes start together
+ * at time 0. In both cases, `at` is for g_free(). */
+bool schedule_make(schedule *s, const exploration *x, uint32_t attempt);
+/* Does the node pause, so that step i happens at the same instant as another one? */
+bool schedule_waits(const exploration *x, guint i);
+/* When the node handles step i. */
+int64_t schedule_handled_at(const exploration *x, const schedule *t, guint i);
+
+#endif

@@ -1,0 +1,9 @@
+-- The node of a killed process returns its grant in the same step, so a search does not see it.
+-- explore | 0 | a grant to a killed process does not count
+return scenario {
+  nodes = 2, run = mutex.coordinator {}, expect = { every_request_granted = "any" },
+  processes = {
+    process(1, { name = "victim" }, function(p) p:lock(0) p:unlock(0) end),
+    process(1, function(p) p:kill("victim") end),
+  },
+}
