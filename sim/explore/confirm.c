@@ -257,9 +257,8 @@ static const char *gap_of(const exploration *x)
                ? "the scenario itself draws random numbers, and only those of one "
                  "seed were tried"
            : r->omissions & OMITS_OWN_REQUEST
-               ? "a request at time 0, or directly after an answer, overtakes a message of its "
-                 "node to itself, and this order was not searched; delay the request, or use "
-                 "--own-first"
+               ? "a request at time 0 overtakes a message of its node to itself, and this order "
+                 "was not searched; delay the request, or use --own-first"
            : r->omissions & OMITS_OWN_BETWEEN
                ? "with `shuffle_ties`, `service_time`, `accepts`, or a timer or latency of 0, "
                  "events can overtake the messages of a node to itself, and not all these orders "

@@ -89,7 +89,7 @@ bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before)
         overtaken = has_waited ? first_overtaken(s, i, has_booted) : overtaken;
         has_waited = s->client.waits;
         if (i >= overtaken) {
-            node_steps_omit(s, OMITS_OWN_REQUEST);
+            node_steps_omit(s, has_booted ? OMITS_OWN_REQUEST : OMITS_OWN_CLIENT);
         }
         note_omissions(s, i, has_booted, due_before);
         s->has_read_clock |= steps_read_clock(s->world);

@@ -9,19 +9,20 @@ typedef enum omission {
     /* Events before a message of a node to itself: */
     OMITS_OWN_LAST = 1 << 0,    /* all of them, with `own_first` or processes */
     OMITS_OWN_BETWEEN = 1 << 1, /* those after an earlier such message, or after the first boot */
-    OMITS_OWN_REQUEST = 1 << 2, /* the same for a request that has no delay */
-    OMITS_OWN_DELAY = 1 << 3,   /* those of other nodes, while this one pauses or is busy */
+    OMITS_OWN_REQUEST = 1 << 2, /* a request at time 0 */
+    OMITS_OWN_CLIENT = 1 << 3,  /* a request directly after an answer */
+    OMITS_OWN_DELAY = 1 << 4,   /* those of other nodes, while this one pauses or is busy */
 
-    OMITS_BOOT_CRASH = 1 << 4, /* a crash before a message of on_boot */
-    OMITS_STEP_CRASH = 1 << 5, /* a crash between two messages of another step */
-    OMITS_OLD_TERMS = 1 << 6,  /* a second leader of a term that is no longer in `led_terms` */
-    OMITS_LOST_GRANT = 1 << 7, /* a killed process holds a resource for an instant */
-    OMITS_OFF_TICK = 1 << 8,   /* a handler reads its clock between two ticks */
-    OMITS_OVERLAP = 1 << 9,    /* a property sees system calls that overlap */
+    OMITS_BOOT_CRASH = 1 << 5, /* a crash before a message of on_boot */
+    OMITS_STEP_CRASH = 1 << 6, /* a crash between two messages of another step */
+    OMITS_OLD_TERMS = 1 << 7,  /* a second leader of a term that is no longer in `led_terms` */
+    OMITS_LOST_GRANT = 1 << 8, /* a killed process holds a resource for an instant */
+    OMITS_OFF_TICK = 1 << 9,   /* a handler reads its clock between two ticks */
+    OMITS_OVERLAP = 1 << 10,   /* a property sees system calls that overlap */
 
     /* Only in runs that never end: */
-    OMITS_LEADER_CYCLE = 1 << 10, /* a node leaves its leader again and again */
-    OMITS_OWN_CYCLE = 1 << 11,    /* events come before its messages to itself again and again */
+    OMITS_LEADER_CYCLE = 1 << 11, /* a node leaves its leader again and again */
+    OMITS_OWN_CYCLE = 1 << 12,    /* events come before its messages to itself again and again */
 } omission;
 
 #endif

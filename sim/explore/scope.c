@@ -154,6 +154,7 @@ static void append_omissions(const exploration *x, GString *text)
         const char *words;
     } restrictions[] = {
         {OMITS_OWN_LAST, "a node handles its messages to itself at once"},
+        {OMITS_OWN_CLIENT, "no client acts between two messages of its node to itself"},
         {OMITS_OWN_DELAY, "no pause or `service_time` delays a message of a node to itself"},
         {OMITS_BOOT_CRASH, "no node crashes within on_boot"},
         {OMITS_STEP_CRASH, "some crashes between two messages of one step are left out"},

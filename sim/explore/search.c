@@ -394,7 +394,8 @@ static void count(const search *x, search_result *result)
 static uint32_t omissions_of(const search *x)
 {
     const search_options *o = x->options;
-    const uint32_t of_own = OMITS_OWN_BETWEEN | OMITS_OWN_REQUEST | OMITS_OWN_DELAY;
+    const uint32_t of_own =
+        OMITS_OWN_BETWEEN | OMITS_OWN_REQUEST | OMITS_OWN_CLIENT | OMITS_OWN_DELAY;
     uint32_t all = node_steps_omissions(x->steps.nodes), needless = 0;
     if ((all & of_own) && (o->own_first || o->processes)) {
         all = (all & ~of_own) | OMITS_OWN_LAST; /* it includes them */

@@ -1,5 +1,5 @@
 -- A client that holds for no time releases between two messages of its node to itself.
--- explore | 3 | directly after an answer, overtakes a message of its node to itself
+-- explore | 0 | no client acts between two messages of its node to itself
 -- explore --set hold=1ms | 0 | in any order of messages and events$
 local tidy = algorithm {
   name = "tidy", provides = "mutex", messages = { BEGIN = "begin", WORK = "work", FINISH = "finish" },

@@ -14,5 +14,5 @@ end
 
 return scenario {
   nodes = 1, run = channel.shared_memory {},
-  processes = { process(0, writer("0us")), process(0, writer("20us")) },
+  processes = { process(0, writer("0us")), process(0, writer("1us")) },
 }
