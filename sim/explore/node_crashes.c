@@ -180,6 +180,9 @@ uint32_t node_steps_crashes(node_steps *s, uint32_t node, uint32_t input)
         node_steps_omit(s, OMITS_STEP_CRASH);
     }
     note_inseparable(s, node, input, first);
+    if (s->problem != STEP_FINE) {
+        return CRASHES_UNKNOWN;
+    }
     for (uint32_t i = first; i + 1 < s->crashes->len; i++) {
         g_array_index(s->crashes, node_crash, i).next = i + 1;
     }

@@ -39,8 +39,8 @@ uint64_t node_steps_due_timers(const node_steps *s)
     return due;
 }
 
-/* Message `index` is the next one. Returns the first one that a request without a delay overtakes in
- * a run, but not in the search; G_MAXUINT: none. Such a request waits for the messages that are
+/* Message `index` is the next one. Returns the first one that a request without a delay overtakes
+ * in a run, but not in the search; G_MAXUINT: none. Such a request waits for the messages that are
  * already sent, unless it directly follows a release or a grant. */
 static guint first_overtaken(const node_steps *s, guint index, bool has_booted)
 {

@@ -150,7 +150,7 @@ static inline uint32_t input_action(uint32_t input)
     return input >= INPUT_ACTION && input < INPUT_TIMER ? input - INPUT_ACTION : UINT32_MAX;
 }
 
-enum { STEP_MUST_WAIT = INT32_MAX };
+enum { STEP_MUST_WAIT = INT32_MAX, CRASHES_UNKNOWN = INT32_MAX };
 
 struct property_judge;
 struct process_steps;
@@ -212,7 +212,7 @@ void node_steps_show(node_steps *s);
 /* How often has the node sent this message since then? It cannot arrive at the same instant. */
 uint32_t node_steps_just_sent(node_steps *s, uint32_t node, uint32_t to, uint32_t message);
 /* The index of the first way to crash within the step; 0: there is none. The others have the next
- * indices. */
+ * indices. CRASHES_UNKNOWN: see node_steps_problem(). */
 uint32_t node_steps_crashes(node_steps *s, uint32_t node, uint32_t input);
 const node_crash *node_steps_crash(const node_steps *s, uint32_t index);
 /* The kinds of the records with which handlers of the step begin, a byte each: when() of a scenario

@@ -114,7 +114,7 @@ bool node_steps_handle_first_own(node_steps *s); /* the others still wait */
 /* They wait. `first`: of the outputs of this step. */
 void node_steps_save_own(node_steps *s, guint first);
 
-/* node_crashes.c: before each event of a step. Lets a doomed node crash now, or within the event. */
+/* node_crashes.c: before each event of a step. A doomed node crashes now, or within the event. */
 void node_steps_begin_event(node_steps *s);
 void node_steps_note_trigger(node_steps *s, const record *r);
 

@@ -57,8 +57,8 @@ static guint restart_of(const exploration *x, guint i)
     return !step_at(x, i)->is_message && step_at(x, i)->input == INPUT_RESTART ? i : 0;
 }
 
-/* If step i comes between a step of its node and a timer of 0 that this step arms, it needs the same
- * time. Returns that step, or else i. */
+/* If step i comes between a step of its node and a timer of 0 that this step arms, it needs the
+ * same time. Returns that step, or else i. */
 static guint tied_to(const exploration *x, guint i)
 {
     const search_step *s = step_at(x, i);

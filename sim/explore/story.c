@@ -113,7 +113,7 @@ static void pass_time(story *s, uint32_t ticks)
     }
 }
 
-/* Notes which timers the next step of the story arms and stops. `before`, `after`: what the node is. */
+/* Notes which timers the step arms and stops. `before`, `after`: what the node is. */
 static void note_timers(story *s, const origin *o, uint32_t before, uint32_t after,
                         search_step *step)
 {

@@ -196,6 +196,10 @@ static bool can_crash_in(successors *s, uint32_t input)
 static void crash_within(successors *s, uint32_t input, uint32_t place, uint32_t rest)
 {
     uint32_t next = node_steps_crashes(s->nodes, s->row.numbers[s->node], input);
+    if (next == CRASHES_UNKNOWN) {
+        end_within(s, SEARCH_PROBLEM, input, FATE_ARRIVES, 0);
+        return;
+    }
     _Static_assert(FATE_CRASH + STEP_CRASHES_MAX <= UINT8_MAX, "an origin has a byte for a fate");
     for (fate f = FATE_CRASH; next != 0 && !is_over(s); f++) {
         const node_crash crash = *node_steps_crash(s->nodes, next);

@@ -35,8 +35,8 @@ static int64_t age_at(uint32_t index)
 }
 
 /* Runs the handler once more, with the same random numbers and other times: `before` changes the
- * times that it sees, and `after` changes them back. Is the result the same? `then`: gets what the node
- * then is; NULL: it only stays in the world. */
+ * times that it sees, and `after` changes them back. Is the result the same? `then`: gets what the
+ * node then is; NULL: it only stays in the world. */
 static bool acts_the_same(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                           int64_t clock, const time_shift *before, const time_shift *after,
                           uint32_t *then)

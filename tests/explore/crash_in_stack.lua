@@ -4,7 +4,8 @@
 local nodes = param("nodes", 4)
 
 local post = algorithm {
-  name = "post", provides = "post", requests = { POST = { address = 0 } }, messages = { NEWS = "news" },
+  name = "post", provides = "post", requests = { POST = { address = 0 } },
+  messages = { NEWS = "news" },
   on_request = { POST = function(me, m) me:send(m.address, "NEWS") end },
   on_message = { NEWS = function() end },
 }

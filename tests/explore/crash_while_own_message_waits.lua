@@ -1,5 +1,5 @@
--- Two messages arrive at the same instant. Their order does not matter, unless the node crashes within
--- the second handler, while the message of the first one waits.
+-- Two messages arrive at the same instant. Their order does not matter, unless the node crashes
+-- within the second handler, while the message of the first one waits.
 -- explore --faults "restart 1" | 1 | assertions +violated
 local worker = algorithm {
   name = "worker", provides = "work", requests = { ASK = {} },

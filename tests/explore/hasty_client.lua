@@ -2,7 +2,8 @@
 -- explore | 0 | no client acts between two messages of its node to itself
 -- explore --set hold=1ms | 0 | in any order of messages and events$
 local tidy = algorithm {
-  name = "tidy", provides = "mutex", messages = { BEGIN = "begin", WORK = "work", FINISH = "finish" },
+  name = "tidy", provides = "mutex",
+  messages = { BEGIN = "begin", WORK = "work", FINISH = "finish" },
   state = { is_busy = false },
   on_request = {
     ACQUIRE = function(me) me:send(0, "BEGIN") end,

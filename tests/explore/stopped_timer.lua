@@ -1,4 +1,4 @@
--- A crash stops a timer that is due at the same tick. It must also do so in the scenario that shows it.
+-- A crash stops a timer that is due at the same tick, also in the scenario that shows it.
 -- explore --faults "restart 1" | 1 | assertions +violated
 local waiter = algorithm {
   name = "waiter", provides = "work", requests = { ASK = {} }, messages = { HELLO = "hello" },
