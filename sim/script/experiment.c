@@ -67,8 +67,9 @@ static int64_t usual_settle(const scenario *out)
     return MAX(MAX(60 * SECOND, patience), MIN(out->duration, longest) * 10);
 }
 
-uint64_t seed_in_text(const source *text)
+uint64_t seed_in_text(const source *file)
 {
+    const source *text = &(source){file->text, file->size}; /* without a budget */
     size_t inside = source_table(text, 1, "scenario"), begin, end;
     size_t at = inside == SOURCE_NOWHERE ? inside : source_key(text, inside, "seed");
     guint64 seed = SEED_USUAL;

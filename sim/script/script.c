@@ -148,7 +148,8 @@ static bool read_file(script *s, GError **error)
         }
     }
     digest_add(s->inputs, text, size);
-    s->text = (source){text, size};
+    s->text = (source){text, size, &s->text_budget};
+    s->text_budget = SOURCE_BUDGET;
     g_ptr_array_add(s->pool, text);
     const char *slash = strrchr(s->out->file, '/');
     source_file this = {slash ? slash + 1 : s->out->file, text, size};
@@ -201,6 +202,7 @@ static bool run_file(script *s, GError **error)
         lua_pushvalue(s->L, -1);
         ran = sandbox_call(s->box, 0, 1, SANDBOX_LOAD_INSTRUCTIONS, &cause);
     }
+    s->text_budget = SOURCE_BUDGET; /* for the checks that follow */
     if (ran) {
         lua_pushcfunction(s->L, find_mistakes);
         lua_pushvalue(s->L, -3);

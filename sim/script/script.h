@@ -197,6 +197,7 @@ struct script {
     digest *inputs;        /* of all files; used until the file has run */
     char *folder;          /* of the scenario's file */
     source text;
+    size_t text_budget; /* `text` points to it */
     GPtrArray *pool;
     size_t kept_bytes; /* of the texts of script_keep() */
     size_t pool_bytes;
@@ -339,7 +340,7 @@ void process_forget_indications(process_handle *h);
 
 /* The key `seed` of scenario{}, before the file runs: math.random needs it. 1 if there is no such
  * key, or if its value is no plain integer. */
-uint64_t seed_in_text(const source *text);
+uint64_t seed_in_text(const source *file);
 
 /* ---------------------------------------------------------------- parts of scenario{}, in order */
 

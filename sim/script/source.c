@@ -12,6 +12,18 @@ typedef struct token {
     bool is_name, is_string, is_number; /* otherwise, the token is one character */
 } token;
 
+static void spend(const source *s, size_t bytes)
+{
+    if (s->budget) {
+        *s->budget -= MIN(*s->budget, bytes);
+    }
+}
+
+static bool is_spent(const source *s)
+{
+    return s->budget && *s->budget == 0;
+}
+
 static bool is_name_start(char c)
 {
     return g_ascii_isalpha(c) || c == '_';
@@ -61,7 +73,9 @@ static size_t skip_blank(const source *s, size_t at)
 /* Reads the next token from `at` on. Returns false at the end of the source. */
 static bool next(const source *s, size_t at, token *t)
 {
+    size_t from = at;
     at = skip_blank(s, at);
+    spend(s, at - from);
     *t = (token){.at = at, .size = 1};
     if (at >= s->size) {
         return false;
@@ -92,6 +106,7 @@ static bool next(const source *s, size_t at, token *t)
         end++;
     }
     t->size = end - at;
+    spend(s, t->size);
     return true;
 }
 
@@ -116,14 +131,15 @@ static size_t start_of_line(const source *s, int line)
     for (int l = 1; l < line && at < s->size; at++) {
         l += s->text[at] == '\n';
     }
+    spend(s, at / 8); /* lines are much faster to count than tokens */
     return at;
 }
 
 static bool finds_member(const source *s, int line, const char *name, bool is_called)
 {
     token t, dot, member, open;
-    for (size_t at = start_of_line(s, line); next(s, at, &t) && source_line(s, t.at) == line;
-         at = t.at + t.size) {
+    for (size_t at = start_of_line(s, line), end = start_of_line(s, line + 1);
+         next(s, at, &t) && t.at < end; at = t.at + t.size) {
         if (t.is_name && is(s, &t, name) && next(s, t.at + t.size, &dot) && is(s, &dot, ".") &&
             (!is_called ||
              (next(s, dot.at + 1, &member) && next(s, member.at + member.size, &open) &&
@@ -159,8 +175,8 @@ bool source_calls_member(const source *s, int line, const char *name)
 bool source_finds_call(const source *s, int line, const char *name, char function[64])
 {
     token t, open, argument, close;
-    for (size_t at = start_of_line(s, line); next(s, at, &t) && source_line(s, t.at) == line;
-         at = t.at + t.size) {
+    for (size_t at = start_of_line(s, line), end = start_of_line(s, line + 1);
+         next(s, at, &t) && t.at < end; at = t.at + t.size) {
         if (t.is_name && t.size < 64 && next(s, t.at + t.size, &open) && is(s, &open, "(") &&
             next(s, open.at + 1, &argument) && is(s, &argument, name) &&
             next(s, argument.at + argument.size, &close) && is(s, &close, ")")) {
@@ -174,7 +190,7 @@ bool source_finds_call(const source *s, int line, const char *name, char functio
 
 size_t source_table(const source *s, int line, const char *name)
 {
-    size_t at = start_of_line(s, line);
+    size_t at = is_spent(s) ? s->size : start_of_line(s, line);
     token t;
     for (; next(s, at, &t); at = t.at + t.size) {
         if (!t.is_name || !is(s, &t, name)) {
@@ -234,7 +250,8 @@ static size_t find(const source *s, size_t inside, const char *key, size_t index
     int depth = 0;
     bool at_entry = true;
     token t;
-    for (size_t at = inside; at != SOURCE_NOWHERE && next(s, at, &t); at = t.at + t.size) {
+    for (size_t at = inside; at != SOURCE_NOWHERE && !is_spent(s) && next(s, at, &t);
+         at = t.at + t.size) {
         bool keyed;
         size_t value;
         if (at_entry && !is(s, &t, "}")) {
@@ -273,25 +290,25 @@ static bool is_assigned(const source *s, const token *name)
 bool source_assigns(const source *s, const char *name)
 {
     token t;
-    for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
+    for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
         if (is(s, &t, name) && is_assigned(s, &t)) {
             return true;
         }
     }
-    return false;
+    return is_spent(s);
 }
 
 bool source_assigns_quantity(const source *s, const char *name)
 {
     token t, equals, value;
-    for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
+    for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
         if (is(s, &t, name) && next(s, t.at + t.size, &equals) && is(s, &equals, "=") &&
             next(s, equals.at + equals.size, &value) && value.is_string && value.size > 1 &&
             g_ascii_isdigit(s->text[value.at + 1])) {
             return true;
         }
     }
-    return false;
+    return is_spent(s);
 }
 
 /* `~=`, `<=` and `>=` are two tokens each. */
@@ -319,21 +336,21 @@ bool source_counts_to(const source *s, unsigned number)
 bool source_makes_text(const source *s, const char *text)
 {
     token t, last = {0};
-    for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
+    for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
         if (t.is_string && t.size == strlen(text) + 2 &&
             memcmp(s->text + t.at + 1, text, t.size - 2) == 0 && !is_comparison(s, &last)) {
             return true;
         }
         last = t;
     }
-    return false;
+    return is_spent(s);
 }
 
 bool source_defines(const source *s, const char *name)
 {
     token t, last = {0}, second_last = {0};
     bool in_head = false; /* between `function` and its parameters */
-    for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
+    for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
         if (is(s, &t, "function") ? is(s, &second_last, name) && is(s, &last, "=")
                                   : in_head && is(s, &t, name)) {
             return true;
@@ -342,7 +359,7 @@ bool source_defines(const source *s, const char *name)
         second_last = last;
         last = t;
     }
-    return false;
+    return is_spent(s);
 }
 
 bool source_has_local(const source *s, size_t offset, const char *name)
@@ -381,7 +398,7 @@ static bool lists(const source *s, const token *open, const char *name)
 static bool is_called_without(const source *s, const token *function, const char *name)
 {
     token t, open;
-    for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
+    for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
         if (t.is_name && t.size == function->size &&
             memcmp(s->text + t.at, s->text + function->at, t.size) == 0 &&
             next(s, t.at + t.size, &open) && (is(s, &open, "(") || is(s, &open, "{")) &&
@@ -389,16 +406,16 @@ static bool is_called_without(const source *s, const token *function, const char
             return true;
         }
     }
-    return false;
+    return is_spent(s);
 }
 
 bool source_passes_other(const source *s, int line, const char *name)
 {
     enum { FUNCTIONS_MAX = 16 }; /* in one line */
     token t, before[3] = {{0}}, functions[FUNCTIONS_MAX];
-    size_t end = start_of_line(s, line + 1), count = 0, last = 0;
+    size_t end = is_spent(s) ? 0 : start_of_line(s, line + 1), count = 0, last = 0;
     bool in_head = false, found = false;
-    for (size_t at = 0; next(s, at, &t) && t.at < end; at = t.at + t.size) {
+    for (size_t at = 0; !is_spent(s) && next(s, at, &t) && t.at < end; at = t.at + t.size) {
         if (in_head && is(s, &t, "(") && lists(s, &t, name)) {
             count = memchr(s->text + last, '\n', t.at - last) ? 0 : MIN(count, FUNCTIONS_MAX - 1);
             last = t.at;
@@ -412,7 +429,7 @@ bool source_passes_other(const source *s, int line, const char *name)
     for (size_t i = 0; i < count && !found; i++) {
         found = is_called_without(s, &functions[i], name);
     }
-    return found;
+    return found || is_spent(s);
 }
 
 size_t source_next_call(const source *s, size_t *at)
@@ -525,6 +542,7 @@ size_t source_param(const source *s, const char *name)
 int source_line(const source *s, size_t offset)
 {
     int line = 1;
+    spend(s, MIN(offset, s->size) / 8);
     for (size_t i = 0; i < offset && i < s->size; i++) {
         line += s->text[i] == '\n';
     }

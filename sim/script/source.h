@@ -12,7 +12,13 @@
 typedef struct source {
     const char *text;
     size_t size;
+    /* The bytes that searches can still read; NULL: no limit. A scenario can cause any number of
+     * searches. At 0, they find no table and no entry, and source_assigns(), source_defines() and
+     * the like return true: errors name the line of the call, and doubtful code is accepted. */
+    size_t *budget;
 } source;
+
+enum { SOURCE_BUDGET = 1 << 24 };
 
 #define SOURCE_NOWHERE ((size_t)-1)
 

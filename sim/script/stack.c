@@ -346,6 +346,7 @@ void stack_open(lua_State *L)
 /* NAME.external { }, where no module provides the service. */
 static bool names_programs(lua_State *L, const char *name)
 {
+    sandbox_charge(L, script_of(L)->text.size / 4);
     bool exists = source_has_member(&script_of(L)->text, line_of_caller(L), name) &&
                   external_push_maker(L, name);
     lua_pop(L, exists);

@@ -133,3 +133,18 @@ Test (source, the_question_is_the_first_paragraph_of_the_opening_comment) {
         g_free(question);
     }
 }
+
+Test (source, searches_end_when_their_budget_is_spent) {
+    const char *text = "local t = scenario { nodes = 3 }";
+    size_t budget = 100;
+    const source s = {text, strlen(text), &budget};
+    size_t inside = source_table(&s, 1, "scenario");
+    cr_expect_neq(source_key(&s, inside, "nodes"), SOURCE_NOWHERE);
+    cr_expect_not(source_assigns(&s, "at"));
+    for (int i = 0; i < 5; i++) {
+        source_table(&s, 1, "other");
+    }
+    cr_expect_eq(source_table(&s, 1, "scenario"), SOURCE_NOWHERE);
+    cr_expect_eq(source_key(&s, inside, "nodes"), SOURCE_NOWHERE);
+    cr_expect(source_assigns(&s, "at"));
+}
