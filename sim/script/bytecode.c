@@ -140,8 +140,8 @@ static void read_function(input *in, const variable *enclosing, body *parent, si
     take_string(in);
     int first_line = (int)take_size(in);
     take_size(in);
-    take(in, 3);
-    body b = {.count = take_size(in)};
+    body b = {.L = in->L, .is_outermost = parent == NULL, .parameter_count = *take(in, 3)};
+    b.count = take_size(in);
     b.code = take(in, 4 * b.count);
     b.constants = take_constants(in, &b.constant_count);
     size_t variable_count = take_size(in);

@@ -6,6 +6,7 @@
 #define DASIM_SCRIPT_BYTECODE_H
 
 #include <lua.h>
+#include <stdbool.h>
 #include <stdint.h>
 
 typedef enum fact_kind {
@@ -16,7 +17,8 @@ typedef enum fact_kind {
     FACT_READS_GLOBAL,
     /* Uses the value of the variable `upvalue`; if `name` is not NULL, only this field of it. */
     FACT_READS_UPVALUE,
-    FACT_COMPARES, /* compares a field called `name` with a constant, or uses it as a condition */
+    FACT_COMPARES, /* compares a field called `name`, or an entry of it, with a constant or a new
+ * table, or uses it as a condition */
     FACT_COMPARES_RESULT, /* the same for the result of `name`, a global function or a method that
                            * is called without arguments */
     FACT_COMPARES_PARAM,  /* the same for a variable whose only value is that of param(`name`) */
@@ -31,8 +33,27 @@ typedef enum compared {
     COMPARED_BOOLEAN,
     COMPARED_NIL,
     COMPARED_EMPTY_TABLE,
+    COMPARED_TABLE,
     COMPARED_AS_CONDITION
 } compared;
+
+/* Why the code tests whether a value exists: with COMPARED_NIL and COMPARED_AS_CONDITION. */
+typedef enum test_purpose {
+    PURPOSE_DECISION,      /* if not a.x then return "no" end */
+    PURPOSE_GUARDS_CODE,   /* if a.x then use(a.x) end */
+    PURPOSE_GUARDS_OPERAND /* a.x or {}, a.x and a.x[1], not a.x or #a.x == 0 */
+} test_purpose;
+
+enum { PATH_STEPS_MAX = 6, PATH_NAME_SIZE = 64 };
+
+/* The way to a value, also through local variables and loops: run.nodes[i].term has the root "run"
+ * and the steps "nodes", "" and "term". */
+typedef struct value_path {
+    char root[PATH_NAME_SIZE]; /* a parameter that is never assigned; "": not known */
+    int argument;              /* its position, from 1; 0: it belongs to an inner function */
+    int count;
+    char steps[PATH_STEPS_MAX][PATH_NAME_SIZE];
+} value_path;
 
 typedef struct fact {
     fact_kind kind;
@@ -40,7 +61,9 @@ typedef struct fact {
     int upvalue;
     const char *name, *text; /* valid during the call */
     compared with;           /* FACT_COMPARES; COMPARED_TEXT: with `text` */
-    /* The local variable or parameter that has the field or method; NULL: another. */
+    test_purpose purpose;
+    const value_path *path; /* FACT_COMPARES */
+    /* The local variable or parameter that has the method; NULL: another. */
     const char *object;
 } fact;
 

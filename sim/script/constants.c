@@ -6,6 +6,7 @@
  * become constant (sandbox/constant_table.c).
  */
 #include "script/algorithm.h"
+#include "script/comparisons.h"
 #include "script/data_search.h"
 
 #include "sandbox/sandbox.h"
@@ -41,175 +42,12 @@ static int refuse_change_of_library(lua_State *L)
  * handlers read; `tables` are the tables to make constant. */
 typedef struct search {
     data_search data;
-    const char *reader;     /* name of the algorithm whose handlers are searched; NULL: observers */
-    const shape *fields[2]; /* of `me` */
-    bool is_property;       /* the observers are those of property() */
+    const char *reader; /* name of the algorithm whose handlers are searched; NULL: observers */
+    const lua_component *component; /* of that algorithm */
+    int watcher; /* the function of property(), measure() or reach that is searched; 0: none */
     int read, tables;
     const char *global; /* the first global variable of the scenario that a handler reads */
 } search;
-
-static const shape *field_of_me(const search *s, const char *name)
-{
-    const shape *field = shape_member(s->fields[0], name);
-    return field ? field : shape_member(s->fields[1], name);
-}
-
-/* A helper function can call any argument `me`. This reads the whole source. */
-static bool is_about_node(const search *s, const fact *f)
-{
-    const source *text = &script_of(s->data.L)->text;
-    if (g_strcmp0(f->object, "me") != 0) {
-        return false;
-    }
-    sandbox_charge(s->data.L, text->size);
-    return !source_passes_other(text, f->line, "me");
-}
-
-/* What to write instead of a comparison of me.NAME that has always the same result. */
-static const char *comparison_advice(shape_kind kind, compared with)
-{
-    switch (kind) {
-    case SHAPE_NODE:
-        return with == COMPARED_TEXT || with == COMPARED_NUMBER ? NULL : "nobody";
-    case SHAPE_TIME:
-        return with == COMPARED_NUMBER || with == COMPARED_TEXT ? "5 * ms" : "0 * ms";
-    case SHAPE_NUMBER:
-        return "0";
-    default:
-        return NULL;
-    }
-}
-
-/* me.phase == "raedy" is always false: a text that is compared with a choice must be one of it. So
- * are other comparisons with a constant of another type, and Lua does not report them. */
-static void check_comparison(const search *s, const fact *f)
-{
-    const shape *field = field_of_me(s, f->name);
-    if (field == NULL || (f->with != COMPARED_TEXT && g_strcmp0(f->object, "me") != 0)) {
-        return;
-    }
-    char hint[96];
-    if (field->kind == SHAPE_CHOICE && f->with == COMPARED_TEXT) {
-        if (!g_strv_contains(field->values, f->text)) {
-            fail_at(s->data.L, f->line, "%s is never \"%.60s\", which is not one of its values%s",
-                    f->name, f->text, did_you_mean(f->text, field->values, hint));
-        }
-        return;
-    }
-    bool is_possible =
-        ((f->with == COMPARED_AS_CONDITION || f->with == COMPARED_BOOLEAN) &&
-         field->kind == SHAPE_SWITCH) ||
-        (f->with == COMPARED_NEGATIVE && field->kind != SHAPE_NODE) ||
-        (f->with == COMPARED_NUMBER && (field->kind == SHAPE_NUMBER || field->kind == SHAPE_NODE));
-    if (is_possible || !is_about_node(s, f)) {
-        return;
-    }
-    static const char *const kinds[] =
-        {[SHAPE_NUMBER] = "a number",           [SHAPE_SWITCH] = "true or false",
-         [SHAPE_TIME] = "a duration",           [SHAPE_NODE] = "a node or nobody",
-         [SHAPE_CHOICE] = "one of its names",   [SHAPE_RECORD] = "a record",
-         [SHAPE_ROW] = "a value for each node", [SHAPE_LIST] = "a list"};
-    static const char *const results[] =
-        {[COMPARED_TEXT] = "so it is never a text",
-         [COMPARED_NUMBER] = "so it is never a number",
-         [COMPARED_NEGATIVE] = "so it is never negative",
-         [COMPARED_BOOLEAN] = "so it is never equal to true or false",
-         [COMPARED_NIL] = "so it is never nil",
-         [COMPARED_EMPTY_TABLE] =
-             "but never equal to {}; use # for the length of a list, and count() for a per_node",
-         [COMPARED_AS_CONDITION] = "so it always counts as true"};
-    const char *advice = comparison_advice(field->kind, f->with);
-    fail_at(s->data.L, f->line, "me.%s is %s, %s%s%s%s%s", f->name, kinds[field->kind],
-            results[f->with], advice ? "; compare it, for example me." : "", advice ? f->name : "",
-            advice ? " == " : "", advice ? advice : "");
-}
-
-/* The names that a field of an algorithm in Lua can have; NULL: it is no one_of(). */
-static const char *const *choices_of(const script *of, const char *name)
-{
-    const shape *field = NULL;
-    for (guint i = 0; i < of->components->len && field == NULL; i++) {
-        const lua_component *c = of->components->pdata[i];
-        field = shape_member(&c->state, name);
-        field = field ? field : shape_member(&c->stable, name);
-    }
-    return field && field->kind == SHAPE_CHOICE ? (const char *const *)field->values : NULL;
-}
-
-/* The operation of the stack that has this name in any case of its letters; NULL: there is none. */
-static const char *operation_like(const script *of, const char *name)
-{
-    char capitals[128] = "";
-    for (size_t i = 0; name[i] && i + 1 < sizeof capitals; i++) {
-        capitals[i] = name[i] >= 'a' && name[i] <= 'z' ? (char)(name[i] - 'a' + 'A') : name[i];
-    }
-    const world_config *config = &of->out->world;
-    for (uint32_t i = 0; i < 2 * config->stack_size; i++) {
-        for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
-            const dasim_message *o = operation_of(config->stack[i / 2].algorithm, i % 2, op);
-            if (o && strcmp(o->name, capitals) == 0) {
-                return o->name;
-            }
-        }
-    }
-    return NULL;
-}
-
-static bool is_message(const script *of, const char *name)
-{
-    bool is = false;
-    for (guint i = 0; i < of->components->len; i++) {
-        const algorithm_declaration *d = ((lua_component *)of->components->pdata[i])->declaration;
-        for (uint32_t k = 0; k < d->message_count; k++) {
-            is |= strcmp(d->messages[k].name, name) == 0;
-        }
-    }
-    return is;
-}
-
-/* If a property looks for something that cannot be, it holds in every run. Its tables have no
- * declared types, so only a comparison that resembles a right one counts. */
-static void check_property_comparison(lua_State *L, const fact *f)
-{
-    const script *of = script_of(L);
-    bool is_list = g_strcmp0(f->object, "run") == 0 && g_ascii_isupper(*f->name) &&
-                   operation_like(of, f->name);
-    if (is_list && (f->with == COMPARED_NIL || f->with == COMPARED_AS_CONDITION)) {
-        fail_at(
-            L, f->line,
-            "run.%s is a list, so it is never nil or false; #run.%s == 0 tests whether it is empty",
-            f->name, f->name);
-    }
-    if (is_list && (f->with == COMPARED_NUMBER || f->with == COMPARED_EMPTY_TABLE)) {
-        fail_at(L, f->line,
-                "run.%s is a list, so it is never equal to %s; write #run.%s for its length",
-                f->name, f->with == COMPARED_NUMBER ? "a number" : "{}", f->name);
-    }
-    if (f->with != COMPARED_TEXT) {
-        return;
-    }
-    char hint[96];
-    const char *const *choices = choices_of(of, f->name);
-    if (choices && did_you_mean(f->text, choices, hint)[0] && !g_strv_contains(choices, f->text) &&
-        !source_makes_text(&of->text, f->text)) {
-        fail_at(L, f->line, "%s is never \"%.60s\", which is not one of its values%s", f->name,
-                f->text, hint);
-    }
-    if (strcmp(f->name, "name") != 0) {
-        return;
-    }
-    const char *similar = operation_like(of, f->text);
-    if (similar && strcmp(similar, f->text) != 0 && !source_makes_text(&of->text, f->text)) {
-        fail_at(L, f->line, "no operation has the name \"%.60s\"; did you mean '%s'?", f->text,
-                similar);
-    }
-    if (!similar && is_message(of, f->text) && of->record_callbacks->len == 0) {
-        fail_at(L, f->line,
-                "%s is a message, but `run` contains only requests and indications; to see the "
-                "nodes when it arrives, give property() the option { at = { received = \"%s\" } }",
-                f->text, f->text);
-    }
-}
 
 static void check_assignment(const search *s, const fact *f)
 {
@@ -265,13 +103,14 @@ static void on_fact(data_search *data, const fact *f)
                 "this function uses %s, through which it could change the variable %s, which an "
                 "algorithm reads; write `local %s`",
                 f->name, s->global, s->global);
-    } else if (s->is_property && f->kind == FACT_COMPARES) {
-        check_property_comparison(L, f);
+    } else if (s->watcher > 0 && f->kind == FACT_COMPARES) {
+        comparison_check_in_watcher(data, s->watcher, f);
     } else if (s->reader == NULL) {
         return;
     } else if (f->kind == FACT_COMPARES) {
-        check_comparison(s, f);
-    } else if (f->kind == FACT_CALLS_METHOD && field_of_me(s, f->name) && is_about_node(s, f)) {
+        comparison_check_in_handler(data, s->component, f);
+    } else if (f->kind == FACT_CALLS_METHOD && field_of_node(s->component, f->name) &&
+               variable_is_me(L, f->object, f->line)) {
         fail_at(L, f->line,
                 "the state has a field %s, which hides the method me:%s(); choose another name "
                 "for the field",
@@ -320,8 +159,7 @@ static void search_algorithm(search *s, const lua_component *c)
     const algorithm_declaration *d = c->declaration;
     sandbox_works_for(s->data.L, d->line);
     s->reader = c->algorithm.name;
-    s->fields[0] = &c->state;
-    s->fields[1] = &c->stable;
+    s->component = c;
     data_search_visit(&s->data, d->on_boot);
     data_search_visit(&s->data, d->on_any);
     visit_handlers(s, d->on_request);
@@ -329,6 +167,13 @@ static void search_algorithm(search *s, const lua_component *c)
     visit_handlers(s, d->on_message);
     visit_handlers(s, d->on_timer);
     visit_handlers(s, d->accepts);
+}
+
+static void visit_watcher(search *s, int reference)
+{
+    s->watcher = reference;
+    data_search_visit(&s->data, reference);
+    s->watcher = 0;
 }
 
 /* Functions that run beside the handlers: for on(), call(), property(), `reach` and processes. */
@@ -342,16 +187,14 @@ static void search_observers(search *s, const script *of)
     for (guint i = 0; i < of->functions->len; i++) {
         data_search_visit(&s->data, g_array_index(of->functions, planned_call, i).function);
     }
-    s->is_property = true;
     for (guint i = 0; i < of->out->properties->len; i++) {
-        data_search_visit(&s->data, property_function(of->out->properties->pdata[i]));
+        visit_watcher(s, property_function(of->out->properties->pdata[i]));
     }
-    s->is_property = false;
     for (guint i = 0; i < of->out->measures->len; i++) {
-        data_search_visit(&s->data, property_function(of->out->measures->pdata[i]));
+        visit_watcher(s, property_function(of->out->measures->pdata[i]));
     }
     for (guint i = 0; i < of->out->cases->len; i++) {
-        data_search_visit(&s->data, case_function(of->out->cases->pdata[i]));
+        visit_watcher(s, case_function(of->out->cases->pdata[i]));
     }
     for (uint32_t i = 0; i < of->out->process_count; i++) {
         data_search_visit(&s->data, of->processes[i]->function);

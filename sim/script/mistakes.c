@@ -38,7 +38,8 @@ static bool is_time(const source *text, const fact *f)
     if (f->kind == FACT_COMPARES_RESULT) {
         return g_strv_contains(functions, f->name) && !source_defines(text, f->name);
     }
-    return f->kind == FACT_COMPARES && g_strv_contains(fields, f->name) &&
+    return f->kind == FACT_COMPARES &&
+           g_strv_contains(fields, f->path->steps[f->path->count - 1]) &&
            !(f->with == COMPARED_TEXT ? source_assigns_quantity : source_assigns)(text, f->name);
 }
 

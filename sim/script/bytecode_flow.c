@@ -1,0 +1,295 @@
+/*
+ * Where a value comes from, and why it is tested. If there is any doubt, the origin is not known:
+ * a correct scenario must never be refused.
+ *
+ * A function can have thousands of comparisons, so each search through its code is charged.
+ */
+#include "script/bytecode_internal.h"
+
+#include "sandbox/sandbox.h"
+
+static void charge(const body *b, size_t instructions)
+{
+    sandbox_charge(b->L, 1 + instructions / 8);
+}
+
+/* The variables that are in use have the first registers, in their order. */
+const local *flow_local(const body *b, uint32_t value, size_t n)
+{
+    charge(b, b->local_count);
+    for (size_t i = 0; i < b->local_count && b->locals[i].first <= n; i++) {
+        if (n < b->locals[i].end && value-- == 0) {
+            return &b->locals[i];
+        }
+    }
+    return NULL;
+}
+
+/* --------------------------------------------------------------------------------------- jumps */
+
+/* Where a jump leads; 0 if the instruction is no jump. */
+static size_t jump_target(const body *b, size_t n)
+{
+    enum { OFFSET = (1 << 24) - 1 };
+    return decode(b, n).operation == OP_JMP ? n + 1 + (instruction(b, n) >> 7) - OFFSET : 0;
+}
+
+/* Does a jump before instruction `before` lead to one of those from `first` to `last`? */
+static bool jumps_into(const body *b, size_t before, size_t first, size_t last)
+{
+    charge(b, before);
+    for (size_t n = 0; n < before; n++) {
+        size_t target = jump_target(b, n);
+        if (target >= first && target <= last) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A jump follows each test. */
+static bool is_test(decoded i)
+{
+    return i.operation > OP_JMP && i.operation <= OP_TESTSET;
+}
+
+/* Where the code continues at instruction n: Lua replaces a jump to a jump. */
+static size_t after_jump(const body *b, size_t n)
+{
+    return decode(b, n).operation == OP_JMP ? jump_target(b, n) : n;
+}
+
+/* ------------------------------------------------------------------------------------- origins */
+
+static bool fills_table(decoded i)
+{
+    return (i.operation >= OP_SETTABLE && i.operation <= OP_SETFIELD) || i.operation == OP_SETLIST;
+}
+
+bool flow_writes(decoded i, uint32_t value)
+{
+    bool only_reads = (i.operation >= OP_CLOSE && i.operation <= OP_TEST) ||
+                      (i.operation >= OP_MMBIN && i.operation <= OP_MMBINK) ||
+                      (i.operation >= OP_RETURN && i.operation <= OP_RETURN1) || fills_table(i) ||
+                      i.operation == OP_SETUPVAL || i.operation == OP_SETTABUP ||
+                      i.operation == OP_EXTRAARG;
+    return !only_reads && value >= i.a && value <= i.a + (i.operation == OP_LOADNIL ? i.b : 0);
+}
+
+/* The last instruction before `end` that writes this register or a lower one: a call also writes
+ * the registers after its own. `end` if there is none. */
+static size_t last_write(const body *b, size_t end, uint32_t value)
+{
+    size_t n = end;
+    while (n > 0 && !flow_writes(decode(b, n - 1), MIN(decode(b, n - 1).a, value))) {
+        n--;
+    }
+    charge(b, end - n);
+    return n > 0 ? n - 1 : end;
+}
+
+static bool keeps_value(const body *b, const local *held, uint32_t value)
+{
+    charge(b, held->end - held->first);
+    for (size_t n = held->first; n < held->end; n++) {
+        if (flow_writes(decode(b, n), value)) {
+            return false;
+        }
+    }
+    return !b->is_assigned[value];
+}
+
+/* Like flow_origin(), but the instruction can be a copy. */
+static origin direct_origin(const body *b, size_t n, uint32_t value)
+{
+    enum { LOOP_VALUE = 5 }; /* a loop has four hidden variables, the key, and the value */
+    const origin unknown = {NULL};
+    const local *held = flow_local(b, value, n);
+    if (held && !keeps_value(b, held, value)) {
+        return unknown;
+    }
+    if (held && value < b->parameter_count) {
+        return (origin){b, .parameter = held};
+    }
+    size_t end = held ? held->first : n, at = last_write(b, end, value);
+    decoded i = decode(b, at);
+    bool is_written = at < end && value == i.a + (i.operation == OP_TFORPREP ? LOOP_VALUE : 0);
+    /* In `x and a.y`, a jump can leave the instruction out. */
+    return is_written && !jumps_into(b, at, at + 1, end) ? (origin){b, at} : unknown;
+}
+
+/* `local function f` uses its variable before that has a value. */
+static origin outer_origin(const variable *outer)
+{
+    bool has_value = outer->owner && flow_local(outer->owner, outer->value, outer->at);
+    return has_value ? direct_origin(outer->owner, outer->at, outer->value) : (origin){NULL};
+}
+
+static origin without_copies(origin value)
+{
+    for (;;) {
+        decoded i = origin_instruction(value);
+        if (i.operation == OP_MOVE) {
+            value = direct_origin(value.in, value.at, i.b);
+        } else if (i.operation == OP_GETUPVAL) {
+            value = outer_origin(&value.in->variables[i.b]);
+        } else {
+            return value;
+        }
+    }
+}
+
+origin flow_origin(const body *b, size_t n, uint32_t value)
+{
+    return without_copies(direct_origin(b, n, value));
+}
+
+text flow_callee(origin call)
+{
+    const text none = {.size = 0};
+    if (origin_instruction(call).operation != OP_CALL) {
+        return none;
+    }
+    origin load = direct_origin(call.in, call.at, origin_instruction(call).a);
+    decoded i = origin_instruction(load);
+    bool has_name = i.operation == OP_GETTABUP || (i.operation == OP_SELF && i.k);
+    return has_name ? call.in->constants[i.c] : none;
+}
+
+/* The table that `for ... in pairs(table)` or ipairs() visits. */
+static origin table_of_loop(origin loop)
+{
+    origin call = {loop.in, loop.at - 1};
+    text name = flow_callee(call);
+    decoded i = origin_instruction(call);
+    bool is =
+        (text_is(name, "pairs") || text_is(name, "ipairs")) && i.a == origin_instruction(loop).a;
+    return is ? flow_origin(call.in, call.at, i.a + 1) : (origin){NULL};
+}
+
+/* If the value is a part of a table, replaces it by the table and returns true. */
+static bool step_back(origin *value, text *name)
+{
+    const body *b = value->in;
+    decoded i = origin_instruction(*value);
+    bool has_name = i.operation == OP_GETFIELD || i.operation == OP_GETTABUP;
+    *name = has_name ? b->constants[i.c] : (text){.bytes = ""};
+    if (i.operation == OP_GETTABUP && !b->variables[i.b].is_environment) {
+        *value = without_copies(outer_origin(&b->variables[i.b]));
+    } else if (i.operation >= OP_GETTABLE && i.operation <= OP_GETFIELD) {
+        *value = flow_origin(b, value->at, i.b);
+    } else if (i.operation == OP_TFORPREP) {
+        *value = table_of_loop(*value);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+static void copy_name(char to[PATH_NAME_SIZE], text name)
+{
+    g_snprintf(to, PATH_NAME_SIZE, "%.*s", (int)MIN(name.size, PATH_NAME_SIZE - 1), name.bytes);
+}
+
+void flow_path(origin of, value_path *path)
+{
+    text names[PATH_STEPS_MAX];
+    *path = (value_path){.count = 0};
+    while (path->count < PATH_STEPS_MAX && step_back(&of, &names[path->count])) {
+        path->count++;
+    }
+    for (int i = 0; i < path->count; i++) {
+        copy_name(path->steps[i], names[path->count - 1 - i]);
+    }
+    if (of.parameter) {
+        copy_name(path->root, of.parameter->name);
+        path->argument = of.in->is_outermost ? (int)(of.parameter - of.in->locals) + 1 : 0;
+    }
+}
+
+/* ------------------------------------------------------------------------------------ purposes */
+
+/* Is the code that the jump after the test leaves out the other operand of `and` or `or`? Then it
+ * ends with a value in the register of the test. */
+static bool skips_operand(const body *b, size_t test)
+{
+    size_t end = jump_target(b, test + 1);
+    uint32_t value = decode(b, test).a;
+    if (end <= test + 2) {
+        return false;
+    }
+    size_t at = last_write(b, end, value);
+    decoded i = decode(b, at), last = decode(b, end - 1);
+    bool is_statement = (i.operation == OP_CALL && i.c == 1) || /* without results */
+                        (i.operation > OP_CALL && i.operation < OP_SETLIST);
+    bool is_last = at + 1 == end || last.operation == OP_EXTRAARG ||
+                   (last.operation >= OP_MMBIN && last.operation <= OP_MMBINK) ||
+                   (i.operation == OP_NEWTABLE && fills_table(last) && last.a == value);
+    return at > test && i.a == value && is_last && !is_statement;
+}
+
+bool flow_chooses_value(const body *b, size_t test)
+{
+    return skips_operand(b, test) && jumps_into(b, test, test + 2, test + 2);
+}
+
+/* Is the tested value read again in the instructions from `first` to `end` - 1? For a variable or
+ * an entry, this is assumed. */
+static bool is_read_again(const body *b, size_t test, size_t first, size_t end)
+{
+    decoded read = decode(b, test - 1);
+    bool found = (read.operation != OP_GETFIELD && read.operation != OP_GETTABUP) ||
+                 flow_local(b, decode(b, test).a, test);
+    for (size_t n = first; n < end && !found; n++) {
+        found = decode(b, n).operation == read.operation && decode(b, n).c == read.c;
+    }
+    return found;
+}
+
+/* The last test from `first` on of which one result leads to `target`; 0: there is none. */
+static size_t test_leading_to(const body *b, size_t first, size_t target)
+{
+    for (size_t n = b->count; n-- > first;) {
+        if (is_test(decode(b, n)) &&
+            (jump_target(b, n + 1) == target || after_jump(b, n + 2) == target)) {
+            return n;
+        }
+    }
+    return 0;
+}
+
+/* Does a branch begin at `first` that returns a text, as a property does for a violation? */
+static bool returns_text(const body *b, size_t first)
+{
+    bool has_text = false;
+    for (size_t n = first; n < b->count && decode(b, n).operation != OP_JMP; n++) {
+        uint32_t operation = decode(b, n).operation;
+        if (operation > OP_CALL && operation < OP_SETLIST) {
+            return has_text && operation <= OP_RETURN1;
+        }
+        has_text |= operation == OP_LOADK && b->constants[instruction(b, n) >> 15].bytes;
+    }
+    return false;
+}
+
+test_purpose flow_purpose(const body *b, size_t test)
+{
+    decoded i = decode(b, test);
+    bool jumps_if_present = i.k == (i.operation == OP_TEST);
+    size_t target = jump_target(b, test + 1), next = after_jump(b, test + 2);
+    size_t present = jumps_if_present ? target : next, absent = jumps_if_present ? next : target;
+    charge(b, 3 * (b->count - test));
+    if (i.operation == OP_TEST && skips_operand(b, test) &&
+        (jumps_if_present || is_read_again(b, test, present, absent))) {
+        return PURPOSE_GUARDS_OPERAND;
+    }
+    size_t other = test_leading_to(b, MAX(present, test + 2), absent);
+    if (other > 0 && is_read_again(b, test, present, other)) {
+        return PURPOSE_GUARDS_OPERAND;
+    }
+    /* The code for a missing value can also be the code after the guarded block. */
+    bool has_own_branch = jumps_if_present || decode(b, absent - 1).operation == OP_JMP;
+    bool decides = has_own_branch && returns_text(b, absent);
+    return decides || !is_read_again(b, test, present, b->count) ? PURPOSE_DECISION
+                                                                 : PURPOSE_GUARDS_CODE;
+}

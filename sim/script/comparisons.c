@@ -1,0 +1,343 @@
+/* The path of a compared value can lead to several declarations, for example if one function handles
+ * two messages. The comparison is refused only if it is a mistake for all of them. */
+#include "script/comparisons.h"
+
+#include "sandbox/sandbox.h"
+
+#include <string.h>
+
+/* What the declarations so far say about a comparison. */
+typedef struct judgement {
+    lua_State *L;
+    const fact *fact;
+    bool is_copy;       /* the value comes from `run`: it can be nil, and nested values are flat */
+    bool is_own;        /* it is a field of `me` */
+    const shape *wrong; /* a declaration for which the comparison is a mistake */
+    bool can_be_right;
+} judgement;
+
+const shape *field_of_node(const lua_component *c, const char *name)
+{
+    const shape *field = shape_member(&c->state, name);
+    return field ? field : shape_member(&c->stable, name);
+}
+
+bool variable_is_me(lua_State *L, const char *name, int line)
+{
+    return g_strcmp0(name, "me") == 0 && !source_passes_other(&script_of(L)->text, line, "me");
+}
+
+/* ------------------------------------------------------------------------------------ the rule */
+
+/* The value always exists. A needless test of this is harmless, unless the author has probably
+ * meant nobody, false, 0 or an empty list. */
+static bool can_test_presence(const judgement *j, shape_kind kind)
+{
+    const fact *f = j->fact;
+    if (kind == SHAPE_SWITCH && f->with == COMPARED_AS_CONDITION) {
+        return true;
+    }
+    if (j->is_own && f->path->count == 1) {
+        return f->purpose == PURPOSE_GUARDS_OPERAND && kind != SHAPE_NODE;
+    }
+    return f->purpose == PURPOSE_GUARDS_OPERAND || kind != SHAPE_NODE;
+}
+
+static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil)
+{
+    switch (j->fact->with) {
+    case COMPARED_TEXT:
+        return value->kind == SHAPE_CHOICE && g_strv_contains(value->values, j->fact->text);
+    case COMPARED_NUMBER:
+        return value->kind == SHAPE_NUMBER || value->kind == SHAPE_NODE;
+    case COMPARED_NEGATIVE:
+        return value->kind != SHAPE_NODE;
+    case COMPARED_BOOLEAN:
+        return value->kind == SHAPE_SWITCH;
+    case COMPARED_EMPTY_TABLE:
+    case COMPARED_TABLE:
+        return j->is_copy && !shape_is_leaf(value);
+    default:
+        return j->is_copy || can_be_nil || can_test_presence(j, value->kind);
+    }
+}
+
+/* Follows the path from step `first` on, which is a member of the record `value`. */
+static void judge(judgement *j, const shape *value, int first)
+{
+    const value_path *path = j->fact->path;
+    bool can_be_nil = false;
+    for (int i = first; value && i < path->count; i++) {
+        can_be_nil = value->kind == SHAPE_LIST;
+        if (value->kind == SHAPE_RECORD) {
+            sandbox_charge(j->L, 1 + value->count);
+            value = shape_member(value, path->steps[i]);
+        } else if (shape_is_leaf(value) || path->steps[i][0]) {
+            value = NULL;
+        } else {
+            value = value->parts;
+            j->can_be_right |= j->is_copy && !shape_is_leaf(value);
+        }
+    }
+    if (value && can_be_right(j, value, can_be_nil)) {
+        j->can_be_right = true;
+    } else if (value) {
+        j->wrong = value;
+    }
+}
+
+/* ------------------------------------------------------------------------------------ messages */
+
+/* What to write instead of a comparison that always has the same result. */
+static const char *comparison_advice(shape_kind kind, compared with)
+{
+    switch (kind) {
+    case SHAPE_NODE:
+        return with == COMPARED_TEXT || with == COMPARED_NUMBER ? NULL : "nobody";
+    case SHAPE_TIME:
+        return with == COMPARED_NUMBER || with == COMPARED_TEXT ? "5 * ms" : "0 * ms";
+    case SHAPE_NUMBER:
+        return "0";
+    case SHAPE_SWITCH:
+        return "false";
+    default:
+        return NULL;
+    }
+}
+
+/* "run.nodes[...].term". The text stays on the stack. */
+static const char *push_path(lua_State *L, const value_path *path)
+{
+    luaL_checkstack(L, PATH_STEPS_MAX + 4, "fields");
+    lua_pushstring(L, path->root);
+    for (int i = 0; i < path->count; i++) {
+        lua_pushfstring(L, "%s%s", path->steps[i][0] ? "." : "[...]", path->steps[i]);
+    }
+    lua_concat(L, path->count + 1);
+    return lua_tostring(L, -1);
+}
+
+G_GNUC_NORETURN static void refuse(lua_State *L, const fact *f, const shape *value)
+{
+    static const char *const kinds[] =
+        {[SHAPE_NUMBER] = "a number",           [SHAPE_SWITCH] = "true or false",
+         [SHAPE_TIME] = "a duration",           [SHAPE_NODE] = "a node or nobody",
+         [SHAPE_CHOICE] = "one of its names",   [SHAPE_RECORD] = "a record",
+         [SHAPE_ROW] = "a value for each node", [SHAPE_LIST] = "a list"};
+    static const char *const results[] =
+        {[COMPARED_TEXT] = "so it is never a text",
+         [COMPARED_NUMBER] = "so it is never a number",
+         [COMPARED_NEGATIVE] = "so it is never negative",
+         [COMPARED_BOOLEAN] = "so it is never equal to true or false",
+         [COMPARED_NIL] = "so it is never nil",
+         [COMPARED_EMPTY_TABLE] =
+             "but never equal to {}; use # for the length of a list, and count() for a per_node",
+         [COMPARED_TABLE] =
+             "but never equal to a table; compare its parts, or use sub(1) for a copy of a list",
+         [COMPARED_AS_CONDITION] = "so it always counts as true"};
+    char hint[96];
+    if (value->kind == SHAPE_CHOICE && f->with == COMPARED_TEXT) {
+        fail_at(L, f->line, "%s is never \"%.60s\", which is not one of its values%s", f->name,
+                f->text, did_you_mean(f->text, value->values, hint));
+    }
+    const char *name = push_path(L, f->path), *advice = comparison_advice(value->kind, f->with);
+    fail_at(L, f->line, "%s is %s, %s%s", name, kinds[value->kind], results[f->with],
+            advice ? lua_pushfstring(L, "; compare it, for example %s == %s", name, advice) : "");
+}
+
+static bool is_mistake(const judgement *j)
+{
+    return j->wrong && !j->can_be_right;
+}
+
+/* The field can belong to any table, so only a text that resembles a right one counts. */
+static void check_spelling(lua_State *L, const lua_component *c, const fact *f)
+{
+    if (f->with != COMPARED_TEXT) {
+        return;
+    }
+    char hint[96];
+    const shape *field = field_of_node(c, f->name);
+    sandbox_charge(L, c->state.count + c->stable.count);
+    if (field && field->kind == SHAPE_CHOICE && !g_strv_contains(field->values, f->text) &&
+        !source_makes_text(&script_of(L)->text, f->text) &&
+        did_you_mean(f->text, field->values, hint)[0]) {
+        refuse(L, f, field);
+    }
+}
+
+/* ------------------------------------------------------------------------------------ handlers */
+
+/* Is this the function that the search is reading? */
+static bool is_current(const data_search *s, int reference)
+{
+    lua_rawgeti(s->L, LUA_REGISTRYINDEX, reference);
+    bool is = lua_rawequal(s->L, -1, s->object);
+    lua_pop(s->L, 1);
+    return is;
+}
+
+/* A handler can give its message to another handler, so all messages and requests count. */
+static void judge_inputs(judgement *j, const lua_component *c)
+{
+    for (uint32_t i = 0; i < c->declaration->message_count; i++) {
+        judge(j, &c->messages[i], 0);
+    }
+    for (uint32_t i = 0; i < c->declaration->request_count; i++) {
+        judge(j, &c->own_requests[i], 0);
+    }
+}
+
+static bool has_declared_input(const data_search *s, const lua_component *c)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < c->declaration->message_count; i++) {
+        has |= is_current(s, c->message[i].function) || is_current(s, c->accepts[i]);
+    }
+    for (uint32_t i = 0; i < c->declaration->request_count; i++) {
+        has |= is_current(s, c->request[DASIM_OWN + i].function);
+    }
+    return has;
+}
+
+void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f)
+{
+    judgement j = {s->L, f, .is_own = strcmp(f->path->root, "me") == 0};
+    luaL_checkstack(s->L, 4, "functions of the scenario");
+    if (j.is_own) {
+        judge(&j, &c->state, 0);
+        judge(&j, &c->stable, 0);
+    } else if (f->path->argument == 2) {
+        judge_inputs(&j, c);
+    }
+    /* Other code can call the function with a table of its own. */
+    if (is_mistake(&j) && (j.is_own || has_declared_input(s, c)) &&
+        !source_passes_other(&script_of(s->L)->text, f->line, f->path->root)) {
+        refuse(s->L, f, j.wrong);
+    }
+    if (!j.can_be_right) {
+        check_spelling(s->L, c, f);
+    }
+}
+
+/* ---------------------------------------------------------------------------------- properties */
+
+/* The operation of the stack that has this name in any case of its letters; NULL: there is none. */
+static const char *operation_like(const script *of, const char *name)
+{
+    char capitals[128] = "";
+    for (size_t i = 0; name[i] && i + 1 < sizeof capitals; i++) {
+        capitals[i] = name[i] >= 'a' && name[i] <= 'z' ? (char)(name[i] - 'a' + 'A') : name[i];
+    }
+    const world_config *config = &of->out->world;
+    for (uint32_t i = 0; i < 2 * config->stack_size; i++) {
+        for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
+            const dasim_message *o = operation_of(config->stack[i / 2].algorithm, i % 2, op);
+            if (o && strcmp(o->name, capitals) == 0) {
+                return o->name;
+            }
+        }
+    }
+    return NULL;
+}
+
+static bool is_message(const script *of, const char *name)
+{
+    bool is = false;
+    for (guint i = 0; i < of->components->len; i++) {
+        const algorithm_declaration *d = ((lua_component *)of->components->pdata[i])->declaration;
+        for (uint32_t k = 0; k < d->message_count; k++) {
+            is |= strcmp(d->messages[k].name, name) == 0;
+        }
+    }
+    return is;
+}
+
+/* e.name == "done" */
+static void check_operation_name(lua_State *L, const fact *f)
+{
+    const script *of = script_of(L);
+    const char *similar = operation_like(of, f->text);
+    if (similar && strcmp(similar, f->text) != 0 && !source_makes_text(&of->text, f->text)) {
+        fail_at(L, f->line, "no operation has the name \"%.60s\"; did you mean '%s'?", f->text,
+                similar);
+    }
+    if (!similar && is_message(of, f->text) && of->record_callbacks->len == 0) {
+        fail_at(L, f->line,
+                "%s is a message, but `run` contains only requests and indications; to see the "
+                "nodes when it arrives, give property() the option { at = { received = \"%s\" } }",
+                f->text, f->text);
+    }
+}
+
+/* run.DONE == 0 */
+static void check_list(lua_State *L, const fact *f)
+{
+    if ((f->with == COMPARED_NIL || f->with == COMPARED_AS_CONDITION) &&
+        f->purpose == PURPOSE_DECISION) {
+        fail_at(
+            L, f->line,
+            "run.%s is a list, so it is never nil or false; #run.%s == 0 tests whether it is empty",
+            f->name, f->name);
+    }
+    if (f->with == COMPARED_NUMBER || f->with == COMPARED_EMPTY_TABLE) {
+        fail_at(L, f->line,
+                "run.%s is a list, so it is never equal to %s; write #run.%s for its length",
+                f->name, f->with == COMPARED_NUMBER ? "a number" : "{}", f->name);
+    }
+}
+
+/* run.DONE[i].value, run.history[i].value */
+static void judge_operations(judgement *j, const char *list)
+{
+    const world_config *config = &script_of(j->L)->out->world;
+    for (uint32_t i = 0; i < 2 * config->stack_size; i++) {
+        for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
+            const dasim_message *o = operation_of(config->stack[i / 2].algorithm, i % 2, op);
+            if (o && (strcmp(list, "history") == 0 || strcmp(list, o->name) == 0)) {
+                judge(j, argument_shape(j->L, i / 2, i % 2, op), 2);
+            }
+        }
+    }
+}
+
+/* run.nodes[i].term */
+static void judge_nodes(judgement *j)
+{
+    const GPtrArray *components = script_of(j->L)->components;
+    for (guint i = 0; i < components->len; i++) {
+        const lua_component *c = components->pdata[i];
+        judge(j, &c->state, 2);
+        judge(j, &c->stable, 2);
+    }
+}
+
+void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f)
+{
+    static const char *const built_in[] = {"name", "node", "at", "record", NULL};
+    lua_State *L = s->L;
+    const script *of = script_of(L);
+    const value_path *path = f->path;
+    judgement j = {L, f, .is_copy = true};
+    luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
+    sandbox_charge(L, 2 * OPERATIONS_MAX * of->out->world.stack_size);
+    bool is_run = strcmp(path->root, "run") == 0 || (path->argument == 1 && is_current(s, watcher));
+    if (is_run && path->count == 1 && g_strcmp0(operation_like(of, f->name), f->name) == 0) {
+        check_list(L, f);
+    } else if (is_run && path->count > 2 && strcmp(path->steps[0], "nodes") == 0) {
+        judge_nodes(&j);
+    } else if (is_run && path->count > 2 && !g_strv_contains(built_in, path->steps[2])) {
+        judge_operations(&j, path->steps[0]);
+    }
+    /* One property can serve several algorithms, whose one_of() have different names. */
+    if (is_mistake(&j) && !(j.wrong->kind == SHAPE_CHOICE && f->with == COMPARED_TEXT &&
+                            source_makes_text(&of->text, f->text))) {
+        refuse(L, f, j.wrong);
+    }
+    for (guint i = 0; i < of->components->len && !j.can_be_right; i++) {
+        check_spelling(L, of->components->pdata[i], f);
+    }
+    if (f->with == COMPARED_TEXT && strcmp(path->steps[path->count - 1], "name") == 0) {
+        check_operation_name(L, f);
+    }
+}

@@ -1,0 +1,22 @@
+/*
+ * Refuses comparisons of declared fields that always have the same result: me.phase == "raedy",
+ * m.ok == 0, run.nodes[1].since == 0. Lua does not report them, and a property that looks for
+ * something impossible holds in every run.
+ */
+#ifndef DASIM_SCRIPT_COMPARISONS_H
+#define DASIM_SCRIPT_COMPARISONS_H
+
+#include "script/algorithm.h"
+#include "script/data_search.h"
+
+/* `f` is a FACT_COMPARES of a function that the search has reached from a handler of `c`. */
+void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f);
+/* The same from a function of property(), measure() or reach, whose reference is `watcher`. */
+void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f);
+
+/* A field of the state or of the stable storage; NULL: there is none. */
+const shape *field_of_node(const lua_component *c, const char *name);
+/* Is the variable called `me`, and does no call give it another value? `name` can be NULL. */
+bool variable_is_me(lua_State *L, const char *name, int line);
+
+#endif

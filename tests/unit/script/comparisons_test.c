@@ -1,0 +1,129 @@
+/* Comparisons that always have the same result are refused, and correct code is not. */
+#include "loading.h"
+
+#include <string.h>
+
+/* `expected` is a part of the error; NULL: the scenario is accepted. */
+static void check(const char *in_handler, const char *in_property, const char *expected)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 'own',\n"
+        "indications = { DONE = { value = 0 }, FAILED = { value = false } },\n"
+        "messages = { M = { n = 0, ok = false, who = nobody, phase = one_of('one', 'two') } },\n"
+        "state = { n = 0, ok = false, who = nobody, since = 0 * ms, log = list(4, 0),\n"
+        "  votes = per_node(false), phase = one_of('idle', 'busy'), pair = { x = 0 },\n"
+        "  queue = list(2, nobody), logs = per_node(list(2, 0)) },\n"
+        "on_message = { M = function(me, m) %s end } }\n"
+        "property('p', 'it holds', function(run) %s end)\n"
+        "return scenario { nodes = 3, run = a {}, duration = '1s' }",
+        in_handler, in_property);
+    scenario *s = load_text(text);
+    cr_expect(expected ? s == NULL && strstr(load_message, expected) : s != NULL, "%s%s: %s",
+              in_handler, in_property, s ? "accepted" : load_message);
+    scenario_free(s);
+    g_free(text);
+}
+
+Test (comparisons, correct_properties_are_accepted) {
+    static const char *const bodies[] = {
+        "for _, e in ipairs(run.DONE or {}) do print(e) end",
+        "local all = run.DONE or { 1 }",
+        "if #(run.DONE or {}) == 0 then return 'no' end",
+        "local e = run.DONE and run.DONE[1] if not e then return 'no' end",
+        "local n = run.DONE and #run.DONE or 0",
+        "if run.DONE and #run.DONE > 0 then return 'no' end",
+        "if run.DONE ~= nil and #run.DONE > 0 then return else return 'no' end",
+        "if not run.DONE or #run.DONE == 0 then return 'no' end",
+        "if run.DONE == nil or #run.DONE == 0 then return 'no' end",
+        "if not (run.DONE and run.DONE[1]) then return 'no' end",
+        "if not run.DONE or not run.FAILED or #run.DONE < #run.FAILED then return 'no' end",
+        "if not run.DONE then return end if #run.DONE > 1 then return 'no' end",
+        "if run.DONE then for _, e in ipairs(run.DONE) do return end end return 'no'",
+        "local all = run.DONE if not all or #all == 0 then return 'no' end",
+        "local all = run.DONE for _, e in ipairs(all or {}) do print(e) end",
+        "if run.nodes[0].n == nil or not run.nodes[0].who then return 'down' end",
+        "if run.nodes[0].log == { 1 } or run.nodes[0].logs[1] == 0 then return 'no' end",
+        "for _, e in ipairs(run.history) do print(e.value == 1, e.value == true) end",
+        "for i in pairs(run.nodes[0].votes) do print(i == 1) end",
+        "local own = { ok = 1, phase = 'other' } print(own.ok == 1, own.phase == 'other')",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        check("", bodies[i], NULL);
+    }
+}
+
+Test (comparisons, correct_handlers_are_accepted) {
+    static const char *const bodies[] = {
+        "me.n = (me.n or 0) + (m.n or 0)",
+        "for _, x in ipairs(me.log or {}) do print(x) end",
+        "if me.log and #me.log > 0 then me.n = 1 end",
+        "if m.phase == 'two' then me.n = 1 end",
+        "local n if m.ok then n = me.n end if n then me.n = 1 end",
+        "local n = m.ok and me.n if n then me.n = 1 end",
+        "local n = me.n while n do n = me.log[n] end",
+        "local n = me.n local function clear() n = nil end clear() print(n == nil)",
+        "local a, b = me.n, me.n a = nil b = nil print(b == nil)",
+        "local a, b = pcall(print, me.n) print(b == nil, a == true)",
+        "local a, b = select(me.n, 1, 2) print(b == nil)",
+        "print((m.ok and 'x' or me.n) == 'x')",
+        "if me.queue[1] then me.n = 1 end",
+        "if m.n == nil then return end",
+        "if m.who and m.who ~= nobody then me.n = 1 end",
+        "me.who = m.ok and m.who or me.who",
+        "me.who = m.ok and m.who or m.n > 1 and me.who or nobody",
+        "local who = me.who me.who = m.ok and who or nobody",
+        "if m.ok then local who = m.n > 1 and m.who or 0 print(who) else print(1) end",
+        "m = { ok = 0 } print(m.ok == 0)",
+        "table.sort({}, function(a, m) return m.ok == 0 end)",
+        "print(me.log:sub(1) == { 1, 2 })",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        check(bodies[i], "", NULL);
+    }
+}
+
+Test (comparisons, the_existence_of_a_list_must_not_decide_a_property) {
+    static const char *const bodies[] = {
+        "if not run.DONE then return 'no' end",
+        "if run.DONE then return 'no' end",
+        "if run.DONE == nil then return 'no' end for _, e in ipairs(run.DONE) do print(e) end",
+        "if run.DONE then print(#run.DONE) else return 'no' end",
+        "if not run.DONE or #run.FAILED > 0 then return 'no' end",
+        "local all = run.DONE if not all then return ('%d'):format(1) end",
+        "return not run.DONE and 'no' or nil",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        check("", bodies[i], "run.DONE is a list, so it is never nil or false");
+    }
+}
+
+Test (comparisons, a_property_cannot_look_for_a_value_of_another_type) {
+    check("", "print(run.nodes[1].ok == 1)", "run.nodes[...].ok is true or false");
+    check("", "for _, node in pairs(run.nodes) do print(node.since == 0) end", "is a duration");
+    check("", "local node = run.nodes[0] print(node.who == -1)", "never negative");
+    check("", "print(run.nodes[1].votes[0] == 1)", "votes[...] is true or false");
+    check("", "print(run.nodes[1].phase == 'critical')", "not one of its values");
+    check("", "for _, e in ipairs(run.DONE) do print(e.value == true) end", "is a number");
+}
+
+Test (comparisons, a_handler_cannot_look_for_a_value_of_another_type) {
+    check("print(m.ok == 0)", "", "m.ok is true or false, so it is never a number");
+    check("print(m.phase == 'idle')", "", "not one of its values");
+    check("if m.who then me:send(m.who, 'M') end", "", "m.who == nobody");
+    check("print(me.log == { 1, 2 })", "", "me.log is a list, but never equal to a table");
+    check("print({ x = 1 } ~= me.pair)", "", "me.pair is a record, but never equal to a table");
+    check("print(me.votes[m.from] == 1)", "", "me.votes[...] is true or false");
+    check("pcall(function() return me.pair.x == true end)", "", "me.pair.x is a number");
+    check("me.who = me.who or me.id", "", "always counts as true");
+    check("if me.log then me.log:remove(1) end", "", "always counts as true");
+    check("if not me.n then me.pair.x = 1 end", "", "always counts as true");
+}
+
+Test (comparisons, the_search_for_their_origins_is_counted) {
+    GString *body = g_string_new("local x = { 0 } ");
+    for (int i = 0; i < 12000; i++) {
+        g_string_append(body, "m=x.a==-1 ");
+    }
+    check(body->str, "", "instructions");
+    g_string_free(body, TRUE);
+}
