@@ -15,6 +15,16 @@ static uint64_t count_entries(lua_State *L, int table)
     return count;
 }
 
+/* The entries of me.log:sub(1) can be views, which Lua never finds equal to a table. */
+static void copy_if_view(lua_State *L, int index)
+{
+    const view *v = view_at(L, index);
+    if (v) {
+        value_push_copy(L, v->shape, view_bytes(L, v), v->at);
+        lua_replace(L, index);
+    }
+}
+
 /* Compares the two values on top of the stack, and pops them. It does not stop at a difference: its
  * cost must not depend on the order of lua_next(). */
 static bool pop_equal(lua_State *L, int depth)
@@ -26,6 +36,9 @@ static bool pop_equal(lua_State *L, int depth)
         fail_at(L, line_of_caller(L), "these tables are nested too deeply to compare them");
     }
     luaL_checkstack(L, 6, "value");
+    if (lua_istable(L, a) != lua_istable(L, b)) {
+        copy_if_view(L, lua_istable(L, a) ? b : a);
+    }
     if (lua_istable(L, a) && lua_istable(L, b)) {
         sandbox_open_constant(L, a);
         sandbox_open_constant(L, b);
@@ -95,6 +108,27 @@ int value_refuse_ipairs(lua_State *L)
             "ipairs() begins at 1, but nodes and resources are numbered from 0; write pairs()");
 }
 
+/* __len: the number of values, as for me.votes and run.nodes. */
+static int count_from_zero(lua_State *L)
+{
+    bool has_first = lua_rawgeti(L, 1, 0) != LUA_TNIL;
+    lua_pushinteger(L, (lua_Integer)lua_rawlen(L, 1) + has_first);
+    return 1;
+}
+
+/* __index. A loop from 1 to #t leaves node 0 out, and so do table.concat() and table.unpack(). */
+static int refuse_index_after_last(lua_State *L)
+{
+    lua_Integer last = (lua_Integer)lua_rawlen(L, 1);
+    if (lua_isinteger(L, 2) && lua_tointeger(L, 2) == last + 1) {
+        fail_at(L, line_of_caller(L),
+                "this field has the indices 0 to %d, because nodes and resources are numbered from "
+                "0; use pairs(), or count from 0 to #field - 1",
+                (int)last);
+    }
+    return 0;
+}
+
 void value_mark_from_zero(lua_State *L)
 {
     static char key;
@@ -104,6 +138,10 @@ void value_mark_from_zero(lua_State *L)
         new_metatable(L);
         lua_pushcfunction(L, value_refuse_ipairs);
         lua_setfield(L, -2, SANDBOX_CHECK_IPAIRS);
+        lua_pushcfunction(L, count_from_zero);
+        lua_setfield(L, -2, "__len");
+        lua_pushcfunction(L, refuse_index_after_last);
+        lua_setfield(L, -2, "__index");
         sandbox_protect(L);
         lua_pushvalue(L, -1);
         lua_rawsetp(L, LUA_REGISTRYINDEX, &key);

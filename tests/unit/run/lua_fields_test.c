@@ -131,3 +131,9 @@ Test (lua_fields, a_property_compares_fields_by_their_values) {
     cr_expect_eq(verdict_of(&o, "same")->finding.verdict, VERDICT_HOLDS);
     outcome_clear(&o);
 }
+
+Test (lua_fields, copies_of_records_are_equal_to_tables_with_their_values) {
+    boot("state = { a = list(2, { x = 0 }) }",
+         "me.a:add { x = 1 } assert(me.a:sub(1) == { { x = 1 } } and { { x = 2 } } ~= me.a:sub(1))",
+         NULL);
+}
