@@ -4,7 +4,7 @@
  *
  * If the table had a metatable, the hidden table gets it, and the new metatable has the same
  * metamethods: an object keeps its class. A class keeps its own metamethods, because Lua reads them
- * without __index.
+ * without __index. An assignment to one of these cannot be prevented, but is found afterwards.
  */
 #include "sandbox/sandbox_internal.h"
 
@@ -12,6 +12,7 @@
 #include <string.h>
 
 static char content_key, protection_key; /* their addresses are keys of metatables */
+static char classes_key; /* in the registry: a list of each class and the name of a metamethod */
 
 bool sandbox_open_constant(lua_State *lua, int index)
 {
@@ -60,11 +61,30 @@ static bool is_metamethod(lua_State *lua, int key)
     return strncmp(name, "__", 2) == 0 && g_strv_contains(events, name + 2);
 }
 
+/* The name of the metamethod is at index `name`. */
+static void remember_metamethod(lua_State *lua, int table, int name)
+{
+    luaL_checkstack(lua, 4, "classes");
+    if (lua_rawgetp(lua, LUA_REGISTRYINDEX, &classes_key) == LUA_TNIL) {
+        lua_pop(lua, 1);
+        lua_newtable(lua);
+        lua_pushvalue(lua, -1);
+        lua_rawsetp(lua, LUA_REGISTRYINDEX, &classes_key);
+    }
+    lua_Integer count = (lua_Integer)lua_rawlen(lua, -1);
+    lua_pushvalue(lua, table);
+    lua_rawseti(lua, -2, count + 1);
+    lua_pushvalue(lua, name);
+    lua_rawseti(lua, -2, count + 2);
+    lua_pop(lua, 1);
+}
+
 /* `self.__index = self` is usual in a constructor, and carries no information. */
 static int assign(lua_State *lua)
 {
     if (is_metamethod(lua, 2) && strcmp(lua_tostring(lua, 2), "__index") == 0 &&
         lua_rawequal(lua, 1, 3)) {
+        remember_metamethod(lua, 1, 2);
         lua_rawset(lua, 1);
         return 0;
     }
@@ -134,6 +154,29 @@ static void copy_entries(lua_State *lua, int from, int to, bool only_metamethods
     }
 }
 
+const char *sandbox_changed_metamethod(lua_State *lua)
+{
+    const int list = lua_gettop(lua) + 1, table = list + 1, name = list + 2, value = list + 3;
+    const char *changed = NULL;
+    lua_rawgetp(lua, LUA_REGISTRYINDEX, &classes_key);
+    lua_Integer count = (lua_Integer)lua_rawlen(lua, list);
+    for (lua_Integer i = 1; i < count && changed == NULL; i += 2) {
+        sandbox_charge(lua, 8);
+        lua_rawgeti(lua, list, i);
+        lua_rawgeti(lua, list, i + 1);
+        lua_pushvalue(lua, name);
+        lua_rawget(lua, table);
+        bool is_self = lua_rawequal(lua, value, table); /* see assign() */
+        sandbox_open_constant(lua, table);
+        lua_pushvalue(lua, name);
+        lua_rawget(lua, table);
+        changed = is_self || lua_rawequal(lua, value, -1) ? NULL : lua_tostring(lua, name);
+        lua_settop(lua, list);
+    }
+    lua_pop(lua, 1);
+    return changed;
+}
+
 void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
 {
     const int table = lua_gettop(lua), content = table + 1, meta = table + 2, before = table + 3;
@@ -148,6 +191,8 @@ void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
             lua_pushvalue(lua, -2);
             lua_pushnil(lua);
             lua_rawset(lua, table);
+        } else {
+            remember_metamethod(lua, table, lua_gettop(lua) - 1);
         }
     }
     lua_newtable(lua);

@@ -110,6 +110,9 @@ size_t sandbox_keys(lua_State *lua, int index);
  * which raises the error. Scripts read it as before, but lua_next() and lua_rawget() find no
  * content: C code must call sandbox_open_constant() first. */
 void sandbox_make_constant(lua_State *lua, lua_CFunction refuse);
+/* `refuse` is not called for a key such as __index that the table has. Returns such a key whose
+ * value was changed; NULL: there is none. */
+const char *sandbox_changed_metamethod(lua_State *lua);
 /* If the value at `index` is a constant table, replaces it by a table with its content and returns
  * true. That table must not be changed, or given to a script. */
 bool sandbox_open_constant(lua_State *lua, int index);

@@ -57,6 +57,20 @@ static int run_functions(lua_State *L)
             AGAIN_MAX);
 }
 
+static int run_and_check(lua_State *L)
+{
+    const call *what = lua_touserdata(L, 1);
+    run_functions(L);
+    const char *changed = sandbox_changed_metamethod(L);
+    if (changed) {
+        fail_at(L, what->component->declaration->line,
+                "%s of a table that an algorithm uses was changed during the run: all nodes would "
+                "share it. Declare a field in state = { ... }, and use me.field",
+                changed);
+    }
+    return 0;
+}
+
 static void carry_out_one(lua_component *c, dasim_node *self, const effect *e)
 {
     const void *body = c->bytes->data + e->first;
@@ -165,7 +179,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     }
     what.component = c;
     lua_checkstack(L, 8);
-    lua_pushcfunction(L, run_functions);
+    lua_pushcfunction(L, run_and_check);
     lua_pushlightuserdata(L, &what);
     sandbox_use_stream(box, &sandbox_no_numbers);
     bool fine = sandbox_call(box, 1, 0, SANDBOX_CALLBACK_INSTRUCTIONS, &error);

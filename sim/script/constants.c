@@ -167,6 +167,8 @@ static void search_algorithm(search *s, const lua_component *c)
     visit_handlers(s, d->on_message);
     visit_handlers(s, d->on_timer);
     visit_handlers(s, d->accepts);
+    lua_getglobal(s->data.L, "string"); /* the metatable of each string leads to it */
+    data_search_visit_top(&s->data);
 }
 
 static void visit_watcher(search *s, int reference)

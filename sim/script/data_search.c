@@ -86,17 +86,21 @@ static void enqueue_field(data_search *s, const char *name, const char *field)
     lua_settop(L, value - 1);
 }
 
-/* After `local _ENV = module`, the globals of a function are fields of that table. */
+/* After `local _ENV = module`, the globals of a function are fields of that table, or of one from which it inherits. */
 static void follow_global(data_search *s, const fact *f)
 {
     lua_State *L = s->L;
     int top = lua_gettop(L);
     luaL_checkstack(L, 8, "functions of the scenario");
-    if (lua_getupvalue(L, s->object, f->upvalue) && lua_istable(L, -1) && !is_globals(L, -1)) {
+    bool has_more = lua_getupvalue(L, s->object, f->upvalue) != NULL;
+    while (has_more && lua_istable(L, -1) && !is_globals(L, -1)) {
+        sandbox_charge(L, 20); /* a table can inherit from itself */
         sandbox_open_constant(L, -1);
         lua_pushstring(L, f->name);
-        lua_rawget(L, -2);
+        bool is_missing = lua_rawget(L, -2) == LUA_TNIL;
         enqueue_field(s, f->name, f->text);
+        has_more = is_missing && luaL_getmetafield(L, -1, "__index") != LUA_TNIL;
+        lua_remove(L, top + 1);
     }
     lua_settop(L, top);
     global_push(L, f->name);
