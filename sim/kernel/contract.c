@@ -90,8 +90,8 @@ COLD static void end_calls(const handler *h)
     }
     if (h->calls_left == 0) {
         snprintf(text, sizeof text,
-                 "it called functions of dasim.h %" PRIu64 " times; is there an endless loop?",
-                 h->world->calls_max);
+                 "it %scalled functions of dasim.h %" PRIu64 " times; is there an endless loop?",
+                 h->info->algorithm->foreign ? "printed a line or " : "", h->world->calls_max);
         module_abandon(MODULE_LOOP, text);
     }
     module_abandon(MODULE_CRASH, "its stack is full; is there an endless recursion?");
@@ -149,10 +149,21 @@ static ALWAYS_INLINE void touch(const void *bytes, size_t size)
     }
 }
 
+/* No data has such a small address. In WebAssembly, data can begin at 1024. */
+static ALWAYS_INLINE bool is_near_null(const void *bytes)
+{
+    return (uintptr_t)bytes < 1024;
+}
+
 static bool is_readable(dasim_node *self, const void *bytes, size_t size)
 {
     if (UNLIKELY(bytes == NULL && size > 0)) {
         return misuse(self, "it passed NULL as the address of %zu bytes", size);
+    }
+    if (UNLIKELY(is_near_null(bytes) && size > 0)) {
+        return misuse(self,
+                      "it passed the number %zu as the address of %zu bytes; is an & missing?",
+                      (size_t)(uintptr_t)bytes, size);
     }
     touch(bytes, size);
     return true;
@@ -247,7 +258,8 @@ static ALWAYS_INLINE bool is_usual_message(const world *w, uint32_t type, const 
         return false;
     }
     const body_form *form = &l->forms[FORMS_OF_MESSAGES][type];
-    if (UNLIKELY(size != form->valid_size || size > PAGE_BYTES || (size > 0 && body == NULL))) {
+    if (UNLIKELY(size != form->valid_size || size > PAGE_BYTES ||
+                 (size > 0 && is_near_null(body)))) {
         return false;
     }
     touch(body, size);
@@ -303,6 +315,9 @@ static void api_broadcast(dasim_node *self, uint32_t type, const void *body, siz
 static const uint32_t *api_neighbours(dasim_node *self, uint32_t *count)
 {
     handler *h = enter(self);
+    if (UNLIKELY(count == NULL)) {
+        module_abandon(MODULE_CRASH, "it passed NULL to dasim_neighbours(), which needs &count");
+    }
     const uint32_t *list = world_neighbours(h->world, h->node, count);
     h->has_no_list = list ? 0 : h->world->cause;
     return list;

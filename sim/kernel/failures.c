@@ -211,8 +211,8 @@ const char *module_null_reason(void)
         return "";
     }
     return h->function == ON_MESSAGE || h->function == ACCEPTS
-               ? "; NULL here: message->body (sent without a body)"
-               : "; NULL here: arg (sent without an argument)";
+               ? "; was it message->body? This message has no body"
+               : "; was it `arg`? This operation has no argument";
 }
 
 const char *module_address_reason(const void *address)

@@ -1,6 +1,6 @@
 /* Reads the body of an empty message while it says whether it accepts it.
  *
- * page: NULL here: message->body
+ * page: was it message->body?
  * status: 1
  */
 #include <dasim.h>

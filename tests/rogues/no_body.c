@@ -1,7 +1,7 @@
 /* Sends a message without its body, and reads it.
  *
  * page: crashed in on_message on node 1 at 1.00 ms, after record 10: it used a NULL pointer
- *   (address 4); NULL here: message->body (sent without a body)
+ *   (address 4); was it message->body? This message has no body
  * status: 1
  */
 #include <dasim.h>
