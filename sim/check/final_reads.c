@@ -49,8 +49,9 @@ typedef struct final_reads {
     value_texts texts;
     uint32_t read; /* number of the operation */
     const dasim_algorithm *algorithm;
-    GArray *changes;     /* change, in the order of the requests */
-    uint64_t last_done;  /* record of the last acknowledgement */
+    GArray *changes;    /* change, in the order of the requests */
+    uint64_t last_done; /* record of the last acknowledgement */
+    int64_t last_done_at;
     node_state *of_node; /* [node] */
 
     /* While a counter is judged. */
@@ -132,6 +133,7 @@ static void end_change(final_reads *self, const record *r, bool is_acknowledged)
 {
     node_state *n = &self->of_node[r->node];
     self->last_done = is_acknowledged ? r->number : self->last_done;
+    self->last_done_at = is_acknowledged ? r->at : self->last_done_at;
     change_at(self, n->change)->acknowledged += is_acknowledged;
     n->change = --n->changes_open > 0 ? n->change : 0;
 }
@@ -180,6 +182,16 @@ static GString *begin(uint32_t node)
     GString *text = g_string_new(NULL);
     g_string_printf(text, "node %" PRIu32 " ", node);
     return text;
+}
+
+/* A node of a correct algorithm can need more time to learn of a change. */
+static void append_waiting_time(const final_reads *self, uint32_t node, GString *text)
+{
+    if (self->last_done > 0) {
+        g_string_append_printf(
+            text, "; this final read is %s after the last acknowledgement",
+            duration_format(self->of_node[node].last_read_at - self->last_done_at).text);
+    }
 }
 
 static void judge_reads(const final_reads *self, run_end end, judge_of_read judge, finding *result)
@@ -273,6 +285,7 @@ static GString *find_missing(const final_reads *self, uint32_t node, const chang
                                found, first->count, first->node, duration_format(first->at).text,
                                first->acknowledged);
     }
+    append_waiting_time(self, node, text);
     return text;
 }
 
@@ -349,6 +362,7 @@ static GString *judge_sum(const final_reads *self, uint32_t node)
     if (self->unsure > 0) {
         g_string_append_printf(text, ", and %u without an answer do not explain it", self->unsure);
     }
+    append_waiting_time(self, node, text);
     return text;
 }
 
