@@ -44,9 +44,18 @@ static void append_mean(GString *text, const char *words, estimate e)
     g_string_append_c(text, '\n');
 }
 
-static void append_result(const char *file, const grid *g, const warm_up_result *r, GString *text)
+static void append_result(const char *file, const grid *g, const warm_up_result *r,
+                          const char *early_end, GString *text)
 {
     append_visible(text, file);
+    if (early_end) {
+        g_string_append(text, "\n  ");
+        append_visible(text, early_end);
+    }
+    if (r->requests == 0 && early_end) {
+        g_string_append(text, "\n  a run ended before any request was completed\n");
+        return;
+    }
     if (r->requests == 0) {
         g_string_append(text,
                         "\n  a run has no completed request of a client: dasim judges the times "
@@ -132,7 +141,7 @@ static int find_warm_up(const arguments *a, const grid *g)
         warm_up_result r;
         GString *text = g_string_new(NULL);
         warm_up_find(w, &r);
-        append_result(a->words->pdata[0], g, &r, text);
+        append_result(a->words->pdata[0], g, &r, warm_up_early_end(w), text);
         status = !cli_print(text)                 ? EXIT_FILE
                  : r.cut == r.requests || r.grows ? EXIT_INCONCLUSIVE
                                                   : EXIT_AS_EXPECTED;

@@ -10,6 +10,7 @@ struct warm_up {
     GPtrArray *runs; /* GArray of timed_request, in the order of the requests */
     size_t unexpected, inconclusive;
     uint64_t unexpected_seed;
+    char *early_end;
 };
 
 typedef struct collector {
@@ -32,6 +33,7 @@ warm_up *warm_up_new(void)
 void warm_up_free(warm_up *w)
 {
     g_ptr_array_free(w->runs, TRUE);
+    g_free(w->early_end);
     g_free(w);
 }
 
@@ -83,12 +85,20 @@ bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
         w->unexpected_seed = w->unexpected == 0 ? seed : w->unexpected_seed;
         w->unexpected += r->exit_status == EXIT_VIOLATED;
         w->inconclusive += r->exit_status == EXIT_INCONCLUSIVE;
+        if (w->early_end == NULL && r->explanation) {
+            w->early_end = g_strdup_printf("seed %" PRIu64 ": %s", seed, r->explanation);
+        }
     } else {
         g_array_free(c.requests, TRUE);
     }
     run_result_free(r);
     metrics_free(c.metrics);
     return fine;
+}
+
+const char *warm_up_early_end(const warm_up *w)
+{
+    return w->early_end;
 }
 
 /* To two digits. */

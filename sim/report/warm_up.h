@@ -23,6 +23,9 @@ void warm_up_free(warm_up *w);
 bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
                      const volatile sig_atomic_t *interrupted, GError **error);
 
+/* The first run that ended before its workload was complete, and why; NULL: there is none. */
+const char *warm_up_early_end(const warm_up *w);
+
 typedef struct warm_up_result {
     size_t runs;
     size_t requests; /* in the run with the fewest */
