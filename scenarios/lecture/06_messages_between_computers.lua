@@ -28,6 +28,7 @@ return scenario {
       for _ = 1, 10 do p:send("answers", "end") end
     end),
     process(1, { name = "answers" }, function(p)
+      p:serve() -- it waits forever if every "end" is lost
       local received = 0
       while true do
         local text, from = p:receive()

@@ -32,6 +32,9 @@ local function deposit(p)
   p:note("has written " .. balance + 1)
 end
 
+assert(cure == "none" or cure == "mutex" or cure == "semaphore" or cure == "monitor",
+       "cure must be none, mutex, semaphore or monitor")
+
 return scenario {
   nodes = 1,
   run = channel.shared_memory { step = "100ns", lock = "25ns" },

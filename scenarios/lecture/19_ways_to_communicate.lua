@@ -129,6 +129,7 @@ function ways.dsm()
   }
 end
 
+assert(ways[by], "by must be pipe, unix, shared_memory, stream, datagram or dsm")
 local run, processes = ways[by]()
 
 return scenario {

@@ -3,6 +3,8 @@
 --
 -- With lin-kv it is. With --set service=seq-kv, a node can read an old value.
 local service = param("service", "lin-kv", "lin-kv or seq-kv")
+assert(service == "lin-kv" or service == "seq-kv" or service == "lww-kv",
+       "service must be lin-kv, seq-kv or lww-kv")
 
 return scenario {
   nodes = 5,

@@ -3,6 +3,7 @@
 -- Yes: an ID contains the time and the name of the node. With --set bug=clock it is only the time,
 -- in milliseconds.
 local bug = param("bug", "none", "clock: an ID is only the time")
+assert(bug == "none" or bug == "clock", "bug must be none or clock")
 
 return scenario {
   nodes = 3,

@@ -3,6 +3,8 @@
 -- With lin-kv it is. With seq-kv, a node can read an old value, but all nodes see the same order of
 -- writes. With lww-kv, not even that.
 local service = param("service", "lin-kv", "lin-kv, seq-kv or lww-kv")
+assert(service == "lin-kv" or service == "seq-kv" or service == "lww-kv",
+       "service must be lin-kv, seq-kv or lww-kv")
 
 return scenario {
   nodes = 3, objects = 2,

@@ -2,6 +2,7 @@
 --
 -- Yes, because a node writes before it reads. With --set bug=stale it does not, and reads old sums.
 local bug = param("bug", "none", "stale: a node reads without a write before")
+assert(bug == "none" or bug == "stale", "bug must be none or stale")
 
 return scenario {
   nodes = 3,
