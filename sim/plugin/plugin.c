@@ -5,6 +5,7 @@
 #include "plugin/plugin.h"
 
 #include "plugin/loading.h"
+#include "plugin/overwritten.h"
 #include "plugin/vet.h"
 
 #include <errno.h>
@@ -108,7 +109,7 @@ GModule *plugin_open(const char *file)
     return module;
 }
 
-const dasim_algorithm *plugin_load_tried(const char *file, GError **error)
+static const dasim_algorithm *load(const char *file, GError **error)
 {
     void *symbol = NULL;
     GModule *module = plugin_open(file);
@@ -124,6 +125,12 @@ const dasim_algorithm *plugin_load_tried(const char *file, GError **error)
     return a;
 }
 
+const dasim_algorithm *plugin_load_tried(const char *file, GError **error)
+{
+    overwritten_watch(file);
+    return load(file, error);
+}
+
 const dasim_algorithm *plugin_load_as(const char *file, const char *name, GError **error)
 {
     const trial_case module = {file, name};
@@ -134,7 +141,6 @@ const dasim_algorithm *plugin_load_as(const char *file, const char *name, GError
 
 const dasim_algorithm *plugin_load_own(const char *file, const char *name, GError **error)
 {
-    const dasim_algorithm *a =
-        plugin_check_file(file, error) ? plugin_load_tried(file, error) : NULL;
+    const dasim_algorithm *a = plugin_check_file(file, error) ? load(file, error) : NULL;
     return a && vet_algorithm(file, a, name, error) ? a : NULL;
 }

@@ -5,6 +5,7 @@
 #include "base/processor.h"
 #include "confine/confine.h"
 #include "kernel/world.h"
+#include "plugin/overwritten.h"
 #include "run/calls.h"
 
 #include <stdbool.h>
@@ -127,6 +128,19 @@ _Noreturn static void end_with(int status, const char *line)
     _exit(status);
 }
 
+static void end_if_overwritten(void)
+{
+    const char *file = overwritten_module();
+    if (file) {
+        char line[512];
+        snprintf(line, sizeof line,
+                 "dasim: %.300s was overwritten while dasim used it, so this run has no result; "
+                 "start it again\n",
+                 file);
+        end_with(EXIT_FILE, line);
+    }
+}
+
 /* Not all handlers have a check of the processor's flags (kernel/guards.c). Did the crash happen
  * with flags that only a module can have set? */
 static bool had_flags_of_module(const void *context)
@@ -165,6 +179,7 @@ static void on_crash(int number, siginfo_t *info, void *context)
         (number == SIGTRAP && module_steps())) {
         return;
     }
+    end_if_overwritten();
     if (module_is_running(&step)) {
         char text[168];
         if (is_misaligned) {
