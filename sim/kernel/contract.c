@@ -162,7 +162,8 @@ static bool is_readable(dasim_node *self, const void *bytes, size_t size)
     }
     if (UNLIKELY(is_near_null(bytes) && size > 0)) {
         return misuse(self,
-                      "it passed the number %zu as the address of %zu bytes; is an & missing?",
+                      "it passed the number %zu as the address of %zu bytes; is an & missing, or a "
+                      "pointer NULL?",
                       (size_t)(uintptr_t)bytes, size);
     }
     touch(bytes, size);

@@ -1,6 +1,6 @@
 /* Passes a value instead of its address.
  *
- * page: it passed the number 2 as the address of 4 bytes; is an & missing?
+ * page: it passed the number 2 as the address of 4 bytes; is an & missing, or a pointer NULL?
  * status: 1
  */
 #include <dasim.h>

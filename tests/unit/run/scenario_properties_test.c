@@ -59,7 +59,7 @@ Test (scenario_properties, values_of_nodes_are_numbered_from_0) {
     outcome o = perform("local a = algorithm { name = 'a', state = { seen = per_node(0) }, "
                         "on_boot = function(me) me.seen[0] = 7 me.seen[me.nodes - 1] = 8 end }\n"
                         "property('p', 'q', function(run) local seen = run.nodes[1].seen "
-                        "return seen[0] .. seen[1] .. seen[2] .. tostring(seen[3]) end)\n"
+                        "return seen[0] .. seen[1] .. seen[2] .. tostring(rawget(seen, 3)) end)\n"
                         "return scenario { nodes = 3, run = a {}, duration = '1s' }",
                         1, NULL);
     const char *reason = verdict_of(&o, "p")->finding.reason;
