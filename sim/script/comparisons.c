@@ -37,7 +37,7 @@ static bool can_test_presence(const judgement *j, shape_kind kind)
     if (kind == SHAPE_SWITCH && f->with == COMPARED_AS_CONDITION) {
         return true;
     }
-    if (j->is_own && f->path->count == 1) {
+    if (j->is_own && (f->path->count == 1 || kind == SHAPE_SWITCH)) {
         return f->purpose == PURPOSE_GUARDS_OPERAND && kind != SHAPE_NODE;
     }
     return f->purpose == PURPOSE_GUARDS_OPERAND || kind != SHAPE_NODE;

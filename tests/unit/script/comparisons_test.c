@@ -113,6 +113,7 @@ Test (comparisons, a_handler_cannot_look_for_a_value_of_another_type) {
     check("print(me.log == { 1, 2 })", "", "me.log is a list, but never equal to a table");
     check("print({ x = 1 } ~= me.pair)", "", "me.pair is a record, but never equal to a table");
     check("print(me.votes[m.from] == 1)", "", "me.votes[...] is true or false");
+    check("if me.votes[m.from] == nil then me.n = 1 end", "", "so it is never nil");
     check("pcall(function() return me.pair.x == true end)", "", "me.pair.x is a number");
     check("me.who = me.who or me.id", "", "always counts as true");
     check("if me.log then me.log:remove(1) end", "", "always counts as true");
