@@ -1,5 +1,5 @@
-/* The path of a compared value can lead to several declarations, for example if one function handles
- * two messages. The comparison is refused only if it is a mistake for all of them. */
+/* The path of a compared value can lead to several declarations, for example if one function
+ * handles two messages. The comparison is refused only if it is a mistake for all of them. */
 #include "script/comparisons.h"
 
 #include "sandbox/sandbox.h"

@@ -86,7 +86,8 @@ static void enqueue_field(data_search *s, const char *name, const char *field)
     lua_settop(L, value - 1);
 }
 
-/* After `local _ENV = module`, the globals of a function are fields of that table, or of one from which it inherits. */
+/* After `local _ENV = module`, the globals of a function are fields of that table, or of one
+ * from which it inherits. */
 static void follow_global(data_search *s, const fact *f)
 {
     lua_State *L = s->L;
