@@ -25,6 +25,8 @@ process_graph *process_graph_new(const world *w)
     map_init(&g->ended_by_number, sizeof(uint64_t));
     map_init(&g->by_number, sizeof(uint64_t));
     map_init(&g->by_index, sizeof(uint64_t));
+    map_init(&g->children, sizeof(uint64_t));
+    map_init(&g->child_counts, sizeof(uint64_t));
     g->nodes = world_nodes(w);
     g->continuing = g_new0(uint32_t, g->nodes + 1u);
     g->paused = g_new0(moment_of_run, g->nodes);
@@ -41,6 +43,8 @@ void process_graph_free(process_graph *g)
     map_clear(&g->ended_by_number);
     map_clear(&g->by_number);
     map_clear(&g->by_index);
+    map_clear(&g->children);
+    map_clear(&g->child_counts);
     g_free(g->continuing);
     g_free(g->paused);
     g_free(g);
@@ -125,6 +129,12 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
     g_array_append_val(g->processes, p);
     *(uint64_t *)map_at(&g->by_number, p.body.process) = g->processes->len;
     *(uint64_t *)map_at(&g->by_index, key_of(p.node, p.body.index)) = g->processes->len;
+    if (p.body.parent != NOBODY) {
+        uint64_t *count = map_at(&g->child_counts, p.body.parent);
+        *(uint64_t *)map_at(&g->children, key_of(p.body.parent, (uint32_t)*count)) =
+            g->processes->len;
+        ++*count;
+    }
 }
 
 /* ------------------------------------------------------------------------------- the reduction */
@@ -156,13 +166,8 @@ bool nth_blocker(const process_graph *g, const process *p, guint i, process **ou
         return exists;
     }
     if (p->body.awaits == AWAITS_CHILD && p->body.object == NOBODY) {
-        for (guint k = 0; k < g->processes->len; k++) {
-            *out = process_at(g, k);
-            if ((*out)->body.parent == p->body.process && i-- == 0) {
-                return true;
-            }
-        }
-        return false;
+        *out = find(g->processes, &g->children, key_of(p->body.process, i));
+        return *out != NULL;
     }
     uint32_t number = p->body.awaits == AWAITS_CHILD      ? p->body.object
                       : p->body.awaits == AWAITS_RESOURCE ? p->body.holder

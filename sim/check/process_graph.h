@@ -40,6 +40,8 @@ typedef struct process_graph {
     setbacks *setbacks;      /* for waits that no known process can end */
     map ended_by_number;     /* -> position + 1 */
     map by_number, by_index; /* of the process; of its node and its index there -> position + 1 */
+    map children;            /* number of the parent, and 0, 1, ... -> position + 1 */
+    map child_counts;        /* by the number of the parent */
     uint32_t nodes;
     uint32_t *continuing;  /* by node: processes that can continue; then the sum */
     uint32_t opening;      /* those of all nodes that do not only repeat the same steps: they can

@@ -179,3 +179,14 @@ Test (servers, retries_with_answers_end_the_run_but_long_work_does_not) {
         g_free(text);
     }
 }
+
+Test (servers, a_chain_of_thousands_of_waiting_parents_gets_its_verdict) {
+    outcome o = perform("local function chain(p, n) "
+                        "if n <= 1 then p:lock(0) end "
+                        "p:fork(function(c) chain(c, n - 1) end) p:wait() end "
+                        "return scenario { nodes = 1, run = mutex.coordinator {}, children = 4096, "
+                        "processes = {" ON(0, "chain(p, 4000)") "} }",
+                        1, NULL);
+    expect_finding(&o, "chain", VERDICT_VIOLATED, "and 3991 more");
+    outcome_clear(&o);
+}
