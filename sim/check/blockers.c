@@ -150,6 +150,7 @@ blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component
     const open_end *end = end_at(c, c->call.descriptor);
     bool is_object = c->op == DASIM_ATTACH || (end && end->kind < KIND_PIPE);
     out.only_takes_time = is_object && c->op != DASIM_WAIT && c->op != DASIM_SELECT;
+    out.is_undecided = is_object && !c->has_stepped;
     out.needs_room = c->op == DASIM_OUTPUT;
     out.is_of_server =
         c->op == DASIM_ACCEPT || c->op == DASIM_SELECT ||

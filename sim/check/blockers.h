@@ -22,6 +22,7 @@ typedef enum blocker_scope {
 /* A system call that waits. */
 typedef struct blocked_call {
     bool only_takes_time; /* it waits for no process, for example a store into a segment */
+    bool is_undecided;    /* it takes time, and the module has not looked at its object yet */
     blocker_scope scope;
     GArray *processes; /* uint32_t: indexes on the node. NODE: those that have opened the object
                           * already; empty if this is not known */

@@ -112,7 +112,8 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         p.body.awaits = AWAITS_ANSWER;
     } else if (p.step == PROCESS_WAITS && p.body.awaits == AWAITS_ANSWER) {
         p.blocked = blockers_of(g->descriptors, r->node, p.body.object, p.body.index);
-        p.step = p.blocked.only_takes_time ? PROCESS_CONTINUES : p.step;
+        bool is_cut = p.blocked.is_undecided && (p.body.future & FUTURE_EVENT);
+        p.step = p.blocked.only_takes_time || is_cut ? PROCESS_CONTINUES : p.step;
         p.hopeless = p.blocked.since.record > 0 ? p.blocked.since : p.hopeless;
     }
     if (p.body.serves && p.step != PROCESS_WAITS) {

@@ -431,6 +431,7 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
         g_array_set_size(c->failed, 0);
     }
     c->op = r->type;
+    c->has_stepped = false;
     c->call = *call;
     c->since = (moment_of_run){r->number, r->at};
     g_free(c->text);
@@ -454,6 +455,9 @@ void descriptors_record(descriptors *d, const world *w, const record *r)
     if (r->kind == RECORD_CRASH) {
         crash(d, r->node, r);
         return;
+    }
+    if (r->kind == RECORD_TIMER && find_caller(d, r->node, r->component, r->type)) {
+        caller_at(d, r->node, r->component, r->type)->has_stepped = true;
     }
     if ((r->kind != RECORD_REQUEST && r->kind != RECORD_INDICATION) ||
         !algorithm_provides(world_config_of(w)->stack[r->component].algorithm, DASIM_CHANNEL)) {

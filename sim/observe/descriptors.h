@@ -46,6 +46,7 @@ typedef struct caller {
     uint32_t failed_op; /* the last call that was answered, if it failed; 0: it did not */
     GArray *failed;     /* int32_t: the descriptors with which this call fails in turn ... */
     uint64_t failures;  /* ... and the number of failures in this order */
+    bool has_stepped;   /* the timer with its index has expired since the call */
     bool is_woken;      /* its wait for a condition has ended, but it needs the mutex again */
     dasim_call call;
     char *text;

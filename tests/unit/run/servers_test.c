@@ -190,3 +190,9 @@ Test (servers, a_chain_of_thousands_of_waiting_parents_gets_its_verdict) {
     expect_finding(&o, "chain", VERDICT_VIOLATED, "and 3991 more");
     outcome_clear(&o);
 }
+
+Test (servers, a_call_that_the_end_of_the_run_interrupts_does_not_wait) {
+    static const char keys[] = "preempt = false, duration = '30ns', settle = '1ns',";
+    expect_verdict(keys, ON(0, "p:lock(p:mutex('m'))"), VERDICT_INCONCLUSIVE, "not ended");
+    expect_verdict(keys, ON(0, "p:wait(p:semaphore('s', 1))"), VERDICT_INCONCLUSIVE, "not ended");
+}
