@@ -86,6 +86,11 @@ static void add_blockers(const descriptors *d, const caller *c, int32_t descript
         } else {
             add_users(d, c, end->object, 0, 0, out);
         }
+        const semaphore_use *use = taken_semaphore(d, end->object);
+        if (use) {
+            out->is_taken = true;
+            out->taker = use->taken > use->taker->ended ? use->taker->index : NOBODY;
+        }
     } else if (end && end->users == USERS_OF_NODE) {
         scope = BLOCKED_BY_NODE;
     }

@@ -29,6 +29,8 @@ typedef struct blocked_call {
     bool is_abandoned; /* OWNERS: an owner has ended without unlocking ... */
     uint32_t owner;    /* ... which had this index on the node */
     int64_t ended_at;
+    bool is_taken;       /* NODE: a semaphore that is used as a lock ... */
+    uint32_t taker;      /* ... and the index of the process that has it; NOBODY: it has ended */
     bool has_object;     /* for the object that the call names */
     char *condition;     /* of this monitor; NULL: none */
     bool is_of_server;   /* it waits for a client or a message, from any process */

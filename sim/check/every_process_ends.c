@@ -5,7 +5,8 @@
  * p:serve() marks a process that is meant to wait forever. It may wait for a request, which comes
  * from outside of the scenario, but not for something that a process in a deadlock holds, nor for
  * room that no reader will make. To try a lock again and again is to wait for it; if the server
- * could still give up, the property is inconclusive.
+ * could still give up, the property is inconclusive. It is so, too, if the holder of the lock waits
+ * for a semaphore or a condition: that is a deadlock unless it waits there for a request.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
@@ -79,6 +80,20 @@ static void append_holders(const process_graph *g, GString *text, const process 
                                                     : ", which no process holds");
 }
 
+/* ", which b has taken" */
+static void append_taker(const process_graph *g, GString *text, const process *p)
+{
+    const process *taker = holder_for(g, p);
+    if (taker && taker != p) {
+        g_string_append(text, ", which ");
+        append_name(g, text, taker);
+        g_string_append(text, " has taken");
+    } else {
+        g_string_append(text, taker ? ", which it has taken itself"
+                                    : ", which a process had taken when it ended");
+    }
+}
+
 /* ", whose other end b has open" */
 static void append_other_end(const process_graph *g, GString *text, const process *p)
 {
@@ -126,6 +141,8 @@ static void append_call(const process_graph *g, GString *text, const process *p)
         }
         if (p->blocked.scope == BLOCKED_BY_OWNERS) {
             append_holders(g, text, p);
+        } else if (p->blocked.is_taken) {
+            append_taker(g, text, p);
         }
     } else {
         g_string_append_printf(text, "waits in %s", p->call);
@@ -362,7 +379,7 @@ static guint mark_stuck(process_graph *g)
     guint count = 0;
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
-        p->is_stuck |= !p->body.serves && !p->continues;
+        p->is_stuck |= p->body.serves ? is_in_cycle_of_locks(g, p) : !p->continues;
         count += p->is_stuck;
     }
     return count;
@@ -379,6 +396,37 @@ static guint mark_stuck_servers(process_graph *g)
         count += p->is_stuck;
     }
     return count;
+}
+
+/* Returns the number of servers that wait for a lock which only a request could free. */
+static guint mark_locked_out_servers(process_graph *g)
+{
+    guint count = 0;
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        p->is_stuck = waits_for_idle_holder(g, p);
+        count += p->is_stuck;
+    }
+    return count;
+}
+
+/* No process is certain to be stuck. Marks those that may be, and returns the reason for the doubt.
+ * NULL: there are none. */
+static const char *mark_doubtful(process_graph *g)
+{
+    g->only_users = true;
+    process_graph_reduce(g, false);
+    g->only_users = false;
+    if (mark_stuck(g) > 0) {
+        return "; no process that continues has opened this";
+    }
+    if (mark_locked_out_servers(g) > 0) {
+        return "; this is a deadlock, unless a further client would post or signal";
+    }
+    g->keeps_trying = true;
+    return mark_stuck_servers(g) > 0
+               ? "; no attempt can succeed, and the run does not show whether a server gives up"
+               : NULL;
 }
 
 /* A process of which p:serve() would be true: it waits for requests, or only sleeps. */
@@ -487,25 +535,12 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     mark_stuck_servers(g);
     process_graph_reduce(g, false);
     guint stuck = mark_stuck(g);
-    if (stuck == 0) {
-        g->only_users = true;
-        process_graph_reduce(g, false);
-        g->only_users = false;
-    }
-    guint unclear = stuck == 0 ? mark_stuck(g) : 0;
-    g->keeps_trying = stuck + unclear == 0;
-    unclear += g->keeps_trying ? mark_stuck_servers(g) : 0;
+    const char *doubt = stuck == 0 ? mark_doubtful(g) : NULL;
     process_graph_date(g);
     const process *first = next_stuck(g);
     moment_of_run since = first ? first->hopeless : (moment_of_run){0};
     GString *text = sentence(g, stuck > 0);
-    if (unclear > 0) {
-        g_string_append(
-            text,
-            g->keeps_trying
-                ? "; no attempt can succeed, and the run does not show whether a server gives up"
-                : "; no process that continues has opened this");
-    }
+    g_string_append(text, doubt ? doubt : "");
     guint unfinished = append_others(g, text, false);
     append_others(g, text, true);
     if (stuck > 0 && !name_lost_message(g, w, text) &&
@@ -523,9 +558,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
                                   ? ", or a longer `settle`"
                                   : "");
     }
-    *result = (finding){.verdict = stuck > 0                  ? VERDICT_VIOLATED
-                                   : unclear + unfinished > 0 ? VERDICT_INCONCLUSIVE
-                                                              : VERDICT_HOLDS,
+    *result = (finding){.verdict = stuck > 0                 ? VERDICT_VIOLATED
+                                   : doubt || unfinished > 0 ? VERDICT_INCONCLUSIVE
+                                                             : VERDICT_HOLDS,
                         .record = since.record,
                         .at = since.at,
                         .reason = g_string_free(text, text->len == 0)};

@@ -192,6 +192,39 @@ const process *ended_holder(const process_graph *g, const process *p)
     return NULL;
 }
 
+process *holder_for(const process_graph *g, const process *p)
+{
+    if (p->blocked.is_taken) {
+        return find(g->processes, &g->by_index, key_of(p->node, p->blocked.taker));
+    }
+    bool is_lock = p->body.awaits == AWAITS_RESOURCE ||
+                   (p->blocked.has_object && p->blocked.scope == BLOCKED_BY_OWNERS);
+    process *holder;
+    return is_lock && nth_blocker(g, p, 0, &holder) ? holder : NULL;
+}
+
+bool is_in_cycle_of_locks(const process_graph *g, const process *p)
+{
+    const process *next = p;
+    for (guint i = 0; i < g->processes->len && next && !next->continues; i++) {
+        next = holder_for(g, next);
+        if (next == p) {
+            return i > 0;
+        }
+    }
+    return false;
+}
+
+bool waits_for_idle_holder(const process_graph *g, const process *p)
+{
+    if (p->continues) {
+        return false;
+    }
+    const process *holder = holder_for(g, p);
+    return holder ? holder->blocked.has_object && holder->blocked.scope == BLOCKED_BY_NODE
+                  : p->blocked.is_taken;
+}
+
 /* A process that continues has opened the semaphore or the monitor, or can still do so: one that
  * repeats its steps can leave its loop if anything new happens, also on another node. */
 static bool has_user(const process_graph *g, const process *p)

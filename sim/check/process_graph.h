@@ -72,6 +72,18 @@ bool nth_blocker(const process_graph *g, const process *p, guint i, process **ou
 /* The process that has ended with what `p` waits for; NULL: there is none, or it is not known. */
 const process *ended_holder(const process_graph *g, const process *p);
 
+/* Any process can post a semaphore or signal a condition, so a server can wait there for a request.
+ * These two functions find waits for which this is no good explanation. They need a reduction
+ * without requests.
+ *
+ * The process is one of several in a cycle. Each waits for a lock that the next one holds; a
+ * semaphore counts if it is used as a lock. */
+bool is_in_cycle_of_locks(const process_graph *g, const process *p);
+/* It waits for such a lock, and the holder has ended, or waits for a semaphore or a condition. */
+bool waits_for_idle_holder(const process_graph *g, const process *p);
+/* The first holder of this lock; NULL: it has ended, or the process waits for something else. */
+process *holder_for(const process_graph *g, const process *p);
+
 /* Sets `continues` of all processes. `requests_come`: a process that serves and waits for a request
  * will receive one. */
 void process_graph_reduce(process_graph *g, bool requests_come);

@@ -26,6 +26,7 @@ descriptors *descriptors_new(void)
     map_init(&d->monitors, sizeof(uint64_t));
     d->callers = g_ptr_array_new_with_free_func(free_caller);
     d->locks = g_array_new(FALSE, FALSE, sizeof(held_lock));
+    d->semaphores = g_array_new(FALSE, TRUE, sizeof(semaphore_use));
     d->named = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     return d;
 }
@@ -37,6 +38,7 @@ void descriptors_free(descriptors *d)
     map_clear(&d->monitors);
     g_ptr_array_free(d->callers, TRUE);
     g_array_free(d->locks, TRUE);
+    g_array_free(d->semaphores, TRUE);
     g_hash_table_destroy(d->named);
     g_free(d);
 }
@@ -124,6 +126,28 @@ static void lock(descriptors *d, const caller *c, const open_end *end)
     g_array_append_val(d->locks, new);
 }
 
+/* `r`: the answer to a WAIT, or the request of a POST, which comes before the answer to the process
+ * that it wakes. */
+static void use_semaphore(descriptors *d, const caller *c, uint64_t object, const record *r)
+{
+    g_array_set_size(d->semaphores, MAX(d->semaphores->len, (guint)object + 1));
+    semaphore_use *use = &g_array_index(d->semaphores, semaphore_use, object);
+    bool takes = r->type == DASIM_WAIT, has_taken = use->taker == c && use->taken > c->ended;
+    use->is_no_lock |= takes ? use->taker != NULL : !has_taken;
+    use->node = c->node;
+    use->taker = takes ? c : NULL;
+    use->taken = r->number;
+}
+
+const semaphore_use *taken_semaphore(const descriptors *d, uint64_t object)
+{
+    if (object >= d->semaphores->len) {
+        return NULL;
+    }
+    const semaphore_use *use = &g_array_index(d->semaphores, semaphore_use, object);
+    return use->taker && !use->is_no_lock ? use : NULL;
+}
+
 static bool is_open(const descriptors *d, uint64_t opened)
 {
     for (guint i = 0; i < d->callers->len; i++) {
@@ -174,12 +198,19 @@ static void end_process(descriptors *d, caller *c, const record *r)
         }
     }
     c->op = 0;
+    c->ended = r->number;
     note_leaving(d, NODE_BIT | c->node, r);
     note_leaving(d, NODE_BIT | NOBODY, r);
 }
 
 static void crash(descriptors *d, uint32_t node, const record *r)
 {
+    for (guint i = 0; i < d->semaphores->len; i++) {
+        semaphore_use *use = &g_array_index(d->semaphores, semaphore_use, i);
+        if (use->node == node) {
+            *use = (semaphore_use){0};
+        }
+    }
     for (guint i = 0; i < d->callers->len; i++) {
         caller *c = d->callers->pdata[i];
         if (c->node == node) {
@@ -280,12 +311,15 @@ static void open_pair(descriptors *d, caller *c, const dasim_call *answer)
     add_end(c, (int32_t)answer->value, new_end(d, USERS_HEIRS, KIND_PIPE, WRITES, object));
 }
 
-static void on_wait(descriptors *d, const caller *c, const open_end *end, const dasim_call *answer)
+static void on_wait(descriptors *d, const caller *c, const open_end *end, const dasim_call *answer,
+                    const record *r)
 {
     bool has_waited_for_condition = c->call.size > 0;
     if ((answer->value >= 0 || answer->value == -DASIM_EOWNERDEAD || has_waited_for_condition) &&
         (end->kind == DASIM_ATTACH_MUTEX || end->kind == DASIM_ATTACH_FILE)) {
         lock(d, c, end);
+    } else if (answer->value >= 0 && end->kind == DASIM_ATTACH_SEMAPHORE) {
+        use_semaphore(d, c, end->object, r);
     }
 }
 
@@ -392,7 +426,7 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
         count_failure(c);
     }
     if (r->type == DASIM_WAIT && end && answer->descriptor >= 0) {
-        on_wait(d, c, end, answer);
+        on_wait(d, c, end, answer, r);
     } else if (answer->value >= 0) {
         on_success(d, c, answer, r);
     }
@@ -447,6 +481,8 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     }
     if (r->type == DASIM_WAIT) {
         release_before_wait(d, c);
+    } else if (r->type == DASIM_POST && end && end->kind == DASIM_ATTACH_SEMAPHORE) {
+        use_semaphore(d, c, end->object, r);
     }
 }
 

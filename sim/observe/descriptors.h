@@ -51,6 +51,7 @@ typedef struct caller {
     dasim_call call;
     char *text;
     moment_of_run since;
+    uint64_t ended; /* the record with which the last process with this index has ended */
 } caller;
 
 typedef struct held_lock {
@@ -62,10 +63,20 @@ typedef struct held_lock {
     bool is_shared;      /* the lock of a file, for readers */
 } held_lock;
 
+/* A semaphore is used as a lock as long as one process at a time takes it, and only this process
+ * posts it. */
+typedef struct semaphore_use {
+    uint32_t node;
+    bool is_no_lock;
+    const caller *taker; /* NULL: none */
+    uint64_t taken;      /* with this record */
+} semaphore_use;
+
 typedef struct descriptors {
     map index;          /* component, node and process -> position in `callers` + 1 */
     GPtrArray *callers; /* never removed, because the indexes of processes are used again */
     GArray *locks;      /* held_lock; there are only few at any time */
+    GArray *semaphores; /* semaphore_use, by the number of the object */
     GHashTable *named;  /* "1 0 3 y" -> number of the object, see name_of() */
     uint64_t unnamed, opened;
     map monitors; /* mutexes with a condition, by object: records do not tell monitors apart */
@@ -87,6 +98,8 @@ const caller *find_caller(const descriptors *d, uint32_t node, uint32_t componen
 /* "mutex m", or "monitor m" after the first use of one of its conditions; NULL: the object has no
  * name. The caller frees it. */
 char *descriptors_name(const descriptors *d, uint64_t object);
+/* NULL unless the object is a semaphore that is used as a lock, and is taken. */
+const semaphore_use *taken_semaphore(const descriptors *d, uint64_t object);
 /* NULL: the descriptor is not open. */
 const open_end *end_at(const caller *c, int32_t descriptor);
 

@@ -196,3 +196,45 @@ Test (servers, a_call_that_the_end_of_the_run_interrupts_does_not_wait) {
     expect_verdict(keys, ON(0, "p:lock(p:mutex('m'))"), VERDICT_INCONCLUSIVE, "not ended");
     expect_verdict(keys, ON(0, "p:wait(p:semaphore('s', 1))"), VERDICT_INCONCLUSIVE, "not ended");
 }
+
+#define OPENS                                                                                      \
+    "local x, y, jobs = p:semaphore('x', 1), p:semaphore('y', 1), p:semaphore('jobs', 0) local m " \
+    "= p:mutex('m') "
+#define SERVES(round) ON(0, OPENS "p:serve() while true do " round " end")
+
+Test (servers, a_cycle_of_semaphores_that_are_locks_is_a_deadlock) {
+    expect_verdict("",
+                   SERVES("p:wait(x) p:sleep('1ms') p:wait(y)")
+                       SERVES("p:wait(y) p:sleep('1ms') p:wait(x)"),
+                   VERDICT_VIOLATED, "has taken; from");
+    expect_verdict("",
+                   SERVES("p:wait(x) p:sleep('1ms') p:lock(m)")
+                       SERVES("p:lock(m) p:sleep('1ms') p:wait(x)"),
+                   VERDICT_VIOLATED, "waits for semaphore x, which");
+}
+
+Test (servers, a_holder_that_waits_for_a_semaphore_or_has_ended_is_no_success) {
+    static const char *const lists[] = {SERVES("p:wait(x) p:wait(jobs) p:post(x)") SERVES(
+                                            "p:sleep('1ms') p:wait(x) p:post(jobs) p:post(x)"),
+                                        SERVES("p:lock(m) p:wait(jobs) p:unlock(m)") SERVES(
+                                            "p:sleep('1ms') p:lock(m) p:post(jobs) p:unlock(m)"),
+                                        ON(0, OPENS "p:wait(x)")
+                                            SERVES("p:sleep('1ms') p:wait(x) p:post(x)"),
+                                        SERVES("p:wait(x)")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("", lists[i], VERDICT_INCONCLUSIVE, "this is a deadlock, unless");
+    }
+}
+
+Test (servers, idle_workers_are_in_no_deadlock) {
+    static const char *const lists[] =
+        {SERVES("p:wait(jobs) p:wait(x) p:post(x)") SERVES("p:wait(jobs)")
+             ON(0, OPENS "p:post(jobs)"),
+         SERVES("p:wait(x) p:post(jobs)") ON(0, OPENS "p:wait(jobs) p:post(x)"),
+         SERVES("p:wait(x) p:receive() p:post(x)") SERVES("p:wait(x) p:receive() p:post(x)"),
+         SERVES("p:wait(x) p:wait(y) p:sleep('1ms') p:post(y) p:post(x)")
+             SERVES("p:wait(x) p:post(x)") SERVES("p:wait(y) p:sleep('1ms') p:post(y)")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict(SHORT, lists[i], VERDICT_HOLDS, "serving");
+    }
+}
