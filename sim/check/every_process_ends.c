@@ -524,6 +524,11 @@ static void name_earlier_fault(const process_graph *g, const world *w, GString *
             return;
         }
     }
+    for (guint i = 0; awaits_message && i < g->processes->len; i++) { /* it has started again */
+        if (setbacks_name_last_crash(g->setbacks, w, process_at(g, i)->node, text)) {
+            return;
+        }
+    }
 }
 
 static void judge(void *state, const world *w, run_end end, finding *result)

@@ -646,3 +646,13 @@ bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GSt
     }
     return false;
 }
+
+bool setbacks_name_last_crash(const setbacks *s, const world *w, uint32_t node, GString *text)
+{
+    const last_crash *crash = map_find(&s->crashes, node);
+    bool counts = crash && crash->last_message > 0;
+    if (counts) {
+        prepend(s, w, &crash->record, text);
+    }
+    return counts;
+}

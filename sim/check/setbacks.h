@@ -103,4 +103,7 @@ bool setbacks_name_loss(const setbacks *s, const world *w, uint64_t number, GStr
 /* The same if the record with this number is a crash. */
 bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GString *text);
 
+/* The same for the last crash of the node, if it had sent or been sent a message until then. */
+bool setbacks_name_last_crash(const setbacks *s, const world *w, uint32_t node, GString *text);
+
 #endif

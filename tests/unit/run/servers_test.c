@@ -238,3 +238,11 @@ Test (servers, idle_workers_are_in_no_deadlock) {
         expect_verdict(SHORT, lists[i], VERDICT_HOLDS, "serving");
     }
 }
+
+Test (servers, the_crash_of_a_server_that_has_started_again_is_named) {
+    expect_verdict("faults = { at('100ms', crash(0, { lasts = '10ms' })) },",
+                   "process(0, { on_recover = true }, function(p) "
+                   "p:serve() p:receive() p:sleep('1s') p:send(1, 'x') end)," ON(
+                       1, "p:send(0, 'x') p:receive()"),
+                   VERDICT_VIOLATED, "node 0 crashed at 100 ms");
+}
