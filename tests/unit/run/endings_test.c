@@ -103,7 +103,9 @@ static const struct ending {
        "p:wait(y)")
          B("local x, y = p:semaphore(\"x\", 1), p:semaphore(\"y\", 1) p:wait(y) p:sleep(\"1ms\") "
            "p:wait(x)"),
-     VERDICT_VIOLATED, "a (line 2) waits for semaphore y; b (line 3) waits for semaphore x; from "},
+     VERDICT_VIOLATED,
+     "a (line 2) waits for semaphore y, which b has taken; b (line 3) waits for semaphore x, which "
+     "a has taken; from "},
     {"a signal before the wait", MEMORY,
      A("local m = p:monitor(\"m\") p:sleep(\"2ms\") p:enter(m) p:wait(m, \"full\")") B(
          "local m = p:monitor(\"m\") p:enter(m) p:signal(m, \"full\") p:leave(m) p:sleep(\"5ms\")"),
@@ -306,7 +308,8 @@ static const struct ending {
          B("local x, y = p:semaphore('x', 1), p:semaphore('y', 1) p:wait(y) p:sleep('99ms') "
            "p:wait(x)"),
      VERDICT_VIOLATED,
-     "a (line 2) waits for semaphore y; b (line 3) waits for semaphore x; from 99.0 ms on, none "},
+     "a (line 2) waits for semaphore y, which b has taken; b (line 3) waits for semaphore x, which "
+     "a has taken; from 99.0 ms on, none "},
     {"the owner of a monitor is killed", MEMORY ", faults = { at('9ms', kill('b')) }",
      A("p:sleep('1ms') p:enter(p:monitor('m'))") B("p:enter(p:monitor('m')) p:sleep('1s')"),
      VERDICT_VIOLATED,
