@@ -299,6 +299,7 @@ static bool lacks_requests(const scenario *s, const run_result *r, uint32_t comp
     return takes_requests && holds && r->breaches &&
            !breaches_has_request(r->breaches, component) &&
            (algorithm_provides(a, DASIM_MUTEX) || algorithm_provides(a, DASIM_MEMORY) ||
+            (algorithm_provides(a, DASIM_CHANNEL) && s->process_count > 0) ||
             (is_silent && component + 1 == s->world.stack_size));
 }
 

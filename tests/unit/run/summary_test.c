@@ -643,6 +643,9 @@ Test (summary, names_what_processes_have_probably_done_by_mistake) {
          "every_request_granted   violated", NULL},
         {PROCESSES("1", "mutex.coordinator {}", "p:lock(0)", "p:sleep('1ms') p:lock(0)"),
          "waits for resource 0, which ann held when it ended", NULL},
+        {PROCESSES("1", "channel.pipe {}, faults = { at(0, crash(0)) }", "p:pipe()", ""),
+         "pipe has not received any request", NULL},
+        {PROCESSES("1", "channel.pipe {}", "p:pipe()", ""), "holds", "no requests"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         char *text = summary_of(cases[i].scenario);
