@@ -161,6 +161,11 @@ static uint32_t next_channel(const scenario *out, uint32_t component)
 
 static G_GNUC_NORETURN void refuse(lua_State *L, const call_form *form, const char *module)
 {
+    if (form->call == DASIM_CLOSE) {
+        fail_at(L, line_of_caller(L),
+                "p:unlink() needs run = channel.socket {} or channel.pipe {}; it removes the name "
+                "of a socket or a pipe, not a segment or a file");
+    }
     fail_at(L, line_of_caller(L), "%s() needs run = channel.%s {}, alone or in a list",
             form->method, module);
 }
@@ -202,11 +207,14 @@ static bool is_usual(int64_t value)
 }
 
 /* Errors of a call that is wrong, whatever the other processes do: a descriptor that is closed or
- * only for reading, or a lock that the process does not hold. */
+ * only for reading, a lock that the process does not hold, or a socket that does not listen. */
 static bool is_wrong_call(uint32_t call, int64_t error)
 {
     if (error == -DASIM_EACCES) {
         return dasim_is_access(call);
+    }
+    if (error == -DASIM_EINVAL) {
+        return call == DASIM_ACCEPT;
     }
     return error == -DASIM_EPERM || error == -DASIM_EBADF || error == -DASIM_EFAULT;
 }
@@ -227,6 +235,9 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
     }
     if (dasim_is_update(a->form->call) && error == -DASIM_EACCES) {
         return ": it reads and writes, so it needs the mode \"rw\"";
+    }
+    if (a->form->call == DASIM_ACCEPT && error == -DASIM_EINVAL) {
+        return ": it needs p:listen() first";
     }
     if (error == -DASIM_EMFILE) {
         return a->form->call == DASIM_ATTACH
