@@ -384,17 +384,18 @@ static int64_t last_wait(const session *s)
     return last;
 }
 
-/* Has each process that goes on said that it is meant to? */
+/* Has each process that goes on said that it is meant to? One that has been in the same call for most of the time without progress does not go on. */
 static bool all_loops_serve(const session *s)
 {
     uint32_t count = s->processes ? s->scenario->process_count + s->scenario->child_count : 0;
     int64_t progress = session_last_progress(s);
+    int64_t middle = progress + (world_now(s->world) - progress) / 2;
     bool all = true;
     for (uint32_t i = 0; all && i < count; i++) {
         process_status status;
         all = !process_status_of(s->processes, s->world, i, &status) ||
               status.step == PROCESS_ENDED || status.is_of_round ||
-              (status.step == PROCESS_WAITS && status.since <= progress) ||
+              (status.step == PROCESS_WAITS && status.since <= middle) ||
               scenario_process_serves(s->scenario, i);
     }
     return all;
@@ -438,10 +439,11 @@ char *progress_watch_words(const progress_watch *p, const session *s)
                            duration_format(since).text);
     append_waiting(s, text);
     external_append_errors(s->scenario, s->world, text);
-    if (progress_watch_sees_loop(s) && all_loops_serve(s)) {
+    bool has_loops = progress_watch_sees_loop(s) || progress_watch_cuts_processes(p);
+    if (has_loops && all_loops_serve(s)) {
         g_string_append(text,
                         "; only servers go on: set `duration` to choose the length of the run");
-    } else if (progress_watch_sees_loop(s) || progress_watch_cuts_processes(p)) {
+    } else if (has_loops) {
         g_string_append(text, "; processes only sleep, read or try again: set `duration` if this "
                               "is not an endless loop, let a process that waits for a time call "
                               "p:sleep(), and one that is meant to go on p:serve()");

@@ -246,3 +246,14 @@ Test (servers, the_crash_of_a_server_that_has_started_again_is_named) {
                        1, "p:send(0, 'x') p:receive()"),
                    VERDICT_VIOLATED, "node 0 crashed at 100 ms");
 }
+
+Test (servers, a_deadlock_beside_a_server_is_not_advised_to_serve) {
+    outcome o =
+        perform("return scenario { nodes = 1, run = channel.shared_memory {}, processes = {" ON(
+                    0, "local m = p:mutex('m') p:lock(m) p:sleep('1ms') p:lock(m)")
+                    ON(0, "p:serve() local n = 0 while true do n = n + 1 p:sleep('1ms') end") "} }",
+                1, &(run_options){.budget = 40000});
+    cr_expect_not_null(strstr(o.result->explanation, "only servers go on"), "%s",
+                       o.result->explanation);
+    outcome_clear(&o);
+}
