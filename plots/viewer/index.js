@@ -380,13 +380,14 @@ function formatTime(ns, unit = ' s') {
     return `${ns < 0 ? '-' : ''}${seconds}.${rest}${unit}`;
 }
 
-/* A duration with three digits and a unit. */
+/* A duration with three digits and a unit. A half is rounded up, as in the summary. */
 function formatDuration(ns) {
     const size = Math.abs(ns);
     for (const [unit, scale] of [['s', 1e9], ['ms', 1e6], ['µs', 1e3]]) {
         if (size >= scale * 0.9995) {
-            const value = ns / scale;
-            return `${value.toFixed(Math.abs(value) >= 99.95 ? 0 : Math.abs(value) >= 9.995 ? 1 : 2)} ${unit}`;
+            const decimals = size / scale >= 99.95 ? 0 : size / scale >= 9.995 ? 1 : 2, step = scale / 10 ** decimals;
+            const rounded = Math.sign(ns) * Math.round(size / step) * step;
+            return `${(rounded / scale).toFixed(decimals)} ${unit}`;
         }
     }
     return `${Math.round(ns)} ns`;

@@ -9,7 +9,7 @@ const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('readRun', 'indexRun', 'mainViolation', 'explain', 'explanationInWords', 'placesOfViolations', 'entriesOf', 'tellRecords', 'momentOf',
     'placeInRun', 'systemAt', 'flightsAt', 'rowNames', 'situationInWords', 'nameOfObject', 'lastSteps', 'objectsShown', 'isDown', 'waitsAt', 'chainOf',
-    'indexOfRecord', 'messagesInWords', 'ownerOf', 'findDifference', 'stateAt', 'changedAt');
+    'indexOfRecord', 'messagesInWords', 'ownerOf', 'findDifference', 'stateAt', 'changedAt', 'formatDuration');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(`scenarios/${scenario}.lua`, path.join(work, `story-${path.basename(scenario)}.html`), ...options));
@@ -362,7 +362,11 @@ function statesAreCompared() {
     equal([differenceTo(1), differenceTo(2, '--no-state')], [null, null], 'equal or missing states are no difference');
 }
 
-module.exports = { endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
+function timesAreRoundedAsInTheSummary() {
+    equal([1035, 1005000, -1035, 999500, 9995].map(viewer.formatDuration), ['1.04 µs', '1.01 ms', '-1.04 µs', '1.00 ms', '10.0 µs'], 'a half is rounded up');
+}
+
+module.exports = { timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
     childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
     violationsAreExplained, surprisesComeFirst, storyIsComplete, operationsAreToldTruly, callsAreToldTruly, processesHaveTheirNames, effectsAreToldTruly, locksAreFollowed, objectsAreFollowed, lateMessagesAreShown };
