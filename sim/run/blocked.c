@@ -384,7 +384,8 @@ static int64_t last_wait(const session *s)
     return last;
 }
 
-/* Has each process that goes on said that it is meant to? One that has been in the same call for most of the time without progress does not go on. */
+/* Has each process that goes on said that it is meant to? One that has been in the same call for
+ * most of the time without progress does not go on. */
 static bool all_loops_serve(const session *s)
 {
     uint32_t count = s->processes ? s->scenario->process_count + s->scenario->child_count : 0;
