@@ -86,6 +86,11 @@ static void add_blockers(const descriptors *d, const caller *c, int32_t descript
         } else {
             add_users(d, c, end->object, 0, 0, out);
         }
+        const semaphore_use *use = taken_semaphore(d, end->object);
+        if (use) {
+            out->is_taken = true;
+            out->taker = use->taken > use->taker->ended ? use->taker->index : NOBODY;
+        }
     } else if (end && end->users == USERS_OF_NODE) {
         scope = BLOCKED_BY_NODE;
     }
@@ -150,6 +155,7 @@ blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component
     const open_end *end = end_at(c, c->call.descriptor);
     bool is_object = c->op == DASIM_ATTACH || (end && end->kind < KIND_PIPE);
     out.only_takes_time = is_object && c->op != DASIM_WAIT && c->op != DASIM_SELECT;
+    out.is_undecided = is_object && !c->has_stepped;
     out.needs_room = c->op == DASIM_OUTPUT;
     out.is_of_server =
         c->op == DASIM_ACCEPT || c->op == DASIM_SELECT ||

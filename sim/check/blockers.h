@@ -22,12 +22,15 @@ typedef enum blocker_scope {
 /* A system call that waits. */
 typedef struct blocked_call {
     bool only_takes_time; /* it waits for no process, for example a store into a segment */
+    bool is_undecided;    /* it takes time, and the module has not looked at its object yet */
     blocker_scope scope;
     GArray *processes; /* uint32_t: indexes on the node. NODE: those that have opened the object
                           * already; empty if this is not known */
     bool is_abandoned; /* OWNERS: an owner has ended without unlocking ... */
     uint32_t owner;    /* ... which had this index on the node */
     int64_t ended_at;
+    bool is_taken;       /* NODE: a semaphore that is used as a lock ... */
+    uint32_t taker;      /* ... and the index of the process that has it; NOBODY: it has ended */
     bool has_object;     /* for the object that the call names */
     char *condition;     /* of this monitor; NULL: none */
     bool is_of_server;   /* it waits for a client or a message, from any process */

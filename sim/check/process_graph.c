@@ -25,6 +25,8 @@ process_graph *process_graph_new(const world *w)
     map_init(&g->ended_by_number, sizeof(uint64_t));
     map_init(&g->by_number, sizeof(uint64_t));
     map_init(&g->by_index, sizeof(uint64_t));
+    map_init(&g->children, sizeof(uint64_t));
+    map_init(&g->child_counts, sizeof(uint64_t));
     g->nodes = world_nodes(w);
     g->continuing = g_new0(uint32_t, g->nodes + 1u);
     g->paused = g_new0(moment_of_run, g->nodes);
@@ -41,6 +43,8 @@ void process_graph_free(process_graph *g)
     map_clear(&g->ended_by_number);
     map_clear(&g->by_number);
     map_clear(&g->by_index);
+    map_clear(&g->children);
+    map_clear(&g->child_counts);
     g_free(g->continuing);
     g_free(g->paused);
     g_free(g);
@@ -108,7 +112,8 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         p.body.awaits = AWAITS_ANSWER;
     } else if (p.step == PROCESS_WAITS && p.body.awaits == AWAITS_ANSWER) {
         p.blocked = blockers_of(g->descriptors, r->node, p.body.object, p.body.index);
-        p.step = p.blocked.only_takes_time ? PROCESS_CONTINUES : p.step;
+        bool is_cut = p.blocked.is_undecided && (p.body.future & FUTURE_EVENT);
+        p.step = p.blocked.only_takes_time || is_cut ? PROCESS_CONTINUES : p.step;
         p.hopeless = p.blocked.since.record > 0 ? p.blocked.since : p.hopeless;
     }
     if (p.body.serves && p.step != PROCESS_WAITS) {
@@ -125,6 +130,12 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
     g_array_append_val(g->processes, p);
     *(uint64_t *)map_at(&g->by_number, p.body.process) = g->processes->len;
     *(uint64_t *)map_at(&g->by_index, key_of(p.node, p.body.index)) = g->processes->len;
+    if (p.body.parent != NOBODY) {
+        uint64_t *count = map_at(&g->child_counts, p.body.parent);
+        *(uint64_t *)map_at(&g->children, key_of(p.body.parent, (uint32_t)*count)) =
+            g->processes->len;
+        ++*count;
+    }
 }
 
 /* ------------------------------------------------------------------------------- the reduction */
@@ -156,13 +167,8 @@ bool nth_blocker(const process_graph *g, const process *p, guint i, process **ou
         return exists;
     }
     if (p->body.awaits == AWAITS_CHILD && p->body.object == NOBODY) {
-        for (guint k = 0; k < g->processes->len; k++) {
-            *out = process_at(g, k);
-            if ((*out)->body.parent == p->body.process && i-- == 0) {
-                return true;
-            }
-        }
-        return false;
+        *out = find(g->processes, &g->children, key_of(p->body.process, i));
+        return *out != NULL;
     }
     uint32_t number = p->body.awaits == AWAITS_CHILD      ? p->body.object
                       : p->body.awaits == AWAITS_RESOURCE ? p->body.holder
@@ -184,6 +190,39 @@ const process *ended_holder(const process_graph *g, const process *p)
         }
     }
     return NULL;
+}
+
+process *holder_for(const process_graph *g, const process *p)
+{
+    if (p->blocked.is_taken) {
+        return find(g->processes, &g->by_index, key_of(p->node, p->blocked.taker));
+    }
+    bool is_lock = p->body.awaits == AWAITS_RESOURCE ||
+                   (p->blocked.has_object && p->blocked.scope == BLOCKED_BY_OWNERS);
+    process *holder;
+    return is_lock && nth_blocker(g, p, 0, &holder) ? holder : NULL;
+}
+
+bool is_in_cycle_of_locks(const process_graph *g, const process *p)
+{
+    const process *next = p;
+    for (guint i = 0; i < g->processes->len && next && !next->continues; i++) {
+        next = holder_for(g, next);
+        if (next == p) {
+            return i > 0;
+        }
+    }
+    return false;
+}
+
+bool waits_for_idle_holder(const process_graph *g, const process *p)
+{
+    if (p->continues) {
+        return false;
+    }
+    const process *holder = holder_for(g, p);
+    return holder ? holder->blocked.has_object && holder->blocked.scope == BLOCKED_BY_NODE
+                  : p->blocked.is_taken;
 }
 
 /* A process that continues has opened the semaphore or the monitor, or can still do so: one that

@@ -191,3 +191,81 @@ Test (servers, the_sleep_of_a_killed_process_does_not_prolong_a_deadlock) {
     cr_expect_lt(o.result->ended_at, 10000000);
     outcome_clear(&o);
 }
+
+Test (servers, a_chain_of_thousands_of_waiting_parents_gets_its_verdict) {
+    outcome o = perform("local function chain(p, n) "
+                        "if n <= 1 then p:lock(0) end "
+                        "p:fork(function(c) chain(c, n - 1) end) p:wait() end "
+                        "return scenario { nodes = 1, run = mutex.coordinator {}, children = 4096, "
+                        "processes = {" ON(0, "chain(p, 4000)") "} }",
+                        1, NULL);
+    expect_finding(&o, "chain", VERDICT_VIOLATED, "and 3991 more");
+    outcome_clear(&o);
+}
+
+Test (servers, a_call_that_the_end_of_the_run_interrupts_does_not_wait) {
+    static const char keys[] = "preempt = false, duration = '30ns', settle = '1ns',";
+    expect_verdict(keys, ON(0, "p:lock(p:mutex('m'))"), VERDICT_INCONCLUSIVE, "not ended");
+    expect_verdict(keys, ON(0, "p:wait(p:semaphore('s', 1))"), VERDICT_INCONCLUSIVE, "not ended");
+}
+
+#define OPENS                                                                                      \
+    "local x, y, jobs = p:semaphore('x', 1), p:semaphore('y', 1), p:semaphore('jobs', 0) local m " \
+    "= p:mutex('m') "
+#define SERVES(round) ON(0, OPENS "p:serve() while true do " round " end")
+
+Test (servers, a_cycle_of_semaphores_that_are_locks_is_a_deadlock) {
+    expect_verdict("",
+                   SERVES("p:wait(x) p:sleep('1ms') p:wait(y)")
+                       SERVES("p:wait(y) p:sleep('1ms') p:wait(x)"),
+                   VERDICT_VIOLATED, "has taken; from");
+    expect_verdict("",
+                   SERVES("p:wait(x) p:sleep('1ms') p:lock(m)")
+                       SERVES("p:lock(m) p:sleep('1ms') p:wait(x)"),
+                   VERDICT_VIOLATED, "waits for semaphore x, which");
+}
+
+Test (servers, a_holder_that_waits_for_a_semaphore_or_has_ended_is_no_success) {
+    static const char *const lists[] = {SERVES("p:wait(x) p:wait(jobs) p:post(x)") SERVES(
+                                            "p:sleep('1ms') p:wait(x) p:post(jobs) p:post(x)"),
+                                        SERVES("p:lock(m) p:wait(jobs) p:unlock(m)") SERVES(
+                                            "p:sleep('1ms') p:lock(m) p:post(jobs) p:unlock(m)"),
+                                        ON(0, OPENS "p:wait(x)")
+                                            SERVES("p:sleep('1ms') p:wait(x) p:post(x)"),
+                                        SERVES("p:wait(x)")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("", lists[i], VERDICT_INCONCLUSIVE, "this is a deadlock, unless");
+    }
+}
+
+Test (servers, idle_workers_are_in_no_deadlock) {
+    static const char *const lists[] =
+        {SERVES("p:wait(jobs) p:wait(x) p:post(x)") SERVES("p:wait(jobs)")
+             ON(0, OPENS "p:post(jobs)"),
+         SERVES("p:wait(x) p:post(jobs)") ON(0, OPENS "p:wait(jobs) p:post(x)"),
+         SERVES("p:wait(x) p:receive() p:post(x)") SERVES("p:wait(x) p:receive() p:post(x)"),
+         SERVES("p:wait(x) p:wait(y) p:sleep('1ms') p:post(y) p:post(x)")
+             SERVES("p:wait(x) p:post(x)") SERVES("p:wait(y) p:sleep('1ms') p:post(y)")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict(SHORT, lists[i], VERDICT_HOLDS, "serving");
+    }
+}
+
+Test (servers, the_crash_of_a_server_that_has_started_again_is_named) {
+    expect_verdict("faults = { at('100ms', crash(0, { lasts = '10ms' })) },",
+                   "process(0, { on_recover = true }, function(p) "
+                   "p:serve() p:receive() p:sleep('1s') p:send(1, 'x') end)," ON(
+                       1, "p:send(0, 'x') p:receive()"),
+                   VERDICT_VIOLATED, "node 0 crashed at 100 ms");
+}
+
+Test (servers, a_deadlock_beside_a_server_is_not_advised_to_serve) {
+    outcome o =
+        perform("return scenario { nodes = 1, run = channel.shared_memory {}, processes = {" ON(
+                    0, "local m = p:mutex('m') p:lock(m) p:sleep('1ms') p:lock(m)")
+                    ON(0, "p:serve() local n = 0 while true do n = n + 1 p:sleep('1ms') end") "} }",
+                1, &(run_options){.budget = 40000});
+    cr_expect_not_null(strstr(o.result->explanation, "only servers go on"), "%s",
+                       o.result->explanation);
+    outcome_clear(&o);
+}
