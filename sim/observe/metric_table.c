@@ -58,6 +58,22 @@ static metric_value messages_per(const metrics *m, access_kind kind)
     return is_known ? fraction(messages, accesses_completed(a, kind)) : no_value;
 }
 
+static uint64_t bytes_of(const metrics *m)
+{
+    uint32_t count;
+    uint64_t bytes = 0;
+    const message_count *all = metrics_messages(m, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        bytes += all[i].bytes;
+    }
+    return bytes;
+}
+
+static bool lacks_leader(const leadership *l)
+{
+    return leadership_agreed(l) == NOBODY && leadership_highest(l) != NOBODY;
+}
+
 #define READ(name, condition, value)                                                               \
     static metric_value name(const metrics *m)                                                     \
     {                                                                                              \
@@ -80,6 +96,7 @@ READ_OF_LOCK(holding, times_of(m->holding))
 READ(messages_sent, true, count_of(m->sent))
 READ(messages_received, true, count_of(m->received))
 READ(messages_lost, true, count_of(m->lost))
+READ(bytes_sent, true, count_of(bytes_of(m)))
 READ(message_delay, true, times_of(m->delay))
 READ_OF_MEMORY(read_requests, count_of(accesses_asked(m->accesses, ACCESS_READ)))
 READ_OF_MEMORY(write_requests, count_of(accesses_asked(m->accesses, ACCESS_WRITE)))
@@ -97,6 +114,7 @@ READ(time_to_recover, true, times_of(recovery_time(m->recovery)))
 READ(not_recovered, true, count_of(recovery_missing(m->recovery)))
 READ_OF_ELECTION(leaders_declared, count_of(m->leaders))
 READ_OF_ELECTION(time_to_agree, times_of(m->agreeing))
+READ_OF_ELECTION(not_agreed, count_of(lacks_leader(m->election)))
 
 /* ------------------------------------------------------------------------------------ the table */
 
@@ -142,6 +160,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      LESS, .line = LINE_WITH_OTHERS, .read = messages_received},
     {"messages_lost", "messages lost", "messages that were lost in flight or at a crashed node",
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_lost},
+    {"bytes_sent", "bytes sent", "bytes in messages to other nodes, without the `header` of links",
+     COUNT, LESS, .line = LINE_WITH_OTHERS, .read = bytes_sent},
     {"message_delay_ns", "message delay",
      "from sending a message to handling its first copy, without messages that are in flight at "
      "the end: the "
@@ -183,6 +203,10 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "none "
      "of them names a leader, from the first request for an election",
      DURATION, LESS, .read = time_to_agree},
+    {"not_agreed", "lasting disagreements",
+     "1 if the live nodes do not name the same live leader at the end of the run; the time to "
+     "agree leaves this period out",
+     COUNT, LESS, .line = LINE_IF_NOT_ZERO, .read = not_agreed},
     {"response_ns", "response time",
      "from a request to the indication that answers it, if the algorithm declares `answers`",
      DURATION, LESS, .read = response},

@@ -154,6 +154,8 @@ static void take_metric(void *into, guint cell, sqlite3_stmt *row)
     g_array_index(v->runs, observation, run) = value;
     m->is_nonzero |= value.numerator != 0;
     c->has_unanswered |= value.numerator > 0 && g_str_equal(m->kind->name, "unanswered");
+    c->not_agreed += value.numerator > 0 && g_str_equal(m->kind->name, "not_agreed");
+    c->not_recovered += value.numerator > 0 && g_str_equal(m->kind->name, "not_recovered");
 }
 
 static void take_histogram(void *into, guint cell, sqlite3_stmt *row)

@@ -31,8 +31,9 @@ typedef struct analysis_cell {
      * wait forever. What never ended is in no mean, so the fewer requests were granted, the shorter
      * the waiting times can seem. */
     uint64_t stalled;
-    uint64_t limited;    /* runs that a limit has ended, for example `events` */
-    bool has_unanswered; /* a run has left a request without an answer */
+    uint64_t limited;                   /* runs that a limit has ended, for example `events` */
+    uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
+    bool has_unanswered;                /* a run has left a request without an answer */
 } analysis_cell;
 
 enum { ANALYSIS_QUANTILES = 3 };
@@ -106,7 +107,9 @@ bool analysis_quantile(const analysis_values *v, int index, estimate *e);
 
 /* Appends a paragraph if two cells differ only as "1s" and "1000ms" do. */
 void analysis_explain_equal_cells(const analysis *a, GString *out);
-/* Why the cell takes no part: it has "stalled", "unexpected", "failed" or "incomplete" runs, or
+/* The number of runs that ended during a time that `m` measures, which is thus not in its values. */
+uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m);
+/* Why the cell takes no part: it has "stalled", "unexpected", "failed", "incomplete" or "unfinished" runs, or
  * "unanswered" requests, so its means can look too good. NULL: it does. `m` is the compared metric,
  * or NULL for any: the number of unanswered requests itself can be compared. */
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m);

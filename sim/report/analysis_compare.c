@@ -89,14 +89,23 @@ static guint find_seed(const GArray *seeds, uint64_t seed, guint *from)
     return is_found ? *from : G_MAXUINT;
 }
 
+uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m)
+{
+    return g_str_equal(m->kind->name, "time_to_agree_ns")     ? c->not_agreed
+           : g_str_equal(m->kind->name, "time_to_recover_ns") ? c->not_recovered
+                                                              : 0;
+}
+
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
 {
     bool hides_requests = c->has_unanswered && !(m && g_str_equal(m->kind->name, "unanswered"));
+    bool hides_times = m && analysis_unfinished(c, m) > 0;
     return c->stalled > 0      ? "stalled"
            : c->unexpected > 0 ? "unexpected"
            : c->failed > 0     ? "failed"
            : c->limited > 0    ? "incomplete"
            : hides_requests    ? "unanswered"
+           : hides_times       ? "unfinished"
                                : NULL;
 }
 

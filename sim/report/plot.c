@@ -136,6 +136,7 @@ static void append_share(GString *text, uint64_t count, uint64_t runs, const cha
 static char *faults_in_words(const plot_frame *f)
 {
     uint64_t stalled = 0, unexpected = 0, failed = 0, limited = 0, runs = 0;
+    uint64_t not_agreed = 0, not_recovered = 0;
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < f->cells->len; i++) {
         const analysis_cell *c = f->analysis->cells->pdata[g_array_index(f->cells, guint, i)];
@@ -143,6 +144,10 @@ static char *faults_in_words(const plot_frame *f)
         unexpected += c->unexpected;
         failed += c->failed;
         limited += c->limited;
+        if (c->stalled == 0) {
+            not_agreed += c->not_agreed;
+            not_recovered += c->not_recovered;
+        }
         runs += c->seeds->len + c->failed;
     }
     append_share(text, stalled, runs,
@@ -152,6 +157,8 @@ static char *faults_in_words(const plot_frame *f)
     append_share(text, failed, runs,
                  plural_of(failed, "failed and is not in the values",
                            "failed and are not in the values"));
+    append_share(text, not_agreed, runs, "ended without an agreed leader");
+    append_share(text, not_recovered, runs, "did not recover from a fault");
     append_share(text, limited, runs, "ended early, at a limit");
     return g_string_free(text, FALSE);
 }
@@ -282,7 +289,8 @@ static GPtrArray *keep_chosen(GPtrArray *all, const plot_choice *choice, GError 
 /* Some counts only follow from the scenario; they are drawn only if the user chooses them. */
 static bool is_drawn(const analysis_metric *m, const plot_choice *choice)
 {
-    static const char *const omitted[] = {"entries", "messages_received", "requests", NULL};
+    static const char *const omitted[] = {"entries", "messages_received", "bytes_sent", "requests",
+                                          NULL};
     return m->is_nonzero && (choice->only || !g_strv_contains(omitted, m->kind->name));
 }
 

@@ -24,10 +24,10 @@ static const char *compared_parameter(const analysis *a)
 static bool is_wanted(const analysis_metric *m, const char *const *names)
 {
     /* These follow from the scenario, or say little about the algorithm. */
-    static const char *const omitted[] = {"requests",          "entries",
-                                          "holding_ns",        "messages_sent",
-                                          "message_delay_ns",  "leaders_declared",
-                                          "messages_received", NULL};
+    static const char *const omitted[] =
+        {"requests",          "entries",          "holding_ns",
+         "messages_sent",     "message_delay_ns", "leaders_declared",
+         "messages_received", "bytes_sent",       NULL};
     if (names) {
         return g_strv_contains(names, m->kind->name);
     }

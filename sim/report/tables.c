@@ -84,11 +84,20 @@ static double unanswered_share(const analysis *a, const analysis_metric *m, guin
     return unanswered > 0 && answered > 0 ? unanswered / (answered + unanswered) : 0;
 }
 
+/* A stalled cell has its own mark. */
+static uint64_t unfinished_runs(const analysis *a, const analysis_metric *m, guint cell)
+{
+    const analysis_cell *c = a->cells->pdata[cell];
+    return c->stalled == 0 ? analysis_unfinished(c, m) : 0;
+}
+
 /* "20.4 ± 3.5", or "20.4 ± 3.5 from 8 runs" if the other runs have no value. */
 static char *mean_text(const analysis *a, const analysis_metric *m, guint cell, number_unit unit)
 {
+    uint64_t unfinished = unfinished_runs(a, m, cell);
     if (!analysis_has_values(&m->cells[cell])) {
-        return g_strdup("-");
+        return unfinished > 0 ? g_strdup_printf("%" PRIu64 " unfinished", unfinished)
+                              : g_strdup("-");
     }
     estimate e = analysis_mean(&m->cells[cell]);
     GString *text = g_string_new(NULL);
@@ -96,6 +105,9 @@ static char *mean_text(const analysis *a, const analysis_metric *m, guint cell, 
     g_string_append(text, mean);
     if (is_partial(a, m, cell)) {
         g_string_append_printf(text, " from %" PRIu64 " run%s", e.runs, plural_s(e.runs));
+    }
+    if (unfinished > 0) {
+        g_string_append_printf(text, ", %" PRIu64 " unfinished", unfinished);
     }
     double percent = 100 * unanswered_share(a, m, cell);
     if (percent > 0) {
@@ -279,7 +291,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
 {
     GArray *columns = cell_columns(a, names);
     text_table *t = cell_table(a, columns);
-    bool has_partial = false, has_unanswered = false;
+    bool has_partial = false, has_unanswered = false, has_unfinished = false;
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];
         text_table_add(t, report_cell_name(c->label));
@@ -289,6 +301,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
             const analysis_values *v = &column->metric->cells[i];
             text_table_take(t, mean_text(a, column->metric, i, column->unit));
             has_unanswered |= unanswered_share(a, column->metric, i) > 0;
+            has_unfinished |= unfinished_runs(a, column->metric, i) > 0;
             has_partial |= is_partial(a, column->metric, i);
             if (column->has_quantiles) {
                 add_quantile(t, v, 0, column->unit);
@@ -310,6 +323,12 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
         g_string_append(
             out, "\nunanswered: requests that had no answer at the end of their run. The response "
                  "time leaves them\nout, so a cell can look good because it loses requests.\n");
+    }
+    if (has_unfinished) {
+        g_string_append(
+            out,
+            "\nunfinished: runs that ended before the nodes agreed or recovered. The mean leaves "
+            "this time out\nand can look too good, so it takes no part in comparisons.\n");
     }
     explain_stalled(a, out);
     analysis_explain_equal_cells(a, out);

@@ -264,12 +264,7 @@ static void put_duplicates(page *p, const run_result *r)
 /* Everything that processes sent to each other, whatever the channel. */
 static void put_traffic(page *p, const metrics *m)
 {
-    uint32_t count;
-    uint64_t bytes = 0;
-    const message_count *all = metrics_messages(m, &count);
-    for (uint32_t i = 0; i < count; i++) {
-        bytes += all[i].bytes;
-    }
+    uint64_t bytes = (uint64_t)metric_find("bytes_sent")->read(m).numerator;
     put_label(p, "messages sent");
     append_grouped(p->text, m->sent);
     g_string_append_c(p->text, '\n');
