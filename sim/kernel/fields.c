@@ -235,14 +235,20 @@ uint32_t world_role_values(const world_config *config, const char *role)
     return count;
 }
 
+bool world_plays_role(const world *w, uint32_t node, uint32_t component, const char *role,
+                      uint32_t index)
+{
+    const dasim_algorithm *a = w->stack[component].algorithm;
+    return world_is_up(w, node) &&
+           (plays(w, world_state(w, node, component), a->state, role, index) ||
+            plays(w, world_stable(w, node, component), a->stable, role, index));
+}
+
 uint32_t world_role(const world *w, const char *role, uint32_t index)
 {
     for (uint32_t i = w->config.stack_size; i-- > 0;) {
         for (uint32_t node = 0; node < w->node_count; node++) {
-            const dasim_algorithm *a = w->stack[i].algorithm;
-            if (world_is_up(w, node) &&
-                (plays(w, world_state(w, node, i), a->state, role, index) ||
-                 plays(w, world_stable(w, node, i), a->stable, role, index))) {
+            if (world_plays_role(w, node, i, role, index)) {
                 return node;
             }
         }

@@ -572,6 +572,16 @@ bool world_is_reachable(const world *w, uint32_t from, uint32_t to)
     return true;
 }
 
+bool world_has_working_route(const world *w, uint32_t from, uint32_t to)
+{
+    bool works = world_is_reachable(w, from, to);
+    while (works && from != to) {
+        from = hop_after(w, from, to);
+        works = from == to || world_is_up(w, from);
+    }
+    return works;
+}
+
 bool world_is_split(const world *w)
 {
     for (uint32_t node = 1; w->g.partitioned && node < w->node_count; node++) {

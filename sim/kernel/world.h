@@ -333,6 +333,8 @@ const void *world_stable(const world *w, uint32_t node, uint32_t component);
 /* True if there is a link that is neither cut nor between two groups of a partition. If nodes
  * forward messages: if this is true for each link on the way. */
 bool world_is_reachable(const world *w, uint32_t from, uint32_t to);
+/* The same, and every node that must forward a message between the two is up. */
+bool world_has_working_route(const world *w, uint32_t from, uint32_t to);
 /* True if a partition lasts that has more than one group. */
 bool world_is_split(const world *w);
 /* True if clients receive the indications of this component: no other component uses it, or the
@@ -395,6 +397,9 @@ uint64_t fields_extent(const dasim_field *fields, uint32_t nodes, uint32_t resou
  * of a field has this name, or is not 0 and the field has this role. Looks at the top component
  * first. NOBODY if there is none. */
 uint32_t world_role(const world *w, const char *role, uint32_t index);
+/* Is the node up, and does this component of it play the role? */
+bool world_plays_role(const world *w, uint32_t node, uint32_t component, const char *role,
+                      uint32_t index);
 /* The largest number of values that a field with this role has; 0: there is no such field. */
 uint32_t world_role_values(const world_config *config, const char *role);
 

@@ -173,8 +173,8 @@ static bool reaches_majority(const world *w, uint32_t node)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; is_active(w, node) && i < world_nodes(w); i++) {
-        count += i == node || (is_active(w, i) && world_is_reachable(w, node, i) &&
-                               world_is_reachable(w, i, node));
+        count += i == node || (is_active(w, i) && world_has_working_route(w, node, i) &&
+                               world_has_working_route(w, i, node));
     }
     return count > world_nodes(w) / 2;
 }

@@ -434,3 +434,13 @@ Test (settle, the_usual_one_is_long_enough_for_all_repetitions_of_a_message) {
         outcome_clear(&o);
     }
 }
+
+Test (settle, no_election_can_succeed_through_a_node_that_is_down) {
+    outcome o =
+        perform("return scenario { nodes = 5, run = memory.replicated { log = log.raft {} }, "
+                "topology = star(), routing = 'shortest', faults = { at('1s', crash(0)) }, "
+                "duration = '2s', workload = memory_clients { think = '100ms' } }",
+                1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_access_completed")->finding.verdict, VERDICT_VIOLATED);
+    outcome_clear(&o);
+}
