@@ -17,20 +17,31 @@ void fault_elected(faults *f, world *w, const record *r)
     dasim_leader named;
     if (r->type == DASIM_LEADER && r->size == sizeof named) {
         memcpy(&named, r->body, sizeof named);
-        fault_mark_of(f, w, r->node)->leads = named.leader == r->node;
+        node_mark *mark = fault_mark_of(f, w, r->node);
+        mark->leads = named.leader == r->node;
+        mark->term = named.term;
     }
 }
 
+/* An old leader that is paused or cut off still has its role, so the highest term decides. */
 static uint32_t node_with_role(const faults *f, world *w, const target *t)
 {
+    uint32_t found = world_role(w, t->role, t->number);
     if (f->election == STACK_MAX || t->number > 0 || strcmp(t->role, ROLE_LEADER) != 0) {
-        return world_role(w, t->role, t->number);
+        return found;
     }
-    uint32_t node = 0;
-    while (node < world_nodes(w) && !fault_mark_of(f, w, node)->leads) {
-        node++;
+    bool has_field = !faults_follow_election(world_config_of(w));
+    if (has_field && (found == NOBODY || !world_plays_role(w, found, f->election, t->role, 0))) {
+        return found; /* the terms say nothing about the role of another component */
     }
-    return node < world_nodes(w) ? node : NOBODY;
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        const node_mark *mark = fault_mark_of(f, w, node);
+        bool leads = has_field ? world_plays_role(w, node, f->election, t->role, 0) : mark->leads;
+        if (leads && (found == NOBODY || mark->term > fault_mark_of(f, w, found)->term)) {
+            found = node;
+        }
+    }
+    return found;
 }
 
 /* Returns true if the node can be a random target of the action. */

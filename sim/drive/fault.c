@@ -239,6 +239,18 @@ static void make_matchers(faults *f)
     }
 }
 
+/* To follow an election costs time for each record, and only roles need it. */
+static bool can_name_role(const faults_config *config)
+{
+    bool can = config->has_functions;
+    for (uint32_t i = 0; i < config->fault_count; i++) {
+        const action *a = &config->faults[i].action;
+        can |= a->who.kind == TARGET_ROLE || a->whom.kind == TARGET_ROLE || a->chosen_count > 0 ||
+               a->kind == ACTION_CALL;
+    }
+    return can;
+}
+
 faults *faults_new(world *w, const faults_config *config)
 {
     faults *f = g_new0(faults, 1);
@@ -253,8 +265,7 @@ faults *faults_new(world *w, const faults_config *config)
     f->logged_groups = g_ptr_array_new_with_free_func(g_free);
     number_faults(f);
     make_matchers(f);
-    f->election =
-        faults_follow_election(world_config_of(w)) ? world_component(w, DASIM_ELECTION) : STACK_MAX;
+    f->election = can_name_role(config) ? world_component(w, DASIM_ELECTION) : STACK_MAX;
     bool watches = sort_by_kind(f) || f->election < STACK_MAX;
     driver d = {.self = f,
                 .state_bytes = sizeof(fault_state) +

@@ -17,7 +17,7 @@
 
 typedef enum target_kind {
     TARGET_NODE,     /* the node with ID `number` */
-    TARGET_ANY,      /* every node; for links and clocks */
+    TARGET_ANY,      /* every node */
     TARGET_ROLE,     /* the lowest live node that has `role` (value `number`) at that time */
     TARGET_RANDOM,   /* a random live node; for recover() a node that is down, for resume() a paused
                       * node. As the second end of a link it differs from the first */
@@ -147,7 +147,8 @@ typedef struct faults_config {
     const char *(*type_name)(const world *w, const record *r);
     /* For ACTION_KILL. Returns the number of processes that it has killed. */
     uint32_t (*kill)(void *context, world *w, const char *process);
-    bool has_clients; /* a workload or processes make requests, too */
+    bool has_clients;   /* a workload or processes make requests, too */
+    bool has_functions; /* of the scenario, which can call faults_act() */
 } faults_config;
 
 typedef struct faults faults;

@@ -50,6 +50,7 @@ typedef struct fault_progress {
 typedef struct node_mark {
     int64_t down_until, paused_until; /* end of the crash or pause; 0: none is planned */
     int64_t down_for;                 /* duration of a planned crash in a broadcast; 0: no end */
+    uint64_t term;                    /* of its last indication LEADER */
     uint32_t slows;        /* number of the last slowness; the end of an earlier one is ignored */
     uint32_t in_broadcast; /* a crash in its next broadcast is planned: fault_index_of() + 1 */
     uint32_t disks;    /* number of the last ACTION_DISK; the end of an earlier one is ignored */
@@ -89,7 +90,7 @@ struct faults {
     faults_config config;
     world *world;
     uint32_t driver;           /* ID in the world */
-    uint32_t election;         /* the component, if faults_follow_election(); otherwise STACK_MAX */
+    uint32_t election;         /* the component; STACK_MAX: none, or no action needs it */
     GArray *requests;          /* kept_request: those that alarms refer to by their index */
     uint32_t acting;           /* during faults_act(): index in `action_lines` */
     GArray *action_lines;      /* action_line */

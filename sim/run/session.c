@@ -185,6 +185,7 @@ static void add_drivers(session *s)
         .rules = (const message_rule *)(const void *)of->rules->data,
         .rule_count = of->rules->len,
         .has_clients = s->load_count > 0,
+        .has_functions = scenario_calls_back(of) || of->process_count > 0,
         .call = on_call,
         .kill = on_kill,
         .context = s,

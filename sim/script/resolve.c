@@ -95,7 +95,7 @@ static void refuse_partner(lua_State *L, const action_plan *plan, const char *wh
 }
 
 static void resolve_target(lua_State *L, const action_plan *plan, const target_plan *from,
-                           event_scope scope, bool any, target *to)
+                           event_scope scope, target *to)
 {
     char function[48];
     *to = from->target;
@@ -105,9 +105,6 @@ static void resolve_target(lua_State *L, const action_plan *plan, const target_p
         check_node(L, plan->line, function, to->number);
         break;
     case TARGET_ANY:
-        if (!any) {
-            fail_at(L, plan->line, "%s() acts on one node, not on all()", plan->name);
-        }
         break;
     case TARGET_ROLE:
         resolve_role(L, plan, from, to);
@@ -171,7 +168,7 @@ static void resolve_partition(lua_State *L, const action_plan *plan, event_scope
                     "partition() cannot have all() or any() in a group; the nodes that are in no "
                     "group form another one");
         }
-        resolve_target(L, plan, &plan->chosen[i].who, scope, false, &chosen[i].who);
+        resolve_target(L, plan, &plan->chosen[i].who, scope, &chosen[i].who);
         chosen[i].group = plan->chosen[i].group;
     }
     out->chosen = chosen;
@@ -315,8 +312,6 @@ void action_resolve(lua_State *L, const action_plan *plan, event_scope scope, ac
     *out = plan->action;
     out->line = plan->line;
     bool links = out->kind == ACTION_CUT || out->kind == ACTION_MEND || out->kind == ACTION_QUALITY;
-    bool any = links || out->kind == ACTION_STEP || out->kind == ACTION_DRIFT ||
-               out->kind == ACTION_REQUEST;
     if (out->kind == ACTION_REQUEST && out->request.argument == NULL) {
         if (plan->argument != LUA_NOREF) {
             lua_rawgeti(L, LUA_REGISTRYINDEX, plan->argument);
@@ -336,13 +331,13 @@ void action_resolve(lua_State *L, const action_plan *plan, event_scope scope, ac
     } else if (out->kind == ACTION_PARTITION) {
         resolve_partition(L, plan, scope, out);
     } else if (out->kind != ACTION_HEAL && out->kind != ACTION_CALL) {
-        resolve_target(L, plan, &plan->who, scope, any, &out->who);
+        resolve_target(L, plan, &plan->who, scope, &out->who);
     }
     if (out->kind == ACTION_REQUEST) {
         need_no_client(L, plan, out);
     }
     if (links) {
-        resolve_target(L, plan, &plan->whom, scope, any, &out->whom);
+        resolve_target(L, plan, &plan->whom, scope, &out->whom);
     }
 }
 

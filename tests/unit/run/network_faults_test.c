@@ -64,3 +64,14 @@ Test (network_faults, a_partition_that_lacks_a_member_does_not_happen) {
     outcome_clear(&o);
     g_free(text);
 }
+
+Test (network_faults, the_leader_is_not_an_old_one_that_is_cut_off) {
+    char *trace =
+        trace_of("return scenario { nodes = 3, run = log.raft { timeout = 0 }, duration = '1s', "
+                 "faults = { at('1ms', request(0, 'CAMPAIGN')), "
+                 "at('10ms', partition({ 0 }), request(2, 'CAMPAIGN')), "
+                 "at('20ms', crash(leader())) } }",
+                 TRACE_TEXT, 0);
+    cr_expect(strstr(trace, "n2 CRASH"));
+    free(trace);
+}

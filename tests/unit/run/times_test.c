@@ -65,3 +65,12 @@ Test (times, the_synchronisation_of_clocks_is_no_fault) {
         outcome_clear(&o);
     }
 }
+
+Test (times, a_fault_can_hit_all_nodes) {
+    run_has(LOCK("workload = lock_clients { clients = { 1 }, entries = 1, start = '1ms' }, "
+                 "faults = { at(0, slow(all(), '5ms')) }"),
+            "waiting_ns", "12000000");
+    run_has("return scenario { nodes = 3, run = log.raft {}, duration = '3s', "
+            "faults = { at('1s', crash(all(), { lasts = '1ms' })) } }",
+            "leaders_declared", "2");
+}

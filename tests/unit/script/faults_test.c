@@ -264,7 +264,6 @@ static const struct {
     {"at(\"1s\", crash(1.5))",
      "argument 1 of crash() is 1.5, but must be an integer from 0 to 1073741823"},
     {"at(\"1s\", crash(5))", "crash(): there is no node 5; the nodes are 0 to 4"},
-    {"at(\"1s\", crash(all()))", "crash() acts on one node, not on all()"},
     {"at(\"1s\", crash(0, { stable = \"gone\" }))",
      "crash.stable is \"gone\", but must be \"kept\", \"lost\", \"unsynced lost\" or \"torn\""},
     {"at(\"1s\", crash(0, { lasts = 0 }))", "crash.lasts is 0, but must be at least 1ns"},
