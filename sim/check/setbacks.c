@@ -488,6 +488,18 @@ static record fault_of_silence(const setbacks *s, const world *w, uint32_t silen
     return found.first.number == 0 && own ? own->record : found.first;
 }
 
+/* The fault `r` came after the request with the record `since`. Returns a lost message that can
+ * have stopped the service before both, such as a RELEASE. Number 0: none. */
+static record loss_before(const setbacks *s, uint32_t node, uint32_t object, uint64_t since,
+                          const record *r)
+{
+    record loss = first_after(s, node, object, 0, s->served);
+    bool is_alike = r->kind == RECORD_LOST && r->reason == loss.reason &&
+                    r->component == loss.component && r->type == loss.type;
+    bool counts = loss.kind == RECORD_LOST && loss.number < since && since < r->number;
+    return counts && !is_alike ? loss : (record){0};
+}
+
 void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, uint64_t *since,
                    int64_t *at, GString *text)
 {
@@ -516,7 +528,8 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, 
         return;
     }
     bool is_silence = r.kind == RECORD_RECEIVE || r.kind == RECORD_TIMER;
-    record fault = is_silence ? fault_of_silence(s, w, r.node, *since) : (record){0};
+    record fault = is_silence ? fault_of_silence(s, w, r.node, *since)
+                              : loss_before(s, node, object, *since, &r);
     if (!is_earlier) {
         *since = MAX(r.number, fault.number);
         *at = MAX(r.at, fault.at);

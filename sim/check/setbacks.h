@@ -13,7 +13,8 @@
  * none, an earlier fault counts after which no request has been served. Without a fault, the answer
  * is the last message that arrived because of the request and after which its receiver sent
  * nothing. In a long run, such messages are forgotten; then the request was without hope from the
- * start.
+ * start. If the answer is a fault after the request, a message that was lost before the request is
+ * named, too, unless a request from after this loss has been served.
  *
  * `object` is the resource for which the node waits, or NOBODY. A lost message that follows
  * from a request for another one is the answer only if no other fault counts.

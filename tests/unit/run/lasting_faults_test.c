@@ -199,3 +199,14 @@ Test (lasting_faults, the_words_of_dasim_in_a_reason_of_the_user_hide_none_of_th
     cr_expect(strstr(verdict_of(&o, "own")->finding.reason, "from node 0 to node 1 is still cut"));
     outcome_clear(&o);
 }
+
+Test (lasting_faults, a_later_crash_does_not_hide_a_lost_release) {
+    outcome o =
+        perform("return scenario { nodes = 3, run = mutex.coordinator { coordinator = 0 }, "
+                "faults = { drop('RELEASE', nth(1)), at('50ms', crash(0)) }, duration = '1s', "
+                "workload = lock_clients { clients = { 1 }, think = '10ms' } }",
+                1, NULL);
+    const char *reason = verdict_of(&o, "every_request_granted")->finding.reason;
+    cr_expect(g_str_has_prefix(reason, "the RELEASE from node 1 to node 0 was lost"), "%s", reason);
+    outcome_clear(&o);
+}
