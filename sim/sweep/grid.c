@@ -1,6 +1,8 @@
 /* Values are texts, which only the scenario interprets. Only ranges are parsed here. */
 #include "sweep/grid.h"
 
+#include "script/units.h"
+
 #include <inttypes.h>
 #include <string.h>
 
@@ -10,14 +12,14 @@ G_DEFINE_QUARK(dasim - grid - error, grid_error)
 
 enum { DECIMALS_MAX = 18 };
 
-typedef struct quantity {
+typedef struct amount {
     int64_t value;
     const char *unit; /* the rest of the text; not terminated */
     size_t unit_size;
-} quantity;
+} amount;
 
 /* Parses the whole text[0 .. size - 1] as an integer with a unit. */
-static bool parse_quantity(const char *text, size_t size, quantity *out)
+static bool parse_amount(const char *text, size_t size, amount *out)
 {
     char digits[24] = "";
     size_t sign = size > 0 && text[0] == '-', count = sign;
@@ -31,14 +33,14 @@ static bool parse_quantity(const char *text, size_t size, quantity *out)
     out->unit = text + count;
     out->unit_size = size - count;
     for (size_t i = count; i < size; i++) {
-        if (!g_ascii_isalpha(text[i]) && text[i] != '%') {
+        if (!g_ascii_isalpha(text[i]) && text[i] != '%' && text[i] != '/') {
             return false;
         }
     }
     return g_ascii_string_to_signed(digits, 10, INT64_MIN, INT64_MAX, &out->value, NULL);
 }
 
-static bool same_unit(const quantity *a, const quantity *b)
+static bool same_unit(const amount *a, const amount *b)
 {
     return a->unit_size == b->unit_size && memcmp(a->unit, b->unit, a->unit_size) == 0;
 }
@@ -87,7 +89,7 @@ static bool add_value(grid_axis *axis, char *value, GError **error)
 
 /* A number of a range: 0.25 has the value 25 and two decimals. */
 typedef struct decimal {
-    quantity digits;
+    amount digits;
     int decimals;
 } decimal;
 
@@ -96,12 +98,12 @@ static bool parse_decimal(const char *text, size_t size, decimal *out)
     const char *dot = memchr(text, '.', size);
     out->decimals = 0;
     if (dot == NULL) {
-        return parse_quantity(text, size, &out->digits);
+        return parse_amount(text, size, &out->digits);
     }
-    quantity whole, fraction;
+    amount whole, fraction;
     size_t before = (size_t)(dot - text);
-    if (!parse_quantity(text, before, &whole) || whole.unit_size > 0 || dot[1] == '-' ||
-        !parse_quantity(dot + 1, size - before - 1, &fraction)) {
+    if (!parse_amount(text, before, &whole) || whole.unit_size > 0 || dot[1] == '-' ||
+        !parse_amount(dot + 1, size - before - 1, &fraction)) {
         return false;
     }
     out->decimals = (int)(fraction.unit - dot - 1);
@@ -111,40 +113,45 @@ static bool parse_decimal(const char *text, size_t size, decimal *out)
                 &out->digits.value);
 }
 
-/* The power of ten of a unit of time in ns; -1 for other units. */
-static int time_power(const quantity *q)
+/* Eight of its unit, because one bit per second is less than the smallest rate. */
+static bool measure_unit(const amount *a, quantity *out)
 {
-    static const quantity units[] = {{0, "ns", 2}, {3, "us", 2}, {6, "ms", 2}, {9, "s", 1}};
-    for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
-        if (same_unit(q, &units[i])) {
-            return (int)units[i].value;
-        }
-    }
-    return -1;
+    char *text = g_strdup_printf("8%.*s", (int)a->unit_size, a->unit);
+    bool is_known = quantity_parse(text, out, NULL) == UNITS_FINE;
+    g_free(text);
+    return is_known;
+}
+
+/* How many units of `small` make one of `large`; 0 if that is no integer. */
+static int64_t unit_ratio(const amount *large, const amount *small)
+{
+    quantity a, b;
+    bool is_multiple = measure_unit(large, &a) && measure_unit(small, &b) &&
+                       a.dimension == b.dimension && a.value % b.value == 0;
+    return is_multiple ? a.value / b.value : 0;
 }
 
 /* Gives all numbers the same decimals, and the smallest of their units. 0 needs no unit. Returns
  * false if that is not possible; *is_changed: a number had decimals, or another unit. */
 static bool align(decimal *all, size_t count, bool *is_changed)
 {
-    quantity unit = all[0].digits;
+    amount unit = all[0].digits;
     int decimals = 0;
     for (size_t i = 0; i < count; i++) {
-        int power = time_power(&all[i].digits);
-        if (unit.unit_size == 0 || (power >= 0 && power < time_power(&unit))) {
+        if (unit.unit_size == 0 || unit_ratio(&unit, &all[i].digits) > 1) {
             unit = all[i].digits;
         }
         decimals = MAX(decimals, all[i].decimals);
     }
     *is_changed = decimals > 0;
     for (size_t i = 0; i < count; i++) {
-        quantity *q = &all[i].digits;
+        amount *q = &all[i].digits;
         int places = decimals - all[i].decimals;
         if (!same_unit(q, &unit) && (q->value != 0 || q->unit_size > 0)) {
-            if (time_power(q) < 0 || time_power(&unit) < 0) {
+            int64_t ratio = unit_ratio(q, &unit);
+            if (ratio == 0 || !step(q->value, '*', ratio, &q->value)) {
                 return false;
             }
-            places += time_power(q) - time_power(&unit);
             *is_changed = true;
         }
         if (!shift(&q->value, places)) {
@@ -188,12 +195,12 @@ static bool parse_range(const char *text, const char *dots, const char *sign, de
         return by->digits.unit_size == 0 && by->decimals == 0 && align(range, 2, &is_changed);
     }
     if (by->digits.unit_size == 0) {
-        const quantity *first = &range[0].digits, *last = &range[1].digits;
+        const amount *first = &range[0].digits, *last = &range[1].digits;
         if (first->unit_size > 0 && last->unit_size > 0 && !same_unit(first, last)) {
             return false;
         }
-        const quantity *unit = last->unit_size > 0 ? last : first;
-        by->digits = (quantity){by->digits.value, unit->unit, unit->unit_size};
+        const amount *unit = last->unit_size > 0 ? last : first;
+        by->digits = (amount){by->digits.value, unit->unit, unit->unit_size};
     }
     return align(range, 3, &is_changed) && (*sign || !is_changed);
 }
@@ -208,7 +215,7 @@ static bool add_range(grid_axis *axis, const char *text, const char *dots, GErro
     if (!parse_range(text, dots, sign, range)) {
         return fail("--grid", text, expected, error);
     }
-    quantity from = range[0].digits, to = range[1].digits, by = range[2].digits;
+    amount from = range[0].digits, to = range[1].digits, by = range[2].digits;
     if (from.value > to.value) {
         return fail("--grid", text, "an ascending range", error);
     }
@@ -317,11 +324,11 @@ bool grid_set_seeds(grid *g, const char *text, GError **error)
     for (char **each = ranges; fine && *each; each++) {
         const char *dots = strstr(*each, "..");
         size_t size = dots ? (size_t)(dots - *each) : strlen(*each);
-        quantity first, last;
-        fine = parse_quantity(*each, size, &first) && first.unit_size == 0 && first.value >= 0;
+        amount first, last;
+        fine = parse_amount(*each, size, &first) && first.unit_size == 0 && first.value >= 0;
         last = first;
         if (fine && dots) {
-            fine = parse_quantity(dots + 2, strlen(dots + 2), &last) && last.unit_size == 0;
+            fine = parse_amount(dots + 2, strlen(dots + 2), &last) && last.unit_size == 0;
         }
         fine = fine && last.value >= first.value;
         seed_range range = {(uint64_t)first.value, (uint64_t)last.value};
