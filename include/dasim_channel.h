@@ -17,6 +17,7 @@
  *  - If a call exceeds its timeout, dasim repeats the request with nothing set but `process` and
  *    the flag DASIM_CALL_CANCEL. If the process still waits, the module answers immediately: with
  *    the work that is done so far, or with -DASIM_ETIMEDOUT. Otherwise it ignores the request.
+ *    As in POSIX, DASIM_WAIT first finishes its attempt: a free semaphore or mutex is taken.
  *  - DASIM_EXIT closes everything that the process has open, and ends a call in progress. A module
  *    receives it only for processes that have called it before. After a crash of the node its state
  *    is zero, and the processes no longer exist.

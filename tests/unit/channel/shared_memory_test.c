@@ -233,7 +233,8 @@ Test (shared_memory, a_cancelled_call_leaves_the_queue) {
     EXPECT_ANSWERS(&m, "0:p2 POST=0 0:p1 WAIT=0 ");
 }
 
-Test (shared_memory, a_call_that_is_cancelled_in_its_step_has_no_effect) {
+/* POSIX, sem_timedwait(): it never times out if it can take the semaphore immediately. */
+Test (shared_memory, a_wait_that_is_cancelled_in_its_step_takes_a_free_semaphore) {
     begin("lock=10");
     all_attach(1, DASIM_ATTACH_SEMAPHORE | DASIM_ATTACH_CREATE, 1, "s");
     machine_run(&m, 10);
@@ -241,9 +242,22 @@ Test (shared_memory, a_call_that_is_cancelled_in_its_step_has_no_effect) {
     wait_on(0, 0, 0, NULL);
     wait_on(0, -1, DASIM_CALL_CANCEL, NULL);
     machine_run(&m, 20);
+    EXPECT_ANSWERS(&m, "20:p0 WAIT=0 ");
+}
+
+Test (shared_memory, a_wait_that_times_out_in_its_step_has_no_effect) {
+    begin("lock=10");
+    all_attach(1, DASIM_ATTACH_SEMAPHORE | DASIM_ATTACH_CREATE, 0, "s");
+    machine_run(&m, 10);
+    m.log[0] = '\0';
+    wait_on(0, 0, 0, NULL);
+    wait_on(0, -1, DASIM_CALL_CANCEL, NULL);
+    machine_run(&m, 20);
+    post(0, 0, 0, NULL);
+    machine_run(&m, 30);
     wait_on(0, 0, 0, NULL);
     machine_run(&m, 40);
-    EXPECT_ANSWERS(&m, "10:p0 WAIT=!-110 30:p0 WAIT=0 ");
+    EXPECT_ANSWERS(&m, "20:p0 WAIT=!-110 30:p0 POST=0 40:p0 WAIT=0 ");
 }
 
 /* --------------------------------------------------------------------------------- mutexes */
