@@ -23,6 +23,9 @@ typedef enum omission {
     /* Only in runs that never end: */
     OMITS_LEADER_CYCLE = 1 << 11, /* a node leaves its leader again and again */
     OMITS_OWN_CYCLE = 1 << 12,    /* events come before its messages to itself again and again */
+
+    /* Runs with more clients would show whether servers are idle or in a deadlock. */
+    OMITS_FURTHER_CLIENTS = 1 << 13,
 } omission;
 
 #endif

@@ -170,6 +170,22 @@ bool process_steps_waits_for_lock(const process_steps *p, uint32_t number)
                                               !(c->call.flags & DASIM_WAIT_TRY)));
 }
 
+awaited_signal process_steps_awaited_signal(const process_steps *p, uint32_t number)
+{
+    if (!process_steps_waits_in(p, number, PROCESS_MAKES_CALL)) {
+        return AWAITS_NO_SIGNAL;
+    }
+    uint32_t size;
+    const process_view *v = process_steps_view(p, number);
+    const process_call *c = process_steps_call(p, v->call, &size);
+    const open_object *o = c->op == DASIM_WAIT ? find(p, v->objects, c) : NULL;
+    if (o == NULL || kind_of(o) != DASIM_ATTACH_SEMAPHORE) {
+        return v->awaits ? AWAITS_SIGNAL : AWAITS_NO_SIGNAL;
+    }
+    return g_array_index(p->openings, opening, o->name).can_be_lock ? AWAITS_SIGNAL_OR_LOCK
+                                                                    : AWAITS_SIGNAL;
+}
+
 bool process_steps_tries_lock(const process_steps *p, uint32_t number)
 {
     uint32_t size;
@@ -291,7 +307,8 @@ static void compare_openings(process_steps *p, const process_call *c, uint32_t s
         g_array_set_size(p->openings, name + 1);
     }
     opening *first = &g_array_index(p->openings, opening, name);
-    const opening now = {c->call.value, flags & of_object, true};
+    const opening now = {c->call.value, flags & of_object, true,
+                         first->can_be_lock || c->call.value == 1};
     p->first_matters |=
         (flags & DASIM_ATTACH_EXCLUSIVE) || !(flags & DASIM_ATTACH_CREATE) ||
         (kind <= DASIM_ATTACH_FILE && (flags & all) != all) ||

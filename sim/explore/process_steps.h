@@ -102,6 +102,13 @@ uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t answer);
 /* How long it then sleeps before its next call, in ns. With `number` 0: before its first call. */
 int64_t process_steps_slept(process_steps *p, uint32_t process, uint32_t number, uint32_t answer);
 
+typedef enum awaited_signal {
+    AWAITS_NO_SIGNAL,
+    AWAITS_SIGNAL,        /* a semaphore, or a condition of a monitor */
+    AWAITS_SIGNAL_OR_LOCK /* a semaphore that begins with 1 */
+} awaited_signal;
+awaited_signal process_steps_awaited_signal(const process_steps *p, uint32_t number);
+
 /* Does the process wait for a mutex, the lock of a file, or a resource? */
 bool process_steps_waits_for_lock(const process_steps *p, uint32_t number);
 /* Is its next call an attempt to take a mutex or the lock of a file that it does not hold? */

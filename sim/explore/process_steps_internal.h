@@ -28,6 +28,7 @@ typedef struct opening {
     int64_t value; /* of a semaphore */
     uint32_t flags;
     bool is_known;
+    bool can_be_lock; /* any process has opened it with the value 1 */
 } opening;
 
 struct process_steps {

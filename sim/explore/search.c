@@ -159,6 +159,9 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
         b->end = SEARCH_COUNTS;
     } else if (b->end == SEARCH_COMPLETE && x->steps.events == 0 && can_end) {
         bool stops = state_processes_left(x->options, x->steps.nodes, x->steps.row.numbers, x->n);
+        if (!stops && state_may_be_deadlock(x->options, x->steps.row.numbers, x->n)) {
+            node_steps_omit(x->steps.nodes, OMITS_FURTHER_CLIENTS);
+        }
         b->end = waiting == 0                               ? judge_run(x, true)
                  : stops                                    ? SEARCH_STOPS
                  : x->options->elects & AGREEMENT_ON_LEADER ? SEARCH_DISAGREES

@@ -152,6 +152,27 @@ uint16_t state_processes_left(const search_options *o, const node_steps *s, cons
                                    : left);
 }
 
+bool state_may_be_deadlock(const search_options *o, const uint32_t *row, uint32_t n)
+{
+    const process_steps *p = o->processes;
+    uint32_t count = o->promises & EVERY_PROCESS_ENDS ? process_steps_count(p) : 0;
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t idle = process_in(row, n, i);
+        awaited_signal signal = process_steps_awaited_signal(p, idle);
+        if (signal == AWAITS_SIGNAL_OR_LOCK) {
+            return true;
+        }
+        for (uint32_t k = 0; signal == AWAITS_SIGNAL && k < count; k++) {
+            uint32_t other = process_in(row, n, k);
+            if (other != 0 && process_steps_waits_for_lock(p, other) &&
+                process_steps_is_blocked_by(p, other, idle)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* A node makes no request while one of its processes holds the resource. */
 uint16_t state_requesting_servers(const search_options *o, const node_steps *s,
                                   const uint32_t *nodes, const uint32_t *numbers)
