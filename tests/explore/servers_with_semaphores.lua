@@ -7,7 +7,8 @@ local right, with_mutex = param("right", false), param("mutex", false)
 
 local function open(p)
   p:serve()
-  return with_mutex and p:mutex("lock") or p:semaphore("lock", 1), p:semaphore("room", 2), p:semaphore("items", 0)
+  local lock = with_mutex and p:mutex("lock") or p:semaphore("lock", 1)
+  return lock, p:semaphore("room", 2), p:semaphore("items", 0)
 end
 
 local function take(p, lock)
