@@ -5,7 +5,8 @@
  * - A message counts if it is about the nodes of the violation: one of them received it or should have done so, or
  *   it had not arrived when a node in the causal past of the violation acted without it.
  * - A fault counts if it is in the causal past of the violation, or kept such a message away.
- * - A crash, pause or lost message that the property itself names comes first.
+ * - A crash, pause or lost message that the property itself names comes first. So does the crash in which a node
+ *   has forgotten the request that is granted later.
  * - A fault counts if the property says that it still lasts, because it can be the true reason.
  * - What befell a message explains little if the node that it concerns has lost its state in a crash since, or, for a
  *   lost message, if a later one of the same kind has reached the node.
@@ -242,9 +243,19 @@ const separates = (fault, nodes) => fault.what === 'partition' && new Set(nodes.
 const heldBetween = (run, { node, from, to }) => run.spans.from.some((start, i) => ['holds', 'leads'].includes(run.about.spanKinds[run.spans.kind[i]]) &&
     run.spans.node[i] === node && start <= to && (run.spans.lasts[i] || run.spans.to[i] >= from));
 
-function weightOf(run, scene, fault) {
+/* The violation is a grant without a request. Has this crash ended the last wait of that node? */
+function erasesRequest(run, violation, fault) {
+    if (fault.what !== 'down' || !violation.reason?.startsWith(`node ${fault.node} `) || !UNREQUESTED.test(violation.reason)) {
+        return false;
+    }
+    const { node, kind, to } = run.spans;
+    const ends = to.filter((end, i) => node[i] === fault.node && run.about.spanKinds[kind[i]] === 'waits' && end >= fault.from && end < violation.index);
+    return ends.length > 0 && ends.every((end) => end === fault.from);
+}
+
+function weightOf(run, violation, scene, fault) {
     const isParty = scene.nodes.includes(fault.node), isOver = !fault.lasts && fault.to <= scene.index;
-    const named = isNamedBy(run, scene.named, fault) ? WEIGHTS.named : 0;
+    const named = isNamedBy(run, scene.named, fault) || erasesRequest(run, violation, fault) ? WEIGHTS.named : 0;
     switch (fault.what) {
     case 'down': return named + WEIGHTS.crash + (isParty && isOver ? 15 : 0);
     case 'paused': return named + WEIGHTS.pause + (heldBetween(run, fault) ? 2 : isParty ? -10 : -20);
@@ -261,7 +272,7 @@ function isNamedAsLasting(violation, { what, node, lasts }) {
 function oddFaults(run, violation, scene) {
     const { index, reach } = scene, kinds = { down: 'crash', paused: 'pause' };
     const found = run.faults.filter((fault) => (fault.from <= index && matters(run, scene, fault)) || isNamedAsLasting(violation, fault))
-        .map((fault) => ({ kind: kinds[fault.what] ?? fault.what, fault, index: fault.from, weight: weightOf(run, scene, fault), at: fault.fromAt }));
+        .map((fault) => ({ kind: kinds[fault.what] ?? fault.what, fault, index: fault.from, weight: weightOf(run, violation, scene, fault), at: fault.fromAt }));
     for (let i = 0; i <= index; i++) {
         const last = reach[run.node[i]];
         if (run.kind[i] === KIND.CLOCK && i <= last && Math.abs(run.skew?.[last] ?? 0) >= run.usualLatency && ['step', 'drift'].includes(clockChange(run, i))) {
