@@ -48,7 +48,7 @@ static bool cpu_is_used_up(sandbox *s)
  * a table can then take many more steps. */
 static int64_t price(const sandbox *s)
 {
-    return 1 + (int64_t)(s->colliding_keys / 64);
+    return 1 + (int64_t)(s->colliding_keys / 16);
 }
 
 void sandbox_where(lua_State *lua, char where[static SANDBOX_WHERE_MAX])
