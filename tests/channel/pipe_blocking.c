@@ -108,13 +108,10 @@ static uint32_t below(uint32_t bound)
 static void add_result(char *words, int64_t value, const unsigned char *bytes, bool is_read)
 {
     size_t used = strlen(words);
-    bool same = true;
-    for (int64_t i = 1; is_read && i < value; i++) {
-        same &= bytes[i] == bytes[0];
-    }
     snprintf(words + used, WORDS / ACTORS - used, "%lld", (long long)value);
     used = strlen(words);
     if (is_read && value > 0) {
+        bool same = memcmp(bytes, bytes + 1, (size_t)value - 1) == 0;
         snprintf(words + used, WORDS / ACTORS - used, "%c", same ? bytes[0] : '?');
     }
     strncat(words, " ", WORDS / ACTORS - strlen(words) - 1);

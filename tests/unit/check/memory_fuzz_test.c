@@ -7,7 +7,7 @@
 
 #include <glib.h>
 
-enum { CASES = 4000, ACCESSES_MAX = 10, RECORDS_MAX = 6 * ACCESSES_MAX };
+enum { CASES = 4000, ACCESSES_MAX = 10 };
 
 /* -------------------------------------------------------------------------- happened-before */
 
@@ -99,10 +99,13 @@ static uint64_t reference(const memory_history *h, const clocks *c, memory_model
                 t.all[t.count++] = &all[i];
             }
         }
-        for (t.until = 1; t.until <= RECORDS_MAX; t.until++) {
+        for (uint32_t i = 0; i < t.count; i++) {
+            t.until = t.all[i]->done;
+            if (t.all[i]->is_write || t.until == MEMORY_NEVER) {
+                continue;
+            }
             if (!try_all(&t, 0, (const uint64_t[3]){0})) {
                 worst = worst == 0 ? t.until : MIN(worst, t.until);
-                break;
             }
         }
     }
