@@ -3,6 +3,7 @@
 #include "sweep/fork_server.h"
 
 #include "base/exit_status.h"
+#include "plugin/overwritten.h"
 #include "script/external.h"
 #include "sweep/passing.h"
 #include "sweep/run_watch.h"
@@ -187,6 +188,11 @@ static void collect_exited(server *s, int options)
 {
     int status;
     for (pid_t pid; (pid = waitpid(-1, &status, options)) > 0;) {
+        /* Every new worker would crash, too, and no run is responsible. The sweep starts another
+         * server, which loads the files again. */
+        if (overwritten_module()) {
+            _exit(EXIT_FILE);
+        }
         for (guint i = 0; i < s->children->len; i++) {
             child each = g_array_index(s->children, child, i);
             if (each.pid == pid) {
