@@ -62,40 +62,44 @@ static void append_imprecise(const analysis *a, const sweep_options *o, GString 
 }
 
 /* The tables have all runs of the cells, also those whose seeds this sweep does not have. */
-static void append_other_runs(const analysis *a, uint64_t own, GString *text)
+static uint64_t runs_in_tables(const analysis *a)
 {
     uint64_t all = 0;
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];
         all += c->seeds->len + c->failed;
     }
-    if (all > own) {
-        g_string_append(text, "; the results include ");
-        append_grouped(text, all - own);
-        g_string_append(text, " more that the database has");
-    }
+    return all;
 }
 
 static void append_heading(const sweep *s, const analysis *a, const sweep_options *o, GString *text)
 {
     const sweep_progress *p = &s->progress;
+    uint64_t all = runs_in_tables(a);
+    uint64_t own = MIN(p->skipped + p->finished, all); /* a full disk loses the last results */
+    bool is_cut = s->interrupted || (s->status != 0 && own < p->total);
     append_visible(text, o->file);
     g_string_append(text, "\n  ");
-    append_grouped(text, p->skipped + p->finished);
-    if (s->interrupted) {
+    append_grouped(text, own);
+    if (is_cut) {
         g_string_append(text, " of ");
         append_grouped(text, p->total);
     }
-    g_string_append_printf(text, " run%s in %u cell%s",
-                           plural_s(s->interrupted ? p->total : p->skipped + p->finished),
+    g_string_append_printf(text, " run%s in %u cell%s", plural_s(is_cut ? p->total : own),
                            s->cells->len, plural_s(s->cells->len));
     if (p->skipped > 0) {
         g_string_append(text, ", ");
         append_grouped(text, p->skipped);
         g_string_append(text, " of them from an earlier sweep");
     }
-    append_other_runs(a, p->skipped + p->finished, text);
-    g_string_append(text, s->interrupted ? "; interrupted\n" : "\n");
+    if (all > own) {
+        g_string_append(text, "; the results include ");
+        append_grouped(text, all - own);
+        g_string_append(text, " more that the database has");
+    }
+    g_string_append(text, s->interrupted ? "; interrupted\n"
+                          : is_cut       ? "; ended by an error\n"
+                                         : "\n");
     uint64_t seed = grid_seed(o->grid, 0);
     if (o->grid->seed_count == 1 && seed > 1) {
         g_string_append_printf(text,
