@@ -188,8 +188,10 @@ static char *reason_of(const dispatcher *d, int status, failure_kind *kind)
     *kind = FAILURE_CRASHED;
     if (WIFEXITED(status) && WEXITSTATUS(status) == CONFINE_NO_MEMORY) {
         *kind = FAILURE_MEMORY;
+        uint64_t own = d->limits.memory, inherited = confine_memory_size();
+        bool is_inherited = own == 0 || (confine_memory_is_limited() && inherited < own);
         return g_strdup_printf("more than %" G_GUINT64_FORMAT " MiB of memory",
-                               d->limits.memory >> 20);
+                               (is_inherited ? inherited : own) >> 20);
     }
     if (WIFEXITED(status) && WEXITSTATUS(status) == EXIT_BUG) {
         return g_strdup("a bug in dasim, or a module that writes to wrong addresses");
