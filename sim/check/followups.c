@@ -26,6 +26,7 @@ typedef struct recent_record {
 typedef struct silence {
     request_id request; /* the latest of its node for this object */
     record there, here; /* at another node, at its own. number 0: none */
+    record deferred;    /* at its own: the first message that the node of `there` has sent later */
 } silence;
 
 struct followups {
@@ -116,6 +117,16 @@ static silence *silence_of(followups *f, request_id request)
     return found && found->request.record == request.record ? found : NULL;
 }
 
+/* A deferred answer has another request as its cause, for example the release of the holder. */
+static void note_deferred(followups *f, const record *r)
+{
+    silence *of = &f->latest[r->node];
+    if (of->there.number > of->deferred.number && of->there.node == r->peer &&
+        of->there.component == r->component && r->cause > of->there.number) {
+        of->deferred = *r;
+    }
+}
+
 /* The node has sent nothing because of the last arrival. */
 static void note_silence(followups *f)
 {
@@ -125,6 +136,9 @@ static void note_silence(followups *f)
         if (of) {
             *(f->last.node == request.node ? &of->here : &of->there) = f->last;
         }
+    }
+    if (f->last.number > 0 && f->last.kind == RECORD_RECEIVE) {
+        note_deferred(f, &f->last);
     }
     f->last.number = 0;
 }
@@ -206,6 +220,13 @@ record followups_last_arrival(followups *f, uint32_t node, uint64_t request)
     map_each(&f->earlier, consider_silence, &s);
     take_silence(&s, &f->latest[node]);
     return s.found;
+}
+
+record followups_deferred(const followups *f, uint32_t node, uint64_t arrival)
+{
+    const silence *of = &f->latest[node];
+    return of->there.number == arrival && of->deferred.number > arrival ? of->deferred
+                                                                        : (record){0};
 }
 
 record followups_overdue(const followups *f, int64_t now, const bool *is_paused)

@@ -58,6 +58,9 @@ uint64_t followups_last_message(followups *f, uint32_t node);
 /* The last message or timer because of the request, if its node then sent nothing. It has no body.
  * Number 0: none. */
 record followups_last_arrival(followups *f, uint32_t node, uint64_t request);
+/* `arrival` is a result of followups_last_arrival() at another node. Returns a later message from
+ * there, after which `node` sent nothing either. Number 0: none. */
+record followups_deferred(const followups *f, uint32_t node, uint64_t arrival);
 /* The oldest message that is still in flight at the time `now`, if it has taken more than twice as
  * long as any other. Messages to paused nodes do not count. It has no body. Number 0: none. */
 record followups_overdue(const followups *f, int64_t now, const bool *is_paused);

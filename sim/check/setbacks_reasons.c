@@ -318,6 +318,12 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, 
         *since = MAX(r.number, fault.number);
         *at = MAX(r.at, fault.at);
     }
+    record deferred = is_silence && fault.number == 0
+                          ? followups_deferred(s->followups, node, r.number)
+                          : (record){0};
+    if (deferred.number > 0) {
+        prepend(s, w, &deferred, text);
+    }
     prepend(s, w, &r, text);
     if (fault.number > 0) {
         prepend(s, w, &fault, text);

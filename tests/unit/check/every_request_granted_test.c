@@ -79,6 +79,9 @@ Test (every_request_granted, is_violated_since_the_fault_that_left_no_hope) {
          "node 1 sent nothing when it received the ANSWER from node 0 at 3 ns; " WAITS},
         {"an answer that is not enough", "2A0 3S0>1 4T 4S1>0 5T", VERDICT_VIOLATED, 5, 5,
          "node 0 sent nothing when it received the ANSWER from node 1 at 5 ns; " WAITS},
+        {"a deferred answer that is ignored", "2A0 3M0>1 5M1>0", VERDICT_VIOLATED, 3, 3,
+         "node 1 sent nothing when it received the ANSWER from node 0 at 3 ns; node 0 sent nothing "
+         "when it received the ANSWER from node 1 at 5 ns; " WAITS},
         {"a timer of another node that does nothing", "2A0 3M0>1 9K1", VERDICT_VIOLATED, 4, 9,
          "node 1 sent nothing when its timer retry expired at 9 ns; " WAITS},
         {"an own timer that does nothing", "2A0 3M0>1 9K0", VERDICT_VIOLATED, 3, 3,
