@@ -15,7 +15,9 @@ static const option options[] = {
     {0},
 };
 
-#define REASON "perhaps a module reads a variable that has no first value, or sends an address\n"
+#define REASON                                                                                     \
+    "perhaps a module reads a variable that has no first value, sends an address, or keeps a "     \
+    "pointer in its state\n"
 
 static void append_ways(const verify_result *v, GString *text)
 {
