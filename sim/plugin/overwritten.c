@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { WATCHED_MAX = 32 }; /* each needs a file descriptor */
+enum { WATCHED_MAX = 64 }; /* each needs a file descriptor */
 
 typedef struct watched_file {
     char *name;
@@ -22,7 +22,8 @@ void overwritten_watch(const char *file)
 {
     int fd = watched_count < WATCHED_MAX ? open(file, O_RDONLY | O_CLOEXEC | O_NONBLOCK) : -1;
     struct stat before;
-    if (fd >= 0 && fstat(fd, &before) == 0) {
+    bool is_spare = fd < sysconf(_SC_OPEN_MAX) / 2; /* the command needs descriptors, too */
+    if (fd >= 0 && is_spare && fstat(fd, &before) == 0) {
         watched[watched_count++] = (watched_file){visible_text(file), fd, before};
     } else if (fd >= 0) {
         close(fd);

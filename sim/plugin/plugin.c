@@ -109,8 +109,9 @@ GModule *plugin_open(const char *file)
     return module;
 }
 
-static const dasim_algorithm *load(const char *file, GError **error)
+const dasim_algorithm *plugin_load_tried(const char *file, GError **error)
 {
+    overwritten_watch(file);
     void *symbol = NULL;
     GModule *module = plugin_open(file);
     if (module == NULL || !g_module_symbol(module, "dasim_module", &symbol)) {
@@ -125,12 +126,6 @@ static const dasim_algorithm *load(const char *file, GError **error)
     return a;
 }
 
-const dasim_algorithm *plugin_load_tried(const char *file, GError **error)
-{
-    overwritten_watch(file);
-    return load(file, error);
-}
-
 const dasim_algorithm *plugin_load_as(const char *file, const char *name, GError **error)
 {
     const trial_case module = {file, name};
@@ -141,6 +136,7 @@ const dasim_algorithm *plugin_load_as(const char *file, const char *name, GError
 
 const dasim_algorithm *plugin_load_own(const char *file, const char *name, GError **error)
 {
-    const dasim_algorithm *a = plugin_check_file(file, error) ? load(file, error) : NULL;
+    const dasim_algorithm *a =
+        plugin_check_file(file, error) ? plugin_load_tried(file, error) : NULL;
     return a && vet_algorithm(file, a, name, error) ? a : NULL;
 }
