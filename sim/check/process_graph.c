@@ -203,6 +203,33 @@ process *holder_for(const process_graph *g, const process *p)
     return is_lock && nth_blocker(g, p, 0, &holder) ? holder : NULL;
 }
 
+process *next_in_chain(const process_graph *g, const process *p)
+{
+    process *blocker;
+    for (guint i = 0; nth_blocker(g, p, i, &blocker); i++) {
+        if (blocker && blocker != p && !blocker->continues) {
+            return blocker;
+        }
+    }
+    return NULL;
+}
+
+process *next_stuck(const process_graph *g)
+{
+    process *first = NULL;
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        bool is_earlier = first == NULL || is_later(first->hopeless, p->hopeless);
+        first = p->is_stuck && !p->is_listed && is_earlier ? p : first;
+    }
+    return first;
+}
+
+bool is_on_paused_node(const process_graph *g, const process *p)
+{
+    return g->paused[p->node].record > 0 || (p->body.future & FUTURE_RESUME);
+}
+
 bool is_in_cycle_of_locks(const process_graph *g, const process *p)
 {
     const process *next = p;

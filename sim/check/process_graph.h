@@ -69,6 +69,15 @@ process *process_at(const process_graph *g, guint i);
  * *out is NULL if it has ended. */
 bool nth_blocker(const process_graph *g, const process *p, guint i, process **out);
 
+/* The next process of a chain or cycle of waits; NULL: it is not known. */
+process *next_in_chain(const process_graph *g, const process *p);
+
+/* The stuck process that is not listed yet and was without hope first; NULL: there is none. */
+process *next_stuck(const process_graph *g);
+
+/* Its node is paused, or was until the end of the run. */
+bool is_on_paused_node(const process_graph *g, const process *p);
+
 /* The process that has ended with what `p` waits for; NULL: there is none, or it is not known. */
 const process *ended_holder(const process_graph *g, const process *p);
 

@@ -1,0 +1,322 @@
+#include "check/process_words.h"
+
+#include <string.h>
+
+enum { NAMED_MAX = 10 };
+
+/* "b", or "b on node 2" if there is another b */
+static void append_name(const process_graph *g, GString *text, const process *p)
+{
+    bool is_unique = true;
+    const GArray *const lists[] = {g->processes, g->ended};
+    for (guint i = 0; i < 2 * MAX(lists[0]->len, lists[1]->len); i++) {
+        const GArray *list = lists[i % 2];
+        const process *other = i / 2 < list->len ? &g_array_index(list, process, i / 2) : p;
+        is_unique &= other->node == p->node || strcmp(other->name, p->name) != 0;
+    }
+    g_string_append(text, p->name);
+    if (!is_unique) {
+        g_string_append_printf(text, " on node %" PRIu32, p->node);
+    }
+}
+
+/* Readers share a resource, but one that comes after a writer waits for it. */
+static bool is_writer_in_front(const process *blocker, const process *p)
+{
+    return p->body.awaits == AWAITS_RESOURCE && blocker->body.awaits == AWAITS_RESOURCE &&
+           blocker->body.object == p->body.object && blocker->body.holder != blocker->body.process;
+}
+
+/* ", which b holds" */
+static void append_holders(const process_graph *g, GString *text, const process *p)
+{
+    process *holder;
+    guint count = 0;
+    if (nth_blocker(g, p, 0, &holder) && holder && is_writer_in_front(holder, p)) {
+        g_string_append(text, ", because ");
+        append_name(g, text, holder);
+        g_string_append(text, " waits to write it first");
+        return;
+    }
+    const process *ended = ended_holder(g, p);
+    if (ended) {
+        g_string_append(text, ", which ");
+        append_name(g, text, ended);
+        g_string_append(text, " held when it ended");
+        return;
+    }
+    for (; nth_blocker(g, p, count, &holder); count++) {
+        g_string_append(text, count > 0 ? " and " : ", which ");
+        if (holder == p) {
+            g_string_append(text, "it");
+        } else if (holder) {
+            append_name(g, text, holder);
+        } else {
+            g_string_append(text, "a process that has ended");
+        }
+    }
+    bool is_own = count == 1 && nth_blocker(g, p, 0, &holder) && holder == p;
+    g_string_append(text, is_own                    ? " holds itself"
+                          : count > 1               ? " hold"
+                          : count > 0               ? " holds"
+                          : p->blocked.is_abandoned ? ", whose owner has ended"
+                                                    : ", which no process holds");
+}
+
+/* ", which b has taken" */
+static void append_taker(const process_graph *g, GString *text, const process *p)
+{
+    const process *taker = holder_for(g, p);
+    if (taker && taker != p) {
+        g_string_append(text, ", which ");
+        append_name(g, text, taker);
+        g_string_append(text, " has taken");
+    } else {
+        g_string_append(text, taker ? ", which it has taken itself"
+                                    : ", which a process had taken when it ended");
+    }
+}
+
+/* ", whose other end b has open" */
+static void append_other_end(const process_graph *g, GString *text, const process *p)
+{
+    process *user;
+    bool is_own = false;
+    GPtrArray *others = g_ptr_array_new();
+    for (guint i = 0; nth_blocker(g, p, i, &user); i++) {
+        is_own |= user == p;
+        if (user && user != p) {
+            g_ptr_array_add(others, user);
+        }
+    }
+    for (guint i = 0; i < others->len; i++) {
+        g_string_append(text, i == 0                 ? ", whose other end "
+                              : i + 1 == others->len ? " and "
+                                                     : ", ");
+        append_name(g, text, others->pdata[i]);
+    }
+    g_string_append(text, others->len > 1   ? " have open"
+                          : others->len > 0 ? " has open"
+                          : is_own          ? ", whose other end only it has open"
+                                            : ", whose other end no process has open");
+    g_ptr_array_free(others, TRUE);
+}
+
+/* "mutex m": what stands between the brackets of the call; NULL: nothing */
+static char *object_of(const process *p)
+{
+    const char *begin = strchr(p->call, '('), *end = strrchr(p->call, ')');
+    return begin && end > begin + 1 ? g_strndup(begin + 1, (gsize)(end - begin - 1)) : NULL;
+}
+
+static void append_call(const process_graph *g, GString *text, const process *p)
+{
+    char *object = p->body.awaits == AWAITS_ANSWER && p->blocked.has_object ? object_of(p) : NULL;
+    if (object) {
+        const char *condition = p->blocked.condition;
+        g_string_append_printf(text, "waits for %s%s%s%s", condition ? "condition " : "",
+                               condition ? condition : "", condition ? " of " : "", object);
+        const char *space = strchr(object, ' ');
+        uint32_t other = space ? descriptors_namesake(g->descriptors, p->node, space + 1) : NOBODY;
+        if (other != NOBODY) {
+            g_string_append_printf(text, " of node %" PRIu32 " (node %" PRIu32 " has another one)",
+                                   p->node, other);
+        }
+        if (p->blocked.scope == BLOCKED_BY_OWNERS) {
+            append_holders(g, text, p);
+        } else if (p->blocked.is_taken) {
+            append_taker(g, text, p);
+        }
+    } else {
+        g_string_append_printf(text, "waits in %s", p->call);
+        if (p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_ENDS) {
+            append_other_end(g, text, p);
+        }
+    }
+    g_free(object);
+}
+
+/* Records name p:try_lock(0) like p:lock(0), so such a call must not be quoted. */
+static bool requests_resource(const process *p)
+{
+    return g_str_has_prefix(p->call, "p:lock(") && g_ascii_isdigit(p->call[7]);
+}
+
+/* "in p:sleep(...)" */
+static void append_place(GString *text, const process *p)
+{
+    if (requests_resource(p)) {
+        g_string_append_printf(text, "in a request for resource %" PRIu32, p->body.object);
+    } else {
+        g_string_append_printf(text, "in %s", p->call);
+    }
+}
+
+/* Each round of a loop can try to lock something, and then sleep. */
+static void append_loop(const process_graph *g, GString *text, const process *p)
+{
+    process attempt = {.node = p->node, .body = {.awaits = AWAITS_ANSWER}};
+    bool requests = requests_resource(p) && !g->keeps_trying;
+    char *call = requests
+                     ? NULL
+                     : blockers_of_try(g->descriptors, p->node, p->body.index, 0, &attempt.blocked);
+    if (requests) {
+        g_string_append_printf(text, "requests resource %" PRIu32 " in an endless loop",
+                               p->body.object);
+    } else {
+        g_string_append_printf(text, "is in %s loop with %s", g->keeps_trying ? "a" : "an endless",
+                               call ? call : p->call);
+    }
+    if (call) {
+        append_holders(g, text, &attempt);
+        blocked_call_clear(&attempt.blocked);
+        g_free(call);
+    }
+}
+
+static void append_wait(const process_graph *g, GString *text, const process *p)
+{
+    process *child;
+    append_name(g, text, p);
+    if (is_frozen(g, p)) {
+        setbacks_note(g->setbacks, LASTING_PAUSE, p->node);
+    }
+    if (is_frozen(g, p) && p->body.line == 0) {
+        g_string_append_printf(text, " has not started on node %" PRIu32 ", which stays paused",
+                               p->node);
+        return;
+    }
+    g_string_append_printf(text, " (line %" PRIu32 ") ", p->body.line);
+    if (is_frozen(g, p)) {
+        g_string_append(text, "is ");
+        append_place(text, p);
+        g_string_append_printf(text, " on node %" PRIu32 ", which stays paused", p->node);
+    } else if (g->keeps_trying && tries_resource_again(p)) {
+        process attempt = {.body = p->body};
+        attempt.body.awaits = AWAITS_RESOURCE;
+        g_string_append_printf(text, "keeps requesting resource %" PRIu32, p->body.object);
+        append_holders(g, text, &attempt);
+    } else if (p->step == PROCESS_REPEATS || (g->keeps_trying && tries_again(p))) {
+        append_loop(g, text, p);
+    } else if (p->body.awaits == AWAITS_RESOURCE) {
+        g_string_append_printf(text, "waits for resource %" PRIu32, p->body.object);
+        append_holders(g, text, p);
+    } else if (p->body.awaits == AWAITS_CHILD && nth_blocker(g, p, 0, &child) && child) {
+        g_string_append(text, "waits for the end of ");
+        append_name(g, text, child);
+        if (nth_blocker(g, p, 1, &child)) {
+            g_string_append(text, " or of another child");
+        }
+    } else {
+        append_call(g, text, p);
+    }
+}
+
+/* The first process of the cycle to which the waits lead; the process itself if there is none. */
+static process *enter_cycle(const process_graph *g, process *p)
+{
+    process *end = p, *first;
+    for (guint i = 0; end && i < g->processes->len; i++) {
+        end = next_in_chain(g, end);
+    }
+    if (end == NULL) {
+        return p;
+    }
+    first = end;
+    for (p = next_in_chain(g, end); p != end; p = next_in_chain(g, p)) {
+        first = p < first ? p : first;
+    }
+    return first;
+}
+
+/* Processes that are without hope since the same time. */
+typedef struct stuck_group {
+    guint count;
+    bool repeats; /* one of them is in a loop */
+} stuck_group;
+
+static void append_chain(const process_graph *g, GString *text, process *p, guint *count,
+                         stuck_group *group)
+{
+    for (; p && !p->is_listed; p = next_in_chain(g, p)) {
+        p->is_listed = true;
+        group->count++;
+        group->repeats |= p->step == PROCESS_REPEATS;
+        if ((*count)++ < NAMED_MAX) {
+            g_string_append(text, text->len > 0 ? "; " : "");
+            append_wait(g, text, p);
+        }
+    }
+}
+
+/* "; from 7.00 ms on, none of them can continue" */
+static void append_since(GString *text, int64_t at, const stuck_group *group)
+{
+    g_string_append_printf(text, "; from %s on, %s %s", duration_format(at).text,
+                           group->count > 1 ? "none of them can" : "it cannot",
+                           group->repeats ? "make progress" : "continue");
+}
+
+/* There is no room for the other stuck processes. Returns their number. */
+static guint skip_rest(const process_graph *g, int64_t *at)
+{
+    guint count = 0;
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        if (p->is_stuck && !p->is_listed) {
+            p->is_listed = true;
+            *at = MAX(*at, p->hopeless.at);
+            count++;
+        }
+    }
+    return count;
+}
+
+GString *list_stuck_processes(const process_graph *g, bool is_certain)
+{
+    GString *text = g_string_new(NULL);
+    guint count = 0;
+    for (process *p = next_stuck(g); p; p = next_stuck(g)) {
+        int64_t at = p->hopeless.at;
+        stuck_group group = {0};
+        for (; p && p->hopeless.at == at && count < NAMED_MAX; p = next_stuck(g)) {
+            append_chain(g, text, enter_cycle(g, p), &count, &group);
+            append_chain(g, text, p, &count, &group);
+        }
+        guint rest = count < NAMED_MAX ? 0 : skip_rest(g, &at);
+        group.count += rest;
+        count += rest;
+        if (count > NAMED_MAX) {
+            g_string_append_printf(text, "; and %u more", count - NAMED_MAX);
+        }
+        if (is_certain) {
+            append_since(text, at, &group);
+        }
+    }
+    return text;
+}
+
+guint list_other_processes(const process_graph *g, GString *text, bool serving)
+{
+    const char *title = serving ? "serving: " : "not ended: ";
+    guint count = 0;
+    for (guint i = 0; i < g->processes->len; i++) {
+        const process *p = process_at(g, i);
+        if (!p->is_listed && p->body.serves == serving && count++ < NAMED_MAX) {
+            g_string_append(text, count > 1 ? ", " : text->len > 0 ? "; " : "");
+            g_string_append(text, count > 1 ? "" : title);
+            append_name(g, text, p);
+            if (p->body.line == 0) {
+                g_string_append(text, " (not started)");
+                continue;
+            }
+            g_string_append_printf(text, " (line %" PRIu32 ") ", p->body.line);
+            append_place(text, p);
+            g_string_append(text, is_on_paused_node(g, p) ? " on a paused node" : "");
+        }
+    }
+    if (count > NAMED_MAX) {
+        g_string_append_printf(text, " and %u more", count - NAMED_MAX);
+    }
+    return count;
+}

@@ -1,0 +1,14 @@
+/* What processes wait for, in words. Private to sim/check, for every_process_ends.c. */
+#ifndef DASIM_CHECK_PROCESS_WORDS_H
+#define DASIM_CHECK_PROCESS_WORDS_H
+
+#include "check/process_graph.h"
+
+/* Lists the stuck processes, and those for which they wait. Those that are without hope since the
+ * same time stand together. */
+GString *list_stuck_processes(const process_graph *g, bool is_certain);
+
+/* "serving: server (line 7) in p:accept(socket 3)"; returns the number of these processes. */
+guint list_other_processes(const process_graph *g, GString *text, bool serving);
+
+#endif
