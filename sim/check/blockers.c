@@ -35,6 +35,18 @@ static void add_users(const descriptors *d, const caller *c, uint64_t object, ui
     }
 }
 
+static void add_owner(const held_lock *held, blocked_call *out)
+{
+    if (held->owner) {
+        add_process(out, held->owner->index);
+    } else {
+        out->is_abandoned = true;
+        out->owner = held->index;
+        out->ended_at = held->ended.at;
+        take_later(&out->since, held->ended);
+    }
+}
+
 static void add_owners(const descriptors *d, const caller *c, const open_end *end,
                        blocked_call *out)
 {
@@ -45,13 +57,8 @@ static void add_owners(const descriptors *d, const caller *c, const open_end *en
         }
         if (held->opened) {
             add_users(d, c, held->object, 0, held->opened, out);
-        } else if (held->owner) {
-            add_process(out, held->owner->index);
         } else {
-            out->is_abandoned = true;
-            out->owner = held->index;
-            out->ended_at = held->ended.at;
-            take_later(&out->since, held->ended);
+            add_owner(held, out);
         }
     }
 }
@@ -86,10 +93,10 @@ static void add_blockers(const descriptors *d, const caller *c, int32_t descript
         } else {
             add_users(d, c, end->object, 0, 0, out);
         }
-        const semaphore_use *use = taken_semaphore(d, end->object);
-        if (use) {
+        const held_lock *taken = has_owner ? NULL : taken_as_lock(d, end->object, 0);
+        if (taken) {
             out->is_taken = true;
-            out->taker = use->taken > use->taker->ended ? use->taker->index : NOBODY;
+            out->taker = taken->owner ? taken->owner->index : NOBODY;
         }
     } else if (end && end->users == USERS_OF_NODE) {
         scope = BLOCKED_BY_NODE;
@@ -97,24 +104,51 @@ static void add_blockers(const descriptors *d, const caller *c, int32_t descript
     out->scope = MAX(out->scope, scope);
 }
 
+static const char *method_of(const descriptors *d, const caller *c, const open_end *end)
+{
+    bool tries = c->call.flags & DASIM_WAIT_TRY;
+    switch (c->failed_op) {
+    case DASIM_LOAD:
+        return "read";
+    case DASIM_TEST_AND_SET:
+        return "test_and_set";
+    case DASIM_COMPARE_AND_SWAP:
+        return "compare_and_swap";
+    case DASIM_FETCH_AND_ADD:
+        return "fetch_and_add";
+    case DASIM_STORE:
+        return "write";
+    default:
+        break;
+    }
+    if (end->kind == DASIM_ATTACH_SEMAPHORE) {
+        return tries ? "try_wait" : "wait";
+    }
+    return map_find(&d->monitors, end->object) ? "enter" : tries ? "try_lock" : "lock";
+}
+
 /* "p:try_lock(mutex m)" */
 static char *call_words(const descriptors *d, const caller *c, const open_end *end)
 {
     char *name = descriptors_name(d, end->object);
-    const char *method = name && g_str_has_prefix(name, "monitor ") ? "enter"
-                         : c->call.flags & DASIM_WAIT_TRY           ? "try_lock"
-                                                                    : "lock";
-    char *words = g_strdup_printf("p:%s(%s)", method, name ? name : "...");
+    char *words = g_strdup_printf("p:%s(%s)", method_of(d, c, end), name ? name : "...");
     g_free(name);
     return words;
 }
 
-static bool tries_only_locks(const caller *c)
+static bool is_real_lock(const caller *c, const open_end *end)
 {
-    bool only = c->failed_op == DASIM_WAIT && c->call.size == 0;
+    return c->failed_op == DASIM_WAIT &&
+           (end->kind == DASIM_ATTACH_MUTEX || end->kind == DASIM_ATTACH_FILE);
+}
+
+static bool tries_only_locks(const descriptors *d, const caller *c)
+{
+    bool only = c->failed_op == DASIM_WAIT ? c->call.size == 0 : dasim_is_access(c->failed_op);
     for (guint i = 0; only && i < c->failed->len; i++) {
-        const open_end *end = end_at(c, g_array_index(c->failed, int32_t, i));
-        only = end && (end->kind == DASIM_ATTACH_MUTEX || end->kind == DASIM_ATTACH_FILE);
+        const call_target *target = &g_array_index(c->failed, call_target, i);
+        const open_end *end = end_at(c, target->descriptor);
+        only = end && (is_real_lock(c, end) || taken_as_lock(d, end->object, target->word));
     }
     return only;
 }
@@ -124,11 +158,18 @@ char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint
 {
     for (guint i = 0; i < d->callers->len; i++) {
         const caller *c = d->callers->pdata[i];
-        if (c->node == node && c->index == index && nth < c->failed->len && tries_only_locks(c)) {
-            const open_end *end = end_at(c, g_array_index(c->failed, int32_t, nth));
+        if (c->node == node && c->index == index && nth < c->failed->len &&
+            tries_only_locks(d, c)) {
+            const call_target *target = &g_array_index(c->failed, call_target, nth);
+            const open_end *end = end_at(c, target->descriptor);
             *out = (blocked_call){.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
             out->failures = c->failures;
-            add_owners(d, c, end, out);
+            if (is_real_lock(c, end)) {
+                add_owners(d, c, end, out);
+            } else {
+                add_owner(taken_as_lock(d, end->object, target->word), out);
+                out->can_be_request = !dasim_is_update(c->failed_op);
+            }
             return call_words(d, c, end);
         }
     }

@@ -36,6 +36,7 @@ typedef struct blocked_call {
     bool is_of_server;   /* it waits for a client or a message, from any process */
     bool needs_room;     /* it writes, and waits until another process reads */
     uint64_t failures;   /* blockers_of_try(): attempts in a row */
+    bool can_be_request; /* blockers_of_try(): it polls a semaphore, or only reads a word */
     moment_of_run since; /* it began to wait, or the last process that could have helped left */
 } blocked_call;
 

@@ -21,7 +21,7 @@ static guint mark_stuck(process_graph *g)
     guint count = 0;
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
-        p->is_stuck |= p->body.serves ? is_in_cycle_of_locks(g, p) : !p->continues;
+        p->is_stuck |= p->body.serves ? is_in_cycle_of_locks(g, p, true) : !p->continues;
         count += p->is_stuck;
     }
     return count;
@@ -46,7 +46,8 @@ static guint mark_locked_out_servers(process_graph *g)
     guint count = 0;
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
-        p->is_stuck = waits_for_idle_holder(g, p);
+        p->is_stuck = waits_for_idle_holder(g, p) ||
+                      (p->body.serves && p->blocked.is_taken && is_in_cycle_of_locks(g, p, false));
         count += p->is_stuck;
     }
     return count;

@@ -120,6 +120,7 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         blocked_call attempt = {0};
         g_free(blockers_of_try(g->descriptors, p.node, p.body.index, 0, &attempt));
         p.failures = attempt.failures;
+        p.blocked.can_be_request = attempt.can_be_request;
         blocked_call_clear(&attempt);
     }
     bool awaits_message = p.body.awaits == AWAITS_ANSWER && p.blocked.is_of_server;
@@ -230,10 +231,13 @@ bool is_on_paused_node(const process_graph *g, const process *p)
     return g->paused[p->node].record > 0 || (p->body.future & FUTURE_RESUME);
 }
 
-bool is_in_cycle_of_locks(const process_graph *g, const process *p)
+bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_certain)
 {
     const process *next = p;
-    for (guint i = 0; i < g->processes->len && next && !next->continues; i++) {
+    for (guint i = 0; i < g->processes->len && next; i++) {
+        if (is_certain ? next->continues : next->step != PROCESS_WAITS) {
+            return false;
+        }
         next = holder_for(g, next);
         if (next == p) {
             return i > 0;
@@ -303,7 +307,8 @@ bool tries_again(const process *p)
 static bool only_tries(const process *p)
 {
     enum { PERIOD_MAX = 32 }; /* calls of such a loop, see drive/process_repeat.c */
-    return p->blocked.scope == BLOCKED_BY_NODE && p->failures > PERIOD_MAX;
+    return p->blocked.scope == BLOCKED_BY_NODE && p->failures > PERIOD_MAX &&
+           !p->blocked.can_be_request;
 }
 
 static bool owners_continue(const process_graph *g, uint32_t node, const blocked_call *attempt)

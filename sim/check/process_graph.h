@@ -26,7 +26,7 @@ typedef struct process {
     process_step step;
     char *name, *call;
     blocked_call blocked;   /* AWAITS_ANSWER */
-    uint64_t failures;      /* of a server: its last attempts to take a mutex or a file */
+    uint64_t failures;      /* of a server: its last attempts to take a lock of its node */
     moment_of_run hopeless; /* since then */
     bool continues;         /* it can; in the last reduction */
     bool is_stuck, is_listed;
@@ -86,8 +86,8 @@ const process *ended_holder(const process_graph *g, const process *p);
  * without requests.
  *
  * The process is one of several in a cycle. Each waits for a lock that the next one holds; a
- * semaphore counts if it is used as a lock. */
-bool is_in_cycle_of_locks(const process_graph *g, const process *p);
+ * semaphore counts if it is used as a lock. `is_certain`: no other process could post it. */
+bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_certain);
 /* It waits for such a lock, and the holder has ended, or waits for a semaphore or a condition. */
 bool waits_for_idle_holder(const process_graph *g, const process *p);
 /* The first holder of this lock; NULL: it has ended, or the process waits for something else. */

@@ -1,5 +1,6 @@
 #include "observe/descriptors.h"
 
+#include "observe/improvised_lock.h"
 #include "plugin/plugin.h"
 
 #include <stdio.h>
@@ -26,7 +27,8 @@ descriptors *descriptors_new(void)
     map_init(&d->monitors, sizeof(uint64_t));
     d->callers = g_ptr_array_new_with_free_func(free_caller);
     d->locks = g_array_new(FALSE, FALSE, sizeof(held_lock));
-    d->semaphores = g_array_new(FALSE, TRUE, sizeof(semaphore_use));
+    d->improvised = g_array_new(FALSE, FALSE, sizeof(improvised_lock));
+    map_init(&d->improvised_index, sizeof(uint64_t));
     d->named = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     return d;
 }
@@ -38,7 +40,8 @@ void descriptors_free(descriptors *d)
     map_clear(&d->monitors);
     g_ptr_array_free(d->callers, TRUE);
     g_array_free(d->locks, TRUE);
-    g_array_free(d->semaphores, TRUE);
+    g_array_free(d->improvised, TRUE);
+    map_clear(&d->improvised_index);
     g_hash_table_destroy(d->named);
     g_free(d);
 }
@@ -65,7 +68,7 @@ static caller *caller_at(descriptors *d, uint32_t node, uint32_t component, uint
                       .component = component,
                       .index = index,
                       .ends = g_array_new(FALSE, FALSE, sizeof(open_end)),
-                      .failed = g_array_new(FALSE, FALSE, sizeof(int32_t))};
+                      .failed = g_array_new(FALSE, FALSE, sizeof(call_target))};
         g_ptr_array_add(d->callers, c);
         *position = d->callers->len;
     }
@@ -126,26 +129,46 @@ static void lock(descriptors *d, const caller *c, const open_end *end)
     g_array_append_val(d->locks, new);
 }
 
-/* `r`: the answer to a WAIT, or the request of a POST, which comes before the answer to the process
- * that it wakes. */
-static void use_semaphore(descriptors *d, const caller *c, uint64_t object, const record *r)
+static call_target target_of(const caller *c, uint32_t op)
 {
-    g_array_set_size(d->semaphores, MAX(d->semaphores->len, (guint)object + 1));
-    semaphore_use *use = &g_array_index(d->semaphores, semaphore_use, object);
-    bool takes = r->type == DASIM_WAIT, has_taken = use->taker == c && use->taken > c->ended;
-    use->is_no_lock |= takes ? use->taker != NULL : !has_taken;
-    use->node = c->node;
-    use->taker = takes ? c : NULL;
-    use->taken = r->number;
+    return (call_target){c->call.descriptor, dasim_is_access(op) ? c->call.flags : 0};
 }
 
-const semaphore_use *taken_semaphore(const descriptors *d, uint64_t object)
+static improvised_lock *find_improvised(const descriptors *d, uint64_t object, uint32_t word)
 {
-    if (object >= d->semaphores->len) {
-        return NULL;
+    const uint64_t *position =
+        object & UNNAMED_BIT ? NULL : map_find(&d->improvised_index, object << 32 | word);
+    return position ? &g_array_index(d->improvised, improvised_lock, *position - 1) : NULL;
+}
+
+/* `answer`: NULL for the request. */
+static void follow_improvised(descriptors *d, const caller *c, const open_end *end,
+                              const dasim_call *answer)
+{
+    if (end == NULL || end->kind > DASIM_ATTACH_SEMAPHORE ||
+        (end->kind != DASIM_ATTACH_SEMAPHORE && !dasim_is_access(c->op))) {
+        return;
     }
-    const semaphore_use *use = &g_array_index(d->semaphores, semaphore_use, object);
-    return use->taker && !use->is_no_lock ? use : NULL;
+    uint32_t word = target_of(c, c->op).word;
+    improvised_lock *known = find_improvised(d, end->object, word);
+    uint32_t before = known ? known->state : IMPROVISED_FREE;
+    /* Indexes are used again, so the owner has the number 0 here, and all others have 1. */
+    uint32_t is_other = before >= IMPROVISED_HELD && known->held.owner != c;
+    const improvised_lock after = {c->node,
+                                   improvised_lock_after(before, is_other, c->op, answer),
+                                   {.owner = c}};
+    if (after.state != before && known) {
+        *known = after;
+    } else if (after.state != before) {
+        g_array_append_val(d->improvised, after);
+        *(uint64_t *)map_at(&d->improvised_index, end->object << 32 | word) = d->improvised->len;
+    }
+}
+
+const held_lock *taken_as_lock(const descriptors *d, uint64_t object, uint32_t word)
+{
+    const improvised_lock *known = find_improvised(d, object, word);
+    return known && known->state >= IMPROVISED_HELD ? &known->held : NULL;
 }
 
 static bool is_open(const descriptors *d, uint64_t opened)
@@ -184,31 +207,37 @@ static void close_descriptor(descriptors *d, caller *c, int32_t descriptor, cons
     }
 }
 
+static void abandon(held_lock *held, const caller *c, const record *r)
+{
+    if (held->owner == c) {
+        held->owner = NULL;
+        held->ended = (moment_of_run){r->number, r->at};
+        held->index = c->index;
+    }
+}
+
 static void end_process(descriptors *d, caller *c, const record *r)
 {
     while (c->ends->len > 0) {
         close_end(d, c, c->ends->len - 1, r);
     }
     for (guint i = 0; i < d->locks->len; i++) {
-        held_lock *held = &g_array_index(d->locks, held_lock, i);
-        if (held->owner == c) {
-            held->owner = NULL;
-            held->ended = (moment_of_run){r->number, r->at};
-            held->index = c->index;
-        }
+        abandon(&g_array_index(d->locks, held_lock, i), c, r);
     }
-    c->op = 0;
-    c->ended = r->number;
+    for (guint i = 0; i < d->improvised->len; i++) {
+        abandon(&g_array_index(d->improvised, improvised_lock, i).held, c, r);
+    }
+    c->op = c->failed_op = 0;
     note_leaving(d, NODE_BIT | c->node, r);
     note_leaving(d, NODE_BIT | NOBODY, r);
 }
 
 static void crash(descriptors *d, uint32_t node, const record *r)
 {
-    for (guint i = 0; i < d->semaphores->len; i++) {
-        semaphore_use *use = &g_array_index(d->semaphores, semaphore_use, i);
-        if (use->node == node) {
-            *use = (semaphore_use){0};
+    for (guint i = 0; i < d->improvised->len; i++) {
+        improvised_lock *each = &g_array_index(d->improvised, improvised_lock, i);
+        if (each->node == node) {
+            each->state = IMPROVISED_FREE;
         }
     }
     for (guint i = 0; i < d->callers->len; i++) {
@@ -311,15 +340,12 @@ static void open_pair(descriptors *d, caller *c, const dasim_call *answer)
     add_end(c, (int32_t)answer->value, new_end(d, USERS_HEIRS, KIND_PIPE, WRITES, object));
 }
 
-static void on_wait(descriptors *d, const caller *c, const open_end *end, const dasim_call *answer,
-                    const record *r)
+static void on_wait(descriptors *d, const caller *c, const open_end *end, const dasim_call *answer)
 {
     bool has_waited_for_condition = c->call.size > 0;
     if ((answer->value >= 0 || answer->value == -DASIM_EOWNERDEAD || has_waited_for_condition) &&
         (end->kind == DASIM_ATTACH_MUTEX || end->kind == DASIM_ATTACH_FILE)) {
         lock(d, c, end);
-    } else if (answer->value >= 0 && end->kind == DASIM_ATTACH_SEMAPHORE) {
-        use_semaphore(d, c, end->object, r);
     }
 }
 
@@ -399,19 +425,19 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
     }
 }
 
-/* `failed` keeps the descriptors that were tried after the previous attempt with this one. */
-static void count_failure(caller *c)
+/* `failed` keeps the targets that were tried after the previous attempt with this one. */
+static void count_failure(caller *c, call_target target)
 {
     guint previous = 0;
     while (previous < c->failed->len &&
-           g_array_index(c->failed, int32_t, previous) != c->call.descriptor) {
+           memcmp(&g_array_index(c->failed, call_target, previous), &target, sizeof target) != 0) {
         previous++;
     }
     c->failures = previous == 0 ? c->failures + 1 : 1;
     if (previous < c->failed->len) {
         g_array_remove_range(c->failed, 0, previous + 1);
     }
-    g_array_append_val(c->failed, c->call.descriptor);
+    g_array_append_val(c->failed, target);
 }
 
 static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const record *r)
@@ -420,13 +446,18 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
     if (c->op != r->type) {
         return;
     }
+    follow_improvised(d, c, end, answer);
+    const call_target target = target_of(c, c->op);
+    bool fails = dasim_is_access(c->op) ? end && !access_changes_word(c->op, answer) &&
+                                              taken_as_lock(d, end->object, target.word)
+                                        : answer->value < 0;
     c->op = 0;
-    c->failed_op = answer->value < 0 ? r->type : 0;
+    c->failed_op = fails ? r->type : 0;
     if (c->failed_op && end) {
-        count_failure(c);
+        count_failure(c, target);
     }
     if (r->type == DASIM_WAIT && end && answer->descriptor >= 0) {
-        on_wait(d, c, end, answer, r);
+        on_wait(d, c, end, answer);
     } else if (answer->value >= 0) {
         on_success(d, c, answer, r);
     }
@@ -481,9 +512,8 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     }
     if (r->type == DASIM_WAIT) {
         release_before_wait(d, c);
-    } else if (r->type == DASIM_POST && end && end->kind == DASIM_ATTACH_SEMAPHORE) {
-        use_semaphore(d, c, end->object, r);
     }
+    follow_improvised(d, c, end, NULL);
 }
 
 void descriptors_record(descriptors *d, const world *w, const record *r)

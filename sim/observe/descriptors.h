@@ -38,20 +38,25 @@ typedef struct open_end {
     uint64_t object, opened;
 } open_end;
 
+typedef struct call_target {
+    int32_t descriptor;
+    uint32_t word; /* 0 unless the call is an access */
+} call_target;
+
 /* A process as one component sees it. */
 typedef struct caller {
     uint32_t node, component, index;
-    GArray *ends;       /* open_end */
-    uint32_t op;        /* the call in progress; 0: none */
-    uint32_t failed_op; /* the last call that was answered, if it failed; 0: it did not */
-    GArray *failed;     /* int32_t: the descriptors with which this call fails in turn ... */
-    uint64_t failures;  /* ... and the number of failures in this order */
-    bool has_stepped;   /* the timer with its index has expired since the call */
-    bool is_woken;      /* its wait for a condition has ended, but it needs the mutex again */
+    GArray *ends; /* open_end */
+    uint32_t op;  /* the call in progress; 0: none */
+    uint32_t
+        failed_op; /* the last call that was answered, if it failed or found a spin lock held; otherwise 0 */
+    GArray *failed;    /* call_target: those with which this call fails in turn ... */
+    uint64_t failures; /* ... and the number of failures in this order */
+    bool has_stepped;  /* the timer with its index has expired since the call */
+    bool is_woken;     /* its wait for a condition has ended, but it needs the mutex again */
     dasim_call call;
     char *text;
     moment_of_run since;
-    uint64_t ended; /* the record with which the last process with this index has ended */
 } caller;
 
 typedef struct held_lock {
@@ -63,21 +68,19 @@ typedef struct held_lock {
     bool is_shared;      /* the lock of a file, for readers */
 } held_lock;
 
-/* A semaphore is used as a lock as long as one process at a time takes it, and only this process
- * posts it. */
-typedef struct semaphore_use {
-    uint32_t node;
-    bool is_no_lock;
-    const caller *taker; /* NULL: none */
-    uint64_t taken;      /* with this record */
-} semaphore_use;
+/* A semaphore or a word, see improvised_lock.h. */
+typedef struct improvised_lock {
+    uint32_t node, state;
+    held_lock held; /* only its owner, and the end of the owner */
+} improvised_lock;
 
 typedef struct descriptors {
-    map index;          /* component, node and process -> position in `callers` + 1 */
-    GPtrArray *callers; /* never removed, because the indexes of processes are used again */
-    GArray *locks;      /* held_lock; there are only few at any time */
-    GArray *semaphores; /* semaphore_use, by the number of the object */
-    GHashTable *named;  /* "1 0 3 y" -> number of the object, see name_of() */
+    map index;            /* component, node and process -> position in `callers` + 1 */
+    GPtrArray *callers;   /* never removed, because the indexes of processes are used again */
+    GArray *locks;        /* held_lock; there are only few at any time */
+    GArray *improvised;   /* improvised_lock */
+    map improvised_index; /* object and word -> position in `improvised` + 1 */
+    GHashTable *named;    /* "1 0 3 y" -> number of the object, see name_of() */
     uint64_t unnamed, opened;
     map monitors; /* mutexes with a condition, by object: records do not tell monitors apart */
     /* Object, or node with NODE_BIT -> moment_of_run: an end was closed, or a process ended. */
@@ -98,8 +101,8 @@ const caller *find_caller(const descriptors *d, uint32_t node, uint32_t componen
 /* "mutex m", or "monitor m" after the first use of one of its conditions; NULL: the object has no
  * name. The caller frees it. */
 char *descriptors_name(const descriptors *d, uint64_t object);
-/* NULL unless the object is a semaphore that is used as a lock, and is taken. */
-const semaphore_use *taken_semaphore(const descriptors *d, uint64_t object);
+/* NULL unless the semaphore (word 0) or the word is used as a lock, and is taken. */
+const held_lock *taken_as_lock(const descriptors *d, uint64_t object, uint32_t word);
 /* NULL: the descriptor is not open. */
 const open_end *end_at(const caller *c, int32_t descriptor);
 

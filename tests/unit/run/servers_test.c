@@ -269,3 +269,33 @@ Test (servers, a_deadlock_beside_a_server_is_not_advised_to_serve) {
                        o.result->explanation);
     outcome_clear(&o);
 }
+
+#define WORDS "local l = p:attach('l', 'rw', { atomic = true }) "
+#define TAKES(word) " while p:test_and_set(l, " #word ") == 1" PAUSES
+#define LATER(body) ON(0, WORDS "p:serve() p:sleep('1ms') " body)
+
+Test (servers, may_spin_only_if_the_holder_can_continue) {
+    expect_verdict("", ON(0, WORDS TAKES(0)) LATER(TAKES(0)), VERDICT_VIOLATED,
+                   "p:test_and_set(segment l), which p1 held when it ended");
+    expect_verdict("",
+                   LATER(TAKES(0) " p:sleep('5ms')" TAKES(1))
+                       LATER(TAKES(1) " p:sleep('5ms')" TAKES(0)),
+                   VERDICT_VIOLATED, "which p2 holds");
+    expect_verdict("", ON(0, WORDS TAKES(0)) LATER("while p:read(l, 0) == 1" PAUSES),
+                   VERDICT_INCONCLUSIVE, "no attempt can succeed");
+    expect_verdict("", ON(0, OPENS "p:wait(x)") LATER(OPENS "while not p:try_wait(x)" PAUSES),
+                   VERDICT_INCONCLUSIVE, "p:try_wait(semaphore x)");
+    expect_verdict("", ON(0, WORDS TAKES(0) " p:serve() p:receive()") LATER(TAKES(0)),
+                   VERDICT_HOLDS, "serving");
+    expect_verdict("",
+                   ON(0, WORDS TAKES(0)) LATER("while true do p:compare_and_swap(l, 0, 1, 0) end"),
+                   VERDICT_HOLDS, "serving");
+}
+
+Test (servers, a_cycle_of_semaphores_is_no_success_if_another_user_goes_on) {
+    expect_verdict(SHORT,
+                   SERVES("p:wait(x) p:sleep('1ms') p:wait(y)")
+                       SERVES("p:wait(y) p:sleep('1ms') p:wait(x)")
+                           SERVES("p:post(jobs) p:sleep('1ms')"),
+                   VERDICT_INCONCLUSIVE, "this is a deadlock, unless");
+}
