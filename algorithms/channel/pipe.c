@@ -217,7 +217,9 @@ static bool continue_read(dasim_node *self, pipe *p)
         }
     }
     p->bytes -= done;
-    reply.call = (dasim_call){process, -1, done, 0, done};
+    reply.call =
+        (dasim_call){process, -1, done, p->has_reported_end ? DASIM_CALL_STILL_ENDED : 0, done};
+    p->has_reported_end = done == 0 && p->name_size == 0;
     dasim_indicate(self, DASIM_INPUT, &reply, sizeof reply.call + done);
     unblock(self, process);
     return true;

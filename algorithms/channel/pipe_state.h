@@ -22,6 +22,7 @@ typedef struct pipe {
     uint32_t readers, writers;        /* files */
     uint32_t read_opens, write_opens; /* number of opens so far */
     uint32_t first, count, bytes;     /* ring of used slots; number of bytes in them */
+    uint32_t has_reported_end;        /* without a name, it cannot get another writer */
     uint8_t name[NAME_SIZE];
     slot slots[SLOTS];
 } pipe;

@@ -300,15 +300,16 @@ bool tries_resource_again(const process *p)
 
 bool tries_again(const process *p)
 {
-    return p->failures > 1 || tries_resource_again(p);
+    return p->failures > 1 || tries_resource_again(p) || p->body.awaits == AWAITS_CLOSED_INPUT;
 }
 
-/* The endless loop of a server does nothing but try locks, so it sees no request. */
+/* The endless loop of a server does nothing but try locks or make futile calls, so it sees no request. */
 static bool only_tries(const process *p)
 {
     enum { PERIOD_MAX = 32 }; /* calls of such a loop, see drive/process_repeat.c */
-    return p->blocked.scope == BLOCKED_BY_NODE && p->failures > PERIOD_MAX &&
-           !p->blocked.can_be_request;
+    return p->body.awaits == AWAITS_CLOSED_INPUT ||
+           (p->blocked.scope == BLOCKED_BY_NODE && p->failures > PERIOD_MAX &&
+            !p->blocked.can_be_request);
 }
 
 static bool owners_continue(const process_graph *g, uint32_t node, const blocked_call *attempt)

@@ -59,7 +59,7 @@ void process_graph_record(process_graph *g, const world *w, const record *r);
 /* The node of the process is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);
 
-/* It is a server whose last calls have all failed to take the same locks. */
+/* It is a server whose last calls have all failed to take the same locks, or were futile. */
 bool tries_again(const process *p);
 /* The same for the resource `object`, which `holder` has. */
 bool tries_resource_again(const process *p);

@@ -171,6 +171,9 @@ static void append_loop(const process_graph *g, GString *text, const process *p)
         append_holders(g, text, &attempt);
         blocked_call_clear(&attempt.blocked);
         g_free(call);
+    } else if (p->body.awaits == AWAITS_CLOSED_INPUT) {
+        g_string_append(text,
+                        ", and only gets \"\" at the end of a stream, or an error that lasts");
     }
 }
 

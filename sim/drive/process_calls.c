@@ -97,6 +97,14 @@ static bool is_final(uint32_t op, const dasim_call *reply)
     }
 }
 
+uint64_t process_count_futile(uint64_t before, uint32_t op, const dasim_call *reply)
+{
+    if (op == DASIM_OUTPUT && reply->value == 0) {
+        return before;
+    }
+    return reply->value <= 0 && !dasim_is_access(op) && is_final(op, reply) ? before + 1 : 0;
+}
+
 /* The call has failed, has read nothing, or has left its word as it was. */
 static bool has_changed_nothing(const world *w, uint32_t component, uint32_t op,
                                 const dasim_call *reply)
@@ -142,6 +150,7 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
     if (p->kind == OPERATION_CALL && p->object == component && p->call == op) {
         p->is_idle |= polling_take_answer(self, w, id, reply);
         p->loop.can_change &= !is_final(op, reply);
+        p->loop.futile = process_count_futile(p->loop.futile, op, reply);
         p->loop.orbit.unseen += taken_by(op, reply);
         p->loop.used_at = uses_up(p, op, reply) ? p->loop.steps.steps : p->loop.used_at;
         take_answer(self, w, id, reply);

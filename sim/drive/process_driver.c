@@ -215,6 +215,10 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
     } else if (!is_active_server && p->kind == OPERATION_LOCK) {
         out->holder = process_in_front(self, w, id, p->object);
     }
+    enum { FUTILE_MIN = 64 }; /* more calls than one round of a server has */
+    if (is_active_server && p->loop.futile >= FUTILE_MIN && out->awaits != AWAITS_NOTHING) {
+        out->awaits = AWAITS_CLOSED_INPUT;
+    }
     if (out->step == PROCESS_REPEATS) {
         last_change since = process_loop_since(self, w, id);
         out->since = since.at;

@@ -118,8 +118,10 @@ typedef enum process_awaits {
     AWAITS_ANY = 5,  /* a change by any process */
     AWAITS_NOTHING = 6,
     /* Any process can cause them, by a request: */
-    AWAITS_REPLY = 7,     /* the answer to its request to the component `object` */
-    AWAITS_INDICATION = 8 /* an indication of the component `object` */
+    AWAITS_REPLY = 7,      /* the answer to its request to the component `object` */
+    AWAITS_INDICATION = 8, /* an indication of the component `object` */
+    /* A server that does not wait, and only makes futile calls (drive/process.h): */
+    AWAITS_CLOSED_INPUT = 9
 } process_awaits;
 
 /* Events that could still let a process continue, or end it, if the run were longer: bits. */

@@ -299,3 +299,18 @@ Test (servers, a_cycle_of_semaphores_is_no_success_if_another_user_goes_on) {
                            SERVES("p:post(jobs) p:sleep('1ms')"),
                    VERDICT_INCONCLUSIVE, "this is a deadlock, unless");
 }
+
+#define AT_END(loop) ON(0, "p:serve() local r, w = p:pipe() p:close(w) " loop)
+
+Test (servers, get_no_request_after_the_end_of_a_stream) {
+    expect_verdict("", AT_END("while p:read(r)" PAUSES), VERDICT_VIOLATED, "end of a stream");
+    expect_verdict("", AT_END("while not p:read(w)" PAUSES), VERDICT_VIOLATED, "error that lasts");
+    expect_verdict(SHORT, AT_END("while p:send(1, p:read(r))" PAUSES), VERDICT_INCONCLUSIVE,
+                   "end of a stream");
+    expect_verdict(SHORT, AT_END("while p:read(r) do p:receive({ timeout = '1ms' }) end"),
+                   VERDICT_HOLDS, "serving");
+    expect_verdict(
+        SHORT,
+        AT_END("p:mkfifo('f') r = p:open('f', 'r', { nonblock = true }) while p:read(r)" PAUSES),
+        VERDICT_HOLDS, "serving");
+}
