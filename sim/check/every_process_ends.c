@@ -15,6 +15,8 @@
 #include "check/process_words.h"
 #include "check/property.h"
 
+#include <string.h>
+
 /* Returns the number of processes that cannot continue and are not meant to wait. */
 static guint mark_stuck(process_graph *g)
 {
@@ -174,9 +176,59 @@ static void name_earlier_fault(const process_graph *g, const world *w, GString *
     }
 }
 
+static bool is_in_cycle(const process_graph *g, const process *p)
+{
+    const process *next = next_in_chain(g, p);
+    for (guint i = 0; i < g->processes->len && next && next != p; i++) {
+        next = next_in_chain(g, next);
+    }
+    return next == p || is_in_cycle_of_locks(g, p, true);
+}
+
+/* Only a cycle counts: a process can be meant to wait until its node crashes. */
+static void find_deadlock_before_crash(process_graph *g)
+{
+    mark_stuck_servers(g);
+    process_graph_reduce(g, false);
+    mark_stuck(g);
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        p->is_stuck = p->is_stuck && is_in_cycle(g, p);
+    }
+    process_graph_date(g);
+    const process *first = next_stuck(g);
+    if (first) {
+        GString *text = list_stuck_processes(g, true);
+        g_string_append_printf(text,
+                               "; this deadlock lasted until the crash of node %" PRIu32 " at %s",
+                               g->crash.node, duration_format(g->crash.at).text);
+        g->earlier = (finding){.verdict = VERDICT_VIOLATED,
+                               .record = first->hopeless.record,
+                               .at = first->hopeless.at,
+                               .reason = g_string_free(text, FALSE)};
+    }
+}
+
+static void end_crash(process_graph *g, const world *w)
+{
+    if (g->crash.number == 0) {
+        return;
+    }
+    if (g->processes->len > 0 && g->earlier.reason == NULL) {
+        find_deadlock_before_crash(g);
+    }
+    process_graph_end_crash(g, w);
+}
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     process_graph *g = state;
+    end_crash(g, w);
+    if (g->earlier.reason) {
+        *result = g->earlier;
+        result->reason = g_strdup(g->earlier.reason);
+        return;
+    }
     setbacks_begin_reason(g->setbacks, end);
     g->is_final = end.settled;
     g->keeps_trying = false;
@@ -220,8 +272,21 @@ static void *make(const property *p, const world *w)
     return process_graph_new(w);
 }
 
+/* A crash is followed by the messages that it loses, and by the processes that it ends. */
+static bool can_belong_to_crash(const record *r)
+{
+    process_body body = {0};
+    if (r->kind == RECORD_PROCESS && r->body && r->size >= sizeof body) {
+        memcpy(&body, r->body, sizeof body);
+    }
+    return r->kind == RECORD_LOST || r->kind == RECORD_NOTE || (body.future & FUTURE_CRASH);
+}
+
 static void on_record(void *state, const world *w, const record *r)
 {
+    if (!can_belong_to_crash(r)) {
+        end_crash(state, w);
+    }
     process_graph_record(state, w, r);
 }
 

@@ -33,6 +33,22 @@ process_graph *process_graph_new(const world *w)
     return g;
 }
 
+static void forget_indexes(process_graph *g)
+{
+    map_clear(&g->by_number);
+    map_clear(&g->by_index);
+    map_clear(&g->children);
+    map_clear(&g->child_counts);
+}
+
+void process_graph_end_crash(process_graph *g, const world *w)
+{
+    descriptors_record(g->descriptors, w, &g->crash);
+    g->crash.number = 0;
+    g_array_set_size(g->processes, 0);
+    forget_indexes(g);
+}
+
 void process_graph_free(process_graph *g)
 {
     descriptors_free(g->descriptors);
@@ -41,10 +57,8 @@ void process_graph_free(process_graph *g)
     wait_graph_free(g->locks);
     setbacks_free(g->setbacks);
     map_clear(&g->ended_by_number);
-    map_clear(&g->by_number);
-    map_clear(&g->by_index);
-    map_clear(&g->children);
-    map_clear(&g->child_counts);
+    forget_indexes(g);
+    finding_clear(&g->earlier);
     g_free(g->continuing);
     g_free(g->paused);
     g_free(g);
@@ -79,7 +93,11 @@ static void date_silence(const process_graph *g, const world *w, process *p)
 void process_graph_record(process_graph *g, const world *w, const record *r)
 {
     if (r->kind != RECORD_PROCESS) {
-        descriptors_record(g->descriptors, w, r);
+        if (r->kind == RECORD_CRASH) {
+            g->crash = *r;
+        } else {
+            descriptors_record(g->descriptors, w, r);
+        }
         wait_graph_record(g->locks, r);
         setbacks_record(g->setbacks, r);
         if (r->kind == RECORD_PAUSE || r->kind == RECORD_RESUME || r->kind == RECORD_CRASH) {

@@ -50,11 +50,16 @@ typedef struct process_graph {
     bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_final;         /* a node that is paused now is never resumed */
+    record
+        crash; /* its processes are being reported, so `descriptors` has not seen it yet; number 0: none */
+    finding earlier; /* the first deadlock that a crash has ended; without a reason: none */
 } process_graph;
 
 process_graph *process_graph_new(const world *w);
 void process_graph_free(process_graph *g);
 void process_graph_record(process_graph *g, const world *w, const record *r);
+/* Forgets the processes that `crash` has ended. */
+void process_graph_end_crash(process_graph *g, const world *w);
 
 /* The node of the process is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);

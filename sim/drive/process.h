@@ -139,6 +139,8 @@ typedef struct processes_config {
     /* The process ended because its node crashed or it was killed. It will not be continued. */
     void (*dead)(void *context, uint32_t process);
     void *context;
+    /* The node has crashed, and its processes will now end. Can be NULL. */
+    void (*crashed)(void *context, uint32_t node);
     uint32_t children; /* number of slots for them; their IDs begin at `count` */
     /* The answer to the CALL of the process, followed by its text. To be kept until resume(). */
     void (*answered)(void *context, uint32_t process, const struct dasim_call *answer);

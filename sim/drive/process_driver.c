@@ -112,6 +112,9 @@ static void on_crash(void *context, world *w, uint32_t node)
     if (host == NOBODY) {
         return;
     }
+    if (self->config.crashed) {
+        self->config.crashed(self->config.context, node);
+    }
     for (uint32_t i = self->first[host]; i < self->first[host + 1]; i++) {
         process *p = &s->processes[self->order[i]];
         if (process_is_alive(p)) {

@@ -22,4 +22,8 @@ void unseen_clear(unseen *u);
  * those that continue. */
 void report_processes(const session *s, const unseen *u, bool is_at_rest);
 
+/* The same for the processes that a crash of the node is about to end, if several of them wait for
+ * a call or a child. They could be in a deadlock, which the end of the run would not show. */
+void report_crashed_processes(const session *s, uint32_t node);
+
 #endif

@@ -7,6 +7,7 @@
 #include "drive/chaos.h"
 #include "observe/names.h"
 #include "plugin/plugin.h"
+#include "run/process_report.h"
 
 #include <dasim_channel.h>
 
@@ -99,6 +100,11 @@ static void on_dead(void *context, uint32_t process)
     scenario_process_dead(((session *)context)->scenario, process);
 }
 
+static void on_crashed(void *context, uint32_t node)
+{
+    report_crashed_processes(context, node);
+}
+
 static void on_answered(void *context, uint32_t process, const dasim_call *reply)
 {
     scenario_answered(((session *)context)->scenario, process, reply);
@@ -153,6 +159,7 @@ static void add_clients(session *s)
                                    .children = of->child_count,
                                    .resume = on_resume,
                                    .dead = on_dead,
+                                   .crashed = on_crashed,
                                    .answered = on_answered,
                                    .argument = argument_of,
                                    .indicated = on_indicated,

@@ -314,3 +314,19 @@ Test (servers, get_no_request_after_the_end_of_a_stream) {
         AT_END("p:mkfifo('f') r = p:open('f', 'r', { nonblock = true }) while p:read(r)" PAUSES),
         VERDICT_HOLDS, "serving");
 }
+
+#define LOCKS(own, other, options)                                                                 \
+    ON(0, "p:lock(p:mutex('" own "')) p:sleep('1ms') p:lock(p:mutex('" other "')" options ")")
+#define CRASH "faults = { at('1s', crash(0)) },"
+#define BYSTANDER ON(1, "p:serve() p:receive()")
+
+Test (servers, a_crash_does_not_hide_an_earlier_deadlock) {
+    static const char words[] = "lasted until the crash of node 0 at 1.00 s";
+    expect_verdict(CRASH, LOCKS("x", "y", "") LOCKS("y", "x", ""), VERDICT_VIOLATED, words);
+    expect_verdict(CRASH, PAIR("c:write(w, much)") BYSTANDER, VERDICT_VIOLATED, words);
+    expect_verdict(CRASH, ON(0, "local r = p:pipe() p:fork(function(c) c:read(r) end) p:wait()"),
+                   VERDICT_VIOLATED, words);
+    expect_verdict(CRASH,
+                   LOCKS("x", "y", "") LOCKS("y", "x", ", { timeout = '2s' }") WAITS BYSTANDER,
+                   VERDICT_HOLDS, "serving");
+}
