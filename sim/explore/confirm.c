@@ -257,8 +257,8 @@ static const char *gap_of(const exploration *x)
                ? "the scenario itself draws random numbers, and only those of one "
                  "seed were tried"
            : r->omissions & OMITS_FURTHER_CLIENTS
-               ? "servers can end up in a deadlock with a semaphore or a condition, unless a "
-                 "further client would post or signal; "
+               ? "servers can end up in a deadlock with a semaphore, a condition or a spin lock, "
+                 "which only a further client could end, or in a loop at the end of a stream; "
                  "without p:serve(), and with loops that end, the search shows such a run"
            : r->omissions & OMITS_OWN_REQUEST
                ? "a request at time 0 overtakes a message of its node to itself, and this order "

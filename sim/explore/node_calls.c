@@ -1,6 +1,9 @@
 /* Calls of the processes of a node, and the answers to them. */
 #include "explore/node_steps_internal.h"
 
+#include "drive/process.h"
+#include "observe/improvised_lock.h"
+
 #include <string.h>
 
 void node_steps_serve(node_steps *s, process_steps *served)
@@ -10,14 +13,31 @@ void node_steps_serve(node_steps *s, process_steps *served)
         s->desk_count = s->component < STACK_MAX ? resources : 0;
         size_t size = (s->desk_count * sizeof(node_desk) + 7) / 8 * 8;
         s->desks_size = size + SEARCH_PROCESSES_MAX * sizeof(node_waiter);
+        bool has_doubts = process_steps_have_servers(served);
+        s->desks_size += has_doubts ? sizeof(node_doubts) : 0;
         s->desks = g_malloc0(s->desks_size);
         s->waiters = (node_waiter *)(void *)((char *)s->desks + size);
+        s->all_doubts = numbers_new();
+        s->doubts = has_doubts ? (node_doubts *)(s->waiters + SEARCH_PROCESSES_MAX) : NULL;
     }
     s->size += s->desks_size;
     s->processes = served;
 }
 
 /* ---------------------------------------------------------------------------------- the answers */
+
+/* `reply`: NULL for the request. */
+static void follow_call(node_doubts *d, uint32_t process, uint32_t op, const dasim_call *reply)
+{
+    if (d->uses[process] != 0) {
+        uint8_t *lock = &d->locks[d->uses[process] - 1];
+        *lock = (uint8_t)improvised_lock_after(*lock, process, op, reply);
+    }
+    if (reply) {
+        d->uses[process] = 0;
+        d->is_futile[process] = process_count_futile(d->is_futile[process], op, reply) > 0;
+    }
+}
 
 static void give(node_steps *s, uint32_t process, uint32_t answer)
 {
@@ -75,6 +95,9 @@ void node_steps_take_answer(node_steps *s, world *w, uint32_t component, uint32_
     if (algorithm_provides(a, DASIM_CHANNEL) && size >= sizeof(dasim_call)) {
         const dasim_call *reply = arg;
         uint32_t process = process_steps_find(s->processes, s->client.id, reply->process);
+        if (s->doubts && process != UINT32_MAX) {
+            follow_call(s->doubts, process, op, reply);
+        }
         give(s, process, process_steps_answer(s->processes, op, reply, size));
     } else if (component == s->component && size >= sizeof *lock &&
                lock->resource < s->desk_count) {
@@ -114,10 +137,17 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
     uint32_t process = process_steps_find(s->processes, s->client.id, c->call.process);
     uint64_t before = armed_timers(s), armed;
     bool fine = true;
+    if (s->doubts && c->improvised > IMPROVISED_MAX) {
+        process_steps_refuse(s->processes, process,
+                             "uses more than 128 semaphores and atomic words beside a server");
+    } else if (s->doubts) {
+        s->doubts->uses[process] = (uint8_t)c->improvised;
+        follow_call(s->doubts, process, c->op, NULL);
+    }
     if (c->condition != 0 && c->op == DASIM_WAIT) {
-        node_waiters_add(s->waiters, process, (uint32_t)c->condition);
+        node_waiters_add(s->waiters, process, c->condition);
     } else if (c->condition != 0) {
-        node_waiters_signal(s->waiters, (uint32_t)c->condition, c->call.flags & DASIM_POST_ALL);
+        node_waiters_signal(s->waiters, c->condition, c->call.flags & DASIM_POST_ALL);
     }
     for (uint32_t left = c->components; left != 0 && fine; left &= left - 1) {
         fine = request(s, (uint32_t)__builtin_ctz(left), c->op, &c->call, size);

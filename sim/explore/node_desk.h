@@ -43,4 +43,15 @@ void node_waiters_remove(node_waiter *all, uint32_t process);
 void node_waiters_signal(node_waiter *all, uint32_t condition, bool is_for_all);
 uint16_t node_waiters_signalled(const node_waiter *all); /* a bit for each process */
 
+enum { IMPROVISED_MAX = 128 };
+
+/* What distinguishes a server that is stuck from one that waits for a request. */
+typedef struct node_doubts {
+    uint8_t
+        locks[IMPROVISED_MAX]; /* see observe/improvised_lock.h; by `improvised` of a call - 1 */
+    /* By process, and one more, so that the size is a multiple of 8: */
+    uint8_t uses[SEARCH_PROCESSES_MAX + 1];      /* `improvised` of its call in progress */
+    uint8_t is_futile[SEARCH_PROCESSES_MAX + 1]; /* see process_count_futile() */
+} node_doubts;
+
 #endif

@@ -256,6 +256,7 @@ void node_steps_free(node_steps *s)
         g_byte_array_free(s->buffer, TRUE);
         g_byte_array_free(s->packed, TRUE);
         g_free(s->desks);
+        g_clear_pointer(&s->all_doubts, numbers_free);
         g_free(s->unpacked[0]);
         g_free(s->unpacked[1]);
         map_clear(&s->known);

@@ -51,6 +51,7 @@ typedef struct node_view {
     bool is_outside;    /* a field exceeds its bound */
     bool has_called;    /* the client has called an election, and learned of no leader since */
     uint8_t leader;     /* that the node names: its ID + 1; 0: none */
+    uint32_t doubts;    /* for node_steps_doubts() */
     uint16_t signalled; /* a bit for each process that needs its monitor again after a signal */
     led_terms led;
 } node_view;
@@ -185,6 +186,9 @@ void node_steps_watch_leaders(node_steps *s, uint32_t component);
 
 /* What a node is before its first boot. Only before the first step. */
 uint32_t node_steps_start(node_steps *s, uint32_t id);
+
+/* Only if process_steps_have_servers(). Valid until the next step. */
+const struct node_doubts *node_steps_doubts(const node_steps *s, uint32_t node);
 
 /* Inline, because a search asks for it forty times in each state. A node_steps begins with the
  * array of all views. */

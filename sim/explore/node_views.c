@@ -65,10 +65,17 @@ node_view node_steps_look(node_steps *s)
                       .is_paused = s->client.is_paused != 0,
                       .resumes = s->client.resumes};
     view.signalled = s->waiters ? node_waiters_signalled(s->waiters) : 0;
+    view.doubts = s->doubts ? numbers_of(s->all_doubts, s->doubts, sizeof *s->doubts) : 0;
     view_client(s, &view);
     for (uint32_t i = 0; i < s->limit_count; i++) {
         view.is_outside |= exceeds(s->world, s->client.id, &s->limits[i]);
     }
     view_timers(s, &view);
     return view;
+}
+
+const node_doubts *node_steps_doubts(const node_steps *s, uint32_t node)
+{
+    uint32_t size;
+    return numbers_bytes(s->all_doubts, node_steps_view(s, node)->doubts, &size);
 }

@@ -93,6 +93,20 @@ uint32_t process_condition(process_steps *p, uint32_t objects, const process_cal
     return o ? process_number(p, p->names, &head, sizeof head, text, c->call.size) : 0;
 }
 
+uint32_t process_improvised(process_steps *p, uint32_t objects, const process_call *c)
+{
+    bool is_access = dasim_is_access(c->op);
+    bool uses =
+        c->kind == PROCESS_MAKES_CALL && (is_access || c->op == DASIM_WAIT || c->op == DASIM_POST);
+    const open_object *o = uses ? find(p, objects, c) : NULL;
+    if (o == NULL ||
+        (is_access ? !(o->flags & DASIM_ATTACH_ATOMIC) : kind_of(o) != DASIM_ATTACH_SEMAPHORE)) {
+        return 0;
+    }
+    const uint32_t word[] = {o->name, is_access ? c->call.flags : 0};
+    return numbers_of(p->improvised, word, sizeof word);
+}
+
 /* The lock of a file belongs to its descriptor. A mutex belongs to the process, so the first entry
  * with its name counts. */
 static void count_lock(GArray *all, const open_object *lock, const process_call *c, int64_t result)
@@ -170,20 +184,12 @@ bool process_steps_waits_for_lock(const process_steps *p, uint32_t number)
                                               !(c->call.flags & DASIM_WAIT_TRY)));
 }
 
-awaited_signal process_steps_awaited_signal(const process_steps *p, uint32_t number)
+bool process_steps_waits_for_signal(const process_steps *p, uint32_t number)
 {
-    if (!process_steps_waits_in(p, number, PROCESS_MAKES_CALL)) {
-        return AWAITS_NO_SIGNAL;
-    }
     uint32_t size;
     const process_view *v = process_steps_view(p, number);
-    const process_call *c = process_steps_call(p, v->call, &size);
-    const open_object *o = c->op == DASIM_WAIT ? find(p, v->objects, c) : NULL;
-    if (o == NULL || kind_of(o) != DASIM_ATTACH_SEMAPHORE) {
-        return v->awaits ? AWAITS_SIGNAL : AWAITS_NO_SIGNAL;
-    }
-    return g_array_index(p->openings, opening, o->name).can_be_lock ? AWAITS_SIGNAL_OR_LOCK
-                                                                    : AWAITS_SIGNAL;
+    return process_steps_waits_in(p, number, PROCESS_MAKES_CALL) &&
+           (v->awaits || process_steps_call(p, v->call, &size)->improvised != 0);
 }
 
 bool process_steps_tries_lock(const process_steps *p, uint32_t number)
@@ -307,8 +313,7 @@ static void compare_openings(process_steps *p, const process_call *c, uint32_t s
         g_array_set_size(p->openings, name + 1);
     }
     opening *first = &g_array_index(p->openings, opening, name);
-    const opening now = {c->call.value, flags & of_object, true,
-                         first->can_be_lock || c->call.value == 1};
+    const opening now = {c->call.value, flags & of_object, true};
     p->first_matters |=
         (flags & DASIM_ATTACH_EXCLUSIVE) || !(flags & DASIM_ATTACH_CREATE) ||
         (kind <= DASIM_ATTACH_FILE && (flags & all) != all) ||

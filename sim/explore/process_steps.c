@@ -193,6 +193,7 @@ static uint32_t number_call(process_steps *p, uint32_t process, const operation 
                                   .value = (int64_t)o->value,
                                   .flags = is_channel || ends ? o->flags : o->object,
                                   .size = (uint32_t)o->size}};
+    call.improvised = process_improvised(p, objects, &call);
     call.condition = process_condition(p, objects, &call, o->text);
     return process_number(p, p->calls, &call, sizeof call, o->text, o->size);
 }
@@ -220,6 +221,7 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
         number_call(p, process, o, o->kind == OPERATION_CALL ? 1u << o->object : new.known,
                     new.view.objects);
     new.view.serves = scenario_process_serves(p->scenario, process);
+    p->has_server |= new.view.serves;
     identity id = {process, new.view.call, new.view.objects, new.view.next, new.known, 0, 0};
     id.position = o->kind < OPERATION_END ? scenario_process_exact_position(p->scenario, process)
                                           : UINT64_C(1) + new.view.serves;
@@ -375,6 +377,7 @@ process_steps *process_steps_new(scenario *s, const char **reason)
                          .names = numbers_new(),
                          .objects = numbers_new(),
                          .words = numbers_new(),
+                         .improvised = numbers_new(),
                          .openings = g_array_new(FALSE, TRUE, sizeof(opening))};
     g_array_set_size(p->positions, 1);
     map_init(&p->after, sizeof(uint64_t));
@@ -408,6 +411,7 @@ void process_steps_free(process_steps *p)
         numbers_free(p->names);
         numbers_free(p->objects);
         numbers_free(p->words);
+        numbers_free(p->improvised);
         g_array_free(p->openings, TRUE);
         g_free(p->missing);
         map_clear(&p->after);
@@ -491,6 +495,7 @@ void process_steps_begin(process_steps *p, bool finds_races)
         }
     }
     p->assumed_kills = p->killer > 0;
+    p->assumed_server = p->has_server;
     p->finds_races = finds_races;
     refuse_hidden_races(p);
     p->assumed_matter = p->first_matters;
@@ -498,7 +503,13 @@ void process_steps_begin(process_steps *p, bool finds_races)
 
 bool process_steps_must_begin_again(const process_steps *p)
 {
-    return p->assumed_matter != p->first_matters || p->assumed_kills != (p->killer > 0);
+    return p->assumed_matter != p->first_matters || p->assumed_kills != (p->killer > 0) ||
+           p->assumed_server != p->has_server;
+}
+
+bool process_steps_have_servers(const process_steps *p)
+{
+    return p->assumed_server;
 }
 
 const char *process_steps_error(const process_steps *p)

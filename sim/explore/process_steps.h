@@ -60,7 +60,8 @@ typedef struct process_call {
     uint32_t node, op;
     uint32_t components; /* a bit for each component that receives it */
     uint32_t kind;       /* process_call_kind */
-    uint64_t condition;  /* of a monitor, that it waits for or signals: a number; 0: none */
+    uint32_t improvised; /* the semaphore or atomic word that it uses: a number; 0: none */
+    uint32_t condition;  /* of a monitor, that it waits for or signals: a number; 0: none */
     dasim_call call;
 } process_call;
 
@@ -102,12 +103,10 @@ uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t answer);
 /* How long it then sleeps before its next call, in ns. With `number` 0: before its first call. */
 int64_t process_steps_slept(process_steps *p, uint32_t process, uint32_t number, uint32_t answer);
 
-typedef enum awaited_signal {
-    AWAITS_NO_SIGNAL,
-    AWAITS_SIGNAL,        /* a semaphore, or a condition of a monitor */
-    AWAITS_SIGNAL_OR_LOCK /* a semaphore that begins with 1 */
-} awaited_signal;
-awaited_signal process_steps_awaited_signal(const process_steps *p, uint32_t number);
+/* Does the process wait for a semaphore, or for a condition of a monitor? */
+bool process_steps_waits_for_signal(const process_steps *p, uint32_t number);
+/* Did the search know of a server when it began? Only then do nodes have a node_doubts. */
+bool process_steps_have_servers(const process_steps *p);
 
 /* Does the process wait for a mutex, the lock of a file, or a resource? */
 bool process_steps_waits_for_lock(const process_steps *p, uint32_t number);

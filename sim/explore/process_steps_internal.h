@@ -28,7 +28,6 @@ typedef struct opening {
     int64_t value; /* of a semaphore */
     uint32_t flags;
     bool is_known;
-    bool can_be_lock; /* any process has opened it with the value 1 */
 } opening;
 
 struct process_steps {
@@ -47,12 +46,14 @@ struct process_steps {
     numbers *names;      /* of objects: their node, kind and name */
     numbers *objects;    /* lists of open_object */
     numbers *words;      /* of the memory */
+    numbers *improvised; /* see process_call */
     GArray *openings;    /* opening, by number in `names` */
     bool first_matters;  /* it matters which process opens an object first, */
     bool assumed_matter; /* and this was known when the search began */
     /* A process calls p:kill(). Then no call is private, and the end of a process is a step. */
     uint32_t killer; /* its index + 1; 0: there is none */
     bool assumed_kills;
+    bool has_server, assumed_server;
     bool finds_races, has_plain_word; /* a word is accessed that is not atomic */
     uint64_t repeated; /* calls that processes have made again, to come back to a position */
     bool is_endless;
@@ -80,5 +81,7 @@ void process_find_access(process_steps *p, process_view *v);
 /* The number of the condition that the call waits for or signals; 0: it is another call. */
 uint32_t process_condition(process_steps *p, uint32_t objects, const process_call *c,
                            const void *text);
+/* See `improvised` of process_call. */
+uint32_t process_improvised(process_steps *p, uint32_t objects, const process_call *c);
 
 #endif

@@ -33,6 +33,7 @@ typedef struct search {
     bool judges_endless; /* it notes all steps, so runs that never end can be judged */
     numbers *unmets;     /* of `unmet` */
     GArray *unmet_in;    /* uint32_t, by state: one of these numbers; 0: none */
+    GArray *doubts;      /* uint16_t, by state: state_doubtful_servers() */
 } search;
 
 /* ----------------------------------------------------------------------------------- the states */
@@ -102,6 +103,43 @@ static bool has_unmet(search *x, uint32_t state)
     return list > 0;
 }
 
+static bool has_doubt(search *x, uint32_t state)
+{
+    uint16_t servers = x->judges_endless ? state_doubtful_servers(x->options, x->steps.nodes,
+                                                                  x->steps.row.numbers, x->n)
+                                         : 0;
+    if (servers != 0) {
+        g_array_set_size(x->doubts, state + 1);
+        g_array_index(x->doubts, uint16_t, state) = servers;
+    }
+    return servers != 0;
+}
+
+/* Lets WAITING_PROPERTY mean that one of these servers is doubtful. False: that is never so. */
+static bool select_doubts(search *x, uint32_t servers)
+{
+    bool is_ever = false;
+    for (uint32_t state = 1; state < MAX(x->doubts->len, x->unmet_in->len); state++) {
+        bool is = state < x->doubts->len && (g_array_index(x->doubts, uint16_t, state) & servers);
+        starvation_set_property(x->found.starvation, state, is);
+        is_ever |= is;
+    }
+    return is_ever;
+}
+
+/* No cycle violates a property. Is there one in which a server stays doubtful? */
+static void find_lasting_doubt(search *x)
+{
+    GArray *cycle = g_array_new(FALSE, FALSE, sizeof(origin));
+    for (uint32_t i = 0, unused; i < process_steps_count(x->options->processes); i++) {
+        if (select_doubts(x, 1u << i) && starvation_find(x->found.starvation, &unused, cycle)) {
+            node_steps_omit(x->steps.nodes, OMITS_FURTHER_CLIENTS);
+            break;
+        }
+    }
+    g_array_free(cycle, TRUE);
+}
+
 /* NULL: the property is not false in this state. */
 static const unmet *find_unmet(const search *x, uint32_t state, const property *p)
 {
@@ -159,7 +197,8 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
         b->end = SEARCH_COUNTS;
     } else if (b->end == SEARCH_COMPLETE && x->steps.events == 0 && can_end) {
         bool stops = state_processes_left(x->options, x->steps.nodes, x->steps.row.numbers, x->n);
-        if (!stops && state_may_be_deadlock(x->options, x->steps.row.numbers, x->n)) {
+        if (!stops &&
+            state_doubtful_servers(x->options, x->steps.nodes, x->steps.row.numbers, x->n)) {
             node_steps_omit(x->steps.nodes, OMITS_FURTHER_CLIENTS);
         }
         b->end = waiting == 0                               ? judge_run(x, true)
@@ -209,6 +248,7 @@ static void explore_block(search *x, step_block *b)
             bool lasts = instant_node(&x->steps) == x->n;
             b->waiting[i] =
                 lasts ? waiting | (uint16_t)(has_unmet(x, state) << WAITING_PROPERTY) : 0;
+            b->waiting[i] |= (uint16_t)((lasts && has_doubt(x, state)) << WAITING_PROPERTY);
             explore_state(x, state, waiting);
         }
         if (x->cut != SEARCH_COMPLETE) { /* steps are missing, so the state shows no violation */
@@ -242,7 +282,8 @@ static void explore_depth(search *x, uint32_t count)
         end = end != SEARCH_COMPLETE ? end : b->end;
         b->memory = node_steps_memory(x->steps.nodes) + channels_memory(x->steps.channels) +
                     judge_memory(o->judge) + process_steps_memory(o->processes) +
-                    numbers_memory(x->unmets) + x->unmet_in->len * sizeof(uint32_t);
+                    numbers_memory(x->unmets) + x->unmet_in->len * sizeof(uint32_t) +
+                    x->doubts->len * sizeof(uint16_t);
         step_relay_hand_over(x->relay, b);
     }
     step_relay_wait(x->relay);
@@ -306,7 +347,11 @@ static void judge_endless_runs(search *x, search_result *result, GArray *cycle)
     }
     if (f->starvation && may_go_on(x)) {
         const property *p;
+        select_doubts(x, 0);
         f->violating = find_cycle(x, &result->starved, cycle, &p);
+        if (f->violating == 0 && x->doubts->len > 0) {
+            find_lasting_doubt(x);
+        }
         bool is_unmet = f->violating != 0 && result->starved == WAITING_PROPERTY;
         if (is_unmet) {
             const unmet *u = find_unmet(x, f->violating, p);
@@ -445,6 +490,7 @@ void search_run(world *w, uint32_t component, const search_options *o, search_re
                   .recent = g_new0(recent_steps, 1),
                   .unmets = numbers_new(),
                   .unmet_in = g_array_new(FALSE, TRUE, sizeof(uint32_t)),
+                  .doubts = g_array_new(FALSE, TRUE, sizeof(uint16_t)),
                   .world = w,
                   .n = world_nodes(w),
                   .cases = g_array_new(FALSE, TRUE, sizeof(uint32_t))};
@@ -466,6 +512,7 @@ void search_run(world *w, uint32_t component, const search_options *o, search_re
     g_array_free(cycle, TRUE);
     numbers_free(x->unmets);
     g_array_free(x->unmet_in, TRUE);
+    g_array_free(x->doubts, TRUE);
     g_free(x->recent);
     g_free(x);
 }

@@ -1,7 +1,9 @@
 #include "explore/state_checks.h"
 
 #include "explore/elections.h"
+#include "explore/node_desk.h"
 #include "explore/process_steps.h"
+#include "observe/improvised_lock.h"
 
 static electorate electorate_of(const node_steps *s, const uint32_t *row, uint32_t n)
 {
@@ -152,25 +154,57 @@ uint16_t state_processes_left(const search_options *o, const node_steps *s, cons
                                    : left);
 }
 
-bool state_may_be_deadlock(const search_options *o, const uint32_t *row, uint32_t n)
+/* A bit for each process that holds what this one waits for or tries to take. An improvised lock
+ * keeps its holder when that ends. */
+static uint32_t holders_for(const process_steps *p, const node_doubts *d, const uint32_t *numbers,
+                            uint32_t process)
+{
+    uint32_t size, holders = 0, number = numbers[process];
+    const process_call *c = process_steps_call(p, process_steps_view(p, number)->call, &size);
+    if (c->improvised != 0 && c->improvised <= IMPROVISED_MAX) {
+        uint32_t lock = d->locks[c->improvised - 1];
+        return lock >= IMPROVISED_HELD && c->op != DASIM_POST && c->op != DASIM_STORE
+                   ? 1u << (lock - IMPROVISED_HELD)
+                   : 0;
+    }
+    bool wants = process_steps_waits_for_lock(p, number) || process_steps_tries_lock(p, number);
+    for (uint32_t k = 0; wants && k < process_steps_count(p); k++) {
+        holders |= (uint32_t)(numbers[k] != 0 && process_steps_is_blocked_by(p, number, numbers[k]))
+                   << k;
+    }
+    return holders;
+}
+
+uint16_t state_doubtful_servers(const search_options *o, const node_steps *s, const uint32_t *row,
+                                uint32_t n)
 {
     const process_steps *p = o->processes;
-    uint32_t count = o->promises & EVERY_PROCESS_ENDS ? process_steps_count(p) : 0;
+    if (!(o->promises & EVERY_PROCESS_ENDS) || !process_steps_have_servers(p)) {
+        return 0;
+    }
+    const uint32_t *numbers = &row[n * (n + 1)];
+    uint32_t holders[SEARCH_PROCESSES_MAX] = {0}, count = process_steps_count(p);
+    uint32_t idle = 0, blocked = 0, futile = 0, servers = 0, before;
     for (uint32_t i = 0; i < count; i++) {
-        uint32_t idle = process_in(row, n, i);
-        awaited_signal signal = process_steps_awaited_signal(p, idle);
-        if (signal == AWAITS_SIGNAL_OR_LOCK) {
-            return true;
+        if (numbers[i] != 0) {
+            const node_doubts *d = node_steps_doubts(s, row[process_steps_node(p, i)]);
+            holders[i] = holders_for(p, d, numbers, i);
+            futile |= (uint32_t)(d->is_futile[i] && !process_waits(numbers[i])) << i;
+            servers |= (uint32_t)process_steps_view(p, numbers[i])->serves << i;
         }
-        for (uint32_t k = 0; signal == AWAITS_SIGNAL && k < count; k++) {
-            uint32_t other = process_in(row, n, k);
-            if (other != 0 && process_steps_waits_for_lock(p, other) &&
-                process_steps_is_blocked_by(p, other, idle)) {
-                return true;
-            }
+        if (holders[i] != 0) {
+            blocked |= 1u << i;
+        } else if (numbers[i] == 0 || process_steps_waits_for_signal(p, numbers[i])) {
+            idle |= 1u << i;
         }
     }
-    return false;
+    do {
+        before = blocked;
+        for (uint32_t i = 0; i < count; i++) {
+            blocked &= ~((uint32_t)((holders[i] & (blocked | idle)) == 0) << i);
+        }
+    } while (blocked != before);
+    return (uint16_t)((blocked | futile) & servers);
 }
 
 /* A node makes no request while one of its processes holds the resource. */

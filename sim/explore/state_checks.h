@@ -21,10 +21,11 @@ uint16_t state_processes_left(const search_options *o, const node_steps *s, cons
 uint16_t state_requesting_servers(const search_options *o, const node_steps *s,
                                   const uint32_t *nodes, const uint32_t *numbers);
 
-/* For a state without steps, in which only servers are left. Does one of them wait for a semaphore
- * that can be a lock, or for a lock whose holder waits for a signal? As in a run, that is a
- * deadlock unless a further client would post or signal. */
-bool state_may_be_deadlock(const search_options *o, const uint32_t *row, uint32_t n);
+/* A bit for each server that is stuck if this stays so, unless a further client helps. It makes
+ * futile calls, or it needs a lock, also an improvised one, whose holder has ended, waits for a
+ * semaphore or a condition, or needs such a lock. */
+uint16_t state_doubtful_servers(const search_options *o, const node_steps *s, const uint32_t *row,
+                                uint32_t n);
 
 /* Finds two processes that access the same word next, and nothing orders these accesses. Returns
  * false if there are none. `nodes`: what each node is. `numbers`: the processes, see
