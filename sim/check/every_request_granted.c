@@ -253,7 +253,7 @@ static void find_beginning(const granting *self, const world *w, request *oldest
     const request *unasked = &self->unasked, first = *oldest;
     GString *why = g_string_new(NULL);
     bool was_unasked = unasked->record > 0 && unasked->resource == oldest->resource;
-    if (!was_unasked && wait_graph_reason(self->graph, oldest->resource, &reason)) {
+    if (!was_unasked && wait_graph_reason(self->graph, oldest->node, oldest->resource, &reason)) {
         take_later(&reason.since, (moment_of_run){oldest->record, oldest->since});
         append_reason(self, &reason, why);
         oldest->record = reason.since.record;

@@ -141,9 +141,11 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         p.blocked.can_be_request = attempt.can_be_request;
         blocked_call_clear(&attempt);
     }
+    p.could_share =
+        p.body.awaits == AWAITS_RESOURCE && wait_graph_could_share(g->locks, p.node, p.body.object);
     bool awaits_message = p.body.awaits == AWAITS_ANSWER && p.blocked.is_of_server;
     if (p.body.awaits == AWAITS_SERVICE || p.body.awaits == AWAITS_REPLY || awaits_message ||
-        (p.body.awaits == AWAITS_RESOURCE && p.body.holder == NOBODY)) {
+        (p.body.awaits == AWAITS_RESOURCE && (p.body.holder == NOBODY || p.could_share))) {
         date_silence(g, w, &p);
     }
     g_array_append_val(g->processes, p);
@@ -193,7 +195,9 @@ bool nth_blocker(const process_graph *g, const process *p, guint i, process **ou
                       : p->body.awaits == AWAITS_RESOURCE ? p->body.holder
                                                           : NOBODY;
     *out = number != NOBODY ? find(g->processes, &g->by_number, number) : NULL;
-    return number != NOBODY && i == 0;
+    /* Another reader is not the reason for the wait, but its release could still end it. */
+    bool matters = !p->could_share || (*out && (*out)->continues);
+    return number != NOBODY && i == 0 && matters;
 }
 
 const process *ended_holder(const process_graph *g, const process *p)
@@ -451,7 +455,7 @@ void process_graph_date(process_graph *g)
             for (guint k = 0; waits && nth_blocker(g, p, k, &blocker); k++) {
                 take_later(&since, blocker ? blocker->hopeless : since);
             }
-            if (waits && p->body.awaits == AWAITS_RESOURCE) {
+            if (waits && p->body.awaits == AWAITS_RESOURCE && !p->could_share) {
                 const process *holder = find(g->ended, &g->ended_by_number, p->body.holder);
                 take_later(&since, holder ? holder->hopeless : since);
             }

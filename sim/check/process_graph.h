@@ -29,6 +29,7 @@ typedef struct process {
     uint64_t failures;      /* of a server: its last attempts to take a lock of its node */
     moment_of_run hopeless; /* since then */
     bool continues;         /* it can; in the last reduction */
+    bool could_share;       /* it wants to read a resource, and its holder only reads, too */
     bool is_stuck, is_listed;
 } process;
 

@@ -32,6 +32,10 @@ static void append_holders(const process_graph *g, GString *text, const process 
 {
     process *holder;
     guint count = 0;
+    if (p->could_share) {
+        g_string_append(text, ", which it could share with the readers that hold it");
+        return;
+    }
     if (nth_blocker(g, p, 0, &holder) && holder && is_writer_in_front(holder, p)) {
         g_string_append(text, ", because ");
         append_name(g, text, holder);

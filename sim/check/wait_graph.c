@@ -167,6 +167,15 @@ static bool waits_for(const wait_graph *self, uint32_t id, uint32_t holder, uint
            has_writer(self, resource);
 }
 
+bool wait_graph_could_share(const wait_graph *self, uint32_t node, uint32_t resource)
+{
+    bool could = resource < self->resources && self->holders[resource].count > 0;
+    for (uint32_t i = 0; could && i < self->holders[resource].count; i++) {
+        could = !waits_for(self, node, self->holders[resource].members[i].id, resource);
+    }
+    return could;
+}
+
 /* ---------------------------------------------------------------------------------- records */
 
 /* These functions return the client that got a new edge; NOBODY: none did. */
@@ -520,14 +529,18 @@ static const member *next_edge(const wait_graph *self, uint32_t id)
 
 /* Follows the edges as wait_graph_end() does. In as many steps as there are clients, it has visited
  * every edge of a cycle. */
-bool wait_graph_reason(const wait_graph *self, uint32_t resource, wait_reason *reason)
+bool wait_graph_reason(const wait_graph *self, uint32_t node, uint32_t resource,
+                       wait_reason *reason)
 {
     *reason = (wait_reason){.holder = NOBODY, .crashed = NOBODY};
-    reason->is_held = self->holders[resource].count > 0;
     for (uint32_t i = 0; i < self->clients->len; i++) {
         if (self->holders[resource].count == 0) {
             return crash_reason(&self->ends[resource], resource, reason);
         }
+        if (wait_graph_could_share(self, node, resource)) {
+            return false;
+        }
+        reason->is_held = true;
         const member *holder = &self->holders[resource].members[0];
         const member *edge = next_edge(self, holder->id);
         take_later(&reason->since, holder->since);
@@ -537,6 +550,7 @@ bool wait_graph_reason(const wait_graph *self, uint32_t resource, wait_reason *r
             return true;
         }
         take_later(&reason->since, edge->since);
+        node = client_at(self, holder->id)->node;
         resource = edge->id;
     }
     reason->text = g_strdup_printf("clients have waited for each other in a cycle since %s",

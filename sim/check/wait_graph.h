@@ -48,6 +48,9 @@ bool wait_graph_both_read(const wait_graph *g, wait_edge edge, uint32_t holder);
 /* One of the clients that hold the resource to read it, from index 0; NOBODY after the last. */
 uint32_t wait_graph_reader(const wait_graph *g, uint32_t resource, uint32_t index);
 
+/* Do only readers of other nodes hold the resource, for which this node need not wait? */
+bool wait_graph_could_share(const wait_graph *g, uint32_t node, uint32_t resource);
+
 /* Finds a client that waits although no client holds the resource, if others wait, too. */
 bool wait_graph_without_holder(const wait_graph *g, wait_edge *found);
 
@@ -78,8 +81,8 @@ typedef struct wait_reason {
     char *text;          /* "node 2 has held resource 0 since 3.00 ms". To be freed */
 } wait_reason;
 
-/* Returns false if the edges do not show a reason: they lead to a resource that is free. */
-bool wait_graph_reason(const wait_graph *g, uint32_t resource, wait_reason *reason);
+/* Returns false if the edges do not show a reason: they lead to a resource that is free, or that the waiting client could share. `node` waits for `resource`. */
+bool wait_graph_reason(const wait_graph *g, uint32_t node, uint32_t resource, wait_reason *reason);
 
 /* A shortest cycle through a client: its edges, beginning with that of the client. NULL: there is
  * none. Free it with g_array_free. */

@@ -1,0 +1,26 @@
+/* What dasim says about processes names the right process, fault and time. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+#define ON(node, body) "process(" #node ", function(p) " body " end),\n"
+#define SCENARIO(keys, list) "return scenario { nodes = 4, " keys ", processes = {\n" list "} }"
+
+static void expect_reason(const char *text, const char *name, const char *words)
+{
+    outcome o = perform(text, 1, NULL);
+    const char *reason = verdict_of(&o, name)->finding.reason;
+    cr_expect(reason && strstr(reason, words), "%s", reason);
+    outcome_clear(&o);
+}
+
+#define READS(resource) "p:lock(" #resource ", { shared = true }) p:sleep('10ms') "
+
+Test (process_reasons, readers_without_a_writer_are_in_no_cycle) {
+    const char *text =
+        SCENARIO("resources = 2, run = mutex.read_write {}, faults = { at('5ms', crash(0)) }",
+                 ON(1, READS(0) READS(1)) ON(2, READS(1) READS(0)));
+    expect_reason(text, "every_process_ends", "resource 1, which it could share");
+    expect_reason(text, "every_request_granted", "was lost");
+}
