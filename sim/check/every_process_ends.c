@@ -141,7 +141,7 @@ static bool name_lost_message(const process_graph *g, const world *w, GString *t
             setbacks_name_lost(g->setbacks, w, p->node, p->body.object, is_of_stream, text)) {
             return true;
         }
-        if (p->is_stuck && p->body.awaits == AWAITS_REPLY &&
+        if (p->is_stuck && (p->body.awaits == AWAITS_REPLY || p->body.awaits == AWAITS_RESOURCE) &&
             setbacks_name_loss(g->setbacks, w, p->hopeless.record, text)) {
             return true;
         }

@@ -83,11 +83,16 @@ static uint64_t key_of(uint32_t node, uint32_t index)
 static void date_silence(const process_graph *g, const world *w, process *p)
 {
     uint32_t component = p->body.awaits == AWAITS_ANSWER ? p->body.object : STACK_MAX;
-    if (p->body.awaits == AWAITS_RESOURCE) {
-        take_later(&p->hopeless, wait_graph_last_end(g->locks, p->body.object).at);
-    }
     uint32_t resource = p->body.awaits == AWAITS_RESOURCE ? p->body.object : NOBODY;
-    setbacks_date(g->setbacks, p->node, resource, setbacks_components(w, component), &p->hopeless);
+    uint32_t components = setbacks_components(w, component);
+    moment_of_run since = p->hopeless;
+    /* Unless a message of its node was lost, it had hope for as long as others were served. */
+    if (!setbacks_date(g->setbacks, p->node, resource, components, &since) && resource != NOBODY) {
+        since = p->hopeless;
+        take_later(&since, wait_graph_last_end(g->locks, resource).at);
+        setbacks_date(g->setbacks, p->node, resource, components, &since);
+    }
+    p->hopeless = since;
 }
 
 void process_graph_record(process_graph *g, const world *w, const record *r)

@@ -85,7 +85,7 @@ static record find(const setbacks *s, uint32_t node, uint32_t object, uint32_t i
     return r.number > 0 ? r : followups_last_arrival(s->followups, node, since);
 }
 
-void setbacks_date(setbacks *s, uint32_t node, uint32_t object, uint32_t components,
+bool setbacks_date(setbacks *s, uint32_t node, uint32_t object, uint32_t components,
                    moment_of_run *since)
 {
     bool is_earlier;
@@ -98,6 +98,7 @@ void setbacks_date(setbacks *s, uint32_t node, uint32_t object, uint32_t compone
         (all == NULL || all->first.record.number > since->record)) {
         take_later(since, (moment_of_run){r.number, r.at});
     }
+    return all && since->record == r.number && (r.node == node || r.peer == node);
 }
 
 /* "node 3 crashed" */

@@ -24,3 +24,14 @@ Test (process_reasons, readers_without_a_writer_are_in_no_cycle) {
     expect_reason(text, "every_process_ends", "resource 1, which it could share");
     expect_reason(text, "every_request_granted", "was lost");
 }
+
+#define USES(time, resource) "p:sleep('" time "') p:lock(" #resource ") p:unlock(" #resource ")"
+
+Test (process_reasons, a_wait_is_dated_by_its_lost_request_although_others_are_served) {
+    const char *text =
+        SCENARIO("resources = 2, run = mutex.coordinator {}, "
+                 "faults = { drop('REQUEST', nth(1)), at('300ms', crash(3)) }",
+                 ON(1, USES("10ms", 0)) ON(2, USES("100ms", 0)) ON(3, USES("200ms", 1)));
+    expect_reason(text, "every_process_ends", "from 10.0 ms on");
+    expect_reason(text, "every_process_ends", "the REQUEST from node 1 to node 0 was lost");
+}
