@@ -4,17 +4,22 @@
 
 enum { NAMED_MAX = 10 };
 
-/* "b", or "b on node 2" if there is another b */
+/* "b", or "b on node 2" if another node has a b; "b (process 1)" if its own node has another */
 static void append_name(const process_graph *g, GString *text, const process *p)
 {
-    bool is_unique = true;
+    bool is_unique = true, has_twin = false;
     const GArray *const lists[] = {g->processes, g->ended};
     for (guint i = 0; i < 2 * MAX(lists[0]->len, lists[1]->len); i++) {
         const GArray *list = lists[i % 2];
         const process *other = i / 2 < list->len ? &g_array_index(list, process, i / 2) : p;
-        is_unique &= other->node == p->node || strcmp(other->name, p->name) != 0;
+        bool is_namesake = other != p && strcmp(other->name, p->name) == 0;
+        is_unique &= !is_namesake || other->node == p->node;
+        has_twin |= is_namesake && other->node == p->node;
     }
     g_string_append(text, p->name);
+    if (has_twin) {
+        g_string_append_printf(text, " (process %" PRIu32 ")", p->body.index);
+    }
     if (!is_unique) {
         g_string_append_printf(text, " on node %" PRIu32, p->node);
     }

@@ -4,8 +4,8 @@
 #include "script/process_calls.h"
 
 #include "sandbox/sandbox.h"
+#include "text/escape.h"
 
-#include <stdio.h>
 #include <string.h>
 
 enum { STATUS_MAX = 255 };
@@ -50,6 +50,19 @@ static int inherit(lua_State *L, int what)
     return what;
 }
 
+/* "server.2". If the name of the parent is too long for that: its beginning, "..." and a number that
+ * no other child of the run has. */
+static void name_child(script *s, process_handle *parent, process_handle *child)
+{
+    enum { PARENT_MAX = 36, BEGINNING_MAX = 24 };
+    size_t size = strlen(parent->name);
+    bool fits = size <= PARENT_MAX;
+    int kept = (int)(fits ? size : whole_characters(parent->name, size, BEGINNING_MAX));
+    parent->forks++;
+    g_snprintf(child->name, sizeof child->name, "%.*s%s%u", kept, parent->name, fits ? "." : "...",
+               fits ? parent->forks : ++s->shortened_names);
+}
+
 static int ask_fork(lua_State *L)
 {
     static const char *const options[] = {"name", NULL};
@@ -64,7 +77,7 @@ static int ask_fork(lua_State *L)
     process_handle *h = process_new_handle(L, parent->node);
     h->taken = parent->taken;
     h->family = parent->family;
-    snprintf(h->name, sizeof h->name, "%.36s.%u", parent->name, ++parent->forks);
+    name_child(script_of(L), parent, h);
     if (given == 3) {
         reader r = reader_of_argument(L, 2, "p:fork", options, false);
         process_take_name(&r, h);

@@ -218,6 +218,7 @@ struct script {
     GPtrArray *names;         /* char *: sorted names of all globals, NULL-ended */
     uint64_t kinds;           /* a bit for each record_kind that on() selects */
     process_handle **processes; /* by number; in the pool */
+    uint32_t shortened_names;   /* of children */
     GArray *child_names;        /* child_name, in the order of the forks; more than
                                  * CHILD_NAMES_MAX: there were too many */
     GString *note;              /* text of the last p:note() */

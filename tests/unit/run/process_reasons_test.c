@@ -35,3 +35,25 @@ Test (process_reasons, a_wait_is_dated_by_its_lost_request_although_others_are_s
     expect_reason(text, "every_process_ends", "from 10.0 ms on");
     expect_reason(text, "every_process_ends", "the REQUEST from node 1 to node 0 was lost");
 }
+
+#define TWIN "process(0, { name = 'w' }, function(p) p:lock(p:mutex('m')) end),"
+
+Test (process_reasons, distinguish_processes_of_a_node_with_the_same_name) {
+    expect_reason(SCENARIO("run = channel.shared_memory {}, preempt = false", TWIN TWIN),
+                  "every_process_ends", "which w (process 0) held");
+}
+
+static void expect_notes(const char *text, const char *expected)
+{
+    char *notes = notes_of(text, 0, false);
+    cr_expect_str_eq(notes, expected);
+    g_free(notes);
+}
+
+Test (process_reasons, all_descendants_have_different_names) {
+    expect_notes(
+        "local seen = {} local function chain(p, n) assert(not seen[p.name]) seen[p.name] = true "
+        "if n > 0 then p:fork(function(c) chain(c, n - 1) end) p:wait() end end " SCENARIO(
+            "run = channel.pipe {}, children = 40", ON(0, "chain(p, 40) p:note('done')")),
+        "p1: done;");
+}
