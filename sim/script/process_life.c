@@ -263,7 +263,8 @@ int signal_broken_pipe(lua_State *L, int64_t value)
     }
     lua_rawgeti(L, LUA_REGISTRYINDEX, what - SIGNAL_HANDLERS);
     lua_pushstring(L, "SIGPIPE");
-    lua_callk(L, 1, 0, (lua_KContext)value, push_broken);
+    lua_rawgeti(L, LUA_REGISTRYINDEX, s->running->self); /* a child inherits the function */
+    lua_callk(L, 2, 0, (lua_KContext)value, push_broken);
     return push_broken(L, LUA_OK, (lua_KContext)value);
 }
 

@@ -57,3 +57,11 @@ Test (process_reasons, all_descendants_have_different_names) {
             "run = channel.pipe {}, children = 40", ON(0, "chain(p, 40) p:note('done')")),
         "p1: done;");
 }
+
+Test (process_reasons, an_inherited_signal_handler_receives_the_child) {
+    expect_notes(SCENARIO("run = channel.pipe {}",
+                          ON(0, "local r, w = p:pipe() p:close(r) "
+                                "p:signal('SIGPIPE', function(_, c) c:exit(3) end) "
+                                "p:fork(function(c) c:write(w, 'x') end) p:note(p:wait())")),
+                 "p1: process p1.1 3;");
+}
