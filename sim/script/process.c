@@ -187,6 +187,20 @@ static bool returns_action(const script *s, const process_handle *h, GError **er
     return result != NULL;
 }
 
+/* Unlike the result of main() in C, that of a child is not its status. It is no error, because the
+ * function can end with `return c:write(...)`. */
+static void note_returned_status(const script *s, process_handle *h)
+{
+    lua_State *L = h->thread.lua;
+    lua_Integer result = lua_gettop(L) == 1 && lua_isinteger(L, 1) ? lua_tointeger(L, 1) : 0;
+    if (result != 0 && h->number >= s->out->process_count && !h->is_mistake) {
+        g_free(h->failure);
+        h->failure = g_strdup_printf(
+            "%s returned a number, but its status is 0; only p:exit() sets a status", h->name);
+        h->is_mistake = true;
+    }
+}
+
 static sandbox_outcome go_on(script *s, process_handle *h, const answer *last, GError **error)
 {
     if (last->kind == ANSWER_START && !begin(s, h, error)) {
@@ -194,6 +208,9 @@ static sandbox_outcome go_on(script *s, process_handle *h, const answer *last, G
     }
     uint64_t budget = last->at_once ? 0 : SANDBOX_CALLBACK_INSTRUCTIONS;
     sandbox_outcome outcome = sandbox_resume(s->box, &h->thread, budget, error);
+    if (outcome == THREAD_ENDED) {
+        note_returned_status(s, h);
+    }
     return outcome == THREAD_ENDED && returns_action(s, h, error) ? THREAD_FAILED : outcome;
 }
 

@@ -65,3 +65,12 @@ Test (process_reasons, an_inherited_signal_handler_receives_the_child) {
                                 "p:fork(function(c) c:write(w, 'x') end) p:note(p:wait())")),
                  "p1: process p1.1 3;");
 }
+
+Test (process_reasons, a_child_that_returns_a_number_is_reported) {
+    outcome o = perform(SCENARIO("run = channel.pipe {}",
+                                 ON(0, "p:fork(function() return 1 end) p:wait()")),
+                        1, NULL);
+    const char *words = scenario_process_failure(o.scenario, 1, true);
+    cr_expect(words && strstr(words, "p1.1 returned a number, but its status is 0"));
+    outcome_clear(&o);
+}
