@@ -171,6 +171,8 @@ void on_datagram(dasim_node *self, uint32_t node, const frame *f, const void *by
     } else if (s) {
         store_or_lose(self, s, r, bytes);
     } else {
+        dasim_note(self, "no socket receives at port %u: a datagram from node %u is lost", f->to,
+                   node);
         frame no = {.kind = NO_RECEIVER, .to = f->from, .from = f->to, .port = f->port};
         frame_send(self, node, &no, NULL, 0);
     }

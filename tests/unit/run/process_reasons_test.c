@@ -74,3 +74,9 @@ Test (process_reasons, a_child_that_returns_a_number_is_reported) {
     cr_expect(words && strstr(words, "p1.1 returned a number, but its status is 0"));
     outcome_clear(&o);
 }
+
+Test (process_reasons, a_datagram_to_an_unbound_port_leaves_a_note) {
+    expect_notes(SCENARIO("run = channel.socket {}",
+                          ON(0, "p:send_to(p:socket('internet', 'datagram'), 0, 80, 'x')")),
+                 "no socket receives at port 80: a datagram from node 0 is lost;");
+}
