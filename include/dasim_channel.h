@@ -160,6 +160,7 @@ enum {
     DASIM_ATTACH_EXCLUSIVE = 512, /* fail if it exists */
     DASIM_ATTACH_ROBUST = 1024,   /* a mutex that survives the end of its owner */
     DASIM_ATTACH_ATOMIC = 2048,   /* accesses through this descriptor synchronise processes */
+    DASIM_ATTACH_MONITOR = 16384, /* reports call this mutex a monitor; it has no other effect */
     /* The type of a mutex, if its owner locks it again. Neither of them: it waits forever */
     DASIM_ATTACH_ERRORCHECK = 4096, /* error EDEADLK */
     DASIM_ATTACH_RECURSIVE = 8192   /* succeeds, and needs as many POSTs */

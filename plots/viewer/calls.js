@@ -9,7 +9,7 @@
  */
 
 const PIPE_CAPACITY = 65536;
-const CALL_PAIR = 4, POST_ALL = 1, WAIT_SHARED = 1, ATTACH_KIND = 15, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
+const CALL_PAIR = 4, POST_ALL = 1, WAIT_SHARED = 1, ATTACH_KIND = 15, ATTACH_MONITOR = 16384, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
 const ERRORS = { /* as in dasim_channel.h */
     1: 'EPERM', 2: 'ENOENT', 3: 'ESRCH', 4: 'EINTR', 5: 'EIO', 6: 'ENXIO', 7: 'E2BIG', 9: 'EBADF', 10: 'ECHILD', 11: 'EAGAIN',
     12: 'ENOMEM', 13: 'EACCES', 14: 'EFAULT', 16: 'EBUSY', 17: 'EEXIST', 19: 'ENODEV', 20: 'ENOTDIR', 21: 'EISDIR', 22: 'EINVAL',
@@ -249,8 +249,6 @@ function beginCall(run, system, call, index) {
         file.object.words.set(call.word, 0);
     } else if (call.flags >= CALL_CANCEL) {
         leaveCondition(process); /* a timeout */
-    } else if (['WAIT', 'POST'].includes(call.name) && call.text && file?.object) {
-        file.object.hasConditions = true;
     }
 }
 
@@ -363,6 +361,7 @@ const ENDS = {
         const kind = ATTACH_KINDS[request.flags & ATTACH_KIND], { node } = process, name = request.text ?? '';
         const known = findObject(system, kind, node, name);
         const object = known ?? addObject(system, { kind, node, name, words: new Map(), count: request.value, owners: [] });
+        object.isMonitor ||= (request.flags & ATTACH_MONITOR) !== 0;
         process.files.set(answer.descriptor, { object });
     },
     LOAD(system, process, request, answer, file) {
@@ -395,17 +394,8 @@ const ENDS = {
 
 /* ------------------------------------------------------------------------------------ in words */
 
-/* Monitors are mutexes with conditions, so the records do not tell them apart. */
-function isMonitor(run, object) {
-    if (!run.monitors) {
-        const { objects } = advance(run, newSystem(), run.count - 1);
-        run.monitors = new Set(objects.filter(({ hasConditions }) => hasConditions).map(({ node, name }) => `${node} ${name}`));
-    }
-    return object.kind === 'mutex' && run.monitors.has(`${object.node} ${object.name}`);
-}
-
-const nameOfObject = (run, object) => (object.kind === 'condition' ? `condition ${object.name} of ${nameOfObject(run, object.monitor)}`
-    : `${isMonitor(run, object) ? 'monitor' : object.kind} ${object.name}`);
+const nameOfObject = (object) => (object.kind === 'condition' ? `condition ${object.name} of ${nameOfObject(object.monitor)}`
+    : `${object.isMonitor ? 'monitor' : object.kind} ${object.name}`);
 
 /* The file of the descriptor of a call, after its request. */
 function fileOf(run, index) {
@@ -487,7 +477,7 @@ function objectName(run, index, request) {
     }
     const object = run.calls.has(index) ? objectOf(run, index) : null;
     return object === null ? (request.text && request.name !== 'OUTPUT' ? request.text : request.module === 'socket' ? 'the socket' : 'the descriptor')
-        : object.kind === 'pipe' ? `the ${['pipe', 'socket'].includes(object.name) ? object.name : `pipe ${object.name}`}` : nameOfObject(run, object);
+        : object.kind === 'pipe' ? `the ${['pipe', 'socket'].includes(object.name) ? object.name : `pipe ${object.name}`}` : nameOfObject(object);
 }
 
 /* "cannot unlock mutex m: it has not locked it (EPERM)" */

@@ -142,7 +142,7 @@ function drawLock(pen, run, area, lock, box, index) {
     pen.fill();
     pen.stroke();
     write(pen, text, area.middle, box.y + box.height / 2, isLocked ? colours['on-hold'] : colours.ink, font(1.05 * size, '650'), 'center');
-    writeClear(pen, nameOfObject(run, lock), area.middle, box.y - 0.8 * size, colours.ink, size, '600');
+    writeClear(pen, nameOfObject(lock), area.middle, box.y - 0.8 * size, colours.ink, size, '600');
 }
 
 /* ---------------------------------------------------------------------------------- processes */

@@ -178,7 +178,7 @@ function processInWords(run, index) {
     const condition = [...systemAt(run, index).processes.values()].find((state) => state.condition && state.node === run.node[index] &&
         nameOfProcess(run, state.node, state.process, index) === name)?.condition;
     if (condition) {
-        return { who: name, text: `still waits for ${nameOfObject(run, condition)} at the end of the run`, tone: 'lost' };
+        return { who: name, text: `still waits for ${nameOfObject(condition)} at the end of the run`, tone: 'lost' };
     }
     const [, resource] = /^p:lock\((\d+)\)$/.exec(call) ?? []; /* records name p:try_lock(0) like p:lock(0) */
     const step = fieldOf(run, index, 'line') === '0' ? 'has not started' : resource ? `still requests resource ${resource}` : call ? `still waits in ${call}` : 'has not ended';

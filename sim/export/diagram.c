@@ -52,15 +52,11 @@ static void on_interval(void *self, const interval *found)
     }
 }
 
-/* Its last name counts: a mutex is called a monitor after the first use of a condition. */
 static uint32_t index_of_lock(diagram *d, const interval *lock, const char *name)
 {
     GPtrArray *names = d->picture.locks;
     uint64_t *index = map_at(&d->lock_index, lock->resource);
-    if (*index > 0) {
-        g_free(names->pdata[*index - 1]);
-        names->pdata[*index - 1] = g_strdup(name);
-    } else {
+    if (*index == 0) {
         g_ptr_array_add(names, g_strdup(name));
         *index = names->len;
     }

@@ -398,6 +398,9 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
     case DASIM_ATTACH:
         kind = MIN(kind, DASIM_ATTACH_MUTEX);
         add_end(c, answer->descriptor, new_end(d, users, kind, 0, name_of(d, c, kind)));
+        if (c->call.flags & DASIM_ATTACH_MONITOR) {
+            *(uint64_t *)map_at(&d->monitors, name_of(d, c, kind)) = 1;
+        }
         break;
     case DASIM_DUP:
         if (end && answer->descriptor != c->call.descriptor) {
@@ -507,9 +510,6 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
         c->call.size = size;
     }
     const open_end *end = end_at(c, call->descriptor);
-    if (end && (r->type == DASIM_WAIT || r->type == DASIM_POST) && c->call.size > 0) {
-        *(uint64_t *)map_at(&d->monitors, end->object) = 1;
-    }
     if (r->type == DASIM_WAIT) {
         release_before_wait(d, c);
     }

@@ -82,7 +82,7 @@ typedef struct descriptors {
     map improvised_index; /* object and word -> position in `improvised` + 1 */
     GHashTable *named;    /* "1 0 3 y" -> number of the object, see name_of() */
     uint64_t unnamed, opened;
-    map monitors; /* mutexes with a condition, by object: records do not tell monitors apart */
+    map monitors; /* the objects that were opened as monitors */
     /* Object, or node with NODE_BIT -> moment_of_run: an end was closed, or a process ended. */
     map left;
 } descriptors;
@@ -98,8 +98,7 @@ void descriptors_record(descriptors *d, const world *w, const record *r);
 
 /* NULL: the process has never called the component. */
 const caller *find_caller(const descriptors *d, uint32_t node, uint32_t component, uint32_t index);
-/* "mutex m", or "monitor m" after the first use of one of its conditions; NULL: the object has no
- * name. The caller frees it. */
+/* "mutex m"; NULL: the object has no name. The caller frees it. */
 char *descriptors_name(const descriptors *d, uint64_t object);
 /* NULL unless the semaphore (word 0) or the word is used as a lock, and is taken. */
 const held_lock *taken_as_lock(const descriptors *d, uint64_t object, uint32_t word);

@@ -11,8 +11,7 @@
 typedef struct local_locks local_locks;
 
 /* `on_lock` receives each interval when it ends, INTERVAL_WAITING or INTERVAL_HOLDING. `client` is
- * the process; `resource` is a number that identifies the lock, `name` is "mutex m". Its last name
- * counts: records show a monitor as a mutex until one of its conditions is used. */
+ * the process; `resource` is a number that identifies the lock, `name` is "mutex m". */
 local_locks *local_locks_new(void (*on_lock)(void *self, const interval *ended, const char *name),
                              void *self);
 void local_locks_free(local_locks *l); /* NULL is allowed */

@@ -216,7 +216,7 @@ static int push_attached(lua_State *L, const call_asked *asked, const dasim_call
                                             [DASIM_ATTACH_MUTEX] = DESCRIPTOR_MUTEX};
     (void)text;
     descriptor_kind kind = kinds[asked->flags & DASIM_ATTACH_KIND];
-    bool is_monitor = strcmp(asked->form->method, "p:monitor") == 0;
+    bool is_monitor = asked->flags & DASIM_ATTACH_MONITOR;
     descriptor_handle *d = call_push_descriptor(L, reply->descriptor);
     char *name = sandbox_printable(asked->text, asked->size, sizeof d->name - 4);
     d->kind = is_monitor ? DESCRIPTOR_MONITOR : kind;
@@ -350,7 +350,7 @@ const call_form memory_methods[] = {
      DASIM_WAIT, FIRST_FILE, push_got, .fails = true, .timeout = 3, .take = take_flock},
     {"p:leave", "p:leave(m)", 1, 1, DASIM_POST, FIRST_MONITOR, call_push_true},
     {"p:monitor", "p:monitor(\"buffer\")", 1, 1, DASIM_ATTACH, FIRST_OTHER, push_attached,
-     .flags = DASIM_ATTACH_MUTEX | DASIM_ATTACH_CREATE, .text = 1},
+     .flags = DASIM_ATTACH_MUTEX | DASIM_ATTACH_MONITOR | DASIM_ATTACH_CREATE, .text = 1},
     {"p:mutex", "p:mutex(\"account\") or p:mutex(\"account\", { robust = true })", 1, 2,
      DASIM_ATTACH, FIRST_OTHER, push_attached, .flags = DASIM_ATTACH_MUTEX | DASIM_ATTACH_CREATE,
      .text = 1, .take = take_mutex},

@@ -80,3 +80,11 @@ Test (process_reasons, a_datagram_to_an_unbound_port_leaves_a_note) {
                           ON(0, "p:send_to(p:socket('internet', 'datagram'), 0, 80, 'x')")),
                  "no socket receives at port 80: a datagram from node 0 is lost;");
 }
+
+Test (process_reasons, a_monitor_without_conditions_is_no_mutex) {
+    expect_reason(
+        SCENARIO(
+            "run = channel.shared_memory {}",
+            ON(0, "local m = p:monitor('m') p:enter(m) repeat until p:enter(m, { timeout = 0 })")),
+        "every_process_ends", "p:enter(monitor m)");
+}
