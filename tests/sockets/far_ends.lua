@@ -286,6 +286,25 @@ cases.raw = {
   end,
 }
 
+-- The results are those of Linux.
+cases.after_shutdown = {
+  server = function() end,
+  client = function(p)
+    local l, s = listener(p, 80), stream(p)
+    assert(p:connect(s, 0, 80))
+    local accepted = p:accept(l)
+    assert(p:shutdown(l, "both"))
+    expect_error("EADDRINUSE", p:listen(l, 8)) -- the connection still has the port
+    assert(p:shutdown(accepted, "both") and p:write(s, "x")) -- the reset frees the port of s
+    expect_error("EADDRINUSE", p:bind(s, 80))
+    assert(p:bind(s, 81))
+    local unused = stream(p)
+    expect_error("ENOTCONN", p:shutdown(unused, "both"))
+    assert(p:listen(unused, 8))
+    expect_error("ENOTCONN", p:read(unused))
+  end,
+}
+
 local which = param("which", "time_out", "a case")
 local case = cases[which]
 return scenario {

@@ -60,16 +60,15 @@ socket *port_find(dasim_node *self, uint32_t type, uint32_t port, uint32_t phase
     return NULL;
 }
 
-/* Does another socket, or a closed connection, use the port? Two sockets can share it if both have
- * SO_REUSEADDR and none listens. As in Linux, a stream whose connection has ended uses its port
- * only if it has received the port from BIND. */
-static bool port_is_taken(dasim_node *self, uint32_t type, uint32_t port, bool reuses)
+bool port_is_taken(dasim_node *self, const socket *wants, uint32_t port, bool reuses)
 {
+    uint32_t type = wants->type;
     const state *my = self->state;
     bool is_stream = type == DASIM_SOCKET_STREAM;
     for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
         const socket *s = &my->sockets[i];
-        bool uses = socket_has_port(s, type, port) && (s->phase != CLOSED || s->keeps_port);
+        bool uses =
+            s != wants && socket_has_port(s, type, port) && (s->phase != CLOSED || s->keeps_port);
         if (uses && !(reuses && s->reuses && s->phase != LISTENING)) {
             return true;
         }
@@ -145,7 +144,7 @@ void port_bind_any(dasim_node *self, socket *s)
     state *my = self->state;
     while (s->port == 0) {
         my->port = my->port < EPHEMERAL || my->port == 65535 ? EPHEMERAL : my->port + 1;
-        s->port = port_is_taken(self, s->type, my->port, false) ? 0 : my->port;
+        s->port = port_is_taken(self, s, my->port, false) ? 0 : my->port;
     }
 }
 
@@ -183,10 +182,11 @@ int64_t socket_bind(dasim_node *self, const dasim_call *c, socket *s, const uint
     if (s->domain == DASIM_SOCKET_UNIX) {
         return bind_to_name(self, s, text, c->size);
     }
-    if (s->port || s->phase != IDLE || c->value < 0 || c->value > 65535) {
+    bool is_unbound = s->phase == CLOSED ? !s->keeps_port : s->phase == IDLE && s->port == 0;
+    if (!is_unbound || c->value < 0 || c->value > 65535) {
         return -DASIM_EINVAL;
     }
-    if (port && port_is_taken(self, s->type, port, s->reuses)) {
+    if (port && port_is_taken(self, s, port, s->reuses)) {
         return -DASIM_EADDRINUSE;
     }
     for (uint32_t i = 0; port && i < self->params[SOCKETS]; i++) {

@@ -176,6 +176,10 @@ uint32_t name_text(dasim_node *self, uint32_t id, uint8_t *to);
 int64_t name_unlink(dasim_node *self, const uint8_t *text, uint32_t size);
 /* Returns the INTERNET socket with this port and phase, or NULL. */
 socket *port_find(dasim_node *self, uint32_t type, uint32_t port, uint32_t phase);
+/* Does another socket, or a closed connection, use the port? Two sockets can share it if both have
+ * SO_REUSEADDR and none listens. As in Linux, a stream whose connection has ended uses its port
+ * only if it has received the port from BIND. */
+bool port_is_taken(dasim_node *self, const socket *wants, uint32_t port, bool reuses);
 /* Gives the socket the next free port, if it has none. */
 void port_bind_any(dasim_node *self, socket *s);
 /* The port of the stream rests from now on. If the table is full, the oldest entry is lost. */

@@ -284,8 +284,7 @@ int64_t stream_listen(dasim_node *self, const dasim_call *c, socket *s)
         return -DASIM_EINVAL;
     }
     if (s->domain == DASIM_SOCKET_INTERNET) {
-        const socket *other = port_find(self, s->type, s->port, LISTENING);
-        if (s->port && other && other != s) {
+        if (s->phase == IDLE && s->port && port_is_taken(self, s, s->port, s->reuses)) {
             return -DASIM_EADDRINUSE;
         }
         port_bind_any(self, s);
@@ -340,6 +339,7 @@ int64_t socket_shut(dasim_node *self, const dasim_call *c, socket *s)
         if (ways & INPUT) { /* ACCEPT fails from now on, also if a process waits in it */
             stop_listening(self, s);
             s->phase = IDLE;
+            s->shut = 0;
         }
         return 0;
     }
@@ -444,8 +444,11 @@ int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s)
     if (c->value == 0) {
         return 0; /* as read() in Linux: it does not wait, and says nothing about the end */
     }
+    if (s->phase == LISTENING) {
+        return -DASIM_ENOTCONN;
+    }
     if (size == 0) {
-        bool never = s->phase == IDLE || s->phase == LISTENING || s->phase == CLOSED;
+        bool never = s->phase == IDLE || s->phase == CLOSED;
         return s->ended          ? report_end(self, s)
                : s->error        ? socket_take_error(s)
                : s->shut & INPUT ? report_end(self, s)
