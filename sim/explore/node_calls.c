@@ -39,9 +39,9 @@ static void follow_call(node_doubts *d, uint32_t process, uint32_t op, const das
     }
 }
 
-static void give(node_steps *s, uint32_t process, uint32_t answer)
+static void give(node_steps *s, uint32_t process, uint32_t given)
 {
-    const node_answer a = {process, answer};
+    const node_answer a = {process, given};
     if (process != UINT32_MAX) {
         g_array_append_val(s->answers, a);
         s->waiters[process] = (node_waiter){0};

@@ -13,22 +13,21 @@
 /* Its state. If a process holds it: IMPROVISED_HELD + a number that identifies the process. */
 enum { IMPROVISED_FREE, IMPROVISED_NO_LOCK, IMPROVISED_HELD };
 
-static inline bool access_changes_word(uint32_t op, const dasim_call *answer)
+static inline bool access_changes_word(uint32_t op, const dasim_call *reply)
 {
-    return answer->descriptor >= 0 &&
-           (dasim_is_update(op) ? dasim_update_of(answer).word != answer->value
-                                : op == DASIM_STORE);
+    return reply->descriptor >= 0 &&
+           (dasim_is_update(op) ? dasim_update_of(reply).word != reply->value : op == DASIM_STORE);
 }
 
-/* The state after the request of a call (`answer` is NULL), or after its answer. A post counts from
+/* The state after the request of a call (`reply` is NULL), or after its answer. A post counts from
  * its request, which comes before the answer to the process that it wakes. */
 static inline uint32_t improvised_lock_after(uint32_t state, uint32_t process, uint32_t op,
-                                             const dasim_call *answer)
+                                             const dasim_call *reply)
 {
-    bool takes = answer && op == DASIM_WAIT && answer->value >= 0;
-    bool returns = answer == NULL && op == DASIM_POST;
-    if (answer && access_changes_word(op, answer)) {
-        takes = (op == DASIM_TEST_AND_SET || op == DASIM_COMPARE_AND_SWAP) && answer->value == 0;
+    bool takes = reply && op == DASIM_WAIT && reply->value >= 0;
+    bool returns = reply == NULL && op == DASIM_POST;
+    if (reply && access_changes_word(op, reply)) {
+        takes = (op == DASIM_TEST_AND_SET || op == DASIM_COMPARE_AND_SWAP) && reply->value == 0;
         returns = state != IMPROVISED_FREE;
     }
     if (takes) {
