@@ -104,7 +104,9 @@ static void unblock(dasim_node *self, uint32_t process)
         its->page = page_free(self, its->page);
     }
     its->blocked = NOT_BLOCKED;
-    MY->blocked--;
+    if (--MY->blocked == 0) {
+        MY->turns = 0; /* so that a search finds the same state again */
+    }
 }
 
 /* Returns the process that has waited longest for the pipe, or DASIM_NO_NODE. */

@@ -2,7 +2,7 @@
 -- explore --set case=cycle | 3 | servers can end up in a deadlock
 -- explore --set case=cycle --set spins=true | 3 | servers can end up in a deadlock
 -- explore --set case=abandoned --set spins=true | 3 | servers can end up in a deadlock
--- explore --set case=stream | 3 | servers can end up in a deadlock
+-- explore --set case=stream --states 100 | 3 | servers can end up in a deadlock
 -- explore --set case=ordered | 0 | every_process_ends +holds in all runs
 -- explore --set case=ordered --set spins=true | 0 | every_process_ends +holds in all runs
 -- explore --set case=signal | 0 | every_process_ends +holds in all runs
@@ -49,7 +49,7 @@ end
 local cases = {
   cycle = { server("x", "y"), server("y", "x"), server("a", "b") },
   ordered = { server("x", "y"), server("x", "y"), server("a", "b") },
-  abandoned = { server("x", "y"), process(0, function(p) take(p, open(p, "y")) end) },
+  abandoned = { server("x", "y"), process(0, function(p) p:test_and_set(open(p, "y"), 0) end) },
   stream = { process(0, reader) },
   signal = { process(0, worker), process(0, function(p) p:post(open(p, "jobs")) end) },
 }
