@@ -99,7 +99,8 @@ static bool is_final(uint32_t op, const dasim_call *reply)
 
 uint64_t process_count_futile(uint64_t before, uint32_t op, const dasim_call *reply)
 {
-    if (op == DASIM_OUTPUT && reply->value == 0) {
+    bool is_for_other_channel = reply->descriptor < 0 && reply->value == -DASIM_ENOSYS;
+    if ((op == DASIM_OUTPUT && reply->value == 0) || is_for_other_channel) {
         return before;
     }
     return reply->value <= 0 && !dasim_is_access(op) && is_final(op, reply) ? before + 1 : 0;
