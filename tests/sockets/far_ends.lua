@@ -302,6 +302,7 @@ cases.after_shutdown = {
     expect_error("ENOTCONN", p:shutdown(unused, "both"))
     assert(p:listen(unused, 8))
     expect_error("ENOTCONN", p:read(unused))
+    assert(p:shutdown(unused, "both") and p:bind(unused, 82))
   end,
 }
 

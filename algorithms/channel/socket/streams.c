@@ -339,6 +339,7 @@ int64_t socket_shut(dasim_node *self, const dasim_call *c, socket *s)
         if (ways & INPUT) { /* ACCEPT fails from now on, also if a process waits in it */
             stop_listening(self, s);
             s->phase = IDLE;
+            s->port = s->keeps_port ? s->port : 0;
             s->shut = 0;
         }
         return 0;
