@@ -323,10 +323,12 @@ static const struct ending {
      "nodes = 2, run = mutex.coordinator {}, faults = { drop('RELEASE', nth(1)) }",
      A("p:sleep('2ms') p:lock(0)") B_ON_1("p:lock(0) p:sleep('10ms') p:unlock(0)"),
      VERDICT_VIOLATED,
+     "the RELEASE from node 1 to node 0 was lost at 12.0 ms; "
      "a (line 2) waits for resource 0, which no process holds; from 12.0 ms on, it cannot"},
     {"a request is lost",
      "nodes = 2, run = mutex.coordinator {}, faults = { at('5500us', cut(1, 0)) }",
      B_ON_1("p:sleep('5ms') p:lock(0)"), VERDICT_VIOLATED,
+     "the REQUEST from node 1 to node 0 was lost at 6.00 ms, because the link was cut; "
      "b (line 2) waits for resource 0, which no process holds; from 6.00 ms on, it cannot"},
     {"the holder's node crashes, and later one that has nothing to do with it",
      "nodes = 4, run = mutex.coordinator {}, faults = { at('5ms', crash(1)), at('30ms', crash(3)) "
