@@ -167,13 +167,22 @@ static bool waits_for(const wait_graph *self, uint32_t id, uint32_t holder, uint
            has_writer(self, resource);
 }
 
+/* The first holder for which the client must wait; NULL: there is none. */
+static const member *first_blocker(const wait_graph *self, uint32_t id, uint32_t resource)
+{
+    const set *holders = &self->holders[resource];
+    for (uint32_t i = 0; i < holders->count; i++) {
+        if (waits_for(self, id, holders->members[i].id, resource)) {
+            return &holders->members[i];
+        }
+    }
+    return NULL;
+}
+
 bool wait_graph_could_share(const wait_graph *self, uint32_t node, uint32_t resource)
 {
-    bool could = resource < self->resources && self->holders[resource].count > 0;
-    for (uint32_t i = 0; could && i < self->holders[resource].count; i++) {
-        could = !waits_for(self, node, self->holders[resource].members[i].id, resource);
-    }
-    return could;
+    return resource < self->resources && self->holders[resource].count > 0 &&
+           first_blocker(self, node, resource) == NULL;
 }
 
 /* ---------------------------------------------------------------------------------- records */
@@ -455,9 +464,7 @@ static const member *first_edge(const wait_graph *self, uint32_t id)
 {
     const set *wanted = &client_at(self, id)->wanted;
     for (uint32_t i = 0; i < wanted->count; i++) {
-        uint32_t resource = wanted->members[i].id;
-        const set *holders = &self->holders[resource];
-        if (holders->count > 0 && waits_for(self, id, holders->members[0].id, resource)) {
+        if (first_blocker(self, id, wanted->members[i].id)) {
             return &wanted->members[i];
         }
     }
@@ -472,7 +479,7 @@ uint32_t wait_graph_end(const wait_graph *self, uint32_t id)
         if (edge == NULL) {
             return id;
         }
-        id = self->holders[edge->id].members[0].id;
+        id = first_blocker(self, id, edge->id)->id;
     }
     return NOBODY;
 }
@@ -537,11 +544,11 @@ bool wait_graph_reason(const wait_graph *self, uint32_t node, uint32_t resource,
         if (self->holders[resource].count == 0) {
             return crash_reason(&self->ends[resource], resource, reason);
         }
-        if (wait_graph_could_share(self, node, resource)) {
+        const member *holder = first_blocker(self, node, resource);
+        if (holder == NULL) {
             return false;
         }
         reason->is_held = true;
-        const member *holder = &self->holders[resource].members[0];
         const member *edge = next_edge(self, holder->id);
         take_later(&reason->since, holder->since);
         if (edge == NULL) {

@@ -209,6 +209,10 @@ static uint32_t waiting_writer(const processes *self, process_state *s, uint32_t
 uint32_t process_in_front(const processes *self, const world *w, uint32_t id, uint32_t resource)
 {
     process_state *s = process_state_of(self, w);
+    const node_lock *own = lock_of(self, s, process_node(self, s, id), resource);
+    if (own->holder && s->processes[id].call && waiting_writer(self, s, resource) == NOBODY) {
+        return own->holder - 1; /* readers of other nodes are not in its way */
+    }
     for (uint32_t host = 0; host < self->hosts; host++) {
         uint32_t node = process_node(self, s, self->order[self->first[host]]);
         const node_lock *lock = lock_of(self, s, node, resource);

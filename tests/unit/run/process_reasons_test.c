@@ -45,9 +45,9 @@ Test (process_reasons, distinguish_processes_of_a_node_with_the_same_name) {
 
 static void expect_notes(const char *text, const char *expected)
 {
-    char *notes = notes_of(text, 0, false);
-    cr_expect_str_eq(notes, expected);
-    g_free(notes);
+    char *found = notes_of(text, 0, false);
+    cr_expect_str_eq(found, expected);
+    g_free(found);
 }
 
 Test (process_reasons, all_descendants_have_different_names) {
@@ -87,4 +87,12 @@ Test (process_reasons, a_monitor_without_conditions_is_no_mutex) {
             "run = channel.shared_memory {}",
             ON(0, "local m = p:monitor('m') p:enter(m) repeat until p:enter(m, { timeout = 0 })")),
         "every_process_ends", "p:enter(monitor m)");
+}
+
+Test (process_reasons, a_reader_waits_for_the_reader_of_its_own_node) {
+    const char *text = SCENARIO("resources = 2, run = mutex.read_write {}",
+                                ON(1, READS(0) READS(1)) ON(2, "p:sleep('1ms')" READS(0))
+                                    ON(2, "p:lock(1) p:sleep('5ms')" READS(0)));
+    expect_reason(text, "every_process_ends", "resource 0, which p2 held when it ended");
+    expect_reason(text, "every_request_granted", "p2 has held resource 0");
 }
