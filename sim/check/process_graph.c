@@ -330,7 +330,8 @@ bool tries_again(const process *p)
     return p->failures > 1 || tries_resource_again(p) || p->body.awaits == AWAITS_CLOSED_INPUT;
 }
 
-/* The endless loop of a server does nothing but try locks or make futile calls, so it sees no request. */
+/* The endless loop of a server does nothing but try locks or make futile calls, so it sees no
+ * request. */
 static bool only_tries(const process *p)
 {
     enum { PERIOD_MAX = 32 }; /* calls of such a loop, see drive/process_repeat.c */

@@ -51,7 +51,8 @@ void setbacks_observe_messages(setbacks *s, world *w);
 void setbacks_served(setbacks *s, uint64_t issued);
 
 /* Replaces *since, from which on the node has waited, by the first fault that counts, if there is
- * one. Only the messages of these components count. Returns true if it has chosen a lost message from or to the node. */
+ * one. Only the messages of these components count. Returns true if it has chosen a lost message
+ * from or to the node. */
 bool setbacks_date(setbacks *s, uint32_t node, uint32_t object, uint32_t components,
                    moment_of_run *since);
 

@@ -81,7 +81,8 @@ typedef struct wait_reason {
     char *text;          /* "node 2 has held resource 0 since 3.00 ms". To be freed */
 } wait_reason;
 
-/* Returns false if the edges do not show a reason: they lead to a resource that is free, or that the waiting client could share. `node` waits for `resource`. */
+/* Returns false if the edges do not show a reason: they lead to a resource that is free, or that
+ * the waiting client could share. `node` waits for `resource`. */
 bool wait_graph_reason(const wait_graph *g, uint32_t node, uint32_t resource, wait_reason *reason);
 
 /* A shortest cycle through a client: its edges, beginning with that of the client. NULL: there is

@@ -50,8 +50,8 @@ static int inherit(lua_State *L, int what)
     return what;
 }
 
-/* "server.2". If the name of the parent is too long for that: its beginning, "..." and a number that
- * no other child of the run has. */
+/* "server.2". If the name of the parent is too long for that: its beginning, "..." and a number
+ * that no other child of the run has. */
 static void name_child(script *s, process_handle *parent, process_handle *child)
 {
     enum { PARENT_MAX = 36, BEGINNING_MAX = 24 };
