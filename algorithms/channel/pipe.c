@@ -104,7 +104,9 @@ static void unblock(dasim_node *self, uint32_t process)
         its->page = page_free(self, its->page);
     }
     its->blocked = NOT_BLOCKED;
-    MY->blocked--;
+    if (--MY->blocked == 0) {
+        MY->turns = 0; /* so that a search finds the same state again */
+    }
 }
 
 /* Returns the process that has waited longest for the pipe, or DASIM_NO_NODE. */
@@ -217,7 +219,9 @@ static bool continue_read(dasim_node *self, pipe *p)
         }
     }
     p->bytes -= done;
-    reply.call = (dasim_call){process, -1, done, 0, done};
+    reply.call =
+        (dasim_call){process, -1, done, p->has_reported_end ? DASIM_CALL_STILL_ENDED : 0, done};
+    p->has_reported_end = done == 0 && p->name_size == 0;
     dasim_indicate(self, DASIM_INPUT, &reply, sizeof reply.call + done);
     unblock(self, process);
     return true;

@@ -142,7 +142,7 @@ function drawLock(pen, run, area, lock, box, index) {
     pen.fill();
     pen.stroke();
     write(pen, text, area.middle, box.y + box.height / 2, isLocked ? colours['on-hold'] : colours.ink, font(1.05 * size, '650'), 'center');
-    writeClear(pen, nameOfObject(run, lock), area.middle, box.y - 0.8 * size, colours.ink, size, '600');
+    writeClear(pen, nameOfObject(lock), area.middle, box.y - 0.8 * size, colours.ink, size, '600');
 }
 
 /* ---------------------------------------------------------------------------------- processes */
@@ -150,7 +150,8 @@ function drawLock(pen, run, area, lock, box, index) {
 /* What processes do at the end of the run, also without a call, for example wait for a child: "node,name" -> { step, since }. */
 function lastSteps(run) {
     if (!run.lastSteps) {
-        const found = [...run.kind.keys()].filter((i) => run.kind[i] === KIND.PROCESS);
+        const end = run.kind.findLastIndex((kind) => kind !== KIND.PROCESS); /* earlier records are from crashes */
+        const found = [...run.kind.keys()].slice(end + 1);
         run.lastSteps = new Map(found.map((i) => [`${run.node[i]},${nameIn(run, i)}`,
             { step: run.what[run.whatOf[i]].label, since: Math.round(parseFloat(fieldOf(run, i, 'since')) * 1e9) }]));
     }

@@ -33,6 +33,22 @@ process_graph *process_graph_new(const world *w)
     return g;
 }
 
+static void forget_indexes(process_graph *g)
+{
+    map_clear(&g->by_number);
+    map_clear(&g->by_index);
+    map_clear(&g->children);
+    map_clear(&g->child_counts);
+}
+
+void process_graph_end_crash(process_graph *g, const world *w)
+{
+    descriptors_record(g->descriptors, w, &g->crash);
+    g->crash.number = 0;
+    g_array_set_size(g->processes, 0);
+    forget_indexes(g);
+}
+
 void process_graph_free(process_graph *g)
 {
     descriptors_free(g->descriptors);
@@ -41,10 +57,8 @@ void process_graph_free(process_graph *g)
     wait_graph_free(g->locks);
     setbacks_free(g->setbacks);
     map_clear(&g->ended_by_number);
-    map_clear(&g->by_number);
-    map_clear(&g->by_index);
-    map_clear(&g->children);
-    map_clear(&g->child_counts);
+    forget_indexes(g);
+    finding_clear(&g->earlier);
     g_free(g->continuing);
     g_free(g->paused);
     g_free(g);
@@ -69,17 +83,26 @@ static uint64_t key_of(uint32_t node, uint32_t index)
 static void date_silence(const process_graph *g, const world *w, process *p)
 {
     uint32_t component = p->body.awaits == AWAITS_ANSWER ? p->body.object : STACK_MAX;
-    if (p->body.awaits == AWAITS_RESOURCE) {
-        take_later(&p->hopeless, wait_graph_last_end(g->locks, p->body.object).at);
-    }
     uint32_t resource = p->body.awaits == AWAITS_RESOURCE ? p->body.object : NOBODY;
-    setbacks_date(g->setbacks, p->node, resource, setbacks_components(w, component), &p->hopeless);
+    uint32_t components = setbacks_components(w, component);
+    moment_of_run since = p->hopeless;
+    /* Unless a message of its node was lost, it had hope for as long as others were served. */
+    if (!setbacks_date(g->setbacks, p->node, resource, components, &since) && resource != NOBODY) {
+        since = p->hopeless;
+        take_later(&since, wait_graph_last_end(g->locks, resource).at);
+        setbacks_date(g->setbacks, p->node, resource, components, &since);
+    }
+    p->hopeless = since;
 }
 
 void process_graph_record(process_graph *g, const world *w, const record *r)
 {
     if (r->kind != RECORD_PROCESS) {
-        descriptors_record(g->descriptors, w, r);
+        if (r->kind == RECORD_CRASH) {
+            g->crash = *r;
+        } else {
+            descriptors_record(g->descriptors, w, r);
+        }
         wait_graph_record(g->locks, r);
         setbacks_record(g->setbacks, r);
         if (r->kind == RECORD_PAUSE || r->kind == RECORD_RESUME || r->kind == RECORD_CRASH) {
@@ -120,11 +143,14 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         blocked_call attempt = {0};
         g_free(blockers_of_try(g->descriptors, p.node, p.body.index, 0, &attempt));
         p.failures = attempt.failures;
+        p.blocked.can_be_request = attempt.can_be_request;
         blocked_call_clear(&attempt);
     }
+    p.could_share =
+        p.body.awaits == AWAITS_RESOURCE && wait_graph_could_share(g->locks, p.node, p.body.object);
     bool awaits_message = p.body.awaits == AWAITS_ANSWER && p.blocked.is_of_server;
     if (p.body.awaits == AWAITS_SERVICE || p.body.awaits == AWAITS_REPLY || awaits_message ||
-        (p.body.awaits == AWAITS_RESOURCE && p.body.holder == NOBODY)) {
+        (p.body.awaits == AWAITS_RESOURCE && (p.body.holder == NOBODY || p.could_share))) {
         date_silence(g, w, &p);
     }
     g_array_append_val(g->processes, p);
@@ -174,7 +200,9 @@ bool nth_blocker(const process_graph *g, const process *p, guint i, process **ou
                       : p->body.awaits == AWAITS_RESOURCE ? p->body.holder
                                                           : NOBODY;
     *out = number != NOBODY ? find(g->processes, &g->by_number, number) : NULL;
-    return number != NOBODY && i == 0;
+    /* Another reader is not the reason for the wait, but its release could still end it. */
+    bool matters = !p->could_share || (*out && (*out)->continues);
+    return number != NOBODY && i == 0 && matters;
 }
 
 const process *ended_holder(const process_graph *g, const process *p)
@@ -203,10 +231,40 @@ process *holder_for(const process_graph *g, const process *p)
     return is_lock && nth_blocker(g, p, 0, &holder) ? holder : NULL;
 }
 
-bool is_in_cycle_of_locks(const process_graph *g, const process *p)
+process *next_in_chain(const process_graph *g, const process *p)
+{
+    process *blocker;
+    for (guint i = 0; nth_blocker(g, p, i, &blocker); i++) {
+        if (blocker && blocker != p && !blocker->continues) {
+            return blocker;
+        }
+    }
+    return NULL;
+}
+
+process *next_stuck(const process_graph *g)
+{
+    process *first = NULL;
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        bool is_earlier = first == NULL || is_later(first->hopeless, p->hopeless);
+        first = p->is_stuck && !p->is_listed && is_earlier ? p : first;
+    }
+    return first;
+}
+
+bool is_on_paused_node(const process_graph *g, const process *p)
+{
+    return g->paused[p->node].record > 0 || (p->body.future & FUTURE_RESUME);
+}
+
+bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_certain)
 {
     const process *next = p;
-    for (guint i = 0; i < g->processes->len && next && !next->continues; i++) {
+    for (guint i = 0; i < g->processes->len && next; i++) {
+        if (is_certain ? next->continues : next->step != PROCESS_WAITS) {
+            return false;
+        }
         next = holder_for(g, next);
         if (next == p) {
             return i > 0;
@@ -269,14 +327,17 @@ bool tries_resource_again(const process *p)
 
 bool tries_again(const process *p)
 {
-    return p->failures > 1 || tries_resource_again(p);
+    return p->failures > 1 || tries_resource_again(p) || p->body.awaits == AWAITS_CLOSED_INPUT;
 }
 
-/* The endless loop of a server does nothing but try locks, so it sees no request. */
+/* The endless loop of a server does nothing but try locks or make futile calls, so it sees no
+ * request. */
 static bool only_tries(const process *p)
 {
     enum { PERIOD_MAX = 32 }; /* calls of such a loop, see drive/process_repeat.c */
-    return p->blocked.scope == BLOCKED_BY_NODE && p->failures > PERIOD_MAX;
+    return p->body.awaits == AWAITS_CLOSED_INPUT ||
+           (p->blocked.scope == BLOCKED_BY_NODE && p->failures > PERIOD_MAX &&
+            !p->blocked.can_be_request);
 }
 
 static bool owners_continue(const process_graph *g, uint32_t node, const blocked_call *attempt)
@@ -400,7 +461,7 @@ void process_graph_date(process_graph *g)
             for (guint k = 0; waits && nth_blocker(g, p, k, &blocker); k++) {
                 take_later(&since, blocker ? blocker->hopeless : since);
             }
-            if (waits && p->body.awaits == AWAITS_RESOURCE) {
+            if (waits && p->body.awaits == AWAITS_RESOURCE && !p->could_share) {
                 const process *holder = find(g->ended, &g->ended_by_number, p->body.holder);
                 take_later(&since, holder ? holder->hopeless : since);
             }

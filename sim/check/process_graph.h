@@ -26,9 +26,10 @@ typedef struct process {
     process_step step;
     char *name, *call;
     blocked_call blocked;   /* AWAITS_ANSWER */
-    uint64_t failures;      /* of a server: its last attempts to take a mutex or a file */
+    uint64_t failures;      /* of a server: its last attempts to take a lock of its node */
     moment_of_run hopeless; /* since then */
     bool continues;         /* it can; in the last reduction */
+    bool could_share;       /* it wants to read a resource, and its holder only reads, too */
     bool is_stuck, is_listed;
 } process;
 
@@ -50,16 +51,22 @@ typedef struct process_graph {
     bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_final;         /* a node that is paused now is never resumed */
+    record
+        crash; /* its processes are being reported, so `descriptors` has not seen it yet; number 0:
+                * none */
+    finding earlier; /* the first deadlock that a crash has ended; without a reason: none */
 } process_graph;
 
 process_graph *process_graph_new(const world *w);
 void process_graph_free(process_graph *g);
 void process_graph_record(process_graph *g, const world *w, const record *r);
+/* Forgets the processes that `crash` has ended. */
+void process_graph_end_crash(process_graph *g, const world *w);
 
 /* The node of the process is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);
 
-/* It is a server whose last calls have all failed to take the same locks. */
+/* It is a server whose last calls have all failed to take the same locks, or were futile. */
 bool tries_again(const process *p);
 /* The same for the resource `object`, which `holder` has. */
 bool tries_resource_again(const process *p);
@@ -69,6 +76,15 @@ process *process_at(const process_graph *g, guint i);
  * *out is NULL if it has ended. */
 bool nth_blocker(const process_graph *g, const process *p, guint i, process **out);
 
+/* The next process of a chain or cycle of waits; NULL: it is not known. */
+process *next_in_chain(const process_graph *g, const process *p);
+
+/* The stuck process that is not listed yet and was without hope first; NULL: there is none. */
+process *next_stuck(const process_graph *g);
+
+/* Its node is paused, or was until the end of the run. */
+bool is_on_paused_node(const process_graph *g, const process *p);
+
 /* The process that has ended with what `p` waits for; NULL: there is none, or it is not known. */
 const process *ended_holder(const process_graph *g, const process *p);
 
@@ -77,8 +93,8 @@ const process *ended_holder(const process_graph *g, const process *p);
  * without requests.
  *
  * The process is one of several in a cycle. Each waits for a lock that the next one holds; a
- * semaphore counts if it is used as a lock. */
-bool is_in_cycle_of_locks(const process_graph *g, const process *p);
+ * semaphore counts if it is used as a lock. `is_certain`: no other process could post it. */
+bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_certain);
 /* It waits for such a lock, and the holder has ended, or waits for a semaphore or a condition. */
 bool waits_for_idle_holder(const process_graph *g, const process *p);
 /* The first holder of this lock; NULL: it has ended, or the process waits for something else. */

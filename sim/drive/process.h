@@ -139,6 +139,8 @@ typedef struct processes_config {
     /* The process ended because its node crashed or it was killed. It will not be continued. */
     void (*dead)(void *context, uint32_t process);
     void *context;
+    /* The node has crashed, and its processes will now end. Can be NULL. */
+    void (*crashed)(void *context, uint32_t node);
     uint32_t children; /* number of slots for them; their IDs begin at `count` */
     /* The answer to the CALL of the process, followed by its text. To be kept until resume(). */
     void (*answered)(void *context, uint32_t process, const struct dasim_call *answer);
@@ -183,6 +185,11 @@ client_load *processes_load(processes *p);
  * its file locks. Its mutexes stay locked unless they are robust, and so do the resources of a lock
  * service. Its children continue. A parent that waits for the process learns that it was killed. */
 uint32_t processes_kill(const processes *p, world *w, const char *name);
+
+/* A call is futile if it finds the end of a stream again, or has an error that lasts: no request
+ * can arrive in this way. Returns the number of such calls in a row, after one more answer. A write
+ * of nothing, such as the echo of the end, does not change it. */
+uint64_t process_count_futile(uint64_t before, uint32_t op, const struct dasim_call *reply);
 
 typedef struct process_status {
     process_step step; /* WAITS: for an answer, without a timeout */

@@ -112,6 +112,9 @@ static void on_crash(void *context, world *w, uint32_t node)
     if (host == NOBODY) {
         return;
     }
+    if (self->config.crashed) {
+        self->config.crashed(self->config.context, node);
+    }
     for (uint32_t i = self->first[host]; i < self->first[host + 1]; i++) {
         process *p = &s->processes[self->order[i]];
         if (process_is_alive(p)) {
@@ -214,6 +217,10 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
         out->holder = holder == id ? NOBODY : holder;
     } else if (!is_active_server && p->kind == OPERATION_LOCK) {
         out->holder = process_in_front(self, w, id, p->object);
+    }
+    enum { FUTILE_MIN = 64 }; /* more calls than one round of a server has */
+    if (is_active_server && p->loop.futile >= FUTILE_MIN && out->awaits != AWAITS_NOTHING) {
+        out->awaits = AWAITS_CLOSED_INPUT;
     }
     if (out->step == PROCESS_REPEATS) {
         last_change since = process_loop_since(self, w, id);

@@ -118,8 +118,10 @@ typedef enum process_awaits {
     AWAITS_ANY = 5,  /* a change by any process */
     AWAITS_NOTHING = 6,
     /* Any process can cause them, by a request: */
-    AWAITS_REPLY = 7,     /* the answer to its request to the component `object` */
-    AWAITS_INDICATION = 8 /* an indication of the component `object` */
+    AWAITS_REPLY = 7,      /* the answer to its request to the component `object` */
+    AWAITS_INDICATION = 8, /* an indication of the component `object` */
+    /* A server that does not wait, and only makes futile calls (drive/process.h): */
+    AWAITS_CLOSED_INPUT = 9
 } process_awaits;
 
 /* Events that could still let a process continue, or end it, if the run were longer: bits. */
@@ -128,6 +130,9 @@ typedef enum process_future {
     FUTURE_END = 2,    /* a planned fault that ends the process, so that others can continue */
     FUTURE_EVENT = 4,  /* a message or a timer that has been pending since it began to wait */
     FUTURE_RESUME = 8, /* its node was paused when the clients stopped */
+    FUTURE_CRASH =
+        16, /* this record is not from the end of the run: it follows a crash, and shows the process
+             * just before it */
 } process_future;
 
 /* Processes have the numbers of their clients in the scenario, and then those of children. The

@@ -1,0 +1,98 @@
+/* What dasim says about processes names the right process, fault and time. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+#define ON(node, body) "process(" #node ", function(p) " body " end),\n"
+#define SCENARIO(keys, list) "return scenario { nodes = 4, " keys ", processes = {\n" list "} }"
+
+static void expect_reason(const char *text, const char *name, const char *words)
+{
+    outcome o = perform(text, 1, NULL);
+    const char *reason = verdict_of(&o, name)->finding.reason;
+    cr_expect(reason && strstr(reason, words), "%s", reason);
+    outcome_clear(&o);
+}
+
+#define READS(resource) "p:lock(" #resource ", { shared = true }) p:sleep('10ms') "
+
+Test (process_reasons, readers_without_a_writer_are_in_no_cycle) {
+    const char *text =
+        SCENARIO("resources = 2, run = mutex.read_write {}, faults = { at('5ms', crash(0)) }",
+                 ON(1, READS(0) READS(1)) ON(2, READS(1) READS(0)));
+    expect_reason(text, "every_process_ends", "resource 1, which it could share");
+    expect_reason(text, "every_request_granted", "was lost");
+}
+
+#define USES(time, resource) "p:sleep('" time "') p:lock(" #resource ") p:unlock(" #resource ")"
+
+Test (process_reasons, a_wait_is_dated_by_its_lost_request_although_others_are_served) {
+    const char *text =
+        SCENARIO("resources = 2, run = mutex.coordinator {}, "
+                 "faults = { drop('REQUEST', nth(1)), at('300ms', crash(3)) }",
+                 ON(1, USES("10ms", 0)) ON(2, USES("100ms", 0)) ON(3, USES("200ms", 1)));
+    expect_reason(text, "every_process_ends", "from 10.0 ms on");
+    expect_reason(text, "every_process_ends", "the REQUEST from node 1 to node 0 was lost");
+}
+
+#define TWIN "process(0, { name = 'w' }, function(p) p:lock(p:mutex('m')) end),"
+
+Test (process_reasons, distinguish_processes_of_a_node_with_the_same_name) {
+    expect_reason(SCENARIO("run = channel.shared_memory {}, preempt = false", TWIN TWIN),
+                  "every_process_ends", "which w (process 0) held");
+}
+
+static void expect_notes(const char *text, const char *expected)
+{
+    char *found = notes_of(text, 0, false);
+    cr_expect_str_eq(found, expected);
+    g_free(found);
+}
+
+Test (process_reasons, all_descendants_have_different_names) {
+    expect_notes(
+        "local seen = {} local function chain(p, n) assert(not seen[p.name]) seen[p.name] = true "
+        "if n > 0 then p:fork(function(c) chain(c, n - 1) end) p:wait() end end " SCENARIO(
+            "run = channel.pipe {}, children = 40", ON(0, "chain(p, 40) p:note('done')")),
+        "p1: done;");
+}
+
+Test (process_reasons, an_inherited_signal_handler_receives_the_child) {
+    expect_notes(SCENARIO("run = channel.pipe {}",
+                          ON(0, "local r, w = p:pipe() p:close(r) "
+                                "p:signal('SIGPIPE', function(_, c) c:exit(3) end) "
+                                "p:fork(function(c) c:write(w, 'x') end) p:note(p:wait())")),
+                 "p1: process p1.1 3;");
+}
+
+Test (process_reasons, a_child_that_returns_a_number_is_reported) {
+    outcome o = perform(SCENARIO("run = channel.pipe {}",
+                                 ON(0, "p:fork(function() return 1 end) p:wait()")),
+                        1, NULL);
+    const char *words = scenario_process_failure(o.scenario, 1, true);
+    cr_expect(words && strstr(words, "p1.1 returned a number, but its status is 0"));
+    outcome_clear(&o);
+}
+
+Test (process_reasons, a_datagram_to_an_unbound_port_leaves_a_note) {
+    expect_notes(SCENARIO("run = channel.socket {}",
+                          ON(0, "p:send_to(p:socket('internet', 'datagram'), 0, 80, 'x')")),
+                 "no socket receives at port 80: a datagram from node 0 is lost;");
+}
+
+Test (process_reasons, a_monitor_without_conditions_is_no_mutex) {
+    expect_reason(
+        SCENARIO(
+            "run = channel.shared_memory {}",
+            ON(0, "local m = p:monitor('m') p:enter(m) repeat until p:enter(m, { timeout = 0 })")),
+        "every_process_ends", "p:enter(monitor m)");
+}
+
+Test (process_reasons, a_reader_waits_for_the_reader_of_its_own_node) {
+    const char *text = SCENARIO("resources = 2, run = mutex.read_write {}",
+                                ON(1, READS(0) READS(1)) ON(2, "p:sleep('1ms')" READS(0))
+                                    ON(2, "p:lock(1) p:sleep('5ms')" READS(0)));
+    expect_reason(text, "every_process_ends", "resource 0, which p2 held when it ended");
+    expect_reason(text, "every_request_granted", "p2 has held resource 0");
+}
