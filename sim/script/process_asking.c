@@ -15,7 +15,7 @@ enum { CHARGE_BYTES = 8, UNREAD_MAX = 10000 };
 typedef struct mailbox {
     uint32_t component, op;
     GQueue unread; /* GBytes *: arguments */
-    bool is_full;  /* it has no indications any more and receives none */
+    bool is_full;  /* it has dropped indications, and receives only answers */
 } mailbox;
 
 /* The mailbox for this indication; NULL: there is none. */
@@ -61,7 +61,9 @@ void scenario_indicated(scenario *of, uint32_t process, const process_indication
         return;
     }
     if (m->unread.length >= UNREAD_MAX) {
+        GBytes *first = g_queue_pop_head(&m->unread); /* it may have woken the process */
         clear_mailbox(m);
+        g_queue_push_head(&m->unread, first);
         m->is_full = true;
     }
     if (!m->is_full) {

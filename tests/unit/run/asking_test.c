@@ -127,3 +127,16 @@ Test (asking, a_wait_is_inconclusive_while_another_process_continues) {
                    "process(2, { name = \"b\" }, function(p) p:sleep(\"5s\") end)",
                    VERDICT_INCONCLUSIVE, "not ended: a");
 }
+
+Test (asking, the_indication_that_wakes_a_process_survives_a_full_mailbox) {
+    char *found = notes_of(
+        "local flood = algorithm { name = 'flood', provides = 'own', requests = { GO = {} },\n"
+        "  indications = { DONE = { value = 0 } }, answers = { GO = 'DONE' },\n"
+        "  on_request = { GO = function(me)\n"
+        "    for i = 1, 10001 do me:indicate('DONE', { value = i }) end end } }\n"
+        "return scenario { nodes = 1, run = flood {},\n"
+        "  processes = { process(0, function(p) p:note(p:ask('GO').value) end) } }",
+        0, false);
+    cr_expect_str_eq(found, "p1: 1;");
+    g_free(found);
+}
