@@ -212,6 +212,11 @@ void sandbox_limit_total(uint64_t instructions)
     total_limit = total_left = instructions;
 }
 
+void sandbox_charge_total(uint64_t units)
+{
+    total_left -= MIN(total_left, units);
+}
+
 uint64_t sandbox_used_up_total(void)
 {
     return total_left == 0 ? total_limit : 0;
@@ -237,7 +242,7 @@ void sandbox_start_limits(sandbox *s, lua_State *thread, uint64_t instructions)
 
 void sandbox_stop_limits(sandbox *s)
 {
-    total_left -= MIN(total_left, (uint64_t)(s->begun_with - MAX(s->left, 0)));
+    sandbox_charge_total((uint64_t)(s->begun_with - MAX(s->left, 0)));
     s->is_open = false;
     sandbox_running = NULL;
     lua_sethook(s->running, NULL, 0, 0);

@@ -157,6 +157,7 @@ static void forget(script *s, process_handle *h)
 {
     forget_thread(s, h);
     process_forget_indications(h);
+    signal_set(s->L, h, SIGNAL_DEFAULT);
 }
 
 /* Creates the thread for a new incarnation. */
@@ -165,7 +166,7 @@ static bool begin(script *s, process_handle *h, GError **error)
     forget_thread(s, h);
     h->serves = false;
     if (h->number < s->out->process_count) {
-        h->on_broken_pipe = SIGNAL_DEFAULT; /* the setting of the previous incarnation ends */
+        signal_set(s->L, h, SIGNAL_DEFAULT); /* the setting of the previous incarnation ends */
     }
     lua_checkstack(s->L, 8);
     lua_rawgeti(s->L, LUA_REGISTRYINDEX, h->function);

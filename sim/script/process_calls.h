@@ -128,6 +128,8 @@ int call_push_written(lua_State *L, const call_asked *asked, const dasim_call *r
 /* Effect of SIGPIPE; for a function, its reference plus SIGNAL_HANDLERS. */
 enum { SIGNAL_DEFAULT, SIGNAL_IGNORE, SIGNAL_HANDLERS };
 
+/* Releases the function that the process had before. */
+void signal_set(lua_State *L, process_handle *h, int effect);
 /* The process receives SIGPIPE: it ends, or pushes `value`, or nil and "EPIPE". */
 int signal_broken_pipe(lua_State *L, int64_t value);
 

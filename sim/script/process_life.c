@@ -177,8 +177,12 @@ static int ask_kill(lua_State *L)
     const script *s = method_script(L, "kill");
     method_check_count(L, 1, 1, "p:kill(child) or p:kill(\"worker\")");
     const process_handle *other = handle_at(L, 2, HANDLE_PROCESS);
+    uint64_t candidates = s->out->process_count + s->out->child_count;
+    sandbox_charge_total(candidates);
     if (lua_type(L, 2) == LUA_TSTRING) {
-        o.text = lua_tostring(L, 2);
+        size_t size;
+        o.text = lua_tolstring(L, 2, &size);
+        sandbox_charge_total(candidates * size); /* the driver looks for a similar name */
     } else if (other == NULL) {
         fail_value(L, 2, &p, "", "a child that p:fork() returned, or the name of a process");
     } else if (other->self != LUA_NOREF && s->processes[other->number] == other) {
@@ -188,6 +192,14 @@ static int ask_kill(lua_State *L)
 }
 
 /* ------------------------------------------------------------------------------------ signals */
+
+void signal_set(lua_State *L, process_handle *h, int effect)
+{
+    if (h->on_broken_pipe > SIGNAL_IGNORE) {
+        luaL_unref(L, LUA_REGISTRYINDEX, h->on_broken_pipe - SIGNAL_HANDLERS);
+    }
+    h->on_broken_pipe = effect;
+}
 
 static int ask_signal(lua_State *L)
 {
@@ -204,17 +216,13 @@ static int ask_signal(lua_State *L)
     }
     method_check_count(L, 2, 2, example);
     take_choice(L, 2, &which, signals);
-    int old = h->on_broken_pipe;
     if (lua_type(L, 3) == LUA_TFUNCTION) {
         lua_pushvalue(L, 3);
-        h->on_broken_pipe = luaL_ref(L, LUA_REGISTRYINDEX) + SIGNAL_HANDLERS;
+        signal_set(L, h, luaL_ref(L, LUA_REGISTRYINDEX) + SIGNAL_HANDLERS);
     } else if (lua_type(L, 3) == LUA_TSTRING) {
-        h->on_broken_pipe = (int)take_choice(L, 3, &how, actions);
+        signal_set(L, h, (int)take_choice(L, 3, &how, actions));
     } else {
         fail_value(L, 3, &how, "", "\"default\", \"ignore\" or a function");
-    }
-    if (old > SIGNAL_IGNORE) {
-        luaL_unref(L, LUA_REGISTRYINDEX, old - SIGNAL_HANDLERS);
     }
     return 0;
 }

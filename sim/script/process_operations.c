@@ -43,6 +43,7 @@ static uint32_t take_object(lua_State *L, const char *method)
 
 static held_resource *held_at(const process_handle *h, uint32_t resource)
 {
+    sandbox_charge_total(h->held_count / 4);
     for (uint32_t i = 0; i < h->held_count; i++) {
         if (h->held[i].resource == resource) {
             return &h->held[i];

@@ -57,6 +57,7 @@ static const process_handle *receiver_named(lua_State *L, const char *name)
 {
     const script *s = script_of(L);
     const process_handle *found = NULL;
+    sandbox_charge_total(2 * (uint64_t)s->out->process_count);
     for (uint32_t i = 0; i < s->out->process_count; i++) {
         const process_handle *each = s->processes[i];
         if (found && strcmp(each->name, name) == 0) {

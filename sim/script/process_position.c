@@ -9,6 +9,7 @@
 #include "script/process_calls.h"
 
 #include "base/rng.h"
+#include "sandbox/sandbox.h"
 
 #include <lauxlib.h>
 #include <string.h>
@@ -16,6 +17,7 @@
 /* A process with more values or deeper calls has no checksum. CALLS_MAX is lower because
  * lua_getstack() needs a step for each level above the one that it finds. */
 enum { VALUES_MAX = 20000, CALLS_MAX = 1000 };
+enum { VALUE_UNITS = 8 }; /* see sandbox_charge() */
 
 /* An entry of a table that has an object (a table or a closure) as its value or its key. */
 typedef struct entry {
@@ -300,6 +302,7 @@ static uint64_t tour_end(tour *t, uint64_t sum)
             sum = mix(sum, sum_postponed(t, &first));
         }
     }
+    sandbox_charge_total(VALUE_UNITS * (uint64_t)(VALUES_MAX - MAX(t->left, 0)));
     lua_settop(t->L, t->bottom);
     g_hash_table_destroy(t->numbers);
     g_array_free(t->objects, TRUE);
@@ -309,6 +312,13 @@ static uint64_t tour_end(tour *t, uint64_t sum)
 }
 
 /* ---------------------------------------------------------------------------------- the process */
+
+static bool find_call(lua_State *thread, int level, lua_Debug *call)
+{
+    bool exists = lua_getstack(thread, level, call);
+    sandbox_charge_total(exists ? (uint64_t)level : 0);
+    return exists;
+}
 
 /* A value on the stack of the process. */
 static uint64_t take_from(tour *t, lua_State *thread)
@@ -321,10 +331,10 @@ static uint64_t sum_calls(tour *t, lua_State *thread)
 {
     uint64_t sum = 0;
     lua_Debug call;
-    if (lua_getstack(thread, CALLS_MAX, &call)) {
+    if (find_call(thread, CALLS_MAX, &call)) {
         t->left = -1;
     }
-    for (int level = 0; t->left >= 0 && lua_getstack(thread, level, &call); level++) {
+    for (int level = 0; t->left >= 0 && find_call(thread, level, &call); level++) {
         lua_getinfo(thread, "lf", &call);
         sum = mix(mix(sum, (uint64_t)call.currentline), take_from(t, thread));
         sum = t->is_exact ? mix(sum, word_of(call.i_ci, INSTRUCTION_OF_CALL)) : sum;
@@ -407,7 +417,7 @@ void scenario_process_numbers(const scenario *of, uint32_t process,
     lua_Debug call;
     uint32_t index = 0;
     const char *name;
-    for (int level = 0; thread && lua_checkstack(thread, 2) && lua_getstack(thread, level, &call);
+    for (int level = 0; thread && lua_checkstack(thread, 2) && find_call(thread, level, &call);
          level++) {
         for (int i = 1; (name = lua_getlocal(thread, &call, i)) != NULL; i++) {
             if (lua_isinteger(thread, -1) && name[0] != '(') { /* "(temporary)" */
@@ -427,7 +437,7 @@ uint64_t scenario_process_for_loops(const scenario *of, uint32_t process)
     lua_Debug call;
     uint64_t sum = 0;
     const char *name;
-    for (int level = 0; thread && lua_checkstack(thread, 2) && lua_getstack(thread, level, &call);
+    for (int level = 0; thread && lua_checkstack(thread, 2) && find_call(thread, level, &call);
          level++) {
         for (int i = 1, nth = 0; (name = lua_getlocal(thread, &call, i)) != NULL; i++) {
             nth = g_str_equal(name, "(for state)") ? nth + 1 : 0;

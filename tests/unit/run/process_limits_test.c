@@ -1,0 +1,43 @@
+/* The time and the memory that dasim needs for processes. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+Test (process_limits, a_child_that_has_ended_releases_its_function_for_signals) {
+    char *found = notes_of(
+        "return scenario { nodes = 1, run = channel.pipe {}, processes = { process(0, function(p)\n"
+        "  for _ = 1, 400 do\n"
+        "    local text = ('0123456789'):rep(20000)\n"
+        "    p:wait(p:fork(function(c) c:signal('SIGPIPE', function() return text end) end))\n"
+        "  end p:note('done') end) } }",
+        0, false);
+    cr_expect_str_eq(found, "p1: done;");
+    g_free(found);
+}
+
+Test (process_limits, searches_count_for_the_limit_of_all_instructions) {
+    static const char *const bodies[] = {
+        "for i = 0, 5999 do p:lock(i) end",
+        "for _ = 1, 2000 do p:send('p1', 'text') p:receive() end",
+        "for _ = 1, 300 do p:kill('an unknown name') end",
+        "local t = {} for i = 1, 6000 do t[i] = {} end for _ = 1, 300 do p:sleep('1ms') end",
+        "local function f(n) if n > 0 then f(n - 1) else p:sleep('1ms') end end\n"
+        "for _ = 1, 100 do f(900) end",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        char *text =
+            g_strdup_printf("local all = { process(0, function(p) %s end) }\n"
+                            "local function nothing() end\n"
+                            "for i = 2, 1000 do all[i] = process(1, nothing) end\n"
+                            "return scenario { nodes = 2, resources = 6000, processes = all,\n"
+                            "  run = { channel.mailbox {}, mutex.coordinator {} } }",
+                            bodies[i]);
+        scenario_limit_instructions(4000000);
+        outcome o = perform(text, 1, NULL);
+        const char *words = o.result->explanation;
+        cr_expect(words && strstr(words, "instructions together"), "%s", bodies[i]);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
