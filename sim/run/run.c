@@ -518,7 +518,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     GError *old = scenario_take_error(s); /* of an earlier run */
     g_clear_error(&old);
     x.restore_after = x.options->restore_after;
-    external_interrupted = x.options->interrupted;
+    external_begin_run(x.options->interrupted);
     crashes_catch(x.options->interrupted, x.options->handler_ms);
     module_watch_begin(s, x.options->handler_ms);
     x.session = session_new(s, seed, x.options->chaos, &message);

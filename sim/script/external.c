@@ -25,7 +25,7 @@ enum {
 static const int64_t repeat_after = 10000000; /* ns */
 
 int external_launcher = -1;
-const volatile sig_atomic_t *external_interrupted;
+static const volatile sig_atomic_t *run_interrupted;
 
 typedef struct state {
     open_request open[OPEN_MAX];
@@ -46,6 +46,12 @@ typedef struct stable {
 } stable;
 
 /* ------------------------------------------------------------------------------- the launcher */
+
+void external_begin_run(const volatile sig_atomic_t *interrupted)
+{
+    run_interrupted = interrupted;
+    services_clear();
+}
 
 int64_t external_now(dasim_node *self)
 {
@@ -77,7 +83,7 @@ static bool await_answer(void)
         if (is_interrupted) {
             return false;
         }
-        is_interrupted = external_interrupted && *external_interrupted;
+        is_interrupted = run_interrupted && *run_interrupted;
     }
     return true;
 }
@@ -339,9 +345,7 @@ static void on_boot(dasim_node *self, bool recovering)
 {
     const external_algorithm *a = (const void *)module_context_of(self).algorithm;
     char text[LINE_MAX_SIZE];
-    if (world_records(module_context_of(self).world) <= 1) {
-        services_clear();
-    } else if (recovering) {
+    if (recovering) {
         services_forget(self);
     }
     int size = snprintf(text, sizeof text, "%" PRIu64 " ", dasim_random(self, 1 << 30));
@@ -372,7 +376,10 @@ static void check_answers(dasim_node *self)
 static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t size)
 {
     state *my = self->state;
-    open_request r = request_of_client(module_context_of(self).algorithm->provides, op, arg, size);
+    open_request r;
+    if (!request_of_client(module_context_of(self).algorithm->provides, op, arg, size, &r)) {
+        dasim_leave(self, "the protocol of programs has no message for this request");
+    }
     uint32_t free = 0;
     my->at_once = 0;
     if (++my->requests_at_once > REQUESTS_AT_ONCE_MAX) {

@@ -44,8 +44,10 @@ extern int external_launcher;
 /* A socket to a launcher for EXTERNAL_DIGEST; -1: the digest of a scenario leaves out the files
  * outside of its folder. Only the process that plans a sweep needs them. */
 extern int external_digests;
-/* While this is not 0, a run does not wait for a program that computes for long. Can be NULL. */
-extern const volatile sig_atomic_t *external_interrupted;
+
+/* Empties the services. While `*interrupted` is not 0, the run does not wait for a program that
+ * computes for long. It can be NULL. */
+void external_begin_run(const volatile sig_atomic_t *interrupted);
 
 /* The clock of the node without its steps, in ns. */
 int64_t external_now(dasim_node *self);

@@ -26,8 +26,9 @@ static bool end_numbers(program_reply *a)
 /* [["r", 3, null], ["append", 4, 17]] */
 void transaction_write(const number_list *list, GString *text)
 {
+    g_string_append_c(text, '[');
     for (uint32_t i = 0; i + 1 < list->count; i += 2) {
-        g_string_append(text, i > 0 ? ", " : "[");
+        g_string_append(text, i > 0 ? ", " : "");
         if (list->values[i + 1] == 0) {
             g_string_append_printf(text, "[\"r\", %" PRId64 ", null]", list->values[i]);
         } else {

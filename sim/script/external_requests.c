@@ -198,28 +198,31 @@ static bool has_own_operations(const struct request_kind *k)
     return k->request >= DASIM_OWN;
 }
 
-open_request request_of_client(const char *service, uint32_t op, const void *arg, size_t size)
+bool request_of_client(const char *service, uint32_t op, const void *arg, size_t size,
+                       open_request *r)
 {
-    open_request r = {0};
-    while (strcmp(kinds[r.kind].service, service) != 0 || kinds[r.kind].request != op) {
-        r.kind++;
+    *r = (open_request){0};
+    while (strcmp(kinds[r->kind].service, service) != 0 || kinds[r->kind].request != op) {
+        if (++r->kind == G_N_ELEMENTS(kinds)) {
+            return false;
+        }
     }
-    value_form form = kinds[r.kind].form;
+    value_form form = kinds[r->kind].form;
     if (form == FORM_TRANSACTION || form == FORM_POLL || form == FORM_OFFSETS) {
-        memcpy(&r.list, arg, MIN(size, NUMBERS_SIZE));
-    } else if (has_own_operations(&kinds[r.kind])) {
-        memcpy(&r.value, arg, MIN(size, sizeof r.value));
+        memcpy(&r->list, arg, MIN(size, NUMBERS_SIZE));
+    } else if (has_own_operations(&kinds[r->kind])) {
+        memcpy(&r->value, arg, MIN(size, sizeof r->value));
         if (form == FORM_CAS || form == FORM_STREAM) {
-            r.to = ((const value_pair *)arg)->to; /* or the message */
+            r->to = ((const value_pair *)arg)->to; /* or the message */
         }
     } else {
         dasim_access access = {0}; /* a dasim_lock begins in the same way */
         memcpy(&access, arg, MIN(size, sizeof access));
-        r.object = access.object;
-        r.tag = access.tag;
-        r.value = access.value;
+        r->object = access.object;
+        r->tag = access.tag;
+        r->value = access.value;
     }
-    return r;
+    return true;
 }
 
 bool request_is_answered(const open_request *r)
@@ -248,7 +251,7 @@ void request_write(const open_request *r, char *to, size_t size)
         g_string_append_printf(text, ", \"key\": \"%" PRIu64 "\", \"msg\": %" PRId64, r->value,
                                r->to);
     } else if (k->argument && k->form == FORM_TEXT) {
-        g_string_append_printf(text, "\"Please echo %" PRIu64 "\"", r->value);
+        g_string_append_printf(text, "\"Please echo %" PRId64 "\"", (int64_t)r->value);
     } else if (k->form == FORM_CAS) {
         g_string_append_printf(text, ", \"from\": %" PRId64 ", \"to\": %" PRId64, (int64_t)r->value,
                                r->to);
@@ -305,7 +308,8 @@ static bool read_values(const char *list, program_reply *a)
     return good;
 }
 
-/* Any other answer than the text of the request is -1; then the remark contains both texts. */
+/* Any other answer than the text of the request has another value, usually -1; then the remark
+ * contains both texts. */
 static void read_echo(const open_request *r, const char *value, program_reply *a)
 {
     char text[64] = "", exact[64];
@@ -315,12 +319,12 @@ static void read_echo(const open_request *r, const char *value, program_reply *a
     sscanf(text, "Please echo %" SCNd64, &a->argument.value);
     snprintf(exact, sizeof exact, "Please echo %" PRId64, a->argument.value);
     if (strcmp(text, exact) != 0) {
-        a->argument.value = -1;
+        a->argument.value = (int64_t)r->value == -1 ? -2 : -1;
     }
     if (a->argument.value != (int64_t)r->value) {
-        snprintf(a->remark, sizeof a->remark, "answers %s%s%s to \"Please echo %" PRIu64 "\"",
+        snprintf(a->remark, sizeof a->remark, "answers %s%s%s to \"Please echo %" PRId64 "\"",
                  is_text ? "\"" : "", is_text ? text : "without a text", is_text ? "\"" : "",
-                 r->value);
+                 (int64_t)r->value);
     }
 }
 

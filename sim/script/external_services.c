@@ -7,6 +7,7 @@
  */
 #include "script/external_services.h"
 
+#include "base/duration.h"
 #include "kernel/world.h"
 #include "script/external.h"
 #include "text/json.h"
@@ -257,14 +258,19 @@ static void clear_transfer(void *t)
     g_free(((transfer *)t)->line);
 }
 
-/* As long as a message from this node to the next one. */
+/* As long as a message from this node to the next one. `base` counts with its median. */
 static void add_transfer(dasim_node *self, const struct service *service, bool is_answer,
                          char *line)
 {
     const world *w = module_context_of(self).world;
-    const link_quality *link = world_quality(w, self->id, (self->id + 1) % self->nodes);
-    int64_t takes = distribution_sample(&link->delay, dasim_random(self, UINT64_MAX));
-    const transfer t = {self->id, is_answer, external_now(self) + takes, line, service};
+    const uint32_t next = (self->id + 1) % self->nodes;
+    const distribution *delay = &world_quality(w, self->id, next)->delay;
+    int64_t constant =
+        world_usual_latency(w, self->id, next) - distribution_sample(delay, UINT64_MAX / 2);
+    int64_t takes =
+        duration_after(constant, distribution_sample(delay, dasim_random(self, UINT64_MAX)));
+    const transfer t = {self->id, is_answer, duration_after(external_now(self), takes), line,
+                        service};
     if (all.transfers == NULL) {
         all.transfers = g_array_new(FALSE, FALSE, sizeof(transfer));
         g_array_set_clear_func(all.transfers, clear_transfer);
