@@ -34,6 +34,8 @@ typedef enum compared {
     COMPARED_NIL,
     COMPARED_EMPTY_TABLE,
     COMPARED_TABLE,
+    COMPARED_SUB,   /* the result of a method sub(): a table or a text */
+    COMPARED_OUTER, /* the variable `upvalue`; if `text` is not NULL, this field of it */
     COMPARED_AS_CONDITION
 } compared;
 

@@ -33,10 +33,10 @@ static text local_in(const body *b, uint32_t wanted, size_t at)
     return found ? found->name : (text){.size = 0};
 }
 
-/* The first argument of a call, if it is a constant. */
-static text first_argument(origin call)
+/* The text in this register at instruction n, if it is a constant. */
+static text constant_in(const body *b, size_t n, uint32_t value)
 {
-    origin load = flow_origin(call.in, call.at, origin_instruction(call).a + 1);
+    origin load = flow_origin(b, n, value);
     return origin_instruction(load).operation == OP_LOADK
                ? load.in->constants[instruction(load.in, load.at) >> 15]
                : (text){.size = 0};
@@ -47,7 +47,8 @@ static void read_compared_result(const input *in, fact f, origin call, text othe
     const text none = {.size = 0}, name = flow_callee(call);
     if (text_is(name, "param")) {
         f.kind = FACT_COMPARES_PARAM;
-        report_name(in, f, first_argument(call), other, none);
+        report_name(in, f, constant_in(call.in, call.at, origin_instruction(call).a + 1), other,
+                    none);
     } else if (name.bytes && decode(call.in, call.at - 1).a == origin_instruction(call).a) {
         f.kind = FACT_COMPARES_RESULT;
         report_name(in, f, name, other, none);
@@ -56,11 +57,14 @@ static void read_compared_result(const input *in, fact f, origin call, text othe
 
 /* Instruction number n uses the register `value` as a condition or compares it. It counts if the
  * value is a field, an entry of a field, or the result of a call. */
-static void read_comparison(const input *in, const body *b, size_t n, uint32_t value, compared with,
-                            text other)
+static void report_comparison(const input *in, const body *b, size_t n, uint32_t value, fact f,
+                              text other)
 {
     value_path path;
-    fact f = {.kind = FACT_COMPARES, .line = b->lines[n], .with = with, .path = &path};
+    const compared with = f.with;
+    f.kind = FACT_COMPARES;
+    f.line = b->lines[n];
+    f.path = &path;
     origin from = flow_origin(b, n, value);
     flow_path(from, &path);
     const char *name = NULL;
@@ -79,15 +83,28 @@ static void read_comparison(const input *in, const body *b, size_t n, uint32_t v
     report_name(in, f, (text){name, strlen(name)}, other, (text){.size = 0});
 }
 
-/* Instruction n compares two registers. It counts if `other` is a new table. */
+static void read_comparison(const input *in, const body *b, size_t n, uint32_t value, compared with,
+                            text other)
+{
+    report_comparison(in, b, n, value, (fact){.with = with}, other);
+}
+
+/* Instruction n compares two registers. It counts if `other` can be shown to be a table. */
 static void read_table_comparison(const input *in, const body *b, size_t n, uint32_t value,
                                   uint32_t other)
 {
-    decoded made = origin_instruction(flow_origin(b, n, other));
+    const text none = {.size = 0};
+    origin from = flow_origin(b, n, other);
+    decoded made = origin_instruction(from);
     if (made.operation == OP_NEWTABLE) { /* B and C are its sizes */
         bool is_empty = made.b == 0 && made.c == 0 && !flow_local(b, other, n);
-        read_comparison(in, b, n, value, is_empty ? COMPARED_EMPTY_TABLE : COMPARED_TABLE,
-                        (text){.size = 0});
+        read_comparison(in, b, n, value, is_empty ? COMPARED_EMPTY_TABLE : COMPARED_TABLE, none);
+    } else if (made.operation == OP_GETUPVAL || made.operation == OP_GETTABUP) {
+        fact f = {.with = COMPARED_OUTER, .upvalue = from.in->variables[made.b].outer + 1};
+        report_comparison(in, b, n, value, f,
+                          made.operation == OP_GETTABUP ? from.in->constants[made.c] : none);
+    } else if (text_is(flow_callee(from), "sub")) {
+        read_comparison(in, b, n, value, COMPARED_SUB, none);
     }
 }
 
@@ -206,11 +223,10 @@ void bytecode_report(const input *in, const body *code, const variable *variable
                 read_comparison(in, code, n, a, COMPARED_BOOLEAN, none);
             }
             break;
-        case OP_SELF:
-            if (c < code->constant_count) {
-                f.kind = FACT_CALLS_METHOD;
-                report_name(in, f, code->constants[c], none, local_in(code, b, n));
-            }
+        case OP_SELF: /* after 256 constants, the name is in a register */
+            f.kind = FACT_CALLS_METHOD;
+            report_name(in, f, decode(code, n).k ? code->constants[c] : constant_in(code, n, c),
+                        none, local_in(code, b, n));
             break;
         case OP_EQ:
             read_table_comparison(in, code, n, a, b);

@@ -131,7 +131,7 @@ static origin without_copies(origin value)
         decoded i = origin_instruction(value);
         if (i.operation == OP_MOVE) {
             value = direct_origin(value.in, value.at, i.b);
-        } else if (i.operation == OP_GETUPVAL) {
+        } else if (i.operation == OP_GETUPVAL && value.in->variables[i.b].owner) {
             value = outer_origin(&value.in->variables[i.b]);
         } else {
             return value;

@@ -120,7 +120,7 @@ static inline decoded origin_instruction(origin of)
 
 const local *flow_local(const body *b, uint32_t value, size_t n);
 bool flow_writes(decoded i, uint32_t value);
-/* The only instruction that can have made the value. It is never a copy of a variable. */
+/* The only instruction that can have made the value. It is never a copy of a local variable. */
 origin flow_origin(const body *b, size_t n, uint32_t value);
 /* The global function or method that the instruction calls; no text if there is none. */
 text flow_callee(origin call);

@@ -57,6 +57,9 @@ static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil
     case COMPARED_EMPTY_TABLE:
     case COMPARED_TABLE:
         return j->is_copy && !shape_is_leaf(value);
+    case COMPARED_SUB:
+    case COMPARED_OUTER:
+        return j->is_copy || shape_is_leaf(value);
     default:
         return j->is_copy || can_be_nil || can_test_presence(j, value->kind);
     }
@@ -134,6 +137,9 @@ G_GNUC_NORETURN static void refuse(lua_State *L, const fact *f, const shape *val
              "but never equal to {}; use # for the length of a list, and count() for a per_node",
          [COMPARED_TABLE] =
              "but never equal to a table; compare its parts, or use sub(1) for a copy of a list",
+         [COMPARED_SUB] = "but never equal to a result of sub(); use sub() on both sides",
+         [COMPARED_OUTER] =
+             "but never equal to a table; compare its parts, or use sub(1) for a copy of a list",
          [COMPARED_AS_CONDITION] = "so it always counts as true"};
     char hint[96];
     if (value->kind == SHAPE_CHOICE && f->with == COMPARED_TEXT) {
@@ -200,10 +206,56 @@ static bool has_declared_input(const data_search *s, const lua_component *c)
     return has;
 }
 
+/* For COMPARED_OUTER. The variables that a handler reads do not change during the run. */
+static bool is_outer_table(const data_search *s, const fact *f)
+{
+    lua_State *L = s->L;
+    int top = lua_gettop(L);
+    bool is = lua_getupvalue(L, s->object, f->upvalue) && lua_istable(L, -1);
+    if (is && f->text) {
+        lua_pushstring(L, f->text);
+        is = lua_rawget(L, -2) == LUA_TTABLE;
+    }
+    lua_settop(L, top);
+    return is;
+}
+
+static bool has_choice(lua_State *L, const shape *s, const char *name)
+{
+    bool has = s->kind == SHAPE_CHOICE && g_strv_contains(s->values, name);
+    sandbox_charge(L, 10);
+    for (uint32_t i = 0; i < shape_part_count(s) && !has; i++) {
+        has = has_choice(L, &s->parts[i], name);
+    }
+    return has;
+}
+
+/* One function can serve several algorithms or variants, whose one_of() have different names. */
+static bool can_be_of_variant(const judgement *j)
+{
+    return j->wrong->kind == SHAPE_CHOICE && j->fact->with == COMPARED_TEXT &&
+           source_makes_text(&script_of(j->L)->text, j->fact->text);
+}
+
+/* Is it the name of a message, or in a one_of() of this algorithm? */
+static bool declares(lua_State *L, const lua_component *c, const char *name)
+{
+    bool is = has_choice(L, &c->state, name) || has_choice(L, &c->stable, name);
+    for (uint32_t i = 0; i < c->declaration->message_count && !is; i++) {
+        is = strcmp(c->declaration->messages[i].name, name) == 0 ||
+             has_choice(L, &c->messages[i], name);
+    }
+    return is;
+}
+
 void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f)
 {
     judgement j = {s->L, f, .is_own = strcmp(f->path->root, "me") == 0};
     luaL_checkstack(s->L, 4, "functions of the scenario");
+    if ((f->with == COMPARED_OUTER && !is_outer_table(s, f)) ||
+        (f->with == COMPARED_SUB && source_defines(&script_of(s->L)->text, "sub"))) {
+        return;
+    }
     if (j.is_own) {
         judge(&j, &c->state, 0);
         judge(&j, &c->stable, 0);
@@ -212,6 +264,7 @@ void comparison_check_in_handler(const data_search *s, const lua_component *c, c
     }
     /* Other code can call the function with a table of its own. */
     if (is_mistake(&j) && (j.is_own || has_declared_input(s, c)) &&
+        (!can_be_of_variant(&j) || declares(s->L, c, f->text)) &&
         !source_passes_other(&script_of(s->L)->text, f->line, f->path->root)) {
         refuse(s->L, f, j.wrong);
     }
@@ -254,7 +307,7 @@ static bool is_message(const script *of, const char *name)
 }
 
 /* e.name == "done" */
-static void check_operation_name(lua_State *L, const fact *f)
+static void check_operation_name(lua_State *L, const fact *f, bool is_of_run)
 {
     const script *of = script_of(L);
     const char *similar = operation_like(of, f->text);
@@ -262,7 +315,7 @@ static void check_operation_name(lua_State *L, const fact *f)
         fail_at(L, f->line, "no operation has the name \"%.60s\"; did you mean '%s'?", f->text,
                 similar);
     }
-    if (!similar && is_message(of, f->text) && of->record_callbacks->len == 0) {
+    if (is_of_run && !similar && is_message(of, f->text) && of->record_callbacks->len == 0) {
         fail_at(L, f->line,
                 "%s is a message, but `run` contains only requests and indications; to see the "
                 "nodes when it arrives, give property() the option { at = { received = \"%s\" } }",
@@ -329,15 +382,13 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
     } else if (is_run && path->count > 2 && !g_strv_contains(built_in, path->steps[2])) {
         judge_operations(&j, path->steps[0]);
     }
-    /* One property can serve several algorithms, whose one_of() have different names. */
-    if (is_mistake(&j) && !(j.wrong->kind == SHAPE_CHOICE && f->with == COMPARED_TEXT &&
-                            source_makes_text(&of->text, f->text))) {
+    if (is_mistake(&j) && !can_be_of_variant(&j)) {
         refuse(L, f, j.wrong);
     }
     for (guint i = 0; i < of->components->len && !j.can_be_right; i++) {
         check_spelling(L, of->components->pdata[i], f);
     }
     if (f->with == COMPARED_TEXT && strcmp(path->steps[path->count - 1], "name") == 0) {
-        check_operation_name(L, f);
+        check_operation_name(L, f, is_run);
     }
 }

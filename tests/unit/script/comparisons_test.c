@@ -7,6 +7,8 @@
 static void check(const char *in_handler, const char *in_property, const char *expected)
 {
     char *text = g_strdup_printf(
+        "local OUTER, THREE = { list = { 1 }, n = 1 }, 3 GLOBAL = { 1 } "
+        "local VARIANT = one_of('idle', 'busy', 'prepared') "
         "local a = algorithm { name = 'a', provides = 'own',\n"
         "indications = { DONE = { value = 0 }, FAILED = { value = false } },\n"
         "messages = { M = { n = 0, ok = false, who = nobody, phase = one_of('one', 'two') } },\n"
@@ -118,6 +120,32 @@ Test (comparisons, a_handler_cannot_look_for_a_value_of_another_type) {
     check("me.who = me.who or me.id", "", "always counts as true");
     check("if me.log then me.log:remove(1) end", "", "always counts as true");
     check("if not me.n then me.pair.x = 1 end", "", "always counts as true");
+}
+
+Test (comparisons, a_field_is_never_equal_to_a_table_from_elsewhere) {
+    check("print(me.log == OUTER)", "", "me.log is a list, but never equal to a table");
+    check("local t = OUTER.list print(t ~= me.log)", "", "never equal to a table");
+    check("pcall(function() return me.pair == GLOBAL end)", "", "never equal to a table");
+    check("print(me.logs[0] == me.log:sub(1, 2))", "", "use sub() on both sides");
+    check("print(me.n == THREE, me.n == OUTER.n, me.who == nobody, me.log:sub(1) == OUTER)",
+          "print(run.nodes[0].log == OUTER)", NULL);
+    check("local t = { me = me.log } pcall(function() return me.log == t.me end)", "", NULL);
+    check("print(me.phase == ('idle!'):sub(1, 4))", "", NULL);
+}
+
+Test (comparisons, a_name_can_belong_to_another_variant_or_table) {
+    check("print(me.phase == 'prepared')", "", NULL);
+    check("me:send(0, 'M') print(me.phase == 'M')", "", "not one of its values");
+    check("", "for _, step in ipairs { { name = 'M' } } do print(step.name == 'M') end", NULL);
+}
+
+Test (comparisons, a_method_keeps_its_name_after_many_constants) {
+    GString *body = g_string_new("print(me.n, me.ok, me.who, me.log, me.pair, { ");
+    for (int i = 0; i < 300; i++) {
+        g_string_append_printf(body, "'text %d', ", i);
+    }
+    check(g_string_append(body, "}) me:note('here')")->str, "", NULL);
+    g_string_free(body, TRUE);
 }
 
 Test (comparisons, the_search_for_their_origins_is_counted) {
