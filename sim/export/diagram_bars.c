@@ -237,7 +237,8 @@ void diagram_draw_partitions(drawing *d)
             int64_t y = diagram_y(d, i->node) - d->step / 2;
             box place = {diagram_x(d, i->from), MAX(y, d->top), diagram_x(d, i->to),
                          MIN(y + d->step, d->bottom)};
-            char *group = g_strdup_printf("group %" PRIu32, i->resource);
+            char *group = i->resource == NOBODY ? g_strdup("group ?")
+                                                : g_strdup_printf("group %" PRIu32, i->resource);
             diagram_rectangle(d, DIAGRAM_PARTITIONED, &place);
             diagram_write(d, TEXT_SMALL, DIAGRAM_START, place.left + 30, place.bottom - 30, group);
             box name = {place.left, place.bottom - 130, place.left + 420, place.bottom};

@@ -366,15 +366,19 @@ static interval of_node(interval_kind kind, uint32_t node)
     return of_client(kind, node, -1, 0);
 }
 
-/* The record contains the groups of the first nodes only, if there are many. */
+/* A record of the maximum size contains only the groups of the first nodes. */
 static void on_partition(intervals *x, const record *r)
 {
     close_all(x, KIND(INTERVAL_PARTITIONED), NOBODY, r->at, r->number);
     const unsigned char *groups = r->body;
-    for (uint32_t i = 0; groups && i < x->nodes && i < r->size / 2; i++) {
+    uint32_t known = groups ? MIN(x->nodes, r->size / 2) : 0;
+    for (uint32_t i = 0; i < known; i++) {
         uint16_t group;
         memcpy(&group, groups + (size_t)i * 2, sizeof group);
         open(x, of_client(INTERVAL_PARTITIONED, i, -1, group), r);
+    }
+    for (uint32_t i = known; known == ARGUMENT_MAX / 2 && i < x->nodes; i++) {
+        open(x, of_client(INTERVAL_PARTITIONED, i, -1, NOBODY), r);
     }
 }
 

@@ -20,7 +20,7 @@ typedef enum interval_kind {
     INTERVAL_UNSTARTED,   /* node: it is `late`, and has not joined yet */
     INTERVAL_CRASHED,     /* node */
     INTERVAL_PAUSED,      /* node */
-    INTERVAL_PARTITIONED, /* node; resource: its group */
+    INTERVAL_PARTITIONED, /* node; resource: its group, or NOBODY if the record lacks it */
     INTERVAL_CUT,         /* links node -> peer; NOBODY: any. The last kind in .intervals.csv */
     INTERVAL_ACCESSING, /* node; client: the tag of the access; resource: the object. Accesses that
                            * take no time are left out */

@@ -241,3 +241,28 @@ Test (intervals, of_calls_are_those_of_all_channels) {
     expect_on_stack(&stub_channel, &other, "", one_call, 30,
                     "calling node 1 resource 0 client 3 10..30 #1..0\n");
 }
+
+static void count_unknown_group(void *count, const interval *i)
+{
+    *(int *)count += i->kind == INTERVAL_PARTITIONED && i->resource == NOBODY;
+}
+
+Test (intervals, a_node_is_partitioned_even_if_the_record_has_no_room_for_its_group) {
+    static uint16_t groups[ARGUMENT_MAX / 2];
+    static const dasim_algorithm idle = {.name = "idle", .provides = "own"};
+    int count = 0;
+    record_script h = records_of_stack(G_N_ELEMENTS(groups) + 2, 1, NULL, &idle);
+    intervals *all = intervals_new(h.world, count_unknown_group, &count);
+    const record r = {.number = 1,
+                      .node = NOBODY,
+                      .peer = NOBODY,
+                      .kind = RECORD_LINKS,
+                      .reason = REASON_PARTITION,
+                      .size = sizeof groups,
+                      .body = groups};
+    intervals_record(all, &r);
+    intervals_end(all, 10);
+    cr_expect_eq(count, 2);
+    intervals_free(all);
+    records_end(&h);
+}
