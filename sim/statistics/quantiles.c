@@ -35,7 +35,10 @@ estimate quantile_estimate(const histogram *merged, uint32_t ppm, const quantile
                   .high = INFINITY};
     if (e.runs >= 2) {
         e.low = value_at(merged, ppm - (below.high - below.value) * PPM);
-        e.high = value_at(merged, ppm + (up_to.value - up_to.low) * PPM);
+        /* If each run has exactly this share up to the value, but not each run has the value, the
+         * true quantile can be anywhere in the gap before the next larger one. */
+        double least = below.high > below.value ? 1 : 0;
+        e.high = value_at(merged, ppm + fmax((up_to.value - up_to.low) * PPM, least));
     }
     return e;
 }

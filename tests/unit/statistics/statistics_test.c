@@ -283,3 +283,26 @@ Test (warm_up, a_constant_series_has_no_warm_up) {
     int64_t values[200] = {0};
     cr_expect_eq(warm_up_length(values, 200), 0);
 }
+
+/* Each of 20 runs has a short time, 100 + `step` times its index, and a long one of 800. */
+static estimate median_of_pairs(int64_t step)
+{
+    histogram *merged = histogram_new(), *run = histogram_new();
+    quantile_ranks ranks = {.value = 100 + 19 * step};
+    for (int64_t i = 0; i < 20; i++) {
+        histogram_reset(run);
+        histogram_add(run, 100 + i * step);
+        histogram_add(run, 800);
+        quantile_ranks_add(&ranks, run);
+        histogram_merge(merged, run);
+    }
+    estimate median = quantile_estimate(merged, 500000, &ranks);
+    histogram_free(merged);
+    histogram_free(run);
+    return median;
+}
+
+Test (statistics, the_interval_of_a_median_covers_the_gap_between_two_groups) {
+    expect_near(median_of_pairs(1).high, 800, 0, "runs that differ");
+    expect_near(median_of_pairs(0).high, 100, 0, "equal runs");
+}
