@@ -170,7 +170,14 @@ static guint find_request(responses *x, const GArray *requests, const record *r,
 {
     guint none = requests->len, led_to_it = find_number(requests, of.request);
     if (led_to_it < none) {
-        x->differs[r->component] |= compare(x, request_at(requests, led_to_it), r) == OTHER_VALUES;
+        bool differs = compare(x, request_at(requests, led_to_it), r) == OTHER_VALUES;
+        /* The messages of one request can complete another one, as in a replicated log. */
+        for (guint i = 0; differs && i < none && !x->differs[r->component]; i++) {
+            if (compare(x, request_at(requests, i), r) == EQUAL_VALUES) {
+                return i;
+            }
+        }
+        x->differs[r->component] |= differs;
         return led_to_it;
     }
     /* Other copies, for example of a heartbeat, can cause the first answer to a stored request. */
@@ -189,9 +196,9 @@ static bool take_request(responses *x, const record *r, uint32_t answered, origi
 {
     int64_t key = key_of(r, answered);
     GArray *requests = g_hash_table_lookup(x->open, &key);
-    x->stray_answers += requests == NULL || requests->len == 0;
     guint found = requests ? find_request(x, requests, r, of) : 0;
     if (requests == NULL || found == requests->len) {
+        x->stray_answers++;
         return false;
     }
     *since = request_at(requests, found)->at;

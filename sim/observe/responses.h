@@ -4,9 +4,10 @@
  * waited at a paused or busy node, it begins with the note that says so (REASON_WAITS).
  *
  * A node can have several requests of one kind in progress, and some of them may never be answered.
- * An answer belongs to the request that led to it. If that cannot be seen, because the algorithm
- * had stored the request, it belongs to the oldest one whose fields have the values of the answer,
- * or to the oldest one if they never have. A crash ends the requests of its node without an answer.
+ * An answer belongs to the request that led to it, unless it has the values of another one. If no
+ * request can be seen to lead to it, because the algorithm had stored the request, it belongs to
+ * the oldest one whose fields have the values of the answer, or to the oldest one if they never
+ * have. A crash ends the requests of its node without an answer.
  */
 #ifndef DASIM_OBSERVE_RESPONSES_H
 #define DASIM_OBSERVE_RESPONSES_H
@@ -21,7 +22,7 @@ void responses_free(responses *x);        /* NULL is allowed */
 bool responses_on_record(responses *x, const record *r, int64_t *since);
 /* Returns true if the node has a request in progress. */
 bool responses_node_waits(const responses *x, uint32_t node);
-/* Number of answers that came while their node had no request of this kind in progress. */
+/* Number of answers that belong to no request in progress. */
 uint64_t responses_stray_answers(const responses *x);
 /* Later requests, such as final reads, do not count as unanswered. */
 void responses_end_work(responses *x, int64_t at);
