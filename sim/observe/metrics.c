@@ -270,7 +270,10 @@ static uint32_t service_records(const metrics *m)
 /* After the record has been counted. */
 static void follow_recovery(metrics *m, const record *r)
 {
-    uint64_t waiting = m->has_lock ? m->all_waiters : m->accesses ? accesses_open(m->accesses) : 0;
+    uint64_t waiting = m->has_lock    ? m->all_waiters
+                       : m->accesses  ? accesses_open(m->accesses)
+                       : m->responses ? responses_open(m->responses)
+                                      : 0;
     m->follows_recovery = recovery_on_record(m->recovery, r, waiting);
     m->service_records = service_records(m);
 }

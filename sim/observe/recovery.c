@@ -39,7 +39,8 @@ typedef enum service_kind {
     SERVICE_NONE,
     SERVICE_LOCK,
     SERVICE_MEMORY,
-    SERVICE_ELECTION
+    SERVICE_ELECTION,
+    SERVICE_LOG /* an election that also answers requests of clients */
 } service_kind;
 
 struct recovery {
@@ -68,8 +69,9 @@ struct recovery {
 static bool is_answer(const recovery *y, const record *r)
 {
     return r->kind == RECORD_INDICATION && r->component == y->component &&
-           (y->service == SERVICE_LOCK ? r->type == DASIM_GRANTED
-                                       : r->type <= DASIM_WRITE_UNCERTAIN);
+           (y->service == SERVICE_LOCK  ? r->type == DASIM_GRANTED
+            : y->service == SERVICE_LOG ? r->type >= DASIM_OWN
+                                        : r->type <= DASIM_WRITE_UNCERTAIN);
 }
 
 /* An access that the node has served from its own copy says nothing about the other nodes. */
@@ -187,7 +189,7 @@ static void skip_idle_time(recovery *y, int64_t now, uint64_t waiting)
 {
     if (y->waiting > 0) {
         y->needed_until = now;
-    } else if (waiting > 0 && y->service != SERVICE_ELECTION) {
+    } else if (waiting > 0) {
         for (guint i = 0; i < y->open->len; i++) {
             g_array_index(y->open, fault, i).since += now - y->needed_until;
         }
@@ -232,6 +234,16 @@ static void on_election(recovery *y, const record *r)
     }
 }
 
+/* Until its first request, no client has needed the log, so only the last fault counts. */
+static void begin_log(recovery *y)
+{
+    y->service = SERVICE_LOG;
+    y->has_latent = y->last_fault >= 0;
+    g_array_set_size(y->open, 0);
+    g_array_set_size(y->unconfirmed, 0);
+    histogram_reset(y->confirmed);
+}
+
 uint32_t recovery_records(const recovery *y)
 {
     const uint32_t faults = RECORDS(RECORD_CRASH) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_LINKS);
@@ -244,7 +256,12 @@ bool recovery_on_record(recovery *y, const record *r, uint64_t waiting)
         return false;
     }
     uint64_t origin = is_watching(y) ? origin_of(y, r) : r->number;
+    if (y->service == SERVICE_ELECTION && waiting > 0 && r->kind == RECORD_REQUEST &&
+        r->component == y->component && r->type >= DASIM_OWN) {
+        begin_log(y);
+    }
     if (y->service == SERVICE_ELECTION) {
+        waiting = 0; /* such requests are those of another service */
         on_election(y, r);
     } else if (waiting < y->waiting && is_answer(y, r)) {
         origin = waiting == 0 ? r->number : origin; /* no fault keeps a client waiting now */

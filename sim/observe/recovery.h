@@ -8,6 +8,7 @@
  *  - Shared memory: clients need it while an access is in progress. It works again when the next
  *    access completes. An access that a node serves immediately from its own copy counts only if no
  *    other access is in progress, and it does not count for the watch below.
+ *  - Replicated log: clients need it while a request has no answer. It works again at the next one.
  *  - Election: clients need it while the live nodes do not all name the same live leader. It works
  *    again when they do.
  * A grant or a completed access counts only if the message that caused it was sent after the fault,
@@ -25,7 +26,7 @@
  * has not ended.
  *
  * The service is the lock that clients use; without a lock, the shared memory; otherwise the
- * election.
+ * election. If the component of the election receives a request that has an answer, it is a log.
  */
 #ifndef DASIM_OBSERVE_RECOVERY_H
 #define DASIM_OBSERVE_RECOVERY_H
@@ -43,7 +44,7 @@ void recovery_free(recovery *y);
 /* The kinds of records that recovery_on_record() always needs. */
 uint32_t recovery_records(const recovery *y);
 /* After a call that returned true, it also needs the next record of any kind. `waiting`: the
- * requests for the lock, or the accesses, that are not answered after this record. */
+ * requests for the lock or the log, or the accesses, that are not answered after this record. */
 bool recovery_on_record(recovery *y, const record *r, uint64_t waiting);
 
 const histogram *recovery_time(const recovery *y); /* ns; valid until the next call */

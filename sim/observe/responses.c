@@ -20,7 +20,7 @@ struct responses {
     bool differs[STACK_MAX]; /* an answer had other values than the request that led to it */
     uint32_t nodes, resources;
     uint32_t *open_counts; /* by node */
-    uint64_t stray_answers;
+    uint64_t open_count, stray_answers;
     int64_t work_ends_at;
     origins *origins;
     map waiting;     /* number of a note with REASON_WAITS -> its time, until its REQUEST follows */
@@ -109,6 +109,7 @@ static void on_request(responses *x, const record *r, int64_t made_at)
     }
     g_array_append_val(requests, made);
     x->open_counts[r->node]++;
+    x->open_count++;
 }
 
 /* ------------------------------------------------------------- which request an answer is about */
@@ -204,6 +205,7 @@ static bool take_request(responses *x, const record *r, uint32_t answered, origi
     *since = request_at(requests, found)->at;
     g_array_remove_index(requests, found);
     x->open_counts[r->node]--;
+    x->open_count--;
     return true;
 }
 
@@ -220,6 +222,7 @@ static void on_crash(responses *x, uint32_t node)
             for (guint i = 0; i < requests->len; i++) {
                 g_array_append_vals(x->crashed, &request_at(requests, i)->at, 1);
             }
+            x->open_count -= requests->len;
             g_array_set_size(requests, 0);
             x->open_counts[node] = 0;
         }
@@ -247,6 +250,11 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
 bool responses_node_waits(const responses *x, uint32_t node)
 {
     return x->open_counts[node] > 0;
+}
+
+uint64_t responses_open(const responses *x)
+{
+    return x->open_count;
 }
 
 uint64_t responses_stray_answers(const responses *x)

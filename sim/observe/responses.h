@@ -22,6 +22,7 @@ void responses_free(responses *x);        /* NULL is allowed */
 bool responses_on_record(responses *x, const record *r, int64_t *since);
 /* Returns true if the node has a request in progress. */
 bool responses_node_waits(const responses *x, uint32_t node);
+uint64_t responses_open(const responses *x); /* requests in progress, of all nodes */
 /* Number of answers that belong to no request in progress. */
 uint64_t responses_stray_answers(const responses *x);
 /* Later requests, such as final reads, do not count as unanswered. */

@@ -187,3 +187,14 @@ Test (explanations, json_names_the_faults_that_did_not_happen) {
                  true);
     expect_words(LOCK(REPEATING, ""), "\"missed_faults\":[]", true);
 }
+
+/* Node 0 leads all the time, but cannot commit without the others. */
+#define WITHOUT_MAJORITY(options)                                                                  \
+    "return scenario { nodes = 3, run = log.raft {}, duration = '4s', faults = { "                 \
+    "at(0, request(0, 'CAMPAIGN')), at('1s', crash(1, " options "), crash(2, " options ")), "      \
+    "at('1s', request(0, 'APPEND')) } }"
+
+Test (explanations, a_log_has_recovered_when_it_answers_again) {
+    expect_words(WITHOUT_MAJORITY("{ lasts = '2s' }"), "time to recover 2.00 s", true);
+    expect_words(WITHOUT_MAJORITY("{}"), "faults without recovery 1", true);
+}
