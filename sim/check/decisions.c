@@ -265,6 +265,9 @@ static void *make_termination(const property *p, const world *w)
     map_init(&self->by_index, sizeof(uint64_t));
     self->decided = g_array_new(FALSE, TRUE, sizeof(bool));
     self->setbacks = setbacks_new(w, NULL);
+    if (has_instances(&self->reader)) {
+        setbacks_separate(self->setbacks);
+    }
     return self;
 }
 

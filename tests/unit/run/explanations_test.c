@@ -198,3 +198,16 @@ Test (explanations, a_log_has_recovered_when_it_answers_again) {
     expect_words(WITHOUT_MAJORITY("{ lasts = '2s' }"), "time to recover 2.00 s", true);
     expect_words(WITHOUT_MAJORITY("{}"), "faults without recovery 1", true);
 }
+
+Test (explanations, an_instance_is_explained_by_a_loss_of_its_own) {
+    expect_words(
+        "local a = algorithm { name = 'a', provides = 'commit', promises = { 'termination' }, "
+        "requests = { BEGIN = { index = 0 } }, indications = { DECIDED = { index = 0 } }, "
+        "messages = { DO = { 'do', index = 0 } }, "
+        "on_request = { BEGIN = function(me, m) me:send(all(), 'DO', m) end }, "
+        "on_message = { DO = function(me, m) me:indicate('DECIDED', m) end } } "
+        "local function begin(i) return at(i * s, request(0, 'BEGIN', { index = i })) end "
+        "return scenario { nodes = 2, run = a {}, duration = '4s', "
+        "faults = { begin(1), begin(2), begin(3), drop('DO', nth(1)), drop('DO', nth(3)) } }",
+        "was lost at 1.00 s; node 1 has not decided for index 1", true);
+}
