@@ -5,6 +5,7 @@
 #include "observe/intervals.h"
 
 #include "base/map.h"
+#include "observe/responses.h"
 #include "plugin/plugin.h"
 
 #include <dasim_channel.h>
@@ -19,6 +20,7 @@ struct intervals {
     bool is_channel[STACK_MAX];      /* several can answer the calls of processes */
     uint32_t nodes, resources;
     const dasim_algorithm *heard[STACK_MAX]; /* NULL: clients do not use the component */
+    responses *responses;                    /* NULL: no service with answers */
     bool *has_started;                       /* by node */
     bool has_boots;           /* the records begin with a BOOT, as those of a whole run do */
     map open[INTERVAL_KINDS]; /* key_of() -> interval */
@@ -38,7 +40,8 @@ static inline uint64_t key_of(const interval *i)
         return i->client < 0 ? UINT64_C(1) << 63 | node | i->resource
                              : (uint64_t)i->client << 32 | i->resource;
     case INTERVAL_ASKING:
-        return node | (i->resource * STACK_MAX + i->peer);
+        return i->is_planned ? UINT64_C(1) << 63 | i->first
+                             : node | (i->resource * STACK_MAX + i->peer);
     case INTERVAL_CUT:
         return node | i->peer;
     default:
@@ -331,6 +334,8 @@ static void on_declared(intervals *x, const record *r)
     }
     if (r->kind == RECORD_REQUEST && operation_answers(a, r->type) > 0) {
         of.resource = r->type;
+        of.is_planned = r->cause == 0;
+        of.first = r->number;
         close_one(x, of, r);
         open(x, of, r);
     } else if (r->kind == RECORD_INDICATION && o->answers) {
@@ -405,8 +410,23 @@ static void note_start(intervals *x, uint32_t node, int64_t at, uint64_t number)
     x->has_started[node] = true;
 }
 
+/* Returns true if the record answers a planned request. */
+static bool close_planned(intervals *x, const record *r)
+{
+    int64_t since;
+    if (!responses_on_record(x->responses, r, &since)) {
+        return false;
+    }
+    uint64_t request = responses_last_answered(x->responses);
+    return close_one(x, (interval){.kind = INTERVAL_ASKING, .is_planned = true, .first = request},
+                     r);
+}
+
 void intervals_record(intervals *x, const record *r)
 {
+    if (x->responses && close_planned(x, r)) {
+        return;
+    }
     switch ((record_kind)r->kind) {
     case RECORD_REQUEST:
     case RECORD_INDICATION:
@@ -471,6 +491,7 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
         x->is_channel[i] = x->heard[i] && algorithm_provides(x->heard[i], DASIM_CHANNEL);
     }
     x->election = world_component(w, DASIM_ELECTION);
+    x->responses = responses_new(w);
     x->nodes = world_nodes(w);
     x->has_started = g_new0(bool, x->nodes);
     x->open_counts = g_new0(uint32_t, INTERVAL_KINDS * ((size_t)x->nodes + 1));
@@ -491,6 +512,7 @@ void intervals_free(intervals *x)
         }
         map_clear(&x->shared);
         map_clear(&x->reads);
+        responses_free(x->responses);
         g_free(x->has_started);
         g_free(x->open_counts);
         g_free(x);

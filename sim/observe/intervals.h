@@ -27,7 +27,7 @@ typedef enum interval_kind {
     INTERVAL_CALLING,   /* node; client: the process that waits for the result of its call */
     INTERVAL_LEADING,   /* node, from naming itself as the leader to naming another node */
     INTERVAL_ASKING,    /* node; peer: the component; resource: the request, which the algorithm
-                      * declares. Until its answer, or the next such request of the node */
+                      * declares. Until its answer, or until a client gives up and asks again */
     INTERVAL_KINDS
 } interval_kind;
 
@@ -37,6 +37,7 @@ typedef struct interval {
     int32_t client;       /* -1: the node itself */
     bool reads;           /* HOLDING: it shares the resource with others that only read */
     bool is_abandoned;    /* HOLDING of a mutex: the process has ended meanwhile */
+    bool is_planned;      /* ASKING: a request() at a given time, which no later one replaces */
     int64_t from, to;     /* simulated time, ns */
     uint64_t first, last; /* records that began and ended it; last 0: the run ended first */
 } interval;

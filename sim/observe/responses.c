@@ -21,6 +21,7 @@ struct responses {
     uint32_t nodes, resources;
     uint32_t *open_counts; /* by node */
     uint64_t open_count, stray_answers;
+    uint64_t last_answered;
     int64_t work_ends_at;
     origins *origins;
     map waiting;     /* number of a note with REASON_WAITS -> its time, until its REQUEST follows */
@@ -203,6 +204,7 @@ static bool take_request(responses *x, const record *r, uint32_t answered, origi
         return false;
     }
     *since = request_at(requests, found)->at;
+    x->last_answered = request_at(requests, found)->number;
     g_array_remove_index(requests, found);
     x->open_counts[r->node]--;
     x->open_count--;
@@ -245,6 +247,11 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
                take_request(x, r, operation_find(a, true, o->answers), of, since);
     }
     return false;
+}
+
+uint64_t responses_last_answered(const responses *x)
+{
+    return x->last_answered;
 }
 
 bool responses_node_waits(const responses *x, uint32_t node)

@@ -20,6 +20,7 @@ responses *responses_new(const world *w); /* NULL: clients use no service with a
 void responses_free(responses *x);        /* NULL is allowed */
 /* Returns true if the record answers a request; *since is the time of the request. */
 bool responses_on_record(responses *x, const record *r, int64_t *since);
+uint64_t responses_last_answered(const responses *x); /* the record of that request */
 /* Returns true if the node has a request in progress. */
 bool responses_node_waits(const responses *x, uint32_t node);
 uint64_t responses_open(const responses *x); /* requests in progress, of all nodes */

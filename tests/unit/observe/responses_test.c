@@ -1,6 +1,7 @@
 /* A server answers the requests of node 0: which answer belongs to which request? */
 #include "../record_script.h"
 
+#include "observe/intervals.h"
 #include "observe/responses.h"
 
 #include "base/histogram.h"
@@ -175,4 +176,30 @@ Test (responses, are_found_after_many_other_records) {
     }
     cr_expect_eq(histogram_quantile(m.times, 500000), 2);
     end(&h, &m);
+}
+
+static void keep_end(void *ends, const interval *ended)
+{
+    ((int64_t *)ends)[ended->first - 1] = ended->to;
+}
+
+static void follow(void *self, const world *w, const record *r)
+{
+    (void)w;
+    intervals_record(self, r);
+}
+
+Test (responses, a_planned_request_waits_until_its_own_answer) {
+    int64_t ends[2] = {0};
+    record_script h = records_of_stack(2, 1, NULL, &stub_server);
+    h.watch = follow;
+    h.self = intervals_new(h.world, keep_end, ends);
+    play(&h, &(step){10, ASK, 0, 7});
+    play(&h, &(step){20, ASK, 0, 8});
+    play(&h, &(step){30, TELL, 0, 8});
+    play(&h, &(step){40, TELL, 0, 7});
+    cr_expect_eq(ends[0], 40);
+    cr_expect_eq(ends[1], 30);
+    intervals_free(h.self);
+    records_end(&h);
 }
