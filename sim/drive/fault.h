@@ -221,6 +221,7 @@ typedef enum fault_effect {
     EFFECT_NO_CHANGE,  /* the node was down already, ... */
     EFFECT_IS_PENDING, /* a crash waits for a handler that sends enough, a request for its node */
     EFFECT_REPLACED,   /* such a crash was replaced by another crash of its node */
+    EFFECT_NO_SYNC,    /* it needs a disk, but no algorithm has used one */
     EFFECT_DONE
 } fault_effect;
 

@@ -8,7 +8,15 @@ static bool rule_is_missed(const message_rule *rule, const fault_progress *p, mi
     return p->count < rule->event.nth;
 }
 
-static bool fault_is_missed(const fault *f, const fault_progress *p, missed_fault *out)
+static bool needs_disk(const action *a)
+{
+    return a->kind == ACTION_DISK ||
+           (a->kind == ACTION_CRASH &&
+            (a->lose_stable == STABLE_UNSYNCED_LOST || a->lose_stable == STABLE_TORN));
+}
+
+static bool fault_is_missed(const world *w, const fault *f, const fault_progress *p,
+                            missed_fault *out)
 {
     bool waits = f->trigger == TRIGGER_WHEN;
     *out = (missed_fault){.line = f->line,
@@ -28,6 +36,10 @@ static bool fault_is_missed(const fault *f, const fault_progress *p, missed_faul
                       : p->effect == EFFECT_NO_PEER ? &f->action.whom
                                                     : NULL;
     }
+    if (p->effect == EFFECT_DONE && needs_disk(&f->action) && !world_has_synced(w)) {
+        out->effect = EFFECT_NO_SYNC;
+        return true;
+    }
     if (p->effect == EFFECT_DONE) { /* a single request to all nodes means those that are up */
         return p->count > 1 && p->made < p->requests;
     }
@@ -41,10 +53,10 @@ static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault 
     uint32_t planned = c->fault_count + c->rule_count;
     if (i >= planned) {
         const action_line *line = &g_array_index(f->action_lines, action_line, i - planned);
-        return fault_is_missed(&line->fault, &line->progress, out);
+        return fault_is_missed(w, &line->fault, &line->progress, out);
     }
     const fault_progress *p = &fault_state_of(f, w)->progress[i];
-    return i < c->fault_count ? fault_is_missed(&c->faults[i], p, out)
+    return i < c->fault_count ? fault_is_missed(w, &c->faults[i], p, out)
                               : rule_is_missed(&c->rules[i - c->fault_count], p, out);
 }
 

@@ -94,6 +94,13 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
         append_grouped(text, missed->requests);
         g_string_append(text, " requests, the node was down, or stayed paused or busy");
         break;
+    case EFFECT_NO_SYNC:
+        g_string_append(text, missed->action->kind == ACTION_DISK
+                                  ? ": "
+                                  : " completely: the crash lost no writes, because ");
+        g_string_append(text,
+                        "no algorithm with stable storage has called me:sync() or dasim_sync()");
+        break;
     case EFFECT_REPLACED:
         g_string_append(text, ": another crash() of the node replaced it while it waited");
         break;

@@ -327,21 +327,6 @@ static void put_harmless(page *p, const char *label, const char *head, char *det
     g_free(details);
 }
 
-/* An algorithm that never calls dasim_sync() has no disk. */
-static void put_unused_disk(page *p, const scenario *s, const run_result *r)
-{
-    for (guint i = 0; i < s->faults->len && !world_has_synced(r->world); i++) {
-        const fault *f = &g_array_index(s->faults, fault, i);
-        if (f->action.kind == ACTION_DISK) {
-            put_harmless(
-                p, fault_label(f->line).text, "had no effect",
-                g_strdup(
-                    ": no algorithm with stable storage has called me:sync() or dasim_sync()"));
-            return;
-        }
-    }
-}
-
 /* A module without timers, unlike an algorithm of the scenario, has no use for a clock. */
 static bool ignores_steps(const scenario *s)
 {
@@ -390,7 +375,6 @@ static void put_harmless_crashes(page *p, const run_result *r)
 
 static void put_remarks(page *p, const scenario *s, const run_result *r)
 {
-    put_unused_disk(p, s, r);
     put_ignored_step(p, s, r);
     put_harmless_crashes(p, r);
     put_assumptions(p, s, r);
