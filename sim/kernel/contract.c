@@ -587,9 +587,11 @@ static bool api_sync(dasim_node *self)
 __attribute__((noreturn)) static void api_leave(dasim_node *self, const char *reason)
 {
     char text[sizeof((module_failure *)NULL)->text];
-    handler_of(self);
+    const handler *h = handler_of(self);
     snprintf(text, sizeof text, "%s", reason ? reason : "it called dasim_leave() without a reason");
-    module_abandon(MODULE_CRASH, text);
+    /* In a foreign module, abort() and errors of the heap end here, too. */
+    bool is_foreign = h->world->config.stack[h->component].algorithm->foreign;
+    module_abandon(is_foreign ? MODULE_CRASH : MODULE_LEAVE, text);
 }
 
 const dasim_api kernel_api = {

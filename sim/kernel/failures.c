@@ -52,6 +52,7 @@ const char *module_error_words(module_error e)
         [MODULE_MISUSE] = "made a wrong call in",
         [MODULE_WRITE] = "wrote to wrong memory in",
         [MODULE_CRASH] = "crashed in",
+        [MODULE_LEAVE] = "could not continue in",
         [MODULE_LOOP] = "did not return from",
         [MODULE_ENDLESS] = "is part of an endless chain of calls in",
     };

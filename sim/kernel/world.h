@@ -129,6 +129,7 @@ typedef enum module_error {
     MODULE_CRASH,   /* the processor has stopped the module */
     MODULE_LOOP,    /* a handler does not return */
     MODULE_ENDLESS, /* its requests and indications cause each other without end */
+    MODULE_LEAVE,   /* it has called dasim_leave(), for example because its log is full */
     MODULE_ERRORS
 } module_error;
 

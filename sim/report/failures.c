@@ -224,6 +224,7 @@ static void find_small_scenario(failure_group *g, const analysis *a, const analy
 static bool is_module_failure(const failure_group *g)
 {
     return g_str_equal(g->what, MODULE_FAILED) || g_str_equal(g->what, PROCESS_FAILED) ||
+           g_str_equal(g->what, "stopped") ||
            (g_str_equal(g->what, "crashed") && strstr(g->reason, ", after record "));
 }
 

@@ -182,7 +182,8 @@ bool execution_has_failed(execution *x)
     const GError *error = scenario_callback_error(x->scenario);
     char *standstill = failure || error ? NULL : standstill_words(x->session);
     if (failure) {
-        bool crashed = failure->error == MODULE_CRASH || failure->error == MODULE_LOOP;
+        bool crashed = failure->error == MODULE_CRASH || failure->error == MODULE_LOOP ||
+                       failure->error == MODULE_LEAVE;
         execution_end_early(x, crashed ? RUN_CRASH : RUN_CHECK, failure_words(x->session, failure));
     } else if (error) {
         end_by_scenario(x, error);

@@ -26,8 +26,9 @@ typedef struct worker {
 const char *failure_name(failure_kind kind)
 {
     static const char *const names[FAILURE_KINDS] = {
-        [FAILURE_CRASHED] = "crashed", [FAILURE_HANGS] = "hangs",       [FAILURE_MEMORY] = "memory",
-        [FAILURE_KILLED] = "killed",   [FAILURE_SCENARIO] = "scenario",
+        [FAILURE_CRASHED] = "crashed",   [FAILURE_HANGS] = "hangs",
+        [FAILURE_MEMORY] = "memory",     [FAILURE_KILLED] = "killed",
+        [FAILURE_SCENARIO] = "scenario", [FAILURE_STOPPED] = "stopped",
     };
     return kind < FAILURE_KINDS && names[kind] ? names[kind] : "?";
 }
@@ -102,9 +103,11 @@ static void run_seed(worker *w, uint32_t cell, uint64_t seed)
     if (r == NULL) {
         fail(w, cell, seed, FAILURE_SCENARIO, error->message);
         g_error_free(error);
-    } else if (r->status == RUN_CALLBACK || r->status == RUN_CRASH) {
-        fail(w, cell, seed, r->status == RUN_CRASH ? FAILURE_CRASHED : FAILURE_SCENARIO,
-             r->explanation);
+    } else if (r->status == RUN_CALLBACK) {
+        fail(w, cell, seed, FAILURE_SCENARIO, r->explanation);
+    } else if (r->status == RUN_CRASH) {
+        bool has_left = world_failure(r->world)->error == MODULE_LEAVE;
+        fail(w, cell, seed, has_left ? FAILURE_STOPPED : FAILURE_CRASHED, r->explanation);
     } else {
         guint begin = frame_begin(w->out, FRAME_RESULT);
         frame_put_number(w->out, cell);

@@ -17,6 +17,7 @@ typedef enum failure_kind {
     FAILURE_MEMORY,      /* the run exceeded its memory */
     FAILURE_KILLED,      /* workers were killed from outside again and again */
     FAILURE_SCENARIO,    /* the scenario cannot be loaded or run, or a callback failed */
+    FAILURE_STOPPED,     /* an algorithm could not continue: dasim_leave() */
     FAILURE_KINDS
 } failure_kind;
 const char *failure_name(failure_kind kind); /* "crashed": databases contain it */

@@ -211,3 +211,9 @@ Test (explanations, an_instance_is_explained_by_a_loss_of_its_own) {
         "faults = { begin(1), begin(2), begin(3), drop('DO', nth(1)), drop('DO', nth(3)) } }",
         "was lost at 1.00 s; node 1 has not decided for index 1", true);
 }
+
+Test (explanations, a_full_log_is_no_crash) {
+    expect_words("return scenario { nodes = 1, run = log.raft { capacity = 64 }, duration = '1s', "
+                 "faults = { every('10ms', request(0, 'APPEND')) } }",
+                 "raft could not continue in on_message", true);
+}
