@@ -2,6 +2,7 @@
 # other dashes for each load that they assume. The table has a block for each series (x, mean, low, high,
 # runs), then one for each published cost. Each line has its name at its end; the names are moved apart
 # if they would overlap. If they are too long, `legend` is the part of the figure with the names.
+# A series with a single row has no band, so its interval is a vertical line.
 set rmargin at screen 0.95 - text_width(longest)
 do for [i = 1:series] {
     if (strlen(label[i]) > 0) {
@@ -11,11 +12,19 @@ do for [i = 1:series] {
     }
 }
 keys = width < 10 ? 1 + loads : loads > 1 ? 2 : 1 # lines of text
+note = published > 0 ? text_height(1) : 0
+if (published > 0) {
+    set label 'Messages of a node to itself are not counted.' at screen 0.03, 0.02 + legend + note / 2 \
+        left textcolor rgb '#57606a'
+    keys = keys + 1
+}
 set bmargin 4.1 + 0.9 * keys
 if (legend > 0) { set bmargin at screen legend + text_height(4.1 + 0.9 * keys) }
-set key at screen 0.02, 0.02 + legend left bottom horizontal reverse Left samplen 2 width 1 textcolor rgb '#222222'
+set key at screen 0.02, 0.02 + legend + note left bottom horizontal reverse Left samplen 2 width 1 textcolor rgb '#222222'
 plot for [i = 1:series] data index i - 1 using 1:3:4 with filledcurves \
         linecolor rgb series_colour(i) notitle, \
+    for [i = 1:series] data index i - 1 using 1:3:(0):(rows[i] == 1 ? $4 - $3 : 0) with vectors nohead \
+        linewidth thick(rows[i] == 1 ? 3 : 0.01) linecolor rgb series_colour(i) notitle, \
     for [i = 1:published] data index series + i - 1 using 1:2 with lines \
         dashtype 1 + published_load[i] linewidth thick(1.2) \
         linecolor rgb series_colour(published_series[i]) notitle, \

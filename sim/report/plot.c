@@ -144,10 +144,8 @@ static char *faults_in_words(const plot_frame *f)
         unexpected += c->unexpected;
         failed += c->failed;
         limited += c->limited;
-        if (c->stalled == 0) {
-            not_agreed += c->not_agreed;
-            not_recovered += c->not_recovered;
-        }
+        not_agreed += c->not_agreed;
+        not_recovered += c->not_recovered;
         runs += c->seeds->len + c->failed;
     }
     append_share(text, stalled, runs,

@@ -230,6 +230,8 @@ static void set_x_axis(const plot_frame *f, plot *p)
     plot_set_range(p, "x", min, max, is_wide);
     if (is_wide && f->is_over_nodes) { /* usually powers of two */
         g_string_append(p->settings, "set logscale x 2\n");
+    } else if (f->is_over_nodes && max - min < 10) { /* there are no 3.5 nodes */
+        g_string_append(p->settings, "set xtics 1\n");
     }
     g_free(title);
 }
@@ -240,15 +242,19 @@ void plot_lines(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
     number_unit unit = plot_unit(f, m);
     double *last = g_new(double, f->series->len);
     bounds b = no_bounds;
+    g_string_append_printf(p->settings, "array rows[%u]\n", f->series->len);
     for (guint i = 0; i < f->series->len; i++) {
         const plot_series *series = f->series->pdata[i];
         begin_block(p, i, series->name);
         last[i] = NAN;
+        guint rows = 0;
         for (guint k = 0; k < series->points->len; k++) {
             const plot_point *point = &g_array_index(series->points, plot_point, k);
             double mean = append_row(p, point->x, &m->cells[point->cell], unit, &b);
             last[i] = isnan(mean) ? last[i] : mean;
+            rows += !isnan(mean);
         }
+        g_string_append_printf(p->settings, "rows[%u] = %u\n", i + 1, rows);
     }
     if (b.min < b.max) {
         append_published(p, published_costs(f, m, &b));
