@@ -14,7 +14,7 @@ struct work_counts {
     guint timed_requests;
     bool has_aftermath; /* messages that follow from the requests are still in flight */
     int64_t last_at;    /* the time of the last record since then */
-    bool is_cut;        /* such messages are in flight, but the `duration` is over */
+    bool is_cut;        /* the `duration` has ended the work */
     message_count messages[];
 };
 
@@ -50,9 +50,8 @@ static void keep_counts(metrics *m)
         kept->times[i] = *times_of(m, i);
     }
     begin_times(m);
-    bool is_unfinished = m->has_own_request && m->following > 0;
-    kept->is_cut = is_unfinished && m->duration >= 0 && m->clients_end_at >= m->duration;
-    kept->has_aftermath = is_unfinished && !kept->is_cut;
+    kept->is_cut = m->duration >= 0 && m->clients_end_at >= m->duration;
+    kept->has_aftermath = m->has_own_request && m->following > 0 && !kept->is_cut;
     m->at_end_of_work = kept;
 }
 

@@ -37,7 +37,7 @@ typedef struct timed_request {
 typedef struct metrics {
     /* Messages to other nodes, of all components. */
     uint64_t sent, received, lost;
-    uint64_t sent_later; /* after a `duration` that cuts requests of a service of the user */
+    uint64_t sent_later;            /* after the `duration`, and not counted */
     uint64_t lost_by[REASON_KINDS]; /* by record_reason */
     histogram *delay;               /* from SEND to the first RECEIVE */
 

@@ -217,3 +217,7 @@ Test (explanations, a_full_log_is_no_crash) {
                  "faults = { every('10ms', request(0, 'APPEND')) } }",
                  "raft could not continue in on_message", true);
 }
+
+Test (explanations, heartbeats_after_the_duration_are_named_as_not_counted) {
+    expect_words(MEMORY(RAFT, ""), "messages after the end of `duration`", true);
+}
