@@ -243,19 +243,11 @@ const separates = (fault, nodes) => fault.what === 'partition' && new Set(nodes.
 const heldBetween = (run, { node, from, to }) => run.spans.from.some((start, i) => ['holds', 'leads'].includes(run.about.spanKinds[run.spans.kind[i]]) &&
     run.spans.node[i] === node && start <= to && (run.spans.lasts[i] || run.spans.to[i] >= from));
 
-/* The violation is a grant without a request. Has this crash ended the last wait of that node? */
-function erasesRequest(run, violation, fault) {
-    if (fault.what !== 'down' || !violation.reason?.startsWith(`node ${fault.node} `) || !UNREQUESTED.test(violation.reason)) {
-        return false;
-    }
-    const { node, kind, to } = run.spans;
-    const ends = to.filter((end, i) => node[i] === fault.node && run.about.spanKinds[kind[i]] === 'waits' && end >= fault.from && end < violation.index);
-    return ends.length > 0 && ends.every((end) => end === fault.from);
-}
+const isBlamed = (run, { blamed }, fault) => blamed > 0 && indexOfRecord(run, blamed) === fault.from;
 
 function weightOf(run, violation, scene, fault) {
     const isParty = scene.nodes.includes(fault.node), isOver = !fault.lasts && fault.to <= scene.index;
-    const named = isNamedBy(run, scene.named, fault) || erasesRequest(run, violation, fault) ? WEIGHTS.named : 0;
+    const named = isNamedBy(run, scene.named, fault) || isBlamed(run, violation, fault) ? WEIGHTS.named : 0;
     switch (fault.what) {
     case 'down': return named + WEIGHTS.crash + (isParty && isOver ? 15 : 0);
     case 'paused': return named + WEIGHTS.pause + (heldBetween(run, fault) ? 2 : isParty ? -10 : -20);

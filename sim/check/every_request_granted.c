@@ -31,6 +31,8 @@ typedef struct granting {
     map pending;     /* node and resource -> request */
     map waiting;     /* process and resource -> request: only if a node has several clients */
     request unasked; /* a grant without a request, if the client still has it; record 0: none */
+    uint64_t unasked_crash; /* the entry of `erased` for its node at that time */
+    uint64_t *erased; /* by node: the record of the crash that has ended its last wait; 0: none */
     setbacks *setbacks;
     wait_graph *graph;
     map paused; /* node -> moment_of_run */
@@ -49,6 +51,7 @@ static void *make(const property *p, const world *w)
     map_init(&self->ended, sizeof(moment_of_run));
     self->setbacks = setbacks_new(w, DASIM_MUTEX);
     self->graph = wait_graph_new(w);
+    self->erased = g_new0(uint64_t, world_nodes(w));
     return self;
 }
 
@@ -119,8 +122,10 @@ static void on_step(granting *self, const record *r)
     case LOCK_GRANTED:
         if (map_take(&self->pending, key_of(self, r->node, resource), &served)) {
             setbacks_served(self->setbacks, served.record);
+            self->erased[r->node] = 0;
         } else if (self->unasked.record == 0) {
             self->unasked = (request){r->node, resource, r->number, r->at};
+            self->unasked_crash = self->erased[r->node];
         }
         break;
     case LOCK_RELEASE:
@@ -135,7 +140,9 @@ static void on_step(granting *self, const record *r)
         map_remove_if(&self->waiting, is_of_node, &r->node);
         for (resource = 0; map_count(&self->pending) > 0 && resource < self->resources;
              resource++) {
-            map_take(&self->pending, key_of(self, r->node, resource), NULL);
+            if (map_take(&self->pending, key_of(self, r->node, resource), NULL)) {
+                self->erased[r->node] = r->number;
+            }
         }
         break;
     default:
@@ -246,13 +253,18 @@ static void append_reason(const granting *self, wait_reason *reason, GString *wh
     g_string_append(why, "; ");
 }
 
+static bool was_granted_unasked(const granting *self, uint32_t resource)
+{
+    return self->unasked.record > 0 && self->unasked.resource == resource;
+}
+
 /* Finds since when the oldest request is without hope, and puts the reason before the text. */
 static void find_beginning(const granting *self, const world *w, request *oldest, GString *text)
 {
     wait_reason reason;
     const request *unasked = &self->unasked, first = *oldest;
     GString *why = g_string_new(NULL);
-    bool was_unasked = unasked->record > 0 && unasked->resource == oldest->resource;
+    bool was_unasked = was_granted_unasked(self, oldest->resource);
     if (!was_unasked && wait_graph_reason(self->graph, oldest->resource, &reason)) {
         take_later(&reason.since, (moment_of_run){oldest->record, oldest->since});
         append_reason(self, &reason, why);
@@ -295,6 +307,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         setbacks_begin_reason(self->setbacks, end);
         find_beginning(self, w, &first, reason);
         *result = finding_at_end(end, first.record, first.since, reason);
+        result->blamed = was_granted_unasked(self, first.resource) ? self->unasked_crash : 0;
     }
     g_array_free(requests, TRUE);
 }
@@ -308,6 +321,7 @@ static void destroy(void *state)
     map_clear(&self->ended);
     setbacks_free(self->setbacks);
     wait_graph_free(self->graph);
+    g_free(self->erased);
     g_free(self);
 }
 

@@ -29,6 +29,7 @@ typedef struct finding {
     int64_t at;      /* its simulated time */
     char *reason;    /* a sentence that names nodes and times; NULL: there is nothing to add */
     bool is_empty;   /* nothing in the run was what the property is about */
+    uint64_t blamed; /* the record of an earlier fault that has caused the violation; 0: unknown */
 } finding;
 
 /* Frees the reason. */

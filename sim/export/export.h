@@ -45,6 +45,7 @@ typedef struct export_verdict {
     uint64_t record;    /* the first record that violates the property; 0: none */
     int64_t at;         /* simulated time of that record */
     expected_verdict expected;
+    uint64_t blamed; /* the record of an earlier fault that has caused the violation; 0: unknown */
 } export_verdict;
 
 /* A case of `reach`. */

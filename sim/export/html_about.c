@@ -198,6 +198,9 @@ static void add_verdicts(GString *json, const export_end *how)
         add_key(json, "expectation", expectation_words(v->verdict, v->expected));
         g_string_append_printf(json, ",\"asExpected\":%s",
                                verdict_is_expected(v->verdict, v->expected) ? "true" : "false");
+        if (v->blamed > 0) {
+            g_string_append_printf(json, ",\"blamed\":%" PRIu64, v->blamed);
+        }
         g_string_append_printf(json, ",\"record\":%" PRIu64 ",\"at\":%" PRId64 "}", v->record,
                                v->at);
     }

@@ -466,8 +466,13 @@ static void code_end(coder *c, export_end *end)
     end->explanation = code_text_or_null(c, end->explanation);
     end->settled = code_bool(c, end->settled);
     end->worked_until = code_signed(c, end->worked_until);
-    end->verdicts =
+    export_verdict *verdicts =
         code_list(c, end->verdicts, &end->verdict_count, sizeof(export_verdict), code_verdict);
+    end->verdicts = verdicts;
+    bool has_blamed = false;
+    for (size_t i = 0; i < end->verdict_count; i++) {
+        has_blamed |= verdicts[i].blamed > 0;
+    }
     end->name_count = MIN(end->name_count, (size_t)LIST_MAX);
     end->names = code_list(c, end->names, &end->name_count, sizeof(export_name), code_export_name);
     if (c->out || c->in.at != c->in.end) { /* earlier writers of this version end here */
@@ -475,7 +480,8 @@ static void code_end(coder *c, export_end *end)
         end->case_count = MIN(end->case_count, (size_t)LIST_MAX);
         end->cases = code_list(c, end->cases, &end->case_count, sizeof(export_case), code_case);
     }
-    bool has_epilogue = end->epilogue.record > 0, has_status = end->has_late_error || has_epilogue;
+    bool has_epilogue = end->epilogue.record > 0 || has_blamed;
+    bool has_status = end->has_late_error || has_epilogue;
     if (c->out ? end->missed_fault_count > 0 || has_status : c->in.at != c->in.end) {
         end->missed_fault_count = MIN(end->missed_fault_count, (size_t)LIST_MAX);
         end->missed_faults = code_list(c, end->missed_faults, &end->missed_fault_count,
@@ -489,6 +495,11 @@ static void code_end(coder *c, export_end *end)
         end->has_late_error = code_bool(c, end->has_late_error);
         end->epilogue.record = code_number(c, end->epilogue.record, UINT64_MAX);
         end->epilogue.at = code_signed(c, end->epilogue.at);
+    }
+    if (c->out ? has_blamed : c->in.at != c->in.end) {
+        for (size_t i = 0; i < end->verdict_count; i++) {
+            verdicts[i].blamed = code_number(c, verdicts[i].blamed, UINT64_MAX);
+        }
     }
 }
 

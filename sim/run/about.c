@@ -86,7 +86,8 @@ export_end run_end_of(const scenario *s, const run_result *r)
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
         all[i] = (export_verdict){v->property->name, v->finding.verdict, v->finding.reason,
-                                  v->finding.record, v->finding.at,      v->expected};
+                                  v->finding.record, v->finding.at,      v->expected,
+                                  v->finding.blamed};
     }
     uint32_t case_count = 0;
     const reached_case *cases = r->reach ? reach_cases(r->reach, &case_count) : NULL;
