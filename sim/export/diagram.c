@@ -121,6 +121,7 @@ diagram *diagram_new(const world *w, const export_about *about)
     d->window = about->window;
     d->until = about->window->until;
     d->watch = intervals_new(w, on_interval, d);
+    intervals_pair_answers(d->watch, w);
     d->locks = local_locks_new(on_local_lock, d);
     d->without_state = about->without_state;
     d->handling = NOBODY;

@@ -262,6 +262,7 @@ html_run *html_run_new(const world *w, const export_about *about)
     h->about = g_string_new(NULL);
     c->changes = about->without_state ? NULL : changes_new(w);
     c->intervals = intervals_new(w, on_interval, c);
+    intervals_pair_answers(c->intervals, w);
     c->ended = g_array_new(FALSE, FALSE, sizeof(interval));
     c->known = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
     c->ranges = g_array_new(FALSE, FALSE, sizeof(kept_range));

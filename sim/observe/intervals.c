@@ -20,7 +20,7 @@ struct intervals {
     bool is_channel[STACK_MAX];      /* several can answer the calls of processes */
     uint32_t nodes, resources;
     const dasim_algorithm *heard[STACK_MAX]; /* NULL: clients do not use the component */
-    responses *responses;                    /* NULL: no service with answers */
+    responses *responses;                    /* NULL: answers are not paired */
     bool *has_started;                       /* by node */
     bool has_boots;           /* the records begin with a BOOT, as those of a whole run do */
     map open[INTERVAL_KINDS]; /* key_of() -> interval */
@@ -334,7 +334,7 @@ static void on_declared(intervals *x, const record *r)
     }
     if (r->kind == RECORD_REQUEST && operation_answers(a, r->type) > 0) {
         of.resource = r->type;
-        of.is_planned = r->cause == 0;
+        of.is_planned = x->responses && r->cause == 0;
         of.first = r->number;
         close_one(x, of, r);
         open(x, of, r);
@@ -491,7 +491,6 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
         x->is_channel[i] = x->heard[i] && algorithm_provides(x->heard[i], DASIM_CHANNEL);
     }
     x->election = world_component(w, DASIM_ELECTION);
-    x->responses = responses_new(w);
     x->nodes = world_nodes(w);
     x->has_started = g_new0(bool, x->nodes);
     x->open_counts = g_new0(uint32_t, INTERVAL_KINDS * ((size_t)x->nodes + 1));
@@ -502,6 +501,11 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
     map_init(&x->shared, sizeof(int64_t));
     map_init(&x->reads, sizeof(int64_t));
     return x;
+}
+
+void intervals_pair_answers(intervals *x, const world *w)
+{
+    x->responses = responses_new(w);
 }
 
 void intervals_free(intervals *x)

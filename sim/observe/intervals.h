@@ -48,6 +48,9 @@ typedef struct intervals intervals;
  * in the order of their beginning. */
 intervals *intervals_new(const world *w, void (*on_interval)(void *self, const interval *ended),
                          void *self);
+/* Lets each planned request wait for its own answer. To be called once, before the first record;
+ * intervals_record() then needs the records of messages, too. */
+void intervals_pair_answers(intervals *x, const world *w);
 void intervals_free(intervals *x); /* NULL is allowed */
 void intervals_record(intervals *x, const record *r);
 /* Does the node have an open interval of this kind? Never true for INTERVAL_UNSTARTED. */

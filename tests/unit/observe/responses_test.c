@@ -194,6 +194,7 @@ Test (responses, a_planned_request_waits_until_its_own_answer) {
     record_script h = records_of_stack(2, 1, NULL, &stub_server);
     h.watch = follow;
     h.self = intervals_new(h.world, keep_end, ends);
+    intervals_pair_answers(h.self, h.world);
     play(&h, &(step){10, ASK, 0, 7});
     play(&h, &(step){20, ASK, 0, 8});
     play(&h, &(step){30, TELL, 0, 8});
