@@ -20,7 +20,8 @@ struct responses {
     bool differs[STACK_MAX]; /* an answer had other values than the request that led to it */
     uint32_t nodes, resources;
     uint32_t *open_counts; /* by node */
-    uint64_t stray_answers;
+    uint64_t open_count, stray_answers;
+    uint64_t last_answered;
     int64_t work_ends_at;
     origins *origins;
     map waiting;     /* number of a note with REASON_WAITS -> its time, until its REQUEST follows */
@@ -109,6 +110,7 @@ static void on_request(responses *x, const record *r, int64_t made_at)
     }
     g_array_append_val(requests, made);
     x->open_counts[r->node]++;
+    x->open_count++;
 }
 
 /* ------------------------------------------------------------- which request an answer is about */
@@ -170,7 +172,14 @@ static guint find_request(responses *x, const GArray *requests, const record *r,
 {
     guint none = requests->len, led_to_it = find_number(requests, of.request);
     if (led_to_it < none) {
-        x->differs[r->component] |= compare(x, request_at(requests, led_to_it), r) == OTHER_VALUES;
+        bool differs = compare(x, request_at(requests, led_to_it), r) == OTHER_VALUES;
+        /* The messages of one request can complete another one, as in a replicated log. */
+        for (guint i = 0; differs && i < none && !x->differs[r->component]; i++) {
+            if (compare(x, request_at(requests, i), r) == EQUAL_VALUES) {
+                return i;
+            }
+        }
+        x->differs[r->component] |= differs;
         return led_to_it;
     }
     /* Other copies, for example of a heartbeat, can cause the first answer to a stored request. */
@@ -189,14 +198,16 @@ static bool take_request(responses *x, const record *r, uint32_t answered, origi
 {
     int64_t key = key_of(r, answered);
     GArray *requests = g_hash_table_lookup(x->open, &key);
-    x->stray_answers += requests == NULL || requests->len == 0;
     guint found = requests ? find_request(x, requests, r, of) : 0;
     if (requests == NULL || found == requests->len) {
+        x->stray_answers++;
         return false;
     }
     *since = request_at(requests, found)->at;
+    x->last_answered = request_at(requests, found)->number;
     g_array_remove_index(requests, found);
     x->open_counts[r->node]--;
+    x->open_count--;
     return true;
 }
 
@@ -213,6 +224,7 @@ static void on_crash(responses *x, uint32_t node)
             for (guint i = 0; i < requests->len; i++) {
                 g_array_append_vals(x->crashed, &request_at(requests, i)->at, 1);
             }
+            x->open_count -= requests->len;
             g_array_set_size(requests, 0);
             x->open_counts[node] = 0;
         }
@@ -237,9 +249,19 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
     return false;
 }
 
+uint64_t responses_last_answered(const responses *x)
+{
+    return x->last_answered;
+}
+
 bool responses_node_waits(const responses *x, uint32_t node)
 {
     return x->open_counts[node] > 0;
+}
+
+uint64_t responses_open(const responses *x)
+{
+    return x->open_count;
 }
 
 uint64_t responses_stray_answers(const responses *x)

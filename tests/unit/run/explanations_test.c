@@ -187,3 +187,37 @@ Test (explanations, json_names_the_faults_that_did_not_happen) {
                  true);
     expect_words(LOCK(REPEATING, ""), "\"missed_faults\":[]", true);
 }
+
+/* Node 0 leads all the time, but cannot commit without the others. */
+#define WITHOUT_MAJORITY(options)                                                                  \
+    "return scenario { nodes = 3, run = log.raft {}, duration = '4s', faults = { "                 \
+    "at(0, request(0, 'CAMPAIGN')), at('1s', crash(1, " options "), crash(2, " options ")), "      \
+    "at('1s', request(0, 'APPEND')) } }"
+
+Test (explanations, a_log_has_recovered_when_it_answers_again) {
+    expect_words(WITHOUT_MAJORITY("{ lasts = '2s' }"), "time to recover 2.00 s", true);
+    expect_words(WITHOUT_MAJORITY("{}"), "faults without recovery 1", true);
+}
+
+Test (explanations, an_instance_is_explained_by_a_loss_of_its_own) {
+    expect_words(
+        "local a = algorithm { name = 'a', provides = 'commit', promises = { 'termination' }, "
+        "requests = { BEGIN = { index = 0 } }, indications = { DECIDED = { index = 0 } }, "
+        "messages = { DO = { 'do', index = 0 } }, "
+        "on_request = { BEGIN = function(me, m) me:send(all(), 'DO', m) end }, "
+        "on_message = { DO = function(me, m) me:indicate('DECIDED', m) end } } "
+        "local function begin(i) return at(i * s, request(0, 'BEGIN', { index = i })) end "
+        "return scenario { nodes = 2, run = a {}, duration = '4s', "
+        "faults = { begin(1), begin(2), begin(3), drop('DO', nth(1)), drop('DO', nth(3)) } }",
+        "was lost at 1.00 s; node 1 has not decided for index 1", true);
+}
+
+Test (explanations, a_full_log_is_no_crash) {
+    expect_words("return scenario { nodes = 1, run = log.raft { capacity = 64 }, duration = '1s', "
+                 "faults = { every('10ms', request(0, 'APPEND')) } }",
+                 "raft could not continue in on_message", true);
+}
+
+Test (explanations, heartbeats_after_the_duration_are_named_as_not_counted) {
+    expect_words(MEMORY(RAFT, ""), "messages after the end of `duration`", true);
+}
