@@ -51,9 +51,8 @@ typedef struct process_graph {
     bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_final;         /* a node that is paused now is never resumed */
-    record
-        crash; /* its processes are being reported, so `descriptors` has not seen it yet; number 0:
-                * none */
+    /* Its processes are being reported, so `descriptors` has not seen it yet. Number 0: none. */
+    record crash;
     finding earlier; /* the first deadlock that a crash has ended; without a reason: none */
 } process_graph;
 

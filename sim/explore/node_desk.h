@@ -47,8 +47,8 @@ enum { IMPROVISED_MAX = 128 };
 
 /* What distinguishes a server that is stuck from one that waits for a request. */
 typedef struct node_doubts {
-    uint8_t
-        locks[IMPROVISED_MAX]; /* see observe/improvised_lock.h; by `improvised` of a call - 1 */
+    /* See observe/improvised_lock.h. The index is `improvised` of a call, minus 1. */
+    uint8_t locks[IMPROVISED_MAX];
     /* By process, and one more, so that the size is a multiple of 8: */
     uint8_t uses[SEARCH_PROCESSES_MAX + 1];      /* `improvised` of its call in progress */
     uint8_t is_futile[SEARCH_PROCESSES_MAX + 1]; /* see process_count_futile() */

@@ -130,9 +130,7 @@ typedef enum process_future {
     FUTURE_END = 2,    /* a planned fault that ends the process, so that others can continue */
     FUTURE_EVENT = 4,  /* a message or a timer that has been pending since it began to wait */
     FUTURE_RESUME = 8, /* its node was paused when the clients stopped */
-    FUTURE_CRASH =
-        16, /* this record is not from the end of the run: it follows a crash, and shows the process
-             * just before it */
+    FUTURE_CRASH = 16, /* the record follows a crash, and shows the process just before it */
 } process_future;
 
 /* Processes have the numbers of their clients in the scenario, and then those of children. The
