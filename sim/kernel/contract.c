@@ -617,8 +617,10 @@ const dasim_api kernel_api = {
 module_context module_context_of(const dasim_node *self)
 {
     const handler *h = handler_of(self);
+    uint32_t sends = h->sends_left & SENDS_MAX;
+    sends += sends == 0 || !(h->sends_left & CRASH_IMMEDIATELY); /* as in may_send() */
     return (module_context){.world = h->world,
                             .algorithm = h->world->stack[h->component].algorithm,
                             .stable_is_new = h->stable_is_new,
-                            .can_crash = h->sends_left != UINT32_MAX};
+                            .crashing_send = h->sends_left == UINT32_MAX ? 0 : sends};
 }

@@ -179,7 +179,8 @@ typedef struct module_context {
     bool
         stable_is_new; /* on_boot: the stable storage is zero, because the node starts for the first
                          * time or has lost it */
-    bool can_crash;    /* the node can crash between two sends of this handler */
+    /* The node crashes at this send of the handler, counted from 1; 0: at none. */
+    uint32_t crashing_send;
 } module_context;
 module_context module_context_of(const dasim_node *self);
 

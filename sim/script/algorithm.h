@@ -75,8 +75,9 @@ typedef struct lua_component {
     /* While a handler runs: */
     dasim_node *self;
     blocks current;
-    bool keeps_stable; /* the node can crash between two sends */
-    GArray *effects;   /* effect */
+    bool keeps_stable;      /* the node can crash between two sends */
+    int64_t sends_to_crash; /* with `keeps_stable`; 0 or less: the function is past the crash */
+    GArray *effects;        /* effect */
     GByteArray *bytes;
 } lua_component;
 

@@ -170,7 +170,8 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     c->current.of[BLOCK_INPUT] = (unsigned char *)(uintptr_t)input;
     c->current.sender = sender;
     c->current.only_reads = what.accepts != NULL;
-    c->keeps_stable = context.can_crash && c->stable_size > 0;
+    c->keeps_stable = context.crashing_send > 0 && c->stable_size > 0;
+    c->sends_to_crash = context.crashing_send;
     if (what.is_boot) {
         shape_fill(&c->state, self->state, 0);
     }

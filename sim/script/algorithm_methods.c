@@ -46,6 +46,7 @@ static effect *add(lua_State *L, lua_component *c, effect_kind kind)
         sandbox_charge(L, c->stable_size / 256); /* which limits the memory of the copies */
         e.stable = c->bytes->len;
         g_byte_array_append(c->bytes, c->self->stable, (guint)c->stable_size);
+        c->sends_to_crash -= kind == EFFECT_SEND ? 1 : c->self->nodes - 1;
     }
     g_array_append_val(c->effects, e);
     return &g_array_index(c->effects, effect, c->effects->len - 1);
@@ -330,11 +331,13 @@ static int me_agree(lua_State *L)
     return 0;
 }
 
-/* All messages of the handler leave after it. */
+/* The function needs the result, so this is no effect, and all messages of the handler leave after
+ * it. The kernel does not know yet that the node crashes at one of them. */
 static int me_sync(lua_State *L)
 {
     const lua_component *c = component_at(L, 0, "me:sync()");
-    lua_pushboolean(L, dasim_sync(c->self));
+    bool has_crashed = c->keeps_stable && c->sends_to_crash <= 0;
+    lua_pushboolean(L, has_crashed || dasim_sync(c->self));
     return 1;
 }
 

@@ -41,6 +41,34 @@ Test (disk, any_part_of_a_scenario_can_request_that_unsynced_writes_are_lost) {
     }
 }
 
+Test (disk, a_handler_does_not_sync_after_its_crash) {
+    static const struct {
+        const char *moment, *notes;
+    } cases[] = {{"0", "1;"},
+                 {"0, immediately = true", "1;"},
+                 {"1, immediately = true", "1;"},
+                 {"1", "2;"},
+                 {"2", "2;"},
+                 {"3, immediately = true", "2;"},
+                 {"3", "3;"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "local a = algorithm { name = 'a', requests = { GO = {} }, stable = { n = 0 }, "
+            "messages = { M = {} }, on_message = { M = function() end }, "
+            "on_boot = function(me, recovering) if recovering then me:note(me.n) end end, "
+            "on_request = { GO = function(me) me.n = 1 me:sync() me:send(1, 'M') "
+            "me.n = 2 me:sync() me:broadcast('M') me.n = 3 me:sync() me:send(1, 'M') end } } "
+            "return scenario { nodes = 3, run = a {}, duration = '9ms', faults = { at('1ms', "
+            "crash(0, { stable = 'unsynced lost', lasts = '1ms', after_sends = %s }), "
+            "request(0, 'GO')) } }",
+            cases[i].moment);
+        char *printed = notes_of(text, 0, false);
+        cr_expect_str_eq(printed, cases[i].notes, "%s: %s", cases[i].moment, printed);
+        g_free(printed);
+        g_free(text);
+    }
+}
+
 /* Node 0 needs 5 ms for each message, and 20 ms for each sync. */
 Test (disk, a_slow_node_does_nothing_else_during_a_sync) {
     static const struct {
