@@ -212,6 +212,9 @@ static void append_end(const exploration *x, GString *text)
         g_string_append(text, x->doubt[0]            ? "and no others were found"
                               : x->result.is_bounded ? "complete up to the bound"
                                                      : "complete");
+        if (x->result.may_repeat) {
+            g_string_append(text, ", but no time or memory was left for runs that never end");
+        }
     } else {
         g_string_append(text, "up to the first violation");
     }
