@@ -323,7 +323,7 @@ static const char *read_any_clients(scenario *s, const world *w, uint32_t entrie
             return workloads[i].read(s, w, entries, programs);
         }
     }
-    return "not all runs of its workload can be searched";
+    return "its workload cannot be searched; make single requests with at(..., request(...))";
 }
 
 const char *client_programs_read(scenario *s, const world *w, uint32_t entries,

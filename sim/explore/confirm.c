@@ -303,7 +303,7 @@ static char *repeat_violation(exploration *x, catalogue *modules)
                  : has_random_steps(x)
                      ? "it needs certain random numbers, and no seed that was tried "
                        "draws them"
-                     : "no run of the scenario could repeat this violation");
+                     : "none of the runs that were tried repeats this violation");
         if (error && !words) {
             g_snprintf(x->doubt, sizeof x->doubt,
                        "a function of the scenario fails in this run: %s", error);

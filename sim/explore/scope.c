@@ -171,6 +171,9 @@ static void append_omissions(const exploration *x, GString *text)
             g_string_append_printf(text, "; %s", restrictions[i].words);
         }
     }
+    if (x->options.crashes > 0 && !x->result.steps && world_has_synced(x->world)) {
+        g_string_append(text, "; no crash loses unsynced writes");
+    }
 }
 
 void explore_append_bounds(const exploration *x, GString *text)

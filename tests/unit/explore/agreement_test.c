@@ -246,7 +246,7 @@ Test (agreement, a_violation_that_no_run_repeats_is_none) {
     cr_expect_eq(explore_verdict_of(&x), EXPLORE_VIOLATED);
     confirm(&x, unordered);
     cr_expect_eq(explore_verdict_of(&x), EXPLORE_UNKNOWN);
-    cr_expect_str_eq(x.doubt, "no run of the scenario could repeat this violation");
+    cr_expect_str_eq(x.doubt, "none of the runs that were tried repeats this violation");
     explore_clear(&x);
     scenario_free(s);
 }
