@@ -44,6 +44,7 @@ typedef struct collection {
     bool without_state;
     uint64_t limit; /* bytes of memory for the run */
     bool is_full;
+    bool has_error; /* a function of the scenario has failed; the page shows the run until then */
 } collection;
 
 bool cli_is_scenario(const char *file)
@@ -129,6 +130,10 @@ static void run_collected(scenario *s, uint64_t seed, collection *c, int *status
     }
     *status =
         c->is_full || cli_window_fits_end(c->window, r->ended_at) ? EXIT_AS_EXPECTED : EXIT_USAGE;
+    c->has_error = r->status == RUN_CALLBACK;
+    if (c->has_error) {
+        complain("%s", r->explanation);
+    }
     run_result_free(r);
 }
 
@@ -239,7 +244,9 @@ int cli_page(const arguments *a, const window *seen, int64_t limit, const char *
                         .limit = (uint64_t)limit};
         *written = cli_runs_as_scenario(file) ? run_file(file, a, lessons, &c, &result)
                                               : read_trace(file, &c, &result);
-        if (c.is_full && result == EXIT_AS_EXPECTED) {
+        if (c.has_error) {
+            result = EXIT_USAGE;
+        } else if (c.is_full && result == EXIT_AS_EXPECTED) {
             complain("%s: %s", file, page_is_full);
             result = EXIT_INCONCLUSIVE;
         }
