@@ -15,6 +15,7 @@
 
 #include <errno.h>
 #include <glib/gstdio.h>
+#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -29,6 +30,7 @@ typedef struct request {
 static const char *figure_folder; /* the helper works only there */
 static int helper = -1;
 static pid_t main_process;
+static volatile sig_atomic_t is_interrupted; /* in the helper: Ctrl-C, which ends gnuplot, too */
 
 static char *file_name(const figure *f, const char *extension)
 {
@@ -285,6 +287,8 @@ static int draw_as(const figure *f, const char *format)
             g_string_replace(image, "]]>", "]]&gt;", 0); /* XML forbids this in a text */
         }
         status = write_file(f, format, image->str, image->len);
+    } else if (is_interrupted) {
+        complain("interrupted before %s.%s was drawn", f->name, format);
     } else {
         complain_about(f, messages, error);
     }
@@ -304,9 +308,17 @@ static bool is_known(const request *r)
            memchr(r->format, '\0', sizeof r->format) && g_strv_contains(formats, r->format);
 }
 
+static void on_interrupt(int number)
+{
+    (void)number;
+    is_interrupted = true;
+}
+
 static void serve(int socket)
 {
     request r;
+    const struct sigaction notice = {.sa_handler = on_interrupt, .sa_flags = SA_RESTART};
+    sigaction(SIGINT, &notice, NULL);
     while (helper_next(socket, &r, sizeof r)) {
         int code = 0;
         if (r.name[0] == '\0') {
