@@ -49,7 +49,10 @@ G_GNUC_NORETURN static void fail_field(lua_State *L, int numbers, const char *wo
     if (lua_type(L, 2) == LUA_TSTRING) {
         did_you_mean(lua_tostring(L, 2), known.list, hint);
     }
-    fail_at(L, line_of_caller(L), "%s %s%s", describe(L, 2, found), words, hint);
+    fail_at(
+        L, line_of_caller(L),
+        "%s %s: declare it in state = { ... } with a default such as 0, false or nobody, not nil%s",
+        describe(L, 2, found), words, hint);
 }
 
 static lua_component *component_of_fields(lua_State *L)
@@ -96,7 +99,7 @@ static int me_get(lua_State *L)
                 "me:now(): a node knows only its local time; write me:clock()");
     }
     if (type == LUA_TNIL) {
-        fail_field(L, lua_upvalueindex(1), "is not a field of `me`: declare it in state = { ... }");
+        fail_field(L, lua_upvalueindex(1), "is not a field of `me`");
     }
     if (type != LUA_TNUMBER) {
         return 1;
@@ -118,8 +121,7 @@ static int me_set(lua_State *L)
     lua_component *c = component_of_fields(L);
     lua_pushvalue(L, 2);
     if (lua_rawget(L, lua_upvalueindex(1)) != LUA_TNUMBER) {
-        fail_field(L, lua_upvalueindex(1),
-                   "is not a field of `me` that can be changed: declare it in state = { ... }");
+        fail_field(L, lua_upvalueindex(1), "is not a field of `me` that can be changed");
     }
     refuse_in_accepts(L, &c->current, "change the state");
     lua_Integer which = lua_tointeger(L, -1);

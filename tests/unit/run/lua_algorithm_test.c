@@ -234,8 +234,8 @@ Test (lua_algorithm, mistakes_have_their_line) {
     static const struct {
         const char *body, *message;
     } cases[] = {
-        {"me.m = 1",
-         "\"m\" is not a field of `me` that can be changed: declare it in state = { ... }"},
+        {"me.m = 1", "\"m\" is not a field of `me` that can be changed: declare it in state = { "
+                     "... } with a default such as 0, false or nobody, not nil"},
         {"me.n = 'a'", "n is \"a\", but must be a whole number"},
         {"me.n = 1.5", "n is 1.5, but must be a whole number"},
         {"me.on = 1", "on is 1, but must be true or false"},
