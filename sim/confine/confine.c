@@ -82,6 +82,9 @@ static bool limit_files(const confinement *needs)
     for (const char *const *file = needs->writable; file && *file; file++) {
         allow(rules, *file, (READING | CHANGING) & forbidden);
     }
+    if (needs->has_workers) { /* it replaces their standard streams */
+        allow(rules, "/dev/null", READING);
+    }
     return enforce(rules);
 }
 

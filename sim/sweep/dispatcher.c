@@ -11,6 +11,7 @@
 
 #include <signal.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 
 enum { BATCHES = 2, KILLS_MAX = 5, SHORT_NS = 40000000, LONG_NS = 160000000 };
@@ -217,6 +218,19 @@ static char *reason_of(const dispatcher *d, int status, failure_kind *kind)
     return NULL;
 }
 
+/* A process that reaches `ulimit -t` receives SIGXCPU or SIGKILL. */
+static char *words_of_kills(int status)
+{
+    struct rlimit limit;
+    GString *text = g_string_new(NULL);
+    g_string_printf(text, "the process was killed %d times", KILLS_MAX);
+    if ((WTERMSIG(status) == SIGXCPU || WTERMSIG(status) == SIGKILL) &&
+        getrlimit(RLIMIT_CPU, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY) {
+        g_string_append(text, ", perhaps because the run needs more time than `ulimit -t` allows");
+    }
+    return g_string_free(text, FALSE);
+}
+
 /* The worker exited while this run was alone in it. */
 static bool handle_suspect(dispatcher *d, batch *b, int status)
 {
@@ -227,7 +241,7 @@ static bool handle_suspect(dispatcher *d, batch *b, int status)
         return true;
     }
     if (reason == NULL) {
-        reason = g_strdup_printf("the process was killed %d times", KILLS_MAX);
+        reason = words_of_kills(status);
     }
     bool fine = d->events.on_failure(d->events.context, b->cell, b->seeds[0], kind, reason);
     work_done(d->work, b->cell, true);

@@ -33,7 +33,7 @@ typedef struct server {
     loader loader;
     int socket;
     GArray *children;     /* child */
-    int null;             /* /dev/null, open for reading and writing */
+    int null;             /* /dev/null, read-only: a sweep without --out cannot open more */
     char **folders;       /* of the files that a worker can load */
     gint64 watched_at;    /* us; the last look at the time of the runs */
     sigset_t signal_mask; /* blocked signals, without SIGCHLD */
@@ -295,7 +295,7 @@ G_GNUC_NORETURN static void become_server(const fork_server_config *config, int 
         sigaction(SIGCHLD, &wake, NULL);
         sigprocmask(SIG_BLOCK, &block, &s.signal_mask);
         s.children = g_array_new(FALSE, FALSE, sizeof(child));
-        s.null = open("/dev/null", O_RDWR | O_CLOEXEC);
+        s.null = open("/dev/null", O_RDONLY | O_CLOEXEC);
         s.folders = scenario_folders((char **)(uintptr_t)&config->file, 1, s.loader.modules);
         serve(&s);
         g_strfreev(s.folders);
