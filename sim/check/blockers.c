@@ -156,10 +156,9 @@ static bool tries_only_locks(const descriptors *d, const caller *c)
 char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint nth,
                       blocked_call *out)
 {
-    for (guint i = 0; i < d->callers->len; i++) {
-        const caller *c = d->callers->pdata[i];
-        if (c->node == node && c->index == index && nth < c->failed->len &&
-            tries_only_locks(d, c)) {
+    for (uint32_t component = 0; component < STACK_MAX; component++) {
+        const caller *c = find_caller(d, node, component, index);
+        if (c && nth < c->failed->len && tries_only_locks(d, c)) {
             const call_target *target = &g_array_index(c->failed, call_target, nth);
             const open_end *end = end_at(c, target->descriptor);
             *out = (blocked_call){.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};

@@ -123,6 +123,7 @@ void process_resume(const processes *self, world *w, uint32_t id, const answer *
     bool is_watched = l->watched > 0 && l->looks.length > 0;
     uint64_t before = is_watched ? other_loops(self, s, id) : 0;
     s->runs += l->looks.length == 0 && l->steps.length == 0;
+    s->resumed = id;
     self->config.resume(self->config.context, w, id, last, next);
     s->loops_interact |= is_watched && other_loops(self, s, id) != before;
 }
@@ -141,7 +142,7 @@ void processes_variables_changed(const processes *self, const world *w)
 
 /* Is the process at the position again at which the known period began? To save time, this is
  * determined only if no other function has continued during the last period. */
-static bool is_back(const processes *self, const process_state *s, uint32_t id, process_period *p)
+static bool is_back(const processes *self, process_state *s, uint32_t id, process_period *p)
 {
     if (p->runs == s->runs) {
         return true;
@@ -150,7 +151,7 @@ static bool is_back(const processes *self, const process_state *s, uint32_t id, 
         p->before = s->runs;
         return true;
     }
-    p->runs = s->runs;
+    p->runs = s->period_runs = s->runs;
     return self->config.position(self->config.context, id) == p->position;
 }
 
@@ -210,7 +211,8 @@ static void search(const processes *self, const world *w, uint32_t id, process_p
         p->answers = 0;
         p->lasts = world_now(w) - p->began;
         p->began = world_now(w);
-        p->runs = p->before = process_state_of(self, w)->runs;
+        process_state *s = process_state_of(self, w);
+        p->runs = p->before = s->period_runs = s->runs;
     }
 }
 
@@ -403,7 +405,9 @@ bool processes_are_stuck(const processes *self, const world *w)
 {
     bool are_stuck = true;
     process_status status;
-    for (uint32_t id = 0; id < self->count && are_stuck; id++) {
+    uint64_t first = process_state_of(self, w)->resumed; /* it is the most likely to continue */
+    for (uint32_t i = 0; i < self->count && are_stuck; i++) {
+        uint32_t id = (uint32_t)((first + i) % self->count);
         are_stuck = !process_status_of(self, w, id, &status) || status.step != PROCESS_CONTINUES;
     }
     return are_stuck;
@@ -448,6 +452,10 @@ uint32_t processes_busy(const processes *self, const world *w)
 
 bool processes_repeat(const processes *self, const world *w)
 {
+    const process_state *s = process_state_of(self, w);
+    if (s->period_runs != s->runs) {
+        return false; /* the usual case: it needs no look at each process */
+    }
     bool repeats = false;
     for (uint32_t id = 0; id < self->count && !repeats; id++) {
         repeats = process_repeats(self, w, id);

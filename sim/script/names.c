@@ -9,17 +9,6 @@ static void add(GArray *names, uint32_t node, uint32_t process, uint64_t since, 
     }
 }
 
-/* The number of processes of the scenario on this node, of the first `before` ones. Children have
- * the indexes after them. */
-static uint32_t count_on(const scenario *s, uint32_t node, uint32_t before)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < before; i++) {
-        count += s->processes[i].node == node;
-    }
-    return count;
-}
-
 GArray *scenario_names(const scenario *s)
 {
     GArray *names = g_array_new(FALSE, FALSE, sizeof(export_name));
@@ -28,9 +17,11 @@ GArray *scenario_names(const scenario *s)
         uint32_t place = places ? places[node] : node % s->world.network.matrix->places;
         add(names, node, NOBODY, 0, s->place_names[place]);
     }
+    /* The processes of the scenario, by node. Children have the indexes after them. */
+    uint32_t *counts = g_new0(uint32_t, s->world.nodes);
     for (uint32_t i = 0; i < s->process_count; i++) {
         uint32_t node = scenario_process_node(s, i);
-        add(names, node, count_on(s, node, i), 0, scenario_process_name(s, i));
+        add(names, node, counts[node]++, 0, scenario_process_name(s, i));
     }
     const GArray *children = s->script->child_names;
     /* If some are not known, the others would be wrong for the processes after them. */
@@ -38,8 +29,9 @@ GArray *scenario_names(const scenario *s)
     for (guint i = 0; i < child_count; i++) {
         const child_name *child = &g_array_index(children, child_name, i);
         uint32_t node = child->node;
-        uint32_t index = count_on(s, node, s->process_count) + child->process - s->process_count;
+        uint32_t index = counts[node] + child->process - s->process_count;
         add(names, node, index, child->since, child->name);
     }
+    g_free(counts);
     return names;
 }
