@@ -121,7 +121,7 @@ static void on_step(granting *self, const record *r)
         break;
     case LOCK_GRANTED:
         if (map_take(&self->pending, key_of(self, r->node, resource), &served)) {
-            setbacks_served(self->setbacks, served.record);
+            setbacks_granted(self->setbacks, resource, served.record);
             self->erased[r->node] = 0;
         } else if (self->unasked.record == 0) {
             self->unasked = (request){r->node, resource, r->number, r->at};

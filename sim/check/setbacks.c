@@ -23,6 +23,7 @@ setbacks *setbacks_new(const world *w, const char *service)
     s->missed = g_new0(uint64_t, world_nodes(w));
     map_init(&s->lost, sizeof(losses));
     map_init(&s->last_lost, sizeof(record));
+    map_init(&s->granted, sizeof(uint64_t));
     map_init(&s->crashes, sizeof(last_crash));
     s->stops = g_array_new(FALSE, FALSE, sizeof(record));
     s->followups = followups_new(world_nodes(w), s->components);
@@ -43,6 +44,7 @@ void setbacks_free(setbacks *s)
 {
     map_clear(&s->lost);
     map_clear(&s->last_lost);
+    map_clear(&s->granted);
     map_clear(&s->crashes);
     g_array_free(s->stops, TRUE);
     g_free(s->is_paused);
@@ -72,6 +74,8 @@ static void on_lost(setbacks *s, const record *r)
         lost->first = lost->last;
     }
     *(record *)map_at(&s->last_lost, (uint64_t)r->peer * STACK_MAX + r->component) = *r;
+    s->loss_count++;
+    s->last_loss = *r;
     lost->in_a_row = r->reason == REASON_LOSS ? lost->in_a_row + 1 : 0;
     lost->row_since = lost->in_a_row == 1 ? r->at : lost->row_since;
     followups_add(s->followups, r);
@@ -169,5 +173,14 @@ void setbacks_served(setbacks *s, uint64_t issued)
     }
     if (old > 0) {
         g_array_remove_range(s->stops, 0, old);
+    }
+}
+
+void setbacks_granted(setbacks *s, uint32_t resource, uint64_t issued)
+{
+    setbacks_served(s, issued);
+    if (s->loss_count > 0) {
+        uint64_t *latest = map_at(&s->granted, resource);
+        *latest = MAX(*latest, issued);
     }
 }

@@ -49,6 +49,8 @@ void setbacks_observe_messages(setbacks *s, world *w);
 
 /* A request has been served; `issued` is the record with which it began. */
 void setbacks_served(setbacks *s, uint64_t issued);
+/* The same for a lock. The grant does not show that a loss was harmless for other resources. */
+void setbacks_granted(setbacks *s, uint32_t resource, uint64_t issued);
 
 /* Replaces *since, from which on the node has waited, by the first fault that counts, if there is
  * one. Only the messages of these components count. Returns true if it has chosen a lost message

@@ -37,6 +37,9 @@ struct setbacks {
     bool *is_paused;     /* by node */
     uint64_t
         *missed; /* by node: the last record of a message, of any component, that found it down */
+    map granted; /* resource -> as `served`; only for grants after the first loss */
+    uint64_t loss_count;
+    record last_loss;
     followups *followups;
     map *named; /* only during judge() */
 };

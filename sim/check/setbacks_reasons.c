@@ -24,6 +24,16 @@ static void consider(search *s, const record *r)
     }
 }
 
+/* Losses before this record have not stopped the service of the object. */
+static uint64_t served_of(const setbacks *s, uint32_t object)
+{
+    if (object == NOBODY || map_count(&s->granted) == 0) {
+        return s->served;
+    }
+    const uint64_t *latest = map_find(&s->granted, object);
+    return latest ? *latest : 0;
+}
+
 static void consider_lost(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
@@ -39,7 +49,8 @@ static void consider_lost(void *context, uint64_t way, int64_t unused)
     if (is_unrelated || s->ignored >> r->component & 1) {
         return;
     }
-    if (r->number > s->of->served || r->node == s->node || r->peer == s->node || was_for_node) {
+    if (r->number > served_of(s->of, s->object) || r->node == s->node || r->peer == s->node ||
+        was_for_node) {
         consider(s, r);
     }
 }
@@ -76,7 +87,7 @@ static record find(const setbacks *s, uint32_t node, uint32_t object, uint32_t i
     record r = first_after(s, node, object, ignored, since);
     *is_earlier = false;
     if (r.number == 0) {
-        r = first_after(s, node, object, ignored, s->served);
+        r = first_after(s, node, object, ignored, served_of(s, object));
         *is_earlier = r.number > 0;
     }
     if (r.number == 0 && object != NOBODY) {
@@ -278,11 +289,21 @@ static record fault_of_silence(const setbacks *s, const world *w, uint32_t silen
 static record loss_before(const setbacks *s, uint32_t node, uint32_t object, uint64_t since,
                           const record *r)
 {
-    record loss = first_after(s, node, object, 0, s->served);
+    record loss = first_after(s, node, object, 0, served_of(s, object));
     bool is_alike = r->kind == RECORD_LOST && r->reason == loss.reason &&
                     r->component == loss.component && r->type == loss.type;
     bool counts = loss.kind == RECORD_LOST && loss.number < since && since < r->number;
     return counts && !is_alike ? loss : (record){0};
+}
+
+/* For a silence that no fault explains. Later grants and messages do not prove that a loss was
+ * harmless: they can be for another resource. So the only loss of a run is named, but it does not
+ * give the time. */
+static void prepend_only_loss(const setbacks *s, const world *w, GString *text)
+{
+    if (s->loss_count == 1 && map_count(&s->crashes) == 0) {
+        prepend(s, w, &s->last_loss, text);
+    }
 }
 
 void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, uint64_t *since,
@@ -328,6 +349,8 @@ void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, 
     prepend(s, w, &r, text);
     if (fault.number > 0) {
         prepend(s, w, &fault, text);
+    } else if (is_silence) {
+        prepend_only_loss(s, w, text);
     }
 }
 

@@ -115,6 +115,12 @@ Test (every_request_granted, is_violated_since_the_fault_that_left_no_hope) {
          VERDICT_VIOLATED, 8, 3,
          "node 3 crashed at 0; node 3 sent nothing when it received the ANSWER from node 0 at 3 "
          "ns; " WAITS},
+        {"a loss, although another resource is granted", "1S1>2 1L 1A1.1 1G1.1 2A0",
+         VERDICT_VIOLATED, 5, 2, "the ANSWER from node 1 to node 2 was lost at 1 ns; " WAITS},
+        {"the only loss, and a node that sends nothing", "1S1>2 1L 1A1 1G1 1R1 2A0 3M0>3",
+         VERDICT_VIOLATED, 8, 3,
+         "the ANSWER from node 1 to node 2 was lost at 1 ns; node 3 sent nothing when it received "
+         "the ANSWER from node 0 at 3 ns; " WAITS},
         {"a lost request, although others are served", "1B3 2A0 3S0>3 4L 5A1 6G1 7R1",
          VERDICT_VIOLATED, 4, 4, "the ANSWER from node 0 to node 3 was lost at 4 ns; " WAITS},
         {"a lost message that another node has forwarded, although others are served",
