@@ -329,8 +329,32 @@ static bool has_clear_reserved(const operation *o, const void *arg, char *error,
     return reserved == 0;
 }
 
-static bool is_known_call_valid(const operation *o, const void *arg, size_t size,
-                                const dasim_config *config, char *error, size_t error_size)
+/* The receiver of a dasim_call relies on its `size`, and on the node that a transport names. */
+static bool is_text_call_valid(const dasim_algorithm *a, const char *name, const void *arg,
+                               size_t size, const dasim_config *config, char *error,
+                               size_t error_size)
+{
+    dasim_call call;
+    memcpy(&call, arg, sizeof call);
+    size_t text = size - sizeof call;
+    if (call.size != text) {
+        snprintf(error, error_size,
+                 "it sent %s with size = %" PRIu32
+                 ", but passed %zu byte%s of text after the dasim_call",
+                 name, call.size, text, plural_s(text));
+        return false;
+    }
+    if (call.process >= config->nodes && algorithm_provides(a, DASIM_TRANSPORT)) {
+        snprintf(error, error_size, "it sent %s for %s, but the nodes are 0 to %" PRIu32, name,
+                 node_words(call.process).text, config->nodes - 1);
+        return false;
+    }
+    return true;
+}
+
+static bool is_known_call_valid(const dasim_algorithm *a, const operation *o, const void *arg,
+                                size_t size, const dasim_config *config, char *error,
+                                size_t error_size)
 {
     const dasim_field *fields = o->message.fields;
     bool has_text = fields == call_fields || fields == word_fields || fields == update_fields ||
@@ -345,7 +369,10 @@ static bool is_known_call_valid(const operation *o, const void *arg, size_t size
                  o->message.name, o->type, o->message.size, size, plural_s(size));
         return false;
     }
-    return o->type == NULL || has_text ||
+    if (has_text) {
+        return is_text_call_valid(a, o->message.name, arg, size, config, error, error_size);
+    }
+    return o->type == NULL ||
            (operation_has_valid_id(&o->message, arg, config, "it sent", error, error_size) &&
             has_clear_reserved(o, arg, error, error_size));
 }
@@ -355,7 +382,7 @@ bool operation_check(const dasim_algorithm *a, bool is_request, uint32_t op, con
 {
     const operation *called = op < DASIM_OWN ? known_operation(a, is_request, op) : NULL;
     if (called) {
-        return is_known_call_valid(called, arg, size, config, error, error_size);
+        return is_known_call_valid(a, called, arg, size, config, error, error_size);
     }
     const char *kind = is_request ? "request" : "indication";
     const dasim_message *o = operation_of(a, is_request, op);
