@@ -56,7 +56,10 @@ typedef struct racing {
 static uint32_t find_memory(const world_config *config)
 {
     for (uint32_t i = 0; i < config->stack_size; i++) {
-        if (strcmp(config->stack[i].algorithm->name, "shared_memory") == 0) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        bool promises = a->promises && g_strv_contains(a->promises, race_free.name);
+        if (algorithm_provides(a, DASIM_CHANNEL) &&
+            (promises || strcmp(a->name, "shared_memory") == 0)) {
             return i;
         }
     }
@@ -66,6 +69,12 @@ static uint32_t find_memory(const world_config *config)
 static bool applies(const world_config *config)
 {
     return find_memory(config) != STACK_MAX;
+}
+
+static const char *missing(const world_config *config)
+{
+    (void)config;
+    return "the property needs channel.shared_memory, or a channel that promises race_free";
 }
 
 static void start(void *state, const world *w)
@@ -287,6 +296,7 @@ const property race_free = {
                  "Precise Dynamic Race Detection\", PLDI 2009",
     .service = DASIM_CHANNEL,
     .applies = applies,
+    .missing = missing,
     .rule = &rule,
     SAFETY_FUNCTIONS,
 };

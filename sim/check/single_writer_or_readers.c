@@ -45,6 +45,12 @@ static size_t arrays(const world *w)
     return pages_of(world_config_of(w)) * (sizeof(page_users) + 2 * sizeof(bool) * world_nodes(w));
 }
 
+static const char *missing(const world_config *config)
+{
+    (void)config;
+    return "the state needs a field with the role \"reader\", and one with the role \"writer\"";
+}
+
 static void start(void *state, const world *w)
 {
     sharing *self = state;
@@ -209,6 +215,7 @@ const property single_writer_or_readers = {
     .reads_state = true,
     .service = DASIM_MEMORY,
     .applies = applies,
+    .missing = missing,
     .rule = &rule,
     SAFETY_FUNCTIONS,
 };
