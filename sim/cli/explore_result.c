@@ -143,6 +143,12 @@ static void append_unchecked(const exploration *x, GString *text)
         }
     }
     g_string_append(text, *separator == ',' ? "\n" : "");
+    for (guint i = 0; i < x->inapplicable->len; i++) {
+        const property *p = x->inapplicable->pdata[i];
+        char *reason = verdicts_missing_part(x->world, p);
+        g_string_append_printf(text, "  %-23s not checked: %s\n", p->name, reason);
+        g_free(reason);
+    }
 }
 
 /* Calls that fail in any run are mistakes of the scenario. */

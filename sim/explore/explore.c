@@ -532,6 +532,7 @@ void explore_clear(exploration *x)
         g_clear_pointer(&x->of_lock[i].judge, judge_free);
     }
     g_clear_pointer(&x->expected, g_ptr_array_unref);
+    g_clear_pointer(&x->inapplicable, g_ptr_array_unref);
     g_clear_pointer(&x->limit, g_free);
     g_clear_pointer(&x->case_seeds, g_free);
     sharing_clear(x);

@@ -68,9 +68,10 @@ static void set_election(exploration *x)
 void properties_find(exploration *x)
 {
     const scenario *s = x->scenario;
-    x->expected = verdicts_expected(x->world, (const property *const *)(void *)s->properties->pdata,
-                                    (const expectation *)(const void *)s->expectations->data,
-                                    s->expectations->len);
+    const property *const *all = (const property *const *)(void *)s->properties->pdata;
+    const expectation *named = (const expectation *)(const void *)s->expectations->data;
+    x->expected = verdicts_expected(x->world, all, named, s->expectations->len, true);
+    x->inapplicable = verdicts_expected(x->world, all, named, s->expectations->len, false);
     set_election(x);
     if ((x->options.promises & EVERY_PROCESS_ENDS) && is_expected(x, &every_request_granted)) {
         x->options.promises |= EVERY_REQUEST_GRANTED;
@@ -144,7 +145,7 @@ bool explore_decides(const exploration *x, const property *p)
 
 bool properties_are_left_out(const exploration *x)
 {
-    bool leaves = false;
+    bool leaves = x->inapplicable && x->inapplicable->len > 0;
     for (guint i = 0; x->expected && i < x->expected->len; i++) {
         leaves |= !explore_decides(x, x->expected->pdata[i]);
     }

@@ -54,18 +54,16 @@ static bool applies(const world *w, const property *p)
     return is_provided(config, p) && (p->applies == NULL || p->applies(config));
 }
 
-/* Why is there no check? For g_free(). */
-static char *missing_part(const world *w, const property *p, bool lacks_states)
+char *verdicts_missing_part(const world *w, const property *p)
 {
     const world_config *config = world_config_of(w);
-    if (!lacks_states && !is_provided(config, p)) {
+    if (!is_provided(config, p)) {
         return p->service
                    ? g_strdup_printf("the property needs an algorithm that provides %s", p->service)
                    : operations_missing(config, p->operations);
     }
-    return g_strdup(lacks_states ? "the trace does not contain the states of the nodes"
-                    : p->missing ? p->missing(config)
-                                 : "the property does not apply to the algorithms of this run");
+    return g_strdup(p->missing ? p->missing(config)
+                               : "the property does not apply to the algorithms of this run");
 }
 
 /* A trace can be without the states of the nodes, which some properties need. */
@@ -145,13 +143,13 @@ static bool is_asked(const checker *c, const world *w, const property *p)
 }
 
 GPtrArray *verdicts_expected(const world *w, const property *const *properties,
-                             const expectation *expectations, size_t count)
+                             const expectation *expectations, size_t count, bool apply)
 {
     const checker c = {.expectations = expectations, .expectation_count = count};
     GPtrArray *asked = g_ptr_array_new();
     for (const property *const *p = properties; *p; p++) {
         const expectation *e = find_expectation(&c, (*p)->name);
-        if (applies(w, *p) && (e ? e->verdict != EXPECT_ANY : is_promised(w, *p))) {
+        if (applies(w, *p) == apply && (e ? e->verdict != EXPECT_ANY : is_promised(w, *p))) {
             g_ptr_array_add(asked, (gpointer)(uintptr_t)*p);
         }
     }
@@ -346,7 +344,9 @@ void checker_finish(checker *c, const world *w, run_end end, GArray *verdicts)
             v.finding = candidate->finding;
         } else {
             v.finding.verdict = VERDICT_INCONCLUSIVE;
-            v.finding.reason = missing_part(w, *p, lacks_states);
+            v.finding.reason = lacks_states
+                                   ? g_strdup("the trace does not contain the states of the nodes")
+                                   : verdicts_missing_part(w, *p);
         }
         v.as_expected = verdict_is_expected(v.finding.verdict, v.expected);
         if (v.finding.is_empty && find_expectation(c, (*p)->name) == NULL) {

@@ -24,9 +24,11 @@ bool verdicts_outlive_clients(const world *w, const property *const *properties,
                               const expectation *expectations, size_t count);
 
 /* The properties (const property *) of which the scenario expects something, or that an algorithm
- * promises. */
+ * promises: those that `apply` to this world, or the others. */
 GPtrArray *verdicts_expected(const world *w, const property *const *properties,
-                             const expectation *expectations, size_t count);
+                             const expectation *expectations, size_t count, bool apply);
+/* Why does the property not apply? For g_free(). */
+char *verdicts_missing_part(const world *w, const property *p);
 
 /* `properties` without the safety properties that no algorithm promises and `expect` does not name.
  * The last entry is NULL. Free the list with g_free(). */
