@@ -82,8 +82,9 @@ static void hear_lock(node_steps *s, world *w, uint32_t op, const dasim_lock *lo
 static void hear_memory(node_steps *s, uint32_t op, const dasim_access *access)
 {
     process_call_kind kind = op == DASIM_READ_DONE ? PROCESS_READS : PROCESS_WRITES;
-    if (op == DASIM_READ_DONE || op == DASIM_WRITE_DONE) {
-        give(s, access->tag, process_steps_value(s->processes, kind, access->value));
+    if (op < DASIM_OWN && access->tag < process_steps_count(s->processes) &&
+        process_steps_node(s->processes, access->tag) == s->client.id) {
+        give(s, access->tag, process_steps_access(s->processes, kind, access));
     }
 }
 
@@ -92,7 +93,7 @@ void node_steps_take_answer(node_steps *s, world *w, uint32_t component, uint32_
 {
     const dasim_algorithm *a = world_config_of(w)->stack[component].algorithm;
     const dasim_lock *lock = arg;
-    if (algorithm_provides(a, DASIM_CHANNEL) && size >= sizeof(dasim_call)) {
+    if (algorithm_provides(a, DASIM_CHANNEL) && op != DASIM_EXIT && size >= sizeof(dasim_call)) {
         const dasim_call *reply = arg;
         uint32_t process = process_steps_find(s->processes, s->client.id, reply->process);
         if (s->doubts && process != UINT32_MAX) {

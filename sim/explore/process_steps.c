@@ -326,7 +326,9 @@ uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t given)
         const process_answer *a = numbers_bytes(p->answers, given, &size);
         const position *now = position_at(p, index);
         const process_call *c = process_steps_call(p, now->view.call, &size);
-        bool is_meant = a->kind == c->kind && (a->kind != PROCESS_MAKES_CALL || a->op == c->op);
+        bool is_access = c->kind == PROCESS_READS || c->kind == PROCESS_WRITES;
+        bool is_meant = a->kind == c->kind && (a->kind != PROCESS_MAKES_CALL || a->op == c->op) &&
+                        (!is_access || a->call.flags == c->call.flags);
         uint64_t next = is_meant ? advance(p, now->process, index, given) : number;
         *(uint64_t *)map_at(&p->after, key) = next;
         return (uint32_t)next;
@@ -470,6 +472,13 @@ uint32_t process_steps_answer(process_steps *p, uint32_t op, const dasim_call *r
     process_answer a = {.op = op, .call = *reply};
     a.call.process = 0;
     return process_number(p, p->answers, &a, sizeof a, reply + 1, size - sizeof *reply);
+}
+
+uint32_t process_steps_access(process_steps *p, process_call_kind kind, const dasim_access *access)
+{
+    const process_answer a = {.kind = kind,
+                              .call = {.value = (int64_t)access->value, .flags = access->object}};
+    return process_number(p, p->answers, &a, sizeof a, NULL, 0);
 }
 
 uint32_t process_steps_value(process_steps *p, process_call_kind kind, uint64_t value)

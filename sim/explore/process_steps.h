@@ -93,6 +93,8 @@ uint32_t process_steps_next_call(process_steps *p, const uint32_t *all, uint32_t
 uint32_t process_steps_answer(process_steps *p, uint32_t op, const dasim_call *answer, size_t size);
 /* The same for a call that is none of a channel. */
 uint32_t process_steps_value(process_steps *p, process_call_kind kind, uint64_t value);
+/* The same for an access to a memory. */
+uint32_t process_steps_access(process_steps *p, process_call_kind kind, const dasim_access *access);
 /* The `value` of the answer with this number. */
 int64_t process_steps_result(const process_steps *p, uint32_t answer);
 /* Does this answer end the process that receives it? */

@@ -149,14 +149,13 @@ static void tell_answers(story *s, const node_result *r, search_step *step)
     for (uint32_t i = 0; i < r->answers; i++) {
         const node_answer a = *node_steps_answer(s->steps, r->first_answer + i);
         uint32_t *number = &s->numbers_of_processes[a.process];
-        bool is_own = step->is_call && a.process == step->process;
-        step->answer = is_own ? a.answer : step->answer;
-        bool is_woken =
-            process_waits(*number) && !is_own && !process_steps_is_kill(s->processes, a.answer);
-        step->woken |= (uint32_t)is_woken << a.process;
         const uint32_t before = *number;
         *number = process_steps_hear(s->processes, before, a.answer);
-        if (*number != before) {
+        if (*number != before) { /* otherwise it has not waited for this answer */
+            bool is_own = step->is_call && a.process == step->process;
+            bool is_woken = !is_own && !process_steps_is_kill(s->processes, a.answer);
+            step->answer = is_own ? a.answer : step->answer;
+            step->woken |= (uint32_t)is_woken << a.process;
             s->slept[a.process] = process_steps_slept(s->processes, a.process, before, a.answer);
         }
     }

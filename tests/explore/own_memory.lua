@@ -2,7 +2,11 @@
 -- explore | 0 | linearizable +holds in all runs
 -- explore --set promise=single_writer_or_readers | 3 | readers not checked: the state needs a field
 -- explore --set promise=agreement | 3 | agreement +not checked: the property needs
-local answer = param("answer", "WRITE_DONE")
+-- explore --set answer=WRITE_UNCERTAIN | 0 | every_process_ends +holds in all runs
+-- explore --set node=2 | 1 | every_process_ends +violated
+-- explore --set object=0 | 1 | node 1 receives DONE from node 0$
+-- explore --set tag=100000000 | 1 | every_process_ends +violated
+local answer, tag = param("answer", "WRITE_DONE"), param("tag", 0)
 local node, object = param("node", 1), param("object", 1)
 
 local sink = algorithm {
@@ -14,7 +18,7 @@ local sink = algorithm {
   },
   on_message = {
     PUT = function(me, m) me:send(node, "DONE", m) end,
-    DONE = function(me, m) me:indicate(answer, { object = object, tag = m.tag }) end,
+    DONE = function(me, m) me:indicate(answer, { object = object, tag = tag }) end,
   },
 }
 
