@@ -220,6 +220,21 @@ static void end_crash(process_graph *g, const world *w)
     process_graph_end_crash(g, w);
 }
 
+/* No events are left. So if a call that only takes time has no answer, the module has forgotten
+ * it, and no process can end the wait. */
+static void find_forgotten_calls(process_graph *g)
+{
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        if (p->blocked.only_takes_time && !is_on_paused_node(g, p)) {
+            p->step = PROCESS_WAITS;
+            p->blocked.scope = BLOCKED_BY_OWNERS;
+            p->blocked.has_object = false;
+            g_array_set_size(p->blocked.processes, 0);
+        }
+    }
+}
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     process_graph *g = state;
@@ -232,6 +247,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     setbacks_begin_reason(g->setbacks, end);
     g->is_final = end.settled;
     g->keeps_trying = false;
+    if (end.settled && !end.has_events) {
+        find_forgotten_calls(g);
+    }
     mark_stuck_servers(g);
     process_graph_reduce(g, false);
     guint stuck = mark_stuck(g);
