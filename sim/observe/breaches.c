@@ -4,6 +4,7 @@
 #include "base/service.h"
 #include "plugin/plugin.h"
 
+#include <dasim_channel.h>
 #include <glib.h>
 #include <string.h>
 
@@ -13,9 +14,10 @@ enum { LINKS_MAX = 1 << 20 };
 typedef struct component_breaches {
     uint64_t losses, crashes;
     record loss, crash, overtaken; /* number 0: there is none */
-    bool needs_order, is_detector, has_request;
+    bool needs_order, is_detector, is_channel, has_request;
     bool needs_receiver; /* its parameters let it survive crashes, but not their lost messages */
     map links;           /* from and to -> record of the last SEND that has arrived */
+    map calls;           /* of a channel: node and process -> its call in progress, or 0 */
 } component_breaches;
 
 struct breaches {
@@ -41,7 +43,10 @@ breaches *breaches_new(const world *w)
         b->components[i].is_detector = algorithm_provides(b->algorithms[i], DASIM_DETECTOR);
         b->components[i].needs_receiver =
             b->algorithms[i]->assumes & ~component_assumes(&config->stack[i]) & DASIM_NO_CRASH;
+        b->components[i].is_channel =
+            algorithm_provides(b->algorithms[i], DASIM_CHANNEL) && world_is_heard(w, i);
         map_init(&b->components[i].links, sizeof(uint64_t));
+        map_init(&b->components[i].calls, sizeof(uint64_t));
     }
     return b;
 }
@@ -50,6 +55,7 @@ void breaches_free(breaches *b)
 {
     for (uint32_t i = 0; b && i < b->count; i++) {
         map_clear(&b->components[i].links);
+        map_clear(&b->components[i].calls);
     }
     if (b) {
         g_array_free(b->pauses, TRUE);
@@ -97,6 +103,27 @@ static void on_receive(breaches *b, const record *r)
         keep(&c->overtaken, r);
     }
     *last = MAX(*last, r->cause);
+}
+
+static void on_operation(breaches *b, const record *r)
+{
+    component_breaches *c = &b->components[r->component];
+    dasim_call call;
+    c->has_request |= r->kind == RECORD_REQUEST;
+    if (!c->is_channel || r->type >= DASIM_OWN || r->size < sizeof call ||
+        b->others.stray.number > 0) {
+        return;
+    }
+    memcpy(&call, r->body, sizeof call);
+    uint64_t *pending = map_at(&c->calls, (uint64_t)r->node << 32 | call.process);
+    if (r->kind == RECORD_REQUEST) {
+        *pending = r->type == DASIM_EXIT ? *pending : r->type; /* EXIT has no answer */
+    } else if (*pending == r->type) {
+        *pending = 0;
+    } else {
+        keep(&b->others.stray, r);
+        b->others.answered = call.process;
+    }
 }
 
 /* A crash ends a pause, too. */
@@ -170,8 +197,8 @@ static void on_record(void *self, const world *w, const record *r)
         on_lost(self, r);
     } else if (r->kind == RECORD_RECEIVE) {
         on_receive(self, r);
-    } else if (r->kind == RECORD_REQUEST) {
-        b->components[r->component].has_request = true;
+    } else if (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) {
+        on_operation(b, r);
     }
 }
 
@@ -182,7 +209,9 @@ observer breaches_observer(breaches *b)
                        RECORDS(RECORD_REQUEST);
     for (uint32_t i = 0; i < b->count; i++) {
         records |= b->components[i].needs_order ? RECORDS(RECORD_RECEIVE) : 0;
-        records |= b->components[i].is_detector ? RECORDS(RECORD_INDICATION) : 0;
+        records |= b->components[i].is_detector || b->components[i].is_channel
+                       ? RECORDS(RECORD_INDICATION)
+                       : 0;
     }
     return (observer){b, on_record, records};
 }

@@ -38,6 +38,8 @@ typedef struct disturbances {
     record lost_stable; /* the first CRASH that loses the stable storage */
     record suspicion;   /* the first SUSPECT of a node that is up and not paused */
     uint32_t suspected; /* this node */
+    record stray;       /* the first answer of a channel to a call that is not in progress */
+    uint32_t answered;  /* the process that it names */
 } disturbances;
 
 const disturbances *breaches_disturbances(const breaches *b);

@@ -257,6 +257,20 @@ static void put_refused(page *p, const run_result *r)
     }
 }
 
+/* It often explains why a process still waits. */
+static void put_stray_answer(page *p, const scenario *s, const run_result *r)
+{
+    const disturbances *d = r->breaches ? breaches_disturbances(r->breaches) : NULL;
+    if (d && d->stray.number > 0) {
+        put_remark(p, "ignored_answer", "ignored",
+                   g_strdup_printf("%s answered %s for process %" PRIu32 " of node %" PRIu32
+                                   " (record %" PRIu64 "), which did not wait for this answer",
+                                   s->world.stack[d->stray.component].algorithm->name,
+                                   record_type_name(r->world, &d->stray), d->answered,
+                                   d->stray.node, d->stray.number));
+    }
+}
+
 /* Algorithms also rely on their failure detector and on their stable storage. */
 static void put_disturbances(page *p, const scenario *s, const run_result *r, uint32_t component)
 {
@@ -329,6 +343,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
 {
     put_missing_requests(p, s, r);
     put_refused(p, r);
+    put_stray_answer(p, s, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
