@@ -131,7 +131,8 @@ static char *slow_words(const component_config *c, const run_result *r, moment_o
                                d->jump.node, duration_format(d->step).text,
                                duration_format(d->jump.at).text, duration_format(timeout).text);
     }
-    if (slowest == 0) {
+    bool was_in_time = algorithm_provides(c->algorithm, DASIM_DETECTOR) && d->suspicion.number == 0;
+    if (slowest == 0 || (timeout == 0 && was_in_time)) {
         return NULL;
     }
     if (timeout > 0 && slowest < timeout / 2) {
