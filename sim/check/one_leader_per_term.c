@@ -131,6 +131,8 @@ static const safety_rule rule = {
 const property one_leader_per_term = {
     .name = "one_leader_per_term",
     .statement = "no term has two leaders (without terms: never two leaders)",
+    .detail = "A node is a leader only if its own LEADER names it. The leaders that other nodes\n"
+              "name are not compared; agreement_on_leader does that, at the end of a run.",
     .reference = "D. Ongaro, J. Ousterhout, \"In Search of an Understandable Consensus "
                  "Algorithm\", USENIX ATC 2014, election safety",
     .service = DASIM_ELECTION,
