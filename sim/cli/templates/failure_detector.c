@@ -8,29 +8,36 @@ enum timer { PERIOD };
 enum { LIMIT = 4 };
 
 /* What a node remembers: plain data without pointers. At every start of the node it is zero. */
+typedef struct state {
+    bool has_recovered;
+    uint32_t silent[];
+} state;
+
 static const dasim_field state_fields[] = {
-    {"silent", DASIM_U32, 0, DASIM_PER_NODE,
+    {"has_recovered", DASIM_BOOL, offsetof(state, has_recovered), .help = "it has crashed before"},
+    {"silent", DASIM_U32, offsetof(state, silent), DASIM_PER_NODE,
      .help = "for how many periods nothing has arrived from the node"},
     {0},
 };
 
 static size_t state_size(const dasim_config *config)
 {
-    return config->nodes * sizeof(uint32_t);
+    return sizeof(state) + config->nodes * sizeof(uint32_t);
 }
 
 static void on_boot(dasim_node *self, bool recovering)
 {
-    (void)recovering;
+    state *my = self->state;
+    my->has_recovered = recovering;
     dasim_arm(self, PERIOD, 50 * DASIM_MS);
 }
 
 static void on_timer(dasim_node *self, uint32_t timer)
 {
-    uint32_t *silent = self->state;
+    state *my = self->state;
     dasim_broadcast(self, ALIVE, NULL, 0);
     for (uint32_t node = 0; node < self->nodes; node++) {
-        if (node != self->id && ++silent[node] == LIMIT) {
+        if (node != self->id && ++my->silent[node] == LIMIT) {
             dasim_indicate(self, DASIM_SUSPECT, &node, sizeof node);
         }
     }
@@ -39,11 +46,11 @@ static void on_timer(dasim_node *self, uint32_t timer)
 
 static void on_message(dasim_node *self, const dasim_envelope *message)
 {
-    uint32_t *silent = self->state;
-    if (silent[message->from] >= LIMIT) {
+    state *my = self->state;
+    if (my->silent[message->from] >= LIMIT) {
         dasim_indicate(self, DASIM_RESTORE, &message->from, sizeof message->from);
     }
-    silent[message->from] = 0;
+    my->silent[message->from] = 0;
 }
 
 DASIM_ALGORITHM(.name = "new_name", .title = "nodes that are silent are suspected",

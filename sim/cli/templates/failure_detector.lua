@@ -7,9 +7,15 @@ local new_name = algorithm {
   assumes = { "eventually_timely" }, -- otherwise a slow node looks like a crashed one
 
   messages = { ALIVE = "I am up" }, -- the text is for the HTML page
-  state = { silent = per_node(0) }, -- for how many periods nothing has arrived from each node
+  state = {
+    silent = per_node(0), -- for how many periods nothing has arrived from each node
+    has_recovered = false,
+  },
 
-  on_boot = function(me) me:arm("period", "50ms") end,
+  on_boot = function(me, recovering)
+    me.has_recovered = recovering
+    me:arm("period", "50ms")
+  end,
 
   on_timer = {
     period = function(me)
@@ -47,7 +53,7 @@ property("finds_crashes", "at the end, all live nodes suspect exactly the nodes 
   end)
 
 -- The states are not enough: the component above knows only the indications.
-property("reports_crashes", "at the end, all live nodes have reported the nodes that are down",
+property("reports_crashes", "at the end, all live nodes report exactly the nodes that are down",
   function(run)
     local reported = {}
     for i in pairs(run.nodes) do reported[i] = {} end
@@ -59,6 +65,10 @@ property("reports_crashes", "at the end, all live nodes have reported the nodes 
       for j, other in pairs(run.nodes) do
         if node.up and not other.up and not reported[i][j] then
           return "node " .. i .. " has not reported node " .. j
+        end
+        -- A crash ends the suspicions of a node without a RESTORE.
+        if node.up and other.up and reported[i][j] and not node.has_recovered then
+          return "node " .. i .. " has not restored node " .. j
         end
       end
     end
