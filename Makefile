@@ -29,6 +29,7 @@ say = $(if $(V),,@printf '  %-6s %s\n' $(1) '$(patsubst $(BUILD_DIR)/%,%,$(2))')
 goals   := $(or $(MAKECMDGOALS),all)
 needs   := $(if $(filter-out clean help uninstall lint format,$(goals)),build) \
            $(if $(filter test coverage,$(goals)),test) \
+           $(if $(filter test soak fuzz,$(goals)),sanitizers) \
            $(if $(filter demo figures test,$(goals)),figures) \
            $(if $(filter test-browser contact-sheets,$(goals)),browser live) \
            $(if $(filter live,$(goals)),live) \
@@ -237,7 +238,7 @@ soak: all $(SOAK) ## long random tests: 100,000 runs of each scenario in tests/s
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SRC='$(CURDIR)' CC='$(CC)' SEEDS=1..10000 tests/chaos/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
-	    SRC='$(CURDIR)' ALL_VARIANTS=1 tests/determinism/run
+	    SRC='$(CURDIR)' THOROUGH=1 tests/determinism/run
 
 # The programs that read the inputs have sanitizers; the one that makes the corpus has none.
 FUZZ_COMPILERS := gcc clang

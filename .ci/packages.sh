@@ -4,7 +4,7 @@
 #   packages.sh check GROUP...     prints what is missing and how to install it; status 2
 #   packages.sh install GROUP...   installs it (Debian, Ubuntu); elsewhere as check
 #
-# Groups: build test figures lint coverage browser mpi; live: for the simulator in the HTML page; and
+# Groups: build test sanitizers figures lint coverage browser mpi; live: for the simulator in the page;
 # readers: programs that read exported traces in the tests, and C libraries under test. Tests that need
 # them are skipped if they are missing.
 #
@@ -57,16 +57,30 @@ need_lua()
     want "no static Lua 5.4 (liblua5.4.a)" liblua5.4-dev
 }
 
-# A compiler for WebAssembly: each version of clang has its own library for it.
+# The package with the runtime libraries of clang. Each version of clang has its own.
+clang_runtime()
+{
+    version=$(clang -dumpversion 2>/dev/null || apt-cache depends clang 2>/dev/null |
+        sed -n 's/^ *Depends: clang-\([0-9]*\)$/\1/p')
+    echo "libclang-rt-${version%%.*}-dev"
+}
+
+need_sanitizers()
+{
+    need_command clang clang
+    echo 'int main(void) { return 0; }' |
+        clang -fsanitize=address,undefined -x c -o /dev/null - 2>/dev/null ||
+        want "no sanitizers for clang" "$(clang_runtime)"
+}
+
+# A compiler for WebAssembly.
 need_live()
 {
     need_command clang clang
     need_command wasm-ld lld
     [ -e /usr/include/wasm32-wasi/stdio.h ] || want "no C library for WebAssembly" wasi-libc
-    version=$(clang -dumpversion 2>/dev/null || apt-cache depends clang 2>/dev/null |
-        sed -n 's/^ *Depends: clang-\([0-9]*\)$/\1/p')
     [ -e "$(clang --target=wasm32-wasi -print-libgcc-file-name 2>/dev/null)" ] ||
-        want "no compiler library for WebAssembly" "libclang-rt-${version%%.*}-dev-wasm32"
+        want "no compiler library for WebAssembly" "$(clang_runtime)-wasm32"
     [ -e "${LUA_SOURCE:-}/src/lua.h" ] || need_command patch patch
     [ -e "${LUA_SOURCE:-}/src/lua.h" ] || need_command xz xz-utils
 }
@@ -100,6 +114,7 @@ look()
             [ -n "${FIREFOX:-}" ] || command -v firefox >/dev/null 2>&1 ||
                 need_command firefox-esr firefox-esr
             ;;
+        sanitizers) need_sanitizers ;;
         live) need_live ;;
         figures) need_command gnuplot gnuplot-nox ;;
         readers)
@@ -160,7 +175,7 @@ cat >&2 <<EOT
 Packages that contain everything, by system:
   Fedora    dnf install pkgconf-pkg-config glib2-devel lua-devel lua-static sqlite-devel
             xxhash-devel libzstd-devel gcc
-            for the tests also: criterion-devel clang clang-tools-extra gcovr nodejs npm chromium
+            for the tests also: criterion-devel clang compiler-rt clang-tools-extra gcovr nodejs npm chromium
             firefox gnuplot jq sqlite
   Arch      pacman -S pkgconf glib2 lua54 sqlite xxhash zstd gcc
             for the tests also: criterion clang gcovr nodejs npm chromium firefox gnuplot jq
