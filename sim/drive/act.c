@@ -345,6 +345,9 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
     if (first != NOBODY) {
         fault_state_of(f, w)->last = first + 1;
     }
+    if (a->tests_disk && world_has_disk(w, first)) {
+        a->lose_stable = STABLE_UNSYNCED_LOST;
+    }
     if (links) {
         fault_act_on_links(f, w, a, first, second);
     } else {

@@ -28,7 +28,7 @@ static const int64_t ratios[] = {PERCENT / 10, PERCENT, 5 * PERCENT, 20 * PERCEN
 /* The random draws of a kind. They are made even if the kind is omitted, so that the faults of one
  * kind do not depend on the others. */
 typedef struct drawn {
-    bool is_on;
+    bool is_on, tests_disk;
     int64_t every, lasts, ratio, amount;
 } drawn;
 
@@ -45,6 +45,7 @@ static drawn draw_kind(uint64_t seed, uint32_t kind)
         .lasts = lengths[draw(seed, kind, 2, G_N_ELEMENTS(lengths))],
         .ratio = ratios[draw(seed, kind, 3, G_N_ELEMENTS(ratios))],
         .amount = lengths[draw(seed, kind, 4, G_N_ELEMENTS(lengths))],
+        .tests_disk = kind == CHAOS_CRASH && draw(seed, kind, 5, 2) == 1,
     };
 }
 
@@ -167,6 +168,7 @@ static void add_repeated(uint32_t kind, drawn d, int64_t end, GArray *out)
                         .who.kind = TARGET_RANDOM,
                         .whom.kind = TARGET_RANDOM,
                         .lasts = d.lasts,
+                        .tests_disk = d.tests_disk,
                         .amount = kind == CHAOS_SLOW ? d.amount / 10 : 0};
     g_array_append_val(out, f);
 }

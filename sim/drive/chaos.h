@@ -15,7 +15,7 @@
 #include <glib.h>
 
 typedef enum chaos_kind {
-    CHAOS_CRASH, /* nodes crash and recover with their stable storage */
+    CHAOS_CRASH, /* nodes crash and recover; in half of the runs, they lose unsynced writes */
     CHAOS_PAUSE,
     CHAOS_SLOW,
     CHAOS_CUT, /* in one direction */

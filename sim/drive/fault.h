@@ -76,6 +76,7 @@ typedef struct action {
     uint32_t sends;
     bool immediately;  /* with in_broadcast: directly after the last of `sends` messages */
     bool keeps_larger; /* DRIFT: a clock that drifts more than `amount` does not change */
+    bool tests_disk;   /* CRASH of one node: if it has a disk, it loses its unsynced writes */
     int64_t amount;
     int64_t lasts;          /* ns until the fault ends; 0: it does not end */
     const uint16_t *groups; /* PARTITION: by node; NULL: two random groups */

@@ -108,6 +108,12 @@ bool world_has_synced(const world *w)
     return w->has_synced;
 }
 
+bool world_has_disk(const world *w, uint32_t node)
+{
+    ALWAYS(node < w->node_count);
+    return w->disks && disk_of(w, node)->has_copy != 0;
+}
+
 int64_t disk_busy_until(const world *w, uint32_t node)
 {
     return w->disks ? disk_of(w, node)->busy_until : 0;

@@ -309,6 +309,8 @@ const record *world_last_damaged(const world *w);
 /* The last node whose crash could not lose unsynced writes, because it had not called dasim_sync()
  * before; NOBODY: none. */
 uint32_t world_kept_unsynced(const world *w);
+/* Has a dasim_sync() of this node succeeded, so that a crash can lose later writes? */
+bool world_has_disk(const world *w, uint32_t node);
 /* The last node that crashed while its slow disk was busy; NOBODY: none. */
 uint32_t world_crashed_in_sync(const world *w);
 bool world_has_synced(const world *w);  /* has an algorithm called dasim_sync()? */

@@ -214,7 +214,7 @@ static bool can_lose_unsynced(const session *s)
     bool can = scenario_calls_back(s->scenario) || s->scenario->process_count > 0;
     for (guint i = 0; i < list->len; i++) {
         const action *a = &g_array_index(list, fault, i).action;
-        can |= a->kind == ACTION_CALL || a->lose_stable == STABLE_UNSYNCED_LOST ||
+        can |= a->kind == ACTION_CALL || a->tests_disk || a->lose_stable == STABLE_UNSYNCED_LOST ||
                a->lose_stable == STABLE_TORN;
     }
     return can;
