@@ -23,8 +23,8 @@ typedef struct disk {
     uint64_t term, vote;
     uint64_t first, count; /* index of the first entry, number of entries */
     uint64_t snapshot_index, snapshot_term, snapshot_size;
-    members members; /* of the snapshot */
-    uint64_t serial;
+    members members;    /* of the snapshot */
+    uint64_t serial;    /* no command of this node has been sent with a higher number */
     stored_entry log[]; /* then the content of the snapshot */
 } disk;
 
@@ -45,9 +45,25 @@ static unsigned char *snapshot_content(void)
     return (unsigned char *)&kept()->log[self->params[CAPACITY]];
 }
 
+/* ----------------------------------------------------------------------------- serial numbers */
+
+static uint32_t last_serial, reserved_serial;
+
 uint32_t disk_next_serial(void)
 {
-    return (uint32_t)++kept()->serial;
+    return ++last_serial;
+}
+
+bool disk_reserve_serial(uint32_t serial)
+{
+    if (serial > reserved_serial) {
+        kept()->serial = serial + WINDOW;
+        if (!dasim_sync(self)) {
+            return false;
+        }
+        reserved_serial = serial + WINDOW;
+    }
+    return true;
 }
 
 /* ------------------------------------------------------------------------------------- writes */
@@ -303,6 +319,8 @@ void disk_start(struct raft_io *io)
     if (kept()->first == 0) { /* the disk is new */
         kept()->first = 1;
     }
+    last_serial = (uint32_t)kept()->serial;
+    disk_reserve_serial(last_serial + 1);
     io->append = io_append;
     io->truncate = io_truncate;
     io->snapshot_put = io_snapshot_put;

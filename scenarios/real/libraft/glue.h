@@ -133,6 +133,9 @@ void members_agree(void); /* all nodes must know the same ones after the same en
 
 size_t disk_size(const dasim_config *config);
 uint32_t disk_next_serial(void); /* of a command of this node */
+/* Makes sure that this number is not used again after a crash. One sync reserves many numbers.
+ * false: the disk has failed, so the command must not be sent yet. */
+bool disk_reserve_serial(uint32_t serial);
 void disk_start(struct raft_io *io);
 void disk_continue(void); /* a write is complete */
 

@@ -122,7 +122,7 @@ static void submit(const request *r)
     raft_leader(&raft, &leader, &address);
     const command c = {r->command.value, r->command.object, self->id, r->serial,
                        waiting->serial,  r->is_read,        0};
-    if (leader == 0 || r->serial - waiting->serial >= WINDOW) {
+    if (leader == 0 || r->serial - waiting->serial >= WINDOW || !disk_reserve_serial(r->serial)) {
         return;
     }
     if (leader == raft.id) {

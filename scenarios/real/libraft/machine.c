@@ -9,7 +9,7 @@
 bool has_mark(const session *sessions, uint32_t node, uint32_t serial)
 {
     const session *s = &sessions[node];
-    return serial < s->first || s->is_marked[serial % WINDOW];
+    return serial < s->first || (serial - s->first < WINDOW && s->is_marked[serial % WINDOW]);
 }
 
 bool mark(session *sessions, const command *c)
