@@ -24,4 +24,7 @@ property("never_counts_twice", "each number is one more than the one before", fu
   end
 end)
 
-return scenario { nodes = 1, run = counter {}, duration = "1s", faults = { every("50ms", request(0, "NEXT")) } }
+return scenario {
+  nodes = 1, run = counter {}, duration = "1s",
+  faults = { every("50ms", request(0, "NEXT")) },
+}
