@@ -201,17 +201,28 @@ static void crash_within(handler *h)
     h->crashes = true;
 }
 
+/* The node crashes at this send, counted from the next one, which is 1; 0: at none. */
+static uint32_t crashing_send(const handler *h)
+{
+    if (LIKELY(h->sends_left == UINT32_MAX)) {
+        return 0;
+    }
+    uint32_t sends = h->sends_left & SENDS_MAX;
+    return sends > 0 && (h->sends_left & CRASH_IMMEDIATELY) ? sends : sends + 1;
+}
+
 /* Returns false if the node crashes before this message. */
 static bool may_send(handler *h)
 {
-    if (LIKELY(h->sends_left == UINT32_MAX)) {
+    const uint32_t crashing = crashing_send(h);
+    if (LIKELY(crashing == 0)) {
         return true;
+    }
+    if (crashing == 1) {
+        crash_within(h);
     }
     bool may = (h->sends_left & SENDS_MAX) > 0;
     h->sends_left -= may;
-    if (!may || h->sends_left == CRASH_IMMEDIATELY) {
-        crash_within(h);
-    }
     return may;
 }
 
@@ -617,10 +628,8 @@ const dasim_api kernel_api = {
 module_context module_context_of(const dasim_node *self)
 {
     const handler *h = handler_of(self);
-    uint32_t sends = h->sends_left & SENDS_MAX;
-    sends += sends == 0 || !(h->sends_left & CRASH_IMMEDIATELY); /* as in may_send() */
     return (module_context){.world = h->world,
                             .algorithm = h->world->stack[h->component].algorithm,
                             .stable_is_new = h->stable_is_new,
-                            .crashing_send = h->sends_left == UINT32_MAX ? 0 : sends};
+                            .crashing_send = crashing_send(h)};
 }
