@@ -1,0 +1,244 @@
+/* Follows the edges of the wait-for graph: into a cycle, or to the end of a chain. */
+#include "check/wait_graph_internal.h"
+
+enum { CLIENTS_NAMED_MAX = 8 };
+
+/* -------------------------------------------------------------------------------------- cycles */
+
+/* Adds the holders for which client `id` waits to the queue. Returns true if `target` is one. */
+static bool reach_holders(wait_graph *self, uint32_t id, uint32_t target, wait_edge *last)
+{
+    const set *wanted = &client_at(self, id)->wanted;
+    for (uint32_t i = 0; i < wanted->count; i++) {
+        const wait_edge edge = {id, wanted->members[i].id};
+        const set *holders = &self->holders[edge.resource];
+        for (uint32_t k = 0; k < holders->count; k++) {
+            uint32_t id_of_holder = holders->members[k].id;
+            client *holder = client_at(self, id_of_holder);
+            if (!wait_graph_waits_for(self, id, id_of_holder, edge.resource)) {
+                continue;
+            }
+            if (id_of_holder == target) {
+                *last = edge;
+                return true;
+            }
+            if (holder->search != self->searches) {
+                holder->search = self->searches;
+                holder->reached = edge;
+                g_array_append_val(self->queue, id_of_holder);
+            }
+        }
+    }
+    return false;
+}
+
+bool wait_graph_holds_and_waits(const wait_graph *self, uint32_t id)
+{
+    return client_at(self, id)->held.count > 0 && client_at(self, id)->wanted.count > 0;
+}
+
+/* A breadth-first search. */
+GArray *wait_graph_cycle(wait_graph *self, uint32_t id)
+{
+    if (!wait_graph_holds_and_waits(self, id)) {
+        return NULL;
+    }
+    wait_edge last = {id, 0};
+    guint next = 0;
+    self->searches++;
+    client_at(self, id)->search = self->searches;
+    g_array_set_size(self->queue, 0);
+    g_array_append_val(self->queue, id);
+    while (next < self->queue->len &&
+           !reach_holders(self, g_array_index(self->queue, uint32_t, next), id, &last)) {
+        next++;
+    }
+    if (next == self->queue->len) {
+        return NULL;
+    }
+    GArray *cycle = g_array_new(FALSE, FALSE, sizeof(wait_edge));
+    g_array_append_val(cycle, last);
+    while (last.client != id) {
+        last = client_at(self, last.client)->reached;
+        g_array_prepend_val(cycle, last);
+    }
+    return cycle;
+}
+
+/* Some of the clients in a cycle share a node? Then all are named as processes. */
+static bool has_process(const wait_graph *self, const GArray *cycle)
+{
+    bool has = false;
+    for (guint i = 0; i < cycle->len; i++) {
+        has |= g_array_index(cycle, wait_edge, i).client >= self->nodes;
+    }
+    return has;
+}
+
+static void append_name(const wait_graph *self, GString *text, uint32_t id, bool as_process)
+{
+    if (id < self->nodes) { /* it has at most one process */
+        g_string_append_printf(text, "%snode %" PRIu32, as_process ? "process 0 of " : "", id);
+    } else {
+        g_string_append_printf(text, "client %" PRIu32 " of node %" PRIu32, id - self->nodes,
+                               client_at(self, id)->node);
+    }
+}
+
+char *wait_graph_sentence(const wait_graph *self, const GArray *cycle, int64_t now)
+{
+    GString *text = g_string_new(NULL);
+    const wait_edge *edges = (const wait_edge *)(const void *)cycle->data;
+    guint first = 0, count = cycle->len;
+    const bool as_processes = has_process(self, cycle);
+    for (guint i = 1; i < count; i++) {
+        first = edges[i].client < edges[first].client ? i : first;
+    }
+    g_string_append_printf(text, "at %s ", duration_format(now).text);
+    for (guint i = 0; i < count && i < CLIENTS_NAMED_MAX; i++) {
+        const wait_edge *edge = &edges[(first + i) % count];
+        const uint32_t next = edges[(first + i + 1) % count].client;
+        g_string_append(text, i > 0 ? "; " : "");
+        append_name(self, text, edge->client, as_processes);
+        if (count == 1) {
+            g_string_append_printf(text, " waits for resource %" PRIu32 ", which it holds itself",
+                                   edge->resource);
+        } else {
+            g_string_append_printf(text,
+                                   " holds resource %" PRIu32 " and waits for resource %" PRIu32,
+                                   edges[(first + i + count - 1) % count].resource, edge->resource);
+            bool both_read = wait_graph_both_read(self, *edge, next);
+            g_string_append(text, both_read ? " behind a request to write it" : "");
+        }
+    }
+    if (count > CLIENTS_NAMED_MAX) {
+        g_string_append_printf(text, "; and so on, a cycle of %u clients", count);
+    }
+    return g_string_free(text, FALSE);
+}
+
+bool wait_graph_has_cycle(wait_graph *self, uint32_t id)
+{
+    GArray *cycle = wait_graph_cycle(self, id);
+    if (cycle == NULL) {
+        return false;
+    }
+    g_array_free(cycle, TRUE);
+    return true;
+}
+
+bool wait_graph_in_cycle(wait_graph *self, uint32_t node)
+{
+    for (uint32_t id = 0; id < self->clients->len; id++) {
+        if (client_at(self, id)->node == node && wait_graph_has_cycle(self, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* -------------------------------------------------------------------------------------- chains */
+
+/* The first holder for which the client must wait; NULL: there is none. */
+static const member *first_blocker(const wait_graph *self, uint32_t id, uint32_t resource)
+{
+    const set *holders = &self->holders[resource];
+    for (uint32_t i = 0; i < holders->count; i++) {
+        if (wait_graph_waits_for(self, id, holders->members[i].id, resource)) {
+            return &holders->members[i];
+        }
+    }
+    return NULL;
+}
+
+bool wait_graph_could_share(const wait_graph *self, uint32_t node, uint32_t resource)
+{
+    return resource < self->resources && self->holders[resource].count > 0 &&
+           first_blocker(self, node, resource) == NULL;
+}
+
+/* The first resource that the client waits for because of a holder; NULL: there is none. */
+static const member *first_edge(const wait_graph *self, uint32_t id)
+{
+    const set *wanted = &client_at(self, id)->wanted;
+    for (uint32_t i = 0; i < wanted->count; i++) {
+        if (first_blocker(self, id, wanted->members[i].id)) {
+            return &wanted->members[i];
+        }
+    }
+    return NULL;
+}
+
+/* After as many steps as there are clients, the edges must have led into a cycle. */
+uint32_t wait_graph_end(const wait_graph *self, uint32_t id)
+{
+    for (uint32_t i = 0; i < self->clients->len; i++) {
+        const member *edge = first_edge(self, id);
+        if (edge == NULL) {
+            return id;
+        }
+        id = first_blocker(self, id, edge->id)->id;
+    }
+    return NOBODY;
+}
+
+static char *holder_sentence(const wait_graph *self, const member *holder, uint32_t resource)
+{
+    GString *text = g_string_new(NULL);
+    append_name(self, text, holder->id, false);
+    g_string_append_printf(text, " has held resource %" PRIu32 " since %s", resource,
+                           duration_format(holder->since.at).text);
+    return g_string_free(text, FALSE);
+}
+
+static bool crash_reason(const lock_end *end, uint32_t resource, wait_reason *reason)
+{
+    if (end->has_crashed) {
+        reason->crashed = end->node;
+        take_later(&reason->since, end->at);
+        reason->text =
+            g_strdup_printf("node %" PRIu32 " crashed at %s while it held resource %" PRIu32,
+                            end->node, duration_format(end->at.at).text, resource);
+    }
+    return end->has_crashed;
+}
+
+/* The edge on which a search goes on from the client, even if the resource has no holder; NULL: the
+ * client does not wait. */
+static const member *next_edge(const wait_graph *self, uint32_t id)
+{
+    const member *edge = first_edge(self, id);
+    const set *wanted = &client_at(self, id)->wanted;
+    return edge || wanted->count == 0 ? edge : &wanted->members[0];
+}
+
+/* Follows the edges as wait_graph_end() does. In as many steps as there are clients, it has visited
+ * every edge of a cycle. */
+bool wait_graph_reason(const wait_graph *self, uint32_t node, uint32_t resource,
+                       wait_reason *reason)
+{
+    *reason = (wait_reason){.holder = NOBODY, .crashed = NOBODY};
+    for (uint32_t i = 0; i < self->clients->len; i++) {
+        if (self->holders[resource].count == 0) {
+            return crash_reason(&self->ends[resource], resource, reason);
+        }
+        const member *holder = first_blocker(self, node, resource);
+        if (holder == NULL) {
+            return false;
+        }
+        reason->is_held = true;
+        const member *edge = next_edge(self, holder->id);
+        take_later(&reason->since, holder->since);
+        if (edge == NULL) {
+            reason->holder = holder->id;
+            reason->text = holder_sentence(self, holder, resource);
+            return true;
+        }
+        take_later(&reason->since, edge->since);
+        node = client_at(self, holder->id)->node;
+        resource = edge->id;
+    }
+    reason->text = g_strdup_printf("clients have waited for each other in a cycle since %s",
+                                   duration_format(reason->since.at).text);
+    return true;
+}
