@@ -150,7 +150,7 @@ function drawLock(pen, run, area, lock, box, index) {
 /* What processes do at the end of the run, also without a call, for example wait for a child: "node,name" -> { step, since }. */
 function lastSteps(run) {
     if (!run.lastSteps) {
-        const end = run.kind.findLastIndex((kind) => kind !== KIND.PROCESS); /* earlier records are from crashes */
+        const end = run.kind.findLastIndex((kind) => kind !== KIND.PROCESS); /* earlier records are from crashes and kills */
         const found = [...run.kind.keys()].slice(end + 1);
         run.lastSteps = new Map(found.map((i) => [`${run.node[i]},${nameIn(run, i)}`,
             { step: run.what[run.whatOf[i]].label, since: Math.round(parseFloat(fieldOf(run, i, 'since')) * 1e9) }]));

@@ -177,11 +177,12 @@ function processInWords(run, index) {
     const name = nameIn(run, index), call = readable(fieldOf(run, index, 'call')?.slice(1, -1) ?? '');
     const condition = [...systemAt(run, index).processes.values()].find((state) => state.condition && state.node === run.node[index] &&
         nameOfProcess(run, state.node, state.process, index) === name)?.condition;
+    const when = index > run.kind.findLastIndex((kind) => kind !== KIND.PROCESS) ? 'at the end of the run' : 'just before a crash or a kill';
     if (condition) {
-        return { who: name, text: `still waits for ${nameOfObject(condition)} at the end of the run`, tone: 'lost' };
+        return { who: name, text: `still waits for ${nameOfObject(condition)} ${when}`, tone: 'lost' };
     }
     const [, resource] = /^p:lock\((\d+)\)$/.exec(call) ?? []; /* records name p:try_lock(0) like p:lock(0) */
     const step = fieldOf(run, index, 'line') === '0' ? 'has not started' : resource ? `still requests resource ${resource}` : call ? `still waits in ${call}` : 'has not ended';
     return run.what[run.whatOf[index]].label === 'ENDED' ? { who: name, text: 'has ended', tone: 'quiet' }
-        : { who: name, text: `${step} at the end of the run`, tone: 'lost' };
+        : { who: name, text: `${step} ${when}`, tone: 'lost' };
 }

@@ -11,6 +11,11 @@
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
  * may open it later. It is violated only if no longer run could let the process continue.
+ *
+ * A crash or a kill ends a wait, too. So the processes of its node are judged before it, in the same
+ * way, but whatever other nodes could send can still come. If a process is stuck then, the verdict
+ * says so. It is "violated" for a crash. It is "holds" for p:kill(), with which the program itself
+ * recovers, and "inconclusive" for the fault kill(), which can stand for a recovery or a failure.
  */
 #include "check/process_words.h"
 #include "check/property.h"
@@ -176,59 +181,107 @@ static void name_earlier_fault(const process_graph *g, const world *w, GString *
     }
 }
 
-static bool is_in_cycle(const process_graph *g, const process *p)
-{
-    const process *next = next_in_chain(g, p);
-    for (guint i = 0; i < g->processes->len && next && next != p; i++) {
-        next = next_in_chain(g, next);
-    }
-    return next == p || is_in_cycle_of_locks(g, p, true);
-}
+/* -------------------------------------------------------------------- before a crash or a kill */
 
-/* Only a cycle counts: a process can be meant to wait until its node crashes. */
-static void find_deadlock_before_crash(process_graph *g)
+/* Returns the first process that has been stuck since an earlier instant; NULL: there is none. */
+static const process *mark_stuck_before_death(process_graph *g, bool loops_can_end)
 {
+    g->loops_can_end = loops_can_end;
     mark_stuck_servers(g);
     process_graph_reduce(g, false);
+    g->loops_can_end = false;
     mark_stuck(g);
+    process_graph_date(g);
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
-        p->is_stuck = p->is_stuck && is_in_cycle(g, p);
+        p->is_stuck &= p->hopeless.at < g->reported_at;
     }
-    process_graph_date(g);
-    const process *first = next_stuck(g);
-    if (first) {
-        GString *text = list_stuck_processes(g, true);
-        g_string_append_printf(text,
-                               "; this deadlock lasted until the crash of node %" PRIu32 " at %s",
-                               g->crash.node, duration_format(g->crash.at).text);
-        g->earlier = (finding){.verdict = VERDICT_VIOLATED,
-                               .record = first->hopeless.record,
-                               .at = first->hopeless.at,
-                               .reason = g_string_free(text, FALSE)};
-    }
+    return next_stuck(g);
 }
 
-static void end_crash(process_graph *g, const world *w)
+/* NULL: no victim waits. A client comes before a server. */
+static const process *waiting_victim(const process_graph *g)
 {
-    if (g->crash.number == 0) {
-        return;
+    const process *victim = NULL;
+    for (guint i = 0; i < g->processes->len && (victim == NULL || victim->body.serves); i++) {
+        const process *p = process_at(g, i);
+        victim = (p->body.future & FUTURE_VICTIM) && p->step != PROCESS_CONTINUES ? p : victim;
     }
-    if (g->processes->len > 0 && g->earlier.reason == NULL) {
-        find_deadlock_before_crash(g);
-    }
-    process_graph_end_crash(g, w);
+    return victim;
 }
 
-static void judge(void *state, const world *w, run_end end, finding *result)
+/* "until the crash of node 0 at 1.00 s" */
+static void append_death(const process_graph *g, const process *victim, GString *text)
 {
-    process_graph *g = state;
-    end_crash(g, w);
-    if (g->earlier.reason) {
-        *result = g->earlier;
-        result->reason = g_strdup(g->earlier.reason);
+    if (victim->body.future & FUTURE_CRASH) {
+        g_string_append_printf(text, "until the crash of node %" PRIu32, victim->node);
+    } else {
+        g_string_append_printf(text, "until the kill of %s", victim->name);
+    }
+    g_string_append_printf(text, " at %s", duration_format(g->reported_at).text);
+}
+
+static finding judge_before_death(process_graph *g, const process *victim)
+{
+    const process *certain = mark_stuck_before_death(g, true);
+    const process *first = certain ? certain : mark_stuck_before_death(g, false);
+    finding result = {.verdict = VERDICT_HOLDS};
+    if (first && (!victim->continues || (victim->body.future & FUTURE_CRASH))) {
+        GString *text = list_stuck_processes(g, certain != NULL);
+        append_death(g, victim, g_string_append(text, "; this lasted "));
+        if (certain && (victim->body.future & FUTURE_CRASH)) {
+            result.verdict = VERDICT_VIOLATED;
+        } else if (!(victim->body.future & FUTURE_OWN_KILL)) {
+            result.verdict = VERDICT_INCONCLUSIVE;
+            g_string_append(text,
+                            certain
+                                ? "; dasim cannot know whether this fault is meant as a recovery"
+                                : "; a run without this fault shows whether the loop ends");
+        }
+        result.record = first->hopeless.record;
+        result.at = first->hopeless.at;
+        result.reason = g_string_free(text, FALSE);
+    } else if (!victim->body.serves) {
+        GString *text = describe_ended_wait(g, victim);
+        append_death(g, victim, g_string_append_c(text, ' '));
+        g_string_append(text, "; the run does not show whether it would have continued");
+        result.reason = g_string_free(text, FALSE);
+    }
+    return result;
+}
+
+/* A finding that holds has a record if processes were stuck. */
+static int severity(const finding *f)
+{
+    return f->reason == NULL                    ? 0
+           : f->verdict == VERDICT_VIOLATED     ? 4
+           : f->verdict == VERDICT_INCONCLUSIVE ? 3
+           : f->record > 0                      ? 2
+                                                : 1;
+}
+
+/* All records that belong to a crash or a kill have been seen. */
+static void end_report(process_graph *g, const world *w)
+{
+    if (g->crash.number == 0 &&
+        (g->processes->len == 0 || !is_before_death(&process_at(g, 0)->body))) {
         return;
     }
+    const process *victim = waiting_victim(g);
+    finding new = victim ? judge_before_death(g, victim) : (finding){0};
+    if (severity(&new) > severity(&g->earlier)) {
+        finding_clear(&g->earlier);
+        g->earlier = new;
+    } else {
+        finding_clear(&new);
+    }
+    process_graph_end_report(g, w);
+}
+
+/* -------------------------------------------------------------------------------- the property */
+
+static void judge_end(process_graph *g, const world *w, run_end end, finding *result)
+{
     setbacks_begin_reason(g->setbacks, end);
     g->is_final = end.settled;
     g->keeps_trying = false;
@@ -266,26 +319,49 @@ static void judge(void *state, const world *w, run_end end, finding *result)
                         .reason = g_string_free(text, text->len == 0)};
 }
 
+static void judge(void *state, const world *w, run_end end, finding *result)
+{
+    process_graph *g = state;
+    const finding *earlier = &g->earlier;
+    end_report(g, w);
+    judge_end(g, w, end, result);
+    if (earlier->reason == NULL ||
+        (result->verdict == VERDICT_VIOLATED && earlier->verdict != VERDICT_VIOLATED)) {
+        return;
+    }
+    char *at_end = result->reason;
+    if (earlier->verdict != VERDICT_HOLDS) {
+        *result = *earlier;
+    }
+    result->reason = at_end && earlier->verdict != VERDICT_VIOLATED
+                         ? g_strconcat(earlier->reason, "; ", at_end, NULL)
+                         : g_strdup(earlier->reason);
+    g_free(at_end);
+}
+
 static void *make(const property *p, const world *w)
 {
     (void)p;
     return process_graph_new(w);
 }
 
-/* A crash is followed by the messages that it loses, and by the processes that it ends. */
-static bool can_belong_to_crash(const record *r)
+/* A crash is followed by the messages that it loses, and by the processes that it ends. The note of a kill is followed only by the processes of its node. */
+static bool continues_report(const process_graph *g, const record *r)
 {
     process_body body = {0};
     if (r->kind == RECORD_PROCESS && r->body && r->size >= sizeof body) {
         memcpy(&body, r->body, sizeof body);
+    }
+    if (g->crash.number == 0) {
+        return (body.future & FUTURE_KILL) != 0;
     }
     return r->kind == RECORD_LOST || r->kind == RECORD_NOTE || (body.future & FUTURE_CRASH);
 }
 
 static void on_record(void *state, const world *w, const record *r)
 {
-    if (!can_belong_to_crash(r)) {
-        end_crash(state, w);
+    if (!continues_report(state, r)) {
+        end_report(state, w);
     }
     process_graph_record(state, w, r);
 }

@@ -41,9 +41,11 @@ static void forget_indexes(process_graph *g)
     map_clear(&g->child_counts);
 }
 
-void process_graph_end_crash(process_graph *g, const world *w)
+void process_graph_end_report(process_graph *g, const world *w)
 {
-    descriptors_record(g->descriptors, w, &g->crash);
+    if (g->crash.number > 0) {
+        descriptors_record(g->descriptors, w, &g->crash);
+    }
     g->crash.number = 0;
     g_array_set_size(g->processes, 0);
     forget_indexes(g);
@@ -116,6 +118,7 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         return;
     }
     memcpy(&p.body, r->body, sizeof p.body);
+    g->reported_at = r->at;
     const char *text = (const char *)r->body + sizeof p.body;
     size_t size = r->size - sizeof p.body, length = strnlen(text, size);
     p.name = take_text(text, length);
@@ -149,8 +152,10 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
     p.could_share =
         p.body.awaits == AWAITS_RESOURCE && wait_graph_could_share(g->locks, p.node, p.body.object);
     bool awaits_message = p.body.awaits == AWAITS_ANSWER && p.blocked.is_of_server;
-    if (p.body.awaits == AWAITS_SERVICE || p.body.awaits == AWAITS_REPLY || awaits_message ||
-        (p.body.awaits == AWAITS_RESOURCE && (p.body.holder == NOBODY || p.could_share))) {
+    bool awaits_component =
+        p.body.awaits == AWAITS_SERVICE || p.body.awaits == AWAITS_REPLY || awaits_message ||
+        (p.body.awaits == AWAITS_RESOURCE && (p.body.holder == NOBODY || p.could_share));
+    if (awaits_component && !is_before_death(&p.body)) {
         date_silence(g, w, &p);
     }
     g_array_append_val(g->processes, p);
@@ -308,7 +313,7 @@ static bool waits_for_any(const process *p)
 static bool can_leave_loop(const process_graph *g, const process *p)
 {
     uint32_t by = p->blocked.scope == BLOCKED_BY_NODE ? p->node : g->nodes;
-    return g->opening > 0 || (p->body.future & FUTURE_FAULT) ||
+    return g->opening > 0 || g->loops_can_end || (p->body.future & FUTURE_FAULT) ||
            (p->body.awaits == AWAITS_ANSWER && g->continuing[by] > 0);
 }
 
@@ -387,8 +392,10 @@ static bool can_continue(const process_graph *g, const process *p)
                    : g->continuing[p->blocked.scope == BLOCKED_BY_NODE ? p->node : g->nodes] > 0;
     }
     for (guint i = 0; nth_blocker(g, p, i, &blocker); i++) {
-        all &= blocker && blocker->continues;
-        some |= blocker && blocker->continues;
+        /* During the run, a busy node has perhaps not handled the end of the blocker yet. */
+        bool helps = blocker ? blocker->continues : is_before_death(&p->body);
+        all &= helps;
+        some |= helps;
     }
     return needs_all ? all && some : some; /* without an owner, the module forgot to wake it */
 }

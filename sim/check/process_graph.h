@@ -53,14 +53,22 @@ typedef struct process_graph {
     bool is_final;         /* a node that is paused now is never resumed */
     /* Its processes are being reported, so `descriptors` has not seen it yet. Number 0: none. */
     record crash;
-    finding earlier; /* the first deadlock that a crash has ended; without a reason: none */
+    int64_t reported_at; /* the time at which `processes` are described */
+    bool loops_can_end;  /* assume that a process of another node changes a variable of each loop */
+    finding earlier; /* the most serious wait before a crash or a kill; without a reason: none */
 } process_graph;
 
 process_graph *process_graph_new(const world *w);
 void process_graph_free(process_graph *g);
 void process_graph_record(process_graph *g, const world *w, const record *r);
-/* Forgets the processes that `crash` has ended. */
-void process_graph_end_crash(process_graph *g, const world *w);
+/* Forgets the processes that were reported before a crash or a kill. */
+void process_graph_end_report(process_graph *g, const world *w);
+
+/* The record shows the process before a crash or a kill, not at the end of the run. */
+static inline bool is_before_death(const process_body *body)
+{
+    return (body->future & (FUTURE_CRASH | FUTURE_KILL)) != 0;
+}
 
 /* The node of the process is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);

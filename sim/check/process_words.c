@@ -332,3 +332,17 @@ guint list_other_processes(const process_graph *g, GString *text, bool serving)
     }
     return count;
 }
+
+GString *describe_ended_wait(const process_graph *g, const process *p)
+{
+    GString *text = g_string_new(NULL);
+    append_name(g, text, p);
+    g_string_append_printf(text, " (line %" PRIu32 ") waited ", p->body.line);
+    if (p->step == PROCESS_REPEATS) {
+        g_string_append(text, "in a loop");
+    } else {
+        append_place(text, p);
+    }
+    g_string_append_printf(text, " from %s", duration_format(p->body.since).text);
+    return text;
+}

@@ -10,5 +10,7 @@ GString *list_stuck_processes(const process_graph *g, bool is_certain);
 
 /* "serving: server (line 7) in p:accept(socket 3)"; returns the number of these processes. */
 guint list_other_processes(const process_graph *g, GString *text, bool serving);
+/* "b (line 7) waited in p:receive() from 2.00 ms" */
+GString *describe_ended_wait(const process_graph *g, const process *p);
 
 #endif

@@ -139,8 +139,9 @@ typedef struct processes_config {
     /* The process ended because its node crashed or it was killed. It will not be continued. */
     void (*dead)(void *context, uint32_t process);
     void *context;
-    /* The node has crashed, and its processes will now end. Can be NULL. */
-    void (*crashed)(void *context, uint32_t node);
+    /* A crash will now end the processes of the node (`victim` is NOBODY), or a kill one of them.
+     * `cause`: the bits of process_future that say which. Can be NULL. */
+    void (*before_death)(void *context, uint32_t node, uint32_t victim, uint32_t cause);
     uint32_t children; /* number of slots for them; their IDs begin at `count` */
     /* The answer to the CALL of the process, followed by its text. To be kept until resume(). */
     void (*answered)(void *context, uint32_t process, const struct dasim_call *answer);
@@ -195,6 +196,7 @@ typedef struct process_status {
     process_step step; /* WAITS: for an answer, without a timeout */
     bool cycles;       /* see process_body */
     bool is_of_round;  /* a short child of a server that forks in each of its rounds */
+    bool has_timeout;  /* WAITS: it has expired, but the node has not handled that yet */
     process_awaits awaits;
     operation_kind kind; /* of its last operation that blocks */
     uint32_t object;     /* LOCK: the resource; CALL, ASK, HEAR: the component; AWAIT: as in the

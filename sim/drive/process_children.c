@@ -138,14 +138,14 @@ void process_crash_children(const processes *self, world *w, uint32_t node)
 
 /* Sends the signal. It arrives as an alarm, so a paused node handles it later. Returns false if the
  * process is over and its parent, if there is one, knows it. */
-static bool send_kill(const processes *self, world *w, uint32_t id)
+static bool send_kill(const processes *self, world *w, uint32_t id, uint8_t cause)
 {
     process_state *s = process_state_of(self, w);
     process *p = &s->processes[id];
     if (!process_is_alive(p)) {
         return p->phase == PHASE_OVER && p->parent > 0;
     }
-    p->is_killed = true;
+    p->kill = cause;
     load_wake(&self->load, w, process_node(self, s, id), 0, (uint64_t)id << 32);
     return true;
 }
@@ -181,7 +181,7 @@ uint32_t processes_kill(const processes *self, world *w, const char *name)
     for (uint32_t i = 0; i < self->count; i++) {
         if (has_name(self, i, name)) {
             is_known = true;
-            killed += send_kill(self, w, i);
+            killed += send_kill(self, w, i, FUTURE_KILL);
         }
     }
     if (!is_known) {
@@ -199,7 +199,7 @@ uint64_t process_kill(const processes *self, world *w, uint32_t id, const operat
         bool is_meant = o->text ? has_name(self, i, o->text) : i == (uint32_t)o->value;
         is_known |= is_meant;
         if (is_meant && process_node(self, s, i) == process_node(self, s, id)) {
-            killed += send_kill(self, w, i);
+            killed += send_kill(self, w, i, FUTURE_KILL | FUTURE_OWN_KILL);
         }
     }
     if (!is_known) {
@@ -211,7 +211,7 @@ uint64_t process_kill(const processes *self, world *w, uint32_t id, const operat
 /* As a system call of a real kernel, a fork in progress is completed first. */
 bool process_must_die(const process *p)
 {
-    return p->is_killed && process_is_alive(p) &&
+    return p->kill != 0 && process_is_alive(p) &&
            !(p->phase == PHASE_WAITING && p->kind == OPERATION_FORK);
 }
 
@@ -224,6 +224,9 @@ void process_die(const processes *self, world *w, uint32_t id)
                           self->config.name(self->config.context, id));
     world_note(w, process_node(self, s, id), id, note, (size_t)size);
     p->cause = world_records(w);
+    if (self->config.before_death) {
+        self->config.before_death(self->config.context, process_node(self, s, id), id, p->kill);
+    }
     if (p->phase == PHASE_WAITING) {
         p->has_access = p->kind == OPERATION_READ || p->kind == OPERATION_WRITE;
         s->has_left_request |= p->has_access || p->kind == OPERATION_ASK;

@@ -98,7 +98,8 @@ void process_start(const processes *self, world *w, uint32_t id)
     int64_t after = 0;
     p->turn++;
     p->value = 0;
-    p->is_killed = p->has_access = false;
+    p->kill = 0;
+    p->has_access = false;
     p->kind = OPERATION_SLEEP; /* the call and the loop of a former incarnation have ended */
     p->loop = (process_loop){0};
     process_change(s, p, PHASE_STARTING, 0);

@@ -137,28 +137,30 @@ void report_processes(const session *s, const unseen *u, bool is_at_rest)
 }
 
 /* False: the process is not alive on this node. A call of this instant can still have an answer. */
-static bool status_at_crash(const session *s, uint32_t process, uint32_t node, process_status *out)
+static bool status_on_node(const session *s, uint32_t process, uint32_t node, process_status *out)
 {
     if (!process_status_of(s->processes, s->world, process, out) || out->step == PROCESS_ENDED ||
         scenario_process_node(s->scenario, process) != node) {
         return false;
     }
-    bool waits = out->step == PROCESS_WAITS && out->since < world_now(s->world) &&
-                 (out->awaits == AWAITS_ANSWER || out->awaits == AWAITS_CHILD);
-    out->step = waits ? PROCESS_WAITS : PROCESS_CONTINUES;
+    bool waits = out->step == PROCESS_REPEATS ? out->awaits != AWAITS_NOTHING : !out->has_timeout;
+    out->step = waits && out->since < world_now(s->world) ? out->step : PROCESS_CONTINUES;
     return true;
 }
 
-void report_crashed_processes(const session *s, uint32_t node)
+void report_before_death(const session *s, uint32_t node, uint32_t victim, uint32_t cause)
 {
-    uint32_t count = s->scenario->process_count + s->scenario->child_count, waiting = 0;
+    uint32_t count = s->scenario->process_count + s->scenario->child_count;
     process_status status;
-    for (uint32_t i = 0; i < count; i++) {
-        waiting += status_at_crash(s, i, node, &status) && status.step == PROCESS_WAITS;
+    bool victim_waits = false;
+    for (uint32_t i = 0; i < count && !victim_waits; i++) {
+        victim_waits = (victim == NOBODY || victim == i) && status_on_node(s, i, node, &status) &&
+                       status.step != PROCESS_CONTINUES;
     }
-    for (uint32_t i = 0; waiting > 1 && i < count; i++) {
-        if (status_at_crash(s, i, node, &status)) {
-            report(s, i, &status, FUTURE_CRASH | FUTURE_EVENT);
+    for (uint32_t i = 0; victim_waits && i < count; i++) {
+        if (status_on_node(s, i, node, &status)) {
+            bool is_victim = victim == NOBODY || victim == i;
+            report(s, i, &status, cause | FUTURE_EVENT | (is_victim ? FUTURE_VICTIM : 0));
         }
     }
 }

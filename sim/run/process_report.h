@@ -22,8 +22,8 @@ void unseen_clear(unseen *u);
  * those that continue. */
 void report_processes(const session *s, const unseen *u, bool is_at_rest);
 
-/* The same for the processes that a crash of the node is about to end, if several of them wait for
- * a call or a child. They could be in a deadlock, which the end of the run would not show. */
-void report_crashed_processes(const session *s, uint32_t node);
+/* The same for the processes of one node, if a crash or a kill is about to end one that waits. It
+ * could be stuck, which the end of the run would not show. The arguments: see processes_config. */
+void report_before_death(const session *s, uint32_t node, uint32_t victim, uint32_t cause);
 
 #endif

@@ -100,9 +100,9 @@ static void on_dead(void *context, uint32_t process)
     scenario_process_dead(((session *)context)->scenario, process);
 }
 
-static void on_crashed(void *context, uint32_t node)
+static void before_death(void *context, uint32_t node, uint32_t victim, uint32_t cause)
 {
-    report_crashed_processes(context, node);
+    report_before_death(context, node, victim, cause);
 }
 
 static void on_answered(void *context, uint32_t process, const dasim_call *reply)
@@ -159,7 +159,7 @@ static void add_clients(session *s)
                                    .children = of->child_count,
                                    .resume = on_resume,
                                    .dead = on_dead,
-                                   .crashed = on_crashed,
+                                   .before_death = before_death,
                                    .answered = on_answered,
                                    .argument = argument_of,
                                    .indicated = on_indicated,

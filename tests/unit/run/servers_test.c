@@ -330,3 +330,36 @@ Test (servers, a_crash_does_not_hide_an_earlier_deadlock) {
                    LOCKS("x", "y", "") LOCKS("y", "x", ", { timeout = '2s' }") WAITS BYSTANDER,
                    VERDICT_HOLDS, "serving");
 }
+
+#define ABANDONS ON(0, "p:lock(p:mutex('m'))") ON(0, "p:sleep('1ms') p:lock(p:mutex('m'))")
+
+Test (servers, a_crash_does_not_hide_a_wait_without_a_cycle) {
+    expect_verdict(CRASH, ABANDONS, VERDICT_VIOLATED, "whose owner has ended");
+    expect_verdict(CRASH, LOCKS("x", "x", ""), VERDICT_VIOLATED, "which it holds itself");
+    expect_verdict(CRASH, WAITS, VERDICT_VIOLATED, "this lasted until the crash");
+    expect_verdict(CRASH, ON(0, WORDS TAKES(0) TAKES(0)), VERDICT_INCONCLUSIVE,
+                   "whether the loop ends");
+    expect_verdict(CRASH, ON(0, "p:receive()"), VERDICT_HOLDS, "does not show whether it would");
+    expect_verdict(CRASH, WAITS ON(0, "p:sleep('2s')" POSTS), VERDICT_HOLDS, "does not show");
+    expect_verdict(CRASH, SERVES("p:wait(jobs)") BYSTANDER, VERDICT_HOLDS, "serving");
+}
+
+Test (servers, a_timeout_on_a_paused_node_is_no_deadlock) {
+    expect_verdict("faults = { at('100ms', pause(0)), at('1s', crash(0)) },",
+                   LOCKS("x", "y", "") LOCKS("y", "x", ", { timeout = '500ms' }"), VERDICT_HOLDS,
+                   "does not show");
+}
+
+#define ROBUST(own, other)                                                                         \
+    ON(0, "local r = { robust = true } p:lock(p:mutex('" own "', r)) p:sleep('1ms') "              \
+          "p:lock(p:mutex('" other "', r))")
+#define DEADLOCK ROBUST("x", "y") ROBUST("y", "x")
+
+Test (servers, a_kill_does_not_hide_an_earlier_deadlock) {
+    static const char words[] = "none of them can continue; this lasted until the kill of p1";
+    expect_verdict("faults = { at('1s', kill('p1')) },", DEADLOCK, VERDICT_INCONCLUSIVE, words);
+    expect_verdict("", DEADLOCK ON(0, "p:sleep('1s') p:kill('p1')"), VERDICT_HOLDS, words);
+    expect_verdict("faults = { at('1s', kill('p1'), kill('p2')) },",
+                   ON(0, "p:lock(p:mutex('y')) p:sleep('2s')") LOCKS("x", "y", ""), VERDICT_HOLDS,
+                   "does not show");
+}
