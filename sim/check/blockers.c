@@ -175,6 +175,28 @@ char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint
     return NULL;
 }
 
+char *blockers_of_polling(const descriptors *d, uint32_t node, uint32_t index, blocked_call *out)
+{
+    enum { LOOKS_MIN = 32 };
+    const caller *c = NULL;
+    uint64_t other_call = 0; /* the last one to another component */
+    for (uint32_t component = 0; component < STACK_MAX; component++) {
+        const caller *each = find_caller(d, node, component, index);
+        if (each && each->looks >= LOOKS_MIN) {
+            c = each;
+        } else if (each) {
+            other_call = MAX(other_call, each->since.record);
+        }
+    }
+    const open_end *end = c && c->first_look > other_call ? end_at(c, c->call.descriptor) : NULL;
+    char *name = end ? descriptors_name(d, end->object) : NULL;
+    if (name) {
+        *out = (blocked_call){.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
+        add_users(d, c, end->object, 0, 0, out);
+    }
+    return name;
+}
+
 void blocked_call_clear(blocked_call *call)
 {
     if (call->processes) {

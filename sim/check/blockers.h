@@ -47,6 +47,9 @@ blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component
  * there are no more. */
 char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint nth,
                       blocked_call *out);
+/* Many of the last calls of the process have only read words. Returns the object of the last one,
+ * "segment flags", for g_free(), and the processes that have it open. NULL: it has done more. */
+char *blockers_of_polling(const descriptors *d, uint32_t node, uint32_t index, blocked_call *out);
 void blocked_call_clear(blocked_call *call);
 
 #endif

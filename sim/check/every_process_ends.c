@@ -6,7 +6,7 @@
  * from outside of the scenario, but not for something that a process in a deadlock holds, nor for
  * room that no reader will make. To try a lock again and again is to wait for it; if the server
  * could still give up, the property is inconclusive. It is so, too, if the holder of the lock waits
- * for a semaphore or a condition: that is a deadlock unless it waits there for a request.
+ * for a semaphore or a condition: that is a deadlock unless it waits there for a request. The same is true of a server that only reads words which no other process changes.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
@@ -74,9 +74,13 @@ static const char *mark_doubtful(process_graph *g)
         return "; this is a deadlock, unless a further client would post or signal";
     }
     g->keeps_trying = true;
-    return mark_stuck_servers(g) > 0
-               ? "; no attempt can succeed, and the run does not show whether a server gives up"
-               : NULL;
+    if (mark_stuck_servers(g) == 0) {
+        return NULL;
+    }
+    return next_stuck(g)->polled
+               ? "; dasim cannot know whether such a server waits for a request or for a lock; "
+                 "test a lock without p:serve()"
+               : "; no attempt can succeed, and the run does not show whether a server gives up";
 }
 
 /* A process of which p:serve() would be true: it waits for requests, or only sleeps. */

@@ -9,7 +9,9 @@ static void clear_process(void *data)
     process *p = data;
     g_free(p->name);
     g_free(p->call);
+    g_free(p->polled);
     blocked_call_clear(&p->blocked);
+    blocked_call_clear(&p->polling);
 }
 
 process_graph *process_graph_new(const world *w)
@@ -148,6 +150,9 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         p.failures = attempt.failures;
         p.blocked.can_be_request = attempt.can_be_request;
         blocked_call_clear(&attempt);
+        if (!tries_again(&p)) {
+            p.polled = blockers_of_polling(g->descriptors, p.node, p.body.index, &p.polling);
+        }
     }
     p.could_share =
         p.body.awaits == AWAITS_RESOURCE && wait_graph_could_share(g->locks, p.node, p.body.object);
@@ -288,18 +293,24 @@ bool waits_for_idle_holder(const process_graph *g, const process *p)
                   : p->blocked.is_taken;
 }
 
+static bool some_continue(const process_graph *g, uint32_t node, const blocked_call *call)
+{
+    bool some = false;
+    for (guint i = 0; i < call->processes->len && !some; i++) {
+        uint32_t index = g_array_index(call->processes, uint32_t, i);
+        const process *user = find(g->processes, &g->by_index, key_of(node, index));
+        some = user && user->continues;
+    }
+    return some;
+}
+
 /* A process that continues has opened the semaphore or the monitor, or can still do so: one that
  * repeats its steps can leave its loop if anything new happens, also on another node. */
 static bool has_user(const process_graph *g, const process *p)
 {
     bool is_new = g->opening > 0 || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
-    bool has = !g->only_users && is_new && g->continuing[p->node] > 0;
-    for (guint i = 0; i < p->blocked.processes->len && !has; i++) {
-        uint32_t index = g_array_index(p->blocked.processes, uint32_t, i);
-        const process *user = find(g->processes, &g->by_index, key_of(p->node, index));
-        has = user && user->continues;
-    }
-    return has;
+    return (!g->only_users && is_new && g->continuing[p->node] > 0) ||
+           some_continue(g, p->node, &p->blocked);
 }
 
 /* Any process of the node, or of all nodes, can end the wait. */
@@ -332,7 +343,8 @@ bool tries_resource_again(const process *p)
 
 bool tries_again(const process *p)
 {
-    return p->failures > 1 || tries_resource_again(p) || p->body.awaits == AWAITS_CLOSED_INPUT;
+    return p->failures > 1 || p->polled || tries_resource_again(p) ||
+           p->body.awaits == AWAITS_CLOSED_INPUT;
 }
 
 /* The endless loop of a server does nothing but try locks or make futile calls, so it sees no
@@ -358,6 +370,9 @@ static bool owners_continue(const process_graph *g, uint32_t node, const blocked
 
 static bool attempt_can_succeed(const process_graph *g, const process *p)
 {
+    if (p->polled) {
+        return some_continue(g, p->node, &p->polling);
+    }
     if (tries_resource_again(p)) {
         const process *holder = find(g->processes, &g->by_number, p->body.holder);
         return (holder && holder->continues) || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));

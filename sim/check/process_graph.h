@@ -25,8 +25,10 @@ typedef struct process {
     uint32_t node;
     process_step step;
     char *name, *call;
-    blocked_call blocked;   /* AWAITS_ANSWER */
-    uint64_t failures;      /* of a server: its last attempts to take a lock of its node */
+    blocked_call blocked; /* AWAITS_ANSWER */
+    uint64_t failures;    /* of a server: its last attempts to take a lock of its node */
+    char *polled; /* of a server that only reads words: see blockers_of_polling(); or NULL */
+    blocked_call polling;
     moment_of_run hopeless; /* since then */
     bool continues;         /* it can; in the last reduction */
     bool could_share;       /* it wants to read a resource, and its holder only reads, too */
@@ -73,7 +75,7 @@ static inline bool is_before_death(const process_body *body)
 /* The node of the process is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);
 
-/* It is a server whose last calls have all failed to take the same locks, or were futile. */
+/* It is a server whose last calls have all failed to take the same locks, were futile, or have only read words. */
 bool tries_again(const process *p);
 /* The same for the resource `object`, which `holder` has. */
 bool tries_resource_again(const process *p);

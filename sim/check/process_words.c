@@ -208,6 +208,9 @@ static void append_wait(const process_graph *g, GString *text, const process *p)
         attempt.body.awaits = AWAITS_RESOURCE;
         g_string_append_printf(text, "keeps requesting resource %" PRIu32, p->body.object);
         append_holders(g, text, &attempt);
+    } else if (g->keeps_trying && p->polled) {
+        g_string_append_printf(text, "keeps reading %s, which no process changes any more",
+                               p->polled);
     } else if (p->step == PROCESS_REPEATS || (g->keeps_trying && tries_again(p))) {
         append_loop(g, text, p);
     } else if (p->body.awaits == AWAITS_RESOURCE) {

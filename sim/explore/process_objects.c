@@ -289,6 +289,19 @@ bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32
     return holds;
 }
 
+bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_t other)
+{
+    uint32_t size, objects = process_steps_view(p, other)->objects;
+    const process_view *v = process_steps_view(p, number);
+    const open_object *wanted = find(p, v->objects, process_steps_call(p, v->call, &size));
+    const open_object *all = wanted && objects ? numbers_bytes(p->objects, objects, &size) : NULL;
+    bool shares = false;
+    for (uint32_t i = 0; all && i < size / sizeof *all; i++) {
+        shares |= all[i].name == wanted->name;
+    }
+    return shares;
+}
+
 /* Does the end of the process concern others? It can unlock something. */
 static bool has_locks(const process_steps *p, uint32_t objects)
 {

@@ -119,6 +119,8 @@ bool process_steps_waits_for_room(const process_steps *p, uint32_t number);
 /* Does process `other` hold the lock that it wants, or the monitor in which the process waits? It
  * can be the same process. */
 bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32_t other);
+/* Has process `other` opened the object of its next call? */
+bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_t other);
 
 /* Does no other process notice what this one does next? */
 bool process_steps_are_private(const process_steps *p, uint32_t number);

@@ -162,10 +162,8 @@ static uint32_t holders_for(const process_steps *p, const node_doubts *d, const 
     uint32_t size, holders = 0, number = numbers[process];
     const process_call *c = process_steps_call(p, process_steps_view(p, number)->call, &size);
     if (c->improvised != 0 && c->improvised <= IMPROVISED_MAX) {
-        uint32_t lock = d->locks[c->improvised - 1];
-        return lock >= IMPROVISED_HELD && c->op != DASIM_POST && c->op != DASIM_STORE
-                   ? 1u << (lock - IMPROVISED_HELD)
-                   : 0;
+        int holder = improvised_lock_holder(d->locks[c->improvised - 1]);
+        return holder >= 0 && c->op != DASIM_POST && c->op != DASIM_STORE ? 1u << holder : 0;
     }
     bool wants = process_steps_waits_for_lock(p, number) || process_steps_tries_lock(p, number);
     for (uint32_t k = 0; wants && k < process_steps_count(p); k++) {
@@ -175,7 +173,25 @@ static uint32_t holders_for(const process_steps *p, const node_doubts *d, const 
     return holders;
 }
 
-uint16_t state_doubtful_servers(const search_options *o, const node_steps *s, const uint32_t *row,
+/* If the next step of the process only reads a word: a bit for each process that has its segment
+ * open, itself included. A test-and-set counts: if no other call follows, it changes nothing. */
+static uint32_t users_of_polled(const process_steps *p, node_steps *s, const uint32_t *nodes,
+                                const uint32_t *numbers, uint32_t process)
+{
+    uint32_t size, users = 0;
+    const process_view *v = next_access(p, numbers[process]);
+    bool polls = v && v->serves &&
+                 (process_steps_call(p, v->call, &size)->op == DASIM_TEST_AND_SET ||
+                  !writes_now(p, s, nodes, v));
+    for (uint32_t k = 0; polls && k < process_steps_count(p); k++) {
+        users |= (uint32_t)(numbers[k] != 0 &&
+                            process_steps_share_object(p, numbers[process], numbers[k]))
+                 << k;
+    }
+    return users;
+}
+
+uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const uint32_t *row,
                                 uint32_t n)
 {
     const process_steps *p = o->processes;
@@ -184,6 +200,7 @@ uint16_t state_doubtful_servers(const search_options *o, const node_steps *s, co
     }
     const uint32_t *numbers = &row[n * (n + 1)];
     uint32_t holders[SEARCH_PROCESSES_MAX] = {0}, count = process_steps_count(p);
+    uint32_t users[SEARCH_PROCESSES_MAX] = {0};
     uint32_t idle = 0, blocked = 0, futile = 0, servers = 0, before;
     for (uint32_t i = 0; i < count; i++) {
         if (numbers[i] != 0) {
@@ -191,8 +208,9 @@ uint16_t state_doubtful_servers(const search_options *o, const node_steps *s, co
             holders[i] = holders_for(p, d, numbers, i);
             futile |= (uint32_t)(d->is_futile[i] && !process_waits(numbers[i])) << i;
             servers |= (uint32_t)process_steps_view(p, numbers[i])->serves << i;
+            users[i] = holders[i] == 0 ? users_of_polled(p, s, row, numbers, i) : 0;
         }
-        if (holders[i] != 0) {
+        if (holders[i] != 0 || users[i] != 0) {
             blocked |= 1u << i;
         } else if (numbers[i] == 0 || process_steps_waits_for_signal(p, numbers[i])) {
             idle |= 1u << i;
@@ -201,7 +219,9 @@ uint16_t state_doubtful_servers(const search_options *o, const node_steps *s, co
     do {
         before = blocked;
         for (uint32_t i = 0; i < count; i++) {
-            blocked &= ~((uint32_t)((holders[i] & (blocked | idle)) == 0) << i);
+            bool has_hope = users[i] != 0 ? (users[i] & ~(blocked | idle)) != 0
+                                          : (holders[i] & (blocked | idle)) == 0;
+            blocked &= ~((uint32_t)has_hope << i);
         }
     } while (blocked != before);
     return (uint16_t)((blocked | futile) & servers);

@@ -153,7 +153,7 @@ static void follow_improvised(descriptors *d, const caller *c, const open_end *e
     improvised_lock *known = find_improvised(d, end->object, word);
     uint32_t before = known ? known->state : IMPROVISED_FREE;
     /* Indexes are used again, so the owner has the number 0 here, and all others have 1. */
-    uint32_t is_other = before >= IMPROVISED_HELD && known->held.owner != c;
+    uint32_t is_other = improvised_lock_holder(before) >= 0 && known->held.owner != c;
     const improvised_lock after = {c->node,
                                    improvised_lock_after(before, is_other, c->op, answer),
                                    {.owner = c}};
@@ -168,7 +168,7 @@ static void follow_improvised(descriptors *d, const caller *c, const open_end *e
 const held_lock *taken_as_lock(const descriptors *d, uint64_t object, uint32_t word)
 {
     const improvised_lock *known = find_improvised(d, object, word);
-    return known && known->state >= IMPROVISED_HELD ? &known->held : NULL;
+    return known && improvised_lock_holder(known->state) >= 0 ? &known->held : NULL;
 }
 
 static bool is_open(const descriptors *d, uint64_t opened)
@@ -228,6 +228,7 @@ static void end_process(descriptors *d, caller *c, const record *r)
         abandon(&g_array_index(d->improvised, improvised_lock, i).held, c, r);
     }
     c->op = c->failed_op = 0;
+    c->looks = 0;
     note_leaving(d, NODE_BIT | c->node, r);
     note_leaving(d, NODE_BIT | NOBODY, r);
 }
@@ -451,9 +452,11 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
     }
     follow_improvised(d, c, end, answer);
     const call_target target = target_of(c, c->op);
-    bool fails = dasim_is_access(c->op) ? end && !access_changes_word(c->op, answer) &&
-                                              taken_as_lock(d, end->object, target.word)
+    bool only_looks = dasim_is_access(c->op) && end && !access_changes_word(c->op, answer);
+    bool fails = dasim_is_access(c->op) ? only_looks && taken_as_lock(d, end->object, target.word)
                                         : answer->value < 0;
+    c->first_look = c->looks == 0 ? r->number : c->first_look;
+    c->looks = only_looks ? c->looks + 1 : 0;
     c->op = 0;
     c->failed_op = fails ? r->type : 0;
     if (c->failed_op && end) {

@@ -4,14 +4,24 @@
  * It is one as long as one process at a time takes it, and only this process returns it. A process
  * takes a semaphore with a wait, and returns it with a post. It takes a word with a test-and-set or
  * a compare-and-swap that changes it from 0, and returns it with the next change.
+ *
+ * One post of a free semaphore can open a lock that starts at 0, or be a request. It was a request if
+ * the process that takes it waits for this semaphore again without a post.
  */
 #ifndef DASIM_OBSERVE_IMPROVISED_LOCK_H
 #define DASIM_OBSERVE_IMPROVISED_LOCK_H
 
 #include <dasim_channel.h>
 
-/* Its state. If a process holds it: IMPROVISED_HELD + a number that identifies the process. */
-enum { IMPROVISED_FREE, IMPROVISED_NO_LOCK, IMPROVISED_HELD };
+/* Its state. If a process holds it: IMPROVISED_HELD + a number that identifies the process. The bit
+ * IMPROVISED_POSTED is added from such a post until a holder returns the semaphore. */
+enum { IMPROVISED_FREE, IMPROVISED_NO_LOCK, IMPROVISED_HELD, IMPROVISED_POSTED = 0x80 };
+
+/* The number of the process; negative: no process holds it. */
+static inline int improvised_lock_holder(uint32_t state)
+{
+    return (int)(state % IMPROVISED_POSTED) - IMPROVISED_HELD;
+}
 
 static inline bool access_changes_word(uint32_t op, const dasim_call *reply)
 {
@@ -30,13 +40,17 @@ static inline uint32_t improvised_lock_after(uint32_t state, uint32_t process, u
         takes = (op == DASIM_TEST_AND_SET || op == DASIM_COMPARE_AND_SWAP) && reply->value == 0;
         returns = state != IMPROVISED_FREE;
     }
+    bool holds = improvised_lock_holder(state) == (int)process;
     if (takes) {
-        return state == IMPROVISED_FREE ? IMPROVISED_HELD + process : IMPROVISED_NO_LOCK;
+        bool is_free = state == IMPROVISED_FREE || state == IMPROVISED_POSTED;
+        return is_free ? state + IMPROVISED_HELD + process : IMPROVISED_NO_LOCK;
     }
     if (returns) {
-        return state == IMPROVISED_HELD + process ? IMPROVISED_FREE : IMPROVISED_NO_LOCK;
+        return holds                      ? IMPROVISED_FREE
+               : state == IMPROVISED_FREE ? IMPROVISED_POSTED
+                                          : IMPROVISED_NO_LOCK;
     }
-    return state;
+    return holds && op == DASIM_WAIT && (state & IMPROVISED_POSTED) ? IMPROVISED_NO_LOCK : state;
 }
 
 #endif

@@ -289,7 +289,33 @@ Test (servers, may_spin_only_if_the_holder_can_continue) {
                    VERDICT_HOLDS, "serving");
     expect_verdict("",
                    ON(0, WORDS TAKES(0)) LATER("while true do p:compare_and_swap(l, 0, 1, 0) end"),
+                   VERDICT_INCONCLUSIVE, "for a request or for a lock");
+}
+
+#define POLLS(word) " while p:read(l, " #word ") == 1" PAUSES
+#define FLAGS(own, other) LATER("p:write(l, " #own ", 1) p:sleep('20ms')" POLLS(other))
+#define TICKET " local t = p:fetch_and_add(l, 0, 1) while p:read(l, 1) ~= t" PAUSES
+
+Test (servers, to_poll_a_word_that_no_process_changes_is_no_success) {
+    static const char words[] = "keeps reading segment l";
+    expect_verdict("", FLAGS(0, 1) FLAGS(1, 0), VERDICT_INCONCLUSIVE, words);
+    expect_verdict(SHORT, ON(0, WORDS TICKET) LATER(TICKET), VERDICT_INCONCLUSIVE, words);
+    expect_verdict("", FLAGS(0, 1) LATER("p:write(l, 1, 1) p:receive()"), VERDICT_HOLDS, "serving");
+    expect_verdict(SHORT, LATER("while p:read(l, 0) == 0 do p:receive({ timeout = '1ms' }) end"),
                    VERDICT_HOLDS, "serving");
+}
+
+#define FROM_ZERO "local a, b = p:semaphore('a', 0), p:semaphore('b', 0) "
+#define IN_ORDER(first, second)                                                                    \
+    LATER(FROM_ZERO "p:wait(" #first ") p:sleep('20ms') p:wait(" #second ")")
+
+Test (servers, a_semaphore_that_starts_at_zero_can_be_a_lock) {
+    expect_verdict("", ON(0, FROM_ZERO "p:post(a) p:post(b)") IN_ORDER(a, b) IN_ORDER(b, a),
+                   VERDICT_VIOLATED, "has taken; from");
+    expect_verdict("",
+                   ON(0, FROM_ZERO "p:post(a) p:wait(a)")
+                       LATER(FROM_ZERO "p:sleep('20ms') p:wait(a)"),
+                   VERDICT_INCONCLUSIVE, "had taken when it ended");
 }
 
 Test (servers, a_cycle_of_semaphores_is_no_success_if_another_user_goes_on) {
