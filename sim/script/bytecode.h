@@ -35,7 +35,7 @@ typedef enum compared {
     COMPARED_EMPTY_TABLE,
     COMPARED_TABLE,
     COMPARED_SUB,   /* the result of a method sub(): a table or a text */
-    COMPARED_OUTER, /* the variable `upvalue`; if `text` is not NULL, this field of it */
+    COMPARED_OUTER, /* a variable outside of the function, or a part of it: `outer_path` */
     COMPARED_AS_CONDITION
 } compared;
 
@@ -53,6 +53,8 @@ enum { PATH_STEPS_MAX = 6, PATH_NAME_SIZE = 64 };
 typedef struct value_path {
     char root[PATH_NAME_SIZE]; /* a parameter that is never assigned; "": not known */
     int argument;              /* its position, from 1; 0: it belongs to an inner function */
+    int upvalue; /* instead of a parameter, the root is this variable of the function, from 1 */
+    char global[PATH_NAME_SIZE]; /* if that variable is _ENV: the global variable */
     int count;
     char steps[PATH_STEPS_MAX][PATH_NAME_SIZE];
 } value_path;
@@ -65,6 +67,7 @@ typedef struct fact {
     compared with;           /* FACT_COMPARES; COMPARED_TEXT: with `text` */
     test_purpose purpose;
     const value_path *path; /* FACT_COMPARES */
+    const value_path *outer_path;
     /* The local variable or parameter that has the method; NULL: another. */
     const char *object;
 } fact;

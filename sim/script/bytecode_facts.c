@@ -96,13 +96,14 @@ static void read_table_comparison(const input *in, const body *b, size_t n, uint
     const text none = {.size = 0};
     origin from = flow_origin(b, n, other);
     decoded made = origin_instruction(from);
+    value_path outer;
+    flow_path(from, &outer);
     if (made.operation == OP_NEWTABLE) { /* B and C are its sizes */
         bool is_empty = made.b == 0 && made.c == 0 && !flow_local(b, other, n);
         read_comparison(in, b, n, value, is_empty ? COMPARED_EMPTY_TABLE : COMPARED_TABLE, none);
-    } else if (made.operation == OP_GETUPVAL || made.operation == OP_GETTABUP) {
-        fact f = {.with = COMPARED_OUTER, .upvalue = from.in->variables[made.b].outer + 1};
-        report_comparison(in, b, n, value, f,
-                          made.operation == OP_GETTABUP ? from.in->constants[made.c] : none);
+    } else if (outer.upvalue > 0) {
+        report_comparison(in, b, n, value, (fact){.with = COMPARED_OUTER, .outer_path = &outer},
+                          none);
     } else if (text_is(flow_callee(from), "sub")) {
         read_comparison(in, b, n, value, COMPARED_SUB, none);
     }

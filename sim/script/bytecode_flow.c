@@ -195,8 +195,19 @@ void flow_path(origin of, value_path *path)
 {
     text names[PATH_STEPS_MAX];
     *path = (value_path){.count = 0};
-    while (path->count < PATH_STEPS_MAX && step_back(&of, &names[path->count])) {
+    while (path->count < PATH_STEPS_MAX && path->upvalue == 0) {
+        decoded i = origin_instruction(of);
+        if (i.operation == OP_GETUPVAL || i.operation == OP_GETTABUP) {
+            path->upvalue = of.in->variables[i.b].outer + 1;
+        }
+        if (!step_back(&of, &names[path->count])) {
+            break;
+        }
         path->count++;
+    }
+    const decoded last = origin_instruction(of);
+    if (last.operation == OP_GETTABUP && path->upvalue > 0) {
+        copy_name(path->global, of.in->constants[last.c]);
     }
     for (int i = 0; i < path->count; i++) {
         copy_name(path->steps[i], names[path->count - 1 - i]);

@@ -206,18 +206,43 @@ static bool has_declared_input(const data_search *s, const lua_component *c)
     return has;
 }
 
+/* Can the steps from `step` on lead from the value on top of the stack to a table? Pops the value.
+ * It visits all entries, because its cost must not depend on the order of lua_next(). */
+static bool leads_to_table(lua_State *L, const value_path *path, int step)
+{
+    int index = lua_gettop(L);
+    bool leads = lua_istable(L, index) && step == path->count;
+    luaL_checkstack(L, 6, "nested tables");
+    sandbox_charge(L, 4);
+    if (lua_istable(L, index) && step < path->count) {
+        sandbox_open_constant(L, index);
+        if (path->steps[step][0]) {
+            lua_pushstring(L, path->steps[step]);
+            lua_rawget(L, index);
+            leads = leads_to_table(L, path, step + 1);
+        } else {
+            for (lua_pushnil(L); lua_next(L, index);) {
+                leads |= leads_to_table(L, path, step + 1);
+            }
+        }
+    }
+    lua_pop(L, 1);
+    return leads;
+}
+
 /* For COMPARED_OUTER. The variables that a handler reads do not change during the run. */
-static bool is_outer_table(const data_search *s, const fact *f)
+static bool is_outer_table(const data_search *s, const value_path *path)
 {
     lua_State *L = s->L;
-    int top = lua_gettop(L);
-    bool is = lua_getupvalue(L, s->object, f->upvalue) && lua_istable(L, -1);
-    if (is && f->text) {
-        lua_pushstring(L, f->text);
-        is = lua_rawget(L, -2) == LUA_TTABLE;
+    if (!lua_getupvalue(L, s->object, path->upvalue)) {
+        return false;
     }
-    lua_settop(L, top);
-    return is;
+    if (path->global[0] && lua_istable(L, -1)) {
+        lua_pushstring(L, path->global);
+        lua_rawget(L, -2);
+        lua_remove(L, -2);
+    }
+    return leads_to_table(L, path, 0);
 }
 
 static bool has_choice(lua_State *L, const shape *s, const char *name)
@@ -252,8 +277,7 @@ void comparison_check_in_handler(const data_search *s, const lua_component *c, c
 {
     judgement j = {s->L, f, .is_own = strcmp(f->path->root, "me") == 0};
     luaL_checkstack(s->L, 4, "functions of the scenario");
-    if ((f->with == COMPARED_OUTER && !is_outer_table(s, f)) ||
-        (f->with == COMPARED_SUB && source_defines(&script_of(s->L)->text, "sub"))) {
+    if (f->with == COMPARED_SUB && source_defines(&script_of(s->L)->text, "sub")) {
         return;
     }
     if (j.is_own) {
@@ -264,6 +288,7 @@ void comparison_check_in_handler(const data_search *s, const lua_component *c, c
     }
     /* Other code can call the function with a table of its own. */
     if (is_mistake(&j) && (j.is_own || has_declared_input(s, c)) &&
+        (f->with != COMPARED_OUTER || is_outer_table(s, f->outer_path)) &&
         (!can_be_of_variant(&j) || declares(s->L, c, f->text)) &&
         !source_passes_other(&script_of(s->L)->text, f->line, f->path->root)) {
         refuse(s->L, f, j.wrong);

@@ -7,7 +7,8 @@
 static void check(const char *in_handler, const char *in_property, const char *expected)
 {
     char *text = g_strdup_printf(
-        "local OUTER, THREE = { list = { 1 }, n = 1 }, 3 GLOBAL = { 1 } "
+        "local OUTER, THREE = { list = { 1 }, n = 1 }, 3 GLOBAL = { 1 } NESTED = { lists = { { 1 } "
+        "} } "
         "local VARIANT = one_of('idle', 'busy', 'prepared') "
         "local a = algorithm { name = 'a', provides = 'own',\n"
         "indications = { DONE = { value = 0 }, FAILED = { value = false } },\n"
@@ -126,6 +127,11 @@ Test (comparisons, a_field_is_never_equal_to_a_table_from_elsewhere) {
     check("print(me.log == OUTER)", "", "me.log is a list, but never equal to a table");
     check("local t = OUTER.list print(t ~= me.log)", "", "never equal to a table");
     check("pcall(function() return me.pair == GLOBAL end)", "", "never equal to a table");
+    check("print(me.log == OUTER[m.phase])", "", "never equal to a table");
+    check("print(me.log == NESTED.lists[m.n])", "", "never equal to a table");
+    check("for _, t in ipairs(NESTED.lists) do print(t == me.log) end", "",
+          "never equal to a table");
+    check("print(me.n == OUTER[m.phase], me.log[1] == NESTED.lists[1][m.n])", "", NULL);
     check("print(me.logs[0] == me.log:sub(1, 2))", "", "use sub() on both sides");
     check("print(me.n == THREE, me.n == OUTER.n, me.who == nobody, me.log:sub(1) == OUTER)",
           "print(run.nodes[0].log == OUTER)", NULL);
