@@ -4,6 +4,7 @@
 #include "explore/counterexample.h"
 #include "explore/judge.h"
 #include "explore/process_steps.h"
+#include "explore/schedule.h"
 #include "run/run.h"
 #include "run/summary.h"
 #include "shrink/draft.h"
@@ -287,6 +288,19 @@ static bool can_lack_requests(const exploration *x, catalogue *modules)
     return can;
 }
 
+static const char *why_not_repeated(const exploration *x)
+{
+    return has_random_steps(x)
+               ? "it needs certain random numbers, and no seed that was tried draws them"
+           : x->options.times.tick == 0 && x->result.timers->len > 0
+               ? "in a run, timers keep their durations, and no run that was tried has this order "
+                 "then; --timed searches only the orders that these durations allow"
+           : schedule_has_ties(x) && !x->scenario->world.shuffle_ties
+               ? "steps overtake a timer of 0 or a message of a node to itself, and no run that "
+                 "was tried has this order; `shuffle_ties = true` allows more orders"
+               : "none of the runs that were tried repeats this violation";
+}
+
 /* If the order of the steps cannot be repeated, another run may violate the same. */
 static char *repeat_violation(exploration *x, catalogue *modules)
 {
@@ -299,11 +313,7 @@ static char *repeat_violation(exploration *x, catalogue *modules)
         char *words = violating_run(x, modules, violated ? violated : a_failure, false, &reason);
         keep_reason(x, reason);
         g_strlcpy(x->witness, words ? words : "", sizeof x->witness);
-        doubt(x, words ? ""
-                 : has_random_steps(x)
-                     ? "it needs certain random numbers, and no seed that was tried "
-                       "draws them"
-                     : "none of the runs that were tried repeats this violation");
+        doubt(x, words ? "" : why_not_repeated(x));
         if (error && !words) {
             g_snprintf(x->doubt, sizeof x->doubt,
                        "a function of the scenario fails in this run: %s", error);

@@ -211,10 +211,10 @@ static void append_pause(const exploration *x, const schedule *t, guint i, GStri
 }
 
 /* Is step i the first one of its node at an instant with several steps? */
-static bool begins_instant(const exploration *x, guint i)
+static bool begins_instant(const exploration *x, const schedule *t, guint i)
 {
-    bool is_first = schedule_waits(x, i);
-    for (guint k = i; k > 0 && step_at(x, k - 1)->is_first; k--) {
+    bool is_first = schedule_waits(x, t, i);
+    for (guint k = i; k > 0 && schedule_joins_next(x, t, k - 1); k--) {
         is_first &= step_at(x, k - 1)->node != step_at(x, i)->node;
     }
     return is_first;
@@ -232,7 +232,7 @@ static void append_crash(const exploration *x, const schedule *t, guint i, GStri
                           .in_broadcast = !crash->is_between,
                           .sends = crash->sends,
                           .immediately = crash->is_immediate && !crash->is_between}};
-    if (crash->is_between || crash->own > 0 || (i > 0 && step_at(x, i - 1)->is_first) ||
+    if (crash->is_between || crash->own > 0 || (i > 0 && schedule_joins_next(x, t, i - 1)) ||
         t->gap == 0) {
         const bool arrives = crash->after == RECORD_RECEIVE;
         f.trigger = TRIGGER_WHEN;
@@ -260,8 +260,9 @@ static char *faults_of(const exploration *x, const schedule *t)
         if (s->crashes) {
             append_crash(x, t, i, out);
         }
-        if (t->gap > 0 && begins_instant(x, i)) {
-            append_pause_of(x, s->node, t->at[i] - t->gap / 2, schedule_handled_at(x, t, i), out);
+        if (t->gap > 0 && begins_instant(x, t, i)) {
+            append_pause_of(x, s->node, MAX(t->at[i] - t->gap / 2, 0), schedule_handled_at(x, t, i),
+                            out);
         }
         if (!s->is_message && s->input == INPUT_PAUSE) {
             append_pause(x, t, i, out);
@@ -283,19 +284,19 @@ static char *faults_of(const exploration *x, const schedule *t)
 
 /* ------------------------------------------------------------------------------------- the file */
 
-static const char *heading_of(const exploration *x)
+static const char *heading_of(const exploration *x, uint32_t attempt)
 {
     bool has_timers = false;
     for (guint i = x->config.nodes; i < x->result.steps->len; i++) {
         has_timers |= step_is_timer(step_at(x, i));
     }
-    return x->options.times.tick > 0 || x->options.processes ? "The steps"
+    return x->options.times.tick > 0 || x->options.processes || attempt > 0 ? "The steps"
            : has_timers ? "In this scenario, timers expire at their usual times, so its steps can "
                           "differ from these"
                         : "One step in each millisecond";
 }
 
-static char *comment_of(const exploration *x, const scenario *s)
+static char *comment_of(const exploration *x, const scenario *s, uint32_t attempt)
 {
     char *base = g_path_get_basename(s->file), *name = visible_text(base);
     violation v;
@@ -305,7 +306,7 @@ static char *comment_of(const exploration *x, const scenario *s)
     g_string_printf(out,
                     "-- How can %s? The shortest run of %s, found by `dasim explore`.\n\n"
                     "-- %s:\n",
-                    question, name, heading_of(x));
+                    question, name, heading_of(x, attempt));
     explore_append_steps(x, "-- ", false, out);
     g_free(question);
     g_free(name);
@@ -489,7 +490,7 @@ char *counterexample_text(const exploration *x, const scenario *s, uint32_t atte
     if (text) {
         GArray *changes = x->options.processes ? changes_of_order(x, &t) : changes_of(x, &t);
         add_change(changes, "seed", seed == 1 ? NULL : g_strdup_printf("%" G_GUINT64_FORMAT, seed));
-        char *comment = comment_of(x, s), *changed = edited(text, changes);
+        char *comment = comment_of(x, s, attempt), *changed = edited(text, changes);
         changed = changed ? changed : wrapped(text, changes);
         g_free(text);
         text = draft_set_comment(changed, comment);

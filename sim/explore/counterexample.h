@@ -9,7 +9,7 @@
 
 /* One attempt keeps the exact times, so the run decides the order at each instant. The attempts
  * after it make the steps late by random times. */
-enum { COUNTEREXAMPLE_EXACT = 4, COUNTEREXAMPLES = 37 };
+enum { COUNTEREXAMPLE_EXACT = 6, COUNTEREXAMPLES = 39 };
 
 /* The text of the scenario, for g_free(). NULL: the run never ends, or no run has its steps in this
  * order.

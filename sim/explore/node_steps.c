@@ -175,6 +175,7 @@ node_steps *node_steps_new(world *w, uint32_t component, const client_program *c
                       .then = numbers_new(),
                       .triggers = g_byte_array_new(),
                       .trigger_lists = numbers_new(),
+                      .duration_lists = numbers_new(),
                       .judge = judge,
                       .buffer = g_byte_array_new(),
                       .packed = g_byte_array_new(),
@@ -253,6 +254,7 @@ void node_steps_free(node_steps *s)
         numbers_free(s->then);
         g_byte_array_free(s->triggers, TRUE);
         numbers_free(s->trigger_lists);
+        numbers_free(s->duration_lists);
         g_byte_array_free(s->buffer, TRUE);
         g_byte_array_free(s->packed, TRUE);
         g_free(s->desks);
@@ -399,6 +401,29 @@ bool node_steps_accepts(node_steps *s, uint32_t node, uint32_t message)
     return *answer == 2;
 }
 
+/* Returns the number of the list; 0: the step has armed no timer with a duration. */
+static uint32_t save_durations(node_steps *s)
+{
+    int64_t durations[64];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < MIN(steps_timers(s->world), G_N_ELEMENTS(durations)); i++) {
+        durations[i] = steps_timer_duration(s->world, s->client.id, i);
+        count = durations[i] > 0 ? i + 1 : count;
+    }
+    return count > 0 ? numbers_of(s->duration_lists, durations, count * sizeof *durations) : 0;
+}
+
+int64_t node_steps_duration(const node_steps *s, const node_result *r, uint32_t timer)
+{
+    uint32_t size = 0;
+    int64_t duration = 0;
+    const char *list = r->durations ? numbers_bytes(s->duration_lists, r->durations, &size) : NULL;
+    if (timer < size / sizeof duration) {
+        memcpy(&duration, list + timer * sizeof duration, sizeof duration);
+    }
+    return duration;
+}
+
 /* Runs the handler for each combination of its random numbers. */
 static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
 {
@@ -426,6 +451,7 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
             return 0;
         }
         r.has_own = s->has_own;
+        r.durations = s->times.is_free ? save_durations(s) : 0;
         r.crashes_between = s->crashes_between;
         if (s->triggers->len > 0) {
             r.triggers = numbers_of(s->trigger_lists, s->triggers->data, s->triggers->len);
@@ -538,10 +564,10 @@ uint64_t node_steps_memory(const node_steps *s)
            s->results->len * sizeof(node_result) + s->outputs->len * sizeof(node_output) +
            s->answers->len * sizeof(node_answer) + s->facts->len * sizeof(uint32_t) +
            s->moments->len * sizeof(step_moment) + s->crashes->len * sizeof(node_crash) +
-           numbers_memory(s->then) + numbers_memory(s->trigger_lists) + numbers_memory(s->waiting) +
-           map_bytes(&s->known) + map_bytes(&s->crashes_of) + map_bytes(&s->timeless) +
-           map_bytes(&s->old_times) + map_bytes(&s->accepted) + map_bytes(&s->later) +
-           map_bytes(&s->later_messages);
+           numbers_memory(s->then) + numbers_memory(s->trigger_lists) +
+           numbers_memory(s->duration_lists) + numbers_memory(s->waiting) + map_bytes(&s->known) +
+           map_bytes(&s->crashes_of) + map_bytes(&s->timeless) + map_bytes(&s->old_times) +
+           map_bytes(&s->accepted) + map_bytes(&s->later) + map_bytes(&s->later_messages);
 }
 
 bool node_steps_are_sampled(const node_steps *s)

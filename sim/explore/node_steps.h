@@ -107,6 +107,7 @@ typedef struct node_result {
     bool has_led;                   /* without a term, and has already named another leader */
     bool crashes_between;           /* two events, and not within a handler */
     uint32_t triggers;              /* see node_steps_triggers() */
+    uint32_t durations;             /* see node_steps_duration() */
     uint32_t next;                  /* index of the next possible result; 0: this is the last */
 } node_result;
 
@@ -238,6 +239,8 @@ const step_moment *node_steps_moment(const node_steps *s, uint32_t index);
 void node_steps_load_moment(node_steps *s, const step_moment *m, uint32_t id);
 
 uint32_t node_steps_timers(const node_steps *s); /* of each node */
+/* If timers expire at any moment: the duration with which the step arms this one, ns; else 0. */
+int64_t node_steps_duration(const node_steps *s, const node_result *r, uint32_t timer);
 /* Ticks until a timer of the node expires; UINT32_MAX: it is not armed. */
 uint32_t node_steps_timer(node_steps *s, uint32_t node, uint32_t timer);
 /* The token that this message hands on; NO_TOKEN: none. Only with FOLLOW_TOKENS. */

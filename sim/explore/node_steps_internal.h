@@ -62,7 +62,7 @@ struct node_steps {
     uint32_t events;          /* of the present step that have begun */
     bool crashes_between;     /* see node_result */
     GByteArray *triggers;     /* of the present step, see node_steps_triggers() */
-    numbers *trigger_lists;
+    numbers *trigger_lists, *duration_lists;
     bool has_led;              /* the step has made its node a leader without a term */
     map known;                 /* node and input -> index of the first result */
     GArray *crashes;           /* node_crash; the first is unused */

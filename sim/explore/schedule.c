@@ -3,6 +3,9 @@
  * in each millisecond. Otherwise each step happens at its time, and those at the same time follow
  * each other closely. A timer expires as long after its tick as it was armed after one.
  *
+ * In a search without times, timers expire at any moment; in a run they keep their durations. So
+ * further attempts place the other steps before and after them.
+ *
  * A process that sleeps before a call does so in its turn, so this step is later by that time.
  *
  * If several steps of a node happen at the same instant, before its messages to itself arrive, the
@@ -25,6 +28,7 @@ typedef struct attempt_kind {
     bool is_loose; /* at the same tick, nodes can do things in another order than in the search */
     bool stops_timers; /* a step that stops a timer at its tick comes before it would expire */
     bool is_exact;     /* no time passes between the steps of a tick */
+    bool pauses;       /* see schedule */
     uint32_t seed; /* not 0: steps are late by random times, so durations are longer or shorter */
 } attempt_kind;
 
@@ -33,6 +37,8 @@ static const attempt_kind attempts[COUNTEREXAMPLE_EXACT + 1] = {
     {.ascends = true},
     {.is_loose = true},
     {.ascends = true, .is_loose = true},
+    {.pauses = true},
+    {.pauses = true, .is_loose = true},
     [COUNTEREXAMPLE_EXACT] = {.is_exact = true},
 };
 
@@ -72,15 +78,34 @@ static guint tied_to(const exploration *x, guint i)
     return i;
 }
 
+/* Equal times leave the order of tied steps to the kernel. A pause keeps their order. */
+bool schedule_joins_next(const exploration *x, const schedule *t, guint i)
+{
+    return step_at(x, i)->is_first ||
+           (t->pauses && i >= x->config.nodes && i + 1 < x->result.repeats &&
+            step_at(x, i + 1)->node == step_at(x, i)->node && tied_to(x, i + 1) <= i);
+}
+
+/* The last step before `end` that is handled at the same instant as step i. */
+static guint last_of_instant(const exploration *x, const schedule *t, guint i, guint end)
+{
+    while (i + 1 < end && schedule_joins_next(x, t, i)) {
+        i++;
+    }
+    return i;
+}
+
 /* The step whose time decides when step i happens: a timer expires as long after its tick as it was
  * armed, also one that was armed by another timer. Late timers expire when their node resumes. 0:
  * the start of the nodes, which cannot be late. */
-static guint source_of(const exploration *x, guint i)
+static guint source_of(const exploration *x, const schedule *t, guint i)
 {
     while (i >= x->config.nodes) {
-        const guint earlier = step_is_timer(step_at(x, i)) ? step_at(x, i)->armed
-                              : restart_of(x, i) > 0       ? restart_of(x, i)
-                                                           : tied_to(x, i);
+        const guint earlier = step_is_timer(step_at(x, i))
+                                  ? last_of_instant(x, t, step_at(x, i)->armed, i)
+                              : restart_of(x, i) > 0 ? restart_of(x, i)
+                              : t->pauses            ? i
+                                                     : tied_to(x, i);
         if (earlier == i) {
             return i;
         }
@@ -104,13 +129,15 @@ static bool must_follow(const exploration *x, guint i, guint k, bool is_loose)
 
 /* How long after its tick each step happens; less than 0: before it. Returns false if no times give
  * this order. */
-static bool order_ticks(const exploration *x, int64_t gap, const attempt_kind *a, int64_t *late)
+static bool order_ticks(const exploration *x, const attempt_kind *a, schedule *t)
 {
+    const int64_t gap = t->gap;
+    int64_t *late = t->at;
     guint count = x->result.repeats; /* what repeats for ever happens by itself */
     guint *source = g_new(guint, count + 1);
     bool changes = true;
     for (guint i = 0; i < count; i++) {
-        source[i] = source_of(x, i);
+        source[i] = source_of(x, t, i);
         if (a->seed > 0 && step_at(x, i)->at > 0) {
             late[i] = gap * (int64_t)rng_below(rng_draw(rng_key_of(a->seed, 0, 0), i), RANDOM_GAPS);
         }
@@ -139,6 +166,47 @@ static bool order_ticks(const exploration *x, int64_t gap, const attempt_kind *a
     return !changes;
 }
 
+/* Delays steps until the timer expires in its step, or after all steps during which it is pending.
+ * Returns true if a time has changed. */
+static bool fit_timer(const exploration *x, const search_timer *t, bool is_loose, schedule *s)
+{
+    bool changes = t->expires && delay_until(&s->at[t->ended], s->at[t->armed] + t->duration);
+    for (guint i = t->armed + 1; i <= t->ended && i < x->result.repeats; i++) {
+        if (!is_loose || step_at(x, i)->node == step_at(x, t->armed)->node) {
+            int64_t margin = step_is_timer(step_at(x, i)) ? 0 : s->gap;
+            changes |= delay_until(&s->at[t->armed], s->at[i] + margin - t->duration);
+        }
+    }
+    return changes;
+}
+
+/* The earliest times at which the steps of a search without times have their order, and the timers
+ * their durations. Returns false if there are none. */
+static bool fit_durations(const exploration *x, bool is_loose, schedule *s)
+{
+    const int64_t time_max = INT64_MAX / 4; /* sums do not overflow */
+    const guint count = x->result.steps->len, nodes = x->config.nodes;
+    bool changes = true, fits = true;
+    for (guint round = 0; changes && fits && round <= count; round++) {
+        changes = false;
+        for (guint i = nodes; i < count; i++) {
+            int64_t after = step_is_timer(step_at(x, i)) ? 0 : 2 * s->gap + step_at(x, i)->slept;
+            for (guint k = 0; k < i; k++) {
+                changes |= (i == count - 1 || must_follow(x, i, k, is_loose)) &&
+                           delay_until(&s->at[i], s->at[k] + after);
+            }
+        }
+        for (guint i = 0; fits && i < x->result.timers->len; i++) {
+            const search_timer *t = &g_array_index(x->result.timers, search_timer, i);
+            fits = !t->expires || t->duration < time_max - s->at[t->armed];
+            changes |= fits && fit_timer(x, t, is_loose, s);
+            fits &= t->armed >= nodes || s->at[t->armed] == 0;
+        }
+    }
+    s->at[count] = s->at[count - 1] + ms;
+    return fits && !changes;
+}
+
 bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
 {
     const attempt_kind drawn = {.is_loose = attempt % 2 == 0,
@@ -150,8 +218,13 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
     for (s->gap = ms / 10; tick > 0 && s->gap * 1000 > tick; s->gap /= 10) {
     }
     s->gap = a->is_exact ? 0 : MAX(s->gap, 1);
+    s->pauses = a->pauses;
     s->at = g_new0(int64_t, count + 1);
-    bool is_possible = tick == 0 ? attempt == 0 : order_ticks(x, s->gap, a, s->at);
+    if (tick == 0 && (attempt == 1 || attempt == 2) && x->result.timers->len > 0) {
+        s->gap = ms / 1000;
+        return fit_durations(x, a->is_loose, s);
+    }
+    bool is_possible = tick == 0 ? attempt == 0 : order_ticks(x, a, s);
     for (guint i = nodes; i < count; i++) {
         int64_t after = (1 + (step_at(x, i)->slept + ms - 1) / ms) * ms;
         after = restart_of(x, i) > 0 && restart_of(x, i) < i ? 0 : after;
@@ -161,17 +234,25 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
     return is_possible;
 }
 
-bool schedule_waits(const exploration *x, guint i)
+bool schedule_waits(const exploration *x, const schedule *t, guint i)
 {
-    return (step_at(x, i)->is_first || (i > 0 && step_at(x, i - 1)->is_first)) &&
+    return (schedule_joins_next(x, t, i) || (i > 0 && schedule_joins_next(x, t, i - 1))) &&
            restart_of(x, i) == 0;
 }
 
 int64_t schedule_handled_at(const exploration *x, const schedule *t, guint i)
 {
-    bool waits = schedule_waits(x, i);
-    while (i + 1 < x->result.steps->len && step_at(x, i)->is_first) {
-        i++;
+    return t->at[last_of_instant(x, t, i, x->result.steps->len)] +
+           (schedule_waits(x, t, i) ? t->gap / 2 : 0);
+}
+
+bool schedule_has_ties(const exploration *x)
+{
+    bool has = false;
+    for (guint i = x->config.nodes; i < x->result.repeats && !has; i++) {
+        const search_step *s = step_at(x, i);
+        has = s->is_first || tied_to(x, i) != i ||
+              (s->stops > 0 && step_at(x, s->stops - 1)->at == s->at);
     }
-    return t->at[i] + (waits ? t->gap / 2 : 0);
+    return has;
 }

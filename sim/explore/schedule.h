@@ -7,6 +7,7 @@
 typedef struct schedule {
     int64_t *at; /* ns, by index of the step; the last element is the end */
     int64_t gap; /* ns between steps at the same tick, and the latency of the links */
+    bool pauses; /* a node also pauses to let steps come before a timer of 0 */
 } schedule;
 
 static inline const search_step *step_at(const exploration *x, guint i)
@@ -22,8 +23,12 @@ static inline bool step_is_timer(const search_step *s)
 /* Returns false if the order of the run is not possible in this attempt. The nodes start together
  * at time 0. In both cases, `at` is for g_free(). */
 bool schedule_make(schedule *s, const exploration *x, uint32_t attempt);
+/* Does a step come before a timer of 0, or before a message of its node to itself? */
+bool schedule_has_ties(const exploration *x);
+/* Is step i + 1 handled at the same instant as step i? */
+bool schedule_joins_next(const exploration *x, const schedule *t, guint i);
 /* Does the node pause, so that step i happens at the same instant as another one? */
-bool schedule_waits(const exploration *x, guint i);
+bool schedule_waits(const exploration *x, const schedule *t, guint i);
 /* When the node handles step i. */
 int64_t schedule_handled_at(const exploration *x, const schedule *t, guint i);
 

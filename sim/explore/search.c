@@ -522,6 +522,7 @@ void search_clear(search_result *result)
     g_clear_pointer(&result->steps, g_array_unref);
     g_clear_pointer(&result->messages, g_array_unref);
     g_clear_pointer(&result->bodies, g_byte_array_unref);
+    g_clear_pointer(&result->timers, g_array_unref);
     g_clear_pointer(&result->cases, g_array_unref);
     g_clear_pointer(&result->reason, g_free);
 }

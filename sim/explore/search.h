@@ -102,6 +102,13 @@ typedef struct search_message {
     bool is_copy; /* of an earlier one that was duplicated, which has the same `nth` */
 } search_message;
 
+/* A timer of a run, from the step that arms it until it expires or is stopped. */
+typedef struct search_timer {
+    uint32_t armed, ended; /* indexes of steps; UINT32_MAX: it has not ended */
+    bool expires;
+    int64_t duration; /* see node_steps_duration() */
+} search_timer;
+
 /* Where within a step its node crashes. */
 typedef struct search_crash {
     uint32_t own;      /* so many messages to itself have arrived */
@@ -163,6 +170,7 @@ typedef struct search_result {
     uint32_t raised;  /* SEARCH_RAISES: the process that fails, as a number */
     GArray *messages; /* search_message, in the order of sending */
     GByteArray *bodies;
+    GArray *timers;     /* search_timer */
     char *reason;       /* why a property of the scenario is false in this run; NULL: not known */
     uint32_t omissions; /* OMITS_... */
 } search_result;

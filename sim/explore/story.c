@@ -8,12 +8,13 @@
 typedef struct story {
     node_steps *steps;
     search_result *result;
-    uint32_t nodes[SEARCH_NODES_MAX];     /* what each node is */
-    GArray *numbers;                      /* uint32_t: number of each message of the result */
-    uint32_t n, now;                      /* now: ticks since the start */
-    uint32_t armed[SEARCH_NODES_MAX][64]; /* the step that armed each timer */
-    uint64_t late[SEARCH_NODES_MAX];      /* timers that have expired while their node paused */
-    process_steps *processes;             /* NULL: there are none */
+    uint32_t nodes[SEARCH_NODES_MAX];       /* what each node is */
+    GArray *numbers;                        /* uint32_t: number of each message of the result */
+    uint32_t n, now;                        /* now: ticks since the start */
+    uint32_t armed[SEARCH_NODES_MAX][64];   /* the step that armed each timer */
+    uint32_t pending[SEARCH_NODES_MAX][64]; /* 1 + its index in `timers` of the result; 0: none */
+    uint64_t late[SEARCH_NODES_MAX];        /* timers that have expired while their node paused */
+    process_steps *processes;               /* NULL: there are none */
     uint32_t numbers_of_processes[SEARCH_PROCESSES_MAX];
     int64_t slept[SEARCH_PROCESSES_MAX]; /* ns, before the next call of each process */
     uint32_t triggers[SEARCH_NODES_MAX][RECORD_KINDS]; /* counts, see node_steps_triggers() */
@@ -113,18 +114,36 @@ static void pass_time(story *s, uint32_t ticks)
     }
 }
 
-/* Notes which timers the step arms and stops. `before`, `after`: what the node is. */
-static void note_timers(story *s, const origin *o, uint32_t before, uint32_t after,
+static void end_timer(story *s, const origin *o, uint32_t timer)
+{
+    uint32_t *pending = &s->pending[o->node][timer];
+    if (*pending > 0) {
+        search_timer *ended = &g_array_index(s->result->timers, search_timer, *pending - 1);
+        ended->ended = s->result->steps->len;
+        ended->expires = o->input == INPUT_TIMER + timer;
+    }
+    *pending = 0;
+}
+
+/* Notes which timers the step arms and stops. `before`: what the node was. */
+static void note_timers(story *s, const origin *o, uint32_t before, const node_result *r,
                         search_step *step)
 {
     for (uint32_t i = 0; i < node_steps_timers(s->steps); i++) {
-        uint32_t left = node_steps_timer(s->steps, after, i);
+        uint32_t left = node_steps_timer(s->steps, r->node, i);
+        const search_timer new = {s->result->steps->len, UINT32_MAX,
+                                  .duration = node_steps_duration(s->steps, r, i)};
         bool was_late = o->input == INPUT_RESUME && (s->late[o->node] >> i & 1);
         uint32_t left_before = node_steps_timer(s->steps, before, i);
         if (o->input != INPUT_TIMER + i && left_before == 0 && left != 0) {
             step->stops = 1 + s->armed[o->node][i];
         }
-        if (o->input == INPUT_TIMER + i || left != left_before || was_late) {
+        if (o->input == INPUT_TIMER + i || left != left_before || was_late || new.duration > 0) {
+            end_timer(s, o, i);
+            if (left != UINT32_MAX) {
+                g_array_append_val(s->result->timers, new);
+                s->pending[o->node][i] = s->result->timers->len;
+            }
             s->armed[o->node][i] = s->result->steps->len;
             s->late[o->node] &= ~(UINT64_C(1) << i);
         }
@@ -231,7 +250,7 @@ static void tell_step(story *s, const origin *o)
         tell_answers(s, &r, &step);
         count_triggers(s, o->node, &r, &step.crash);
         if (index != 0) {
-            note_timers(s, o, s->nodes[o->node], r.node, &step);
+            note_timers(s, o, s->nodes[o->node], &r, &step);
             s->nodes[o->node] = r.node;
         }
         const node_view *after = node_steps_view(s->steps, s->nodes[o->node]);
@@ -274,6 +293,7 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
     GArray *path = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     result->steps = g_array_new(FALSE, TRUE, sizeof(search_step));
     result->messages = g_array_new(FALSE, TRUE, sizeof(search_message));
+    result->timers = g_array_new(FALSE, TRUE, sizeof(search_timer));
     result->bodies = g_byte_array_new();
     memcpy(s.nodes, from->first, from->n * sizeof *s.nodes);
     for (uint32_t i = 0; s.processes && i < process_steps_count(s.processes); i++) {

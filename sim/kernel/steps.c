@@ -223,6 +223,13 @@ int64_t steps_timer_left(const world *w, uint32_t node, uint32_t timer)
     return slot->armed == TIMER_IDLE ? -1 : left > 0 && w->steps_are_timed ? left : 0;
 }
 
+int64_t steps_timer_duration(const world *w, uint32_t node, uint32_t timer)
+{
+    const timer_slot *slot = &timers_of(w, core_of(w, node))[timer];
+    int64_t left = slot->deadline - w->steps_clock;
+    return slot->armed != TIMER_IDLE && left > 0 ? left : 0;
+}
+
 bool steps_expire(world *w, uint32_t node, uint32_t timer, message_taker take, void *context)
 {
     uint32_t component = 0;

@@ -56,6 +56,9 @@ bool steps_expire(world *w, uint32_t node, uint32_t timer, message_taker take, v
 uint32_t steps_timers(const world *w);
 /* Time until the timer expires, ns; 0 if that does not matter; -1: it is not armed. */
 int64_t steps_timer_left(const world *w, uint32_t node, uint32_t timer);
+/* If it does not matter: the duration with which the timer was armed since the node was loaded, ns;
+ * 0 if it was not. */
+int64_t steps_timer_duration(const world *w, uint32_t node, uint32_t timer);
 
 /* The time that the handlers of the next steps read; STEPS_NOW if never called. */
 void steps_set_clock(world *w, int64_t now);
