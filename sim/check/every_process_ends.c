@@ -203,11 +203,18 @@ static const process *mark_stuck_before_death(process_graph *g, bool loops_can_e
     return next_stuck(g);
 }
 
-/* NULL: no victim waits. A client comes before a server. */
+/* Nothing suggests that it waits for a lock. */
+static bool is_idle_server(const process *p)
+{
+    return p->body.serves && !tries_again(p) && !p->blocked.is_taken &&
+           p->body.awaits != AWAITS_RESOURCE;
+}
+
+/* NULL: no victim waits. An idle server comes last. */
 static const process *waiting_victim(const process_graph *g)
 {
     const process *victim = NULL;
-    for (guint i = 0; i < g->processes->len && (victim == NULL || victim->body.serves); i++) {
+    for (guint i = 0; i < g->processes->len && (victim == NULL || is_idle_server(victim)); i++) {
         const process *p = process_at(g, i);
         victim = (p->body.future & FUTURE_VICTIM) && p->step != PROCESS_CONTINUES ? p : victim;
     }
@@ -245,7 +252,7 @@ static finding judge_before_death(process_graph *g, const process *victim)
         result.record = first->hopeless.record;
         result.at = first->hopeless.at;
         result.reason = g_string_free(text, FALSE);
-    } else if (!victim->body.serves) {
+    } else if (!is_idle_server(victim)) {
         GString *text = describe_ended_wait(g, victim);
         append_death(g, victim, g_string_append_c(text, ' '));
         g_string_append(text, "; the run does not show whether it would have continued");

@@ -258,7 +258,7 @@ static const char *gap_of(const exploration *x)
                ? "the scenario itself draws random numbers, and only those of one "
                  "seed were tried"
            : r->omissions & OMITS_FURTHER_CLIENTS
-               ? "servers can end up in a deadlock with a semaphore, a condition or a spin lock, "
+               ? "servers can end up in a deadlock with a semaphore, a condition or a polled word, "
                  "which only a further client could end, or in a loop at the end of a stream; "
                  "without p:serve(), and with loops that end, the search shows such a run"
            : r->omissions & OMITS_OWN_REQUEST

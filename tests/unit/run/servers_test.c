@@ -367,6 +367,7 @@ Test (servers, a_crash_does_not_hide_a_wait_without_a_cycle) {
                    "whether the loop ends");
     expect_verdict(CRASH, ON(0, "p:receive()"), VERDICT_HOLDS, "does not show whether it would");
     expect_verdict(CRASH, WAITS ON(0, "p:sleep('2s')" POSTS), VERDICT_HOLDS, "does not show");
+    expect_verdict(CRASH, FLAGS(0, 1) FLAGS(1, 0), VERDICT_HOLDS, "waited in a loop");
     expect_verdict(CRASH, SERVES("p:wait(jobs)") BYSTANDER, VERDICT_HOLDS, "serving");
 }
 
