@@ -6,16 +6,18 @@
  * from outside of the scenario, but not for something that a process in a deadlock holds, nor for
  * room that no reader will make. To try a lock again and again is to wait for it; if the server
  * could still give up, the property is inconclusive. It is so, too, if the holder of the lock waits
- * for a semaphore or a condition: that is a deadlock unless it waits there for a request. The same is true of a server that only reads words which no other process changes.
+ * for a semaphore or a condition: that is a deadlock unless it waits there for a request. The same
+ * is true of a server that only reads words which no other process changes.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
  * may open it later. It is violated only if no longer run could let the process continue.
  *
- * A crash or a kill ends a wait, too. So the processes of its node are judged before it, in the same
- * way, but whatever other nodes could send can still come. If a process is stuck then, the verdict
- * says so. It is "violated" for a crash. It is "holds" for p:kill(), with which the program itself
- * recovers, and "inconclusive" for the fault kill(), which can stand for a recovery or a failure.
+ * A crash or a kill ends a wait, too. So the processes of its node are judged before it, in the
+ * same way, but whatever other nodes could send can still come. If a process is stuck then, the
+ * verdict says so. It is "violated" for a crash. It is "holds" for p:kill(), with which the program
+ * itself recovers, and "inconclusive" for the fault kill(), which can stand for a recovery or a
+ * failure.
  */
 #include "check/process_words.h"
 #include "check/property.h"
@@ -356,7 +358,8 @@ static void *make(const property *p, const world *w)
     return process_graph_new(w);
 }
 
-/* A crash is followed by the messages that it loses, and by the processes that it ends. The note of a kill is followed only by the processes of its node. */
+/* A crash is followed by the messages that it loses, and by the processes that it ends. The note of
+ * a kill is followed only by the processes of its node. */
 static bool continues_report(const process_graph *g, const record *r)
 {
     process_body body = {0};

@@ -5,8 +5,8 @@
  * takes a semaphore with a wait, and returns it with a post. It takes a word with a test-and-set or
  * a compare-and-swap that changes it from 0, and returns it with the next change.
  *
- * One post of a free semaphore can open a lock that starts at 0, or be a request. It was a request if
- * the process that takes it waits for this semaphore again without a post.
+ * One post of a free semaphore can open a lock that starts at 0, or be a request. It was a request
+ * if the process that takes it waits for this semaphore again without a post.
  */
 #ifndef DASIM_OBSERVE_IMPROVISED_LOCK_H
 #define DASIM_OBSERVE_IMPROVISED_LOCK_H

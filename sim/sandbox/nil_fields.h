@@ -1,6 +1,7 @@
 /*
- * For Lua, { value = nil } is the same as {}. To distinguish a value that is nil by mistake from one
- * that is left out, the sandbox remembers the last nil that was assigned to a new field of a table.
+ * For Lua, { value = nil } is the same as {}. To distinguish a value that is nil by mistake from
+ * one that is left out, the sandbox remembers the last nil that was assigned to a new field of a
+ * table.
  */
 #ifndef DASIM_SANDBOX_NIL_FIELDS_H
 #define DASIM_SANDBOX_NIL_FIELDS_H

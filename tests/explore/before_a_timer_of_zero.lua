@@ -7,7 +7,7 @@ local worker = algorithm {
   on_boot = function(me) if me.id == 1 then me:send(0, "HELLO") end end,
   on_request = { GO = function(me) me.busy = true me:arm("done", 0 * ms) end },
   on_message = { HELLO = function(me) me.disturbed = me.busy end },
-  on_timer = { done = function(me) me.busy = false me:check(not me.disturbed, "it works alone") end },
+  on_timer = { done = function(me) me.busy = false me:check(not me.disturbed, "undisturbed") end },
 }
 
 return scenario {

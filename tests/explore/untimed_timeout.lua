@@ -23,4 +23,6 @@ local asker = algorithm {
   },
 }
 
-return scenario { nodes = 2, run = asker {}, duration = "5s", faults = { at("1ms", request(0, "GO")) } }
+return scenario {
+  nodes = 2, run = asker {}, duration = "5s", faults = { at("1ms", request(0, "GO")) },
+}
