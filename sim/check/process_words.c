@@ -208,6 +208,9 @@ static void append_wait(const process_graph *g, GString *text, const process *p)
         attempt.body.awaits = AWAITS_RESOURCE;
         g_string_append_printf(text, "keeps requesting resource %" PRIu32, p->body.object);
         append_holders(g, text, &attempt);
+    } else if (g->keeps_trying && p->polled) {
+        g_string_append_printf(text, "keeps reading %s, which no process changes any more",
+                               p->polled);
     } else if (p->step == PROCESS_REPEATS || (g->keeps_trying && tries_again(p))) {
         append_loop(g, text, p);
     } else if (p->body.awaits == AWAITS_RESOURCE) {
@@ -331,4 +334,18 @@ guint list_other_processes(const process_graph *g, GString *text, bool serving)
         g_string_append_printf(text, " and %u more", count - NAMED_MAX);
     }
     return count;
+}
+
+GString *describe_ended_wait(const process_graph *g, const process *p)
+{
+    GString *text = g_string_new(NULL);
+    append_name(g, text, p);
+    g_string_append_printf(text, " (line %" PRIu32 ") waited ", p->body.line);
+    if (p->step == PROCESS_REPEATS) {
+        g_string_append(text, "in a loop");
+    } else {
+        append_place(text, p);
+    }
+    g_string_append_printf(text, " from %s", duration_format(p->body.since).text);
+    return text;
 }
