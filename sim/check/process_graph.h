@@ -25,8 +25,10 @@ typedef struct process {
     uint32_t node;
     process_step step;
     char *name, *call;
-    blocked_call blocked;   /* AWAITS_ANSWER */
-    uint64_t failures;      /* of a server: its last attempts to take a lock of its node */
+    blocked_call blocked; /* AWAITS_ANSWER */
+    uint64_t failures;    /* of a server: its last attempts to take a lock of its node */
+    char *polled; /* of a server that only reads words: see blockers_of_polling(); or NULL */
+    blocked_call polling;
     moment_of_run hopeless; /* since then */
     bool continues;         /* it can; in the last reduction */
     bool could_share;       /* it wants to read a resource, and its holder only reads, too */
@@ -53,19 +55,28 @@ typedef struct process_graph {
     bool is_final;         /* a node that is paused now is never resumed */
     /* Its processes are being reported, so `descriptors` has not seen it yet. Number 0: none. */
     record crash;
-    finding earlier; /* the first deadlock that a crash has ended; without a reason: none */
+    int64_t reported_at; /* the time at which `processes` are described */
+    bool loops_can_end;  /* assume that a process of another node changes a variable of each loop */
+    finding earlier; /* the most serious wait before a crash or a kill; without a reason: none */
 } process_graph;
 
 process_graph *process_graph_new(const world *w);
 void process_graph_free(process_graph *g);
 void process_graph_record(process_graph *g, const world *w, const record *r);
-/* Forgets the processes that `crash` has ended. */
-void process_graph_end_crash(process_graph *g, const world *w);
+/* Forgets the processes that were reported before a crash or a kill. */
+void process_graph_end_report(process_graph *g, const world *w);
+
+/* The record shows the process before a crash or a kill, not at the end of the run. */
+static inline bool is_before_death(const process_body *body)
+{
+    return (body->future & (FUTURE_CRASH | FUTURE_KILL)) != 0;
+}
 
 /* The node of the process is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);
 
-/* It is a server whose last calls have all failed to take the same locks, or were futile. */
+/* It is a server whose last calls have all failed to take the same locks, were futile, or have only
+ * read words. */
 bool tries_again(const process *p);
 /* The same for the resource `object`, which `holder` has. */
 bool tries_resource_again(const process *p);
