@@ -56,10 +56,7 @@ typedef struct racing {
 static uint32_t find_memory(const world_config *config)
 {
     for (uint32_t i = 0; i < config->stack_size; i++) {
-        const dasim_algorithm *a = config->stack[i].algorithm;
-        bool promises = a->promises && g_strv_contains(a->promises, race_free.name);
-        if (algorithm_provides(a, DASIM_CHANNEL) &&
-            (promises || strcmp(a->name, "shared_memory") == 0)) {
+        if (strcmp(config->stack[i].algorithm->name, "shared_memory") == 0) {
             return i;
         }
     }
@@ -74,7 +71,7 @@ static bool applies(const world_config *config)
 static const char *missing(const world_config *config)
 {
     (void)config;
-    return "the property needs channel.shared_memory, or a channel that promises race_free";
+    return "the property checks only the accesses to channel.shared_memory";
 }
 
 static void start(void *state, const world *w)
