@@ -12,7 +12,6 @@
  * The structures repeat lobject.h of Lua 5.4.
  */
 #include "sandbox/lua_wraps.h"
-#include "sandbox/nil_fields.h"
 #include "sandbox/safe_power.h"
 
 #include <math.h>
@@ -37,7 +36,6 @@ typedef struct lua_value {
 } lua_value;
 
 #define TYPE_FLOAT (LUA_TNUMBER | 1 << 4)
-#define TYPE_SHORT_STRING (LUA_TSTRING | 1 << 6)
 #define TYPE_USERDATA (LUA_TUSERDATA | 1 << 6)
 #define EVENT_MODE 3  /* TM_MODE in ltm.h */
 #define EVENT_EQUAL 5 /* TM_EQ */
@@ -254,49 +252,12 @@ static void check_key(lua_State *lua, const struct lua_value *key)
                            "the key of a table; write t[tostring(value)]");
 }
 
-typedef struct lua_string {
-    void *next;
-    unsigned char type, marked, extra, length;
-    unsigned hash;
-    void *next_in_chain;
-    char text[];
-} lua_string;
-
-/* A bit of `flags` that Lua does not use. A new table at the address of a freed one lacks it. */
-#define TABLE_HAD_NIL (1 << 6)
-
-static void note_nil_field(lua_table *table, const lua_value *key)
-{
-    sandbox *s = sandbox_running;
-    if (s && s->watches_nil && key->type == TYPE_SHORT_STRING) {
-        table->flags |= TABLE_HAD_NIL;
-        s->nil_table = table;
-        g_strlcpy(s->nil_name, ((const lua_string *)key->as.pointer)->text, sizeof s->nil_name);
-    }
-}
-
-void sandbox_watch_nil_fields(sandbox *s, bool watches)
-{
-    s->watches_nil = watches;
-    s->nil_table = NULL;
-}
-
-bool sandbox_is_nil_field(lua_State *lua, int index, const char *name)
-{
-    const sandbox *s = sandbox_running;
-    const lua_table *table = lua_topointer(lua, index);
-    return s && s->nil_table == table && (table->flags & TABLE_HAD_NIL) &&
-           strcmp(s->nil_name, name) == 0;
-}
-
 /* t[key] = value for a new key, and rawset(t, key, value). */
 void __wrap_luaH_finishset(lua_State *lua, struct lua_table *table, const struct lua_value *key,
                            const struct lua_value *slot, struct lua_value *value)
 {
     const table_node *before = table->nodes;
     check_key(lua, key);
-    if (value->type == LUA_TNIL)
-        note_nil_field(table, key);
     luaH_finishset(lua, table, key, slot, value);
     count_colliding_keys(table, before, key);
 }

@@ -57,11 +57,6 @@ struct sandbox {
     char *file, *chunk;            /* last loaded file: name in messages, name for Lua */
     size_t source;                 /* bytes of source loaded so far */
 
-    /* See nil_fields.h. */
-    bool watches_nil;
-    const void *nil_table; /* NULL: none. It can have been freed */
-    char nil_name[48];     /* a short string of Lua has at most 40 bytes */
-
     uint64_t seed;               /* for math.random */
     sandbox_stream own, *stream; /* of the script; in use */
 };

@@ -3,7 +3,6 @@
 
 #include "base/duration.h"
 #include "kernel/steps.h"
-#include "sandbox/nil_fields.h"
 #include "sandbox/sandbox.h"
 
 #include <inttypes.h>
@@ -184,9 +183,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     lua_pushcfunction(L, run_and_check);
     lua_pushlightuserdata(L, &what);
     sandbox_use_stream(box, &sandbox_no_numbers);
-    sandbox_watch_nil_fields(box, true);
     bool fine = sandbox_call(box, 1, 0, SANDBOX_CALLBACK_INSTRUCTIONS, &error);
-    sandbox_watch_nil_fields(box, false);
     sandbox_use_stream(box, NULL);
     c->self = NULL;
     memset(c->current.of, 0, sizeof c->current.of);

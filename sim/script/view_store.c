@@ -3,7 +3,6 @@
 #include "script/view_internal.h"
 
 #include "base/plural.h"
-#include "sandbox/nil_fields.h"
 #include "sandbox/sandbox.h"
 #include "script/algorithm.h"
 
@@ -115,7 +114,7 @@ static void store_record(lua_State *L, int index, const char *name, const shape 
     for (uint32_t i = 0; i < s->count; i++) {
         const shape *part = &s->parts[i];
         lua_pushstring(L, part->name);
-        if (lua_rawget(L, index) == LUA_TNIL && !sandbox_is_nil_field(L, index, part->name)) {
+        if (lua_rawget(L, index) == LUA_TNIL) {
             shape_fill(part, bytes, at);
         } else {
             value_store(L, lua_gettop(L), part->name, part, bytes, at, nodes);

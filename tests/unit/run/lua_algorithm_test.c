@@ -225,16 +225,6 @@ Test (lua_algorithm, the_table_library_accepts_lists) {
           "queue is nothing, but must be a node from 0 to 3, or nobody");
 }
 
-Test (lua_algorithm, a_field_that_is_nil_does_not_get_its_default) {
-    fails("me:send(0, 'HI', { time = wanted.trem })",
-          "time is nothing, but must be a whole number");
-    fails("me.log:add { value = me.queue[1], term = 1 }",
-          "value is nothing, but must be a whole number");
-    fails("me.log:find { term = wanted.trem }", "term is nothing, but must be a whole number");
-    gives("local e = { term = nil } e.term = 2 me.log:add(e) " VALUE("'' .. me.log[1].value"), "7");
-    gives("local e = { value = nil } me.log:add {} " VALUE("'' .. me.log[1].value"), "7");
-}
-
 Test (lua_algorithm, tables_outside_can_be_read) {
     gives(VALUE("#limits .. limits[2] .. limits.name .. table.concat(limits, ',')"), "24x3,4");
     gives("local s = '' for k, v in pairs(limits) do s = s .. k .. v end " VALUE("s"), "1324namex");
