@@ -239,6 +239,10 @@ static finding judge_before_death(process_graph *g, const process *victim)
     const process *certain = mark_stuck_before_death(g, true);
     const process *first = certain ? certain : mark_stuck_before_death(g, false);
     finding result = {.verdict = VERDICT_HOLDS};
+    for (guint i = 0; first && victim->continues && i < g->processes->len; i++) {
+        const process *p = process_at(g, i);
+        victim = (p->body.future & FUTURE_VICTIM) && !p->continues ? p : victim;
+    }
     if (first && (!victim->continues || (victim->body.future & FUTURE_CRASH))) {
         GString *text = list_stuck_processes(g, certain != NULL);
         append_death(g, victim, g_string_append(text, "; this lasted "));

@@ -139,9 +139,9 @@ typedef struct processes_config {
     /* The process ended because its node crashed or it was killed. It will not be continued. */
     void (*dead)(void *context, uint32_t process);
     void *context;
-    /* A crash will now end the processes of the node (`victim` is NOBODY), or a kill one of them.
+    /* A crash will now end the processes of the node, or a kill some of them.
      * `cause`: the bits of process_future that say which. Can be NULL. */
-    void (*before_death)(void *context, uint32_t node, uint32_t victim, uint32_t cause);
+    void (*before_death)(void *context, uint32_t node, uint32_t cause);
     uint32_t children; /* number of slots for them; their IDs begin at `count` */
     /* The answer to the CALL of the process, followed by its text. To be kept until resume(). */
     void (*answered)(void *context, uint32_t process, const struct dasim_call *answer);
@@ -196,6 +196,7 @@ typedef struct process_status {
     process_step step; /* WAITS: for an answer, without a timeout */
     bool cycles;       /* see process_body */
     bool is_of_round;  /* a short child of a server that forks in each of its rounds */
+    uint8_t kill;      /* the `cause` for before_death() of a kill that will end it; 0: none */
     bool has_timeout;  /* WAITS: it has expired, but the node has not handled that yet */
     process_awaits awaits;
     operation_kind kind; /* of its last operation that blocks */

@@ -215,6 +215,17 @@ bool process_must_die(const process *p)
            !(p->phase == PHASE_WAITING && p->kind == OPERATION_FORK);
 }
 
+/* One report is enough for all processes of the node that are killed together. */
+static void report_kill(const processes *self, process_state *s, uint32_t node, uint8_t cause)
+{
+    self->config.before_death(self->config.context, node, cause);
+    for (uint32_t i = 0; i < self->count; i++) {
+        if (s->processes[i].kill == cause && process_node(self, s, i) == node) {
+            s->processes[i].kill |= FUTURE_VICTIM;
+        }
+    }
+}
+
 void process_die(const processes *self, world *w, uint32_t id)
 {
     process_state *s = process_state_of(self, w);
@@ -224,8 +235,8 @@ void process_die(const processes *self, world *w, uint32_t id)
                           self->config.name(self->config.context, id));
     world_note(w, process_node(self, s, id), id, note, (size_t)size);
     p->cause = world_records(w);
-    if (self->config.before_death) {
-        self->config.before_death(self->config.context, process_node(self, s, id), id, p->kill);
+    if (self->config.before_death && !(p->kill & FUTURE_VICTIM)) {
+        report_kill(self, s, process_node(self, s, id), p->kill);
     }
     if (p->phase == PHASE_WAITING) {
         p->has_access = p->kind == OPERATION_READ || p->kind == OPERATION_WRITE;

@@ -113,7 +113,7 @@ static void on_crash(void *context, world *w, uint32_t node)
         return;
     }
     if (self->config.before_death) {
-        self->config.before_death(self->config.context, node, NOBODY, FUTURE_CRASH);
+        self->config.before_death(self->config.context, node, FUTURE_CRASH);
     }
     for (uint32_t i = self->first[host]; i < self->first[host + 1]; i++) {
         process *p = &s->processes[self->order[i]];
@@ -198,6 +198,7 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
                                                                    : PROCESS_CONTINUES,
                             .cycles = process_cycles_for_ever(self, w, id),
                             .is_of_round = process_is_of_round(p),
+                            .kill = p->kill,
                             .has_timeout = p->until >= 0,
                             .kind = (operation_kind)p->kind,
                             .object = p->object,

@@ -120,7 +120,8 @@ typedef struct process {
     uint32_t status;       /* of a child that is over */
     uint8_t timed_out;     /* READY: the operation has timed out */
     uint8_t is_idle;       /* the operation that blocks changes nothing for others */
-    uint8_t kill;          /* not 0: it ends before its next step. The `cause` for before_death() */
+    uint8_t kill;          /* not 0: it ends before its next step. The `cause` for before_death();
+ * with FUTURE_VICTIM after that call */
     uint8_t has_access;    /* it was killed during an access to the distributed memory, which will
                             * still be answered. Until then, its slot is not free */
     uint32_t spins;        /* PREEMPT_PRIORITIES: steps since others had their turn */

@@ -148,19 +148,24 @@ static bool status_on_node(const session *s, uint32_t process, uint32_t node, pr
     return true;
 }
 
-void report_before_death(const session *s, uint32_t node, uint32_t victim, uint32_t cause)
+static bool is_victim(const process_status *status, uint32_t cause)
+{
+    return cause == FUTURE_CRASH || status->kill == cause;
+}
+
+void report_before_death(const session *s, uint32_t node, uint32_t cause)
 {
     uint32_t count = s->scenario->process_count + s->scenario->child_count;
     process_status status;
     bool victim_waits = false;
     for (uint32_t i = 0; i < count && !victim_waits; i++) {
-        victim_waits = (victim == NOBODY || victim == i) && status_on_node(s, i, node, &status) &&
+        victim_waits = status_on_node(s, i, node, &status) && is_victim(&status, cause) &&
                        status.step != PROCESS_CONTINUES;
     }
     for (uint32_t i = 0; victim_waits && i < count; i++) {
         if (status_on_node(s, i, node, &status)) {
-            bool is_victim = victim == NOBODY || victim == i;
-            report(s, i, &status, cause | FUTURE_EVENT | (is_victim ? FUTURE_VICTIM : 0));
+            report(s, i, &status,
+                   cause | FUTURE_EVENT | (is_victim(&status, cause) ? FUTURE_VICTIM : 0));
         }
     }
 }

@@ -24,6 +24,6 @@ void report_processes(const session *s, const unseen *u, bool is_at_rest);
 
 /* The same for the processes of one node, if a crash or a kill is about to end one that waits. It
  * could be stuck, which the end of the run would not show. The arguments: see processes_config. */
-void report_before_death(const session *s, uint32_t node, uint32_t victim, uint32_t cause);
+void report_before_death(const session *s, uint32_t node, uint32_t cause);
 
 #endif

@@ -100,9 +100,9 @@ static void on_dead(void *context, uint32_t process)
     scenario_process_dead(((session *)context)->scenario, process);
 }
 
-static void before_death(void *context, uint32_t node, uint32_t victim, uint32_t cause)
+static void before_death(void *context, uint32_t node, uint32_t cause)
 {
-    report_before_death(context, node, victim, cause);
+    report_before_death(context, node, cause);
 }
 
 static void on_answered(void *context, uint32_t process, const dasim_call *reply)

@@ -390,3 +390,22 @@ Test (servers, a_kill_does_not_hide_an_earlier_deadlock) {
                    ON(0, "p:lock(p:mutex('y')) p:sleep('2s')") LOCKS("x", "y", ""), VERDICT_HOLDS,
                    "does not show");
 }
+
+Test (servers, a_stuck_process_is_found_among_several_that_are_killed_together) {
+    expect_verdict("",
+                   ON(0, "p:receive()") DEADLOCK ON(0, "p:sleep('1s') p:kill('p1') p:kill('p2')"),
+                   VERDICT_HOLDS, "this lasted until the kill of p2");
+}
+
+Test (servers, the_kill_of_many_processes_needs_only_a_few_records_for_each) {
+    outcome o =
+        perform("local list = { process(1, function(p) p:lock(0) p:sleep('2s') p:unlock(0) end) } "
+                "local function waits(p) p:sleep('10ms') p:lock(0) end "
+                "for i = 2, 200 do list[i] = process(1, { name = 'w' }, waits) end "
+                "return scenario { nodes = 2, run = mutex.coordinator {}, "
+                "processes = list, faults = { at('1s', kill('w')) } }",
+                1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    cr_expect_lt(o.result->records, 200 * 10);
+    outcome_clear(&o);
+}
