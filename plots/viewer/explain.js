@@ -134,7 +134,10 @@ function raceInWords(reason) {
 }
 
 /* A crash, pause or lost message, with which the reason of a violation can begin. */
-const NAMED_STOP = /^(?:node (\d+) (?:crashed|was paused)|the (\S+) from node (\d+) to node (\d+) was lost) at (\d[\d.]*(?: [mnu]?s)?)\b[^;]*(?:; |$)/;
+const NAMED_STOP = /^(?:node \d+ (?:crashed|was paused) at|the \S+ from node \d+ to node \d+ was lost at|possible cause:) [^;]*(?:; |$)/;
+
+/* The other faults that can be the cause, which follow it. */
+const NAMED_OTHERS = /(?:; also possible: [^;]*)+(?:; there are more possible causes)?/;
 
 /* A holder that does not release its resource, with which the reason of every_request_granted can begin. */
 const NAMED_HOLDER = /^([^;]*? (?:was granted|has held) resource \d+ [^;]*); /;
@@ -149,7 +152,7 @@ const NAMED_IN_FLIGHT = /(?<=^|; )the \S+ from node \d+ to node \d+ was sent at 
 const lastingFaults = (violation) => NAMED_LASTING.exec(violation.reason ?? '')?.[1] ?? '';
 
 /* The reason without these clauses, which are told as what was unusual. */
-const ownReason = (violation) => (violation.reason ?? '').replace(NAMED_STOP, '').replace(NAMED_LASTING, '').replace(NAMED_IN_FLIGHT, '');
+const ownReason = (violation) => (violation.reason ?? '').replace(NAMED_OTHERS, '').replace(NAMED_STOP, '').replace(NAMED_LASTING, '').replace(NAMED_IN_FLIGHT, '');
 
 const nodesOfProcess = (run, name) => [...run.processNames].filter(([, names]) => names.some((own) => own.name === name)).map(([key]) => Number(key.split(',')[0]));
 
@@ -226,7 +229,7 @@ function whatHappened(run, violation) {
 }
 
 /* { what, because, before, isLater, nodes, reasons }: clauses without a full stop. because: what the violation
- * consists of, such as the waits of a deadlock, or ''. before: the most unusual event before it, and the
+ * consists of, such as the waits of a deadlock, or ''. before: the most unusual event before it, the other possible causes, and the
  * faults that still last, or ''. isLater: that event came only after an endless wait had begun. reasons: all of these events, the most unusual first. */
 function explain(run, violation) {
     run.explanations ??= new Map();
@@ -241,7 +244,8 @@ function makeExplanation(run, violation) {
     const reasons = isDeadlock ? [] : reasonsOf(run, violation, happened);
     const best = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = lastingFaults(violation);
     const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
-    const before = [best?.text, !isTold && lasting].filter(Boolean).join('; ');
+    const others = best && NAMED_OTHERS.exec(violation.reason ?? '')?.[0].slice('; '.length).replaceAll('also possible: ', 'also, ');
+    const before = [best?.text, others, !isTold && lasting].filter(Boolean).join('; ');
     const isLater = !isSafety(violation) && best !== undefined && timeOfReason(run, best) > run.at[violation.index];
     return { violation, isLater, what: happened.text, because: happened.because ?? '', before, nodes: happened.nodes, reasons };
 }

@@ -243,11 +243,9 @@ const separates = (fault, nodes) => fault.what === 'partition' && new Set(nodes.
 const heldBetween = (run, { node, from, to }) => run.spans.from.some((start, i) => ['holds', 'leads'].includes(run.about.spanKinds[run.spans.kind[i]]) &&
     run.spans.node[i] === node && start <= to && (run.spans.lasts[i] || run.spans.to[i] >= from));
 
-const isBlamed = (run, { blamed }, fault) => blamed > 0 && indexOfRecord(run, blamed) === fault.from;
-
-function weightOf(run, violation, scene, fault) {
+function weightOf(run, scene, fault) {
     const isParty = scene.nodes.includes(fault.node), isOver = !fault.lasts && fault.to <= scene.index;
-    const named = isNamedBy(run, scene.named, fault) || isBlamed(run, violation, fault) ? WEIGHTS.named : 0;
+    const named = isNamedBy(run, scene.named, fault) ? WEIGHTS.named : 0;
     switch (fault.what) {
     case 'down': return named + WEIGHTS.crash + (isParty && isOver ? 15 : 0);
     case 'paused': return named + WEIGHTS.pause + (heldBetween(run, fault) ? 2 : isParty ? -10 : -20);
@@ -264,7 +262,7 @@ function isNamedAsLasting(violation, { what, node, lasts }) {
 function oddFaults(run, violation, scene) {
     const { index, reach } = scene, kinds = { down: 'crash', paused: 'pause' };
     const found = run.faults.filter((fault) => (fault.from <= index && matters(run, scene, fault)) || isNamedAsLasting(violation, fault))
-        .map((fault) => ({ kind: kinds[fault.what] ?? fault.what, fault, index: fault.from, weight: weightOf(run, violation, scene, fault), at: fault.fromAt }));
+        .map((fault) => ({ kind: kinds[fault.what] ?? fault.what, fault, index: fault.from, weight: weightOf(run, scene, fault), at: fault.fromAt }));
     for (let i = 0; i <= index; i++) {
         const last = reach[run.node[i]];
         if (run.kind[i] === KIND.CLOCK && i <= last && Math.abs(run.skew?.[last] ?? 0) >= run.usualLatency && ['step', 'drift'].includes(clockChange(run, i))) {
@@ -360,12 +358,9 @@ function groupsInWords(run, groups) {
     return [...new Set(groups)].map((group) => nodesInWords(run, groups.flatMap((g, node) => (g === group ? [node] : []))));
 }
 
-/* The record of the crash, pause or lost message with which the reason of a violation begins; or else that of the
- * violation itself, which can be one, too. */
-function namedRecord(run, { index, reason }) {
-    const [, node, type, from, to, time] = NAMED_STOP.exec(reason ?? '') ?? [];
-    const kinds = type ? [KIND.LOST] : [KIND.CRASH, KIND.PAUSE], at = time === '0' ? formatDuration(0) : time?.replace(' us', ' µs');
-    const found = time ? run.kind.findIndex((kind, i) => kinds.includes(kind) && `${run.node[i]}` === (from ?? node) && formatDuration(run.at[i]) === at &&
-        (!type || (`${run.peer[i]}` === to && run.what[run.whatOf[i]].label === type))) : -1;
+/* The record of the crash, pause or lost message that the property names first; or else that of the violation itself,
+ * which can be one, too. */
+function namedRecord(run, { index, blamed }) {
+    const found = blamed > 0 ? indexOfRecord(run, blamed) : -1;
     return found >= 0 ? found : index;
 }

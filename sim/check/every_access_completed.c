@@ -24,6 +24,7 @@ typedef struct pending_access {
 typedef struct completion {
     uint32_t component; /* the memory whose clients are checked */
     GArray *pending;    /* pending_access, oldest first; there are only few at any time */
+    uint64_t served;    /* see endless_wait */
     setbacks *setbacks;
 } completion;
 
@@ -44,6 +45,7 @@ static void on_done(completion *self, const record *r, const dasim_access *acces
         bool is_its = a->node == r->node && a->tag == access->tag && access_ends(r->type, a->op);
         if (is_its && a->object == access->object) {
             setbacks_served(self->setbacks, a->record);
+            self->served = MAX(self->served, a->record);
             g_array_remove_index(self->pending, i);
             return;
         }
@@ -117,8 +119,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         pending_access first = g_array_index(self->pending, pending_access, 0);
         GString *reason = sentence(self->pending);
         setbacks_begin_reason(self->setbacks, end);
-        setbacks_find(self->setbacks, w, first.node, NOBODY, &first.record, &first.since, reason);
-        *result = finding_at_end(end, first.record, first.since, reason);
+        endless_wait wait = {first.node, NOBODY, {first.record, first.since}, self->served};
+        moment_of_run since = setbacks_find(self->setbacks, w, &wait, reason);
+        *result = finding_at_end(end, since.record, since.at, reason);
     }
 }
 

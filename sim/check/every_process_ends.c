@@ -130,8 +130,8 @@ static const char *advice(const process_graph *g)
                    : "";
 }
 
-/* Was a message lost for which one of the stuck processes waits? Puts it before the text. */
-static bool name_lost_message(const process_graph *g, const world *w, GString *text)
+/* Can a fault explain why a stuck process gets no message or answer? Puts it before the text. */
+static bool name_fault(const process_graph *g, const world *w, GString *text)
 {
     for (guint i = 0; i < g->processes->len; i++) {
         const process *p = process_at(g, i);
@@ -141,37 +141,28 @@ static bool name_lost_message(const process_graph *g, const world *w, GString *t
             setbacks_name_lost(g->setbacks, w, p->node, p->body.object, is_of_stream, text)) {
             return true;
         }
-        if (p->is_stuck && (p->body.awaits == AWAITS_REPLY || p->body.awaits == AWAITS_RESOURCE) &&
-            setbacks_name_loss(g->setbacks, w, p->hopeless.record, text)) {
+        if (p->is_stuck && p->request.since.record > 0 && !is_frozen(g, p)) {
+            setbacks_find(g->setbacks, w, &p->request, text);
             return true;
         }
     }
     return false;
 }
 
-/* Something has happened after such a fault, so it is only a possible reason: a lost message that
- * nobody repeats, or a crash that has ended a process which could have sent one. */
+/* A process that waits for a message can be meant to do so. So faults are only possible causes. */
 static void name_earlier_fault(const process_graph *g, const world *w, GString *text)
 {
-    bool awaits_message = false;
     for (guint i = 0; i < g->processes->len; i++) {
         const process *p = process_at(g, i);
         if (p->is_stuck && p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_ANY) {
-            awaits_message = true;
-            if (setbacks_name_any_lost(g->setbacks, w, p->node, p->body.object, text)) {
+            uint32_t others = p->body.object < STACK_MAX ? ~(UINT32_C(1) << p->body.object) : 0;
+            endless_wait wait = {p->node, NOBODY, p->hopeless, UINT64_MAX, .ignored = others};
+            closeness closest;
+            setbacks_date(g->setbacks, w, &wait, &closest);
+            if (closest != NO_FAULT) {
+                setbacks_find(g->setbacks, w, &wait, text);
                 return;
             }
-        }
-    }
-    for (guint i = g->ended->len; awaits_message && i-- > 0;) {
-        const process *ended = &g_array_index(g->ended, process, i);
-        if (setbacks_name_crash(g->setbacks, w, ended->hopeless.record, text)) {
-            return;
-        }
-    }
-    for (guint i = 0; awaits_message && i < g->processes->len; i++) { /* it has started again */
-        if (setbacks_name_last_crash(g->setbacks, w, process_at(g, i)->node, text)) {
-            return;
         }
     }
 }
@@ -243,7 +234,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     g_string_append(text, doubt ? doubt : "");
     guint unfinished = list_other_processes(g, text, false);
     list_other_processes(g, text, true);
-    if (stuck > 0 && !name_lost_message(g, w, text) &&
+    if (stuck > 0 && !name_fault(g, w, text) &&
         !setbacks_name_crash(g->setbacks, w, since.record, text)) {
         name_earlier_fault(g, w, text);
         if (could_serve(g)) {

@@ -25,6 +25,7 @@ typedef struct answers {
     uint32_t component, nodes;
     uint32_t kinds;           /* requests that the algorithm declares */
     pending_request *pending; /* [node][kind] */
+    uint64_t served;          /* see endless_wait */
     setbacks *setbacks;
 } answers;
 
@@ -45,7 +46,6 @@ static void *make(const property *p, const world *w)
     }
     self->pending = g_new0(pending_request, (gsize)self->nodes * self->kinds);
     self->setbacks = setbacks_new(w, NULL);
-    setbacks_prefer_own_losses(self->setbacks);
     return self;
 }
 
@@ -71,6 +71,7 @@ static void on_record(void *state, const world *w, const record *r)
         } else if (r->kind == RECORD_INDICATION && request->record > 0 &&
                    operation_completes(self->algorithm, r->type, op)) {
             setbacks_served(self->setbacks, request->record);
+            self->served = MAX(self->served, request->record);
             request->record = --request->count > 0 ? request->last_record : 0;
             request->since = request->last_since;
         } else if (r->kind == RECORD_INDICATION && r->type >= DASIM_OWN &&
@@ -110,8 +111,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
                                plural_of(count - 1, "request has", "requests have"));
     }
     setbacks_begin_reason(self->setbacks, end);
-    setbacks_find(self->setbacks, w, node, NOBODY, &oldest.record, &oldest.since, reason);
-    *result = finding_at_end(end, oldest.record, oldest.since, reason);
+    endless_wait wait = {node, NOBODY, {oldest.record, oldest.since}, self->served};
+    moment_of_run since = setbacks_find(self->setbacks, w, &wait, reason);
+    *result = finding_at_end(end, since.record, since.at, reason);
 }
 
 static void destroy(void *state)

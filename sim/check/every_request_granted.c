@@ -121,7 +121,7 @@ static void on_step(granting *self, const record *r)
         break;
     case LOCK_GRANTED:
         if (map_take(&self->pending, key_of(self, r->node, resource), &served)) {
-            setbacks_granted(self->setbacks, resource, served.record);
+            setbacks_served(self->setbacks, served.record);
             self->erased[r->node] = 0;
         } else if (self->unasked.record == 0) {
             self->unasked = (request){r->node, resource, r->number, r->at};
@@ -235,7 +235,6 @@ static void append_reason(const granting *self, wait_reason *reason, GString *wh
 {
     uint32_t holder = reason->holder;
     g_string_append(why, reason->text);
-    setbacks_note(self->setbacks, LASTING_CRASH, reason->crashed);
     if (holder != NOBODY) {
         const moment_of_run *ended = map_find(&self->ended, holder);
         const moment_of_run *paused = map_find(&self->paused, wait_graph_node(self->graph, holder));
@@ -253,18 +252,13 @@ static void append_reason(const granting *self, wait_reason *reason, GString *wh
     g_string_append(why, "; ");
 }
 
-static bool was_granted_unasked(const granting *self, uint32_t resource)
-{
-    return self->unasked.record > 0 && self->unasked.resource == resource;
-}
-
 /* Finds since when the oldest request is without hope, and puts the reason before the text. */
 static void find_beginning(const granting *self, const world *w, request *oldest, GString *text)
 {
     wait_reason reason;
     const request *unasked = &self->unasked, first = *oldest;
     GString *why = g_string_new(NULL);
-    bool was_unasked = was_granted_unasked(self, oldest->resource);
+    bool was_unasked = unasked->record > 0 && unasked->resource == oldest->resource;
     if (!was_unasked && wait_graph_reason(self->graph, oldest->node, oldest->resource, &reason)) {
         take_later(&reason.since, (moment_of_run){oldest->record, oldest->since});
         append_reason(self, &reason, why);
@@ -272,15 +266,22 @@ static void find_beginning(const granting *self, const world *w, request *oldest
         oldest->since = reason.since.at;
         g_free(reason.text);
     } else if (!was_unasked) {
-        /* A holder waits for another resource, so the messages for that one matter, too. */
-        uint32_t resource = reason.is_held ? NOBODY : oldest->resource;
-        setbacks_find(self->setbacks, w, oldest->node, resource, &oldest->record, &oldest->since,
-                      why);
+        /* If the holder waits for another resource, that wait needs the explanation. */
+        const request *last = map_find(&self->pending, key_of(self, reason.node, reason.resource));
+        last = last ? last : oldest;
+        lock_end end = wait_graph_last_end(self->graph, reason.resource);
+        moment_of_run since = {last->record, last->since};
+        endless_wait wait = {last->node, reason.resource, since, end.served, end.crash};
+        since = setbacks_find(self->setbacks, w, &wait, why);
+        take_later(&since, reason.since);
+        oldest->record = since.record;
+        oldest->since = since.at;
     }
     if (was_unasked) { /* this explains more */
         bool is_later = unasked->record > first.record;
         oldest->record = is_later ? unasked->record : first.record;
         oldest->since = is_later ? unasked->since : first.since;
+        setbacks_name_crash(self->setbacks, w, self->unasked_crash, text);
         g_string_printf(why,
                         "node %" PRIu32 " was granted resource %" PRIu32
                         " at %s without a request, so its client does not release it; ",
@@ -307,7 +308,6 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         setbacks_begin_reason(self->setbacks, end);
         find_beginning(self, w, &first, reason);
         *result = finding_at_end(end, first.record, first.since, reason);
-        result->blamed = was_granted_unasked(self, first.resource) ? self->unasked_crash : 0;
     }
     g_array_free(requests, TRUE);
 }

@@ -23,6 +23,8 @@ void lasting_faults_append_cuts(const world *w, GString *text)
     }
 }
 
+#define BLAMED_KEY (UINT64_MAX - 1) /* its value is a record */
+
 static uint64_t key_of(lasting_fault kind, uint32_t node)
 {
     return (uint64_t)kind << 32 | node;
@@ -37,6 +39,9 @@ void lasting_faults_note(map *named, lasting_fault kind, uint32_t node)
 
 void lasting_faults_note_record(map *named, const record *r)
 {
+    if (named && (r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE || r->kind == RECORD_LOST)) {
+        map_put(named, BLAMED_KEY, (int64_t)r->number);
+    }
     if (r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE) {
         lasting_faults_note(named, r->kind == RECORD_CRASH ? LASTING_CRASH : LASTING_PAUSE,
                             r->node);
@@ -82,6 +87,8 @@ static void append_nodes(const world *w, const map *named, GString *text)
 
 void lasting_faults_complete(const world *w, const map *named, finding *violation)
 {
+    const uint64_t *blamed = map_find(named, BLAMED_KEY);
+    violation->blamed = blamed ? *blamed : violation->blamed;
     char *reason = violation->reason;
     GString *missing = g_string_new(NULL);
     append_nodes(w, named, missing);

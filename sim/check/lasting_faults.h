@@ -26,7 +26,8 @@ void lasting_faults_note_record(map *named, const record *r);
 /* ", the link from node 1 to node 2 is still cut"; nothing if no link is cut. */
 void lasting_faults_append_cuts(const world *w, GString *text);
 
-/* Adds those that the reason does not name yet: "; at the end, node 2 is still paused". */
+/* Adds those that the reason does not name yet: "; at the end, node 2 is still paused".
+ * The record that was noted last becomes `blamed`: reasons are written from the end. */
 void lasting_faults_complete(const world *w, const map *named, finding *violation);
 
 #endif

@@ -84,15 +84,22 @@ static void date_silence(const process_graph *g, const world *w, process *p)
 {
     uint32_t component = p->body.awaits == AWAITS_ANSWER ? p->body.object : STACK_MAX;
     uint32_t resource = p->body.awaits == AWAITS_RESOURCE ? p->body.object : NOBODY;
-    uint32_t components = setbacks_components(w, component);
-    moment_of_run since = p->hopeless;
-    /* Unless a message of its node was lost, it had hope for as long as others were served. */
-    if (!setbacks_date(g->setbacks, p->node, resource, components, &since) && resource != NOBODY) {
-        since = p->hopeless;
-        take_later(&since, wait_graph_last_end(g->locks, resource).at);
-        setbacks_date(g->setbacks, p->node, resource, components, &since);
+    lock_end end = wait_graph_last_end(g->locks, resource);
+    uint64_t served = resource == NOBODY ? p->hopeless.record : end.served;
+    uint32_t ignored = ~setbacks_components(w, component);
+    endless_wait wait = {p->node, resource, p->hopeless, served, end.crash, ignored};
+    bool has_request = p->body.awaits != AWAITS_ANSWER;
+    closeness closest;
+    moment_of_run since = setbacks_date(g->setbacks, w, &wait, &closest);
+    if (has_request && closest != NO_FAULT) {
+        p->request = wait;
     }
-    p->hopeless = since;
+    if (has_request || closest != FAULT_REMOTE) {
+        p->hopeless = since;
+    }
+    if (closest != FAULT_DIRECT) { /* it had hope for as long as others were served */
+        take_later(&p->hopeless, end.at);
+    }
 }
 
 void process_graph_record(process_graph *g, const world *w, const record *r)

@@ -27,6 +27,7 @@ typedef struct process {
     char *name, *call;
     blocked_call blocked;   /* AWAITS_ANSWER */
     uint64_t failures;      /* of a server: its last attempts to take a lock of its node */
+    endless_wait request;   /* that a fault can have left without an answer; record 0: none */
     moment_of_run hopeless; /* since then */
     bool continues;         /* it can; in the last reduction */
     bool could_share;       /* it wants to read a resource, and its holder only reads, too */

@@ -1,7 +1,10 @@
 /* During a run: collects lost messages, crashes and pauses. */
 #include "check/setbacks_internal.h"
 
+#include "base/digest.h"
 #include "base/hints.h"
+
+enum { REMOTE_FAULTS_MAX = 256 }; /* a long run keeps so many losses, and so many crashes */
 
 uint32_t setbacks_components(const world *w, uint32_t top)
 {
@@ -16,15 +19,15 @@ setbacks *setbacks_new(const world *w, const char *service)
         bool counts = !service || algorithm_provides(config->stack[i].algorithm, service);
         s->components |= (uint32_t)counts << i;
     }
-    if (service) { /* raft provides an election, too, but perhaps not the one that is judged */
-        s->components &= setbacks_components(w, world_component(w, service));
-    }
+    /* raft provides an election, too, but perhaps not the one that is judged */
+    s->below = service ? setbacks_components(w, world_component(w, service)) : UINT32_MAX;
+    s->components &= s->below;
     s->is_paused = g_new0(bool, world_nodes(w));
     s->missed = g_new0(uint64_t, world_nodes(w));
     map_init(&s->lost, sizeof(losses));
-    map_init(&s->last_lost, sizeof(record));
-    map_init(&s->granted, sizeof(uint64_t));
-    map_init(&s->crashes, sizeof(last_crash));
+    map_init(&s->first_losses, sizeof(setback));
+    map_init(&s->cuts, sizeof(uint64_t));
+    map_init(&s->crashes, sizeof(uint64_t));
     s->stops = g_array_new(FALSE, FALSE, sizeof(record));
     s->followups = followups_new(world_nodes(w), s->components);
     return s;
@@ -35,16 +38,11 @@ void setbacks_separate(setbacks *s)
     s->is_separate = true;
 }
 
-void setbacks_prefer_own_losses(setbacks *s)
-{
-    s->prefers_own = true;
-}
-
 void setbacks_free(setbacks *s)
 {
     map_clear(&s->lost);
-    map_clear(&s->last_lost);
-    map_clear(&s->granted);
+    map_clear(&s->first_losses);
+    map_clear(&s->cuts);
     map_clear(&s->crashes);
     g_array_free(s->stops, TRUE);
     g_free(s->is_paused);
@@ -64,18 +62,47 @@ static void end_pause(setbacks *s, uint32_t node)
     }
 }
 
+static uint64_t key_of_link(uint32_t from, uint32_t to)
+{
+    return (uint64_t)(from + 1) << 32 | (to + 1); /* NOBODY becomes 0 */
+}
+
+/* Identifies the fault that has lost the message: by its record, or by a hash. */
+static uint64_t fault_of_loss(const setbacks *s, const record *r)
+{
+    bool has_hop = record_has_hop(r);
+    uint32_t from = has_hop ? r->hop.from : r->node, to = has_hop ? r->hop.to : r->peer;
+    int64_t fault = 0, cut = 0;
+    if (r->reason == REASON_PARTITION) {
+        return s->partition;
+    }
+    if (r->reason == REASON_DOWN || r->reason == REASON_RELAY_DOWN) { /* or it has not joined */
+        return map_get(&s->crashes, to, &fault) ? (uint64_t)fault : (uint64_t)INT64_MAX + to;
+    }
+    for (int any = 0; r->reason == REASON_CUT && any < 4; any++) {
+        map_get(&s->cuts, key_of_link(any & 1 ? NOBODY : from, any & 2 ? NOBODY : to), &cut);
+        fault = MAX(fault, cut);
+    }
+    uint64_t content = digest_of(r->body, r->body ? r->size : 0).low;
+    return fault > 0 ? (uint64_t)fault : (content ^ way_of(s, r, r->node, r->peer)) & INT64_MAX;
+}
+
 static void on_lost(setbacks *s, const record *r)
 {
+    uint64_t fault = fault_of_loss(s, r);
+    if (map_count(&s->first_losses) < REMOTE_FAULTS_MAX && !map_find(&s->first_losses, fault)) {
+        *(setback *)map_at(&s->first_losses, fault) = (setback){*r, .fault = fault};
+    }
+    if (!(s->components >> r->component & 1)) {
+        return;
+    }
     losses *lost = map_at(&s->lost, way_of(s, r, r->node, r->peer));
     bool is_other_hop = r->hop.from != lost->last.record.hop.from;
     lost->has_several_hops = lost->in_a_row > 0 && (lost->has_several_hops || is_other_hop);
-    lost->last = (lost_message){*r, followups_request(s->followups, r->cause)};
+    lost->last = (setback){*r, followups_request(s->followups, r->cause), fault};
     if (lost->first.record.number == 0) {
         lost->first = lost->last;
     }
-    *(record *)map_at(&s->last_lost, (uint64_t)r->peer * STACK_MAX + r->component) = *r;
-    s->loss_count++;
-    s->last_loss = *r;
     lost->in_a_row = r->reason == REASON_LOSS ? lost->in_a_row + 1 : 0;
     lost->row_since = lost->in_a_row == 1 ? r->at : lost->row_since;
     followups_add(s->followups, r);
@@ -90,8 +117,7 @@ static void on_stop(setbacks *s, const record *r)
         g_array_append_vals(s->stops, r, 1);
     }
     if (r->kind == RECORD_CRASH) {
-        *(last_crash *)map_at(&s->crashes, r->node) =
-            (last_crash){*r, followups_last_message(s->followups, r->node)};
+        *(uint64_t *)map_at(&s->crashes, r->node) = r->number;
     }
 }
 
@@ -101,9 +127,13 @@ COLD static void on_fault(setbacks *s, const record *r)
     if (r->kind == RECORD_LOST && r->reason == REASON_DOWN && r->peer != NOBODY) {
         s->missed[r->peer] = r->number;
     }
-    if (r->kind != RECORD_LOST) {
+    if (r->kind == RECORD_LINKS && r->reason == REASON_CUT) {
+        map_put(&s->cuts, key_of_link(r->node, r->peer), (int64_t)r->number);
+    } else if (r->kind == RECORD_LINKS) {
+        s->partition = r->reason == REASON_PARTITION ? r->number : s->partition;
+    } else if (r->kind != RECORD_LOST) {
         on_stop(s, r);
-    } else if (s->components >> r->component & 1) {
+    } else if (s->below >> r->component & 1) {
         on_lost(s, r);
     }
 }
@@ -167,20 +197,11 @@ void setbacks_observe_messages(setbacks *s, world *w)
 void setbacks_served(setbacks *s, uint64_t issued)
 {
     guint old = 0;
-    s->served = MAX(s->served, issued);
-    while (old < s->stops->len && g_array_index(s->stops, record, old).number < s->served) {
+    while (old + REMOTE_FAULTS_MAX < s->stops->len &&
+           g_array_index(s->stops, record, old).number < issued) {
         old++;
     }
     if (old > 0) {
         g_array_remove_range(s->stops, 0, old);
-    }
-}
-
-void setbacks_granted(setbacks *s, uint32_t resource, uint64_t issued)
-{
-    setbacks_served(s, issued);
-    if (s->loss_count > 0) {
-        uint64_t *latest = map_at(&s->granted, resource);
-        *latest = MAX(*latest, issued);
     }
 }

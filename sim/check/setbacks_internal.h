@@ -1,4 +1,4 @@
-/* The facts that setbacks.c collects, and setbacks_reasons.c searches. */
+/* The facts that setbacks.c collects, setbacks_suspects.c ranks, and setbacks_reasons.c puts into words. */
 #ifndef DASIM_CHECK_SETBACKS_INTERNAL_H
 #define DASIM_CHECK_SETBACKS_INTERNAL_H
 
@@ -7,39 +7,33 @@
 
 #include "base/map.h"
 
-typedef struct lost_message {
+typedef struct setback {
     record record;
-    request_id request;
-} lost_message;
+    request_id request; /* that has led to a lost message */
+    uint64_t fault;     /* equal for all records of one fault; of a crash, its record */
+} setback;
 
 /* Of the messages on one way after which none arrived. */
 typedef struct losses {
-    lost_message first, last;
+    setback first, last;
     uint64_t in_a_row; /* the last ones that the `loss` of the link has hit */
     int64_t row_since;
     bool has_several_hops; /* these were lost on different links of their route */
 } losses;
 
-typedef struct last_crash {
-    record record;
-    uint64_t last_message; /* that its node had sent or been sent until then */
-} last_crash;
-
 struct setbacks {
     uint32_t components; /* bits */
     bool is_separate;    /* see setbacks_separate() */
-    bool prefers_own;    /* see setbacks_prefer_own_losses() */
-    uint64_t served;     /* the latest beginning of a request that was served */
+    uint32_t below;      /* the same with the components that these use */
+    uint64_t partition;  /* the record of the last one */
+    map first_losses;    /* fault -> setback, even if later messages have arrived */
     map lost;            /* way of a message -> losses */
-    map last_lost;       /* receiver and component -> record, even if later messages have arrived */
-    map crashes;         /* node -> last_crash */
-    GArray *stops;       /* record: crashes, and pauses that have not ended; after `served` */
+    map cuts;            /* link, whose ends can be NOBODY -> the record of its last cut */
+    map crashes;         /* node -> the record of its last crash */
+    GArray *stops;       /* record: crashes, and pauses that have not ended */
     bool *is_paused;     /* by node */
     uint64_t
         *missed; /* by node: the last record of a message, of any component, that found it down */
-    map granted; /* resource -> as `served`; only for grants after the first loss */
-    uint64_t loss_count;
-    record last_loss;
     followups *followups;
     map *named; /* only during judge() */
 };
@@ -53,5 +47,29 @@ static inline uint64_t way_of(const setbacks *s, const record *r, uint32_t from,
     uint64_t way = nodes << 15 | (uint64_t)(r->component & 31) << 10 | (r->type & 1023);
     return s->is_separate ? way ^ followups_request(s->followups, r->cause).record * spread : way;
 }
+
+enum { SUSPECTS_MAX = 3 };
+
+typedef struct suspect {
+    record record;
+    uint64_t fault;
+    closeness closeness;
+} suspect;
+
+typedef struct suspects {
+    suspect closest[SUSPECTS_MAX];
+    uint32_t count;
+    bool has_more;
+    record silence;      /* its node sent nothing; number 0: none */
+    moment_of_run since; /* the wait has been without hope */
+} suspects;
+
+/* `overdue`: a result of followups_overdue(). */
+suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
+                           const record *overdue);
+/* The crash with this record; NULL: none is known. */
+const record *setbacks_crash(const setbacks *s, uint64_t number);
+/* Is the record a fault that still lasts, or a loss because of such a fault? */
+bool setback_lasts(const world *w, const record *r);
 
 #endif

@@ -1,4 +1,4 @@
-/* At the end of a run: finds the setback that explains a wait, and puts it into words. */
+/* At the end of a run: puts the setbacks that can explain a wait into words. */
 #include "check/setbacks_internal.h"
 
 #include "base/duration.h"
@@ -11,7 +11,6 @@
 typedef struct search {
     const setbacks *of;
     uint32_t node;    /* that waits */
-    uint32_t object;  /* only for consider_lost(); NOBODY: any */
     uint32_t ignored; /* bits: components whose messages do not count */
     uint64_t since;
     record first; /* number 0: none yet */
@@ -22,94 +21,6 @@ static void consider(search *s, const record *r)
     if (r->number > s->since && (s->first.number == 0 || r->number < s->first.number)) {
         s->first = *r;
     }
-}
-
-/* Losses before this record have not stopped the service of the object. */
-static uint64_t served_of(const setbacks *s, uint32_t object)
-{
-    if (object == NOBODY || map_count(&s->granted) == 0) {
-        return s->served;
-    }
-    const uint64_t *latest = map_find(&s->granted, object);
-    return latest ? *latest : 0;
-}
-
-static void consider_lost(void *context, uint64_t way, int64_t unused)
-{
-    (void)unused;
-    search *s = context;
-    const losses *all = map_find(&s->of->lost, way);
-    /* A loss before the request must not hide that of a later message of the node. */
-    bool is_old = all->first.record.number <= s->since && all->last.record.node == s->node;
-    const lost_message *lost = is_old ? &all->last : &all->first;
-    const record *r = &lost->record;
-    bool was_for_node = lost->request.node == s->node && lost->request.record >= s->since;
-    bool is_unrelated =
-        s->object != NOBODY && lost->request.node != NOBODY && lost->request.object != s->object;
-    if (is_unrelated || s->ignored >> r->component & 1) {
-        return;
-    }
-    if (r->number > served_of(s->of, s->object) || r->node == s->node || r->peer == s->node ||
-        was_for_node) {
-        consider(s, r);
-    }
-}
-
-static void consider_own(void *context, uint64_t way, int64_t unused)
-{
-    (void)unused;
-    search *s = context;
-    const losses *all = map_find(&s->of->lost, way);
-    const lost_message *lost = all->first.request.record == s->since ? &all->first : &all->last;
-    if (lost->request.record == s->since && lost->request.node == s->node) {
-        consider(s, &lost->record);
-    }
-}
-
-static record first_after(const setbacks *s, uint32_t node, uint32_t object, uint32_t ignored,
-                          uint64_t since)
-{
-    search found = {.of = s, .node = node, .object = object, .ignored = ignored, .since = since};
-    map_each(&s->lost, consider_lost, &found);
-    for (guint i = 0; i < s->stops->len; i++) {
-        const record *r = &g_array_index(s->stops, record, i);
-        if (r->node == node || followups_last_message(s->followups, r->node) > since) {
-            consider(&found, r);
-        }
-    }
-    return found.first;
-}
-
-/* *is_earlier: the fault came before the request. */
-static record find(const setbacks *s, uint32_t node, uint32_t object, uint32_t ignored,
-                   uint64_t since, bool *is_earlier)
-{
-    record r = first_after(s, node, object, ignored, since);
-    *is_earlier = false;
-    if (r.number == 0) {
-        r = first_after(s, node, object, ignored, served_of(s, object));
-        *is_earlier = r.number > 0;
-    }
-    if (r.number == 0 && object != NOBODY) {
-        return find(s, node, NOBODY, ignored, since, is_earlier);
-    }
-    return r.number > 0 ? r : followups_last_arrival(s->followups, node, since);
-}
-
-bool setbacks_date(setbacks *s, uint32_t node, uint32_t object, uint32_t components,
-                   moment_of_run *since)
-{
-    bool is_earlier;
-    record r = find(s, node, object, ~components, since->record, &is_earlier);
-    bool is_of_component = r.kind == RECORD_RECEIVE || r.kind == RECORD_TIMER;
-    /* If nothing has arrived on this way since before the wait, the last loss decides nothing. */
-    const losses *all =
-        r.kind == RECORD_LOST ? map_find(&s->lost, way_of(s, &r, r.node, r.peer)) : NULL;
-    if ((!is_of_component || components >> r.component & 1) &&
-        (all == NULL || all->first.record.number > since->record)) {
-        take_later(since, (moment_of_run){r.number, r.at});
-    }
-    return all && since->record == r.number && (r.node == node || r.peer == node);
 }
 
 /* "node 3 crashed" */
@@ -154,8 +65,9 @@ void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node)
     lasting_faults_note(s->named, kind, node);
 }
 
-/* "node 3 crashed at 12.0 ms; " */
-static void prepend(const setbacks *s, const world *w, const record *r, GString *text)
+/* "node 3 crashed at 12.0 ms", and then `end`. */
+static void prepend_with(const setbacks *s, const world *w, const record *r, const char *end,
+                         GString *text)
 {
     lasting_faults_note_record(s->named, r);
     char *what = words_of(w, r);
@@ -164,14 +76,18 @@ static void prepend(const setbacks *s, const world *w, const record *r, GString 
         g_snprintf(hop, sizeof hop, " on the link from node %u to node %u", r->hop.from, r->hop.to);
     }
     char *begin =
-        g_strdup_printf("%s at %s%s%s; ", what, duration_format(r->at).text, hop, fault_of(r));
+        g_strdup_printf("%s at %s%s%s%s", what, duration_format(r->at).text, hop, fault_of(r), end);
     g_string_prepend(text, begin);
     g_free(begin);
     g_free(what);
 }
 
-/* Is the record a fault that still lasts, or a loss because of such a fault? */
-static bool is_lasting(const world *w, const record *r)
+static void prepend(const setbacks *s, const world *w, const record *r, GString *text)
+{
+    prepend_with(s, w, r, "; ", text);
+}
+
+bool setback_lasts(const world *w, const record *r)
 {
     if (r->number == 0 || r->kind != RECORD_LOST) {
         return r->number > 0 &&
@@ -263,95 +179,43 @@ static void consider_received(void *context, uint64_t way, int64_t unused)
     }
 }
 
-/* A node has sent nothing because of the request with the record `since`. Returns a fault that can
- * explain this, although later requests were served. Number 0: none. */
-static record fault_of_silence(const setbacks *s, const world *w, uint32_t silent, uint64_t since)
+static bool is_doubtful(const suspects *found)
 {
-    const last_crash *own = map_find(&s->crashes, silent);
-    if (own && own->record.number > since) {
-        return own->record;
-    }
-    search found = {.of = s, .node = silent, .since = since};
-    for (uint32_t node = 0; node < world_nodes(w); node++) {
-        const last_crash *crash = map_find(&s->crashes, node);
-        if (crash && crash->last_message > since) {
-            consider(&found, &crash->record);
-        }
-    }
-    if (found.first.number == 0) {
-        map_each(&s->lost, consider_received, &found);
-    }
-    return found.first.number == 0 && own ? own->record : found.first;
+    return found->count > 1 || found->closest[0].closeness == FAULT_REMOTE;
 }
 
-/* The fault `r` came after the request with the record `since`. Returns a lost message that can
- * have stopped the service before both, such as a RELEASE. Number 0: none. */
-static record loss_before(const setbacks *s, uint32_t node, uint32_t object, uint64_t since,
-                          const record *r)
+static void prepend_suspects(const setbacks *s, const world *w, const endless_wait *wait,
+                             const suspects *found, GString *text)
 {
-    record loss = first_after(s, node, object, 0, served_of(s, object));
-    bool is_alike = r->kind == RECORD_LOST && r->reason == loss.reason &&
-                    r->component == loss.component && r->type == loss.type;
-    bool counts = loss.kind == RECORD_LOST && loss.number < since && since < r->number;
-    return counts && !is_alike ? loss : (record){0};
-}
-
-/* For a silence that no fault explains. Later grants and messages do not prove that a loss was
- * harmless: they can be for another resource. So the only loss of a run is named, but it does not
- * give the time. */
-static void prepend_only_loss(const setbacks *s, const world *w, GString *text)
-{
-    if (s->loss_count == 1 && map_count(&s->crashes) == 0) {
-        prepend(s, w, &s->last_loss, text);
+    char held[48];
+    g_snprintf(held, sizeof held, " while it held resource %" PRIu32 "; ", wait->resource);
+    g_string_prepend(text, found->has_more ? "there are more possible causes; " : "");
+    for (uint32_t i = found->count; i-- > 0;) {
+        const record *r = &found->closest[i].record;
+        prepend_with(s, w, r, r->number == wait->holder_crash ? held : "; ", text);
+        g_string_prepend(text, i > 0                ? "also possible: "
+                               : is_doubtful(found) ? "possible cause: "
+                                                    : "");
     }
 }
 
-void setbacks_find(setbacks *s, const world *w, uint32_t node, uint32_t object, uint64_t *since,
-                   int64_t *at, GString *text)
+moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wait *wait,
+                            GString *text)
 {
-    bool is_earlier;
-    record r = find(s, node, object, 0, *since, &is_earlier);
-    if (s->prefers_own && r.kind == RECORD_LOST) {
-        search own = {.of = s, .node = node, .since = *since};
-        map_each(&s->lost, consider_own, &own);
-        if (own.first.number > 0) {
-            r = own.first;
-            is_earlier = false;
+    record overdue = followups_overdue(s->followups, world_now(w), s->is_paused);
+    suspects found = setbacks_suspects(s, w, wait, &overdue);
+    if (is_doubtful(&found) || !setback_lasts(w, &found.closest[0].record)) {
+        prepend_lasting(s, w, wait->since.record, text);
+    }
+    if (found.silence.number > 0) {
+        record deferred = followups_deferred(s->followups, wait->node, found.silence.number);
+        if (deferred.number > 0) {
+            prepend(s, w, &deferred, text);
         }
+        prepend(s, w, &found.silence, text);
     }
-    if (!is_lasting(w, &r)) {
-        record overdue = followups_overdue(s->followups, world_now(w), s->is_paused);
-        prepend_lasting(s, w, *since, text);
-        bool is_fault = r.number > 0 && r.kind != RECORD_RECEIVE && r.kind != RECORD_TIMER;
-        if (overdue.number > 0 && is_fault) {
-            prepend(s, w, &overdue, text);
-        } else if (overdue.number > 0) { /* it explains more than a message without an effect */
-            r = overdue;
-            is_earlier = r.number < *since;
-        }
-    }
-    if (r.number == 0) {
-        return;
-    }
-    bool is_silence = r.kind == RECORD_RECEIVE || r.kind == RECORD_TIMER;
-    record fault = is_silence ? fault_of_silence(s, w, r.node, *since)
-                              : loss_before(s, node, object, *since, &r);
-    if (!is_earlier) {
-        *since = MAX(r.number, fault.number);
-        *at = MAX(r.at, fault.at);
-    }
-    record deferred = is_silence && fault.number == 0
-                          ? followups_deferred(s->followups, node, r.number)
-                          : (record){0};
-    if (deferred.number > 0) {
-        prepend(s, w, &deferred, text);
-    }
-    prepend(s, w, &r, text);
-    if (fault.number > 0) {
-        prepend(s, w, &fault, text);
-    } else if (is_silence) {
-        prepend_only_loss(s, w, text);
-    }
+    prepend_suspects(s, w, wait, &found, text);
+    return found.since;
 }
 
 /* ------------------------------------------------------------------- what happens at most once */
@@ -365,7 +229,7 @@ static void consider_single(void *context, uint64_t way, int64_t unused)
     (void)unused;
     single_search *s = context;
     const setbacks *of = s->any.of;
-    const lost_message *lost = &((const losses *)map_find(&of->lost, way))->first;
+    const setback *lost = &((const losses *)map_find(&of->lost, way))->first;
     const record *r = &lost->record;
     if (of->is_separate && lost->request.record != s->any.since) {
         return;
@@ -434,52 +298,22 @@ bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32
     return found.first.number > 0;
 }
 
-bool setbacks_name_any_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,
-                            GString *text)
-{
-    const record *r = map_find(&s->last_lost, (uint64_t)node * STACK_MAX + component);
-    if (r) {
-        prepend(s, w, r, text);
-    }
-    return r != NULL;
-}
-
-static void consider_number(void *context, uint64_t way, int64_t unused)
-{
-    (void)unused;
-    search *s = context;
-    const record *r = &((const losses *)map_find(&s->of->lost, way))->first.record;
-    s->first = r->number == s->since ? *r : s->first;
-}
-
-bool setbacks_name_loss(const setbacks *s, const world *w, uint64_t number, GString *text)
-{
-    search found = {.of = s, .since = number};
-    map_each(&s->lost, consider_number, &found);
-    if (found.first.number > 0) {
-        prepend(s, w, &found.first, text);
-    }
-    return found.first.number > 0;
-}
-
-bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GString *text)
+const record *setbacks_crash(const setbacks *s, uint64_t number)
 {
     for (guint i = 0; i < s->stops->len; i++) {
         const record *r = &g_array_index(s->stops, record, i);
         if (r->number == number && r->kind == RECORD_CRASH) {
-            prepend(s, w, r, text);
-            return true;
+            return r;
         }
     }
-    return false;
+    return NULL;
 }
 
-bool setbacks_name_last_crash(const setbacks *s, const world *w, uint32_t node, GString *text)
+bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GString *text)
 {
-    const last_crash *crash = map_find(&s->crashes, node);
-    bool counts = crash && crash->last_message > 0;
-    if (counts) {
-        prepend(s, w, &crash->record, text);
+    const record *crash = setbacks_crash(s, number);
+    if (crash) {
+        prepend(s, w, crash, text);
     }
-    return counts;
+    return crash != NULL;
 }

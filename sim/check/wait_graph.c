@@ -202,6 +202,10 @@ static uint32_t on_wait(wait_graph *self, uint32_t id, uint32_t resource)
 static uint32_t on_hold(wait_graph *self, uint32_t id, uint32_t resource)
 {
     client *c = client_at(self, id);
+    const member *wait = find(&c->wanted, resource);
+    if (wait) {
+        self->ends[resource].served = MAX(self->ends[resource].served, wait->since.record);
+    }
     if (!take_out(&c->wanted, resource) || find(&c->held, resource)) {
         return NOBODY;
     }
@@ -214,7 +218,9 @@ static void release(wait_graph *self, uint32_t id, uint32_t resource, bool has_c
 {
     if (take_out(&client_at(self, id)->held, resource)) {
         take_out(&self->holders[resource], id);
-        self->ends[resource] = (lock_end){self->now, client_at(self, id)->node, has_crashed};
+        lock_end *end = &self->ends[resource];
+        end->at = self->now;
+        end->crash = has_crashed ? self->now.record : end->crash;
     }
 }
 
@@ -513,18 +519,6 @@ static char *holder_sentence(const wait_graph *self, const member *holder, uint3
     return g_string_free(text, FALSE);
 }
 
-static bool crash_reason(const lock_end *end, uint32_t resource, wait_reason *reason)
-{
-    if (end->has_crashed) {
-        reason->crashed = end->node;
-        take_later(&reason->since, end->at);
-        reason->text =
-            g_strdup_printf("node %" PRIu32 " crashed at %s while it held resource %" PRIu32,
-                            end->node, duration_format(end->at.at).text, resource);
-    }
-    return end->has_crashed;
-}
-
 /* The edge on which a search goes on from the client, even if the resource has no holder; NULL: the
  * client does not wait. */
 static const member *next_edge(const wait_graph *self, uint32_t id)
@@ -539,16 +533,14 @@ static const member *next_edge(const wait_graph *self, uint32_t id)
 bool wait_graph_reason(const wait_graph *self, uint32_t node, uint32_t resource,
                        wait_reason *reason)
 {
-    *reason = (wait_reason){.holder = NOBODY, .crashed = NOBODY};
+    *reason = (wait_reason){.holder = NOBODY};
     for (uint32_t i = 0; i < self->clients->len; i++) {
-        if (self->holders[resource].count == 0) {
-            return crash_reason(&self->ends[resource], resource, reason);
-        }
+        reason->node = node;
+        reason->resource = resource;
         const member *holder = first_blocker(self, node, resource);
         if (holder == NULL) {
             return false;
         }
-        reason->is_held = true;
         const member *edge = next_edge(self, holder->id);
         take_later(&reason->since, holder->since);
         if (edge == NULL) {

@@ -62,23 +62,21 @@ uint32_t wait_graph_process(const wait_graph *g, uint32_t node, uint32_t process
 /* True if a client of the node waits for the resource. */
 bool wait_graph_wants(const wait_graph *g, uint32_t node, uint32_t resource);
 
-/* How the last client that held a resource lost it. */
+/* When the last client that held a resource lost it, and what happened before. */
 typedef struct lock_end {
     moment_of_run at; /* record 0: no client has held it */
-    uint32_t node;
-    bool has_crashed; /* otherwise, it has released the resource or its lease has expired */
+    uint64_t crash;   /* the record of the last crash of this or an earlier holder; 0: none */
+    uint64_t served;  /* the record of the latest request that was granted */
 } lock_end;
 
 lock_end wait_graph_last_end(const wait_graph *g, uint32_t resource);
 
-/* Why a resource is not free: the edges from it lead into a cycle, to a holder that does not wait,
- * or to a resource whose last holder has crashed. */
+/* Why a resource is not free: the edges from it lead into a cycle, or to a holder that does not wait. */
 typedef struct wait_reason {
-    moment_of_run since; /* the last of these edges was added */
-    uint32_t holder;     /* that does not wait; NOBODY: there is none */
-    uint32_t crashed;    /* the node of the last holder, if that is the reason; or NOBODY */
-    bool is_held;        /* the resource has a holder; also set if there is no reason */
-    char *text;          /* "node 2 has held resource 0 since 3.00 ms". To be freed */
+    moment_of_run since;     /* the last of these edges was added */
+    uint32_t holder;         /* that does not wait; NOBODY: there is none */
+    uint32_t node, resource; /* the last wait on this path; also set if there is no reason */
+    char *text;              /* "node 2 has held resource 0 since 3.00 ms". To be freed */
 } wait_reason;
 
 /* Returns false if the edges do not show a reason: they lead to a resource that is free, or that

@@ -308,7 +308,7 @@ const lockWith = (name, algorithm, faults) => runOfText(name, `return scenario {
 function lastingFaultsAreNamed() {
     const repeating = (faults) => lockWith('lasting', 'ricart_agrawala { request_timeout = "100ms", stable_clock = true }', faults);
     const paused = repeating('at("1ms", pause(2)), at("6ms", crash(1, { lasts = "1ms" }))');
-    claim(/Before that, node 1 crashed at 6\.00 ms.*; node 2 is still paused\.$/.test(explanationOf(paused)), 'a fault that lasts is named after one that is over', explanationOf(paused));
+    claim(/Before that, node 2 was paused from 1\.00 ms on; also, node 1 crashed at 6\.00 ms\.$/.test(explanationOf(paused)), 'a fault that lasts is named, and so is one that is over', explanationOf(paused));
     const listed = viewer.explain(paused, viewer.mainViolation(paused)).reasons.map(({ text }) => text);
     claim(listed.includes('node 2 was paused from 1.00 ms on'), '... and is in the list of what was unusual', listed);
     const cut = explanationOf(repeating('at("1ms", cut(0, 1)), at("2ms", partition({ 0 }, { lasts = "10ms" }))'));

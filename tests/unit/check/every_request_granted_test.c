@@ -69,9 +69,12 @@ Test (every_request_granted, is_violated_since_the_fault_that_left_no_hope) {
         {"a lost message", "1B3 2A0 3S0>3 4L 5X1", VERDICT_VIOLATED, 4, 4,
          "the ANSWER from node 0 to node 3 was lost at 4 ns; " WAITS},
         {"a lost message that was sent again, then a crash", "1B3 2A0 3S0>3 4L 5S0>3 6T 7X3",
-         VERDICT_VIOLATED, 7, 7, "node 3 crashed at 7 ns; " WAITS},
-        {"a fault before the request", "0M3>1 1X3 2A0 3M0>1", VERDICT_VIOLATED, 4, 2,
-         "node 3 crashed at 1 ns; " WAITS},
+         VERDICT_VIOLATED, 7, 7,
+         "possible cause: node 3 crashed at 7 ns; also possible: the ANSWER from node 0 to node 3 "
+         "was lost at 4 ns; " WAITS},
+        {"a fault before the request", "0M3>1 1X3 2A0 3M0>1", VERDICT_VIOLATED, 6, 3,
+         "possible cause: node 3 crashed at 1 ns; node 1 sent nothing when it received the ANSWER "
+         "from node 0 at 3 ns; " WAITS},
         {"a fault before a request that was served", "0X3 1A1 1G1 1R1 2A0", VERDICT_VIOLATED, 5, 2,
          WAITS},
         {"the crash of a node that has nothing to do with it", "1B3 2A0 3M0>1 4X3",
@@ -91,7 +94,9 @@ Test (every_request_granted, is_violated_since_the_fault_that_left_no_hope) {
         {"an older request of the same client was served", "1A0 1G0 1R0 2A0", VERDICT_VIOLATED, 4,
          2, WAITS},
         {"the crash of the holder, then another one", "1A1 1G1 2A0 2M0>3 3X1 4X3", VERDICT_VIOLATED,
-         6, 3, "node 1 crashed at 3 ns while it held resource 0; " WAITS},
+         6, 3,
+         "possible cause: node 1 crashed at 3 ns while it held resource 0; also possible: node 3 "
+         "crashed at 4 ns; " WAITS},
         {"a holder that waits for a resource whose holder has crashed",
          "1A1.1 1G1.1 1A2.0 1G2.0 2A0.0 3A2.1 4X1 5X3", VERDICT_VIOLATED, 7, 4,
          "node 1 crashed at 4 ns while it held resource 1; " WAITS
@@ -109,27 +114,29 @@ Test (every_request_granted, is_violated_since_the_fault_that_left_no_hope) {
          WAITS},
         {"a restart that loses the queue, although others are served",
          "2A0 3M0>3 4X3 5B3 6A1 7G1 8R1", VERDICT_VIOLATED, 4, 4,
-         "node 3 crashed at 4 ns; node 3 sent nothing when it received the ANSWER from node 0 at 3 "
-         "ns; " WAITS},
+         "possible cause: node 3 crashed at 4 ns; node 3 sent nothing when it received the ANSWER "
+         "from node 0 at 3 ns; " WAITS},
         {"an earlier restart of the node that does not answer", "0X3 0B3 1A1 1G1 1R1 2A0 3M0>3",
          VERDICT_VIOLATED, 8, 3,
-         "node 3 crashed at 0; node 3 sent nothing when it received the ANSWER from node 0 at 3 "
-         "ns; " WAITS},
+         "possible cause: node 3 crashed at 0; node 3 sent nothing when it received the ANSWER "
+         "from node 0 at 3 ns; " WAITS},
         {"a loss, although another resource is granted", "1S1>2 1L 1A1.1 1G1.1 2A0",
          VERDICT_VIOLATED, 5, 2, "the ANSWER from node 1 to node 2 was lost at 1 ns; " WAITS},
         {"the only loss, and a node that sends nothing", "1S1>2 1L 1A1 1G1 1R1 2A0 3M0>3",
          VERDICT_VIOLATED, 8, 3,
-         "the ANSWER from node 1 to node 2 was lost at 1 ns; node 3 sent nothing when it received "
-         "the ANSWER from node 0 at 3 ns; " WAITS},
+         "possible cause: the ANSWER from node 1 to node 2 was lost at 1 ns; node 3 sent nothing "
+         "when it received the ANSWER from node 0 at 3 ns; " WAITS},
         {"a lost request, although others are served", "1B3 2A0 3S0>3 4L 5A1 6G1 7R1",
          VERDICT_VIOLATED, 4, 4, "the ANSWER from node 0 to node 3 was lost at 4 ns; " WAITS},
         {"a lost message that another node has forwarded, although others are served",
          "1B3 2A0 3M0>3 4S3>2 5L 6A1 7G1 8R1", VERDICT_VIOLATED, 6, 5,
          "the ANSWER from node 3 to node 2 was lost at 5 ns; " WAITS},
         {"a message that was forwarded for another node",
-         "1B3 2A0 3A1 3M1>3 4S3>2 5L 6G1 7R1 8A1 9G1 9R1", VERDICT_VIOLATED, 2, 2, WAITS},
+         "1B3 2A0 3A1 3M1>3 4S3>2 5L 6G1 7R1 8A1 9G1 9R1", VERDICT_VIOLATED, 7, 5,
+         "possible cause: the ANSWER from node 3 to node 2 was lost at 5 ns; " WAITS},
         {"another's lost message, although others are served", "1B3 2A0 3S1>3 4L 5A1 6G1 7R1",
-         VERDICT_VIOLATED, 2, 2, WAITS},
+         VERDICT_VIOLATED, 4, 4,
+         "possible cause: the ANSWER from node 1 to node 3 was lost at 4 ns; " WAITS},
     };
     JUDGE_ALL(&every_request_granted, cases, true);
 }

@@ -5,6 +5,8 @@
 #include "dice.h"
 #include "judging.h"
 
+#include "check/setbacks.h"
+
 enum { CASES = 8000, EVENTS = 40, NODES = 4, RESOURCES = 3, TOGETHER = 6 };
 
 typedef enum event_kind { ACQUIRE, GRANTED, RELEASE, LOST, CRASH, SEND, RECEIVE } event_kind;
@@ -28,7 +30,7 @@ typedef struct situation {
     uint32_t requested[NODES][RESOURCES]; /* index of the ACQUIRE + 1; 0: does not wait */
     uint32_t held[NODES][RESOURCES];      /* the same of the GRANTED after a request */
     bool in_section[NODES][RESOURCES];    /* was granted, with or without a request */
-    uint32_t crashed[RESOURCES];          /* index of the crash that ended the last `held` + 1 */
+    uint32_t crashed[RESOURCES];          /* index of the last crash of a holder + 1 */
 } situation;
 
 static void end_all(situation *s, uint32_t node, uint32_t crash)
@@ -59,7 +61,6 @@ static situation situation_before(const play *p, uint32_t end)
             break;
         case RELEASE:
         case LOST:
-            s.crashed[e->resource] = s.held[e->node][e->resource] ? 0 : s.crashed[e->resource];
             s.held[e->node][e->resource] = 0;
             s.in_section[e->node][e->resource] = false;
             break;
@@ -130,7 +131,7 @@ static uint32_t naive_exclusion(const play *p)
 /* After the request, the node has sent or was sent a message. */
 static bool takes_part(const play *p, uint32_t request, uint32_t node)
 {
-    bool does = p->events[request - 1].node == node;
+    bool does = false;
     for (uint32_t i = request; i < p->count && !does; i++) {
         const event *e = &p->events[i];
         does = e->kind == SEND && (e->node == node || e->resource == node);
@@ -138,23 +139,41 @@ static bool takes_part(const play *p, uint32_t request, uint32_t node)
     return does;
 }
 
-/* The first crash after the request and after all requests that were granted, of a node that takes
- * part; else the request. */
+/* How close the event is to the request, as check/setbacks.h defines it. */
+static closeness closeness_of(const play *p, uint32_t request, uint32_t index)
+{
+    const event *asked = &p->events[request - 1], *crash = &p->events[index];
+    if (crash->kind != CRASH) {
+        return NO_FAULT;
+    }
+    bool has_served = false;
+    for (uint32_t i = index; i < p->count; i++) {
+        const event *e = &p->events[i];
+        has_served |= e->kind == GRANTED && e->resource == asked->resource &&
+                      situation_before(p, i).requested[e->node][e->resource] > index;
+    }
+    if (!has_served && situation_before(p, p->count).crashed[asked->resource] == index + 1) {
+        return FAULT_DIRECT;
+    }
+    if (!has_served && (crash->node == asked->node || takes_part(p, request, crash->node))) {
+        return FAULT_NEAR;
+    }
+    return takes_part(p, 0, crash->node) ? FAULT_REMOTE : NO_FAULT;
+}
+
+/* The last of the three closest crashes that is as close as the first; not before the request. */
 static uint32_t since_crash(const play *p, uint32_t request)
 {
-    uint32_t start = request;
-    for (uint32_t i = 0; i < p->count; i++) {
-        const event *e = &p->events[i];
-        if (e->kind == GRANTED) {
-            start = MAX(start, situation_before(p, i).requested[e->node][e->resource]);
+    uint32_t since = request, named = 0;
+    for (closeness level = FAULT_DIRECT; level != NO_FAULT && named == 0; level--) {
+        for (uint32_t i = level == FAULT_REMOTE ? request : 0; i < p->count && named < 3; i++) {
+            if (closeness_of(p, request, i) == level) {
+                since = MAX(since, i + 1);
+                named++;
+            }
         }
     }
-    for (uint32_t i = start; i < p->count; i++) {
-        if (p->events[i].kind == CRASH && takes_part(p, request, p->events[i].node)) {
-            return i + 1;
-        }
-    }
-    return request;
+    return since;
 }
 
 /* The node that has held the resource for the longest time; NODES: none does. */
@@ -187,15 +206,14 @@ static uint32_t blocked_request(const situation *s, uint32_t node)
 }
 
 /* The last request or grant on the way from a request along the holders, which wait, too; or the
- * crash of the last holder. 0: the way ends at a request for a resource that is free. */
-static uint32_t since_holders(const situation *s, uint32_t node, uint32_t resource)
+ * crash that explains the request for a free resource at which the way ends. */
+static uint32_t since_holders(const play *p, const situation *s, uint32_t node, uint32_t resource)
 {
     uint32_t since = 0;
     for (uint32_t i = 0; i <= NODES; i++) {
         uint32_t holder = holder_of(s, resource);
         if (holder == NODES) {
-            uint32_t crash = s->crashed[resource];
-            return crash > 0 ? MAX(MAX(since, s->requested[node][resource]), crash) : 0;
+            return MAX(since, since_crash(p, s->requested[node][resource]));
         }
         since = MAX(since, MAX(s->requested[node][resource], s->held[holder][resource]));
         node = holder;
@@ -234,11 +252,11 @@ static uint32_t naive_granted(const play *p)
         for (uint32_t r = 0; r < RESOURCES; r++) {
             if (s.requested[n][r] > 0 && (first == 0 || s.requested[n][r] < first)) {
                 first = s.requested[n][r];
-                since = since_unasked(p, first, r) ?: since_holders(&s, n, r);
+                since = since_unasked(p, first, r) ?: since_holders(p, &s, n, r);
             }
         }
     }
-    return since > 0 ? since : first > 0 ? since_crash(p, first) : 0;
+    return since;
 }
 
 static uint32_t naive_order(const play *p)

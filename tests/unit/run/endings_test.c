@@ -334,6 +334,7 @@ static const struct ending {
      "nodes = 4, run = mutex.coordinator {}, faults = { at('5ms', crash(1)), at('30ms', crash(3)) "
      "}",
      A("p:sleep('10ms') p:lock(0)") B_ON_1("p:lock(0) p:sleep('1s')"), VERDICT_VIOLATED,
+     "node 1 crashed at 5.00 ms while it held resource 0; "
      "a (line 2) waits for resource 0, which no process holds; from 10.0 ms on, it cannot"},
     {"two deadlocks", MEMORY,
      A("local x = p:mutex('x') p:lock(x) p:lock(x)")
@@ -392,11 +393,11 @@ static const struct ending {
      "the MAIL from node 1 to node 0 was lost at 0, because a queue was full; a (line 2) waits"},
     {"a text that is lost before a later one arrives", MAIL ", faults = { drop('MAIL', nth(1)) }",
      A("p:receive() p:receive()") B_ON_1("p:send(0, 'x') p:send(0, 'y')"), VERDICT_VIOLATED,
-     "the MAIL from node 1 to node 0 was lost at 0; a (line 2) waits"},
+     "possible cause: the MAIL from node 1 to node 0 was lost at 0; a (line 2) waits"},
     {"the sender's node crashes while its first text is in flight",
      MAIL ", faults = { at('500us', crash(1, { lasts = '5ms' })) }",
      A("p:receive() p:receive()") B_ON_1("p:send(0, 'x') p:sleep('1s') p:send(0, 'y')"),
-     VERDICT_VIOLATED, "node 1 crashed at 500 us; a (line 2) waits"},
+     VERDICT_VIOLATED, "possible cause: node 1 crashed at 500 us; a (line 2) waits"},
     {"a process that asks for messages again and again", MAIL,
      A("while not p:receive({ timeout = '1ms' }) do end") B_ON_1("p:sleep('2s')"), VERDICT_VIOLATED,
      "a (line 2) is in an endless loop with p:receive(); from 2.00 s on, it cannot make progress"},

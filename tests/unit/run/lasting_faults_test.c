@@ -185,8 +185,8 @@ Test (lasting_faults, a_lost_message_for_another_resource_is_not_the_cause) {
                 "process(2, function(p) p:sleep('10ms') p:lock(0) end) } }",
                 1, NULL);
     const finding *found = &verdict_of(&o, "every_request_granted")->finding;
-    cr_expect(g_str_has_prefix(found->reason, "the GRANT from node 0 to node 2"), "%s",
-              found->reason);
+    cr_expect(g_str_has_prefix(found->reason, "possible cause: the GRANT from node 0 to node 2"),
+              "%s", found->reason);
     cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.at, found->at);
     outcome_clear(&o);
 }
@@ -207,6 +207,8 @@ Test (lasting_faults, a_later_crash_does_not_hide_a_lost_release) {
                 "workload = lock_clients { clients = { 1 }, think = '10ms' } }",
                 1, NULL);
     const char *reason = verdict_of(&o, "every_request_granted")->finding.reason;
-    cr_expect(g_str_has_prefix(reason, "the RELEASE from node 1 to node 0 was lost"), "%s", reason);
+    cr_expect(g_str_has_prefix(reason,
+                               "possible cause: the RELEASE from node 1 to node 0 was lost"),
+              "%s", reason);
     outcome_clear(&o);
 }

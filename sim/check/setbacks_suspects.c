@@ -1,0 +1,143 @@
+/* The rule of setbacks.h: the faults that can be the cause of a wait, the closest one first. */
+#include "check/setbacks_internal.h"
+
+/* No later message has arrived on its way. */
+static closeness closeness_of_loss(const endless_wait *wait, const setback *loss)
+{
+    const record *r = &loss->record;
+    request_id request = loss->request;
+    if (wait->resource != NOBODY && request.node != NOBODY && request.object != wait->resource) {
+        return FAULT_REMOTE;
+    }
+    if (request.node == wait->node && request.record >= wait->since.record) {
+        return FAULT_DIRECT;
+    }
+    bool hits_node =
+        r->number > wait->since.record && (r->node == wait->node || r->peer == wait->node);
+    return hits_node || r->number > wait->served ? FAULT_NEAR : FAULT_REMOTE;
+}
+
+static closeness closeness_of_stop(const setbacks *s, const endless_wait *wait, const record *r)
+{
+    uint64_t last_message = followups_last_message(s->followups, r->node);
+    bool takes_part = r->node == wait->node || last_message > wait->since.record;
+    return r->number < wait->served          ? FAULT_REMOTE
+           : r->number == wait->holder_crash ? FAULT_DIRECT
+           : takes_part                      ? FAULT_NEAR
+                                             : FAULT_REMOTE;
+}
+
+/* Among equals the earlier one, except for remote faults before the wait. */
+static bool is_closer(const suspect *a, const suspect *b, uint64_t since)
+{
+    if (a->closeness != b->closeness) {
+        return a->closeness > b->closeness;
+    }
+    uint64_t x = a->record.number, y = b->record.number;
+    return a->closeness == FAULT_REMOTE && MIN(x, y) <= since ? x > y : x < y;
+}
+
+typedef struct ranking {
+    const setbacks *of;
+    const endless_wait *wait;
+    suspects found;
+} ranking;
+
+/* Keeps the closest record of each fault. The result does not depend on the order of the calls. */
+static void rank(ranking *k, const setback *candidate, closeness level)
+{
+    suspects *found = &k->found;
+    const record *r = &candidate->record;
+    if (r->kind == RECORD_LOST && k->wait->ignored >> r->component & 1) {
+        return;
+    }
+    suspect next = {*r, candidate->fault, level};
+    for (uint32_t i = 0; i < found->count; i++) {
+        suspect known = found->closest[i];
+        if (is_closer(&next, &known, k->wait->since.record)) {
+            found->closest[i] = next;
+            next = known;
+        }
+        if (known.fault == candidate->fault) {
+            return;
+        }
+    }
+    if (found->count < SUSPECTS_MAX) {
+        found->closest[found->count++] = next;
+    } else {
+        found->has_more = true;
+    }
+}
+
+static void rank_way(void *context, uint64_t way, int64_t unused)
+{
+    (void)unused;
+    ranking *k = context;
+    const losses *lost = map_find(&k->of->lost, way);
+    rank(k, &lost->first, closeness_of_loss(k->wait, &lost->first));
+    rank(k, &lost->last, closeness_of_loss(k->wait, &lost->last));
+}
+
+static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
+{
+    (void)unused;
+    ranking *k = context;
+    rank(k, map_find(&k->of->first_losses, fault), FAULT_REMOTE);
+}
+
+static void rank_stop(ranking *k, const world *w, const record *r)
+{
+    closeness level = closeness_of_stop(k->of, k->wait, r);
+    bool is_bystander =
+        level == FAULT_REMOTE && followups_last_message(k->of->followups, r->node) == 0;
+    if (!is_bystander || !setback_lasts(w, r)) { /* else lasting_faults.h names it */
+        rank(k, &(setback){*r, .fault = r->number}, level);
+    }
+}
+
+/* A crash during the wait, or of a holder, says more than a message that found the node down. */
+static void prefer_crash(const setbacks *s, const endless_wait *wait, suspect *loss)
+{
+    const record *crash = setbacks_crash(s, loss->fault);
+    if (crash && loss->record.reason == REASON_DOWN &&
+        (crash->number > wait->since.record || crash->number == wait->holder_crash)) {
+        loss->record = *crash;
+    }
+}
+
+suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
+                           const record *overdue)
+{
+    ranking k = {s, wait, {.since = wait->since}};
+    suspects *found = &k.found;
+    map_each(&s->lost, rank_way, &k);
+    map_each(&s->first_losses, rank_first_loss, &k);
+    for (guint i = 0; i < s->stops->len; i++) {
+        rank_stop(&k, w, &g_array_index(s->stops, record, i));
+    }
+    if (overdue->number > 0 && !setback_lasts(w, &found->closest[0].record)) {
+        rank(&k, &(setback){*overdue, .fault = overdue->number}, FAULT_NEAR);
+    }
+    closeness best = found->closest[0].closeness;
+    for (uint32_t i = 0; i < found->count; i++) {
+        suspect *each = &found->closest[i];
+        prefer_crash(s, wait, each);
+        if (each->closeness == best) {
+            take_later(&found->since, (moment_of_run){each->record.number, each->record.at});
+        }
+    }
+    record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
+    if (best <= FAULT_REMOTE && !(wait->ignored >> silence.component & 1)) {
+        found->silence = silence;
+        take_later(&found->since, (moment_of_run){silence.number, silence.at});
+    }
+    return *found;
+}
+
+moment_of_run setbacks_date(const setbacks *s, const world *w, const endless_wait *wait,
+                            closeness *closest)
+{
+    suspects found = setbacks_suspects(s, w, wait, &(record){0});
+    *closest = found.closest[0].closeness;
+    return found.since;
+}
