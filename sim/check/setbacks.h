@@ -8,7 +8,10 @@
  * `closeness`. A reason names the first three, and says if there are more. All messages that one
  * crash, partition or cut has lost are one fault, and so are the repetitions of a message.
  *
- * The wait counts as without hope after the closest fault; among equally close ones, after the last that is named. If all faults are remote, the reason also names the last message that arrived because of the request and after which its receiver sent nothing, unless a long run has forgotten it.
+ * The wait counts as without hope after the closest fault; among equally close ones, after the last
+ * that is named. If all faults are remote, the reason also names the last message that arrived
+ * because of the request and after which its receiver sent nothing, unless a long run has forgotten
+ * it.
  */
 #ifndef DASIM_CHECK_SETBACKS_H
 #define DASIM_CHECK_SETBACKS_H
@@ -79,8 +82,8 @@ void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t
                       moment_of_run *since, GString *text);
 
 /* As setbacks_date(), and puts the possible causes before the text: "node 3 crashed at 12.0 ms; ".
- * Unless it names a single fault that still lasts, those that last follow, and a link that loses every
- * repetition of a message. */
+ * Unless it names a single fault that still lasts, those that last follow, and a link that loses
+ * every repetition of a message. */
 moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wait *wait,
                             GString *text);
 

@@ -1,4 +1,4 @@
-/* The facts that setbacks.c collects, setbacks_suspects.c ranks, and setbacks_reasons.c puts into words. */
+/* The facts that setbacks.c collects, for setbacks_suspects.c and setbacks_reasons.c. */
 #ifndef DASIM_CHECK_SETBACKS_INTERNAL_H
 #define DASIM_CHECK_SETBACKS_INTERNAL_H
 
@@ -24,7 +24,7 @@ typedef struct losses {
 struct setbacks {
     uint32_t components; /* bits */
     bool is_separate;    /* see setbacks_separate() */
-    uint32_t below;      /* the same with the components that these use */
+    uint32_t below;      /* `components`, and those that they use */
     uint64_t partition;  /* the record of the last one */
     map first_losses;    /* fault -> setback, even if later messages have arrived */
     map lost;            /* way of a message -> losses */

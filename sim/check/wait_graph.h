@@ -71,7 +71,7 @@ typedef struct lock_end {
 
 lock_end wait_graph_last_end(const wait_graph *g, uint32_t resource);
 
-/* Why a resource is not free: the edges from it lead into a cycle, or to a holder that does not wait. */
+/* Why a resource is not free: its edges lead into a cycle, or to a holder that does not wait. */
 typedef struct wait_reason {
     moment_of_run since;     /* the last of these edges was added */
     uint32_t holder;         /* that does not wait; NOBODY: there is none */
