@@ -29,6 +29,7 @@ typedef struct process {
     uint64_t failures;    /* of a server: its last attempts to take a lock of its node */
     char *polled; /* of a server that only reads words: see blockers_of_polling(); or NULL */
     blocked_call polling;
+    endless_wait request;   /* that a fault can have left without an answer; record 0: none */
     moment_of_run hopeless; /* since then */
     bool continues;         /* it can; in the last reduction */
     bool could_share;       /* it wants to read a resource, and its holder only reads, too */

@@ -146,6 +146,10 @@ static uint32_t on_wait(wait_graph *self, uint32_t id, uint32_t resource)
 static uint32_t on_hold(wait_graph *self, uint32_t id, uint32_t resource)
 {
     client *c = client_at(self, id);
+    const member *wait = find(&c->wanted, resource);
+    if (wait) {
+        self->ends[resource].served = MAX(self->ends[resource].served, wait->since.record);
+    }
     if (!take_out(&c->wanted, resource) || find(&c->held, resource)) {
         return NOBODY;
     }
@@ -158,7 +162,9 @@ static void release(wait_graph *self, uint32_t id, uint32_t resource, bool has_c
 {
     if (take_out(&client_at(self, id)->held, resource)) {
         take_out(&self->holders[resource], id);
-        self->ends[resource] = (lock_end){self->now, client_at(self, id)->node, has_crashed};
+        lock_end *end = &self->ends[resource];
+        end->at = self->now;
+        end->crash = has_crashed ? self->now.record : end->crash;
     }
 }
 
