@@ -38,8 +38,8 @@ local two_phase = algorithm {
     VOTE = function(me, m)
       me.votes[m.from] = m.yes
       if not m.yes or me.votes:count() == me.nodes - 1 then
+        decide(me, m.yes) -- first, so that a crash cannot lose a decision that was sent
         me:broadcast("DECISION", { commit = m.yes })
-        decide(me, m.yes)
       end
     end,
     DECISION = function(me, m) decide(me, m.commit) end,
@@ -60,7 +60,8 @@ property("nobody_blocks", "every live node learns the decision", function(run)
   for id, node in pairs(run.nodes) do
     if node.up and node.phase == "uncertain" then stuck[#stuck + 1] = id end
   end
-  if #stuck > 0 then return "nodes " .. table.concat(stuck, ", ") .. " are uncertain for ever" end
+  if #stuck == 1 then return "node " .. stuck[1] .. " is uncertain for ever" end
+  if #stuck > 1 then return "nodes " .. table.concat(stuck, ", ") .. " are uncertain for ever" end
 end)
 property("agreement", "no node commits if another one aborts", function(run)
   for _, d in ipairs(run.DECIDE) do

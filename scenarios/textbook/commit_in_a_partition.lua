@@ -34,7 +34,9 @@ local three_phase = algorithm {
   state = { votes = per_node(false), acks = per_node(false) },
   on_request = { BEGIN = function(me) enter(me, "waiting"); me:broadcast("CANCOMMIT") end },
   on_message = {
-    CANCOMMIT = function(me, m) me:send(m.from, "YES"); enter(me, "waiting") end,
+    CANCOMMIT = function(me, m)
+      if me.phase == "idle" then me:send(m.from, "YES"); enter(me, "waiting") end
+    end,
     YES = function(me, m)
       me.votes[m.from] = true
       if me.votes:count() == me.nodes - 1 and me.phase == "waiting" then

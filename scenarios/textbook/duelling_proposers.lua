@@ -69,7 +69,11 @@ local paxos = algorithm {
 }
 
 property("decided", "every node decides", function(run)
-  if #run.DECIDE < 3 then return #run.DECIDE .. " of 3 nodes have decided after 1000 s" end
+  local decided, count = {}, 0
+  for _, d in ipairs(run.DECIDE) do
+    if not decided[d.node] then decided[d.node], count = true, count + 1 end
+  end
+  if count < #run.nodes then return count .. " of " .. #run.nodes .. " nodes have decided" end
 end)
 
 local faults = { at(0, request(0, "PROPOSE", { value = 10 })) }

@@ -63,13 +63,21 @@ local register = algorithm {
   },
 }
 
+-- Only one node may write, so the order of its writes says which value is older. A read is later
+-- than another one if it begins after the end of that one.
 property("no_old_value", "a later read never returns an older value", function(run)
-  local newest = 0
-  for _, e in ipairs(run.READ_DONE) do
-    if e.value < newest then
-      return "node " .. e.node .. " reads " .. e.value .. " after " .. newest, e
+  local writes = { [0] = { value = 0, record = 0 } } -- by value
+  local newest, newest_at_start = writes[0], {}
+  for _, e in ipairs(run.history) do
+    if e.name == "WRITE" then writes[e.value] = e end
+    if e.name == "READ" then newest_at_start[e.node] = newest end
+    if e.name == "READ_DONE" then
+      local found, before = writes[e.value], newest_at_start[e.node]
+      if not found or found.record < before.record then
+        return "node " .. e.node .. " reads " .. e.value .. " after " .. before.value, e
+      end
+      if found.record > newest.record then newest = found end
     end
-    newest = e.value
   end
 end)
 

@@ -27,26 +27,28 @@ local redlock = algorithm {
       me.granted[m.from] = true
       if me.granted:count() < 3 or me.holds or me:clock() >= me.asked + lease then return end
       me.holds = true
+      me:arm("lease", me.asked + lease - me:clock())
       me:indicate("HOLDS", { since = me:clock(), ends = me.asked + lease })
     end,
     NO = function() end,
   },
+  on_timer = { lease = function(me) me.holds = false end },
 }
 
+-- `since` and `ends` are local times, so those of two clients cannot be compared.
 property("one_holder", "never do two clients hold the lock", function(run)
-  local before = run.HOLDS[1]
-  for i = 2, #run.HOLDS do
-    local e = run.HOLDS[i]
-    if e.since < before.ends then
-      return "clients " .. before.node .. " and " .. e.node .. " both hold the lock from " ..
-        tostring(e.since) .. " to " .. tostring(before.ends), e
-    end
-    before = e
+  local holders = {}
+  for id, node in pairs(run.nodes) do
+    if node.holds then holders[#holders + 1] = id end
   end
-end)
+  if #holders > 1 then
+    return "clients " .. holders[1] .. " and " .. holders[2] ..
+      " both hold the lock at the same time", run.HOLDS[#run.HOLDS]
+  end
+end, { at = "HOLDS" })
 
 return scenario {
-  nodes = 7, duration = "200s", run = redlock {}, links = { latency = "1s" },
+  nodes = 7, duration = "20s", settle = "1ns", run = redlock {}, links = { latency = "1s" },
   faults = {
     at(0, cut(5, 3), cut(5, 4), request(5, "LOCK")), at("5s", step_clock(2, jump)),
     at("10s", request(6, "LOCK")),

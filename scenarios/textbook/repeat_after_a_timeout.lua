@@ -27,9 +27,15 @@ local counter = algorithm {
   },
 }
 
-property("added_once", "each addition is carried out once", function(run)
-  for i, e in ipairs(run.ADDED) do
-    if e.total ~= i then return "the total is " .. e.total .. " instead of " .. i, e end
+property("added_once", "each addition is carried out at most once", function(run)
+  local requested, sum = {}, 0
+  for _, e in ipairs(run.history) do
+    if e.name == "ADD" then
+      local addition = e.node .. ":" .. e.number
+      if not requested[addition] then requested[addition], sum = true, sum + e.amount end
+    elseif e.total > sum then
+      return "the total is " .. e.total .. " instead of " .. sum, e
+    end
   end
 end)
 

@@ -35,6 +35,7 @@ local bank = algorithm {
       if me.recorded and not me.marked[m.from] then me.in_channels = me.in_channels + m.amount end
     end,
     MARKER = function(me, m)
+      if me.marked[m.from] then return end
       record(me)
       me.marked[m.from] = true
       if me.marked:count() == me.nodes - 1 then
@@ -45,6 +46,9 @@ local bank = algorithm {
 }
 
 property("money_is_conserved", "the snapshot shows all the money", function(run)
+  if #run.RECORDED < nodes then
+    return "the snapshot is complete on only " .. #run.RECORDED .. " of " .. nodes .. " nodes"
+  end
   local sum = 0
   for _, r in ipairs(run.RECORDED) do sum = sum + r.balance + r.in_channels end
   if sum ~= 100 * nodes then return "it shows " .. sum .. " of " .. 100 * nodes end

@@ -38,9 +38,16 @@ local oral_messages = algorithm {
 
 local statement = "every loyal general does what the loyal commander orders"
 property("loyal_generals_obey", statement, function(run)
+  local decided = {}
   for _, d in ipairs(run.DECIDE) do
+    decided[d.node] = true
     if d.node ~= 2 and d.attack ~= run.ORDER[1].attack then
       return "general " .. d.node .. " does not", d
+    end
+  end
+  for id, node in pairs(run.nodes) do
+    if #run.ORDER > 0 and id ~= 2 and node.up and not decided[id] then
+      return "general " .. id .. " has not decided"
     end
   end
 end)
