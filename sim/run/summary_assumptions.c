@@ -111,6 +111,23 @@ static char *drift_words(const world *w, int64_t slowest, int64_t timeout)
                            duration_format(actual).text);
 }
 
+/* NULL: no step of a clock was large enough, or the component does not see steps. */
+static char *jump_words(const component_config *c, const run_result *r, int64_t slowest,
+                        moment_of_run until)
+{
+    const disturbances *d = breaches_disturbances(r->breaches);
+    int64_t timeout = component_timeout(c);
+    bool sees_steps = !(c->algorithm->assumes & DASIM_MONOTONIC_CLOCK) ||
+                      world_config_of(r->world)->clocks.lacks_monotonic;
+    if (!sees_steps || !is_until(&d->jump, until) || timeout == 0 || d->step < timeout / 2 ||
+        d->step <= slowest) {
+        return NULL;
+    }
+    return g_strdup_printf("the clock of node %" PRIu32 " jumped by %s at %s, and a timeout is %s",
+                           d->jump.node, duration_format(d->step).text,
+                           duration_format(d->jump.at).text, duration_format(timeout).text);
+}
+
 /* A component can have timeouts that its declaration does not show. Then the reader must decide. */
 static char *slow_words(const component_config *c, const run_result *r, moment_of_run until)
 {
@@ -118,19 +135,18 @@ static char *slow_words(const component_config *c, const run_result *r, moment_o
     int64_t slowest =
         MIN(histogram_max(r->metrics->delay), metrics_slowest_until(r->metrics, until.at));
     int64_t timeout = component_timeout(c);
+    char *jump = jump_words(c, r, slowest, until);
     if (pause.node != NOBODY && pause.from <= until.at && pause.until - pause.from > timeout) {
-        return pause_words(&pause, timeout);
+        char *paused = pause_words(&pause, timeout); /* each of the two can be the reason */
+        char *both = g_strconcat(paused, jump ? "; " : "", jump ? jump : "", NULL);
+        g_free(paused);
+        g_free(jump);
+        return both;
+    }
+    if (jump) {
+        return jump;
     }
     const disturbances *d = breaches_disturbances(r->breaches);
-    bool sees_steps = !(c->algorithm->assumes & DASIM_MONOTONIC_CLOCK) ||
-                      world_config_of(r->world)->clocks.lacks_monotonic;
-    if (sees_steps && is_until(&d->jump, until) && timeout > 0 && d->step >= timeout / 2 &&
-        d->step > slowest) {
-        return g_strdup_printf("the clock of node %" PRIu32
-                               " jumped by %s at %s, and a timeout is %s",
-                               d->jump.node, duration_format(d->step).text,
-                               duration_format(d->jump.at).text, duration_format(timeout).text);
-    }
     if (slowest == 0) {
         return NULL;
     }

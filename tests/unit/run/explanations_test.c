@@ -114,6 +114,13 @@ Test (explanations, a_step_of_the_clock_is_named_if_the_algorithm_sees_it) {
                  "the clock of node 0 jumped by 1.00 s at 310 ms, and a timeout is 200 ms", true);
 }
 
+Test (explanations, a_pause_does_not_hide_a_step_of_the_clock) {
+    expect_words(ELECTION("bully { timeout = '3ms' }",
+                          "clocks = { monotonic = false }, faults = { at('14ms', elect(1)), "
+                          "at(0, pause(0, { lasts = '5ms' })), at('15ms', step_clock(1, '1s')) }"),
+                 "; the clock of node 1 jumped by 1.00 s at 15.0 ms", true);
+}
+
 Test (explanations, a_step_of_the_clock_does_not_affect_a_monotonic_clock) {
     expect_words(STEPPED("{}"), "violated", false);
     expect_words(LOCK(REPEATING, "drop('REQUEST', nth(1)), at('9ms', step_clock(all(), '-9s'))"),
