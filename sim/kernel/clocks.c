@@ -180,7 +180,11 @@ void clock_sync(world *w, uint32_t node)
     node_clock *clock = &w->clocks[node];
     int64_t slew_max = c->sync_slew > 0 ? c->sync_slew : SLEW_DEFAULT;
     __int128 ahead = exact_local(clock, w->g.now) - w->g.now + clock_draw(w, node, &c->sync_error);
-    if (c->sync_step > 0 && (ahead > c->sync_step || -ahead > c->sync_step)) {
+    if (!world_is_up(w, node)) { /* it measures nothing, and its last correction is complete */
+        if (clock->rate != clock->drift) {
+            set_clock(w, node, 0, clock->drift);
+        }
+    } else if (c->sync_step > 0 && (ahead > c->sync_step || -ahead > c->sync_step)) {
         set_clock(w, node, -limited(ahead), clock->drift);
     } else {
         __int128 wanted = -ahead * billion / c->sync_every;
