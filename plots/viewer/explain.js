@@ -3,6 +3,7 @@
  */
 
 const REASONS_MAX = 6;
+const ACCESSES_MAX = 6; /* in one sentence */
 
 /* Among violations of the same importance, people understand these best. */
 const CLEAREST = ['mutual_exclusion', 'one_leader_per_term', 'no_deadlock', 'agreement_on_leader'];
@@ -104,15 +105,35 @@ function accessesNamed(reason, kind) {
     return all.filter(({ does }) => does === kind);
 }
 
+/* The accesses of each node until the record, to this object or, without one, to all. null: there are too many. */
+function accessesInWords(run, index, object) {
+    const ofNodes = Array.from({ length: run.nodes }, () => []);
+    for (let i = 0, count = 0; i <= index; i++) {
+        const { kind, label } = run.what[run.whatOf[i]], verb = { 'REQUEST WRITE': 'wrote', 'INDICATION READ_DONE': 'read' }[`${kind} ${label}`];
+        if (verb && serviceOf(run, i) === 'memory' && (object === undefined || fieldOf(run, i, 'object') === object)) {
+            if (++count > ACCESSES_MAX) {
+                return null;
+            }
+            ofNodes[run.node[i]].push(`${verb} ${run.about.resources > 1 ? `[${fieldOf(run, i, 'object')}] = ` : ''}${fieldOf(run, i, 'value')}`);
+        }
+    }
+    return ofNodes.flatMap((accesses, node) => (accesses.length > 0 ? [`node ${node} ${accesses.join(', ')}`] : [])).join('; ');
+}
+
 /* The sentence for a read that no order of the accesses explains, or null. The reason lists accesses; the
  * last write of another value to the object of the read is the value that was expected. If that write has not ended,
- * it counts only because a node has read its value. */
-function oldValueInWords(run, index, reason) {
+ * it counts only because a node has read its value. An old value violates only linearizability: the other
+ * properties ignore real time. */
+function oldValueInWords(run, { index, property }, reason) {
     const read = /^(node \d+) read (\S+) from object (\d+)/.exec(reason);
     if (!read || !reason.includes('no order of')) {
         return null;
     }
     const [, node, value, object] = read;
+    if (property !== 'linearizable') {
+        const accesses = !isPartOfRun(run) && accessesInWords(run, index, property === 'coherent' ? object : undefined);
+        return accesses ? `No single order explains these accesses: ${accesses}` : `${capitalised(node)} read ${value} from object ${object}, but no order of the accesses explains this`;
+    }
     const others = (kind) => accessesNamed(reason, kind).filter((access) => access.object === object && access.value !== value);
     const written = others('write').findLast((write) => isWritten(run, write, index)), seen = others('read').findLast(({ record }) => record < run.number[index]);
     const why = written ? `although node ${written.node} had already written ${written.value}`
@@ -166,7 +187,7 @@ function reasonInWords(run, violation) {
         return `${capitalised(property[1])}, but ${reason}`;
     }
     const isClause = reason.split(' ').length > 2, begins = beginsWithProcess(run, reason) ? `Process ${reason}` : capitalised(reason);
-    return oldValueInWords(run, violation.index, reason) ?? raceInWords(reason) ?? overtakingInWords(reason) ?? (isClause ? begins
+    return oldValueInWords(run, violation, reason) ?? raceInWords(reason) ?? overtakingInWords(reason) ?? (isClause ? begins
         : `It is not true that ${property?.[1] ?? `the run keeps ${inWords(violation.property)}`}${reason ? `: ${reason}` : ''}`);
 }
 

@@ -122,11 +122,12 @@ function indexNodes(run) {
 function indexMessages(run) {
     const sendOf = new Int32Array(run.count).fill(-1);
     const copies = new Uint32Array(run.count);
-    let count = 0, sends = 0, lost = 0, received = 0;
+    let count = 0, sends = 0, toSelf = 0, lost = 0, received = 0;
     for (let i = 0; i < run.count; i++) {
         const kind = run.kind[i], cause = run.cause[i];
         if (kind === KIND.SEND) {
             sends++;
+            toSelf += run.peer[i] === run.node[i] ? 1 : 0;
         } else if (kind === KIND.RECEIVE || kind === KIND.LOST) {
             lost += kind === KIND.LOST ? 1 : 0;
             received += kind === KIND.RECEIVE ? 1 : 0;
@@ -159,7 +160,7 @@ function indexMessages(run) {
             run.longestSpan = Math.max(run.longestSpan, i - sendOf[i]);
         }
     }
-    run.counts = { sends, received, lost, messages: count };
+    run.counts = { sends, toSelf, received, lost, messages: count };
 }
 
 /* L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", CACM 21(7), 1978 */

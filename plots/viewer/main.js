@@ -161,9 +161,10 @@ function renderHead() {
     byId('violation').disabled = app.run.violations.length === 0;
 }
 
+/* As in the summary, a message of a node to itself costs nothing. */
 function messagesInWords(run) {
-    const { sends, lost } = run.counts;
-    return `${countOf(sends, 'message')}${isPartOfRun(run) ? ' in this part' : ''}${lost > 0 ? `, ${groupThousands(lost)} lost` : ''}`;
+    const { sends, toSelf, lost } = run.counts;
+    return `${countOf(sends - toSelf, 'message')}${toSelf > 0 ? ` and ${groupThousands(toSelf)} within nodes` : ''}${isPartOfRun(run) ? ' in this part' : ''}${lost > 0 ? `, ${groupThousands(lost)} lost` : ''}`;
 }
 
 /* The words and the colour of the whole run, by its exit status. Nothing is green if a run is not as

@@ -32,6 +32,7 @@ const LATE = 1.5; /* a message is late if it takes at least so many times the us
  * operations  the records of the requests that the property is about
  * losses      the records of lost messages
  * isElection  is the property about leaders? Then a message of a lock that is still in flight explains nothing
+ * hasHolders  are the anchors grants of a resource?
  * lastTimer   the last timer in the causal past
  * isWaiting   does the property say that something never happens? Then a crash does not undo an earlier loss, for example
  *             that of a token */
@@ -51,6 +52,7 @@ function sceneOf(run, violation, { nodes, anchors }) {
     return {
         index, named, nodes, anchors, pasts, reach, isLasting, losses, isWaiting: LASTING.includes(violation.property), isElection: ELECTIONS.includes(violation.property),
         operations: [...(violation.reason ?? '').matchAll(/\(record (\d+)/g)].map(([, number]) => indexOfRecord(run, Number(number))),
+        hasHolders: ['mutual_exclusion', 'fencing_safe'].includes(violation.property),
         hasTimedOut: anchors.some((anchor) => chainOf(run, anchor, 2).some(isTimer)),
         lastTimer: run.kind.findLastIndex((kind, i) => isTimer(i) && i <= reach[run.node[i]]),
     };
@@ -261,13 +263,40 @@ function isNamedAsLasting(violation, { what, node, lasts }) {
     return lasts && lastingFaults(violation).includes(words);
 }
 
+/* Has this change of a clock made the lease of a holder longer? The holder need not have had an event since. */
+function prolongsLease(run, scene, i) {
+    const hasLease = run.about.stack.some(({ params }) => params?.some(({ name, value }) => name === 'lease' && value > 0));
+    const grant = scene.anchors.find((anchor) => run.node[anchor] === run.node[i]);
+    if (!hasLease || !scene.hasHolders || grant === undefined) {
+        return false;
+    }
+    const step = Number(fieldOf(run, i, 'step')), held = run.at[scene.index] - run.at[Math.max(i, grant)];
+    const before = run.events.subarray(run.eventStart[run.node[i]] + run.ordinal[i], run.eventStart[run.node[i]] + run.ordinal[grant]);
+    if (i < grant && (step !== 0 || before.some((event) => run.kind[event] === KIND.CLOCK))) {
+        return false; /* it has no effect after the grant */
+    }
+    const gain = step || Number(fieldOf(run, i, 'rate')) / 1e9 * held;
+    return -gain >= run.usualLatency;
+}
+
+/* Can this change of a clock have influenced the violation? Processes see steps, but a monotonic clock does not. */
+function clockMatters(run, scene, i) {
+    const node = run.node[i], last = scene.reach[node], change = clockChange(run, i);
+    const seesSteps = run.processNames.size > 0 || !run.about.stack.every(({ monotonic }) => monotonic);
+    if (change !== 'drift' && !(change === 'step' && seesSteps)) {
+        return false;
+    }
+    const next = run.events[run.eventStart[node] + run.ordinal[i]];
+    const endsTimeout = change === 'step' && i < last && run.kind[next] === KIND.TIMER && run.at[next] === run.at[i] && Number(fieldOf(run, i, 'step')) >= run.usualLatency;
+    return (i <= last && Math.abs(run.skew?.[last] ?? 0) >= run.usualLatency) || endsTimeout || prolongsLease(run, scene, i);
+}
+
 function oddFaults(run, violation, scene) {
-    const { index, reach } = scene, kinds = { down: 'crash', paused: 'pause' };
+    const { index } = scene, kinds = { down: 'crash', paused: 'pause' };
     const found = run.faults.filter((fault) => (fault.from <= index && matters(run, scene, fault)) || isNamedAsLasting(violation, fault))
         .map((fault) => ({ kind: kinds[fault.what] ?? fault.what, fault, index: fault.from, weight: weightOf(run, violation, scene, fault), at: fault.fromAt }));
     for (let i = 0; i <= index; i++) {
-        const last = reach[run.node[i]];
-        if (run.kind[i] === KIND.CLOCK && i <= last && Math.abs(run.skew?.[last] ?? 0) >= run.usualLatency && ['step', 'drift'].includes(clockChange(run, i))) {
+        if (run.kind[i] === KIND.CLOCK && clockMatters(run, scene, i)) {
             found.push({ kind: 'clock', index: i, weight: WEIGHTS.clock, at: run.at[i] });
         }
     }

@@ -101,10 +101,16 @@ function clockChange(run, index) {
     return rateAt(index) === rateAt(previousOfKind(run, index)) ? 'none' : rateAt(index) === 0 ? 'exact' : 'drift';
 }
 
+/* "25 % too fast", "100 ppm too slow" */
+function driftInWords(ppb) {
+    const size = Math.abs(ppb), [value, unit] = size >= 1e6 ? [size / 1e7, '%'] : [size / 1e3, 'ppm'];
+    return `${Number(value.toPrecision(3))} ${unit} too ${ppb > 0 ? 'fast' : 'slow'}`;
+}
+
 function clockInWords(run, index) {
     const step = Number(fieldOf(run, index, 'step'));
     return { none: 'does not change', exact: 'runs at the right speed again', right: 'runs at the right speed',
-        drift: 'runs at another speed' }[clockChange(run, index)] ??
+        drift: `runs ${driftInWords(Number(fieldOf(run, index, 'rate')))}` }[clockChange(run, index)] ??
         `jumps ${step > 0 ? 'forward' : 'back'} by ${formatDuration(Math.abs(step))}`;
 }
 

@@ -86,13 +86,20 @@ function factsAt(run, node, index) {
     return isOfScenario ? lastChange(run, component, node, index) : [];
 }
 
+/* There is room for three objects. Those that a violation names come first. */
+function copiesShown(run, count) {
+    const named = run.violations.flatMap(({ reason }) => [...(reason ?? '').matchAll(/\b(object|page) (\d+)/g)])
+        .map(([, word, number]) => Number(number) * (word === 'page' ? objectsPerPage(run) : 1));
+    return [...new Set([...named, 0, 1, 2])].filter((object) => object < count).slice(0, 3).sort((a, b) => a - b);
+}
+
 function copiesAt(run, node, index) {
     const value = run.fields.find((field) => field.name === 'value'), valid = run.fields.find((field) => field.name === 'valid');
     if (!value) {
         return [];
     }
-    const state = stateAt(run, node, index), shown = Math.min(value.count, 3);
-    return Array.from({ length: shown }, (_, i) => {
+    const state = stateAt(run, node, index);
+    return copiesShown(run, value.count).map((i) => {
         const hasCopy = !valid || state.values[valid.slot + Math.floor(i / objectsPerPage(run))] !== 0;
         return `${run.about.resources > 1 ? `object ${i}` : 'value'}: ${hasCopy ? slotValue(value, value.slot + i, state) : 'no copy'}`;
     });

@@ -33,8 +33,8 @@ function entryKey(run, index) {
     if (kind === KIND.SEND || kind === KIND.LOST) {
         return isBackground(run, index) ? null : what * run.nodes + run.node[index];
     }
-    if (kind === KIND.CLOCK && !isLong) {
-        return `${what} ${bodyOf(run, index)} ${clockChange(run, index)}`;
+    if (kind === KIND.CLOCK) {
+        return `${what} ${bodyOf(run, index)} ${isLong ? '' : clockChange(run, index)}`;
     }
     const isSingle = [KIND.NOTE, KIND.CLIENT, KIND.LINKS].includes(kind) || callOf(run, index);
     return isSingle || isLong ? null : `${what} ${run.what[what].label === 'GRANTED' ? operationInWords(run, index).text : ''} ${bodyOf(run, index)}`;

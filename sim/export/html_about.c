@@ -134,6 +134,9 @@ static void add_stack(GString *json, const world *w, bool has_states)
         g_string_append_c(json, ',');
         add_key(json, "service", a->provides);
         g_string_append(json, a->assumes & DASIM_FIFO ? ",\"fifo\":true" : "");
+        if ((a->assumes & DASIM_MONOTONIC_CLOCK) && !config->clocks.lacks_monotonic) {
+            g_string_append(json, ",\"monotonic\":true");
+        }
         add_fields(json, w, "state", has_states ? a->state : NULL);
         add_fields(json, w, "stable", has_states ? a->stable : NULL);
         add_parameters(json, a->params, config->stack[i].params);

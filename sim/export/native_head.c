@@ -257,7 +257,7 @@ static void code_use(coder *c, void *item)
     use->optional = code_bool(c, use->optional);
 }
 
-static void code_component(coder *c, component_config *config)
+static void code_component(coder *c, component_config *config, bool lacks_monotonic)
 {
     dasim_algorithm *a = own(c, sizeof *a);
     *a = config->algorithm ? *config->algorithm
@@ -274,6 +274,9 @@ static void code_component(coder *c, component_config *config)
     a->uses = code_named(c, a->uses, sizeof *a->uses, code_use);
     config->given = (uint32_t)code_number(c, config->given, UINT32_MAX);
     config->offered = code_bool(c, config->offered);
+    if (lacks_monotonic) {
+        a->assumes &= ~(uint32_t)DASIM_MONOTONIC_CLOCK;
+    }
     a->assumes = (uint32_t)code_number(c, a->assumes, UINT32_MAX);
     a->promises = code_names(c, a->promises);
     a->messages = code_messages(c, a->messages);
@@ -337,7 +340,7 @@ static void code_head(coder *c, native_head *h)
     h->has_states = code_bool(c, h->has_states);
     config->stack_size = (uint32_t)code_number(c, config->stack_size, STACK_MAX);
     for (uint32_t i = 0; i < config->stack_size && !c->in.bad; i++) {
-        code_component(c, &config->stack[i]);
+        code_component(c, &config->stack[i], config->clocks.lacks_monotonic);
     }
     config->processes = (uint32_t)code_number(c, config->processes, PROCESSES_MAX);
     config->together = (uint32_t)code_number(c, config->together, RESOURCES_MAX);

@@ -6,7 +6,8 @@ const { runOfText } = require('./truth');
 const { loadViewer } = require('./viewer');
 
 const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
-    'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf');
+    'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf',
+    'messagesInWords', 'copiesAt');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -59,6 +60,26 @@ function firstDriftEnds() {
     const run = runOfText('drift_ends', `return scenario { nodes = 1, run = mutex.coordinator {}, duration = "1s", clocks = { drift = "1%" },
         faults = { at("5ms", set_drift(0, 0)) } }`);
     equal(storyOf(run), ['The clock of n0 runs at the right speed'], 'the end of a drift that a clock had from the start is told');
+}
+
+function clocksAreNamedIfTheyMatter() {
+    const election = (clocks, fault) => explanationOf(runOfText('stepped', `return scenario { nodes = 3, run = election.bully { timeout = "2ms" }, duration = "40ms",
+        links = { latency = "3ms" }, clocks = { ${clocks} }, faults = { at("5ms", elect(0)), ${fault} } }`)).before;
+    const step = 'at("6ms", step_clock(0, "1s"))', jumped = 'the clock of node 0 jumped forward by 1.00 s at 6.00 ms';
+    equal([election('', step), election('monotonic = false', step)], ['', jumped], 'a step is no reason if the clock is monotonic');
+    equal(election('monotonic = false, offset = "-1s", sync = { every = "6ms", step = "128ms" }', ''), jumped, 'a step to the right time can end a timeout');
+    const lease = (fault) => explanationOf(runOfText('long_lease', `return scenario { nodes = 3, run = mutex.coordinator { lease = "100ms", request_timeout = "10ms" },
+        workload = lock_clients { clients = { 1, 2 }, hold = "1s" }, duration = "200ms", settle = "1ms", clocks = { monotonic = false },
+        faults = { at("10ms", cut(1, 0, { both = true })), ${fault} } }`)).before;
+    equal(['at(0, set_drift(1, "-20%"))', 'at("20ms", step_clock(1, "-50ms"))'].map(lease),
+        ['the clock of node 1 has run 20 % too slow since the start', 'the clock of node 1 jumped back by 50.0 ms at 20.0 ms'], 'the clock that makes a lease too long is named');
+}
+
+function memoriesAreShownAsInTheSummary() {
+    const run = runOfText('fourth_object', `return scenario { nodes = 3, objects = 4, run = memory.write_invalidate { acknowledge = false },
+        workload = programs { [1] = { read(3) }, [2] = { wait("5ms"), write(3, 7) } }, faults = { delay("INVALIDATE", nth(1), "9ms") } }`);
+    equal(viewer.messagesInWords(run), '7 messages and 2 within nodes', 'messages of a node to itself are counted separately');
+    equal(viewer.copiesAt(run, 2, run.count - 1).at(-1), 'object 3: 7', 'the stage shows the object of the violation');
 }
 
 const withCalls = (module, calls) => runOfText('bytes', `return scenario { nodes = 1, run = channel.${module} {},
@@ -130,5 +151,5 @@ function slidersChangeTheirValue() {
     equal(options[chosen].words, 'n150', 'a choice of nodes contains the present one');
 }
 
-module.exports = { callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
+module.exports = { clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };

@@ -27,10 +27,12 @@ const EXPLANATIONS = {
     'lecture/45_it_needs_fifo': /at the same time\. Before that, ACK from node 0 overtook its REQUEST .* on the way to node 1\.$/,
     'lecture/54_a_lost_token': /^All nodes wait for the resource and never get it\. Before that, TOKEN .* from node 0 to node 1 was lost at 12\.0 ms\.$/,
     'lecture/65_split_brain': /^Nodes 1 and 4 are both leaders at the same time\. Before that, the network was split at 12\.0 ms into nodes 0 and 1 and nodes 2, 3 and 4\.$/,
+    'lecture/77_can_both_print_yes': /^No single order explains these accesses: node 1 wrote \[0\] = 1, read \[1\] = 0; node 2 wrote \[1\] = 1, read \[0\] = 0\./,
+    'lecture/84_two_views_of_one_object': /^No single order explains these accesses: node 1 wrote 1; node 2 wrote 2; node 3 read 1, read 2; node 4 read 2, read 1\./,
     'lecture/85_consistent_but_out_of_date': /^Node 2 read 0 from object 0, although node 1 had already written 1\. Before that, UPDATE/,
     'lecture/86_detect_a_deadlock': /wait for each other, because/,
     'faults/coordinator_crash_waiting': /never get it, because node 2 was granted resource 0 at 236 ms without a request, .* Before that, node 2 crashed at 20\.0 ms/,
-    'faults/coordinator_drift': /at the same time\. Before that, the clock of node 1 has run at another speed since the start\.$/,
+    'faults/coordinator_drift': /at the same time\. Before that, the clock of node 1 has run 10 % too slow since the start\.$/,
     'faults/coordinator_duplicate': /at the same time\. Before that, RELEASE .* from node 1 reached node 0, the coordinator, twice, the second time at 18\.0 ms\.$/,
     'faults/improved_manager_loss': /^The accesses of nodes 1, 2 and 3 to the memory never end\. Before that, PAGE .* from node 0 to node 1 was lost at 1\.00 ms\.$/,
     'faults/maekawa_reorder': /at the same time\. Before that, INQUIRE from node 4 overtook its VOTE .* on the way to node 3\.$/,
@@ -329,7 +331,7 @@ function faultsWithoutEffectAreToldTruly() {
     const run = runOfText('no_effect', `return scenario { nodes = 2, run = mutex.coordinator {}, duration = "1s", faults = { at("1ms", partition({ 0, 1 })),
         at("2ms", step_clock(0, 0)), at("3ms", set_drift(0, "1%")), at("4ms", step_clock(0, 0)), at("5ms", set_drift(0, 0)) } }`);
     equal(sentencesOf(run), ['The clock of n0 does not change',
-        'The clock of n0 runs at another speed', 'The clock of n0 does not change', 'The clock of n0 runs at the right speed again'], 'a fault that changes nothing is told so');
+        'The clock of n0 runs 1 % too fast', 'The clock of n0 does not change', 'The clock of n0 runs at the right speed again'], 'a fault that changes nothing is told so');
     equal(run.faults, [], 'a partition with one group is not drawn');
     equal(run.about.missedFaults.map(({ text }) => text), ['did not happen: all nodes were in one group'], '... but named as a fault that did not happen');
 }
