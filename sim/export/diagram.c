@@ -1,9 +1,13 @@
 /* Collects the part of a run that a diagram shows. */
+#include "base/duration.h"
 #include "export/diagram_internal.h"
 #include "export/in_flight.h"
 #include "observe/local_locks.h"
 #include "observe/names.h"
 #include "text/escape.h"
+
+#include <inttypes.h>
+#include <string.h>
 
 enum { ARROWS_MAX = 600, BARS_MAX = 5000, NODES_MAX = 100 };
 
@@ -93,6 +97,11 @@ static void clear_name(void *data)
     g_free(((picture_name *)data)->text);
 }
 
+static void clear_instant(void *data)
+{
+    g_free(((instant_mark *)data)->text);
+}
+
 static void clear_violation(void *data)
 {
     g_free(((violation_mark *)data)->text);
@@ -136,6 +145,7 @@ diagram *diagram_new(const world *w, const export_about *about)
                                       about->seed, *about->settings ? ", " : "", about->settings),
                   .arrows = g_array_new(FALSE, FALSE, sizeof(message_arrow)),
                   .intervals = g_array_new(FALSE, FALSE, sizeof(interval)),
+                  .instants = g_array_new(FALSE, FALSE, sizeof(instant_mark)),
                   .violations = g_array_new(FALSE, FALSE, sizeof(violation_mark)),
                   .names = g_array_new(FALSE, FALSE, sizeof(picture_name)),
                   .locks = g_ptr_array_new_with_free_func(g_free),
@@ -145,6 +155,7 @@ diagram *diagram_new(const world *w, const export_about *about)
                   .resources = world_config_of(w)->resources,
                   .first = INT64_MAX};
     select_lanes(&d->picture, about->window);
+    g_array_set_clear_func(d->picture.instants, clear_instant);
     g_array_set_clear_func(d->picture.violations, clear_violation);
     g_array_set_clear_func(d->picture.names, clear_name);
     return d;
@@ -282,6 +293,51 @@ static void drop_late_bars(picture *p)
     g_array_set_size(p->intervals, BARS_MAX + 1);
 }
 
+/* NULL: the record is no read, write or step of a clock. To be freed. */
+static char *instant_words(const world *w, const record *r)
+{
+    bool reads = r->kind == RECORD_INDICATION && r->type == DASIM_READ_DONE;
+    bool writes = r->kind == RECORD_REQUEST && r->type == DASIM_WRITE;
+    dasim_access access;
+    int64_t step = 0;
+    if ((reads || writes) && r->size >= sizeof access &&
+        r->component == world_component(w, DASIM_MEMORY)) {
+        memcpy(&access, r->body, sizeof access);
+        return g_strdup_printf("%s [%" PRIu32 "] = %" PRId64, reads ? "read" : "write",
+                               access.object, (int64_t)access.value);
+    }
+    if (r->kind == RECORD_CLOCK && r->size >= sizeof step) {
+        memcpy(&step, r->body, sizeof step);
+    }
+    if (step == 0) {
+        return NULL;
+    }
+    return g_strdup_printf("clock %c%s", step > 0 ? '+' : '-',
+                           duration_format(ABS(MAX(step, -INT64_MAX))).text);
+}
+
+/* Records of a node at the same time share a mark, so that its text shows their order. */
+static void add_instant(picture *p, const world *w, const record *r)
+{
+    instant_mark mark = {r->at, r->node,
+                         p->instant_count <= INSTANTS_MAX ? instant_words(w, r) : NULL};
+    if (mark.text == NULL) {
+        return;
+    }
+    p->instant_count++;
+    for (guint i = 0; i < p->instants->len; i++) {
+        instant_mark *other = &g_array_index(p->instants, instant_mark, i);
+        if (other->at == mark.at && other->node == mark.node) {
+            char *both = g_strconcat(other->text, ", ", mark.text, NULL);
+            g_free(other->text);
+            g_free(mark.text);
+            other->text = both;
+            return;
+        }
+    }
+    g_array_append_val(p->instants, mark);
+}
+
 void diagram_record(diagram *d, const world *w, const record *r, bool selected)
 {
     bool is_start = r->kind == RECORD_BOOT && r->at == 0;
@@ -298,6 +354,7 @@ void diagram_record(diagram *d, const world *w, const record *r, bool selected)
     } else if (r->kind == RECORD_RECEIVE || r->kind == RECORD_LOST) {
         on_end_of_message(d, r, selected);
     } else if (selected && has_bars(d, r->node) && r->at <= d->until && !is_start) {
+        add_instant(&d->picture, w, r);
         widen(&d->picture, r->at);
     }
     follow_roles(d, w, r);
@@ -437,6 +494,7 @@ void diagram_free(diagram *d)
     g_ptr_array_free(d->expected, TRUE);
     g_array_free(p->arrows, TRUE);
     g_array_free(p->intervals, TRUE);
+    g_array_free(p->instants, TRUE);
     g_array_free(p->violations, TRUE);
     g_array_free(p->names, TRUE);
     g_ptr_array_free(p->locks, TRUE);

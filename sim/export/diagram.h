@@ -5,7 +5,7 @@
  *
  *   diagram.c          collects what a run gives the diagram
  *   diagram_frame.c    arranges it on a sheet: title, violations, nodes, time, legend
- *   diagram_bars.c     bars of nodes, and partitions
+ *   diagram_bars.c     bars and instants of nodes, and partitions
  *   diagram_arrows.c   messages
  *   diagram_text.c     finds room for texts
  *   diagram_styles.c   colours and lines
@@ -44,7 +44,8 @@ typedef enum diagram_style {
     DIAGRAM_IN_FLIGHT,
     DIAGRAM_LOST,
     DIAGRAM_LATE,
-    DIAGRAM_CROSS, /* the end of a lost message */
+    DIAGRAM_CROSS,   /* the end of a lost message */
+    DIAGRAM_INSTANT, /* a read, a write, or a step of a clock */
     DIAGRAM_STYLES
 } diagram_style;
 

@@ -228,6 +228,37 @@ void diagram_name_bars(drawing *d, const GArray *bars)
     }
 }
 
+/* Above the line of the node, or else below it, and nearer to it than to the next one. */
+static bool name_instant(drawing *d, int64_t x, int64_t y, const char *text)
+{
+    int64_t width = diagram_text_width(text, TEXT_SIZE, false);
+    int64_t distance = BAR_HEIGHT / 2 + 10, reach = width + width / 8;
+    for (int side = -1; side <= 1 && distance + TEXT_SIZE <= d->step / 2; side += 2) {
+        int64_t top = side < 0 ? y - distance - TEXT_SIZE : y + distance;
+        box place, area = {MAX(x - reach, d->left), MAX(top, d->top), MIN(x + reach, d->right),
+                           MIN(top + TEXT_SIZE, d->bottom)};
+        if (diagram_place_inside(d, &area, false, CROSSINGS_MAX, width, &place)) {
+            diagram_write(d, TEXT_LABEL, DIAGRAM_START, place.left, place.bottom - 17, text);
+            return true;
+        }
+    }
+    return false;
+}
+
+void diagram_draw_instants(drawing *d)
+{
+    const GArray *instants = d->picture->instants;
+    for (guint i = 0; d->picture->instant_count <= INSTANTS_MAX && i < instants->len; i++) {
+        const instant_mark *mark = &g_array_index(instants, instant_mark, i);
+        if (mark->at <= d->last) {
+            int64_t x = diagram_x(d, mark->at), y = diagram_y(d, mark->node);
+            int64_t half = MIN(BAR_HEIGHT / 2, d->step / 4);
+            diagram_line(d, DIAGRAM_INSTANT, &(segment){x, y - half, x, y + half});
+            d->needs_legend[DIAGRAM_INSTANT] |= !name_instant(d, x, y, mark->text);
+        }
+    }
+}
+
 void diagram_draw_partitions(drawing *d)
 {
     const picture *p = d->picture;

@@ -345,6 +345,8 @@ static void add_sign(legend *l, diagram_style style, const char *text)
     int64_t x = add_entry(l, SWATCH + 60, text), y = l->y - 40;
     if (diagram_looks[style].fill) {
         diagram_rectangle(l->d, style, &(box){x, y - 50, x + SWATCH, y + 50});
+    } else if (style == DIAGRAM_INSTANT) {
+        diagram_line(l->d, style, &(segment){x + SWATCH, y - 50, x + SWATCH, y + 50});
     } else {
         int64_t end = x + SWATCH - (style == DIAGRAM_LOST ? 50 : 0);
         diagram_line(l->d, style, &(segment){x, y, end, y});
@@ -387,6 +389,7 @@ static int64_t draw_legend(drawing *d)
                                                     : "holds a resource"},
                  {DIAGRAM_LEADING, "leader"},
                  {DIAGRAM_ACCESSING, "a call or an access is in progress"},
+                 {DIAGRAM_INSTANT, "read, write, or jump of a clock"},
                  {DIAGRAM_PAUSED, "paused"},
                  {DIAGRAM_UNSTARTED, "not started"},
                  {DIAGRAM_CRASHED, "crashed"},
@@ -406,6 +409,9 @@ static int64_t draw_legend(drawing *d)
     if (d->sheet->has_messages) {
         add_count(&l, d->unnamed, "message", "not named");
         add_count(&l, d->picture->left_out, "message", "left out");
+    }
+    if (d->picture->instant_count > INSTANTS_MAX) {
+        add_entry(&l, 0, "local accesses and jumps of clocks are left out");
     }
     if (d->picture->left_out_from <= d->last) {
         add_count(&l, d->picture->left_out_bars, "bar", "left out");
@@ -451,6 +457,7 @@ static void draw_content(drawing *d)
     diagram_draw_bars(d, bars);
     diagram_name_bars(d, bars);
     diagram_name_conflicts(d, conflicts);
+    diagram_draw_instants(d);
     if (d->sheet->has_messages) {
         diagram_name_arrows(d);
         diagram_draw_arrows(d);

@@ -26,6 +26,16 @@ typedef struct violation_mark {
     char *text;
 } violation_mark;
 
+/* The beginning of a write, the end of a read, or a step of a clock. These can take no time,
+ * and then have no bar. */
+typedef struct instant_mark {
+    int64_t at;
+    uint32_t node;
+    char *text;
+} instant_mark;
+
+enum { INSTANTS_MAX = 100 }; /* if there are more, none is drawn */
+
 /* The place of a node, if `process` is NOBODY, or one of its processes. */
 typedef struct picture_name {
     uint32_t node, process;
@@ -44,6 +54,7 @@ typedef struct picture {
     char *question, *details;
     GArray *arrows;      /* message_arrow, in the order of sending */
     GArray *intervals;   /* interval, in the order of their beginning */
+    GArray *instants;    /* instant_mark, in the order of their records */
     GArray *violations;  /* violation_mark */
     GArray *names;       /* picture_name */
     GPtrArray *locks;    /* char *: names of local locks, whose numbers follow those of resources */
@@ -57,6 +68,7 @@ typedef struct picture {
     uint64_t left_out_nodes; /* that are selected, but have no line */
     uint64_t left_out_bars;  /* that are not in `intervals` */
     int64_t left_out_from;   /* the beginning of the first of these bars */
+    uint32_t instant_count;  /* records in `instants` */
 } picture;
 
 typedef struct box {
@@ -118,6 +130,7 @@ int64_t diagram_most_rows(const drawing *d);
 GArray *diagram_plan_bars(drawing *d); /* adds their places to d->taken */
 void diagram_draw_bars(const drawing *d, const GArray *bars);
 void diagram_name_bars(drawing *d, const GArray *bars);
+void diagram_draw_instants(drawing *d);
 void diagram_draw_partitions(drawing *d);
 GArray *diagram_find_conflicts(const drawing *d); /* box: two nodes hold the same resource */
 void diagram_name_conflicts(drawing *d, const GArray *areas);

@@ -27,4 +27,5 @@ const diagram_look diagram_looks[DIAGRAM_STYLES] = {
     [DIAGRAM_LOST] = {.name = "lost", .stroke = "#c62828", .width = 12, .dash = 45, .gap = 35},
     [DIAGRAM_LATE] = {.name = "late", .stroke = "#c62828", .width = 20, .has_head = true},
     [DIAGRAM_CROSS] = {.name = "cross", .stroke = "#c62828", .width = 20},
+    [DIAGRAM_INSTANT] = {.name = "instant", .stroke = "#0072b2", .width = 24},
 };
