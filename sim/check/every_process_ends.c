@@ -6,11 +6,18 @@
  * from outside of the scenario, but not for something that a process in a deadlock holds, nor for
  * room that no reader will make. To try a lock again and again is to wait for it; if the server
  * could still give up, the property is inconclusive. It is so, too, if the holder of the lock waits
- * for a semaphore or a condition: that is a deadlock unless it waits there for a request.
+ * for a semaphore or a condition: that is a deadlock unless it waits there for a request. The same
+ * is true of a server that only reads words which no other process changes.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
  * may open it later. It is violated only if no longer run could let the process continue.
+ *
+ * A crash or a kill ends a wait, too. So the processes of its node are judged before it, in the
+ * same way, but whatever other nodes could send can still come. If a process is stuck then, the
+ * verdict says so. It is "violated" for a crash. It is "holds" for p:kill(), with which the program
+ * itself recovers, and "inconclusive" for the fault kill(), which can stand for a recovery or a
+ * failure.
  */
 #include "check/process_words.h"
 #include "check/property.h"
@@ -69,9 +76,13 @@ static const char *mark_doubtful(process_graph *g)
         return "; this is a deadlock, unless a further client would post or signal";
     }
     g->keeps_trying = true;
-    return mark_stuck_servers(g) > 0
-               ? "; no attempt can succeed, and the run does not show whether a server gives up"
-               : NULL;
+    if (mark_stuck_servers(g) == 0) {
+        return NULL;
+    }
+    return next_stuck(g)->polled
+               ? "; dasim cannot know whether such a server waits for a request or for a lock; "
+                 "test a lock without p:serve()"
+               : "; no attempt can succeed, and the run does not show whether a server gives up";
 }
 
 /* A process of which p:serve() would be true: it waits for requests, or only sleeps. */
@@ -130,8 +141,8 @@ static const char *advice(const process_graph *g)
                    : "";
 }
 
-/* Was a message lost for which one of the stuck processes waits? Puts it before the text. */
-static bool name_lost_message(const process_graph *g, const world *w, GString *text)
+/* Can a fault explain why a stuck process gets no message or answer? Puts it before the text. */
+static bool name_fault(const process_graph *g, const world *w, GString *text)
 {
     for (guint i = 0; i < g->processes->len; i++) {
         const process *p = process_at(g, i);
@@ -141,94 +152,144 @@ static bool name_lost_message(const process_graph *g, const world *w, GString *t
             setbacks_name_lost(g->setbacks, w, p->node, p->body.object, is_of_stream, text)) {
             return true;
         }
-        if (p->is_stuck && (p->body.awaits == AWAITS_REPLY || p->body.awaits == AWAITS_RESOURCE) &&
-            setbacks_name_loss(g->setbacks, w, p->hopeless.record, text)) {
+        if (p->is_stuck && p->request.since.record > 0 && !is_frozen(g, p)) {
+            setbacks_find(g->setbacks, w, &p->request, text);
             return true;
         }
     }
     return false;
 }
 
-/* Something has happened after such a fault, so it is only a possible reason: a lost message that
- * nobody repeats, or a crash that has ended a process which could have sent one. */
+/* A process that waits for a message can be meant to do so. So faults are only possible causes. */
 static void name_earlier_fault(const process_graph *g, const world *w, GString *text)
 {
-    bool awaits_message = false;
     for (guint i = 0; i < g->processes->len; i++) {
         const process *p = process_at(g, i);
         if (p->is_stuck && p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_ANY) {
-            awaits_message = true;
-            if (setbacks_name_any_lost(g->setbacks, w, p->node, p->body.object, text)) {
+            uint32_t others = p->body.object < STACK_MAX ? ~(UINT32_C(1) << p->body.object) : 0;
+            endless_wait wait = {p->node, NOBODY, p->hopeless, UINT64_MAX, .ignored = others};
+            closeness closest;
+            setbacks_date(g->setbacks, w, &wait, &closest);
+            if (closest != NO_FAULT) {
+                setbacks_find(g->setbacks, w, &wait, text);
                 return;
             }
         }
     }
-    for (guint i = g->ended->len; awaits_message && i-- > 0;) {
-        const process *ended = &g_array_index(g->ended, process, i);
-        if (setbacks_name_crash(g->setbacks, w, ended->hopeless.record, text)) {
-            return;
-        }
-    }
-    for (guint i = 0; awaits_message && i < g->processes->len; i++) { /* it has started again */
-        if (setbacks_name_last_crash(g->setbacks, w, process_at(g, i)->node, text)) {
-            return;
-        }
-    }
 }
 
-static bool is_in_cycle(const process_graph *g, const process *p)
-{
-    const process *next = next_in_chain(g, p);
-    for (guint i = 0; i < g->processes->len && next && next != p; i++) {
-        next = next_in_chain(g, next);
-    }
-    return next == p || is_in_cycle_of_locks(g, p, true);
-}
+/* -------------------------------------------------------------------- before a crash or a kill */
 
-/* Only a cycle counts: a process can be meant to wait until its node crashes. */
-static void find_deadlock_before_crash(process_graph *g)
+/* Returns the first process that has been stuck since an earlier instant; NULL: there is none. */
+static const process *mark_stuck_before_death(process_graph *g, bool loops_can_end)
 {
+    g->loops_can_end = loops_can_end;
     mark_stuck_servers(g);
     process_graph_reduce(g, false);
+    g->loops_can_end = false;
     mark_stuck(g);
+    process_graph_date(g);
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
-        p->is_stuck = p->is_stuck && is_in_cycle(g, p);
+        p->is_stuck &= p->hopeless.at < g->reported_at;
     }
-    process_graph_date(g);
-    const process *first = next_stuck(g);
-    if (first) {
-        GString *text = list_stuck_processes(g, true);
-        g_string_append_printf(text,
-                               "; this deadlock lasted until the crash of node %" PRIu32 " at %s",
-                               g->crash.node, duration_format(g->crash.at).text);
-        g->earlier = (finding){.verdict = VERDICT_VIOLATED,
-                               .record = first->hopeless.record,
-                               .at = first->hopeless.at,
-                               .reason = g_string_free(text, FALSE)};
-    }
+    return next_stuck(g);
 }
 
-static void end_crash(process_graph *g, const world *w)
+/* Nothing suggests that it waits for a lock. */
+static bool is_idle_server(const process *p)
 {
-    if (g->crash.number == 0) {
-        return;
-    }
-    if (g->processes->len > 0 && g->earlier.reason == NULL) {
-        find_deadlock_before_crash(g);
-    }
-    process_graph_end_crash(g, w);
+    return p->body.serves && !tries_again(p) && !p->blocked.is_taken &&
+           p->body.awaits != AWAITS_RESOURCE;
 }
 
-static void judge(void *state, const world *w, run_end end, finding *result)
+/* NULL: no victim waits. An idle server comes last. */
+static const process *waiting_victim(const process_graph *g)
 {
-    process_graph *g = state;
-    end_crash(g, w);
-    if (g->earlier.reason) {
-        *result = g->earlier;
-        result->reason = g_strdup(g->earlier.reason);
+    const process *victim = NULL;
+    for (guint i = 0; i < g->processes->len && (victim == NULL || is_idle_server(victim)); i++) {
+        const process *p = process_at(g, i);
+        victim = (p->body.future & FUTURE_VICTIM) && p->step != PROCESS_CONTINUES ? p : victim;
+    }
+    return victim;
+}
+
+/* "until the crash of node 0 at 1.00 s" */
+static void append_death(const process_graph *g, const process *victim, GString *text)
+{
+    if (victim->body.future & FUTURE_CRASH) {
+        g_string_append_printf(text, "until the crash of node %" PRIu32, victim->node);
+    } else {
+        g_string_append_printf(text, "until the kill of %s", victim->name);
+    }
+    g_string_append_printf(text, " at %s", duration_format(g->reported_at).text);
+}
+
+static finding judge_before_death(process_graph *g, const process *victim)
+{
+    const process *certain = mark_stuck_before_death(g, true);
+    const process *first = certain ? certain : mark_stuck_before_death(g, false);
+    finding result = {.verdict = VERDICT_HOLDS};
+    for (guint i = 0; first && victim->continues && i < g->processes->len; i++) {
+        const process *p = process_at(g, i);
+        victim = (p->body.future & FUTURE_VICTIM) && !p->continues ? p : victim;
+    }
+    if (first && (!victim->continues || (victim->body.future & FUTURE_CRASH))) {
+        GString *text = list_stuck_processes(g, certain != NULL);
+        append_death(g, victim, g_string_append(text, "; this lasted "));
+        if (certain && (victim->body.future & FUTURE_CRASH)) {
+            result.verdict = VERDICT_VIOLATED;
+        } else if (!(victim->body.future & FUTURE_OWN_KILL)) {
+            result.verdict = VERDICT_INCONCLUSIVE;
+            g_string_append(text,
+                            certain
+                                ? "; dasim cannot know whether this fault is meant as a recovery"
+                                : "; a run without this fault shows whether the loop ends");
+        }
+        result.record = first->hopeless.record;
+        result.at = first->hopeless.at;
+        result.reason = g_string_free(text, FALSE);
+    } else if (!is_idle_server(victim)) {
+        GString *text = describe_ended_wait(g, victim);
+        append_death(g, victim, g_string_append_c(text, ' '));
+        g_string_append(text, "; the run does not show whether it would have continued");
+        result.reason = g_string_free(text, FALSE);
+    }
+    return result;
+}
+
+/* A finding that holds has a record if processes were stuck. */
+static int severity(const finding *f)
+{
+    return f->reason == NULL                    ? 0
+           : f->verdict == VERDICT_VIOLATED     ? 4
+           : f->verdict == VERDICT_INCONCLUSIVE ? 3
+           : f->record > 0                      ? 2
+                                                : 1;
+}
+
+/* All records that belong to a crash or a kill have been seen. */
+static void end_report(process_graph *g, const world *w)
+{
+    if (g->crash.number == 0 &&
+        (g->processes->len == 0 || !is_before_death(&process_at(g, 0)->body))) {
         return;
     }
+    const process *victim = waiting_victim(g);
+    finding new = victim ? judge_before_death(g, victim) : (finding){0};
+    if (severity(&new) > severity(&g->earlier)) {
+        finding_clear(&g->earlier);
+        g->earlier = new;
+    } else {
+        finding_clear(&new);
+    }
+    process_graph_end_report(g, w);
+}
+
+/* -------------------------------------------------------------------------------- the property */
+
+static void judge_end(process_graph *g, const world *w, run_end end, finding *result)
+{
     setbacks_begin_reason(g->setbacks, end);
     g->is_final = end.settled;
     g->keeps_trying = false;
@@ -243,7 +304,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     g_string_append(text, doubt ? doubt : "");
     guint unfinished = list_other_processes(g, text, false);
     list_other_processes(g, text, true);
-    if (stuck > 0 && !name_lost_message(g, w, text) &&
+    if (stuck > 0 && !name_fault(g, w, text) &&
         !setbacks_name_crash(g->setbacks, w, since.record, text)) {
         name_earlier_fault(g, w, text);
         if (could_serve(g)) {
@@ -266,26 +327,50 @@ static void judge(void *state, const world *w, run_end end, finding *result)
                         .reason = g_string_free(text, text->len == 0)};
 }
 
+static void judge(void *state, const world *w, run_end end, finding *result)
+{
+    process_graph *g = state;
+    const finding *earlier = &g->earlier;
+    end_report(g, w);
+    judge_end(g, w, end, result);
+    if (earlier->reason == NULL ||
+        (result->verdict == VERDICT_VIOLATED && earlier->verdict != VERDICT_VIOLATED)) {
+        return;
+    }
+    char *at_end = result->reason;
+    if (earlier->verdict != VERDICT_HOLDS) {
+        *result = *earlier;
+    }
+    result->reason = at_end && earlier->verdict != VERDICT_VIOLATED
+                         ? g_strconcat(earlier->reason, "; ", at_end, NULL)
+                         : g_strdup(earlier->reason);
+    g_free(at_end);
+}
+
 static void *make(const property *p, const world *w)
 {
     (void)p;
     return process_graph_new(w);
 }
 
-/* A crash is followed by the messages that it loses, and by the processes that it ends. */
-static bool can_belong_to_crash(const record *r)
+/* A crash is followed by the messages that it loses, and by the processes that it ends. The note of
+ * a kill is followed only by the processes of its node. */
+static bool continues_report(const process_graph *g, const record *r)
 {
     process_body body = {0};
     if (r->kind == RECORD_PROCESS && r->body && r->size >= sizeof body) {
         memcpy(&body, r->body, sizeof body);
+    }
+    if (g->crash.number == 0) {
+        return (body.future & FUTURE_KILL) != 0;
     }
     return r->kind == RECORD_LOST || r->kind == RECORD_NOTE || (body.future & FUTURE_CRASH);
 }
 
 static void on_record(void *state, const world *w, const record *r)
 {
-    if (!can_belong_to_crash(r)) {
-        end_crash(state, w);
+    if (!continues_report(state, r)) {
+        end_report(state, w);
     }
     process_graph_record(state, w, r);
 }

@@ -9,7 +9,9 @@ static void clear_process(void *data)
     process *p = data;
     g_free(p->name);
     g_free(p->call);
+    g_free(p->polled);
     blocked_call_clear(&p->blocked);
+    blocked_call_clear(&p->polling);
 }
 
 process_graph *process_graph_new(const world *w)
@@ -41,9 +43,11 @@ static void forget_indexes(process_graph *g)
     map_clear(&g->child_counts);
 }
 
-void process_graph_end_crash(process_graph *g, const world *w)
+void process_graph_end_report(process_graph *g, const world *w)
 {
-    descriptors_record(g->descriptors, w, &g->crash);
+    if (g->crash.number > 0) {
+        descriptors_record(g->descriptors, w, &g->crash);
+    }
     g->crash.number = 0;
     g_array_set_size(g->processes, 0);
     forget_indexes(g);
@@ -84,15 +88,22 @@ static void date_silence(const process_graph *g, const world *w, process *p)
 {
     uint32_t component = p->body.awaits == AWAITS_ANSWER ? p->body.object : STACK_MAX;
     uint32_t resource = p->body.awaits == AWAITS_RESOURCE ? p->body.object : NOBODY;
-    uint32_t components = setbacks_components(w, component);
-    moment_of_run since = p->hopeless;
-    /* Unless a message of its node was lost, it had hope for as long as others were served. */
-    if (!setbacks_date(g->setbacks, p->node, resource, components, &since) && resource != NOBODY) {
-        since = p->hopeless;
-        take_later(&since, wait_graph_last_end(g->locks, resource).at);
-        setbacks_date(g->setbacks, p->node, resource, components, &since);
+    lock_end end = wait_graph_last_end(g->locks, resource);
+    uint64_t served = resource == NOBODY ? p->hopeless.record : end.served;
+    uint32_t ignored = ~setbacks_components(w, component);
+    endless_wait wait = {p->node, resource, p->hopeless, served, end.crash, ignored};
+    bool has_request = p->body.awaits != AWAITS_ANSWER;
+    closeness closest;
+    moment_of_run since = setbacks_date(g->setbacks, w, &wait, &closest);
+    if (has_request && closest != NO_FAULT) {
+        p->request = wait;
     }
-    p->hopeless = since;
+    if (has_request || closest != FAULT_REMOTE) {
+        p->hopeless = since;
+    }
+    if (closest != FAULT_DIRECT) { /* it had hope for as long as others were served */
+        take_later(&p->hopeless, end.at);
+    }
 }
 
 void process_graph_record(process_graph *g, const world *w, const record *r)
@@ -116,6 +127,7 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         return;
     }
     memcpy(&p.body, r->body, sizeof p.body);
+    g->reported_at = r->at;
     const char *text = (const char *)r->body + sizeof p.body;
     size_t size = r->size - sizeof p.body, length = strnlen(text, size);
     p.name = take_text(text, length);
@@ -145,12 +157,17 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         p.failures = attempt.failures;
         p.blocked.can_be_request = attempt.can_be_request;
         blocked_call_clear(&attempt);
+        if (!tries_again(&p)) {
+            p.polled = blockers_of_polling(g->descriptors, p.node, p.body.index, &p.polling);
+        }
     }
     p.could_share =
         p.body.awaits == AWAITS_RESOURCE && wait_graph_could_share(g->locks, p.node, p.body.object);
     bool awaits_message = p.body.awaits == AWAITS_ANSWER && p.blocked.is_of_server;
-    if (p.body.awaits == AWAITS_SERVICE || p.body.awaits == AWAITS_REPLY || awaits_message ||
-        (p.body.awaits == AWAITS_RESOURCE && (p.body.holder == NOBODY || p.could_share))) {
+    bool awaits_component =
+        p.body.awaits == AWAITS_SERVICE || p.body.awaits == AWAITS_REPLY || awaits_message ||
+        (p.body.awaits == AWAITS_RESOURCE && (p.body.holder == NOBODY || p.could_share));
+    if (awaits_component && !is_before_death(&p.body)) {
         date_silence(g, w, &p);
     }
     g_array_append_val(g->processes, p);
@@ -283,18 +300,24 @@ bool waits_for_idle_holder(const process_graph *g, const process *p)
                   : p->blocked.is_taken;
 }
 
+static bool some_continue(const process_graph *g, uint32_t node, const blocked_call *call)
+{
+    bool some = false;
+    for (guint i = 0; i < call->processes->len && !some; i++) {
+        uint32_t index = g_array_index(call->processes, uint32_t, i);
+        const process *user = find(g->processes, &g->by_index, key_of(node, index));
+        some = user && user->continues;
+    }
+    return some;
+}
+
 /* A process that continues has opened the semaphore or the monitor, or can still do so: one that
  * repeats its steps can leave its loop if anything new happens, also on another node. */
 static bool has_user(const process_graph *g, const process *p)
 {
     bool is_new = g->opening > 0 || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
-    bool has = !g->only_users && is_new && g->continuing[p->node] > 0;
-    for (guint i = 0; i < p->blocked.processes->len && !has; i++) {
-        uint32_t index = g_array_index(p->blocked.processes, uint32_t, i);
-        const process *user = find(g->processes, &g->by_index, key_of(p->node, index));
-        has = user && user->continues;
-    }
-    return has;
+    return (!g->only_users && is_new && g->continuing[p->node] > 0) ||
+           some_continue(g, p->node, &p->blocked);
 }
 
 /* Any process of the node, or of all nodes, can end the wait. */
@@ -308,7 +331,7 @@ static bool waits_for_any(const process *p)
 static bool can_leave_loop(const process_graph *g, const process *p)
 {
     uint32_t by = p->blocked.scope == BLOCKED_BY_NODE ? p->node : g->nodes;
-    return g->opening > 0 || (p->body.future & FUTURE_FAULT) ||
+    return g->opening > 0 || g->loops_can_end || (p->body.future & FUTURE_FAULT) ||
            (p->body.awaits == AWAITS_ANSWER && g->continuing[by] > 0);
 }
 
@@ -327,7 +350,8 @@ bool tries_resource_again(const process *p)
 
 bool tries_again(const process *p)
 {
-    return p->failures > 1 || tries_resource_again(p) || p->body.awaits == AWAITS_CLOSED_INPUT;
+    return p->failures > 1 || p->polled || tries_resource_again(p) ||
+           p->body.awaits == AWAITS_CLOSED_INPUT;
 }
 
 /* The endless loop of a server does nothing but try locks or make futile calls, so it sees no
@@ -353,6 +377,9 @@ static bool owners_continue(const process_graph *g, uint32_t node, const blocked
 
 static bool attempt_can_succeed(const process_graph *g, const process *p)
 {
+    if (p->polled) {
+        return some_continue(g, p->node, &p->polling);
+    }
     if (tries_resource_again(p)) {
         const process *holder = find(g->processes, &g->by_number, p->body.holder);
         return (holder && holder->continues) || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
@@ -387,8 +414,10 @@ static bool can_continue(const process_graph *g, const process *p)
                    : g->continuing[p->blocked.scope == BLOCKED_BY_NODE ? p->node : g->nodes] > 0;
     }
     for (guint i = 0; nth_blocker(g, p, i, &blocker); i++) {
-        all &= blocker && blocker->continues;
-        some |= blocker && blocker->continues;
+        /* During the run, a busy node has perhaps not handled the end of the blocker yet. */
+        bool helps = blocker ? blocker->continues : is_before_death(&p->body);
+        all &= helps;
+        some |= helps;
     }
     return needs_all ? all && some : some; /* without an owner, the module forgot to wake it */
 }
