@@ -140,6 +140,7 @@ G_GNUC_NORETURN static void become_worker(server *s, int socket, pid_t server_pi
         run_watch_clear(&g_array_index(s->children, child, i).watch);
     }
     signal(SIGCHLD, SIG_DFL);
+    signal(SIGPROF, SIG_DFL); /* the dispatcher recognises the time limit by this end */
     signal(SIGPIPE, SIG_IGN);
     sigprocmask(SIG_SETMASK, &s->signal_mask, NULL);
     close(s->socket);
