@@ -8,6 +8,7 @@
 #include "base/histogram.h"
 #include "run/run_fields.h"
 
+#include <errno.h>
 #include <string.h>
 
 /* Statements for the parts of a result. */
@@ -296,9 +297,12 @@ static bool finds_nothing(store *s, const char *sql, GError **error)
     sqlite3_stmt *row = NULL;
     int code = sqlite3_prepare_v2(s->db, sql, -1, &row, NULL);
     if (code == SQLITE_OK) {
+        errno = 0;
         code = sqlite3_step(row);
     }
-    if (code == SQLITE_ROW) {
+    if (code == SQLITE_ROW && errno == ENOMEM) { /* SQLite reports a page that it could not load */
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FILE, "%s: out of memory", s->file);
+    } else if (code == SQLITE_ROW) {
         const char *what = (const char *)sqlite3_column_text(row, 0);
         s->is_damaged = true;
         g_set_error(error, STORE_ERROR, STORE_ERROR_FILE, "%s: the file is damaged: %s", s->file,
