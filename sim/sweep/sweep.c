@@ -410,8 +410,8 @@ int sweep_exit_status(sweep *s)
         sqlite3_reset(row);
     }
     sqlite3_finalize(row);
-    return failed         ? EXIT_FAILED
-           : unexpected   ? EXIT_VIOLATED
-           : inconclusive ? EXIT_INCONCLUSIVE
-                          : EXIT_AS_EXPECTED;
+    return failed                           ? EXIT_FAILED
+           : unexpected                     ? EXIT_VIOLATED
+           : inconclusive || s->interrupted ? EXIT_INCONCLUSIVE
+                                            : EXIT_AS_EXPECTED;
 }
