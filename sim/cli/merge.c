@@ -72,6 +72,8 @@ static int merge(const arguments *a)
     if (is_new && !can_begin(a, &error)) {
         return status_of(error);
     }
+    cli_catch_signals(); /* until OUT is closed, its new results are in OUT-wal */
+    store_set_interrupt(&cli_signal);
     store *into = store_open(name, STORE_CREATE, &error);
     if (into == NULL) {
         if (is_new) { /* it has not even its tables */
@@ -80,9 +82,11 @@ static int merge(const arguments *a)
         return status_of(error);
     }
     for (guint i = 1; i < a->words->len && error == NULL; i++) {
-        const merge_counts before = counts;
-        if (!store_merge(into, a->words->pdata[i], &counts, &error)) {
-            counts = before; /* nothing of this file was added */
+        const char *file = a->words->pdata[i];
+        if (cli_signal != 0) {
+            g_set_error(&error, STORE_ERROR, STORE_ERROR_FILE, "%s: interrupted", file);
+        }
+        if (error || !store_merge(into, file, &counts, &error)) {
             say_what_is_added(a, i, error);
         }
     }
@@ -108,6 +112,7 @@ static int run(int count, char **words)
         status = a.help ? EXIT_AS_EXPECTED : merge(&a);
     }
     arguments_clear(&a);
+    cli_raise_again();
     return status;
 }
 
@@ -117,6 +122,7 @@ const command command_merge = {
     .summary = "merge results databases into OUT",
     .options = options,
     .more = "Adds the results of each IN to OUT, which is created if it does not exist.\n"
+            "After SIGINT, it completes the current IN, and names the first one that is missing.\n"
             "\n"
             "Exit status: 0 done; 2 a file is not a results database; 4 a file cannot be read or\n"
             "written, or has another result for a run that OUT contains. Nothing of that file is "
