@@ -147,7 +147,8 @@ static bool parse_option(const command *c, int count, char **words, int *i, argu
     }
     const char *value = NULL;
     if (o->argument) {
-        value = equals ? equals + 1 : *i + 1 < count ? words[++*i] : NULL;
+        bool has_next = *i + 1 < count && !g_str_has_prefix(words[*i + 1], "--");
+        value = equals ? equals + 1 : has_next ? words[++*i] : NULL;
         if (value == NULL) {
             complain("--%s needs a value: --%s %s", o->name, o->name, o->argument);
             return false;
