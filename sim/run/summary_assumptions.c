@@ -325,8 +325,23 @@ static void put_missing_requests(page *p, const scenario *s, const run_result *r
                         a->name, advice));
 }
 
+/* Without this line, such a verdict would look like one of dasim. */
+static void put_replaced_properties(page *p, const run_result *r)
+{
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const property *checked = g_array_index(r->verdicts, run_verdict, i).property;
+        const property *built_in = property_find(checked->name);
+        if (built_in && built_in != checked) {
+            put_remark(p, "replaced_property", "replaced property",
+                       g_strdup_printf("%s is defined by the scenario, not by dasim",
+                                       checked->name));
+        }
+    }
+}
+
 void put_assumptions(page *p, const scenario *s, const run_result *r)
 {
+    put_replaced_properties(p, r);
     put_missing_requests(p, s, r);
     put_refused(p, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
