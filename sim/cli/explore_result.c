@@ -108,7 +108,8 @@ static void append_verdicts(const exploration *x, GString *text)
     for (uint32_t i = 0; i < judge_count(x->options.judge); i++) {
         const char *reason;
         const property *p = judge_property(x->options.judge, i, &reason);
-        if (!judge_is_about_something(x->options.judge, i) &&
+        bool is_tested = judge_is_about_something(x->options.judge, i);
+        if (!is_tested && !verdicts_has_promise(x->world, p) &&
             !expectation_find(named, x->scenario->expectations->len, p->name)) {
             continue; /* every algorithm could let nodes agree on something, but few do */
         }
@@ -116,6 +117,10 @@ static void append_verdicts(const exploration *x, GString *text)
             g_string_append_printf(text, "  %-23s not checked: %s\n", p->name, reason);
         } else {
             append_verdict(x, p->name, judge_is_final(x->options.judge, i), &x->first, text);
+        }
+        if (!is_tested && x->first.end == SEARCH_COMPLETE) {
+            g_string_append(text,
+                            "      never tested: nothing in these runs is about this property\n");
         }
     }
     for (guint i = 0; i < x->expected->len; i++) {

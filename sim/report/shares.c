@@ -36,9 +36,9 @@ static uint64_t count_seeds(const analysis *a)
 
 /* "323 of 1000" and "32.3 % (29.4 .. 35.3 %)"; "0 of 1000" and "at most 0.37 %". `undecided` more
  * runs have no verdict. A violation is often found early, so these are no random sample: the
- * interval allows any verdict for them. */
+ * interval allows any verdict for them. `untested` of the runs had nothing to check. */
 static void add_share(text_table *t, uint64_t count, uint64_t runs, uint64_t undecided,
-                      uint64_t seeds)
+                      uint64_t untested, uint64_t seeds)
 {
     uint64_t all = runs + undecided;
     estimate e = share_of_seeds(count, all, seeds);
@@ -62,6 +62,10 @@ static void add_share(text_table *t, uint64_t count, uint64_t runs, uint64_t und
     if (undecided > 0) {
         g_string_append_printf(text, ", with %" PRIu64 " inconclusive run%s", undecided,
                                plural_s(undecided));
+    }
+    if (untested > 0) {
+        g_string_append_printf(text, ", never tested in %" PRIu64 " run%s", untested,
+                               plural_s(untested));
     }
     if (seeds < all) {
         g_string_append_printf(text, ", from %" PRIu64 " seed%s", seeds, plural_s(seeds));
@@ -92,6 +96,7 @@ static void add_property(text_table *t, const analysis *a, sqlite3_stmt *row)
     uint64_t runs = (uint64_t)sqlite3_column_int64(row, 2);
     uint64_t undecided = (uint64_t)sqlite3_column_int64(row, 5);
     add_share(t, (uint64_t)sqlite3_column_int64(row, 1), runs, undecided,
+              (uint64_t)sqlite3_column_int64(row, 7),
               is_one_cell ? runs + undecided : (uint64_t)sqlite3_column_int64(row, 6));
 }
 
@@ -99,7 +104,7 @@ static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
 {
     text_table_add(t, (const char *)sqlite3_column_text(row, 0));
     add_share(t, (uint64_t)sqlite3_column_int64(row, 1), (uint64_t)sqlite3_column_int64(row, 2), 0,
-              count_seeds(a));
+              0, count_seeds(a));
     if (sqlite3_column_type(row, 3) == SQLITE_NULL) {
         text_table_add(t, "-");
         return;
@@ -118,17 +123,18 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
         "WITH counts AS ("
         "  SELECT p.name, p.id AS property, l.value AS id, l.key AS cell, "
         "sum(v.verdict = 1) AS violated, sum(v.verdict <> 2) AS "
-        "runs, sum(v.verdict = 2) AS undecided "
+        "runs, sum(v.verdict = 2) AS undecided, "
+        "sum(v.verdict = 0 AND v.reason <> '') AS untested "
         "  FROM json_each(?1) l JOIN verdicts v ON v.cell = l.value "
         "       JOIN properties p ON p.id = v.property "
         "  GROUP BY p.name, l.key HAVING sum(v.expected <> 2 OR v.verdict <> 2) > 0), "
         "parts AS ("
-        "  SELECT name, violated, runs, iif(runs > 0, undecided, 0) AS undecided, "
+        "  SELECT name, violated, runs, untested, iif(runs > 0, undecided, 0) AS undecided, "
         "         iif(sum(violated) OVER (PARTITION BY name) > 0, cell, NULL) AS cell FROM counts) "
         "SELECT name, sum(violated), sum(runs), cell, sum(runs > 0), sum(undecided), "
         "       iif(cell IS NULL, (SELECT count(DISTINCT v.seed) FROM counts c "
         "           CROSS JOIN verdicts v ON v.cell = c.id AND v.property = c.property "
-        "           WHERE c.name = parts.name AND c.runs > 0), 0) FROM parts "
+        "           WHERE c.name = parts.name AND c.runs > 0), 0), sum(untested) FROM parts "
         "GROUP BY name, cell ORDER BY name, cell",
         "llrl",
         {"property", "cell", "violated in runs", "share (95 % interval)", NULL},

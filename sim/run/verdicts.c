@@ -114,14 +114,9 @@ static void sort_by_kind(checker *c)
     }
 }
 
-/* Every process is expected to end, and the scenario's own properties to hold. Of the promises,
- * only those of components that clients use count. */
-static bool is_promised(const world *w, const property *p)
+bool verdicts_has_promise(const world *w, const property *p)
 {
     const world_config *config = world_config_of(w);
-    if (p->service == NULL && p->operations == NULL) {
-        return applies(w, p);
-    }
     for (uint32_t i = 0; i < config->stack_size; i++) {
         const dasim_algorithm *a = config->stack[i].algorithm;
         if (world_is_heard(w, i) && a->promises && g_strv_contains(a->promises, p->name)) {
@@ -129,6 +124,12 @@ static bool is_promised(const world *w, const property *p)
         }
     }
     return false;
+}
+
+/* Every process is expected to end, and the scenario's own properties to hold. */
+static bool is_promised(const world *w, const property *p)
+{
+    return p->service == NULL && p->operations == NULL ? applies(w, p) : verdicts_has_promise(w, p);
 }
 
 static const expectation *find_expectation(const checker *c, const char *name)
@@ -349,7 +350,11 @@ void checker_finish(checker *c, const world *w, run_end end, GArray *verdicts)
                                    : verdicts_missing_part(w, *p);
         }
         v.as_expected = verdict_is_expected(v.finding.verdict, v.expected);
-        if (v.finding.is_empty && find_expectation(c, (*p)->name) == NULL) {
+        if (v.finding.is_empty && v.finding.verdict == VERDICT_HOLDS && v.finding.reason == NULL) {
+            v.finding.reason = g_strdup("never tested: nothing in this run is about this property");
+        }
+        if (v.finding.is_empty && !find_expectation(c, (*p)->name) &&
+            !verdicts_has_promise(w, *p)) {
             finding_clear(&v.finding);
         } else {
             g_array_append_val(verdicts, v);

@@ -40,7 +40,7 @@ static void fill_verdicts(result *r, const run_result *run)
                                .as_expected = v->as_expected,
                                .record = holds ? 0 : v->finding.record,
                                .at = holds ? 0 : v->finding.at,
-                               .reason = holds ? NULL : v->finding.reason};
+                               .reason = holds && !v->finding.is_empty ? NULL : v->finding.reason};
         g_array_append_val(r->verdicts, copy);
     }
 }

@@ -18,7 +18,7 @@ typedef struct result_verdict {
     bool as_expected;
     uint64_t record;    /* the first record that violates the property; 0: none */
     int64_t at;         /* ns; the time of that record */
-    const char *reason; /* NULL if the property holds */
+    const char *reason; /* NULL if the property was tested and holds */
 } result_verdict;
 
 typedef struct result_metric {
