@@ -104,6 +104,7 @@ READ_OF_MEMORY(read_requests, count_of(accesses_asked(m->accesses, ACCESS_READ))
 READ_OF_MEMORY(write_requests, count_of(accesses_asked(m->accesses, ACCESS_WRITE)))
 READ_OF_MEMORY(reads, count_of(accesses_completed(m->accesses, ACCESS_READ)))
 READ_OF_MEMORY(writes, count_of(accesses_completed(m->accesses, ACCESS_WRITE)))
+READ_OF_MEMORY(writes_given_up, count_of(accesses_given_up(m->accesses)))
 READ_OF_MEMORY(accesses_per_second, rate_of(m, &m->memory_costs))
 READ_OF_MEMORY(messages_per_access, messages_for(m, &m->memory_costs))
 READ_OF_MEMORY(messages_per_read, messages_per(m, ACCESS_READ))
@@ -177,6 +178,9 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      .line = LINE_WITH_OTHERS, .read = reads},
     {"writes", "completed writes", "completed writes of the shared memory", COUNT,
      .line = LINE_WITH_OTHERS, .read = writes},
+    {"writes_given_up", "writes given up",
+     "writes that ended with WRITE_UNCERTAIN; the time of a write leaves them out", COUNT, LESS,
+     .line = LINE_WITH_OTHERS, .read = writes_given_up},
     {"accesses_per_second", "accesses per second",
      "completed accesses per second of simulated time", PER_SECOND, .line = LINE_WITH_OTHERS,
      .read = accesses_per_second},

@@ -152,6 +152,11 @@ GPtrArray *report_choose_metrics(const analysis *a, const char *const *names)
             g_ptr_array_add(chosen, (void *)(uintptr_t)m);
         }
     }
+    /* No verdict shows these writes, and the other metrics leave them out. */
+    const analysis_metric *given_up = find_metric(a, "writes_given_up");
+    if (names == NULL && given_up && given_up->is_notable) {
+        g_ptr_array_add(chosen, (void *)(uintptr_t)given_up);
+    }
     return chosen;
 }
 

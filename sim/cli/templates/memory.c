@@ -1,7 +1,7 @@
 #include <dasim.h>
 
 /* The messages. The index in `messages` below is the number of the message type. */
-enum message { READ, WRITE, READ_DONE, WRITE_DONE };
+enum message { GET, PUT, VALUE, STORED };
 
 static const dasim_field access_fields[] = {
     {"object", DASIM_U32, offsetof(dasim_access, object)},
@@ -11,10 +11,10 @@ static const dasim_field access_fields[] = {
 };
 
 static const dasim_message messages[] = {
-    [READ] = {"READ", sizeof(dasim_access), access_fields, "what is in {object}?"},
-    [WRITE] = {"WRITE", sizeof(dasim_access), access_fields, "put {value} into {object}"},
-    [READ_DONE] = {"READ_DONE", sizeof(dasim_access), access_fields, "it is {value}"},
-    [WRITE_DONE] = {"WRITE_DONE", sizeof(dasim_access), access_fields, "done"},
+    [GET] = {"GET", sizeof(dasim_access), access_fields, "what is in {object}?"},
+    [PUT] = {"PUT", sizeof(dasim_access), access_fields, "put {value} into {object}"},
+    [VALUE] = {"VALUE", sizeof(dasim_access), access_fields, "it is {value}"},
+    [STORED] = {"STORED", sizeof(dasim_access), access_fields, "done"},
     {0},
 };
 
@@ -32,7 +32,7 @@ static size_t state_size(const dasim_config *config)
 /* The client of this node reads or writes an object. Node 0 keeps all objects. */
 static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t size)
 {
-    dasim_send(self, 0, op == DASIM_READ ? READ : WRITE, arg, size);
+    dasim_send(self, 0, op == DASIM_READ ? GET : PUT, arg, size);
 }
 
 static void on_message(dasim_node *self, const dasim_envelope *message)
@@ -40,15 +40,15 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
     uint64_t *values = self->state;
     dasim_access access = *(const dasim_access *)message->body;
     switch (message->type) {
-    case READ:
+    case GET:
         access.value = values[access.object];
-        dasim_send(self, message->from, READ_DONE, &access, sizeof access);
+        dasim_send(self, message->from, VALUE, &access, sizeof access);
         break;
-    case WRITE:
+    case PUT:
         values[access.object] = access.value;
-        dasim_send(self, message->from, WRITE_DONE, &access, sizeof access);
+        dasim_send(self, message->from, STORED, &access, sizeof access);
         break;
-    case READ_DONE:
+    case VALUE:
         dasim_indicate(self, DASIM_READ_DONE, &access, sizeof access);
         break;
     default:

@@ -7,10 +7,10 @@ local new_name = algorithm {
 
   -- The texts are for the HTML page. The tag tells a client which of its accesses is complete.
   messages = {
-    READ       = { "what is in {object}?", object = 0, tag = 0 },
-    WRITE      = { "put {value} into {object}", object = 0, tag = 0, value = 0 },
-    READ_DONE  = { "it is {value}", object = 0, tag = 0, value = 0 },
-    WRITE_DONE = { "done", object = 0, tag = 0, value = 0 },
+    GET    = { "what is in {object}?", object = 0, tag = 0 },
+    PUT    = { "put {value} into {object}", object = 0, tag = 0, value = 0 },
+    VALUE  = { "it is {value}", object = 0, tag = 0, value = 0 },
+    STORED = { "done", object = 0, tag = 0, value = 0 },
   },
   state = { values = list(64, 0) }, -- of the objects 0, 1, ...; a list begins with entry 1
 
@@ -20,21 +20,21 @@ local new_name = algorithm {
 
   -- The client of this node reads or writes an object.
   on_request = {
-    READ  = function(me, m) me:send(0, "READ", { object = m.object, tag = m.tag }) end,
-    WRITE = function(me, m) me:send(0, "WRITE", m) end,
+    READ  = function(me, m) me:send(0, "GET", { object = m.object, tag = m.tag }) end,
+    WRITE = function(me, m) me:send(0, "PUT", m) end,
   },
 
   on_message = {
-    READ = function(me, m)
+    GET = function(me, m)
       local value = me.values[m.object + 1]
-      me:send(m.from, "READ_DONE", { object = m.object, tag = m.tag, value = value })
+      me:send(m.from, "VALUE", { object = m.object, tag = m.tag, value = value })
     end,
-    WRITE = function(me, m)
+    PUT = function(me, m)
       me.values[m.object + 1] = m.value
-      me:send(m.from, "WRITE_DONE", m)
+      me:send(m.from, "STORED", m)
     end,
-    READ_DONE  = function(me, m) me:indicate("READ_DONE", m) end,
-    WRITE_DONE = function(me, m) me:indicate("WRITE_DONE", m) end,
+    VALUE  = function(me, m) me:indicate("READ_DONE", m) end,
+    STORED = function(me, m) me:indicate("WRITE_DONE", m) end,
   },
 }
 
