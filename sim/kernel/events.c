@@ -50,3 +50,15 @@ const void *event_take_long(world *w, uint32_t slot)
     event_drop(w, slot);
     return body;
 }
+
+const void *input_pad(world *w, const void *input, uint32_t size, uint32_t declared)
+{
+    enum { PADDED_MAX = 256 }; /* longer types are buffers; to fill them would be slow */
+    if (size == 0 || size >= PADDED_MAX) {
+        return input;
+    }
+    uint32_t room = declared < PADDED_MAX ? (declared + 15) / 16 * 16 : PADDED_MAX;
+    unsigned char *padded = memmove((unsigned char *)w->view - room, input, size);
+    memset(padded + size, 0, room - size);
+    return padded;
+}

@@ -86,4 +86,16 @@ static ALWAYS_INLINE const void *event_take(world *w, uint32_t slot, event *copy
     return body;
 }
 
+/* Private to message_pad(). */
+const void *input_pad(world *w, const void *input, uint32_t size, uint32_t declared);
+
+/* A handler can read more of a short message than was sent. It must then find zeros, and not bytes
+ * of earlier events, which differ between a run and a search. `input`: from input_set(). Returns
+ * its new address. */
+static ALWAYS_INLINE const void *message_pad(world *w, const event *e, const void *input)
+{
+    uint32_t declared = w->stack[e->component].algorithm->messages[e->type].size;
+    return LIKELY(e->size >= declared) ? input : input_pad(w, input, e->size, declared);
+}
+
 #endif

@@ -35,6 +35,7 @@ static ALWAYS_INLINE void handle_message(world *w, core *c, uint32_t slot)
 {
     event e;
     const void *body = event_take(w, slot, &e);
+    body = message_pad(w, &e, body);
     uint32_t component = e.component;
     bool corrupted = (e.kind & EVENT_CORRUPTED) != 0;
     w->cause = emit(w, RECORD_RECEIVE, component, e.node, e.peer, e.type, e.cause, body, e.size,

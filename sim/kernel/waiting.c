@@ -170,7 +170,7 @@ bool message_is_accepted(world *w, const event *e, const void *body)
     if (a->accepts == NULL || e->node == e->peer) {
         return true;
     }
-    const void *input = e->size > 0 ? input_set(w, body, e->size, 0) : NULL;
+    const void *input = e->size > 0 ? message_pad(w, e, input_set(w, body, e->size, 0)) : NULL;
     w->cause = e->cause;
     w->view->message = (dasim_envelope){.from = e->peer,
                                         .type = e->type,
