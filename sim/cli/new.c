@@ -61,7 +61,8 @@ static const char *template_for(const char *service)
     if (g_strv_contains(known, service)) {
         return service;
     }
-    const char *near = nearest_name(service, known, G_N_ELEMENTS(known) - 1);
+    const char *near =
+        nearest_name(service, known_services, g_strv_length((char **)(uintptr_t)known_services));
     if (service_is_known(service)) {
         complain("there is no example for the service '%s'; choose mutex, election, memory, "
                  "failure_detector or a name of your own",
@@ -205,6 +206,14 @@ static int write_files(const char *template, const char *service, const char *na
     }
     g_string_append_printf(page, "%s  %sa scenario that runs it\n", file,
                            in_lua ? "the algorithm, and " : "");
+    if (!service_is_known(service)) {
+        g_string_append_printf(
+            page,
+            "\n'%s' is a service of your own. As an example, the files contain a consensus\n"
+            "with PROPOSE and DECIDE. There are other examples for mutex, election, memory and\n"
+            "failure_detector.\n",
+            service);
+    }
     append_commands(page, name, !in_lua);
     bool fine = written && cli_print(page);
     g_string_free(module, TRUE);
