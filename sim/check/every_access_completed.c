@@ -17,6 +17,7 @@ typedef struct pending_access {
     uint32_t answered; /* 1 + the object of a wrong answer; 0: there was none */
     uint32_t
         other_kind; /* the indication, if a read was answered as a write, or a write as a read */
+    uint64_t other_tag; /* 1 + the tag of an answer that fits except for it; 0: there was none */
     uint64_t record;
     int64_t since;
 } pending_access;
@@ -38,6 +39,17 @@ static void *make(const property *p, const world *w)
     return self;
 }
 
+/* For an answer that completes no access. */
+static void note_other_tag(completion *self, const record *r, const dasim_access *access)
+{
+    for (guint i = 0; i < self->pending->len; i++) {
+        pending_access *a = &g_array_index(self->pending, pending_access, i);
+        if (a->node == r->node && a->object == access->object && access_ends(r->type, a->op)) {
+            a->other_tag = (uint64_t)access->tag + 1;
+        }
+    }
+}
+
 static void on_done(completion *self, const record *r, const dasim_access *access)
 {
     for (guint i = 0; i < self->pending->len; i++) {
@@ -54,6 +66,7 @@ static void on_done(completion *self, const record *r, const dasim_access *acces
             a->other_kind = r->type;
         }
     }
+    note_other_tag(self, r, access);
 }
 
 static void on_crash(completion *self, uint32_t node)
@@ -103,6 +116,9 @@ static GString *sentence(const GArray *pending)
                                    a->other_kind == DASIM_WRITE_UNCERTAIN ? "WRITE_UNCERTAIN"
                                    : a->op == DASIM_WRITE                 ? "READ_DONE"
                                                                           : "WRITE_DONE");
+        } else if (a->other_tag > 0) {
+            g_string_append_printf(text, ", but an answer had tag %" PRIu64 " instead of %" PRIu32,
+                                   a->other_tag - 1, a->tag);
         }
     }
     if (pending->len > ACCESSES_NAMED_MAX) {
