@@ -248,10 +248,11 @@ typedef struct instance {
 typedef struct deciding {
     operation_reader reader;
     uint32_t nodes;
-    GArray *instances; /* instance; at most one if the operations have no index */
+    GArray *instances; /* instance; at most one if the decision has no index */
     map by_index;      /* index -> its position in `instances` + 1 */
     GArray *decided;   /* bool, `nodes` for each instance */
     bool *up;          /* by node */
+    moment_of_run first_request;
     setbacks *setbacks;
 } deciding;
 
@@ -284,7 +285,11 @@ static void record_termination(void *state, const world *w, const record *r)
     if (s.direction == DIRECTION_NONE) {
         return;
     }
-    const instance new = {has_instances(&self->reader) ? (int64_t)s.index : 0};
+    if (s.direction == DIRECTION_REQUEST && self->first_request.record == 0) {
+        self->first_request = (moment_of_run){r->number, r->at};
+    }
+    bool has_index = s.direction == DIRECTION_INDICATION || has_instances(&self->reader);
+    const instance new = {has_index ? (int64_t)s.index : 0};
     uint64_t *known = map_at(&self->by_index, operation_key(new.index));
     if (*known == 0) {
         g_array_append_val(self->instances, new);
@@ -305,7 +310,7 @@ static void judge_instance(const deciding *self, const world *w, guint position,
 {
     const instance *each = &g_array_index(self->instances, instance, position);
     const bool *decided = &g_array_index(self->decided, bool, (gsize)position * self->nodes);
-    moment_of_run since = each->since;
+    moment_of_run since = has_instances(&self->reader) ? each->since : self->first_request;
     uint32_t waiting = 0, first = NOBODY;
     GString *text = g_string_new(NULL);
     for (uint32_t node = 0; node < self->nodes; node++) {
@@ -320,7 +325,7 @@ static void judge_instance(const deciding *self, const world *w, guint position,
     }
     g_string_prepend(text, waiting > 1 ? "nodes " : "node ");
     g_string_append_printf(text, " %s not decided", waiting > 1 ? "have" : "has");
-    if (has_instances(&self->reader)) {
+    if (has_instances(&self->reader) || self->instances->len > 1) {
         g_string_append_printf(text, " for index %" PRId64, each->index);
     }
     g_string_append_printf(text, " since the first %s at %s", self->reader.request->name,
@@ -330,10 +335,32 @@ static void judge_instance(const deciding *self, const world *w, guint position,
     *result = finding_at_end(end, since.record, since.at, text);
 }
 
+/* The position of the instance in which most live nodes have decided. */
+static guint most_decided(const deciding *self)
+{
+    guint best = 0, most = 0;
+    for (guint i = 0; i < self->instances->len; i++) {
+        const bool *decided = &g_array_index(self->decided, bool, (gsize)i * self->nodes);
+        guint count = 0;
+        for (uint32_t node = 0; node < self->nodes; node++) {
+            count += self->up[node] && decided[node];
+        }
+        best = count > most ? i : best;
+        most = MAX(most, count);
+    }
+    return best;
+}
+
+/* If proposals have no index, one index is enough. It must be the same on all live nodes, because
+ * `agreement` compares no other decisions. */
 static void judge_termination(void *state, const world *w, run_end end, finding *result)
 {
     const deciding *self = state;
     *result = (finding){.verdict = VERDICT_HOLDS};
+    if (!has_instances(&self->reader) && self->instances->len > 0) {
+        judge_instance(self, w, most_decided(self), end, result);
+        return;
+    }
     for (guint i = 0; i < self->instances->len && result->verdict == VERDICT_HOLDS; i++) {
         judge_instance(self, w, i, end, result);
     }

@@ -15,6 +15,15 @@ Test (instances, every_node_decides_in_each_instance) {
           "node 1 has not decided for index 2 since the first PROPOSE at 2.00 ms");
 }
 
+Test (instances, without_instances_all_nodes_decide_one_common_index) {
+#define APART                                                                                      \
+    "step(0, 'PROPOSE', {}) step(0, 'DECIDE', { index = 1 }) step(1, 'DECIDE', { index = 2 }) "
+    judge("termination", "PROPOSE = { value = 0 }", DECIDE, APART, VERDICT_VIOLATED,
+          "node 1 has not decided for index 1");
+    judge("termination", "PROPOSE = { value = 0 }", DECIDE,
+          APART "step(0, 'DECIDE', { index = 2 })", VERDICT_HOLDS, NULL);
+}
+
 Test (instances, a_proposal_counts_only_for_its_instance) {
     judge("validity", PROPOSE, DECIDE, TWO_INSTANCES, VERDICT_HOLDS, NULL);
     judge("validity", PROPOSE, DECIDE, TWO_INSTANCES "step(1, 'DECIDE', { index = 2, value = 7 })",
