@@ -232,6 +232,38 @@ static FILE *open_special(const char *name)
     return fd >= 0 ? fdopen(fd, "w") : NULL;
 }
 
+/* 3 for /dev/fd/3, for its other names, and for links to them, if it is a regular file; else -1. */
+static int descriptor_of(const char *file)
+{
+    char *link = g_file_test(file, G_FILE_TEST_IS_REGULAR) ? g_file_read_link(file, NULL) : NULL;
+    if (link == NULL) {
+        return -1;
+    }
+    char *folder = g_path_get_dirname(file), *base = g_path_get_basename(file);
+    char *real = realpath(folder, NULL), *own = realpath("/proc/self/fd", NULL);
+    char *next = g_path_is_absolute(link) ? g_strdup(link) : g_build_filename(folder, link, NULL);
+    bool is_descriptor = real && g_strcmp0(real, own) == 0;
+    int fd = is_descriptor ? atoi(base) : descriptor_of(next);
+    free(real);
+    free(own);
+    g_free(next);
+    g_free(base);
+    g_free(folder);
+    g_free(link);
+    return fd;
+}
+
+/* The caller of dasim has opened this file, and has decided whether its content stays. */
+static FILE *open_inherited(int fd)
+{
+    bool is_own = fcntl(fd, F_GETFD) & FD_CLOEXEC;
+    if (is_own || (fcntl(fd, F_GETFL) & O_ACCMODE) == O_RDONLY) {
+        errno = EBADF;
+        return NULL;
+    }
+    return fdopen(dup(fd), "w");
+}
+
 /* The new file replaces the old one as if it were written in place: it has the same permissions. */
 static FILE *open_unfinished(const output *o)
 {
@@ -242,7 +274,7 @@ static FILE *open_unfinished(const output *o)
     }
     unlink(o->unfinished);  /* others can foresee this name, and make it a link to another file */
     mode_t mask = umask(0); /* a confined process cannot change the mode later */
-    int fd = open(o->unfinished, O_WRONLY | O_CREAT | O_EXCL,
+    int fd = open(o->unfinished, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
                   replaces ? old.st_mode & 0777 : 0666 & ~mask);
     umask(mask);
     return fd >= 0 ? fdopen(fd, "w") : NULL;
@@ -294,10 +326,12 @@ int output_open_as(output *o, const char *name, output_kind kind)
         o->file = stdout;
         return EXIT_AS_EXPECTED;
     }
-    if (!cli_is_special(o->path)) { /* /dev/null and the like are written in place */
+    int inherited = descriptor_of(name);
+    if (inherited < 0 &&
+        !cli_is_special(o->path)) { /* /dev/null and the like are written in place */
         o->unfinished = unfinished_name(o->path);
     }
-    o->file = open_unfinished(o);
+    o->file = inherited < 0 ? open_unfinished(o) : open_inherited(inherited);
     if (o->file == NULL) {
         int code = errno; /* its permissions were checked, so the confinement refuses it */
         if (code == EACCES && g_file_test(name, G_FILE_TEST_IS_SYMLINK)) {
