@@ -11,6 +11,7 @@ enum { TIMES_KEPT = 1 << 16, ENDED_KEPT = 1 << 16 };
 typedef struct moment {
     int64_t at;
     uint64_t messages;
+    bool is_row; /* it is counted in `pending` */
 } moment;
 
 typedef struct sent_message {
@@ -26,7 +27,7 @@ struct in_flight {
     moment reported; /* the last one; at -1: none. Its number can be that of a later time */
     moment *times;   /* ring buffer */
     uint64_t first, count;
-    uint64_t pending; /* times in the ring buffer that are selected */
+    uint64_t pending; /* selected times in the ring buffer at which the number has changed */
     map sent;         /* number of the SEND -> sent_message */
     uint64_t *ended;  /* ring buffer: the SENDs of messages that have ended */
     uint64_t end_count;
@@ -54,7 +55,7 @@ static moment *nth(const in_flight *f, uint64_t i)
 
 static void report(in_flight *f, int64_t at, uint64_t messages)
 {
-    f->reported = (moment){at, messages};
+    f->reported = (moment){.at = at, .messages = messages};
     f->report(f->context, at, messages);
 }
 
@@ -70,7 +71,7 @@ static void report_beginning(in_flight *f, int64_t at)
 static void report_first(in_flight *f)
 {
     moment m = *nth(f, f->first++);
-    f->pending -= window_overlaps(f->seen, m.at, m.at);
+    f->pending -= m.is_row;
     if (m.at > f->seen->until) {
         return;
     }
@@ -83,16 +84,28 @@ static void report_first(in_flight *f)
     f->reported.messages = m.messages;
 }
 
+/* Updates `pending` after the number of messages at this time has changed. */
+static void count_row(in_flight *f, uint64_t i)
+{
+    moment *m = nth(f, i);
+    const moment *before = i > f->first ? nth(f, i - 1) : &f->reported;
+    f->pending -= m->is_row;
+    m->is_row = m->messages != before->messages && window_overlaps(f->seen, m->at, m->at);
+    f->pending += m->is_row;
+}
+
 /* The present time, with the number of messages so far. */
 static moment *now(in_flight *f, int64_t at)
 {
     moment last = f->count > 0 ? *nth(f, f->count - 1) : (moment){.at = -1};
     if (last.at != at) {
+        if (f->count > 0) {
+            count_row(f, f->count - 1);
+        }
         if (f->count - f->first == TIMES_KEPT) {
             report_first(f);
         }
-        *nth(f, f->count++) = (moment){at, last.messages};
-        f->pending += window_overlaps(f->seen, at, at);
+        *nth(f, f->count++) = (moment){.at = at, .messages = last.messages};
     }
     return nth(f, f->count - 1);
 }
@@ -101,9 +114,11 @@ static moment *now(in_flight *f, int64_t at)
 static void add_copy(in_flight *f, int64_t from, int64_t until)
 {
     now(f, until);
-    for (uint64_t i = f->count - 1; i-- > f->first && nth(f, i)->at >= from;) {
-        nth(f, i)->messages++;
+    uint64_t i = f->count - 1;
+    while (i > f->first && nth(f, i - 1)->at >= from) {
+        nth(f, --i)->messages++;
     }
+    count_row(f, i);
 }
 
 /* Remembers the message for its next copy, and forgets the oldest one. */

@@ -20,7 +20,7 @@ in_flight *in_flight_new(const window *seen,
 void in_flight_record(in_flight *f, const world *w, const record *r);
 /* The time of the SEND with this number; -1 if the first copy of the message ended long ago. */
 int64_t in_flight_sent_at(const in_flight *f, uint64_t number);
-/* The number of rows that are not reported yet, at most. */
+/* The number of rows that are not reported yet; that of the present time can be missing. */
 uint64_t in_flight_pending(const in_flight *f);
 void in_flight_end(in_flight *f, int64_t at); /* the run ends: reports the rest and frees it */
 
