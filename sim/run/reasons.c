@@ -3,6 +3,7 @@
 #include "base/duration.h"
 
 #include <inttypes.h>
+#include <signal.h>
 
 char *end_of_time_words(const session *s)
 {
@@ -92,11 +93,13 @@ static char *busy_words(const session *s)
 }
 
 /* A handler that does not return ends soon after an interrupt: then the words name it. */
-char *interrupted_words(const session *s)
+char *interrupted_words(const session *s, int signal_number)
 {
     const module_failure *failure = world_failure(s->world);
     char *words = failure ? failure_words(s, failure) : busy_words(s);
-    char *all = g_strconcat("interrupted before its end", words ? ": " : NULL, words, NULL);
+    bool is_limit = signal_number == SIGXCPU || signal_number == SIGPROF;
+    char *all = g_strconcat(is_limit ? "the run reached the limit of processor time, and was " : "",
+                            "interrupted before its end", words ? ": " : NULL, words, NULL);
     g_free(words);
     return all;
 }

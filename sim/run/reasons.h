@@ -9,7 +9,7 @@ char *end_of_time_words(const session *s);
 char *stuck_words(const session *s); /* ten million events at the same time */
 char *flood_words(const session *s); /* too many events are pending */
 char *failure_words(const session *s, const module_failure *f);
-char *interrupted_words(const session *s);
+char *interrupted_words(const session *s, int signal_number);
 /* Clients or processes whose work takes no time; NULL: there are none. */
 char *standstill_words(const session *s);
 

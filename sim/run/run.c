@@ -123,7 +123,8 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
             move_to_restored_world(x);
         }
         if (interrupted && *interrupted) {
-            return execution_end_early(x, RUN_INTERRUPTED, interrupted_words(x->session));
+            return execution_end_early(x, RUN_INTERRUPTED,
+                                       interrupted_words(x->session, *interrupted));
         }
         if (!has_events_left(x, done, &left)) {
             return false;
