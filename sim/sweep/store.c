@@ -431,12 +431,33 @@ char *store_address(const char *file, bool for_reading)
 }
 
 /* SQLite would report that a file is missing which it could not create. */
+/* Of the absolute path without links; 0: the folder does not exist. */
+static size_t full_length(const char *file)
+{
+    char *folder = g_path_get_dirname(file), *base = g_path_get_basename(file);
+    char *real = realpath(file, NULL), *real_folder = realpath(folder, NULL);
+    size_t length = real ? strlen(real) : real_folder ? strlen(real_folder) + 1 + strlen(base) : 0;
+    free(real);
+    free(real_folder);
+    g_free(folder);
+    g_free(base);
+    return length;
+}
+
 static void fail_opening(store *s, store_mode mode, GError **error)
 {
+    const sqlite3_vfs *files = sqlite3_vfs_find(NULL); /* NULL without memory */
+    size_t longest = files ? (size_t)files->mxPathname - strlen("-journal") : SIZE_MAX;
+    size_t length = full_length(s->file);
     char *folder = g_path_get_dirname(s->file);
     if (mode == STORE_CREATE && access(folder, W_OK) != 0) {
         g_set_error(error, STORE_ERROR, STORE_ERROR_FILE, "%s: cannot be written: %s", s->file,
                     g_strerror(errno));
+    } else if (length > longest) {
+        g_set_error(
+            error, STORE_ERROR, STORE_ERROR_FILE,
+            "%s: the full path has %zu bytes, but SQLite allows only %zu; use a shorter path",
+            s->file, length, longest);
     } else {
         store_set_error(s, error);
     }
