@@ -373,6 +373,7 @@ static void restore_signals(void)
 
 bool cli_begin(void)
 {
+    enum { LITTLE_MEMORY = 64 << 20 };
     struct rlimit memory, data; /* ulimit -v and -d */
     open_closed_streams();
     restore_signals();
@@ -380,6 +381,10 @@ bool cli_begin(void)
     if (getrlimit(RLIMIT_AS, &memory) == 0 && getrlimit(RLIMIT_DATA, &data) == 0 &&
         MIN(memory.rlim_cur, data.rlim_cur) != RLIM_INFINITY) {
         cli_limit(&(run_limits){.memory = memory.rlim_cur}); /* to say why the process ends */
+        /* Otherwise libraries would fail, and give other reasons. */
+        if (confine_memory_size() < LITTLE_MEMORY && confine_memory_is_scarce()) {
+            confine_end_without_memory();
+        }
     }
     return may_open_files() && has_enough_stack();
 }

@@ -77,6 +77,9 @@ bool confine_memory_is_limited(void)
 
 bool confine_memory_is_scarce(void)
 {
+    if (!confine_memory_is_limited()) {
+        return false;
+    }
     size_t rest = (size_t)(memory_limit / 4);
     /* RLIMIT_DATA counts only memory that can be written */
     void *probe = mmap(NULL, rest, PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);

@@ -194,6 +194,9 @@ static void on_crash(int number, siginfo_t *info, void *context)
                  "dasim: a module has changed flags of the processor, so this run has no result; "
                  "`dasim verify` names the handler\n");
     }
+    if (number == SIGSEGV && confine_memory_is_scarce()) { /* the stack cannot grow */
+        confine_end_without_memory();
+    }
     for (int i = 0; i < CAUGHT; i++) {
         if (caught[i] == number && before[i].sa_handler == SIG_DFL && number != SIGTRAP) {
             end_with(EXIT_BUG, "dasim: a bug in dasim: it crashed while no handler of a module was "
