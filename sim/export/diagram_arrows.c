@@ -15,6 +15,13 @@ static int64_t delay_of(const message_arrow *message)
     return message->to - message->from;
 }
 
+/* A message of a node to itself that takes no time has no length, so it has no visible colour. */
+static bool is_point(const message_arrow *message)
+{
+    return message->sender == message->receiver && message->fate == MESSAGE_ARRIVED &&
+           delay_of(message) == 0;
+}
+
 static gint by_size(gconstpointer a, gconstpointer b)
 {
     const int64_t *x = a, *y = b;
@@ -143,6 +150,9 @@ static void mark_change(drawing *d, const segment *path)
 void diagram_draw_arrows(drawing *d)
 {
     for (guint i = 0; i < d->picture->arrows->len; i++) {
+        if (d->types[0] && is_point(arrow_at(d, i))) {
+            continue;
+        }
         diagram_style style = style_of(d, arrow_at(d, i));
         const segment *path = &g_array_index(d->segments, segment, i);
         diagram_line(d, style, path);
@@ -233,6 +243,9 @@ static void choose_types(drawing *d)
 {
     size_t count = 0;
     for (guint i = 0; i < d->picture->arrows->len; i++) {
+        if (is_point(arrow_at(d, i))) {
+            continue;
+        }
         const char *name = arrow_at(d, i)->name;
         size_t type = 0;
         while (type < count && strcmp(d->types[type], name) != 0) {
