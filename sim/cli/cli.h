@@ -142,6 +142,8 @@ char *cli_folder_of(const char *file); /* after following links; for g_free() */
 bool cli_is_special(const char *file); /* it exists, but is no regular file */
 bool cli_is_stdout(const char *file);  /* "-" */
 bool cli_is_database(const char *file);
+/* 3 for /dev/fd/3, for its other names, and for links to them, if it is a regular file; else -1. */
+int cli_descriptor_of(const char *file);
 
 /* An output file. It appears under its name only when it is complete. "-" is standard output. */
 typedef struct output {

@@ -91,12 +91,13 @@ static void serve(int socket)
     g_free(text);
 }
 
-/* Standard output, a device or a pipe: nothing has to be created. */
+/* Standard output, another open file, a device or a pipe: nothing has to be created. */
 static bool is_written_in_place(const char *out)
 {
     struct stat status;
-    return out && (cli_is_stdout(out) || (stat(out, &status) == 0 && !S_ISREG(status.st_mode) &&
-                                          !S_ISDIR(status.st_mode)));
+    return out &&
+           (cli_is_stdout(out) || cli_descriptor_of(out) >= 0 ||
+            (stat(out, &status) == 0 && !S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)));
 }
 
 void late_output_begin(const arguments *a, unsigned access, late_name *usual)

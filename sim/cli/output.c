@@ -232,8 +232,7 @@ static FILE *open_special(const char *name)
     return fd >= 0 ? fdopen(fd, "w") : NULL;
 }
 
-/* 3 for /dev/fd/3, for its other names, and for links to them, if it is a regular file; else -1. */
-static int descriptor_of(const char *file)
+int cli_descriptor_of(const char *file)
 {
     char *link = g_file_test(file, G_FILE_TEST_IS_REGULAR) ? g_file_read_link(file, NULL) : NULL;
     if (link == NULL) {
@@ -243,7 +242,7 @@ static int descriptor_of(const char *file)
     char *real = realpath(folder, NULL), *own = realpath("/proc/self/fd", NULL);
     char *next = g_path_is_absolute(link) ? g_strdup(link) : g_build_filename(folder, link, NULL);
     bool is_descriptor = real && g_strcmp0(real, own) == 0;
-    int fd = is_descriptor ? atoi(base) : descriptor_of(next);
+    int fd = is_descriptor ? atoi(base) : cli_descriptor_of(next);
     free(real);
     free(own);
     g_free(next);
@@ -326,7 +325,7 @@ int output_open_as(output *o, const char *name, output_kind kind)
         o->file = stdout;
         return EXIT_AS_EXPECTED;
     }
-    int inherited = descriptor_of(name);
+    int inherited = cli_descriptor_of(name);
     if (inherited < 0 &&
         !cli_is_special(o->path)) { /* /dev/null and the like are written in place */
         o->unfinished = unfinished_name(o->path);
