@@ -430,7 +430,6 @@ char *store_address(const char *file, bool for_reading)
     return address;
 }
 
-/* SQLite would report that a file is missing which it could not create. */
 /* Of the absolute path without links; 0: the folder does not exist. */
 static size_t full_length(const char *file)
 {
@@ -444,6 +443,7 @@ static size_t full_length(const char *file)
     return length;
 }
 
+/* SQLite would report that a file is missing which it could not create. */
 static void fail_opening(store *s, store_mode mode, GError **error)
 {
     const sqlite3_vfs *files = sqlite3_vfs_find(NULL); /* NULL without memory */
