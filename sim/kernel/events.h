@@ -95,7 +95,20 @@ const void *input_pad(world *w, const void *input, uint32_t size, uint32_t decla
 static ALWAYS_INLINE const void *message_pad(world *w, const event *e, const void *input)
 {
     uint32_t declared = w->stack[e->component].algorithm->messages[e->type].size;
-    return LIKELY(e->size >= declared) ? input : input_pad(w, input, e->size, declared);
+    unsigned char *usual = (unsigned char *)w->view - INLINE_MIN;
+    if (e->size >= declared) {
+        return input;
+    }
+    if (UNLIKELY(declared > INLINE_MIN || input != usual)) {
+        return input_pad(w, input, e->size, declared);
+    }
+    /* Many algorithms leave out a last field. A mask is faster than a call of memset(). */
+    static const unsigned char mask[2 * INLINE_MIN] = {[0 ... INLINE_MIN - 1] = 0xff};
+    const unsigned char *kept = mask + INLINE_MIN - e->size;
+    for (size_t i = 0; i < INLINE_MIN; i++) {
+        usual[i] &= kept[i];
+    }
+    return usual;
 }
 
 #endif
