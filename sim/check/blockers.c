@@ -233,6 +233,9 @@ blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component
     } else {
         add_blockers(d, c, c->call.descriptor, &out);
     }
+    out.is_internal =
+        out.scope == BLOCKED_BY_ENDS ||
+        (end && out.has_object && out.processes->len > 1 && !map_find(&d->visited, end->object));
     if (out.scope >= BLOCKED_BY_NODE) {
         take_leaving(&out.since, &d->left,
                      NODE_BIT | (out.scope == BLOCKED_BY_NODE ? node : NOBODY));

@@ -34,6 +34,7 @@ typedef struct blocked_call {
     bool has_object;     /* for the object that the call names */
     char *condition;     /* of this monitor; NULL: none */
     bool is_of_server;   /* it waits for a client or a message, from any process */
+    bool is_internal;    /* the listed processes use the object only among themselves */
     bool needs_room;     /* it writes, and waits until another process reads */
     uint64_t failures;   /* blockers_of_try(): attempts in a row */
     bool can_be_request; /* blockers_of_try(): it polls a semaphore, or only reads a word */

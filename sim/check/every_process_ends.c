@@ -7,7 +7,8 @@
  * room that no reader will make. To try a lock again and again is to wait for it; if the server
  * could still give up, the property is inconclusive. It is so, too, if the holder of the lock waits
  * for a semaphore or a condition: that is a deadlock unless it waits there for a request. The same
- * is true of a server that only reads words which no other process changes.
+ * is true of a server that only reads words which no other process changes, and of servers that
+ * wait for each other at semaphores, conditions or pipes which no client uses.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
@@ -62,6 +63,20 @@ static guint mark_locked_out_servers(process_graph *g)
     return count;
 }
 
+/* Returns the number of servers that no request can reach, if only servers are left. */
+static guint mark_unreachable_servers(process_graph *g)
+{
+    for (guint i = 0; i < g->processes->len; i++) {
+        if (!process_at(g, i)->body.serves) {
+            return 0;
+        }
+    }
+    g->only_users = true;
+    guint count = mark_stuck_servers(g);
+    g->only_users = false;
+    return count;
+}
+
 /* No process is certain to be stuck. Marks those that may be, and returns the reason for the doubt.
  * NULL: there are none. */
 static const char *mark_doubtful(process_graph *g)
@@ -74,6 +89,9 @@ static const char *mark_doubtful(process_graph *g)
     }
     if (mark_locked_out_servers(g) > 0) {
         return "; this is a deadlock, unless a further client would post or signal";
+    }
+    if (mark_unreachable_servers(g) > 0) {
+        return "; only servers that wait use this, so it is probably a deadlock";
     }
     g->keeps_trying = true;
     if (mark_stuck_servers(g) == 0) {

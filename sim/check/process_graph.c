@@ -440,6 +440,7 @@ void process_graph_reduce(process_graph *g, bool requests_come)
                               ? !only_tries(p)
                               : (p->body.awaits == AWAITS_ANSWER &&
                                  p->blocked.scope != BLOCKED_BY_OWNERS && !p->blocked.needs_room);
+        is_request &= !(g->only_users && p->blocked.is_internal);
         bool can = p->step == PROCESS_CONTINUES || (requests_come && p->body.serves && is_request);
         can &= !(g->keeps_trying && tries_again(p));
         p->continues = false;

@@ -112,7 +112,7 @@ bool waits_for_idle_holder(const process_graph *g, const process *p);
 process *holder_for(const process_graph *g, const process *p);
 
 /* Sets `continues` of all processes. `requests_come`: a process that serves and waits for a request
- * will receive one. */
+ * will receive one; with `only_users`, not through an object that no client uses. */
 void process_graph_reduce(process_graph *g, bool requests_come);
 /* Corrects `hopeless` of the processes that cannot continue. */
 void process_graph_date(process_graph *g);

@@ -302,6 +302,25 @@ bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_
     return shares;
 }
 
+void process_note_post(process_steps *p, const position *at)
+{
+    uint32_t size;
+    const process_call *c = process_steps_call(p, at->view.call, &size);
+    const open_object *o = find(p, at->view.objects, c);
+    if (o && c->kind == PROCESS_MAKES_CALL && c->op == DASIM_POST) {
+        *(uint64_t *)map_at(&p->posters, o->name) |= 1u << at->process;
+    }
+}
+
+uint32_t process_steps_posters(const process_steps *p, uint32_t number)
+{
+    uint32_t size;
+    const process_view *v = process_steps_view(p, number);
+    const open_object *o = find(p, v->objects, process_steps_call(p, v->call, &size));
+    const uint64_t *posters = o ? map_find(&p->posters, o->name) : NULL;
+    return posters ? (uint32_t)*posters : 0;
+}
+
 /* Does the end of the process concern others? It can unlock something. */
 static bool has_locks(const process_steps *p, uint32_t objects)
 {

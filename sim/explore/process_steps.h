@@ -121,6 +121,9 @@ bool process_steps_waits_for_room(const process_steps *p, uint32_t number);
 /* Does process `other` hold the lock that it wants, or the monitor in which the process waits? It
  * can be the same process. */
 bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32_t other);
+/* A bit for each process that posts, signals or leaves the object of its next call, in any run that
+ * the search has seen so far. */
+uint32_t process_steps_posters(const process_steps *p, uint32_t number);
 /* Has process `other` opened the object of its next call? */
 bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_t other);
 

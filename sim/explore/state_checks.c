@@ -173,22 +173,50 @@ static uint32_t holders_for(const process_steps *p, const node_doubts *d, const 
     return holders;
 }
 
-/* If the next step of the process only reads a word: a bit for each process that has its segment
- * open, itself included. A test-and-set counts: if no other call follows, it changes nothing. */
-static uint32_t users_of_polled(const process_steps *p, node_steps *s, const uint32_t *nodes,
-                                const uint32_t *numbers, uint32_t process)
+/* A bit for each process that has the object of this one's call open, itself included. */
+static uint32_t users_of(const process_steps *p, const uint32_t *numbers, uint32_t process)
 {
-    uint32_t size, users = 0;
-    const process_view *v = next_access(p, numbers[process]);
-    bool polls = v && v->serves &&
-                 (process_steps_call(p, v->call, &size)->op == DASIM_TEST_AND_SET ||
-                  !writes_now(p, s, nodes, v));
-    for (uint32_t k = 0; polls && k < process_steps_count(p); k++) {
+    uint32_t users = 0;
+    for (uint32_t k = 0; k < process_steps_count(p); k++) {
         users |= (uint32_t)(numbers[k] != 0 &&
                             process_steps_share_object(p, numbers[process], numbers[k]))
                  << k;
     }
     return users;
+}
+
+/* If the next step of the process only reads a word: a bit for each process that has its segment
+ * open, itself included. A test-and-set counts: if no other call follows, it changes nothing. */
+static uint32_t users_of_polled(const process_steps *p, node_steps *s, const uint32_t *nodes,
+                                const uint32_t *numbers, uint32_t process)
+{
+    uint32_t size;
+    const process_view *v = next_access(p, numbers[process]);
+    bool polls = v && v->serves &&
+                 (process_steps_call(p, v->call, &size)->op == DASIM_TEST_AND_SET ||
+                  !writes_now(p, s, nodes, v));
+    return polls ? users_of(p, numbers, process) : 0;
+}
+
+/* A bit for each process that waits for a semaphore or a condition which no client uses, while all
+ * others that have it open wait in the same way. A client has posted it, and has then closed it. */
+static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numbers)
+{
+    uint32_t users[SEARCH_PROCESSES_MAX] = {0}, count = process_steps_count(p), out = 0, before;
+    for (uint32_t i = 0; i < count; i++) {
+        if (numbers[i] != 0 && process_steps_waits_for_signal(p, numbers[i])) {
+            users[i] = users_of(p, numbers, i);
+            bool has_client = (process_steps_posters(p, numbers[i]) & ~users[i]) != 0;
+            out |= (uint32_t)(!has_client && (users[i] & ~(1u << i)) != 0) << i;
+        }
+    }
+    do {
+        before = out;
+        for (uint32_t i = 0; i < count; i++) {
+            out &= ~((uint32_t)((users[i] & ~out) != 0) << i);
+        }
+    } while (out != before);
+    return out;
 }
 
 uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const uint32_t *row,
@@ -224,7 +252,7 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
             blocked &= ~((uint32_t)has_hope << i);
         }
     } while (blocked != before);
-    return (uint16_t)((blocked | futile) & servers);
+    return (uint16_t)((blocked | futile | unreachable_waiters(p, numbers)) & servers);
 }
 
 /* A node makes no request while one of its processes holds the resource. */

@@ -25,6 +25,7 @@ descriptors *descriptors_new(void)
     map_init(&d->index, sizeof(uint64_t));
     map_init(&d->left, sizeof(moment_of_run));
     map_init(&d->monitors, sizeof(uint64_t));
+    map_init(&d->visited, sizeof(uint64_t));
     d->callers = g_ptr_array_new_with_free_func(free_caller);
     d->locks = g_array_new(FALSE, FALSE, sizeof(held_lock));
     d->improvised = g_array_new(FALSE, FALSE, sizeof(improvised_lock));
@@ -38,6 +39,7 @@ void descriptors_free(descriptors *d)
     map_clear(&d->index);
     map_clear(&d->left);
     map_clear(&d->monitors);
+    map_clear(&d->visited);
     g_ptr_array_free(d->callers, TRUE);
     g_array_free(d->locks, TRUE);
     g_array_free(d->improvised, TRUE);
@@ -84,6 +86,11 @@ const open_end *end_at(const caller *c, int32_t descriptor)
         }
     }
     return NULL;
+}
+
+static guint position_of(const caller *c, const open_end *end)
+{
+    return (guint)(end - (const open_end *)(const void *)c->ends->data);
 }
 
 static void add_end(caller *c, int32_t descriptor, open_end end)
@@ -189,6 +196,9 @@ static void close_end(descriptors *d, caller *c, guint position, const record *r
 {
     open_end end = g_array_index(c->ends, open_end, position);
     g_array_remove_index_fast(c->ends, position);
+    if (end.has_posted) {
+        *(uint64_t *)map_at(&d->visited, end.object) = 1;
+    }
     if (end.kind == DASIM_ATTACH_FILE && !is_open(d, end.opened)) {
         unlock(d, end.object, end.opened);
     }
@@ -203,7 +213,7 @@ static void close_descriptor(descriptors *d, caller *c, int32_t descriptor, cons
 {
     const open_end *end = end_at(c, descriptor);
     if (end) {
-        close_end(d, c, (guint)(end - (const open_end *)(const void *)c->ends->data), r);
+        close_end(d, c, position_of(c, end), r);
     }
 }
 
@@ -415,6 +425,9 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
         close_descriptor(d, c, c->call.descriptor, r);
         break;
     case DASIM_POST:
+        if (end) {
+            g_array_index(c->ends, open_end, position_of(c, end)).has_posted = true;
+        }
         if (end && c->call.size == 0) {
             unlock(d, end->object, end->kind == DASIM_ATTACH_MUTEX ? 0 : end->opened);
         } else if (end) {

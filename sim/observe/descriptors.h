@@ -36,6 +36,7 @@ typedef struct open_end {
     uint32_t kind, side;
     object_users users;
     uint64_t object, opened;
+    bool has_posted; /* the semaphore; or has signalled or left the monitor */
 } open_end;
 
 typedef struct call_target {
@@ -85,6 +86,7 @@ typedef struct descriptors {
     GHashTable *named;    /* "1 0 3 y" -> number of the object, see name_of() */
     uint64_t unnamed, opened;
     map monitors; /* the objects that were opened as monitors */
+    map visited;  /* those that a process has posted and then closed, as a client does */
     /* Object, or node with NODE_BIT -> moment_of_run: an end was closed, or a process ended. */
     map left;
 } descriptors;

@@ -409,3 +409,19 @@ Test (servers, the_kill_of_many_processes_needs_only_a_few_records_for_each) {
     cr_expect_lt(o.result->records, 200 * 10);
     outcome_clear(&o);
 }
+
+#define TWO_TAPES SERVES("local t = p:semaphore('t', 2) p:wait(t) p:sleep('1ms') p:wait(t)")
+#define MONITOR "local d = p:monitor('d') p:enter(d) "
+#define SLEEPS SERVES(MONITOR "p:wait(d, 'c') p:leave(d)")
+
+Test (servers, that_wait_only_for_each_other_are_no_success) {
+    static const char words[] = "probably a deadlock";
+    expect_verdict("", TWO_TAPES TWO_TAPES, VERDICT_INCONCLUSIVE, words);
+    expect_verdict("", TWO_TAPES TWO_TAPES SERVES("p:receive()"), VERDICT_INCONCLUSIVE, words);
+    expect_verdict("", SLEEPS SLEEPS, VERDICT_INCONCLUSIVE, words);
+    expect_verdict("", PAIR("while true do c:read(r2) end"), VERDICT_INCONCLUSIVE, words);
+    expect_verdict("", SLEEPS SLEEPS ON(0, MONITOR "p:leave(d)"), VERDICT_HOLDS, "serving");
+    expect_verdict("",
+                   SERVES("p:wait(jobs) p:post(y)") SERVES("p:wait(y)") ON(0, OPENS "p:post(jobs)"),
+                   VERDICT_HOLDS, "serving");
+}
