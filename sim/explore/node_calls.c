@@ -146,6 +146,7 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
         follow_call(s->doubts, process, c->op, NULL);
     }
     if (c->condition != 0 && c->op == DASIM_WAIT) {
+        node_steps_omit(s, OMITS_WEAK_SIGNAL);
         node_waiters_add(s->waiters, process, c->condition);
     } else if (c->condition != 0) {
         node_waiters_signal(s->waiters, c->condition, c->call.flags & DASIM_POST_ALL);

@@ -26,6 +26,8 @@ typedef enum omission {
 
     /* Runs with more clients would show whether servers are idle or in a deadlock. */
     OMITS_FURTHER_CLIENTS = 1 << 13,
+    /* POSIX allows more runs than the queues of a monitor do. */
+    OMITS_WEAK_SIGNAL = 1 << 14,
 } omission;
 
 #endif
