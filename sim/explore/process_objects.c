@@ -389,11 +389,11 @@ static void append_name(const process_steps *p, const open_object *o, GString *t
 static void note_missing(process_steps *p, const process_view *v, const open_object *o,
                          uint32_t word)
 {
-    if (p->missing == NULL) {
+    if (p->warning == NULL) {
         GString *text = g_string_new(NULL);
         append_name(p, o, text);
         g_string_append_printf(text, " has no word %" PRIu32 " (line %" PRIu32 ")", word, v->line);
-        p->missing = g_string_free(text, FALSE);
+        p->warning = g_string_free(text, FALSE);
     }
 }
 

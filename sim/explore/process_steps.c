@@ -1,6 +1,7 @@
 #include "explore/process_steps_internal.h"
 
 #include "explore/client_program.h"
+#include "text/escape.h"
 
 #include <string.h>
 
@@ -205,6 +206,18 @@ static bool changes_variables(const process_steps *p, uint32_t process)
     return now == 0 || now != p->variables[process];
 }
 
+/* Such an end violates no property, but the process leaves out all its later assertions. */
+static void note_broken_pipe(process_steps *p, uint32_t process, const operation *o,
+                             uint32_t before)
+{
+    if (o->kind == OPERATION_END && o->value == STATUS_SIGNAL + SIGNAL_PIPE && !p->warning) {
+        char *name = visible_text(scenario_process_name(p->scenario, process));
+        p->warning = g_strdup_printf("SIGPIPE can kill %s (line %" G_GUINT32_FORMAT ")", name,
+                                     position_at(p, before)->view.line);
+        g_free(name);
+    }
+}
+
 /* The index of the position at which the process is now. It has come from `before`. */
 static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint32_t before,
                     uint32_t given)
@@ -236,6 +249,7 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
                     : o->kind == OPERATION_CALL ? scenario_process_call(p->scenario, process)
                                                 : NULL;
         process_find_access(p, &new.view);
+        note_broken_pipe(p, process, o, before);
         process_note_post(p, &new);
         new.view.readers = process_readers(p, &new);
         p->has_plain_word |= new.view.word != 0 && !new.view.is_atomic;
@@ -417,7 +431,7 @@ void process_steps_free(process_steps *p)
         numbers_free(p->words);
         numbers_free(p->improvised);
         g_array_free(p->openings, TRUE);
-        g_free(p->missing);
+        g_free(p->warning);
         map_clear(&p->after);
         map_clear(&p->posters);
         map_clear(&p->sleeps);
@@ -529,9 +543,9 @@ const char *process_steps_error(const process_steps *p)
     return p->error[0] ? p->error : NULL;
 }
 
-const char *process_steps_missing(const process_steps *p)
+const char *process_steps_warning(const process_steps *p)
 {
-    return p->missing;
+    return p->warning;
 }
 
 const char *process_steps_failure(const process_steps *p, uint32_t number)

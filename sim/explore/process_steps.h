@@ -142,8 +142,8 @@ bool process_steps_are_endless(process_steps *p);
 /* "`tries` of process a has had 981 values in line 3": why a process has so many positions. For
  * g_free(). NULL: it has few. */
 char *process_steps_counter(process_steps *p);
-/* "'x' has no word 64 (line 3)", if a process accesses it; else NULL. */
-const char *process_steps_missing(const process_steps *p);
+/* The first probable mistake that violates nothing: "'x' has no word 64 (line 3)"; or NULL. */
+const char *process_steps_warning(const process_steps *p);
 /* The error with which a process fails at this position. */
 const char *process_steps_failure(const process_steps *p, uint32_t number);
 uint64_t process_steps_memory(const process_steps *p); /* bytes; `p` can be NULL */

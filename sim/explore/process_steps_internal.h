@@ -61,7 +61,7 @@ struct process_steps {
     map after;     /* position and answer -> the process as a number */
     map sleeps;    /* see sleep_key() -> int64_t, ns; only if the process sleeps */
     int64_t slept; /* ns, since the latest answer that a process has received */
-    char *missing; /* see process_steps_missing() */
+    char *warning; /* see process_steps_warning() */
     char error[240];
 };
 

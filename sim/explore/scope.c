@@ -231,9 +231,9 @@ void explore_append_bounds(const exploration *x, GString *text)
     } else if (x->result.is_sampled) {
         g_string_append(text, "; of random numbers with more than 256 values, 4 were tried");
     }
-    const char *missing = x->options.processes ? process_steps_missing(x->options.processes) : NULL;
-    if (missing) {
-        g_string_append_printf(text, "; %s", missing);
+    const char *warning = x->options.processes ? process_steps_warning(x->options.processes) : NULL;
+    if (warning) {
+        g_string_append_printf(text, "; %s", warning);
     }
     if (x->leaves_out_faults) {
         g_string_append(text, "; the faults of the scenario are left out");
