@@ -311,16 +311,19 @@ static bool adapt_times(exploration *x, GError **error)
     }
     switch (r->problem) {
     case STEP_NEEDS_TIME:
+        if (x->options.processes) {
+            return refuse(
+                x->scenario, error, "processes",
+                x->options.times.is_free
+                    ? "what a node does depends on the time, which a search of such processes does "
+                      "not know; for sockets, try time_wait = 0"
+                    : "what its processes do depends on the answers that they get; use --untimed");
+        }
         if (x->options.times.is_free) {
             bool is_implied = x->options.keeps || x->options.is_anonymous;
             return refuse(x->scenario, error, "run",
                           is_implied ? "what a node does depends on the time; use --timed"
                                      : "what a node does depends on the time; leave out --untimed");
-        }
-        if (x->options.processes) {
-            return refuse(x->scenario, error, "processes",
-                          "what its processes do depends on the answers that they get; use "
-                          "--untimed");
         }
         if (!begin_times(x, error)) {
             return false;
