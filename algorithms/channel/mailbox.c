@@ -241,7 +241,9 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     }
     int64_t processes = self->params[PROCESSES];
     if (call->process >= processes) {
-        answer(self, op, call->process, -DASIM_ENFILE);
+        if (op != DASIM_EXIT) { /* this call has no answer */
+            answer(self, op, call->process, -DASIM_ENFILE);
+        }
     } else if (op == DASIM_EXIT) {
         forget(self, call->process);
     } else if (op == DASIM_FORK) {

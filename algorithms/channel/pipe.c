@@ -392,6 +392,9 @@ static int64_t call_write(dasim_node *self, const dasim_call *call, const file *
     }
     continue_all(self, p);
     int64_t none = is_full && !waits ? -DASIM_EAGAIN : -DASIM_ENOMEM;
+    if (done > 0 && done < size && none == -DASIM_ENOMEM) {
+        dasim_note(self, "the `pool` of the pipes is full, so a write ends early");
+    }
     return done > 0 ? done : none;
 }
 
@@ -501,7 +504,7 @@ static int64_t call_exit(dasim_node *self, uint32_t process)
             close_descriptor(self, process, at);
         }
     }
-    return LATER; /* DASIM_EXIT has no answer */
+    return LATER;
 }
 
 static int64_t call_fork(dasim_node *self, uint32_t process, int64_t child)
@@ -575,7 +578,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
                     : op == DASIM_SELECT              ? call_select(self, call)
                     : op < DASIM_SOCKET               ? on_file(self, op, call, &other)
                                                       : -DASIM_ENOSYS;
-    if (value != LATER) {
+    if (value != LATER && op != DASIM_EXIT) { /* this call has no answer */
         answer(self, op, process, value < 0 ? -1 : other, value);
     }
 }

@@ -536,6 +536,9 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
         op == DASIM_CLOSE && call->size == 0; /* with a text, it removes a socket's name */
     bool is_known = op == DASIM_FORK || op == DASIM_EXIT || closes || op == DASIM_OPTION ||
                     (op >= DASIM_ATTACH && op <= DASIM_POST) || dasim_is_update(op);
+    if (!exists && op == DASIM_EXIT) { /* this call has no answer */
+        return;
+    }
     if (exists) {
         t = &processes_of(self)[call->process];
         my->seen = call->process < my->seen ? my->seen : call->process + 1u;

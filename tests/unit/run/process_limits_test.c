@@ -41,3 +41,23 @@ Test (process_limits, searches_count_for_the_limit_of_all_instructions) {
         g_free(text);
     }
 }
+
+Test (process_limits, no_channel_answers_the_end_of_a_child_that_it_has_refused) {
+    char *trace = trace_of(
+        "return scenario { nodes = 1, run = { channel.pipe { processes = 1 },\n"
+        "  channel.mailbox { processes = 1 }, channel.shared_memory { processes = 1 } },\n"
+        "  processes = { process(0, function(p) p:fork(function() end) p:sleep('1ms') end) } }",
+        TRACE_TEXT, 0);
+    cr_expect(g_regex_match_simple("REQUEST .*EXIT", trace, 0, 0), "%s", trace);
+    cr_expect_not(g_regex_match_simple("INDICATION .*EXIT", trace, 0, 0), "%s", trace);
+    free(trace);
+}
+
+Test (process_limits, a_write_that_the_pool_ends_early_has_a_note) {
+    char *trace = trace_of(
+        "return scenario { nodes = 1, run = channel.pipe {}, processes = { process(0, function(p)\n"
+        "  for _ = 1, 9 do local r, w = p:pipe() p:write(w, ('x'):rep(60000)) end end) } }",
+        TRACE_TEXT, 0);
+    cr_expect_not_null(strstr(trace, "the `pool` of the pipes is full"));
+    free(trace);
+}
