@@ -226,6 +226,18 @@ static void report_kill(const processes *self, process_state *s, uint32_t node, 
     }
 }
 
+/* A report has a record for each process of the node. Before a p:kill(), it cannot change the
+ * verdict, and only one such report is described. So the first ones are enough. */
+static bool needs_report(process_state *s, const process *victim)
+{
+    enum { OWN_KILLS_MAX = 32 };
+    if (victim->kill & FUTURE_VICTIM) {
+        return false;
+    }
+    bool counts = (victim->kill & FUTURE_OWN_KILL) && victim->phase == PHASE_WAITING;
+    return !counts || ++s->own_kills <= OWN_KILLS_MAX;
+}
+
 void process_die(const processes *self, world *w, uint32_t id)
 {
     process_state *s = process_state_of(self, w);
@@ -235,7 +247,7 @@ void process_die(const processes *self, world *w, uint32_t id)
                           self->config.name(self->config.context, id));
     world_note(w, process_node(self, s, id), id, note, (size_t)size);
     p->cause = world_records(w);
-    if (self->config.before_death && !(p->kill & FUTURE_VICTIM)) {
+    if (self->config.before_death && needs_report(s, p)) {
         report_kill(self, s, process_node(self, s, id), p->kill);
     }
     if (p->phase == PHASE_WAITING) {

@@ -159,6 +159,7 @@ typedef struct process_state {
     uint64_t period_runs;    /* the highest `runs` that a period has */
     uint64_t loops_interact; /* a loop has changed a variable of Lua that another loop has */
     uint64_t resumed;        /* ID of the process whose function has continued last */
+    uint64_t own_kills;      /* reports before a p:kill() of a process that waits */
     last_change change;
     uint32_t endless;          /* ID + 1 of a process that does not let the time advance; 0: none */
     uint32_t has_left_request; /* see processes_have_left_request() */

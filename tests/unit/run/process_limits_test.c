@@ -61,3 +61,16 @@ Test (process_limits, a_write_that_the_pool_ends_early_has_a_note) {
     cr_expect_not_null(strstr(trace, "the `pool` of the pipes is full"));
     free(trace);
 }
+
+Test (process_limits, to_kill_many_children_one_by_one_needs_few_records) {
+    outcome o =
+        perform("return scenario { nodes = 1, children = 500,\n"
+                "  run = channel.pipe { processes = 501 }, processes = { process(0, function(p)\n"
+                "  local all, r = {}, p:pipe()\n"
+                "  for i = 1, 500 do all[i] = p:fork(function(c) c:read(r) end) end\n"
+                "  for i = 1, 500 do p:sleep('1ms') p:kill(all[i]) end end) } }",
+                1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    cr_expect_lt(world_records(o.result->world), 25000);
+    outcome_clear(&o);
+}
