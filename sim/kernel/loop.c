@@ -306,10 +306,16 @@ static bool end_has_moved(world *w)
     return w->g.end > end;
 }
 
+/* Cancelled timers and the periodic events of clocks do not prolong a run. */
+static bool is_idle(const world *w)
+{
+    return queue_count(w->pending) <= w->g.background + w->g.stale;
+}
+
 /* No event up to `limit` is left, or none up to the end of time. */
 static world_status status_without_event(world *w, int64_t limit)
 {
-    if (queue_count(w->pending) <= w->g.background + w->g.stale) {
+    if (is_idle(w)) {
         return WORLD_IDLE;
     }
     world_status status = limit <= w->g.end ? WORLD_LIMIT : WORLD_OVER;
@@ -326,8 +332,7 @@ static world_status handle_all(world *w, int64_t limit, uint64_t events)
     queue_entry next;
     uint32_t known = 0;
     for (uint64_t left = events; !w->g.stopped && !*w->interrupt && !w->halted; left--) {
-        if (UNLIKELY(w->g.background > 0) &&
-            queue_count(w->pending) <= w->g.background + w->g.stale) {
+        if ((w->g.background | w->g.stale) != 0 && is_idle(w)) {
             return WORLD_IDLE;
         }
         if (UNLIKELY(left == 0)) {
