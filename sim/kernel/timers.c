@@ -28,6 +28,9 @@ static bool is_stale(void *context, const queue_entry *entry)
 /* Another pending event has become invalid. */
 static void count_stale(world *w)
 {
+    if (UNLIKELY(w->steps_clock != 0)) {
+        return; /* the timers of a search have no events */
+    }
     if (UNLIKELY(++w->g.stale > w->compact_at)) {
         if (w->g.stale > queue_count(w->pending) / 2) {
             queue_sweep(w->pending, is_stale, NULL, w);
