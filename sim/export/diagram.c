@@ -39,6 +39,12 @@ static bool has_bars(const diagram *d, uint32_t node)
     return node < d->picture.nodes && d->picture.lanes[node] == LANE_SELECTED;
 }
 
+static bool shows_cut(const diagram *d, const interval *i)
+{
+    return i->kind == INTERVAL_CUT &&
+           (i->node == NOBODY || i->peer == NOBODY || has_bars(d, i->node) || has_bars(d, i->peer));
+}
+
 static void on_interval(void *self, const interval *found)
 {
     diagram *d = self;
@@ -46,7 +52,7 @@ static void on_interval(void *self, const interval *found)
                    found->from < found->to;
     bool is_drawn = found->kind <= INTERVAL_PARTITIONED || found->kind == INTERVAL_ACCESSING ||
                     found->kind == INTERVAL_LEADING || is_call;
-    if (is_drawn && has_bars(d, found->node) &&
+    if (((is_drawn && has_bars(d, found->node)) || shows_cut(d, found)) &&
         window_overlaps(d->window, found->from, found->to)) {
         g_array_append_val(d->picture.intervals, *found);
         if (found->kind == INTERVAL_LEADING) { /* the bar says when the node has this role */

@@ -5,7 +5,7 @@
  *
  *   diagram.c          collects what a run gives the diagram
  *   diagram_frame.c    arranges it on a sheet: title, violations, nodes, time, legend
- *   diagram_bars.c     bars and instants of nodes, and partitions
+ *   diagram_bars.c     bars and instants of nodes, partitions and cuts
  *   diagram_arrows.c   messages
  *   diagram_text.c     finds room for texts
  *   diagram_styles.c   colours and lines
@@ -24,7 +24,7 @@ enum { DIAGRAM_TEXT_SIZE = 110 };
 
 /* In the order in which they are drawn: later shapes cover earlier ones. */
 typedef enum diagram_style {
-    DIAGRAM_PARTITIONED,
+    DIAGRAM_PARTITIONED, /* also a cut */
     DIAGRAM_GRID,
     DIAGRAM_LANE,
     DIAGRAM_CONFLICT, /* two nodes hold the same resource */

@@ -84,7 +84,7 @@ static segment cut(const drawing *d, const message_arrow *message, segment path)
 }
 
 /* A message that does not arrive ends halfway between two nodes: just before its receiver if it is
- * lost, just after its sender if it is in flight at the end. */
+ * lost, just after its sender if it is in flight at the end. A message that is lost on its way ends at that time. Others are as steep as a usual message. */
 static segment path_of(const drawing *d, const message_arrow *message)
 {
     int64_t y1 = diagram_y(d, message->sender), y2 = diagram_y(d, message->receiver);
@@ -95,9 +95,11 @@ static segment path_of(const drawing *d, const message_arrow *message)
         int64_t part = message->fate == MESSAGE_LOST ? distance - half : half;
         int64_t first = d->first;
         int64_t usual = diagram_x(d, first + d->usual_delay) - diagram_x(d, first);
-        int64_t dx = MAX(path.x2 - path.x1, usual);
+        int64_t dx = d->usual_delay > 0 ? usual : 2 * d->step;
         path.y2 = distance > 0 ? y1 + (y2 - y1) * part / distance : y1;
-        path.x2 = path.x1 + (distance > 0 ? dx * part / distance : 0);
+        if (to == message->from && distance > 0) {
+            path.x2 = path.x1 + dx * part / distance;
+        }
     }
     return cut(d, message, path);
 }

@@ -50,8 +50,9 @@ static GArray *assign_rows(const drawing *d, int64_t *rows)
     for (guint k = 0; k < p->intervals->len; k++) {
         bar next = {.interval = g_array_index(p->intervals, interval, k)};
         uint32_t node = next.interval.node;
-        if (next.interval.kind == INTERVAL_PARTITIONED || next.interval.to < d->first ||
-            next.interval.from > d->last) {
+        bool is_of_links =
+            next.interval.kind == INTERVAL_PARTITIONED || next.interval.kind == INTERVAL_CUT;
+        if (is_of_links || next.interval.to < d->first || next.interval.from > d->last) {
             continue;
         }
         bar_row *row = &taken[node * ROWS_MAX];
@@ -279,6 +280,49 @@ void diagram_draw_partitions(drawing *d)
                 g_array_append_val(d->segments, line);
             }
             g_free(group);
+        }
+    }
+}
+
+/* A strip beside the line of `node`, on the side of `other`. `direction`: "to" or "from". */
+static void draw_cut(drawing *d, const interval *cut, uint32_t node, const char *direction,
+                     uint32_t other)
+{
+    int64_t y = diagram_y(d, node);
+    bool is_above = other == NOBODY ? d->lane_of[node] > 0 : other < node;
+    box place, strip = {diagram_x(d, cut->from), is_above ? MAX(y - d->step / 2, d->top) : y,
+                        diagram_x(d, cut->to), is_above ? y : MIN(y + d->step / 2, d->bottom)};
+    strip.right = MAX(strip.right, strip.left + BAR_WIDTH);
+    diagram_rectangle(d, DIAGRAM_PARTITIONED, &strip);
+    char *text = other == NOBODY ? g_strdup_printf("no link %s any node", direction)
+                                 : g_strdup_printf("no link %s node %" PRIu32, direction, other);
+    int64_t width = diagram_text_width(text, TEXT_SIZE, false);
+    if (diagram_place_inside(d, &strip, false, 0, width, &place)) {
+        diagram_write(d, TEXT_SMALL, DIAGRAM_START, place.left, place.bottom - 17, text);
+    } else {
+        d->needs_legend[DIAGRAM_PARTITIONED] = true;
+    }
+    g_free(text);
+}
+
+/* A cut is drawn at its sender or, if the diagram has no such single node, at its receivers. */
+void diagram_draw_cuts(drawing *d)
+{
+    const picture *p = d->picture;
+    for (guint k = 0; k < p->intervals->len; k++) {
+        const interval *i = &g_array_index(p->intervals, interval, k);
+        if (i->kind != INTERVAL_CUT || i->from > d->last || i->to < d->first) {
+            continue;
+        }
+        if (i->node != NOBODY && d->lane_of[i->node] >= 0) {
+            draw_cut(d, i, i->node, "to", i->peer);
+            continue;
+        }
+        uint32_t end = i->peer == NOBODY ? p->nodes : i->peer + 1;
+        for (uint32_t node = i->peer == NOBODY ? 0 : i->peer; node < end; node++) {
+            if (d->lane_of[node] >= 0) {
+                draw_cut(d, i, node, "from", i->node);
+            }
         }
     }
 }

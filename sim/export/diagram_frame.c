@@ -390,6 +390,7 @@ static int64_t draw_legend(drawing *d)
                  {DIAGRAM_LEADING, "leader"},
                  {DIAGRAM_ACCESSING, "a call or an access is in progress"},
                  {DIAGRAM_INSTANT, "read, write, or jump of a clock"},
+                 {DIAGRAM_PARTITIONED, "a link of the node is cut"},
                  {DIAGRAM_PAUSED, "paused"},
                  {DIAGRAM_UNSTARTED, "not started"},
                  {DIAGRAM_CRASHED, "crashed"},
@@ -462,6 +463,7 @@ static void draw_content(drawing *d)
         diagram_name_arrows(d);
         diagram_draw_arrows(d);
     }
+    diagram_draw_cuts(d);
     g_array_free(bars, TRUE);
     g_array_free(conflicts, TRUE);
     g_array_free(marks, TRUE);

@@ -132,6 +132,7 @@ void diagram_draw_bars(const drawing *d, const GArray *bars);
 void diagram_name_bars(drawing *d, const GArray *bars);
 void diagram_draw_instants(drawing *d);
 void diagram_draw_partitions(drawing *d);
+void diagram_draw_cuts(drawing *d);
 GArray *diagram_find_conflicts(const drawing *d); /* box: two nodes hold the same resource */
 void diagram_name_conflicts(drawing *d, const GArray *areas);
 
