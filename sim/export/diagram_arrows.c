@@ -84,7 +84,8 @@ static segment cut(const drawing *d, const message_arrow *message, segment path)
 }
 
 /* A message that does not arrive ends halfway between two nodes: just before its receiver if it is
- * lost, just after its sender if it is in flight at the end. A message that is lost on its way ends at that time. Others are as steep as a usual message. */
+ * lost, just after its sender if it is in flight at the end. A message that is lost on its way
+ * ends at that time. Others are as steep as a usual message. */
 static segment path_of(const drawing *d, const message_arrow *message)
 {
     int64_t y1 = diagram_y(d, message->sender), y2 = diagram_y(d, message->receiver);
