@@ -184,10 +184,15 @@ function verdictsInWords(run) {
         return h(v.asExpected ? 'span' : v.verdict === 'inconclusive' ? 'span.open' : 'span.bad',
             index >= 0 ? recordLink(run, index, text) : text);
     }));
-    const holds = of('holds'), open = of('inconclusive');
+    const untested = of('holds').filter((v) => v.reason?.startsWith('never tested'));
+    const holds = of('holds').filter((v) => !untested.includes(v)), open = of('inconclusive');
     if (holds.length > 0) {
         parts.push(h(colour === 'good' ? 'span.good' : 'span', { title: holds.map((v) => v.property).join(', ') },
             holds.length === 1 ? `✓ ${holds[0].property} holds` : `✓ ${holds.length} properties hold`));
+    }
+    if (untested.length > 0) {
+        parts.push(h('span.open', { title: untested.map((v) => v.property).join(', ') },
+            `! ${untested.length === 1 ? untested[0].property : `${untested.length} properties`} never tested`));
     }
     if (open.length > 0) {
         parts.push(h('span.open', { title: open.map((v) => v.property).join(', ') }, `? ${open.length} ${all.some((v) => v.verdict === 'inconclusive' && !v.asExpected) ? 'more ' : ''}inconclusive`));

@@ -195,6 +195,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     const leader_agreement *self = state;
     *result = (finding){.verdict = VERDICT_HOLDS};
     uint32_t highest = self->history ? leadership_highest(self->history) : NOBODY;
+    result->is_empty = highest == NOBODY;
     if (highest == NOBODY || leadership_agreed(self->history) == highest) {
         if (end.has_events && self->relapses->len > 0) {
             judge_relapses(self, w, end, result);
@@ -241,6 +242,7 @@ static bool applies(const world_config *config)
 
 const property agreement_on_leader = {
     .name = "agreement_on_leader",
+    .subject = "live node",
     .statement = "after faults stop, all live nodes name the highest live node",
     .reference = "H. Garcia-Molina, \"Elections in a Distributed Computing System\", IEEE "
                  "Transactions on Computers C-31(1), 1982",

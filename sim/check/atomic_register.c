@@ -50,6 +50,7 @@ typedef struct registers {
     map last_reads;      /* read_key() -> the value of the last READ_OK */
     bool *has_lost_read; /* by node */
     finding unrequested; /* the first such READ_OK; record 0: none */
+    bool has_result;     /* of a READ or CAS */
 } registers;
 
 /* Operations with these names in other components are not those of the register. */
@@ -160,6 +161,7 @@ static void end_request(registers *self, guint index, const record *r, bool is_g
     const open_request request = g_array_index(self->open, open_request, index);
     g_array_remove_index(self->open, index);
     instant_end(self->instant, r);
+    self->has_result |= !is_given_up && request.kind != WRITE;
     self->has_lost_read[request.node] |= is_given_up && request.kind == READ;
     register_orders_end(request.of, r, request.operation, is_given_up, result);
 }
@@ -258,7 +260,7 @@ static void judge(void *state, const world *w, run_end run, finding *result)
         }
     }
     result->reason = g_strdup(result->reason);
-    result->is_empty = self->all->len == 0 && result->record == 0;
+    result->is_empty = !self->has_result;
     if (result->record == 0 && is_too_large) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason = g_strdup("there are too many possible orders");
@@ -282,6 +284,7 @@ static void destroy(void *state)
 
 const property atomic_register = {
     .name = "atomic_register",
+    .subject = "completed read or compare-and-set",
     .statement =
         "one order in real time explains all reads, writes and compare-and-sets of a value "
         "that is 0 or -1 (none) at first",

@@ -42,6 +42,7 @@ typedef struct waiting_list {
 typedef struct bypassing {
     uint32_t component, resources, nodes;
     uint64_t requests; /* for all resources */
+    bool has_grant;
     waiting_clients clients;
     instant *instant;
     waiting_list lists[]; /* by resource; then one client for each resource and node */
@@ -203,6 +204,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         on_acquire(self, r, resource);
         break;
     case LOCK_GRANTED:
+        self->has_grant = true;
         return on_granted(self, r, resource, v);
     case LOCK_ABANDON:
         abandon(self, r->node, resource);
@@ -221,6 +223,13 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     return false;
 }
 
+static void finish(void *state, const world *w, finding *result)
+{
+    (void)w;
+    const bypassing *self = state;
+    result->is_empty = !self->has_grant;
+}
+
 static const safety_rule rule = {
     .records = WAITING_CLIENT_RECORDS,
     .tie_records = RECORDS(RECORD_RECEIVE),
@@ -228,11 +237,13 @@ static const safety_rule rule = {
     .arrays = arrays,
     .start = start,
     .step = step,
+    .finish = finish,
     .clear = clear,
 };
 
 const property bounded_bypass = {
     .name = "bounded_bypass",
+    .subject = "grant",
     .statement = "no other client overtakes a waiting client more than twice",
     .reference = "J. E. Burns, P. Jackson, N. A. Lynch, M. J. Fischer, G. L. Peterson, \"Data "
                  "Requirements for Implementation of N-Process Mutual Exclusion Using a Single "

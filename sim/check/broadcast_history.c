@@ -40,6 +40,16 @@ void broadcasts_start_orders(void *state, const world *w)
     self->previous = g_new0(uint32_t, (gsize)nodes * nodes);
 }
 
+void broadcasts_finish(void *state, const world *w, finding *result)
+{
+    (void)w;
+    const broadcasts *self = state;
+    result->is_empty = true;
+    for (uint32_t node = 0; node < self->nodes; node++) {
+        result->is_empty &= self->delivered[node]->len == 0;
+    }
+}
+
 void broadcasts_clear(void *state)
 {
     broadcasts *self = state;

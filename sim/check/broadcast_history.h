@@ -81,6 +81,7 @@ typedef struct broadcasts {
 void broadcasts_start(void *state, const world *w);
 /* The same with `counts` and the other arrays for pairs of nodes, which are NULL otherwise. */
 void broadcasts_start_orders(void *state, const world *w);
+void broadcasts_finish(void *state, const world *w, finding *result);
 void broadcasts_clear(void *state);
 /* Takes the record into the state. Returns true for a delivery, with the index of its message. */
 bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index);
@@ -95,6 +96,7 @@ char *delivery_sentence(const broadcasts *self, const record *r, uint32_t index,
                                           .size = sizeof(broadcasts),                              \
                                           .start = its_start,                                      \
                                           .step = function,                                        \
+                                          .finish = broadcasts_finish,                             \
                                           .clear = broadcasts_clear}
 
 static inline const message *message_at(const broadcasts *self, uint32_t index)

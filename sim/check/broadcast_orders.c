@@ -216,6 +216,7 @@ BROADCAST_RULE(total_rule, broadcasts_start_orders, step_total);
 
 const property fifo_order = {
     .name = "fifo_order",
+    .subject = "delivery",
     .statement = "nodes deliver the messages of each sender in the order of sending",
     .reference = CACHIN "module 3.8",
     .operations = &of_broadcasts,
@@ -227,6 +228,7 @@ const property fifo_order = {
 
 const property causal_order = {
     .name = "causal_order",
+    .subject = "delivery",
     .statement = "a node delivers a message after all that its sender had sent or delivered",
     .reference = CACHIN "module 3.9",
     .operations = &of_broadcasts,
@@ -238,6 +240,7 @@ const property causal_order = {
 
 const property total_order = {
     .name = "total_order",
+    .subject = "delivery",
     .statement = "no two nodes deliver two messages in different orders",
     .reference = CACHIN "module 6.1",
     .operations = &of_deliveries,

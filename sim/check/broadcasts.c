@@ -42,6 +42,7 @@ BROADCAST_RULE(duplication_rule, broadcasts_start, step_duplication);
 
 const property no_creation = {
     .name = "no_creation",
+    .subject = "delivery",
     .statement = "nodes deliver only messages that a node has broadcast",
     .reference = CACHIN "module 3.1",
     .operations = &of_broadcasts,
@@ -51,6 +52,7 @@ const property no_creation = {
 
 const property no_duplication = {
     .name = "no_duplication",
+    .subject = "delivery",
     .statement = "no node delivers a message twice, unless it has crashed in between",
     .reference = CACHIN "module 3.1",
     .operations = &of_broadcasts,
@@ -165,11 +167,12 @@ static bool find_unequal(broadcasts *self, uint32_t index, run_end end, bool uni
 static void judge_delivery(broadcasts *self, const world *w, run_end end, bool uniform,
                            finding *result)
 {
-    *result = (finding){.verdict = VERDICT_HOLDS};
+    *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = true};
     for (guint i = 0; i < self->messages->len; i++) {
         uint32_t witness;
         bool due = is_due(self, i, uniform, &witness);
         for (uint32_t node = 0; node < self->nodes && due; node++) {
+            result->is_empty &= !self->up[node];
             if (self->up[node] && delivery_of(self, i, node)->place == 0) {
                 *result = missing_delivery(self, w, node, message_at(self, i), witness, end);
                 return;
@@ -193,6 +196,7 @@ static void judge_uniform(void *state, const world *w, run_end end, finding *res
 
 const property reliable_delivery = {
     .name = "reliable_delivery",
+    .subject = "message that a live node must deliver",
     .statement = "what a live node has broadcast or delivered, all live nodes deliver",
     .reference = CACHIN "module 3.2",
     .liveness = true,
@@ -208,6 +212,7 @@ const property reliable_delivery = {
 
 const property uniform_delivery = {
     .name = "uniform_delivery",
+    .subject = "message that a live node must deliver",
     .statement =
         "what a live node has broadcast, or any node has delivered, also one that crashed, "
         "all live nodes deliver",

@@ -32,6 +32,7 @@ typedef struct snapshot {
     uint32_t complete;                 /* nodes that have sent RECORDED */
     uint32_t late_node; /* 1 + the first node that sent its MARKER after such messages; 0: none */
     int64_t late_at;    /* when it sent this MARKER */
+    bool has_marker;    /* in any snapshot of the run */
     uint64_t cuts[];    /* [node]: number of its first SEND of a MARKER, 0: none; then, for each
                       * receiver and sender, the state of the channel; then see start_of() */
 } snapshot;
@@ -103,6 +104,7 @@ static void on_send(snapshot *self, const record *r)
     uint64_t *started = start_of(self, r->node);
     if (r->type == self->marker) {
         self->cuts[r->node] = r->number;
+        self->has_marker = true;
         if (*started == SENT_AFTER_START && self->late_node == 0) {
             self->late_node = 1 + r->node;
             self->late_at = r->at;
@@ -179,6 +181,7 @@ static void finish(void *state, const world *w, finding *result)
     for (uint32_t node = 0; node < self->nodes; node++) {
         is_unknown &= self->cuts[node] == 0;
     }
+    result->is_empty = !self->has_marker;
     if (is_unknown) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason = g_strdup("a node has RECORDED, but no node has sent a MARKER, so the cut "
@@ -204,6 +207,7 @@ static const safety_rule rule = {
 
 const property consistent_cut = {
     .name = "consistent_cut",
+    .subject = "MARKER",
     .statement = "a snapshot has all messages in flight, and none from its future",
     .detail = "Only the order of messages is judged, not the values that nodes record. The cut of\n"
               "a node is the first message with the name MARKER that it sends. If a node\n"

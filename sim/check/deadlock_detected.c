@@ -92,7 +92,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
 {
     detection *self = state;
     bool is_missed = false;
-    *result = (finding){.verdict = VERDICT_HOLDS};
+    *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = self->reports == 0};
     for (uint32_t id = 0; id < wait_graph_clients(self->graph) && !is_missed; id++) {
         GArray *cycle = wait_graph_cycle(self->graph, id);
         is_missed = cycle && !is_reported(self, cycle);
@@ -127,6 +127,7 @@ static void destroy(void *state)
 
 const property deadlock_detected = {
     .name = "deadlock_detected",
+    .subject = "lasting deadlock",
     .statement = "at least one client in each lasting deadlock reports it",
     .reference = "K. M. Chandy, J. Misra, L. M. Haas, \"Distributed Deadlock Detection\", ACM TOCS "
                  "1(2), 1983",

@@ -39,6 +39,7 @@ typedef struct decisions {
     map proposed; /* value, or a hash of index and value -> 1 */
     GArray *all;  /* decision */
     bool *up;     /* by node */
+    bool has_decision;
 } decisions;
 
 static bool has_instances(const operation_reader *reader)
@@ -100,7 +101,15 @@ static bool take_decision(decisions *self, const record *r, decision *d)
 {
     operation_step s = operations_read(&self->reader, r, &self->texts);
     *d = (decision){s.value, r->at, s.index, r->number, r->node, 0};
+    self->has_decision |= s.direction == DIRECTION_INDICATION;
     return s.direction == DIRECTION_INDICATION;
+}
+
+static void finish(void *state, const world *w, finding *result)
+{
+    (void)w;
+    const decisions *self = state;
+    result->is_empty = !self->has_decision;
 }
 
 /* ----------------------------------------------------------------------------------- agreement */
@@ -127,11 +136,13 @@ static const safety_rule uniform_rule = {
     .size = sizeof(decisions),
     .start = start_agreement,
     .step = step_uniform,
+    .finish = finish,
     .clear = clear,
 };
 
 const property uniform_agreement = {
     .name = "uniform_agreement",
+    .subject = "decision",
     .statement = "no two nodes decide differently, crashed nodes included",
     .reference = CACHIN "module 5.2",
     .operations = &of_agreement,
@@ -166,6 +177,7 @@ static void finish_agreement(void *state, const world *w, finding *result)
             *result = (finding){VERDICT_VIOLATED, d->record, d->at, describe(self, other, d)};
         }
     }
+    result->is_empty = map_count(&first) == 0;
     map_clear(&first);
 }
 
@@ -181,6 +193,7 @@ static const safety_rule agreement_rule = {
 
 const property agreement = {
     .name = "agreement",
+    .subject = "decision of a live node",
     .statement = "no two nodes that are up at the end have decided differently",
     .reference = CACHIN "module 5.1",
     .operations = &of_agreement,
@@ -200,6 +213,7 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
     (void)w;
     decisions *self = state;
     operation_step s = operations_read(&self->reader, r, &self->texts);
+    self->has_decision |= s.direction == DIRECTION_INDICATION;
     bool is_instance = has_instances(&self->reader);
     const int64_t pair[] = {(int64_t)s.index, s.value};
     uint64_t key = operation_key(is_instance ? (int64_t)digest_of(pair, sizeof pair).low : s.value);
@@ -226,11 +240,13 @@ static const safety_rule validity_rule = {
     .size = sizeof(decisions),
     .start = start_validity,
     .step = step_validity,
+    .finish = finish,
     .clear = clear,
 };
 
 const property validity = {
     .name = "validity",
+    .subject = "decision",
     .statement = "nodes decide only values that a node has proposed",
     .reference = CACHIN "module 5.1",
     .operations = &of_validity,
@@ -356,7 +372,12 @@ static guint most_decided(const deciding *self)
 static void judge_termination(void *state, const world *w, run_end end, finding *result)
 {
     const deciding *self = state;
+    bool has_live_node = false;
+    for (uint32_t node = 0; node < self->nodes; node++) {
+        has_live_node |= self->up[node];
+    }
     *result = (finding){.verdict = VERDICT_HOLDS};
+    result->is_empty = self->first_request.record == 0 || !has_live_node;
     if (!has_instances(&self->reader) && self->instances->len > 0) {
         judge_instance(self, w, most_decided(self), end, result);
         return;
@@ -379,6 +400,7 @@ static void destroy_termination(void *state)
 
 const property termination = {
     .name = "termination",
+    .subject = "proposal that a live node must decide",
     .statement = "after the first proposal, every live node decides",
     .reference = CACHIN "module 5.1",
     .liveness = true,

@@ -21,10 +21,10 @@ typedef struct pending_echo {
 typedef struct echoes {
     operation_reader reader;
     value_texts texts;
-    finding wrong;  /* the first wrong answer */
-    bool is_used;   /* there was a request */
-    uint64_t noted; /* the last NOTE ... */
-    char *note;     /* ... and its text; NULL: none yet */
+    finding wrong;   /* the first wrong answer */
+    bool has_answer; /* to a request */
+    uint64_t noted;  /* the last NOTE ... */
+    char *note;      /* ... and its text; NULL: none yet */
     uint32_t nodes;
     GArray *of_node[]; /* [node]: pending_echo, the oldest first; NULL: no request yet */
 } echoes;
@@ -82,10 +82,10 @@ static void on_record(void *state, const world *w, const record *r)
     operation_step s = operations_read(&self->reader, r, &self->texts);
     if (s.direction == DIRECTION_REQUEST) {
         const pending_echo new = {s.value, r->at, r->number};
-        self->is_used = true;
         *pending = *pending ? *pending : g_array_new(FALSE, FALSE, sizeof new);
         g_array_append_val(*pending, new);
     } else if (s.direction == DIRECTION_INDICATION && *pending && (*pending)->len > 0) {
+        self->has_answer = true;
         take_answer(self, r, s.value);
     }
 }
@@ -107,7 +107,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         }
     }
     result->verdict = result->record > 0 ? result->verdict : VERDICT_HOLDS;
-    result->is_empty = !self->is_used;
+    result->is_empty = !self->has_answer;
 }
 
 static void destroy(void *state)
@@ -124,6 +124,7 @@ static void destroy(void *state)
 
 const property echo_repeats = {
     .name = "echo_repeats",
+    .subject = "request of a live client",
     .statement = "every request of a live client is answered with the value that it contains",
     .reference = "Maelstrom, doc/workloads.md, echo",
     .liveness = true,

@@ -130,7 +130,7 @@ static GString *sentence(const GArray *pending)
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     const completion *self = state;
-    *result = (finding){.verdict = VERDICT_HOLDS};
+    *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = self->served == 0};
     if (self->pending->len > 0) {
         pending_access first = g_array_index(self->pending, pending_access, 0);
         GString *reason = sentence(self->pending);
@@ -151,6 +151,7 @@ static void destroy(void *state)
 
 const property every_access_completed = {
     .name = "every_access_completed",
+    .subject = "access of a live client",
     .statement = "after faults stop, every access of a live client completes",
     .reference = CACHIN "section 4.2, termination",
     .liveness = true,

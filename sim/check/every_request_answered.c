@@ -92,7 +92,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
             first = count++ == 0 || issued < self->pending[first].record ? i : first;
         }
     }
-    *result = (finding){.verdict = VERDICT_HOLDS};
+    *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = self->served == 0};
     if (count == 0) {
         return;
     }
@@ -126,6 +126,7 @@ static void destroy(void *state)
 
 const property every_request_answered = {
     .name = "every_request_answered",
+    .subject = "request of a live client",
     .statement = "after faults stop, every live client of request_clients gets its answer",
     .reference = CACHIN "section 4.2, termination",
     .liveness = true,

@@ -37,6 +37,7 @@ typedef struct granting {
     wait_graph *graph;
     map paused; /* node -> moment_of_run */
     map ended;  /* client of `graph`, a process that has ended -> moment_of_run */
+    bool has_served;
 } granting;
 
 static void *make(const property *p, const world *w)
@@ -123,6 +124,7 @@ static void on_step(granting *self, const record *r)
         if (map_take(&self->pending, key_of(self, r->node, resource), &served)) {
             setbacks_served(self->setbacks, served.record);
             self->erased[r->node] = 0;
+            self->has_served = true;
         } else if (self->unasked.record == 0) {
             self->unasked = (request){r->node, resource, r->number, r->at};
             self->unasked_crash = self->erased[r->node];
@@ -300,7 +302,7 @@ static void find_beginning(const granting *self, const world *w, request *oldest
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     const granting *self = state;
-    *result = (finding){.verdict = VERDICT_HOLDS};
+    *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = !self->has_served};
     GArray *requests = find_requests(self);
     if (requests->len > 0) {
         request first = g_array_index(requests, request, 0);
@@ -327,6 +329,7 @@ static void destroy(void *state)
 
 const property every_request_granted = {
     .name = "every_request_granted",
+    .subject = "request of a live client",
     .statement = "after faults stop, every request of a live client is granted",
     .reference = "L. Lamport, \"Time, Clocks, and the Ordering of Events in a Distributed "
                  "System\", CACM 21(7), 1978, condition III",

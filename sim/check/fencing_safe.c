@@ -33,6 +33,7 @@ typedef struct fencing {
     uint32_t component, resources, nodes;
     uint64_t held; /* holders of all resources */
     uint64_t rejected;
+    bool has_grant;
     departures *left;
     struct { /* the first rejected access */
         int64_t at;
@@ -187,6 +188,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         holder_at(self, r->node, resource)->reads = r->type == DASIM_ACQUIRE_SHARED;
         break;
     case LOCK_GRANTED:
+        self->has_grant = true;
         return on_granted(self, r, resource, v);
     case LOCK_RELEASE:
         return on_release(self, r, resource, v);
@@ -205,6 +207,7 @@ static void finish(void *state, const world *w, finding *result)
 {
     (void)w;
     const fencing *self = state;
+    result->is_empty = !self->has_grant;
     if (self->rejected == 0) {
         return;
     }
@@ -233,6 +236,7 @@ static const safety_rule rule = {
 
 const property fencing_safe = {
     .name = "fencing_safe",
+    .subject = "grant",
     .statement = "a resource never accepts two holders with the same fencing token",
     .reference = "M. Burrows, \"The Chubby Lock Service for Loosely-Coupled Distributed Systems\", "
                  "OSDI 2006, section 2.4",

@@ -233,7 +233,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
         *result = (finding){.verdict = VERDICT_INCONCLUSIVE,
                             .reason = g_strdup("no node has read after the last change")};
     }
-    result->is_empty = self->changes->len == 0;
+    result->is_empty = !has_read;
 }
 
 /* The first value that the node has read but should not have; NULL: there is none. */
@@ -443,6 +443,7 @@ static bool applies_to_counters(const world_config *config)
 
 const property every_value_read = {
     .name = "every_value_read",
+    .subject = "final read",
     .statement = "each final read has each acknowledged value once, and no others",
     .reference = MAELSTROM "broadcast and g-set",
     .liveness = true,
@@ -458,6 +459,7 @@ const property every_value_read = {
 
 const property exact_sum = {
     .name = "exact_sum",
+    .subject = "final read",
     .statement = "each final read gives the sum of the acknowledged additions",
     .reference = MAELSTROM "g-counter and pn-counter",
     .liveness = true,

@@ -38,6 +38,7 @@ typedef struct ordering {
     causality *past;
     request_list *requests; /* by resource */
     uint64_t waiting;       /* requests for all resources */
+    bool has_grant;
     waiting_clients clients;
 } ordering;
 
@@ -166,6 +167,7 @@ static bool on_client(ordering *self, const record *r, finding *v)
         on_acquire(self, r, resource);
         break;
     case LOCK_GRANTED:
+        self->has_grant = true;
         return on_granted(self, r, resource, v);
     case LOCK_ABANDON:
         abandon(self, r->node, resource);
@@ -204,6 +206,7 @@ static void finish(void *state, const world *w, finding *result)
 {
     (void)w;
     const ordering *self = state;
+    result->is_empty = !self->has_grant;
     if (causality_is_full(self->past)) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason =
@@ -222,6 +225,7 @@ static const safety_rule rule = {
 
 const property granted_in_order = {
     .name = "granted_in_order",
+    .subject = "grant",
     .statement = "if one request happened before another, it is granted first; only messages of "
                  "the lock count",
     .reference = "L. Lamport, \"Time, Clocks, and the Ordering of Events in a Distributed "

@@ -231,6 +231,7 @@ typedef struct judgement {
     uint32_t explained, of; /* reads of the first part without a result */
     bool is_linearizable;   /* all parts so far */
     uint64_t first, last;   /* see part */
+    bool has_read;          /* a completed one */
 } judgement;
 
 static void conclude(judgement *j, part *p)
@@ -293,6 +294,7 @@ static void judge_parts(judgement *j, bool by_object, uint64_t slack, memory_tie
                 reads[p.read_count++] = p.accesses[k];
             }
         }
+        j->has_read |= p.read_count > 0;
         visit(j, &p);
     }
     g_free(first);
@@ -342,6 +344,7 @@ void memory_history_judge(const memory_history *h, const world *w, memory_model 
     judgement j = {.h = h, .world = w, .model = model, .effort = effort, .result = result};
     *result = (finding){.verdict = VERDICT_HOLDS};
     judge(&j);
+    result->is_empty = !j.has_read;
     if (result->verdict == VERDICT_INCONCLUSIVE) {
         const char *why =
             j.late_effort >= LATE_EFFORT_MAX ? "was interrupted" : "reached its limit";

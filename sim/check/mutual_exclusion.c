@@ -25,6 +25,7 @@ typedef enum reader_phase { NO_READER, WANTS_TO_READ, READS } reader_phase;
 typedef struct exclusion {
     uint32_t component, resources, nodes;
     uint32_t held; /* number of writers and readers */
+    bool has_grant;
     departures *left;
     holders resource[]; /* then a reader_phase, one byte, for each resource and node */
 } exclusion;
@@ -164,6 +165,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         on_acquire(self, r, resource);
         break;
     case LOCK_GRANTED:
+        self->has_grant = true;
         return on_granted(self, r, resource, v);
     case LOCK_RELEASE:
         release(self, r, resource);
@@ -179,6 +181,13 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     return false;
 }
 
+static void finish(void *state, const world *w, finding *result)
+{
+    (void)w;
+    const exclusion *self = state;
+    result->is_empty = !self->has_grant;
+}
+
 static const safety_rule rule = {
     .records = LOCK_RECORDS,
     .tie_records = RECORDS(RECORD_RECEIVE),
@@ -186,11 +195,13 @@ static const safety_rule rule = {
     .arrays = arrays,
     .start = start,
     .step = step,
+    .finish = finish,
     .clear = clear,
 };
 
 const property mutual_exclusion = {
     .name = "mutual_exclusion",
+    .subject = "grant",
     .statement = "no client is granted a resource that a client holds, unless both only read it",
     .detail =
         "A client that is granted the resource exactly when another one releases it violates\n"

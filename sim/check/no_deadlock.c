@@ -42,6 +42,7 @@ typedef struct deadlocks {
     GArray *suspects;   /* suspect: all of the same instant */
     GArray *candidates; /* candidate: the oldest first */
     bool *has_lost;     /* by node: a message from or to it, since its last grant */
+    bool has_grant;
 } deadlocks;
 
 static void start(void *state, const world *w)
@@ -171,6 +172,7 @@ static bool check_guesses(const wait_graph *graph, GArray *guesses, uint32_t nod
 
 static bool on_granted(deadlocks *self, const record *r, uint32_t resource, finding *v)
 {
+    self->has_grant = true;
     self->has_lost[r->node] = false;
     for (guint i = 0; i < self->candidates->len;) {
         candidate *c = &g_array_index(self->candidates, candidate, i);
@@ -228,6 +230,7 @@ static void finish(void *state, const world *w, finding *result)
 {
     const deadlocks *self = state;
     wait_edge edge;
+    result->is_empty = !self->has_grant;
     if (check_suspects(state, result)) {
         return;
     }
@@ -264,6 +267,7 @@ static const safety_rule rule = {
 
 const property no_deadlock = {
     .name = "no_deadlock",
+    .subject = "grant",
     .statement = "clients never wait in a cycle for resources that they hold",
     .reference = "E. Coffman, M. Elphick, A. Shoshani, \"System Deadlocks\", ACM Computing Surveys "
                  "3(2), 1971",

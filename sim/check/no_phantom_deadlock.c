@@ -14,6 +14,7 @@ typedef struct reports {
     uint32_t component, resources, nodes;
     int64_t ended_at; /* the last instant at which a cycle ended */
     bool *was_in;     /* by node: it was in a cycle until then */
+    bool has_report;
 } reports;
 
 static void start(void *state, const world *w)
@@ -89,6 +90,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         remember_cycles(self, r);
     }
     wait_graph_record(self->graph, r);
+    self->has_report |= change == LOCK_DEADLOCK;
     if (change != LOCK_DEADLOCK || wait_graph_in_cycle(self->graph, r->node) ||
         (r->at == self->ended_at && self->was_in[r->node])) {
         return false;
@@ -97,16 +99,25 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     return true;
 }
 
+static void finish(void *state, const world *w, finding *result)
+{
+    (void)w;
+    const reports *self = state;
+    result->is_empty = !self->has_report;
+}
+
 static const safety_rule rule = {
     .records = WAIT_RECORDS,
     .size = sizeof(reports),
     .start = start,
     .step = step,
+    .finish = finish,
     .clear = clear,
 };
 
 const property no_phantom_deadlock = {
     .name = "no_phantom_deadlock",
+    .subject = "report of a deadlock",
     .statement = "a client that reports a deadlock is in a cycle at that moment",
     .reference = "K. M. Chandy, J. Misra, L. M. Haas, \"Distributed Deadlock Detection\", ACM TOCS "
                  "1(2), 1983",

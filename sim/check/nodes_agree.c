@@ -102,6 +102,7 @@ static const safety_rule rule = {
 
 const property nodes_agree = {
     .name = "nodes_agree",
+    .subject = "call of dasim_agree() or me:agree()",
     .statement = "what dasim_agree() says about a subject is the same on all nodes",
     .reference = "F. Schneider, \"Implementing fault-tolerant services using the state machine "
                  "approach\", ACM Computing Surveys 22(4), 1990",

@@ -27,6 +27,7 @@ typedef struct leaders {
     bool *leads;         /* by node: it is a leader without a term */
     uint32_t nodes, leading;
     departures *left; /* those that were leaders without a term */
+    bool has_declaration;
 } leaders;
 
 static void start(void *state, const world *w)
@@ -104,6 +105,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     }
     switch (leadership_record(self->history, r, &named)) {
     case LEADER_NAMED:
+        self->has_declaration |= named.leader == r->node;
         if (named.leader == r->node && named.term == 0) {
             return on_declaration_without_term(self, r, v);
         }
@@ -119,17 +121,26 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     return false;
 }
 
+static void finish(void *state, const world *w, finding *result)
+{
+    (void)w;
+    const leaders *self = state;
+    result->is_empty = !self->has_declaration;
+}
+
 static const safety_rule rule = {
     .records = LEADER_RECORDS,
     .tie_records = RECORDS(RECORD_RECEIVE),
     .size = sizeof(leaders),
     .start = start,
     .step = step,
+    .finish = finish,
     .clear = clear,
 };
 
 const property one_leader_per_term = {
     .name = "one_leader_per_term",
+    .subject = "node that names itself as leader",
     .statement = "no term has two leaders (without terms: never two leaders)",
     .detail = "A node is a leader only if its own LEADER names it. The leaders that other nodes\n"
               "name are not compared; agreement_on_leader does that, at the end of a run.",

@@ -46,6 +46,7 @@ typedef struct streams {
     GArray *sent;    /* message: the stream and the value of each SEND */
     GArray *highest; /* int64_t, by stream: the highest offset that a client has committed */
     finding wrong;
+    bool has_polled; /* a poll has returned a message */
 } streams;
 
 #define MESSAGE(self, index) (&g_array_index((self)->messages, message, index))
@@ -130,6 +131,7 @@ static void add_poll(streams *self, const record *r, const GArray *list)
                                "needs three: stream, offset and value",
                                r->node, list->len, plural_s(list->len)));
     }
+    self->has_polled |= p.count > 0;
     g_array_append_val(self->polls, p);
 }
 
@@ -407,7 +409,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     *result = self->wrong;
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
-    result->is_empty = self->messages->len == 0;
+    result->is_empty = !self->has_polled;
     operations_doubt(&self->overlap, result);
 }
 
@@ -431,6 +433,7 @@ static bool applies(const world_config *config)
 
 const property polls_in_order = {
     .name = "polls_in_order",
+    .subject = "poll that returns a message",
     .statement = "a poll returns the messages of a stream in order, none twice, and omits none",
     .detail = "A client must have sent each message to this stream before.",
     .reference = "Maelstrom, doc/workloads.md, kafka",

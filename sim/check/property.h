@@ -28,7 +28,7 @@ typedef struct finding {
     uint64_t record; /* the first violation; 0: none */
     int64_t at;      /* its simulated time */
     char *reason;    /* a sentence that names nodes and times; NULL: there is nothing to add */
-    bool is_empty;   /* nothing in the run was what the property is about */
+    bool is_empty;   /* the run lacks the subject of the property; counts only if it holds */
     uint64_t blamed; /* the record of an earlier fault that has caused the violation; 0: unknown */
 } finding;
 
@@ -67,6 +67,9 @@ struct property {
     const char *statement; /* one line, which `dasim list` prints */
     const char *detail;    /* more lines for `dasim doc`; NULL: none */
     const char *reference; /* the publication that defines it; "" for a property of a scenario */
+    /* What a run must contain at least once to test the property, as the end of "there is no ...".
+     * judge() sets `is_empty` if it is missing. NULL: every run counts as a test. */
+    const char *subject;
     bool liveness;
     bool outlives_clients; /* it can become true after all clients have ended, so the run goes on */
     bool reads_state;      /* it needs world_state(), not only records */

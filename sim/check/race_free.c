@@ -48,7 +48,7 @@ typedef struct racing {
     uint32_t memory;            /* the shared memory; STACK_MAX: there is none */
     map *indexes;               /* node -> index in `memories` */
     GArray *memories;
-    bool is_full;
+    bool is_full, has_access;
 } racing;
 
 /* Its component. A process offers a call to one channel after the other until one knows it, so the
@@ -232,6 +232,7 @@ static bool on_call(racing *self, const record *r, finding *v)
     if (r->component != self->memory) {
         race_node_channel(m->order, r);
     } else if (race_node_memory(m->order, r, &access)) {
+        self->has_access = true;
         violated = on_access(m, r, &access, v);
     }
     self->is_full |= race_node_is_full(m->order);
@@ -267,7 +268,9 @@ static bool step(void *state, const world *w, const record *r, finding *v)
 static void finish(void *state, const world *w, finding *result)
 {
     (void)w;
-    if (((const racing *)state)->is_full) {
+    const racing *self = state;
+    result->is_empty = !self->has_access;
+    if (self->is_full) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason =
             g_strdup_printf("following happened-before needs more than %zu MiB", memory_max >> 20);
@@ -286,7 +289,9 @@ static const safety_rule rule = {
 
 const property race_free = {
     .name = "race_free",
-    .statement = "happened-before orders any two accesses to a word, if one writes",
+    .subject = "access to a word of channel.shared_memory",
+    .statement =
+        "happened-before orders any two accesses to a word of shared_memory, if one writes",
     .detail = "All calls of a node to pipes, sockets, mailboxes and other services count as\n"
               "synchronisation by one common object. So such calls can hide a race.",
     .reference = "L. Lamport, CACM 21(7), 1978; C. Flanagan, S. Freund, \"FastTrack: Efficient and "

@@ -63,6 +63,7 @@ typedef struct tokens {
         received;    /* ... because it received the token of this resource; NO_TOKEN: it did not */
     uint64_t record; /* of that event */
     int64_t at;
+    bool has_counted; /* any token */
 } tokens;
 
 static bool applies(const world_config *config)
@@ -255,6 +256,7 @@ static char *places_of_tokens(const tokens *self, const world *w, uint32_t resou
 static bool find_violation(tokens *self, const world *w, finding *v)
 {
     uint32_t lowest = NO_TOKEN;
+    self->has_counted = true;
     for (guint i = 0; i < self->added->len; i++) {
         uint32_t resource = g_array_index(self->added, uint32_t, i);
         if (count_tokens(self, resource) > 1) {
@@ -326,6 +328,7 @@ static void finish(void *state, const world *w, finding *result)
         *result = self->doubt;
         self->doubt.reason = NULL;
     }
+    result->is_empty = !self->has_counted;
 }
 
 static const safety_rule rule = {
@@ -339,6 +342,7 @@ static const safety_rule rule = {
 
 const property single_token = {
     .name = "single_token",
+    .subject = "token",
     .statement = "each resource has at most one token, at a node or in flight",
     .detail = "If a node sends a token that it does not have, the message can repeat an earlier\n"
               "one. So it counts as another token only when its receiver holds it or sends it on.\n"

@@ -24,6 +24,7 @@ typedef struct page_users {
 typedef struct sharing {
     role_field reader, writer;
     uint32_t nodes, pages;
+    bool has_writer; /* at any time */
     record last; /* the event whose handler ran last. The rights of its node are not read yet; node
                   * NOBODY: there is none */
     departures *left;   /* nodes that have lost a right */
@@ -139,6 +140,7 @@ static bool check_page(sharing *self, const world *w, uint32_t page, finding *v)
     page_users *p = &self->users[page];
     p->readers += (uint32_t)((new &MAY_READ) != 0) - (uint32_t)((old & MAY_READ) != 0);
     p->writers += (uint32_t)((new &MAY_WRITE) != 0) - (uint32_t)((old & MAY_WRITE) != 0);
+    self->has_writer |= p->writers > 0;
     if (old & ~new) {
         lock_user user = {self->last.node, page, .reads = !(old & MAY_WRITE)};
         departures_add(self->left, &self->last, user);
@@ -193,7 +195,9 @@ static bool step(void *state, const world *w, const record *r, finding *v)
 
 static void finish(void *state, const world *w, finding *result)
 {
-    check_node(state, w, result);
+    sharing *self = state;
+    check_node(self, w, result);
+    result->is_empty = !self->has_writer;
 }
 
 static const safety_rule rule = {
@@ -209,6 +213,7 @@ static const safety_rule rule = {
 
 const property single_writer_or_readers = {
     .name = "single_writer_or_readers",
+    .subject = "node that may write a page",
     .statement = "while a node may write a page, no other may read or write it",
     .reference = "K. Li, P. Hudak, \"Memory Coherence in Shared Virtual Memory Systems\", ACM TOCS "
                  "7(4), 1989",

@@ -407,10 +407,12 @@ static void check_surplus(transactions *self, const transaction *t)
 static void judge(transactions *self, const world *w, unsigned kinds, finding *result)
 {
     static const unsigned worst_first[] = {WW, WW | WR, WW | WR | RW};
+    bool has_read = false;
     self->world = w;
     GHashTable *writers = find_writers(self), *lists = find_lists(self);
     for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
         if (PART(self, i)->has_result) {
+            has_read = true;
             check_list(self, i, writers, g_hash_table_lookup(lists, &PART(self, i)->key));
         } else if (PART(self, i)->value == 0 &&
                    TRANSACTION(self, PART(self, i)->transaction)->end) {
@@ -449,7 +451,7 @@ static void judge(transactions *self, const world *w, unsigned kinds, finding *r
     }
     *result = self->wrong;
     self->wrong.reason = NULL;
-    result->is_empty = self->history.all->len == 0;
+    result->is_empty = !has_read;
     operations_doubt(&self->history.overlap, result);
 }
 
@@ -473,7 +475,7 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
 
 #define TRANSACTIONS(its_name, its_statement, its_judge)                                           \
     {                                                                                              \
-        .name = its_name, .statement = its_statement,                                              \
+        .name = its_name, .subject = "completed read", .statement = its_statement,                 \
         .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999",                       \
         .operations = &of_transactions, .make = make, .on_record = on_record,                      \
         .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),   \

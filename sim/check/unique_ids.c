@@ -21,7 +21,6 @@ typedef struct ids {
     operation_reader reader;
     map known;     /* ID -> generated */
     finding wrong; /* the first ID that was there before */
-    bool is_used;  /* a client has requested an ID, or has received one */
 } ids;
 
 static void *make(const property *p, const world *w)
@@ -37,7 +36,6 @@ static void on_record(void *state, const world *w, const record *r)
     (void)w;
     ids *self = state;
     operation_step s = operations_read(&self->reader, r, NULL);
-    self->is_used |= s.direction != DIRECTION_NONE;
     if (s.direction != DIRECTION_INDICATION || self->wrong.record > 0) {
         return;
     }
@@ -63,7 +61,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     *result = self->wrong;
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
-    result->is_empty = !self->is_used;
+    result->is_empty = map_count(&self->known) == 0;
 }
 
 static void destroy(void *state)
@@ -76,6 +74,7 @@ static void destroy(void *state)
 
 const property unique_ids = {
     .name = "unique_ids",
+    .subject = "generated ID",
     .statement = "no ID is generated twice",
     .detail = "If GENERATE_OK has a field `index` besides its value, the two together are the ID.",
     .reference = "Maelstrom, doc/workloads.md, unique-ids",

@@ -303,6 +303,9 @@ static void append_property(GString *text, const property *p)
         append_lines(text, p->detail);
         g_string_append_c(text, '\n');
     }
+    if (p->subject) {
+        g_string_append_printf(text, "  Never tested if there is no %s.\n\n", p->subject);
+    }
     if (p->operations) {
         g_string_append(text, "  Request: ");
         append_names(text, p->operations->requests);

@@ -95,6 +95,16 @@ static void append_assertions(const exploration *x, GString *text)
     g_string_append_c(text, '\n');
 }
 
+/* For a property that the search decides by itself. It does not look for the subject. */
+static void append_untested(const exploration *x, const property *p, GString *text)
+{
+    if (x->tested && p->subject && !x->doubt[0] && !g_ptr_array_find(x->tested, p, NULL)) {
+        g_string_append_printf(
+            text, "      perhaps never tested: random runs without faults have no %s\n",
+            p->subject);
+    }
+}
+
 static void append_verdicts(const exploration *x, GString *text)
 {
     const char *const *checked = checked_properties(x->client_kind, &x->options);
@@ -103,15 +113,16 @@ static void append_verdicts(const exploration *x, GString *text)
     for (const char *const *name = checked; *name; name++) {
         if (explore_extent(x, property_find(*name))) {
             append_verdict(x, *name, property_is_final(*name), &x->first, text);
+            append_untested(x, property_find(*name), text);
         }
     }
     for (uint32_t i = 0; i < judge_count(x->options.judge); i++) {
         const char *reason;
         const property *p = judge_property(x->options.judge, i, &reason);
-        bool is_tested = judge_is_about_something(x->options.judge, i);
-        if (!is_tested && !verdicts_has_promise(x->world, p) &&
-            !expectation_find(named, x->scenario->expectations->len, p->name)) {
-            continue; /* every algorithm could let nodes agree on something, but few do */
+        bool is_tested = judge_is_tested(x->options.judge, i);
+        if (!is_tested &&
+            verdicts_is_optional(x->world, p, named, x->scenario->expectations->len)) {
+            continue;
         }
         if (reason) {
             g_string_append_printf(text, "  %-23s not checked: %s\n", p->name, reason);
@@ -119,8 +130,7 @@ static void append_verdicts(const exploration *x, GString *text)
             append_verdict(x, p->name, judge_is_final(x->options.judge, i), &x->first, text);
         }
         if (!is_tested && x->first.end == SEARCH_COMPLETE) {
-            g_string_append(text,
-                            "      never tested: nothing in these runs is about this property\n");
+            g_string_append_printf(text, "      never tested: there is no %s\n", p->subject);
         }
     }
     for (guint i = 0; i < x->expected->len; i++) {
@@ -128,6 +138,7 @@ static void append_verdicts(const exploration *x, GString *text)
         if (!g_strv_contains(checked, p->name) && !judge_contains(x->options.judge, p) &&
             explore_extent(x, p)) {
             append_verdict(x, p->name, false, explore_extent(x, p), text);
+            append_untested(x, p, text);
         }
     }
     if (text->len == before || violates_assertion(x)) {

@@ -209,6 +209,16 @@ static void note_cases(const exploration *x, const run_result *r)
     }
 }
 
+static void note_tested(const exploration *x, const run_result *r)
+{
+    for (guint i = 0; r && x->tested && i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (v->property->subject && !v->finding.is_empty) {
+            g_ptr_array_add(x->tested, (gpointer)(uintptr_t)v->property);
+        }
+    }
+}
+
 /* The first of the random runs that violates this property; `wanted` is NULL: any. Returns its
  * description, or NULL if there is none. `detail` can be NULL; it gets a copy of detail_of(). */
 static char *violating_run(const exploration *x, catalogue *modules, const char *wanted,
@@ -228,6 +238,7 @@ static char *violating_run(const exploration *x, catalogue *modules, const char 
             *detail = g_strdup(detail_of(r, violated));
         }
         note_cases(x, r);
+        note_tested(x, r);
         run_result_free(r);
         if (!s->serves_all_seeds) {
             scenario_free(s);
@@ -327,6 +338,7 @@ static char *repeat_violation(exploration *x, catalogue *modules)
 
 static void look_for_gaps(exploration *x, catalogue *modules)
 {
+    x->tested = g_ptr_array_new();
     x->case_seeds = g_new0(uint64_t, x->scenario->cases->len);
     char *detail = NULL, *words = violating_run(x, modules, NULL, false, &detail);
     const char *gap = gap_of(x);

@@ -535,6 +535,7 @@ void explore_clear(exploration *x)
     g_clear_pointer(&x->inapplicable, g_ptr_array_unref);
     g_clear_pointer(&x->limit, g_free);
     g_clear_pointer(&x->case_seeds, g_free);
+    g_clear_pointer(&x->tested, g_ptr_array_unref);
     sharing_clear(x);
     world_free(x->world);
     g_clear_pointer(&x->bounds, g_array_unref);

@@ -64,6 +64,7 @@ typedef struct exploration {
                         * repeated; "": none */
     uint64_t *case_seeds; /* for each case of `reach`: the first random run that reaches it, or 0;
                            * NULL: there were no such runs */
+    GPtrArray *tested;    /* const property *: by one of these runs; NULL likewise */
     world *world;         /* after the search: for world_failure() */
 } exploration;
 

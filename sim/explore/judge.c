@@ -26,7 +26,7 @@ typedef struct judged {
     const property *property;
     void *check;
     char *reason;                /* why it cannot be decided; NULL: it can */
-    bool is_met;                 /* a search has seen a record that it needs */
+    bool is_tested;              /* a past has contained its subject */
     bool is_final;               /* it was false in a state after which it can become true */
     operation_reader operations; /* of a generic property */
 } judged;
@@ -189,9 +189,7 @@ uint32_t judge_fact(property_judge *j, const world *w, const record *r)
     }
     bool is_needed = false;
     for (guint i = 0; i < j->all->len; i++) {
-        bool is_met = needs(j, at(j, i)->property, w, r);
-        at(j, i)->is_met |= is_met;
-        is_needed |= is_met;
+        is_needed |= needs(j, at(j, i)->property, w, r);
     }
     return is_needed ? past_fact(j->past, w, r) : 0;
 }
@@ -393,6 +391,7 @@ static bool is_violated(property_judge *j, judged *each, bool is_end)
     finding f = {0};
     each->property->judge(each->check, j->world, (run_end){.settled = is_end}, &f);
     bool is = f.verdict == VERDICT_VIOLATED;
+    each->is_tested |= f.verdict != VERDICT_HOLDS || !f.is_empty;
     each->is_final |=
         f.verdict == VERDICT_INCONCLUSIVE && each->reason == NULL && each->property->rule == NULL;
     if (is) {
@@ -478,9 +477,9 @@ const property *judge_property(const property_judge *j, uint32_t i, const char *
     return each->property;
 }
 
-bool judge_is_about_something(const property_judge *j, uint32_t i)
+bool judge_is_tested(const property_judge *j, uint32_t i)
 {
-    return at(j, i)->is_met || scenario_owns(at(j, i)->property);
+    return at(j, i)->is_tested || at(j, i)->property->subject == NULL;
 }
 
 bool judge_is_final(const property_judge *j, uint32_t i)

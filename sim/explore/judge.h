@@ -52,8 +52,8 @@ bool judge_lacks_operations(const property_judge *j);
 /* The properties, and why one cannot be decided; NULL: it can. */
 uint32_t judge_count(const property_judge *j); /* `j` can be NULL */
 const property *judge_property(const property_judge *j, uint32_t i, const char **reason);
-/* False for a property of dasim if nothing has happened that it needs. */
-bool judge_is_about_something(const property_judge *j, uint32_t i);
+/* False if no run of the search has contained the subject of the property. */
+bool judge_is_tested(const property_judge *j, uint32_t i);
 /* Does the property say what must happen in the end? Then runs that never end matter. */
 bool judge_is_final(const property_judge *j, uint32_t i);
 bool judge_contains(const property_judge *j, const property *p); /* `j` can be NULL */

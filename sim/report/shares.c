@@ -50,6 +50,8 @@ static void add_share(text_table *t, uint64_t count, uint64_t runs, uint64_t und
     GString *text = g_string_new(NULL);
     if (runs == 0) {
         g_string_append_c(text, '-');
+    } else if (untested == runs) { /* an interval would look like evidence */
+        g_string_printf(text, "never tested in %" PRIu64 " run%s", runs, plural_s(runs));
     } else if (count == 0) {
         g_string_printf(text, "at most %s %%", high);
     } else if (count == runs) {
@@ -63,7 +65,7 @@ static void add_share(text_table *t, uint64_t count, uint64_t runs, uint64_t und
         g_string_append_printf(text, ", with %" PRIu64 " inconclusive run%s", undecided,
                                plural_s(undecided));
     }
-    if (untested > 0) {
+    if (untested > 0 && untested < runs) {
         g_string_append_printf(text, ", never tested in %" PRIu64 " run%s", untested,
                                plural_s(untested));
     }
@@ -141,6 +143,15 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
         add_property,
     };
     return report_append_query(s, a, &table, style, out, error);
+}
+
+bool report_append_untested_json(store *s, int64_t cell, GString *out, GError **error)
+{
+    static const char sql[] =
+        "SELECT json_group_object(name, runs) FROM (SELECT p.name, count(*) AS runs "
+        "FROM verdicts v JOIN properties p ON p.id = v.property "
+        "WHERE v.cell = ?1 AND v.verdict = 0 AND v.reason <> '' GROUP BY p.name ORDER BY p.name)";
+    return report_append_cell_query(s, sql, cell, out, error);
 }
 
 /* The first run is that with the lowest seed in the first cell that has one. */

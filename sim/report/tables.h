@@ -69,6 +69,8 @@ bool report_append_failures(store *s, const analysis *a, text_table_style style,
  * the runs has its interval. Like report_append_chaos(). */
 bool report_append_violations(store *s, const analysis *a, text_table_style style, GString *out,
                               GError **error);
+/* The number of runs of a cell that never tested a property, if it is not 0: {"agreement":3}. */
+bool report_append_untested_json(store *s, int64_t cell, GString *out, GError **error);
 /* The cases of a cell as a JSON object: {"two candidates":{"runs":100,"reached":3,"seed":17}}. The
  * seed is that of the first run, or null. */
 bool report_append_cases_json(store *s, int64_t cell, GString *out, GError **error);

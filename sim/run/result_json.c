@@ -124,6 +124,9 @@ static void append_verdicts(GString *out, const run_result *r)
         append_pair(out, "verdict", verdict_name(v->finding.verdict));
         append_pair(out, "expected", expected_verdict_name(v->expected));
         append_flag(out, "as_expected", v->as_expected);
+        if (v->finding.verdict == VERDICT_HOLDS && v->finding.is_empty) {
+            append_flag(out, "never_tested", true);
+        }
         if (v->finding.reason) {
             append_pair(out, "reason", v->finding.reason);
             append_number(out, "record", (int64_t)v->finding.record);

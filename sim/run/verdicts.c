@@ -114,7 +114,7 @@ static void sort_by_kind(checker *c)
     }
 }
 
-bool verdicts_has_promise(const world *w, const property *p)
+static bool has_promise(const world *w, const property *p)
 {
     const world_config *config = world_config_of(w);
     for (uint32_t i = 0; i < config->stack_size; i++) {
@@ -126,10 +126,17 @@ bool verdicts_has_promise(const world *w, const property *p)
     return false;
 }
 
+bool verdicts_is_optional(const world *w, const property *p, const expectation *expectations,
+                          size_t count)
+{
+    return p == &nodes_agree && !has_promise(w, p) &&
+           !expectation_find(expectations, count, p->name);
+}
+
 /* Every process is expected to end, and the scenario's own properties to hold. */
 static bool is_promised(const world *w, const property *p)
 {
-    return p->service == NULL && p->operations == NULL ? applies(w, p) : verdicts_has_promise(w, p);
+    return p->service == NULL && p->operations == NULL ? applies(w, p) : has_promise(w, p);
 }
 
 static const expectation *find_expectation(const checker *c, const char *name)
@@ -312,6 +319,7 @@ static void judge_once(check *c, const world *w, run_end end)
         lasting_faults_complete(w, end.named_faults, &c->finding);
     }
     map_free(end.named_faults);
+    c->finding.is_empty &= c->finding.verdict == VERDICT_HOLDS;
     if (!end.settled && c->finding.verdict == VERDICT_HOLDS) {
         c->finding.verdict = VERDICT_INCONCLUSIVE; /* the rest of the run could violate it */
     }
@@ -351,10 +359,10 @@ void checker_finish(checker *c, const world *w, run_end end, GArray *verdicts)
         }
         v.as_expected = verdict_is_expected(v.finding.verdict, v.expected);
         if (v.finding.is_empty && v.finding.verdict == VERDICT_HOLDS && v.finding.reason == NULL) {
-            v.finding.reason = g_strdup("never tested: nothing in this run is about this property");
+            v.finding.reason = g_strdup_printf("never tested: there is no %s", (*p)->subject);
         }
-        if (v.finding.is_empty && !find_expectation(c, (*p)->name) &&
-            !verdicts_has_promise(w, *p)) {
+        if (v.finding.is_empty &&
+            verdicts_is_optional(w, *p, c->expectations, c->expectation_count)) {
             finding_clear(&v.finding);
         } else {
             g_array_append_val(verdicts, v);

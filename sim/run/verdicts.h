@@ -27,8 +27,10 @@ bool verdicts_outlive_clients(const world *w, const property *const *properties,
  * promises: those that `apply` to this world, or the others. */
 GPtrArray *verdicts_expected(const world *w, const property *const *properties,
                              const expectation *expectations, size_t count, bool apply);
-/* Does a component that clients use name the property in its promises? */
-bool verdicts_has_promise(const world *w, const property *p);
+/* Is the verdict omitted if the property was never tested? Every algorithm could let nodes agree on
+ * something, but few do. */
+bool verdicts_is_optional(const world *w, const property *p, const expectation *expectations,
+                          size_t count);
 /* Why does the property not apply? For g_free(). */
 char *verdicts_missing_part(const world *w, const property *p);
 

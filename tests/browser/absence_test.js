@@ -19,6 +19,8 @@ async function emptyRunLoads(browser, name) {
     const file = writeScenario(`empty-${browser.name}`, 'late = { 0 }, duration = "1s"');
     const page = await open(browser, writePage(file, `${file}.html`));
     equal([await page.evaluate('viewer.app.run.about.records'), await page.isVisible('#curtain')], [0, false], `${name}: a run without a record is shown`);
+    const head = await page.text('#verdict');
+    claim(head.includes('6 properties never tested') && !head.includes('hold'), `${name}: ... and its head says that nothing was tested`, head);
     await page.evaluate(`document.querySelectorAll('[role=tab]').forEach((tab) => tab.click())`);
     await page.press('ArrowRight', 'ArrowLeft', 'End', 'Home', ' ');
     await page.nextFrame();

@@ -104,7 +104,8 @@ Test (figures_deadlock, a_line_of_waiting_clients_costs_one_probe_for_each_edge)
         uint64_t probes = sent(&o, DETECTOR, PROBE),
                  edges = (uint64_t)nodes * (uint64_t)(nodes - 1);
         cr_expect_eq(probes, edges / 2, "%d nodes: %" PRIu64, nodes, probes);
-        cr_expect_null(verdict_of(&o, "deadlock_detected")->finding.reason);
+        cr_expect_str_eq(verdict_of(&o, "deadlock_detected")->finding.reason,
+                         "never tested: there is no lasting deadlock");
         outcome_clear(&o);
     }
 }

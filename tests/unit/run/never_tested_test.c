@@ -1,0 +1,94 @@
+/* A property that holds says so if the run does not contain its subject. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+
+/* `names`: of properties, with spaces between them. `keys`: of the scenario. */
+static void expect_remarks(const char *names, const char *keys, bool is_tested)
+{
+    char **all = g_strsplit(names, " ", 0);
+    for (char **name = all; *name; name++) {
+        char *text = g_strdup_printf("return scenario { nodes = 2, duration = '1s', %s, "
+                                     "expect = { %s = 'holds' } }",
+                                     keys, *name);
+        outcome o = perform(text, 1, NULL);
+        const finding *f = &verdict_of(&o, *name)->finding;
+        bool has_remark = f->reason && g_str_has_prefix(f->reason, "never tested: there is no ");
+        cr_expect(f->verdict == VERDICT_HOLDS && has_remark != is_tested, "%s: %s", text,
+                  f->reason ? f->reason : "no remark");
+        outcome_clear(&o);
+        g_free(text);
+    }
+    g_strfreev(all);
+}
+
+/* Node 0 gets a request. With `answers`, all nodes then have the indication. */
+static void expect_of_service(const char *names, const char *request, const char *indication,
+                              bool answers, const char *faults, bool is_tested)
+{
+    char *keys = g_strdup_printf(
+        "run = algorithm { name = 'a', provides = 's', messages = { MARKER = 'go' },\n"
+        "  requests = { %s = { value = 0 } }, indications = { %s = { value = 0 } },\n"
+        "  on_request = { %s = function(me) %s end },\n"
+        "  on_message = { MARKER = function(me) me:indicate('%s') end } } {},\n"
+        "faults = { at('1ms', request(0, '%s')), %s }",
+        request, indication, request, answers ? "me:send(all(), 'MARKER')" : "", indication,
+        request, faults);
+    expect_remarks(names, keys, is_tested);
+    g_free(keys);
+}
+
+Test (never_tested, every_property_has_a_subject) {
+    for (const property *const *p = property_all(); *p; p++) {
+        cr_expect((*p)->subject || *p == &every_process_ends, "%s", (*p)->name);
+    }
+}
+
+Test (never_tested, a_request_without_an_answer_tests_no_safety_property) {
+    for (int answers = 0; answers < 2; answers++) {
+        expect_of_service("agreement uniform_agreement validity", "PROPOSE", "DECIDE", answers, "",
+                          answers);
+        expect_of_service("no_creation no_duplication fifo_order causal_order total_order",
+                          "BROADCAST", "DELIVER", answers, "", answers);
+        expect_of_service("consistent_cut", "SNAPSHOT", "RECORDED", answers, "", answers);
+    }
+    expect_of_service("unique_ids", "GENERATE", "GENERATE_OK", false, "", false);
+    expect_of_service("read_committed serializable strictly_serializable", "TXN", "TXN_OK", false,
+                      "", false);
+}
+
+Test (never_tested, writes_alone_test_nothing) {
+    expect_of_service("atomic_register", "WRITE", "WRITE_OK", true, "", false);
+    expect_of_service("polls_in_order", "SEND", "SEND_OK", true, "", false);
+    expect_remarks("linearizable sequentially_consistent coherent",
+                   "run = memory.write_invalidate {}, "
+                   "processes = { process(1, function(p) p:write(0, 1) end) }",
+                   false);
+}
+
+Test (never_tested, crashed_nodes_do_not_test_a_property_of_live_nodes) {
+    static const char crashes[] = "at('100ms', crash(0), crash(1))";
+    expect_of_service("agreement termination", "PROPOSE", "DECIDE", true, crashes, false);
+    expect_of_service("uniform_agreement", "PROPOSE", "DECIDE", true, crashes, true);
+    expect_of_service("reliable_delivery uniform_delivery", "BROADCAST", "DELIVER", true, crashes,
+                      false);
+    expect_of_service("echo_repeats", "ECHO", "ECHO_OK", false, crashes, false);
+    expect_remarks("agreement_on_leader",
+                   "run = election.bully {}, faults = { at('1ms', crash(0), crash(1)) }", false);
+}
+
+Test (never_tested, locks_and_memories_need_clients) {
+    static const char names[] = "mutual_exclusion fencing_safe granted_in_order bounded_bypass "
+                                "no_deadlock every_request_granted";
+    expect_remarks(names, "run = mutex.coordinator {}", false);
+    expect_remarks(names, "run = mutex.coordinator {}, workload = lock_clients { entries = 1 }",
+                   true);
+    expect_remarks("every_access_completed", "run = memory.write_invalidate {}", false);
+}
+
+Test (never_tested, race_free_needs_an_access_to_shared_memory) {
+    expect_remarks("race_free",
+                   "run = channel.shared_memory {}, "
+                   "processes = { process(0, function(p) p:post(p:semaphore('s', 0)) end) }",
+                   false);
+}
