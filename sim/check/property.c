@@ -51,3 +51,9 @@ const property *property_find(const char *name)
     }
     return NULL;
 }
+
+bool property_replaces(const property *p)
+{
+    const property *built_in = property_find(p->name);
+    return built_in && built_in != p;
+}

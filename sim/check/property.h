@@ -150,5 +150,7 @@ PROPERTIES(DECLARE_PROPERTY)
 /* All properties in the order of the table; the last entry is NULL. */
 const property *const *property_all(void);
 const property *property_find(const char *name); /* NULL: there is none */
+/* Is it a property of a scenario with the name of one in the table? */
+bool property_replaces(const property *p);
 
 #endif

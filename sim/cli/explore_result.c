@@ -129,6 +129,10 @@ static void append_verdicts(const exploration *x, GString *text)
         } else {
             append_verdict(x, p->name, judge_is_final(x->options.judge, i), &x->first, text);
         }
+        if (property_replaces(p)) {
+            g_string_append_printf(text, "      %s is defined by the scenario, not by dasim\n",
+                                   p->name);
+        }
         if (!is_tested && x->first.end == SEARCH_COMPLETE) {
             g_string_append_printf(text, "      never tested: there is no %s\n", p->subject);
         }

@@ -107,7 +107,9 @@ static void take_violation(void *into, guint cell, sqlite3_stmt *row)
 {
     stalled_runs *stalled = into;
     (void)cell;
-    const property *violated = property_find((const char *)sqlite3_column_text(row, 0));
+    bool is_replaced = sqlite3_column_int(row, 3) > 0;
+    const property *violated =
+        is_replaced ? NULL : property_find((const char *)sqlite3_column_text(row, 0));
     uint64_t seed = (uint64_t)sqlite3_column_int64(row, 1);
     bool is_liveness = sqlite3_column_int(row, 2) > 0 || (violated && violated->liveness);
     if (is_liveness && (stalled->count == 0 || seed != stalled->last_seed)) {
@@ -244,7 +246,8 @@ static const char select_parameters[] =
 static const char select_seeds[] = "SELECT seed FROM runs WHERE cell = ?1";
 static const char select_failed[] = "SELECT seed FROM failures WHERE cell = ?1 ORDER BY seed";
 static const char select_violations[] =
-    "SELECT p.name, v.seed, instr(' ' || c.liveness, ' ' || p.name || ' ') "
+    "SELECT p.name, v.seed, instr(' ' || c.liveness, ' ' || p.name || ' '), "
+    "instr(' ' || c.replaced, ' ' || p.name || ' ') "
     "FROM verdicts v JOIN properties p ON p.id = v.property JOIN cells c ON c.id = v.cell "
     "WHERE v.cell = ?1 AND v.verdict = 1 ORDER BY v.seed";
 static const char select_metrics[] =

@@ -116,6 +116,9 @@ static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
     text_table_take_as(t, TEXT_CELL_CODE, g_string_free(command, FALSE));
 }
 
+/* SQL: does the scenario of cell c replace property p of dasim? */
+#define IS_REPLACED "instr(' ' || c.replaced, ' ' || p.name || ' ')"
+
 /* Also properties that can have any verdict: a scenario names them to count violations. A cell
  * without any verdict says nothing. If no cell has a violation, all cells are one row. */
 bool report_append_violations(store *s, const analysis *a, text_table_style style, GString *out,
@@ -123,12 +126,13 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
 {
     static const query_table table = {
         "WITH counts AS ("
-        "  SELECT p.name, p.id AS property, l.value AS id, l.key AS cell, "
+        "  SELECT p.name || iif(" IS_REPLACED ", ' (of the scenario)', '') AS name, "
+        "p.id AS property, l.value AS id, l.key AS cell, "
         "sum(v.verdict = 1) AS violated, sum(v.verdict <> 2) AS "
         "runs, sum(v.verdict = 2) AS undecided, "
         "sum(v.verdict = 0 AND v.reason <> '') AS untested "
         "  FROM json_each(?1) l JOIN verdicts v ON v.cell = l.value "
-        "       JOIN properties p ON p.id = v.property "
+        "       JOIN properties p ON p.id = v.property JOIN cells c ON c.id = v.cell "
         "  GROUP BY p.name, l.key HAVING sum(v.expected <> 2 OR v.verdict <> 2) > 0), "
         "parts AS ("
         "  SELECT name, violated, runs, untested, iif(runs > 0, undecided, 0) AS undecided, "
@@ -151,6 +155,14 @@ bool report_append_untested_json(store *s, int64_t cell, GString *out, GError **
         "SELECT json_group_object(name, runs) FROM (SELECT p.name, count(*) AS runs "
         "FROM verdicts v JOIN properties p ON p.id = v.property "
         "WHERE v.cell = ?1 AND v.verdict = 0 AND v.reason <> '' GROUP BY p.name ORDER BY p.name)";
+    return report_append_cell_query(s, sql, cell, out, error);
+}
+
+bool report_append_replaced_json(store *s, int64_t cell, GString *out, GError **error)
+{
+    static const char sql[] =
+        "SELECT json_group_array(name) FROM (SELECT p.name FROM properties p, cells c "
+        "WHERE c.id = ?1 AND " IS_REPLACED " ORDER BY p.name)";
     return report_append_cell_query(s, sql, cell, out, error);
 }
 

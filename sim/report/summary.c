@@ -241,6 +241,8 @@ static bool append_cell(store *s, const analysis *a, guint cell, GString *out, G
     bool fine = report_append_missed_faults_json(s, c->id, out, error);
     g_string_append(out, ",\"never_tested\":");
     fine = fine && report_append_untested_json(s, c->id, out, error);
+    g_string_append(out, ",\"replaced_properties\":");
+    fine = fine && report_append_replaced_json(s, c->id, out, error);
     g_string_append(out, ",\"cases\":");
     fine = fine && report_append_cases_json(s, c->id, out, error);
     g_string_append(out, "}\n");

@@ -71,6 +71,8 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
                               GError **error);
 /* The number of runs of a cell that never tested a property, if it is not 0: {"agreement":3}. */
 bool report_append_untested_json(store *s, int64_t cell, GString *out, GError **error);
+/* The properties of dasim that the scenario of a cell replaces: ["agreement"]. */
+bool report_append_replaced_json(store *s, int64_t cell, GString *out, GError **error);
 /* The cases of a cell as a JSON object: {"two candidates":{"runs":100,"reached":3,"seed":17}}. The
  * seed is that of the first run, or null. */
 bool report_append_cases_json(store *s, int64_t cell, GString *out, GError **error);

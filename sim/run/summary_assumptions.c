@@ -361,8 +361,7 @@ static void put_replaced_properties(page *p, const run_result *r)
 {
     for (guint i = 0; i < r->verdicts->len; i++) {
         const property *checked = g_array_index(r->verdicts, run_verdict, i).property;
-        const property *built_in = property_find(checked->name);
-        if (built_in && built_in != checked) {
+        if (property_replaces(checked)) {
             put_remark(p, "replaced_property", "replaced property",
                        g_strdup_printf("%s is defined by the scenario, not by dasim",
                                        checked->name));

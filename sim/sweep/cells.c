@@ -39,6 +39,7 @@ void cell_facts_clear(cell_facts *facts)
 {
     g_free(facts->question);
     g_free(facts->liveness);
+    g_free(facts->replaced);
     g_array_free(facts->parameters, TRUE);
     g_array_free(facts->modules, TRUE);
     g_ptr_array_free(facts->measures, TRUE);
@@ -80,6 +81,7 @@ void cell_facts_put(GByteArray *out, const cell_facts *facts)
     put_digest(out, facts->text);
     frame_put_text(out, facts->question);
     frame_put_text(out, facts->liveness);
+    frame_put_text(out, facts->replaced);
     frame_put_number(out, facts->nodes);
     frame_put_number(out, facts->together);
     frame_put_number(out, facts->serves_all_seeds);
@@ -108,6 +110,7 @@ bool cell_facts_take(frame *f, cell_facts *facts)
     facts->text = take_digest(f);
     facts->question = g_strdup(frame_take_text(f));
     facts->liveness = g_strdup(frame_take_text(f));
+    facts->replaced = g_strdup(frame_take_text(f));
     facts->nodes = (uint32_t)frame_take_number(f);
     facts->together = (uint32_t)frame_take_number(f);
     facts->serves_all_seeds = frame_take_number(f) > 0;
@@ -239,12 +242,17 @@ static digest_value key_of(const cell_facts *facts, const char *chaos)
     return key;
 }
 
-static char *own_liveness(const scenario *s)
+static bool is_own_liveness(const property *p)
+{
+    return p->liveness && property_find(p->name) != p;
+}
+
+static char *property_names(const scenario *s, bool (*is_wanted)(const property *p))
 {
     GString *names = g_string_new(NULL);
     for (guint i = 0; s->properties->pdata[i]; i++) {
         const property *p = s->properties->pdata[i];
-        if (p->liveness && property_find(p->name) != p) {
+        if (is_wanted(p)) {
             g_string_append_printf(names, "%s ", p->name);
         }
     }
@@ -258,7 +266,8 @@ static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GErro
     facts->scenario = s->digest;
     facts->text = digest_of(text->bytes, text->size);
     facts->question = g_strdup(s->question);
-    facts->liveness = own_liveness(s);
+    facts->liveness = property_names(s, is_own_liveness);
+    facts->replaced = property_names(s, property_replaces);
     facts->nodes = s->world.nodes;
     facts->together = MAX(s->world.together, 1);
     facts->serves_all_seeds = s->serves_all_seeds;

@@ -25,6 +25,7 @@ static const char tables[] =
     "  nodes    INTEGER NOT NULL,\n"
     "  together INTEGER NOT NULL, -- resources that a client acquires for one entry\n"
     "  liveness TEXT NOT NULL, -- the scenario's own liveness properties: 'ends agrees '\n"
+    "  replaced TEXT NOT NULL, -- its properties that replace one of dasim: 'agreement '\n"
     "  hash     BLOB NOT NULL -- of this row, its sweep, parameters and modules\n"
     ") STRICT;\n"
     "CREATE TABLE parameters ( -- all of the scenario, set or not\n"
@@ -67,7 +68,7 @@ static const char tables_of_runs[] =
     "  as_expected INTEGER NOT NULL, -- 1: yes, or no expectation\n"
     "  record   INTEGER NOT NULL, -- first record that violates the property; 0: none\n"
     "  at       INTEGER NOT NULL, -- ns, time of that record\n"
-    "  reason   TEXT, -- if it does not hold\n"
+    "  reason   TEXT, -- if it does not hold, or was never tested\n"
     "  PRIMARY KEY (cell, seed, property),\n"
     "  FOREIGN KEY (cell, seed) REFERENCES runs\n"
     ") STRICT, WITHOUT ROWID;\n"
@@ -185,7 +186,7 @@ const schema_hash schema_hashes[HASHED_TABLES] = {
     [HASHED_CELLS] =
         {"cells",
          "row_hash((SELECT row_hash(digest, version) FROM sweeps WHERE id = cells.sweep), key, "
-         "label, settings, nodes, together, liveness, "
+         "label, settings, nodes, together, liveness, replaced, "
          "(SELECT rows_hash(name, value, is_set, position) "
          "FROM parameters WHERE cell = cells.id), (SELECT rows_hash(layer, service, algorithm, "
          "digest) FROM modules WHERE cell = cells.id))",

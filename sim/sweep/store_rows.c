@@ -121,8 +121,9 @@ int64_t store_cell(store *s, const char *file, const cell_facts *facts, const ch
                    const char *settings, GError **error)
 {
     static const char add_sql[] =
-        "INSERT INTO cells (sweep, key, label, settings, nodes, together, liveness, hash) "
-        "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, x'') ON CONFLICT DO NOTHING";
+        "INSERT INTO cells (sweep, key, label, settings, nodes, together, liveness, replaced, "
+        "hash) "
+        "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, x'') ON CONFLICT DO NOTHING";
     static const char find_sql[] = "SELECT id FROM cells WHERE key = ?1";
     int64_t sweep = store_begin(s, error) ? add_sweep(s, file, facts, error) : -1;
     if (sweep < 0) {
@@ -136,6 +137,7 @@ int64_t store_cell(store *s, const char *file, const cell_facts *facts, const ch
     sqlite3_bind_int64(add, 5, facts->nodes);
     sqlite3_bind_int64(add, 6, facts->together);
     bind_text(add, 7, facts->liveness);
+    bind_text(add, 8, facts->replaced);
     if (!store_execute(s, add, error)) {
         return -1;
     }

@@ -107,7 +107,7 @@ Test (store, a_damaged_index_is_found_before_anything_is_written) {
 
 static cell_facts facts_new(void)
 {
-    cell_facts facts = {.question = "", .liveness = "", .nodes = 1, .together = 1};
+    cell_facts facts = {.question = "", .liveness = "", .replaced = "", .nodes = 1, .together = 1};
     facts.parameters = g_array_new(FALSE, FALSE, sizeof(cell_parameter));
     facts.modules = g_array_new(FALSE, FALSE, sizeof(cell_module));
     return facts;
