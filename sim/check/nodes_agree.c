@@ -102,7 +102,7 @@ static const safety_rule rule = {
 
 const property nodes_agree = {
     .name = "nodes_agree",
-    .subject = "call of dasim_agree() or me:agree()",
+    .subject = "value that the nodes must agree on",
     .statement = "what dasim_agree() says about a subject is the same on all nodes",
     .reference = "F. Schneider, \"Implementing fault-tolerant services using the state machine "
                  "approach\", ACM Computing Surveys 22(4), 1990",
