@@ -175,6 +175,9 @@ static inline uint32_t dasim_access_needs(uint32_t op)
 }
 
 enum { DASIM_WAIT_SHARED = 1, DASIM_WAIT_TRY = 2 }; /* a lock for readers of a file; do not wait */
+/* UNLOCKED: a wait for a condition ends without the mutex, and its answer has this flag, too. The
+ * next call of the process locks the mutex, with the flag AGAIN, which a module can ignore. */
+enum { DASIM_WAIT_UNLOCKED = 4, DASIM_WAIT_AGAIN = 8 };
 enum { DASIM_POST_ALL = 1 }; /* signal all processes that wait for the condition, not only one */
 
 /* One descriptor in the text of SELECT; the layout and the bits are those of POSIX's pollfd. */

@@ -13,7 +13,8 @@
  *
  * Three kinds of objects exclude other processes: a mutex, a semaphore, and a monitor. A monitor is
  * a mutex with named conditions, as in Mesa: a process that is signalled joins the end of the queue
- * for the mutex, and must check its condition again. All queues are first come, first served.
+ * for the mutex, and must check its condition again. With DASIM_WAIT_UNLOCKED it joins the queue
+ * only with its next call, so others can overtake it. All queues are first come, first served.
  *
  * A file is a segment that survives a crash of the node; its accesses take `file_step`. The lock of
  * a file is advisory: a process that does not lock the file can still change it. As in Linux, a
@@ -195,6 +196,10 @@ static bool take(dasim_node *self, process_state *t)
     object *o = (object *)self->stable + t->object;
     opened *its = &opened_of(self)[t->opened];
     bool shared = (t->call.flags & DASIM_WAIT_SHARED) != 0;
+    if (t->call.size > 0 && (t->call.flags & DASIM_WAIT_UNLOCKED)) { /* it does not want it yet */
+        answer(self, t, t->result);
+        return true;
+    }
     if (o->kind == DASIM_ATTACH_SEMAPHORE ? o->count == 0
         : o->kind == DASIM_ATTACH_MUTEX   ? o->owner != 0
                                           : !is_free_for(self, its, shared)) {
@@ -221,7 +226,8 @@ static void serve(dasim_node *self, uint32_t index)
     do {
         t = first_in_queue(self, index, NULL);
     } while (t && take(self, t));
-    for (uint32_t i = 0; t && i < ((state *)self->state)->seen; i++) { /* readers behind a writer */
+    /* Readers behind a writer, and woken processes that do not want the mutex yet. */
+    for (uint32_t i = 0; t && i < ((state *)self->state)->seen; i++) {
         process_state *other = &processes_of(self)[i];
         if (other->phase == QUEUEING && other->object == index) {
             take(self, other);

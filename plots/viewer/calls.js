@@ -9,7 +9,7 @@
  */
 
 const PIPE_CAPACITY = 65536;
-const CALL_PAIR = 4, POST_ALL = 1, WAIT_SHARED = 1, ATTACH_KIND = 15, ATTACH_MONITOR = 16384, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
+const CALL_PAIR = 4, POST_ALL = 1, WAIT_SHARED = 1, WAIT_UNLOCKED = 4, ATTACH_KIND = 15, ATTACH_MONITOR = 16384, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
 const ERRORS = { /* as in dasim_channel.h */
     1: 'EPERM', 2: 'ENOENT', 3: 'ESRCH', 4: 'EINTR', 5: 'EIO', 6: 'ENXIO', 7: 'E2BIG', 9: 'EBADF', 10: 'ECHILD', 11: 'EAGAIN',
     12: 'ENOMEM', 13: 'EACCES', 14: 'EFAULT', 16: 'EBUSY', 17: 'EEXIST', 19: 'ENODEV', 20: 'ENOTDIR', 21: 'EISDIR', 22: 'EINVAL',
@@ -375,7 +375,7 @@ const ENDS = {
     FETCH_AND_ADD: endUpdate,
     WAIT(system, process, request, answer, file) {
         leaveCondition(process);
-        if (file?.object) {
+        if (file?.object && !(request.flags & WAIT_UNLOCKED)) {
             file.object.count--;
             file.object.endedOwner = null;
             file.object.owners = isShared(file.object) ? [...new Set([...file.object.owners, process.process])] : [process.process];
@@ -551,7 +551,8 @@ const CALL_WORDS = {
         return answer?.value === request.expected ? `swaps ${change}` : `tries to swap ${change}${answer ? `, but it is ${answer.value}` : ''}`;
     },
     FETCH_AND_ADD: (run, request, answer, object) => `adds ${request.value} to word ${request.word} of ${object}${answer ? `, which was ${answer.value}` : ''}`,
-    WAIT: (run, request, answer, object) => (request.text ? (answer ? `is in ${object} again, after condition ${request.text}` : `waits for condition ${request.text} of ${object}`)
+    WAIT: (run, request, answer, object) => (answer && request.flags & WAIT_UNLOCKED ? `wakes after condition ${request.text} of ${object}`
+        : request.text ? (answer ? `is in ${object} again, after condition ${request.text}` : `waits for condition ${request.text} of ${object}`)
         : `${answer ? withS(lockVerb(request, object)) : 'waits for'} ${object}${request.flags & WAIT_SHARED ? ', to read' : ''}`),
     POST: (run, request, answer, object) => (request.text ? `signals condition ${request.text} of ${object}${request.flags & POST_ALL ? ' to all waiting processes' : ''}`
         : `${withS(lockVerb(request, object))} ${object}`),

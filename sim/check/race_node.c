@@ -348,7 +348,7 @@ static bool on_answer(race_node *n, process *p, const record *r, race_access *ou
         }
     } else if (d && (r->type == DASIM_DETACH || r->type == DASIM_CLOSE)) {
         detach(n, p, d);
-    } else if (d && r->type == DASIM_WAIT) {
+    } else if (d && r->type == DASIM_WAIT && !(call->flags & DASIM_WAIT_UNLOCKED)) {
         on_wait(n, p, d);
     } else if (d && r->type == DASIM_POST) {
         on_post(n, p, d, call->value);

@@ -47,6 +47,9 @@ void process_call(const processes *self, world *w, uint32_t id, const operation 
                        .value = (int64_t)o->value,
                        .flags = o->flags,
                        .size = (uint32_t)o->size};
+    if (o->call == DASIM_WAIT && self->config.preempt.kind == PREEMPT_NEVER) {
+        call.flags &= ~(uint32_t)DASIM_WAIT_UNLOCKED; /* nobody overtakes a woken process */
+    }
     p->known |= 1u << o->object;
     p->loop.has_descriptor = o->descriptor >= 0;
     if (!process_send(self, w, process_node(self, s, id), o->object, o->call, call, o->text)) {
@@ -106,7 +109,13 @@ uint64_t process_count_futile(uint64_t before, uint32_t op, const dasim_call *re
     return reply->value <= 0 && !dasim_is_access(op) && is_final(op, reply) ? before + 1 : 0;
 }
 
-/* The call has failed, has read nothing, or has left its word as it was. */
+/* The second call of a wait for a condition only takes back what the first one has released. */
+static bool enters_again(uint32_t op, const dasim_call *reply)
+{
+    return op == DASIM_WAIT && (reply->flags & DASIM_WAIT_AGAIN);
+}
+
+/* The call has failed, has read nothing, or has left its word or its monitor as it was. */
 static bool has_changed_nothing(const world *w, uint32_t component, uint32_t op,
                                 const dasim_call *reply)
 {
@@ -114,7 +123,7 @@ static bool has_changed_nothing(const world *w, uint32_t component, uint32_t op,
         return reply->descriptor < 0 || dasim_update_of(reply).word == reply->value;
     }
     return (reply->value < 0 && reply->value != -DASIM_EOWNERDEAD) ||
-           has_read_nothing(w, component, op, reply);
+           has_read_nothing(w, component, op, reply) || enters_again(op, reply);
 }
 
 /* A checksum of what the call has taken from a semaphore or a lock. To give it back has the
@@ -152,7 +161,7 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
         p->is_idle |= polling_take_answer(self, w, id, reply);
         p->loop.can_change &= !is_final(op, reply);
         p->loop.futile = process_count_futile(p->loop.futile, op, reply);
-        p->loop.orbit.unseen += taken_by(op, reply);
+        p->loop.orbit.unseen += enters_again(op, reply) ? 0 : taken_by(op, reply);
         p->loop.used_at = uses_up(p, op, reply) ? p->loop.steps.steps : p->loop.used_at;
         take_answer(self, w, id, reply);
     } else if (p->kind == OPERATION_FORK && op == DASIM_FORK) {

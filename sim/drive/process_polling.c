@@ -59,7 +59,7 @@ void polling_begin_step(const processes *self, world *w, uint32_t id, const oper
     bool waits = o->kind == OPERATION_CALL && o->call == DASIM_WAIT;
     bool posts = o->kind == OPERATION_CALL && o->call == DASIM_POST;
     process_polling *now = &s->processes[id].loop.polling;
-    now->is_plain = (waits || posts) && o->size == 0;
+    now->is_plain = (waits || posts) && o->size == 0 && !(o->flags & DASIM_WAIT_AGAIN);
     if (waits && now->depth < POLLING_LOCKS_MAX) {
         now->names[now->depth] = checksum_of(o->name);
     }

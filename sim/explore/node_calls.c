@@ -12,13 +12,11 @@ void node_steps_serve(node_steps *s, process_steps *served)
     if (served) {
         s->desk_count = s->component < STACK_MAX ? resources : 0;
         size_t size = (s->desk_count * sizeof(node_desk) + 7) / 8 * 8;
-        s->desks_size = size + SEARCH_PROCESSES_MAX * sizeof(node_waiter);
         bool has_doubts = process_steps_have_servers(served);
-        s->desks_size += has_doubts ? sizeof(node_doubts) : 0;
+        s->desks_size = size + (has_doubts ? sizeof(node_doubts) : 0);
         s->desks = g_malloc0(s->desks_size);
-        s->waiters = (node_waiter *)(void *)((char *)s->desks + size);
         s->all_doubts = numbers_new();
-        s->doubts = has_doubts ? (node_doubts *)(s->waiters + SEARCH_PROCESSES_MAX) : NULL;
+        s->doubts = has_doubts ? (node_doubts *)(void *)((char *)s->desks + size) : NULL;
     }
     s->size += s->desks_size;
     s->processes = served;
@@ -44,7 +42,6 @@ static void give(node_steps *s, uint32_t process, uint32_t given)
     const node_answer a = {process, given};
     if (process != UINT32_MAX) {
         g_array_append_val(s->answers, a);
-        s->waiters[process] = (node_waiter){0};
     }
 }
 
@@ -145,11 +142,8 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
         s->doubts->uses[process] = (uint8_t)c->improvised;
         follow_call(s->doubts, process, c->op, NULL);
     }
-    if (c->condition != 0 && c->op == DASIM_WAIT) {
+    if (c->op == DASIM_WAIT && c->call.size > 0) {
         node_steps_omit(s, OMITS_WEAK_SIGNAL);
-        node_waiters_add(s->waiters, process, c->condition);
-    } else if (c->condition != 0) {
-        node_waiters_signal(s->waiters, c->condition, c->call.flags & DASIM_POST_ALL);
     }
     for (uint32_t left = c->components; left != 0 && fine; left &= left - 1) {
         fine = request(s, (uint32_t)__builtin_ctz(left), c->op, &c->call, size);
@@ -197,7 +191,6 @@ static bool kill_process(node_steps *s, const process_call *c)
                                   .components = c->components,
                                   .call = {.process = process_steps_index(s->processes, victim),
                                            .descriptor = -1}};
-        node_waiters_remove(s->waiters, victim);
         for (uint32_t i = 0; i < s->desk_count; i++) {
             node_desk_leave(&s->desks[i], end.call.process);
         }

@@ -54,39 +54,3 @@ uint32_t node_desk_granted(node_desk *d)
     d->holder = (uint8_t)(first + 1);
     return first;
 }
-
-void node_waiters_add(node_waiter *all, uint32_t process, uint32_t condition)
-{
-    uint32_t rank = 1;
-    for (uint32_t i = 0; i < SEARCH_PROCESSES_MAX; i++) {
-        rank += all[i].condition == condition && all[i].rank > 0;
-    }
-    all[process] = (node_waiter){condition, rank};
-}
-
-void node_waiters_remove(node_waiter *all, uint32_t process)
-{
-    const node_waiter gone = all[process];
-    for (uint32_t i = 0; i < SEARCH_PROCESSES_MAX && gone.rank > 0; i++) {
-        all[i].rank -= all[i].condition == gone.condition && all[i].rank > gone.rank;
-    }
-    all[process] = (node_waiter){0};
-}
-
-void node_waiters_signal(node_waiter *all, uint32_t condition, bool is_for_all)
-{
-    for (uint32_t i = 0; i < SEARCH_PROCESSES_MAX; i++) {
-        if (all[i].condition == condition && all[i].rank > 0) {
-            all[i].rank = is_for_all ? 0 : all[i].rank - 1;
-        }
-    }
-}
-
-uint16_t node_waiters_signalled(const node_waiter *all)
-{
-    uint32_t bits = 0;
-    for (uint32_t i = 0; i < SEARCH_PROCESSES_MAX; i++) {
-        bits |= (uint32_t)(all[i].condition != 0 && all[i].rank == 0) << i;
-    }
-    return (uint16_t)bits;
-}

@@ -30,19 +30,6 @@ bool node_desk_refuses(node_desk *d);
 /* The process that now holds the resource; UINT32_MAX: there was no request. */
 uint32_t node_desk_granted(node_desk *d);
 
-/* A process that waits for a condition of a monitor. As in a run (observe/descriptors.c), a signal
- * is for the process that has waited longest. After it, that process waits for the monitor. */
-typedef struct node_waiter {
-    uint32_t condition; /* see process_call; 0: it does not wait for one */
-    uint32_t rank;      /* among the processes that wait for it, from 1; 0: it was signalled */
-} node_waiter;
-
-/* `all`: SEARCH_PROCESSES_MAX waiters, by the number of the process. */
-void node_waiters_add(node_waiter *all, uint32_t process, uint32_t condition);
-void node_waiters_remove(node_waiter *all, uint32_t process);
-void node_waiters_signal(node_waiter *all, uint32_t condition, bool is_for_all);
-uint16_t node_waiters_signalled(const node_waiter *all); /* a bit for each process */
-
 enum { IMPROVISED_MAX = 128 };
 
 /* What distinguishes a server that is stuck from one that waits for a request. */

@@ -45,14 +45,13 @@ typedef struct node_view {
     bool waits;       /* for an answer */
     bool is_granted_twice; /* it was granted a resource that it already had */
     bool is_up, is_paused;
-    interval resumes;   /* time until it resumes, if it is paused */
-    bool has_own;       /* messages to itself wait until it has handled other things */
-    bool takes_own;     /* they have begun to arrive */
-    bool is_outside;    /* a field exceeds its bound */
-    bool has_called;    /* the client has called an election, and learned of no leader since */
-    uint8_t leader;     /* that the node names: its ID + 1; 0: none */
-    uint32_t doubts;    /* for node_steps_doubts() */
-    uint16_t signalled; /* a bit for each process that needs its monitor again after a signal */
+    interval resumes; /* time until it resumes, if it is paused */
+    bool has_own;     /* messages to itself wait until it has handled other things */
+    bool takes_own;   /* they have begun to arrive */
+    bool is_outside;  /* a field exceeds its bound */
+    bool has_called;  /* the client has called an election, and learned of no leader since */
+    uint8_t leader;   /* that the node names: its ID + 1; 0: none */
+    uint32_t doubts;  /* for node_steps_doubts() */
     led_terms led;
 } node_view;
 

@@ -47,7 +47,6 @@ struct node_steps {
     property_judge *judge;    /* NULL: the search remembers nothing */
     process_steps *processes; /* NULL: none makes calls */
     node_desk *desks;         /* of the node that makes a step, by resource; after its client */
-    node_waiter *waiters;     /* of that node; in the block of `desks` */
     node_doubts *doubts;      /* at the end of this block; NULL: there are no servers */
     numbers *all_doubts;      /* each node_doubts that a node has had */
     size_t desks_size;        /* bytes of this block */

@@ -64,7 +64,6 @@ node_view node_steps_look(node_steps *s)
                       .takes_own = s->client.takes_own,
                       .is_paused = s->client.is_paused != 0,
                       .resumes = s->client.resumes};
-    view.signalled = s->waiters ? node_waiters_signalled(s->waiters) : 0;
     view.doubts = s->doubts ? numbers_of(s->all_doubts, s->doubts, sizeof *s->doubts) : 0;
     view_client(s, &view);
     for (uint32_t i = 0; i < s->limit_count; i++) {

@@ -22,7 +22,6 @@ typedef struct open_object {
 typedef struct object_name {
     uint32_t node, kind;
 } object_name;
-#define OF_CONDITION UINT32_MAX /* a kind: then `node` is the number of the name of its monitor */
 
 /* A request to a lock service or a distributed memory. */
 static void append_request(const process_call *c, const process_answer *a, GString *text)
@@ -83,16 +82,6 @@ static const open_object *lock_of(const process_steps *p, uint32_t objects, cons
     return o && (kind_of(o) == DASIM_ATTACH_MUTEX || kind_of(o) == DASIM_ATTACH_FILE) ? o : NULL;
 }
 
-uint32_t process_condition(process_steps *p, uint32_t objects, const process_call *c,
-                           const void *text)
-{
-    bool has_one = c->kind == PROCESS_MAKES_CALL && (c->op == DASIM_WAIT || c->op == DASIM_POST) &&
-                   c->call.size > 0;
-    const open_object *o = has_one ? find(p, objects, c) : NULL;
-    const object_name head = {o ? o->name : 0, OF_CONDITION};
-    return o ? process_number(p, p->names, &head, sizeof head, text, c->call.size) : 0;
-}
-
 uint32_t process_improvised(process_steps *p, uint32_t objects, const process_call *c)
 {
     bool is_access = dasim_is_access(c->op);
@@ -120,7 +109,7 @@ static void count_lock(GArray *all, const open_object *lock, const process_call 
     if (is_file) {
         o->depth = c->op == DASIM_WAIT && is_done;
     } else if (is_done) {
-        o->depth = c->op == DASIM_WAIT ? o->depth + 1 : o->depth - 1;
+        o->depth = c->op == DASIM_WAIT && c->call.size == 0 ? o->depth + 1 : o->depth - 1;
     }
 }
 
@@ -134,7 +123,8 @@ uint32_t process_objects_after(process_steps *p, uint32_t before, uint32_t given
         process_steps_call(p, g_array_index(p->positions, position, before).view.call, &size);
     const process_answer *a = numbers_bytes(p->answers, given, &bytes);
     bool opens = c->op == DASIM_ATTACH && a->call.value >= 0;
-    const open_object *lock = lock_of(p, objects, c),
+    bool has_left = c->op == DASIM_WAIT && (a->call.flags & DASIM_WAIT_UNLOCKED);
+    const open_object *lock = has_left ? find(p, objects, c) : lock_of(p, objects, c),
                       *closed = c->op == DASIM_DETACH || c->op == DASIM_CLOSE ? find(p, objects, c)
                                                                               : NULL;
     if (!opens && !closed && !lock) {
@@ -477,6 +467,9 @@ static void append_use(const process_steps *p, const process_call *c, uint32_t s
         g_string_append(text, " of ");
     }
     append_name(p, o, text);
+    if (c->call.flags & DASIM_WAIT_AGAIN) {
+        g_string_append(text, " again");
+    }
     if (value < 0 && value != -DASIM_EOWNERDEAD) {
         g_string_append(text, ", which fails");
     }

@@ -195,7 +195,6 @@ static uint32_t number_call(process_steps *p, uint32_t process, const operation 
                                   .flags = is_channel || ends ? o->flags : o->object,
                                   .size = (uint32_t)o->size}};
     call.improvised = process_improvised(p, objects, &call);
-    call.condition = process_condition(p, objects, &call, o->text);
     return process_number(p, p->calls, &call, sizeof call, o->text, o->size);
 }
 

@@ -61,7 +61,7 @@ typedef struct process_call {
     uint32_t components; /* a bit for each component that receives it */
     uint32_t kind;       /* process_call_kind */
     uint32_t improvised; /* the semaphore or atomic word that it uses: a number; 0: none */
-    uint32_t condition;  /* of a monitor, that it waits for or signals: a number; 0: none */
+    uint32_t zero;       /* instead of padding: calls are compared as bytes */
     dasim_call call;
 } process_call;
 

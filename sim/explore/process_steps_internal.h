@@ -81,9 +81,6 @@ uint32_t process_readers(const process_steps *p, const position *at);
 /* Sets `word`, `writes` and `is_private` of a position, from its call and what is open. */
 void process_find_access(process_steps *p, process_view *v);
 
-/* The number of the condition that the call waits for or signals; 0: it is another call. */
-uint32_t process_condition(process_steps *p, uint32_t objects, const process_call *c,
-                           const void *text);
 /* See `improvised` of process_call. */
 uint32_t process_improvised(process_steps *p, uint32_t objects, const process_call *c);
 

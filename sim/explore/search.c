@@ -196,7 +196,7 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
                process_steps_are_endless(x->options->processes)) {
         b->end = SEARCH_COUNTS;
     } else if (b->end == SEARCH_COMPLETE && x->steps.events == 0 && can_end) {
-        bool stops = state_processes_left(x->options, x->steps.nodes, x->steps.row.numbers, x->n);
+        bool stops = state_processes_left(x->options, x->steps.row.numbers, x->n);
         if (!stops &&
             state_doubtful_servers(x->options, x->steps.nodes, x->steps.row.numbers, x->n)) {
             node_steps_omit(x->steps.nodes, OMITS_FURTHER_CLIENTS);

@@ -94,14 +94,13 @@ static bool has_failed(const search_options *o, const uint32_t *row, uint32_t n)
 }
 
 /* A bit for each process that waits for a lock that it cannot receive, even if further requests
- * reach the servers: its holders have ended, or wait in the same way. `out`: the processes that
- * wait for a monitor after a signal.
+ * reach the servers: its holders have ended, or wait in the same way.
  *
  * An attempt counts as a wait. It matters only in a cycle of states in which the process makes no
  * other call. A write can get room from any of its readers that is not locked out. */
-static uint32_t locked_out(const process_steps *p, const uint32_t *numbers, uint32_t out)
+static uint32_t locked_out(const process_steps *p, const uint32_t *numbers)
 {
-    uint32_t count = process_steps_count(p), before, alive = 0, writers = 0;
+    uint32_t count = process_steps_count(p), before, alive = 0, writers = 0, out = 0;
     for (uint32_t i = 0; i < count; i++) {
         if (numbers[i] != 0) {
             alive |= 1u << i;
@@ -131,10 +130,9 @@ static uint32_t locked_out(const process_steps *p, const uint32_t *numbers, uint
 }
 
 /* A server is meant to wait for requests, but not in a deadlock, nor for a memory. */
-uint16_t state_processes_left(const search_options *o, const node_steps *s, const uint32_t *row,
-                              uint32_t n)
+uint16_t state_processes_left(const search_options *o, const uint32_t *row, uint32_t n)
 {
-    uint32_t left = 0, signalled = 0;
+    uint32_t left = 0;
     bool server_waits = false;
     if (!(o->promises & EVERY_PROCESS_ENDS)) {
         return 0;
@@ -147,11 +145,8 @@ uint16_t state_processes_left(const search_options *o, const node_steps *s, cons
         left |= (uint32_t)((number != 0 && !serves) || accesses) << i;
         server_waits |=
             serves && (process_waits(number) || process_steps_tries_lock(o->processes, number));
-        uint32_t node = row[process_steps_node(o->processes, i)];
-        signalled |= process_waits(number) ? node_steps_view(s, node)->signalled & 1u << i : 0;
     }
-    return (uint16_t)(server_waits ? left | locked_out(o->processes, &row[n * (n + 1)], signalled)
-                                   : left);
+    return (uint16_t)(server_waits ? left | locked_out(o->processes, &row[n * (n + 1)]) : left);
 }
 
 /* A bit for each process that holds what this one waits for or tries to take. An improvised lock
@@ -278,7 +273,7 @@ uint16_t state_waiting(const search_options *o, const node_steps *s, const uint3
 {
     uint32_t nodes = 0;
     if (o->processes) {
-        return state_processes_left(o, s, row, n) |
+        return state_processes_left(o, row, n) |
                state_requesting_servers(o, s, row, &row[n * (n + 1)]);
     }
     if (o->elects & AGREEMENT_ON_LEADER) {

@@ -15,8 +15,7 @@ uint16_t state_waiting(const search_options *o, const node_steps *s, const uint3
                        uint32_t n);
 
 /* A bit for each process that violates every_process_ends if it stays as it is. */
-uint16_t state_processes_left(const search_options *o, const node_steps *s, const uint32_t *row,
-                              uint32_t n);
+uint16_t state_processes_left(const search_options *o, const uint32_t *row, uint32_t n);
 /* The same for servers and every_request_granted. `nodes`, `numbers`: as for state_race(). */
 uint16_t state_requesting_servers(const search_options *o, const node_steps *s,
                                   const uint32_t *nodes, const uint32_t *numbers);

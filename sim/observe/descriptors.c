@@ -353,6 +353,9 @@ static void open_pair(descriptors *d, caller *c, const dasim_call *answer)
 
 static void on_wait(descriptors *d, const caller *c, const open_end *end, const dasim_call *answer)
 {
+    if (answer->flags & DASIM_WAIT_UNLOCKED) {
+        return;
+    }
     bool has_waited_for_condition = c->call.size > 0;
     if ((answer->value >= 0 || answer->value == -DASIM_EOWNERDEAD || has_waited_for_condition) &&
         (end->kind == DASIM_ATTACH_MUTEX || end->kind == DASIM_ATTACH_FILE)) {

@@ -179,7 +179,8 @@ void local_locks_record(local_locks *l, const world *w, const record *r)
             const local_lock ended = *lock;
             report(l, lock, r->at, r->number);
             g_array_remove_index(l->open, i);
-            if (ended.interval.kind == INTERVAL_WAITING && is_in_call(&ended)) {
+            if (ended.interval.kind == INTERVAL_WAITING && is_in_call(&ended) &&
+                !(ended.caller->call.flags & DASIM_WAIT_UNLOCKED)) {
                 /* after its condition, the process waits for the monitor */
                 begin(l, INTERVAL_WAITING, ended.caller, ended.object, r);
             }

@@ -19,6 +19,7 @@ struct call_state {
     int64_t refusal;              /* error of a component that was tried before; 0: none */
     int64_t since;                /* time of the call, if it has a timeout */
     size_t written, unwritten;    /* of a write in several parts: bytes before and after `asked` */
+    int64_t woken_with; /* result of a wait for a condition, until the process has entered again */
     dasim_call answer;
     char *text; /* of the answer */
     size_t room;
@@ -323,6 +324,22 @@ static bool continues_write(const script *s, call_state *c)
     return true;
 }
 
+/* A process that was woken enters its monitor with a second call, so others can overtake it.
+ * Returns true if c->asked is now that call. Otherwise c->answer is that of the whole wait. */
+static bool continues_wait(call_state *c)
+{
+    call_asked *a = &c->asked;
+    if ((a->flags & c->answer.flags & DASIM_WAIT_UNLOCKED) && c->answer.descriptor >= 0) {
+        c->woken_with = c->answer.value;
+        *a = (call_asked){a->form, a->descriptor, .flags = DASIM_WAIT_AGAIN, .timeout = -1};
+        return true;
+    }
+    if ((a->flags & DASIM_WAIT_AGAIN) && c->answer.value == 0) {
+        c->answer.value = c->woken_with;
+    }
+    return false;
+}
+
 static int go_on(lua_State *L, int status, lua_KContext unused)
 {
     (void)status;
@@ -330,6 +347,9 @@ static int go_on(lua_State *L, int status, lua_KContext unused)
     const script *s = script_of(L);
     call_state *c = s->running->call;
     if (c->asked.form->call == DASIM_OUTPUT && continues_write(s, c)) {
+        return ask(L, c);
+    }
+    if (c->asked.form->call == DASIM_WAIT && continues_wait(c)) {
         return ask(L, c);
     }
     if (is_unknown(c)) {

@@ -306,7 +306,7 @@ const call_form memory_forms[] = {
     [MEMORY_WAIT_CONDITION] = {"p:wait",
                                "p:wait(m, \"full\") or p:wait(m, \"full\", { timeout = \"1s\" })",
                                2, 3, DASIM_WAIT, FIRST_WAITABLE, push_got, .fails = true, .text = 2,
-                               .timeout = 3, .take = check_condition},
+                               .flags = DASIM_WAIT_UNLOCKED, .timeout = 3, .take = check_condition},
 };
 
 /* p:flock(f, "unlock") is another system call than the other two. */

@@ -1,15 +1,17 @@
 -- A lock with `if` instead of `while` is right only if no process overtakes one that was woken.
--- explore | 0 | unlike in POSIX
--- explore --set overtakes=true | 1 | assertions +violated
-local overtakes = param("overtakes", false)
+-- explore | 1 | assertions +violated
+-- explore | 1 | locks 'm' again
+-- explore --set preempt=false | 1 | assertions +violated
+-- explore --set again=true | 0 | unlike in POSIX
+local again = param("again", false)
 
 local function visitor(p)
   local m, busy = p:monitor("m"), p:attach("busy", "rw")
   for _ = 1, 2 do
     p:enter(m)
-    if p:read(busy, 0) == 1 then
+    while p:read(busy, 0) == 1 do
       p:wait(m, "free")
-      if overtakes then p:leave(m) p:enter(m) end
+      if not again then break end
     end
     assert(p:read(busy, 0) == 0)
     p:write(busy, 0, 1)

@@ -9,7 +9,7 @@ mutant shared_memory__shares_its_mutexes race_free \
 mutant shared_memory__does_not_count race_free 's/^        o->count--;$/;/'
 # A signalled process continues in the monitor while the other process is still there.
 mutant shared_memory__lets_two_into_a_monitor race_free \
-    '/^static void signal/,/^}/s/queue_up(self, woken, QUEUEING, index);/answer(self, woken, 0);/'
+    '/^static void signal/,/^}/s/queue_up(self, woken, QUEUEING, index);/woken->call.flags = 0; answer(self, woken, 0);/'
 # A file has a shared and an exclusive lock at the same time.
 mutant shared_memory__reads_beside_a_writer race_free \
     's/!(shared && other->locked == LOCKED_SHARED)/!shared/'

@@ -452,3 +452,32 @@ Test (shared_memory, the_bakery_algorithm_without_choosing_is_not_exclusive) {
     }
     cr_expect_gt(violated, 10, "%u", violated);
 }
+
+/* In how many of 20 runs does the signalling process enter again before the one that it woke? */
+static unsigned count_overtakings(const char *preempt)
+{
+    char *text = g_strdup_printf(
+        "return scenario { nodes = 1, run = channel.shared_memory {}, preempt = %s, processes = {\n"
+        "  process(0, function(p) local m, x = p:monitor('m'), p:attach('x', 'rw')\n"
+        "    p:enter(m) p:wait(m, 'c') local late = p:read(x, 0) p:leave(m)\n"
+        "    assert(late == 0) end),\n"
+        "  process(0, function(p) local m, x = p:monitor('m'), p:attach('x', 'rw')\n"
+        "    p:sleep('2us') p:enter(m) p:signal(m, 'c') p:leave(m)\n"
+        "    p:enter(m) p:write(x, 0, 1) p:leave(m) end) } }",
+        preempt);
+    unsigned count = 0;
+    for (uint64_t seed = 1; seed <= 20; seed++) {
+        outcome o = perform(text, seed, NULL);
+        count += verdict_of(&o, "assertions")->finding.verdict == VERDICT_VIOLATED;
+        cr_expect_neq(verdict_of(&o, "race_free")->finding.verdict, VERDICT_VIOLATED);
+        outcome_clear(&o);
+    }
+    g_free(text);
+    return count;
+}
+
+Test (shared_memory, a_woken_process_is_overtaken_only_with_preemption) {
+    unsigned count = count_overtakings("true");
+    cr_expect(count > 0 && count < 20, "%u", count);
+    cr_expect_eq(count_overtakings("false"), 0);
+}
