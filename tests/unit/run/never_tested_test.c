@@ -24,7 +24,7 @@ static void expect_remarks(const char *names, const char *keys, bool is_tested)
 
 /* Node 0 gets a request. With `answers`, all nodes then have the indication. */
 static void expect_of_service(const char *names, const char *request, const char *indication,
-                              bool answers, const char *faults, bool is_tested)
+                              bool answers, const char *events, bool is_tested)
 {
     char *keys = g_strdup_printf(
         "run = algorithm { name = 'a', provides = 's', messages = { MARKER = 'go' },\n"
@@ -33,7 +33,7 @@ static void expect_of_service(const char *names, const char *request, const char
         "  on_message = { MARKER = function(me) me:indicate('%s') end } } {},\n"
         "faults = { at('1ms', request(0, '%s')), %s }",
         request, indication, request, answers ? "me:send(all(), 'MARKER')" : "", indication,
-        request, faults);
+        request, events);
     expect_remarks(names, keys, is_tested);
     g_free(keys);
 }
