@@ -203,9 +203,12 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     }
     GString *reason = sentence(self->history, w, highest, end.named_faults);
     uint32_t wrong = next_wrong(self->history, world_nodes(w), highest, 0);
-    moment_of_run since = self->last;
+    endless_wait wait = {wrong, NOBODY, self->last, self->changed[wrong], .is_common = true};
+    closeness closest;
+    setbacks_date(self->setbacks, w, &wait, &closest);
     setbacks_begin_reason(self->setbacks, end);
-    setbacks_explain(self->setbacks, w, wrong, self->changed[wrong], &since, reason);
+    moment_of_run since = setbacks_find(self->setbacks, w, &wait, reason);
+    since = closest == FAULT_REMOTE ? self->last : since;
     if (since.record == self->last.record) {
         bool is_unnoticed = since.record == self->crash && !self->is_noticed &&
                             self->crashed == leadership_of(self->history, wrong);

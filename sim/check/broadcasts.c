@@ -128,7 +128,8 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
                                                  : "delivered it before it crashed");
     }
     setbacks_begin_reason(self->setbacks, end);
-    setbacks_explain(self->setbacks, w, node, since.record, &since, text);
+    endless_wait wait = {node, NOBODY, since, since.record, .is_common = true};
+    since = setbacks_find(self->setbacks, w, &wait, text);
     return finding_at_end(end, since.record, since.at, text);
 }
 

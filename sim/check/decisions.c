@@ -331,7 +331,8 @@ static void judge_instance(const deciding *self, const world *w, guint position,
     g_string_append_printf(text, " since the first %s at %s", self->reader.request->name,
                            duration_format(since.at).text);
     setbacks_begin_reason(self->setbacks, end);
-    setbacks_explain(self->setbacks, w, first, since.record, &since, text);
+    endless_wait wait = {first, NOBODY, since, since.record, .is_common = true};
+    since = setbacks_find(self->setbacks, w, &wait, text);
     *result = finding_at_end(end, since.record, since.at, text);
 }
 

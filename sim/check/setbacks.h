@@ -27,15 +27,20 @@ typedef struct endless_wait {
     uint64_t served;       /* the latest request for the resource or service that was served */
     uint64_t holder_crash; /* the record of the last crash of a holder of the resource; 0: none */
     uint32_t ignored;      /* bits: components whose messages do not count */
+    /* All nodes wait for the same result: a leader, a delivery or a decision. So `since` need not
+     * be a request of this node, and `served` is the record after which it needs messages. */
+    bool is_common;
 } endless_wait;
 
 typedef enum closeness {
     NO_FAULT,
     /* A later request was served, a later message of its type arrived on the same way, it hit
-     * another resource or service, or its node took no part in the wait. */
+     * another resource, service or separate request, or its node took no part in the wait. */
     FAULT_REMOTE,
-    FAULT_NEAR,  /* nothing of this speaks against it */
-    FAULT_DIRECT /* the request has led to the lost message, or the node held the resource */
+    FAULT_NEAR, /* nothing of this speaks against it */
+    /* The request has led to the lost message, or the node held the resource. In a common wait: the
+     * lost message was for the node that waits, or this node is still paused. */
+    FAULT_DIRECT
 } closeness;
 
 /* The kinds that setbacks_record() needs. */
@@ -70,16 +75,6 @@ void setbacks_separate(setbacks *s);
 void setbacks_begin_reason(setbacks *s, run_end end);
 /* The property names a fault itself. */
 void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node);
-
-/* For what happens at most once, such as a decision: `node` has not done it, and nothing has
- * changed since *since. A message to this node that was lost after the record `own` is the answer.
- * If there is none, it is the first crash, lasting pause or lost message after *since, of a node
- * that took part, or else the last earlier crash or pause of such a node that still lasts, or a
- * message that has been in flight for much longer than all others. Puts it before the text, and
- * replaces *since by it if it came later. After setbacks_separate(), only messages that follow from
- * the request with the record *since count. */
-void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t own,
-                      moment_of_run *since, GString *text);
 
 /* As setbacks_date(), and puts the possible causes before the text: "node 3 crashed at 12.0 ms; ".
  * Unless it names a single fault that still lasts, those that last follow, and a link that loses

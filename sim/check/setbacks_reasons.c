@@ -6,19 +6,16 @@
 
 #include <string.h>
 
-/* ------------------------------------------------------------------------------- the answer */
-
 typedef struct search {
     const setbacks *of;
     uint32_t node;    /* that waits */
     uint32_t ignored; /* bits: components whose messages do not count */
-    uint64_t since;
-    record first; /* number 0: none yet */
+    record first;     /* number 0: none yet */
 } search;
 
 static void consider(search *s, const record *r)
 {
-    if (r->number > s->since && (s->first.number == 0 || r->number < s->first.number)) {
+    if (s->first.number == 0 || r->number < s->first.number) {
         s->first = *r;
     }
 }
@@ -175,7 +172,7 @@ static void consider_received(void *context, uint64_t way, int64_t unused)
     search *s = context;
     const record *r = &((const losses *)map_find(&s->of->lost, way))->first.record;
     if (r->peer == s->node && !(s->ignored >> r->component & 1)) {
-        s->first = s->first.number == 0 || r->number < s->first.number ? *r : s->first;
+        consider(s, r);
     }
 }
 
@@ -204,7 +201,7 @@ moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wai
 {
     record overdue = followups_overdue(s->followups, world_now(w), s->is_paused);
     suspects found = setbacks_suspects(s, w, wait, &overdue);
-    if (is_doubtful(&found) || !setback_lasts(w, &found.closest[0].record)) {
+    if (is_doubtful(&found) || (found.count > 0 && !setback_lasts(w, &found.closest[0].record))) {
         prepend_lasting(s, w, wait->since.record, text);
     }
     if (found.silence.number > 0) {
@@ -216,63 +213,6 @@ moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wai
     }
     prepend_suspects(s, w, wait, &found, text);
     return found.since;
-}
-
-/* ------------------------------------------------------------------- what happens at most once */
-
-typedef struct single_search {
-    search to_node, any;
-} single_search;
-
-static void consider_single(void *context, uint64_t way, int64_t unused)
-{
-    (void)unused;
-    single_search *s = context;
-    const setbacks *of = s->any.of;
-    const setback *lost = &((const losses *)map_find(&of->lost, way))->first;
-    const record *r = &lost->record;
-    if (of->is_separate && lost->request.record != s->any.since) {
-        return;
-    }
-    if (r->peer == s->any.node) {
-        consider(&s->to_node, r);
-    } else if (r->reason != REASON_DOWN) { /* then the crash is the reason */
-        consider(&s->any, r);
-    }
-}
-
-void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t own,
-                      moment_of_run *since, GString *text)
-{
-    single_search found = {{.of = s, .node = node, .since = own},
-                           {.of = s, .node = node, .since = since->record}};
-    map_each(&s->lost, consider_single, &found);
-    for (guint i = 0; i < s->stops->len; i++) {
-        const record *r = &g_array_index(s->stops, record, i);
-        if (followups_last_message(s->followups, r->node) > since->record) {
-            consider(&found.any, r);
-        }
-    }
-    for (guint i = s->stops->len; i-- > 0 && found.any.first.number == 0;) {
-        const record *r = &g_array_index(s->stops, record, i);
-        bool lasts = r->kind == RECORD_PAUSE || !world_is_up(w, r->node);
-        if (lasts && followups_last_message(s->followups, r->node) > since->record) {
-            found.any.first = *r; /* it came earlier */
-        }
-    }
-    const record *r = found.to_node.first.number > 0 ? &found.to_node.first : &found.any.first;
-    record overdue = {0};
-    if (r->number == 0) {
-        overdue = followups_overdue(s->followups, world_now(w), s->is_paused);
-        bool can_help = !s->is_separate || (overdue.peer == node && overdue.number > since->record);
-        r = can_help ? &overdue : r;
-    } else if (r->kind == RECORD_LOST && r->reason == REASON_LOSS) {
-        prepend_lasting(s, w, since->record, text);
-    }
-    if (r->number > 0) {
-        take_later(since, (moment_of_run){r->number, r->at});
-        prepend(s, w, r, text);
-    }
 }
 
 static void consider_repeated(void *context, uint64_t way, int64_t unused)

@@ -2,14 +2,17 @@
 #include "check/setbacks_internal.h"
 
 /* No later message has arrived on its way. */
-static closeness closeness_of_loss(const endless_wait *wait, const setback *loss)
+static closeness closeness_of_loss(const setbacks *s, const endless_wait *wait, const setback *loss)
 {
     const record *r = &loss->record;
     request_id request = loss->request;
-    if (wait->resource != NOBODY && request.node != NOBODY && request.object != wait->resource) {
+    bool is_other = s->is_separate ? request.record != wait->since.record
+                                   : wait->resource != NOBODY && request.object != wait->resource;
+    if (request.node != NOBODY && is_other) {
         return FAULT_REMOTE;
     }
-    if (request.node == wait->node && request.record >= wait->since.record) {
+    if (wait->is_common ? r->peer == wait->node && r->number > wait->served
+                        : request.node == wait->node && request.record >= wait->since.record) {
         return FAULT_DIRECT;
     }
     bool hits_node =
@@ -17,10 +20,14 @@ static closeness closeness_of_loss(const endless_wait *wait, const setback *loss
     return hits_node || r->number > wait->served ? FAULT_NEAR : FAULT_REMOTE;
 }
 
-static closeness closeness_of_stop(const setbacks *s, const endless_wait *wait, const record *r)
+static closeness closeness_of_stop(const setbacks *s, const world *w, const endless_wait *wait,
+                                   const record *r)
 {
     uint64_t last_message = followups_last_message(s->followups, r->node);
     bool takes_part = r->node == wait->node || last_message > wait->since.record;
+    if (wait->is_common && takes_part && setback_lasts(w, r)) {
+        return r->node == wait->node ? FAULT_DIRECT : FAULT_NEAR;
+    }
     return r->number < wait->served          ? FAULT_REMOTE
            : r->number == wait->holder_crash ? FAULT_DIRECT
            : takes_part                      ? FAULT_NEAR
@@ -74,8 +81,8 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     (void)unused;
     ranking *k = context;
     const losses *lost = map_find(&k->of->lost, way);
-    rank(k, &lost->first, closeness_of_loss(k->wait, &lost->first));
-    rank(k, &lost->last, closeness_of_loss(k->wait, &lost->last));
+    rank(k, &lost->first, closeness_of_loss(k->of, k->wait, &lost->first));
+    rank(k, &lost->last, closeness_of_loss(k->of, k->wait, &lost->last));
 }
 
 static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
@@ -87,7 +94,7 @@ static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
 
 static void rank_stop(ranking *k, const world *w, const record *r)
 {
-    closeness level = closeness_of_stop(k->of, k->wait, r);
+    closeness level = closeness_of_stop(k->of, w, k->wait, r);
     bool is_bystander =
         level == FAULT_REMOTE && followups_last_message(k->of->followups, r->node) == 0;
     if (!is_bystander || !setback_lasts(w, r)) { /* else lasting_faults.h names it */
@@ -127,7 +134,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         }
     }
     record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
-    if (best <= FAULT_REMOTE && !(wait->ignored >> silence.component & 1)) {
+    if (best <= FAULT_REMOTE && !wait->is_common && !(wait->ignored >> silence.component & 1)) {
         found->silence = silence;
         take_later(&found->since, (moment_of_run){silence.number, silence.at});
     }

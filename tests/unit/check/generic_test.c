@@ -115,8 +115,12 @@ Test (generic, termination_needs_a_decision_of_every_live_node) {
 
 Test (generic, a_lost_message_or_a_crash_explains_why_a_node_does_not_decide) {
     judge(&termination, "1l2 0p1 0d1 0m1 1d1 0l3 0l2 3d1",
-          "the ANSWER from node 0 to node 2 was lost at 7 ns; " OPEN);
-    judge(&termination, "1l2 0p1 0d1 0m1 1d1 0m3 3d1 0X", "node 0 crashed at 8 ns; " OPEN);
+          "possible cause: the ANSWER from node 0 to node 2 was lost at 7 ns; "
+          "also possible: the ANSWER from node 0 to node 3 was lost at 6 ns; "
+          "also possible: the ANSWER from node 1 to node 2 was lost at 1 ns; " OPEN);
+    judge(&termination, "1l2 0p1 0d1 0m1 1d1 0m3 3d1 0X",
+          "possible cause: node 0 crashed at 8 ns; "
+          "also possible: the ANSWER from node 1 to node 2 was lost at 1 ns; " OPEN);
     judge(&termination, "3X 0p1 0d1 1d1", OPEN);
 }
 
@@ -257,7 +261,8 @@ Test (generic, all_nodes_deliver_a_repeated_value_equally_often) {
 Test (generic, a_lost_message_of_the_broadcast_explains_why_a_node_does_not_deliver) {
     judge(&reliable_delivery, "0b1 0r1 0m1 1r1 0l2 0m3 3r1 0b2 0m2",
           "the ANSWER from node 0 to node 2 was lost at 5 ns; " MISSING);
-    judge(&reliable_delivery, "0b1 0r1 0m1 1r1 0m3 3r1 0b2 0l2", MISSING);
+    judge(&reliable_delivery, "0b1 0r1 0m1 1r1 0m3 3r1 0b2 0l2",
+          "possible cause: the ANSWER from node 0 to node 2 was lost at 8 ns; " MISSING);
     judge(&reliable_delivery, "0b1 0r1 0m1 1r1 0l3 3r1",
           "the ANSWER from node 0 to node 3 was lost at 5 ns; " MISSING);
 }

@@ -216,7 +216,9 @@ Test (explanations, an_instance_is_explained_by_a_loss_of_its_own) {
         "local function begin(i) return at(i * s, request(0, 'BEGIN', { index = i })) end "
         "return scenario { nodes = 2, run = a {}, duration = '4s', "
         "faults = { begin(1), begin(2), begin(3), drop('DO', nth(1)), drop('DO', nth(3)) } }",
-        "was lost at 1.00 s; node 1 has not decided for index 1", true);
+        "possible cause: the DO from node 0 to node 1 was lost at 1.00 s; also possible: the DO "
+        "from node 0 to node 1 was lost at 3.00 s; node 1 has not decided for index 1",
+        true);
 }
 
 Test (explanations, a_full_log_is_no_crash) {

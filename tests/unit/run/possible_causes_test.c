@@ -1,8 +1,9 @@
-/* The reason of a blocked lock, compared with runs that lack one fault: if the lock works without a
+/* The reason of a blocked lock or election, compared with runs that lack one fault: if it works without a
  * fault, the reason must name it. */
 #include "test_run.h"
 
 #include <criterion/criterion.h>
+#include <string.h>
 
 enum { NODES = 4, FAULTS = 2, RUNS = 20 /* for each lock */ };
 
@@ -93,4 +94,21 @@ Test (possible_causes, say_if_there_are_more_than_three) {
                                    reason, 0, 0),
               "%s", reason);
     g_free(reason);
+}
+
+Test (possible_causes, of_an_election_include_a_loss_before_a_harmless_restart) {
+    static const char *const losses[] = {"", "drop('ELECTION', nth(2))"};
+    for (size_t i = 0; i < G_N_ELEMENTS(losses); i++) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = 5, run = election.chang_roberts {}, duration = '1s', "
+            "faults = { at('5ms', elect(0)), at('8ms', crash(0, { lasts = '1us' })), %s } }",
+            losses[i]);
+        outcome o = perform(text, 1, NULL);
+        const finding *found = &verdict_of(&o, "agreement_on_leader")->finding;
+        cr_assert_eq(found->verdict, i == 0 ? VERDICT_HOLDS : VERDICT_VIOLATED);
+        cr_expect(i == 0 || strstr(found->reason, "from node 1 to node 2 was lost"), "%s",
+                  found->reason);
+        outcome_clear(&o);
+        g_free(text);
+    }
 }
