@@ -154,26 +154,8 @@ function raceInWords(reason) {
     return race && `${capitalised(inLower(race[1]))} ${verb[race[2]]} ${race[3]} and ${inLower(race[4])} ${verb[race[5]]} it, but nothing puts these two accesses in order`;
 }
 
-/* A crash, pause or lost message, with which the reason of a violation can begin. */
-const NAMED_STOP = /^(?:node \d+ (?:crashed|was paused) at|the \S+ from node \d+ to node \d+ was lost at|possible cause:) [^;]*(?:; |$)/;
-
-/* The other faults that can be the cause, which follow it. */
-const NAMED_OTHERS = /(?:; also possible: [^;]*)+(?:; there are more possible causes)?/;
-
-/* A holder that does not release its resource, with which the reason of every_request_granted can begin. */
-const NAMED_HOLDER = /^([^;]*? (?:was granted|has held) resource \d+ [^;]*); /;
-
-/* The same for a deadlock. */
-const NAMED_CYCLE = /^clients have waited for each other in a cycle/;
-
-/* Faults that last at the end of the run, and a message that is in flight then: a clause each (sim/check/setbacks.c). */
-const NAMED_LASTING = /(?<=^|; )((?:node \d+ is still (?:down|paused)|the network is still split|links are still cut|the (?:link|route) from node \d+ to node \d+ (?:is still cut|has lost every))[^;]*); /;
-const NAMED_IN_FLIGHT = /(?<=^|; )the \S+ from node \d+ to node \d+ was sent at [^;]* and is still in flight; /;
-
-const lastingFaults = (violation) => NAMED_LASTING.exec(violation.reason ?? '')?.[1] ?? '';
-
-/* The reason without these clauses, which are told as what was unusual. */
-const ownReason = (violation) => (violation.reason ?? '').replace(NAMED_OTHERS, '').replace(NAMED_STOP, '').replace(NAMED_LASTING, '').replace(NAMED_IN_FLIGHT, '');
+/* The reason without its parts about faults (sim/observe/verdict.h), which are told as what was unusual. */
+const ownReason = ({ reason, cause, others, lasting }) => [cause, others, lasting].filter(Boolean).reduce((text, part) => text.replace(`${part}; `, ''), reason ?? '');
 
 const nodesOfProcess = (run, name) => [...run.processNames].filter(([, names]) => names.some((own) => own.name === name)).map(([key]) => Number(key.split(',')[0]));
 
@@ -235,7 +217,7 @@ function whatHappened(run, violation) {
             const resources = [...new Set(spans.map((span) => span.resource))], areMany = resources.length > 1;
             const what = run.about.resources > 1 ? `resource${areMany ? 's' : ''} ${listWords(resources)}` : 'the resource';
             const isOne = new Set(spans.map(({ node, client }) => `${node},${client}`)).size === 1;
-            const because = NAMED_HOLDER.exec(violation.reason ?? '')?.[1].replace(', so its', ', and its');
+            const because = violation.holder ?? violation.unrequested?.replace(', so its', ', and its');
             const happened = of(`${clientsInWords(run, spans)} ${isOne ? 'waits' : 'wait'} for ${what} and never ${isOne ? 'gets' : 'get'} ${areMany ? 'them' : 'it'}`, spans);
             return because ? { ...happened, because, nodes: [...nodesNamed(run, because), ...nodesOfProcess(run, because.split(' ')[0])] } : happened; /* the rest is about the holder */
         }
@@ -261,11 +243,11 @@ function explain(run, violation) {
 }
 
 function makeExplanation(run, violation) {
-    const happened = whatHappened(run, violation), isDeadlock = violation.property === 'no_deadlock' ? happened.because : NAMED_CYCLE.test(violation.reason ?? '');
+    const happened = whatHappened(run, violation), isDeadlock = violation.property === 'no_deadlock' ? happened.because : violation.cycle;
     const reasons = isDeadlock ? [] : reasonsOf(run, violation, happened);
-    const best = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = lastingFaults(violation);
+    const best = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = violation.lasting ?? '';
     const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
-    const others = best && NAMED_OTHERS.exec(violation.reason ?? '')?.[0].slice('; '.length).replaceAll('also possible: ', 'also, ');
+    const others = best && violation.blamed && violation.others?.replaceAll('also possible: ', 'also, ');
     const before = [best?.text, others, !isTold && lasting].filter(Boolean).join('; ');
     const isLater = !isSafety(violation) && best !== undefined && timeOfReason(run, best) > run.at[violation.index];
     return { violation, isLater, what: happened.text, because: happened.because ?? '', before, nodes: happened.nodes, reasons };

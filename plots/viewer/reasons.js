@@ -37,7 +37,7 @@ const LATE = 1.5; /* a message is late if it takes at least so many times the us
  * isWaiting   does the property say that something never happens? Then a crash does not undo an earlier loss, for example
  *             that of a token */
 function sceneOf(run, violation, { nodes, anchors }) {
-    const named = namedRecord(run, violation), isLasting = !isSafety(violation), isDated = DATED.includes(violation.property) || UNREQUESTED.test(violation.reason ?? '');
+    const named = namedRecord(run, violation), isLasting = !isSafety(violation), isDated = DATED.includes(violation.property) || violation.unrequested;
     const isOpen = isLasting && !isDated && !STOPS.includes(run.kind[named]);
     const index = isOpen ? run.count - 1 : Math.max(violation.index, named);
     const lastEvents = nodes.filter((node) => run.eventStart[node + 1] > run.eventStart[node]).map((node) => run.events[run.eventStart[node + 1] - 1]);
@@ -60,11 +60,8 @@ function sceneOf(run, violation, { nodes, anchors }) {
 
 const ELECTIONS = ['one_leader_per_term', 'agreement_on_leader'];
 
-/* The record of these violations is the moment after which nothing has changed. */
+/* The record of these violations is the moment after which nothing has changed. So is that of a grant without a request. */
 const DATED = ['agreement_on_leader', 'every_process_ends'];
-
-/* So is that of a grant that no client releases. */
-const UNREQUESTED = /^[^;]* was granted resource \d+ [^;]* without a request/;
 
 const STOPS = [KIND.LOST, KIND.CRASH, KIND.PAUSE];
 
@@ -258,7 +255,7 @@ function weightOf(run, scene, fault) {
 /* Does the reason of the violation say that this fault still lasts? */
 function isNamedAsLasting(violation, { what, node, lasts }) {
     const words = { partition: 'is still split', cut: 'still cut' }[what] ?? `node ${node} is still ${what}`;
-    return lasts && lastingFaults(violation).includes(words);
+    return lasts && violation.lasting?.includes(words);
 }
 
 /* Has this change of a clock made the lease of a holder longer? The holder need not have had an event since. */

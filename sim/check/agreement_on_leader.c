@@ -97,7 +97,7 @@ static void on_record(void *state, const world *w, const record *r)
 }
 
 /* "node 0 names node 4, which is down" */
-static void append_leader(GString *text, const leadership *l, uint32_t node, map *named)
+static void append_leader(GString *text, const leadership *l, uint32_t node, reason_notes *notes)
 {
     uint32_t leader = leadership_of(l, node);
     g_string_append_printf(text, "%snode %" PRIu32 " names ", text->len > 0 ? ", " : "", node);
@@ -108,7 +108,7 @@ static void append_leader(GString *text, const leadership *l, uint32_t node, map
     g_string_append_printf(text, "node %" PRIu32, leader);
     if (!leadership_lives(l, leader)) {
         g_string_append(text, ", which is down");
-        lasting_faults_note(named, LASTING_CRASH, leader);
+        lasting_faults_note(notes, LASTING_CRASH, leader);
     }
 }
 
@@ -122,14 +122,14 @@ static uint32_t next_wrong(const leadership *l, uint32_t nodes, uint32_t leader,
     return node;
 }
 
-static GString *sentence(const leadership *l, const world *w, uint32_t highest, map *named)
+static GString *sentence(const leadership *l, const world *w, uint32_t highest, reason_notes *notes)
 {
     uint32_t wrong = 0, nodes = world_nodes(w);
     GString *text = g_string_new(NULL);
     for (uint32_t node = next_wrong(l, nodes, highest, 0); node < nodes;
          node = next_wrong(l, nodes, highest, node + 1)) {
         if (++wrong <= NODES_NAMED_MAX) {
-            append_leader(text, l, node, named);
+            append_leader(text, l, node, notes);
         }
     }
     if (wrong > 1 && next_wrong(l, nodes, NOBODY, 0) == nodes) {
@@ -140,7 +140,7 @@ static GString *sentence(const leadership *l, const world *w, uint32_t highest, 
     }
     g_string_append_printf(text, ", but the highest live node is %" PRIu32 "%s", highest,
                            world_is_paused(w, highest) ? ", which is paused" : "");
-    lasting_faults_note(named, LASTING_PAUSE, highest);
+    lasting_faults_note(notes, LASTING_PAUSE, highest);
     return text;
 }
 
@@ -201,7 +201,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         }
         return;
     }
-    GString *reason = sentence(self->history, w, highest, end.named_faults);
+    GString *reason = sentence(self->history, w, highest, end.notes);
     uint32_t wrong = next_wrong(self->history, world_nodes(w), highest, 0);
     endless_wait wait = {wrong, NOBODY, self->last, self->changed[wrong], .is_common = true};
     closeness closest;

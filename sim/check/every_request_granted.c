@@ -253,7 +253,8 @@ static void append_reason(const granting *self, wait_reason *reason, GString *wh
 }
 
 /* Finds since when the oldest request is without hope, and puts the reason before the text. */
-static void find_beginning(const granting *self, const world *w, request *oldest, GString *text)
+static void find_beginning(const granting *self, const world *w, request *oldest,
+                           reason_notes *notes, GString *text)
 {
     wait_reason reason;
     const request *unasked = &self->unasked, first = *oldest;
@@ -262,6 +263,7 @@ static void find_beginning(const granting *self, const world *w, request *oldest
     if (!was_unasked && wait_graph_reason(self->graph, oldest->node, oldest->resource, &reason)) {
         take_later(&reason.since, (moment_of_run){oldest->record, oldest->since});
         append_reason(self, &reason, why);
+        reason_notes_add(notes, reason.holder == NOBODY ? PART_CYCLE : PART_HOLDER, why, why->len);
         oldest->record = reason.since.record;
         oldest->since = reason.since.at;
         g_free(reason.text);
@@ -286,6 +288,7 @@ static void find_beginning(const granting *self, const world *w, request *oldest
                         "node %" PRIu32 " was granted resource %" PRIu32
                         " at %s without a request, so its client does not release it; ",
                         unasked->node, unasked->resource, duration_format(unasked->since).text);
+        reason_notes_add(notes, PART_UNREQUESTED, why, why->len);
     } else if (unasked->record > first.record && unasked->node == first.node) {
         g_string_append_printf(why,
                                "node %" PRIu32 " was granted resource %" PRIu32
@@ -306,7 +309,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         request first = g_array_index(requests, request, 0);
         GString *reason = sentence(self->graph, requests);
         setbacks_begin_reason(self->setbacks, end);
-        find_beginning(self, w, &first, reason);
+        find_beginning(self, w, &first, end.notes, reason);
         *result = finding_at_end(end, first.record, first.since, reason);
     }
     g_array_free(requests, TRUE);

@@ -1,5 +1,7 @@
 #include "check/lasting_faults.h"
 
+#include <string.h>
+
 typedef struct lasting_cuts {
     uint32_t count, from, to; /* the nodes of one of them */
 } lasting_cuts;
@@ -23,34 +25,51 @@ void lasting_faults_append_cuts(const world *w, GString *text)
     }
 }
 
-#define BLAMED_KEY (UINT64_MAX - 1) /* its value is a record */
+void reason_notes_init(reason_notes *notes)
+{
+    *notes = (reason_notes){0};
+    map_init(&notes->named, sizeof(int64_t));
+}
+
+void reason_notes_clear(reason_notes *notes)
+{
+    map_clear(&notes->named);
+    for (size_t i = 0; i < REASON_PARTS; i++) {
+        g_free(notes->parts[i]);
+    }
+}
+
+void reason_notes_add(reason_notes *notes, reason_part part, const GString *text, size_t length)
+{
+    if (notes && length > 0) {
+        g_free(notes->parts[part]);
+        notes->parts[part] = g_strndup(text->str, length - strlen("; "));
+    }
+}
 
 static uint64_t key_of(lasting_fault kind, uint32_t node)
 {
     return (uint64_t)kind << 32 | node;
 }
 
-void lasting_faults_note(map *named, lasting_fault kind, uint32_t node)
+void lasting_faults_note(reason_notes *notes, lasting_fault kind, uint32_t node)
 {
-    if (named) {
-        map_put(named, key_of(kind, node), 0);
+    if (notes) {
+        map_put(&notes->named, key_of(kind, node), 0);
     }
 }
 
-void lasting_faults_note_record(map *named, const record *r)
+void lasting_faults_note_record(reason_notes *notes, const record *r)
 {
-    if (named && (r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE || r->kind == RECORD_LOST)) {
-        map_put(named, BLAMED_KEY, (int64_t)r->number);
-    }
     if (r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE) {
-        lasting_faults_note(named, r->kind == RECORD_CRASH ? LASTING_CRASH : LASTING_PAUSE,
+        lasting_faults_note(notes, r->kind == RECORD_CRASH ? LASTING_CRASH : LASTING_PAUSE,
                             r->node);
     } else if (r->kind == RECORD_LOST && r->reason == REASON_DOWN) {
-        lasting_faults_note(named, LASTING_CRASH, r->peer);
+        lasting_faults_note(notes, LASTING_CRASH, r->peer);
     } else if (r->kind == RECORD_LOST && r->reason == REASON_PARTITION) {
-        lasting_faults_note(named, LASTING_SPLIT, NOBODY);
+        lasting_faults_note(notes, LASTING_SPLIT, NOBODY);
     } else if (r->kind == RECORD_LOST && r->reason == REASON_CUT) {
-        lasting_faults_note(named, LASTING_CUTS, NOBODY);
+        lasting_faults_note(notes, LASTING_CUTS, NOBODY);
     }
 }
 
@@ -85,11 +104,18 @@ static void append_nodes(const world *w, const map *named, GString *text)
     }
 }
 
-void lasting_faults_complete(const world *w, const map *named, finding *violation)
+void lasting_faults_complete(const world *w, reason_notes *notes, finding *violation)
 {
-    const uint64_t *blamed = map_find(named, BLAMED_KEY);
-    violation->blamed = blamed ? *blamed : violation->blamed;
+    const map *named = &notes->named;
     char *reason = violation->reason;
+    violation->blamed = notes->blamed > 0 ? notes->blamed : violation->blamed;
+    for (size_t i = 0; i < REASON_PARTS; i++) {
+        /* A property can have replaced its reason by that of an earlier violation. */
+        if (notes->parts[i] && strstr(reason, notes->parts[i])) {
+            violation->parts[i] = notes->parts[i];
+            notes->parts[i] = NULL;
+        }
+    }
     GString *missing = g_string_new(NULL);
     append_nodes(w, named, missing);
     if (world_is_split(w) && !is_named(named, LASTING_SPLIT, NOBODY)) {

@@ -17,17 +17,29 @@ typedef enum lasting_fault {
     LASTING_CUTS
 } lasting_fault;
 
-/* A property calls this if its reason names the fault. `named`: see run_end. `node`: NOBODY for
+/* Facts about a reason, which a property notes while it writes it. */
+typedef struct reason_notes {
+    map named;       /* the lasting faults that it names */
+    uint64_t blamed; /* this and `parts`: as in a finding */
+    char *parts[REASON_PARTS];
+} reason_notes;
+
+void reason_notes_init(reason_notes *notes);
+void reason_notes_clear(reason_notes *notes);
+/* The first `length` bytes of the text, which end with "; ", are this part. */
+void reason_notes_add(reason_notes *notes, reason_part part, const GString *text, size_t length);
+
+/* A property calls this if its reason names the fault. `notes`: see run_end. `node`: NOBODY for
  * faults of the network. */
-void lasting_faults_note(map *named, lasting_fault kind, uint32_t node);
+void lasting_faults_note(reason_notes *notes, lasting_fault kind, uint32_t node);
 /* The same for a crash, a pause, or the reason of a lost message. Other records name no fault. */
-void lasting_faults_note_record(map *named, const record *r);
+void lasting_faults_note_record(reason_notes *notes, const record *r);
 
 /* ", the link from node 1 to node 2 is still cut"; nothing if no link is cut. */
 void lasting_faults_append_cuts(const world *w, GString *text);
 
 /* Adds those that the reason does not name yet: "; at the end, node 2 is still paused".
- * The record that was noted last becomes `blamed`: reasons are written from the end. */
-void lasting_faults_complete(const world *w, const map *named, finding *violation);
+ * Moves the other notes into the violation. */
+void lasting_faults_complete(const world *w, reason_notes *notes, finding *violation);
 
 #endif

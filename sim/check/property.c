@@ -18,6 +18,9 @@ void take_later(moment_of_run *since, moment_of_run other)
 void finding_clear(finding *f)
 {
     g_free(f->reason);
+    for (size_t i = 0; i < REASON_PARTS; i++) {
+        g_free(f->parts[i]);
+    }
     *f = (finding){.verdict = VERDICT_HOLDS};
 }
 

@@ -30,9 +30,10 @@ typedef struct finding {
     char *reason;    /* a sentence that names nodes and times; NULL: there is nothing to add */
     bool is_empty;   /* nothing in the run was what the property is about */
     uint64_t blamed; /* the record of an earlier fault that has caused the violation; 0: unknown */
+    char *parts[REASON_PARTS]; /* NULL: the reason has no such part */
 } finding;
 
-/* Frees the reason. */
+/* Frees the reason and its parts. */
 void finding_clear(finding *f);
 
 /* How the run ended; liveness properties need it. */
@@ -43,7 +44,7 @@ typedef struct run_end {
     bool is_short;   /* but `settle` was shorter than the delays of what is still pending, or dasim
                     * has cut the run while the nodes could still change */
     bool has_events; /* the run would have gone on */
-    struct map *named_faults; /* see lasting_faults_note(); can be NULL */
+    struct reason_notes *notes; /* see lasting_faults.h; can be NULL */
 } run_end;
 
 run_end end_of_status(run_status status);

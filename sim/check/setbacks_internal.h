@@ -35,7 +35,7 @@ struct setbacks {
     uint64_t
         *missed; /* by node: the last record of a message, of any component, that found it down */
     followups *followups;
-    map *named; /* only during judge() */
+    reason_notes *notes; /* only during judge() */
 };
 
 /* With more than 2^24 nodes, or if requests are separate, two ways can have the same key; then the

@@ -54,19 +54,19 @@ static const char *fault_of(const record *r)
 
 void setbacks_begin_reason(setbacks *s, run_end end)
 {
-    s->named = end.named_faults;
+    s->notes = end.notes;
 }
 
 void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node)
 {
-    lasting_faults_note(s->named, kind, node);
+    lasting_faults_note(s->notes, kind, node);
 }
 
 /* "node 3 crashed at 12.0 ms", and then `end`. */
 static void prepend_with(const setbacks *s, const world *w, const record *r, const char *end,
                          GString *text)
 {
-    lasting_faults_note_record(s->named, r);
+    lasting_faults_note_record(s->notes, r);
     char *what = words_of(w, r);
     char hop[48] = "";
     if (record_has_hop(r)) {
@@ -82,6 +82,22 @@ static void prepend_with(const setbacks *s, const world *w, const record *r, con
 static void prepend(const setbacks *s, const world *w, const record *r, GString *text)
 {
     prepend_with(s, w, r, "; ", text);
+}
+
+static void blame(const setbacks *s, const record *r)
+{
+    if (s->notes && r->kind != RECORD_SEND) {
+        s->notes->blamed = r->number;
+    }
+}
+
+/* The only fault that the reason names. */
+static void prepend_cause(const setbacks *s, const world *w, const record *r, GString *text)
+{
+    size_t before = text->len;
+    prepend(s, w, r, text);
+    reason_notes_add(s->notes, PART_CAUSE, text, text->len - before);
+    blame(s, r);
 }
 
 bool setback_lasts(const world *w, const record *r)
@@ -162,6 +178,7 @@ static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, G
     if (all->len > 0) {
         g_string_append(all, "; ");
         g_string_prepend(text, all->str + strlen(", "));
+        reason_notes_add(s->notes, PART_LASTING, text, all->len - strlen(", "));
     }
     g_string_free(all, TRUE);
 }
@@ -186,13 +203,18 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
 {
     char held[48];
     g_snprintf(held, sizeof held, " while it held resource %" PRIu32 "; ", wait->resource);
-    g_string_prepend(text, found->has_more ? "there are more possible causes; " : "");
+    size_t before = text->len;
+    g_string_prepend(text, found->has_more ? MORE_POSSIBLE "; " : "");
     for (uint32_t i = found->count; i-- > 0;) {
         const record *r = &found->closest[i].record;
+        before = i > 0 ? before : text->len;
         prepend_with(s, w, r, r->number == wait->holder_crash ? held : "; ", text);
-        g_string_prepend(text, i > 0                ? "also possible: "
-                               : is_doubtful(found) ? "possible cause: "
-                                                    : "");
+        g_string_prepend(text, i > 0 ? ALSO_POSSIBLE : is_doubtful(found) ? POSSIBLE_CAUSE : "");
+        reason_notes_add(s->notes, i > 0 ? PART_OTHERS : PART_CAUSE, text, text->len - before);
+        /* Nearly every election follows a fault, so a remote one says little. */
+        if (!wait->is_common || found->closest[i].closeness > FAULT_REMOTE) {
+            blame(s, r);
+        }
     }
 }
 
@@ -233,7 +255,7 @@ bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32
     search found = {.of = s, .node = node, .ignored = ~setbacks_components(w, component)};
     map_each(&s->lost, is_repeated ? consider_repeated : consider_received, &found);
     if (found.first.number > 0) {
-        prepend(s, w, &found.first, text);
+        prepend_cause(s, w, &found.first, text);
     }
     return found.first.number > 0;
 }
@@ -253,7 +275,7 @@ bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GSt
 {
     const record *crash = setbacks_crash(s, number);
     if (crash) {
-        prepend(s, w, crash, text);
+        prepend_cause(s, w, crash, text);
     }
     return crash != NULL;
 }

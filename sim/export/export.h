@@ -46,6 +46,7 @@ typedef struct export_verdict {
     int64_t at;         /* simulated time of that record */
     expected_verdict expected;
     uint64_t blamed; /* the record of an earlier fault that has caused the violation; 0: unknown */
+    const char *parts[REASON_PARTS]; /* NULL: the reason has no such part */
 } export_verdict;
 
 /* A case of `reach`. */

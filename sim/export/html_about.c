@@ -180,6 +180,19 @@ static void add_what(GString *json, const html_run *h)
     g_string_append_c(json, ']');
 }
 
+static void add_parts(GString *json, const export_verdict *v)
+{
+    static const char *const keys[REASON_PARTS] =
+        {[PART_CAUSE] = "cause",   [PART_OTHERS] = "others",           [PART_LASTING] = "lasting",
+         [PART_HOLDER] = "holder", [PART_UNREQUESTED] = "unrequested", [PART_CYCLE] = "cycle"};
+    for (size_t i = 0; i < REASON_PARTS; i++) {
+        if (v->parts[i]) {
+            g_string_append_c(json, ',');
+            add_key(json, keys[i], v->parts[i]);
+        }
+    }
+}
+
 static void add_verdicts(GString *json, const export_end *how)
 {
     run_outcome outcome = run_status_outcome(how->status);
@@ -201,6 +214,7 @@ static void add_verdicts(GString *json, const export_end *how)
         add_key(json, "expectation", expectation_words(v->verdict, v->expected));
         g_string_append_printf(json, ",\"asExpected\":%s",
                                verdict_is_expected(v->verdict, v->expected) ? "true" : "false");
+        add_parts(json, v);
         if (v->blamed > 0) {
             g_string_append_printf(json, ",\"blamed\":%" PRIu64, v->blamed);
         }

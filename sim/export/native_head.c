@@ -472,9 +472,12 @@ static void code_end(coder *c, export_end *end)
     export_verdict *verdicts =
         code_list(c, end->verdicts, &end->verdict_count, sizeof(export_verdict), code_verdict);
     end->verdicts = verdicts;
-    bool has_blamed = false;
+    bool has_blamed = false, has_parts = false;
     for (size_t i = 0; i < end->verdict_count; i++) {
-        has_blamed |= verdicts[i].blamed > 0;
+        for (size_t k = 0; k < REASON_PARTS; k++) {
+            has_parts |= verdicts[i].parts[k] != NULL;
+        }
+        has_blamed |= verdicts[i].blamed > 0 || has_parts;
     }
     end->name_count = MIN(end->name_count, (size_t)LIST_MAX);
     end->names = code_list(c, end->names, &end->name_count, sizeof(export_name), code_export_name);
@@ -502,6 +505,13 @@ static void code_end(coder *c, export_end *end)
     if (c->out ? has_blamed : c->in.at != c->in.end) {
         for (size_t i = 0; i < end->verdict_count; i++) {
             verdicts[i].blamed = code_number(c, verdicts[i].blamed, UINT64_MAX);
+        }
+    }
+    if (c->out ? has_parts : c->in.at != c->in.end) {
+        for (size_t i = 0; i < end->verdict_count; i++) {
+            for (size_t k = 0; k < REASON_PARTS; k++) {
+                verdicts[i].parts[k] = code_text_or_null(c, verdicts[i].parts[k]);
+            }
         }
     }
 }

@@ -15,6 +15,23 @@ typedef enum verdict {
     VERDICTS
 } verdict;
 
+/* Parts of the reason of a violation, so that the HTML page need not recognise their words. Each is
+ * a substring of the reason that ends before a "; ". */
+typedef enum reason_part {
+    PART_CAUSE,       /* the fault that is named first */
+    PART_OTHERS,      /* the other possible causes */
+    PART_LASTING,     /* the faults that still last */
+    PART_HOLDER,      /* a holder does not release its resource */
+    PART_UNREQUESTED, /* the same after a grant without a request */
+    PART_CYCLE,       /* clients wait for each other */
+    REASON_PARTS
+} reason_part;
+
+/* The words of a list of faults, none of which is known to be the cause. */
+#define POSSIBLE_CAUSE "possible cause: "
+#define ALSO_POSSIBLE "also possible: "
+#define MORE_POSSIBLE "there are more possible causes"
+
 /* The verdict that a scenario expects. */
 typedef enum expected_verdict {
     EXPECT_HOLDS,

@@ -72,8 +72,8 @@ static char *without_numbers(const char *text)
  * a detail of one run: "node 3 waits since 1.5 s, node 4 waits since 3 s". */
 static char *signature(const char *what, const char *reason, const char *age)
 {
-    static const char doubt[] = "possible cause: ";
-    char *plain = without_numbers(reason + (g_str_has_prefix(reason, doubt) ? strlen(doubt) : 0));
+    size_t skipped = g_str_has_prefix(reason, POSSIBLE_CAUSE) ? strlen(POSSIBLE_CAUSE) : 0;
+    char *plain = without_numbers(reason + skipped);
     if (g_str_has_suffix(what, " violated")) {
         plain[strcspn(plain, ",;:")] = '\0';
     }

@@ -88,6 +88,9 @@ export_end run_end_of(const scenario *s, const run_result *r)
         all[i] = (export_verdict){v->property->name, v->finding.verdict, v->finding.reason,
                                   v->finding.record, v->finding.at,      v->expected,
                                   v->finding.blamed};
+        for (size_t k = 0; k < REASON_PARTS; k++) {
+            all[i].parts[k] = v->finding.parts[k];
+        }
     }
     uint32_t case_count = 0;
     const reached_case *cases = r->reach ? reach_cases(r->reach, &case_count) : NULL;

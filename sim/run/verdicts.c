@@ -306,12 +306,14 @@ static void judge_once(check *c, const world *w, run_end end)
     }
     c->is_judged = true;
     c->records = 0;
-    end.named_faults = map_new();
+    reason_notes notes;
+    reason_notes_init(&notes);
+    end.notes = &notes;
     c->property->judge(c->self, w, end, &c->finding);
     if (c->property->liveness && c->finding.verdict == VERDICT_VIOLATED && c->finding.reason) {
-        lasting_faults_complete(w, end.named_faults, &c->finding);
+        lasting_faults_complete(w, &notes, &c->finding);
     }
-    map_free(end.named_faults);
+    reason_notes_clear(&notes);
     if (!end.settled && c->finding.verdict == VERDICT_HOLDS) {
         c->finding.verdict = VERDICT_INCONCLUSIVE; /* the rest of the run could violate it */
     }
@@ -362,16 +364,22 @@ void checker_finish(checker *c, const world *w, run_end end, GArray *verdicts)
     }
 }
 
+static void name_processes(char **text, const export_name *names, size_t count, uint64_t last)
+{
+    char *named = *text ? export_name_processes(*text, names, count, last) : NULL;
+    g_free(*text);
+    *text = named;
+}
+
 void verdicts_name_processes(GArray *verdicts, const export_name *names, size_t count)
 {
     for (guint i = 0; i < verdicts->len; i++) {
         const run_verdict *v = &g_array_index(verdicts, run_verdict, i);
         finding *f = &g_array_index(verdicts, run_verdict, i).finding;
         uint64_t last = v->property->liveness ? UINT64_MAX : f->record;
-        if (f->reason) {
-            char *reason = export_name_processes(f->reason, names, count, last);
-            g_free(f->reason);
-            f->reason = reason;
+        name_processes(&f->reason, names, count, last);
+        for (size_t k = 0; k < REASON_PARTS; k++) {
+            name_processes(&f->parts[k], names, count, last);
         }
     }
 }
