@@ -3,6 +3,7 @@
  */
 
 const REASONS_MAX = 6;
+const CAUSES_MAX = 3; /* in one sentence */
 const ACCESSES_MAX = 6; /* in one sentence */
 
 /* Among violations of the same importance, people understand these best. */
@@ -242,13 +243,19 @@ function explain(run, violation) {
     return run.explanations.get(violation);
 }
 
+/* One run cannot show which of several pauses and clocks has made a timeout wrong. */
+function otherTimingFaults(reasons, best) {
+    const all = reasons.filter(({ kind }) => kind === 'pause' || kind === 'clock');
+    return all[0] === best ? all.slice(1, CAUSES_MAX).map(({ text }) => `also, ${text}`).join('; ') : '';
+}
+
 function makeExplanation(run, violation) {
     const happened = whatHappened(run, violation), isDeadlock = violation.property === 'no_deadlock' ? happened.because : violation.cycle;
     const reasons = isDeadlock ? [] : reasonsOf(run, violation, happened);
     const best = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = violation.lasting ?? '';
     const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
     const others = best && violation.blamed && violation.others?.replaceAll('also possible: ', 'also, ');
-    const before = [best?.text, others, !isTold && lasting].filter(Boolean).join('; ');
+    const before = [best?.text, others || otherTimingFaults(reasons, best), !isTold && lasting].filter(Boolean).join('; ');
     const isLater = !isSafety(violation) && best !== undefined && timeOfReason(run, best) > run.at[violation.index];
     return { violation, isLater, what: happened.text, because: happened.because ?? '', before, nodes: happened.nodes, reasons };
 }

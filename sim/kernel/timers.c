@@ -67,6 +67,18 @@ bool world_has_overdue_timer(const world *w, uint32_t node, uint32_t component)
     return false;
 }
 
+bool world_has_armed_timer(const world *w, uint32_t node)
+{
+    for (uint32_t i = 0; i < w->config.stack_size; i++) {
+        for (uint32_t t = 0; t < w->stack[i].timer_count; t++) {
+            if (slot_of(w, core_of(w, node), i, t)->armed == TIMER_ARMED) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 void timer_arm(world *w, uint32_t node, core *c, uint32_t component, uint32_t timer,
                int64_t deadline, uint64_t cause)
 {

@@ -208,3 +208,8 @@ bool event_is_accepted(world *w, uint32_t slot)
     const event *e = event_at(w, slot);
     return !is_message(e) || message_is_accepted(w, e, event_body(w, slot));
 }
+
+bool world_has_waiting_events(const world *w, uint32_t node)
+{
+    return core_of(w, node)->wait_head != SLAB_NONE;
+}

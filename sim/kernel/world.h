@@ -329,6 +329,9 @@ bool world_is_paused(const world *w, uint32_t node);
 bool world_refuses(const world *w, record *message);
 /* True if a timer expired while the node was paused or busy, and is not handled yet. */
 bool world_has_overdue_timer(const world *w, uint32_t node, uint32_t component);
+bool world_has_armed_timer(const world *w, uint32_t node);
+/* True if events wait because the node is paused or busy. */
+bool world_has_waiting_events(const world *w, uint32_t node);
 int64_t world_local_time(const world *w, uint32_t node);
 /* So many bytes after a state or a stable storage can be read, too; they mean nothing. */
 enum { READABLE_AFTER_STATE = 64 };

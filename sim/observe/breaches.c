@@ -24,10 +24,31 @@ struct breaches {
     const dasim_algorithm *algorithms[STACK_MAX];
     component_breaches components[STACK_MAX];
     uint32_t count, nodes;
-    GArray *pauses; /* of node_pause: those that last */
-    node_pause longest;
+    GArray *timing; /* timing_fault */
+    map pauses;     /* node -> index in `timing` of the pause that lasts */
+    map drifts;     /* node and direction -> size of the largest drift */
     disturbances others;
 };
+
+/* Returns false if there are too many. */
+static bool add_timing(breaches *b, timing_fault fault)
+{
+    bool has_room = b->timing->len < TIMING_FAULTS_MAX;
+    if (has_room) {
+        g_array_append_val(b->timing, fault);
+    }
+    return has_room;
+}
+
+static void add_drift(breaches *b, const world *w, uint32_t node, moment_of_run since)
+{
+    int64_t drift = world_clock_drift(w, node), largest = 0;
+    uint64_t key = (uint64_t)node << 1 | (drift < 0);
+    map_get(&b->drifts, key, &largest);
+    if (ABS(drift) > largest && add_timing(b, (timing_fault){TIMING_DRIFT, node, since, drift})) {
+        map_put(&b->drifts, key, ABS(drift));
+    }
+}
 
 breaches *breaches_new(const world *w)
 {
@@ -35,8 +56,12 @@ breaches *breaches_new(const world *w)
     breaches *b = g_new0(breaches, 1);
     b->count = config->stack_size;
     b->nodes = world_nodes(w);
-    b->pauses = g_array_new(FALSE, FALSE, sizeof(node_pause));
-    b->longest.node = NOBODY;
+    b->timing = g_array_new(FALSE, FALSE, sizeof(timing_fault));
+    map_init(&b->pauses, sizeof(int64_t));
+    map_init(&b->drifts, sizeof(int64_t));
+    for (uint32_t node = 0; node < b->nodes; node++) {
+        add_drift(b, w, node, (moment_of_run){0});
+    }
     for (uint32_t i = 0; i < b->count; i++) {
         b->algorithms[i] = config->stack[i].algorithm;
         b->components[i].needs_order = b->algorithms[i]->assumes & DASIM_FIFO;
@@ -58,7 +83,9 @@ void breaches_free(breaches *b)
         map_clear(&b->components[i].calls);
     }
     if (b) {
-        g_array_free(b->pauses, TRUE);
+        g_array_free(b->timing, TRUE);
+        map_clear(&b->pauses);
+        map_clear(&b->drifts);
     }
     g_free(b);
 }
@@ -127,24 +154,31 @@ static void on_operation(breaches *b, const record *r)
 }
 
 /* A crash ends a pause, too. */
-static void end_pause(breaches *b, const record *r)
+static void end_pause(breaches *b, const world *w, const record *r)
 {
-    for (guint i = 0; i < b->pauses->len; i++) {
-        node_pause *p = &g_array_index(b->pauses, node_pause, i);
-        if (p->node == r->node) {
-            p->until = r->at;
-            bool is_longest = b->longest.node == NOBODY ||
-                              p->until - p->from > b->longest.until - b->longest.from;
-            b->longest = is_longest ? *p : b->longest;
-            g_array_remove_index_fast(b->pauses, i);
-            return;
-        }
+    int64_t index;
+    if (map_take(&b->pauses, r->node, &index)) {
+        timing_fault *pause = &g_array_index(b->timing, timing_fault, index);
+        pause->amount = r->at - pause->since.at;
+        pause->was_idle = r->kind == RECORD_RESUME && !world_has_waiting_events(w, r->node);
     }
 }
 
-node_pause breaches_longest_pause(const breaches *b)
+static void on_clock(breaches *b, const world *w, const record *r, int64_t step)
 {
-    return b->pauses->len > 0 ? g_array_index(b->pauses, node_pause, 0) : b->longest;
+    moment_of_run now = {r->number, r->at};
+    if (step != 0) {
+        b->others.has_step = true;
+        add_timing(b, (timing_fault){TIMING_STEP, r->node, now, MAX(step, -INT64_MAX),
+                                     !world_has_armed_timer(w, r->node)});
+    }
+    add_drift(b, w, r->node, now);
+}
+
+const timing_fault *breaches_timing_faults(const breaches *b, uint32_t *count)
+{
+    *count = b->timing->len;
+    return (const timing_fault *)(const void *)b->timing->data;
 }
 
 static void find_disturbance(breaches *b, const world *w, const record *r)
@@ -154,14 +188,11 @@ static void find_disturbance(breaches *b, const world *w, const record *r)
     uint32_t node;
     if ((r->kind == RECORD_SLOW || r->kind == RECORD_CLOCK) && r->size >= sizeof value) {
         memcpy(&value, r->body, sizeof value);
-        value = value < 0 ? -MAX(value, -INT64_MAX) : value;
     }
     if (r->kind == RECORD_SLOW && value > 0) {
         keep(&d->slow, r);
-    } else if (r->kind == RECORD_CLOCK && value > d->step) {
-        d->step = value;
-        d->jump.number = 0;
-        keep(&d->jump, r);
+    } else if (r->kind == RECORD_CLOCK) {
+        on_clock(b, w, r, value);
     } else if (r->kind == RECORD_CRASH && r->type == STABLE_LOST) {
         keep(&d->lost_stable, r);
     } else if (r->kind == RECORD_INDICATION && b->components[r->component].is_detector &&
@@ -186,10 +217,11 @@ static void on_record(void *self, const world *w, const record *r)
         find_disturbance(b, w, r);
     }
     if (r->kind == RECORD_PAUSE) {
-        node_pause begins = {r->node, r->at, INT64_MAX};
-        g_array_append_val(b->pauses, begins);
+        if (add_timing(b, (timing_fault){TIMING_PAUSE, r->node, {r->number, r->at}, INT64_MAX})) {
+            map_put(&b->pauses, r->node, b->timing->len - 1);
+        }
     } else if (r->kind == RECORD_RESUME || r->kind == RECORD_CRASH) {
-        end_pause(b, r);
+        end_pause(b, w, r);
     }
     if (r->kind == RECORD_CRASH) {
         on_crash(self, r);

@@ -6,6 +6,7 @@
 #define DASIM_OBSERVE_BREACHES_H
 
 #include "kernel/world.h"
+#include "observe/moment.h"
 
 #include <stdbool.h>
 
@@ -23,18 +24,27 @@ bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record 
 /* Returns true if the component has received a request, from a client or from another component. */
 bool breaches_has_request(const breaches *b, uint32_t component);
 
-typedef struct node_pause {
-    uint32_t node;       /* NOBODY: no node was paused */
-    int64_t from, until; /* until INT64_MAX: it has not continued */
-} node_pause;
+typedef enum timing_kind { TIMING_PAUSE, TIMING_STEP, TIMING_DRIFT } timing_kind;
 
-node_pause breaches_longest_pause(const breaches *b);
+/* A fault that can make a timeout wrong. */
+typedef struct timing_fault {
+    timing_kind kind;
+    uint32_t node;
+    moment_of_run since;
+    int64_t amount; /* of a drift in ppb, else in ns. INT64_MAX: the pause has not ended */
+    bool was_idle;  /* no event waited for the end of the pause; no timer was armed at the step */
+} timing_fault;
+
+enum { TIMING_FAULTS_MAX = 1 << 16 }; /* later ones are not kept */
+
+/* In the order of their beginning. A drift counts only if it is the largest so far of its node in
+ * its direction. */
+const timing_fault *breaches_timing_faults(const breaches *b, uint32_t *count);
 
 /* Events that no flag of `assumes` describes. Records with the number 0: there is no such event. */
 typedef struct disturbances {
     record slow;        /* the first SLOW that makes a node slow */
-    record jump;        /* the CLOCK with the largest step */
-    int64_t step;       /* its size, in either direction */
+    bool has_step;      /* a clock has jumped */
     record lost_stable; /* the first CRASH that loses the stable storage */
     record suspicion;   /* the first SUSPECT of a node that is up and not paused */
     uint32_t suspected; /* this node */

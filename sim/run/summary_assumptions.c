@@ -77,104 +77,13 @@ static char *order_words(const world *w, const record *r)
                            record_type_name(w, r), r->peer, r->node, duration_format(r->at).text);
 }
 
-/* "node 1 was paused from 5.00 ms to 105 ms, for longer than a timeout of 50.0 ms" */
-static char *pause_words(const node_pause *pause, int64_t timeout)
-{
-    GString *text = g_string_new(NULL);
-    g_string_append_printf(text, "node %" PRIu32 " was paused from %s", pause->node,
-                           duration_format(pause->from).text);
-    if (pause->until < INT64_MAX) {
-        g_string_append_printf(text, " to %s", duration_format(pause->until).text);
-    }
-    if (timeout > 0) {
-        g_string_append_printf(text, ", for longer than a timeout of %s",
-                               duration_format(timeout).text);
-    }
-    return g_string_free(text, FALSE);
-}
-
-/* Timeouts are in local time. NULL: the slowest message and its answer are in time even on the
- * fastest clock. */
-static char *drift_words(const world *w, int64_t slowest, int64_t timeout)
-{
-    uint32_t fastest = 0;
-    for (uint32_t node = 1; node < world_nodes(w); node++) {
-        fastest = world_clock_drift(w, node) > world_clock_drift(w, fastest) ? node : fastest;
-    }
-    int64_t actual = (int64_t)((double)timeout / (1 + (double)world_clock_drift(w, fastest) / 1e9));
-    if (slowest < actual / 2) {
-        return NULL;
-    }
-    return g_strdup_printf("the slowest message took %s, and the fast clock of node %" PRIu32
-                           " shortens a timeout of %s to %s",
-                           duration_format(slowest).text, fastest, duration_format(timeout).text,
-                           duration_format(actual).text);
-}
-
-/* NULL: no step of a clock was large enough, or the component does not see steps. */
-static char *jump_words(const component_config *c, const run_result *r, int64_t slowest,
-                        moment_of_run until)
-{
-    const disturbances *d = breaches_disturbances(r->breaches);
-    int64_t timeout = component_timeout(c);
-    bool sees_steps = !(c->algorithm->assumes & DASIM_MONOTONIC_CLOCK) ||
-                      world_config_of(r->world)->clocks.lacks_monotonic;
-    if (!sees_steps || !is_until(&d->jump, until) || timeout == 0 || d->step < timeout / 2 ||
-        d->step <= slowest) {
-        return NULL;
-    }
-    return g_strdup_printf("the clock of node %" PRIu32 " jumped by %s at %s, and a timeout is %s",
-                           d->jump.node, duration_format(d->step).text,
-                           duration_format(d->jump.at).text, duration_format(timeout).text);
-}
-
-/* A component can have timeouts that its declaration does not show. Then the reader must decide. */
-static char *slow_words(const component_config *c, const run_result *r, moment_of_run until)
-{
-    node_pause pause = breaches_longest_pause(r->breaches);
-    int64_t slowest =
-        MIN(histogram_max(r->metrics->delay), metrics_slowest_until(r->metrics, until.at));
-    int64_t timeout = component_timeout(c);
-    char *jump = jump_words(c, r, slowest, until);
-    if (pause.node != NOBODY && pause.from <= until.at && pause.until - pause.from > timeout) {
-        char *paused = pause_words(&pause, timeout); /* each of the two can be the reason */
-        char *both = g_strconcat(paused, jump ? "; " : "", jump ? jump : "", NULL);
-        g_free(paused);
-        g_free(jump);
-        return both;
-    }
-    if (jump) {
-        return jump;
-    }
-    const disturbances *d = breaches_disturbances(r->breaches);
-    bool was_in_time = algorithm_provides(c->algorithm, DASIM_DETECTOR) && d->suspicion.number == 0;
-    if (slowest == 0 || (timeout == 0 && was_in_time)) {
-        return NULL;
-    }
-    if (timeout > 0 && slowest < timeout / 2) {
-        return drift_words(r->world, slowest, timeout);
-    }
-    GString *text = g_string_new(NULL);
-    g_string_append_printf(text, "the slowest message took %s", duration_format(slowest).text);
-    if (timeout > 0) {
-        g_string_append_printf(text, ", and a timeout is %s", duration_format(timeout).text);
-    }
-    if (is_until(&d->slow, until)) {
-        g_string_append_printf(text, "; node %" PRIu32 " became slow at %s", d->slow.node,
-                               duration_format(d->slow.at).text);
-    } else if (timeout > 0) {
-        g_string_append(text, ": choose a longer one, or shorter delays in `links`");
-    }
-    return g_string_free(text, FALSE);
-}
-
 /* How the run has broken the assumption. NULL: it has not. To be freed. */
 static char *breach_words(const scenario *s, const run_result *r, uint32_t component, uint32_t flag,
                           moment_of_run until)
 {
     record first;
     if (flag & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY)) {
-        return slow_words(&s->world.stack[component], r, until);
+        return timing_words(&s->world.stack[component], r, until);
     }
     if (flag == DASIM_NO_DUPLICATES) {
         const record *copied = world_first_duplicate(r->world, component);

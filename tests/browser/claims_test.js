@@ -68,6 +68,9 @@ function clocksAreNamedIfTheyMatter() {
     const step = 'at("6ms", step_clock(0, "1s"))', jumped = 'the clock of node 0 jumped forward by 1.00 s at 6.00 ms';
     equal([election('', step), election('monotonic = false', step)], ['', jumped], 'a step is no reason if the clock is monotonic');
     equal(election('monotonic = false, offset = "-1s", sync = { every = "6ms", step = "128ms" }', ''), jumped, 'a step to the right time can end a timeout');
+    const both = explanationOf(runOfText('drift_and_pause', `return scenario { nodes = 3, run = election.bully { timeout = "9ms" }, duration = "90ms",
+        faults = { at("4ms", set_drift(1, "20%")), at("29ms", pause(2, { lasts = "30ms" })), at("30ms", elect(1)) } }`)).before;
+    equal(both.includes('node 2 was paused from 29.0 ms to 59.0 ms'), true, 'a harmless drift does not hide a pause');
     const lease = (fault) => explanationOf(runOfText('long_lease', `return scenario { nodes = 3, run = mutex.coordinator { lease = "100ms", request_timeout = "10ms" },
         workload = lock_clients { clients = { 1, 2 }, hold = "1s" }, duration = "200ms", settle = "1ms", clocks = { monotonic = false },
         faults = { at("10ms", cut(1, 0, { both = true })), ${fault} } }`)).before;

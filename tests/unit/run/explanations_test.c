@@ -118,7 +118,41 @@ Test (explanations, a_pause_does_not_hide_a_step_of_the_clock) {
     expect_words(ELECTION("bully { timeout = '3ms' }",
                           "clocks = { monotonic = false }, faults = { at('14ms', elect(1)), "
                           "at(0, pause(0, { lasts = '5ms' })), at('15ms', step_clock(1, '1s')) }"),
-                 "; the clock of node 1 jumped by 1.00 s at 15.0 ms", true);
+                 "; possible cause: the clock of node 1 jumped by 1.00 s at 15.0 ms", true);
+}
+
+#define HASTY(faults)                                                                              \
+    ELECTION("bully { timeout = '3ms' }",                                                          \
+             "clocks = { monotonic = false }, "                                                    \
+             "expect = { one_leader_per_term = 'holds', agreement_on_leader = 'any' }, "           \
+             "faults = { at('10ms', elect(1)), " faults " }")
+
+Test (explanations, a_pause_or_step_of_an_idle_node_is_not_named) {
+    const char *text = HASTY("at('1ms', pause(0, { lasts = '5ms' }), step_clock(1, '1h')), "
+                             "at('9ms', cut(1, 2))");
+    expect_words(text, "bully assumes that every message arrives", true);
+    expect_words(text, "less time than the timeouts", false);
+}
+
+Test (explanations, a_larger_fault_after_the_violation_hides_no_earlier_one) {
+    expect_words(HASTY("at('11ms', step_clock(1, '1s')), at('1s', step_clock(0, '1h'))"),
+                 "possible cause: the clock of node 1 jumped by 1.00 s", true);
+    expect_words(HASTY("at('9ms', pause(2, { lasts = '9ms' })), at('1s', pause(0))"),
+                 "possible cause: node 2 was paused from 9.00 ms to 18.0 ms", true);
+}
+
+#define LEASED(fault)                                                                              \
+    "return scenario { nodes = 3, duration = '200ms', settle = '1ms', "                            \
+    "run = mutex.coordinator { lease = '100ms', request_timeout = '10ms' }, "                      \
+    "workload = lock_clients { clients = { 1, 2 }, hold = '1s' }, "                                \
+    "clocks = { monotonic = false }, "                                                             \
+    "faults = { at('10ms', cut(1, 0, { both = true })), " fault " } }"
+
+Test (explanations, a_clock_that_makes_a_lease_too_long_is_named) {
+    expect_words(LEASED("at(0, set_drift(1, '-20%')), at('150ms', set_drift(1, 0))"),
+                 "the slow clock of node 1 lengthens a timeout of 100 ms to 125 ms", true);
+    expect_words(LEASED("at('20ms', step_clock(1, '-30ms'))"),
+                 "the clock of node 1 jumped back by 30.0 ms", true);
 }
 
 Test (explanations, a_step_of_the_clock_does_not_affect_a_monotonic_clock) {

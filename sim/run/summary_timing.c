@@ -1,0 +1,150 @@
+/*
+ * What can have made a timeout wrong? One run cannot prove it. So each pause, step and drift before
+ * the violation is a possible cause if it is large enough and its node was not idle. The latest
+ * ones are named, and then the slowest message, unless a pause explains its delay.
+ */
+#include "run/summary_internal.h"
+
+#include "base/duration.h"
+#include "observe/breaches.h"
+#include "plugin/plugin.h"
+
+#include <inttypes.h>
+
+enum { FAULTS_NAMED_MAX = 3 };
+
+typedef struct timing {
+    int64_t timeout;     /* 0: the declaration of the component shows none */
+    int64_t slowest;     /* delay of a message */
+    int64_t slack;       /* a shorter pause is harmless */
+    int64_t clock_slack; /* and so is a smaller error of a clock */
+    bool is_monotonic;   /* the component only measures durations */
+    bool sees_steps;
+} timing;
+
+static bool has_lease(const component_config *c)
+{
+    const dasim_param *params = c->algorithm->params;
+    for (uint32_t i = 0; params && c->params && params[i].name; i++) {
+        if (g_str_equal(params[i].name, "lease")) {
+            return c->params[i] > 0;
+        }
+    }
+    return false;
+}
+
+static timing timing_of(const component_config *c, const run_result *r, int64_t until)
+{
+    timing t = {.timeout = component_timeout(c)};
+    t.slowest = MIN(histogram_max(r->metrics->delay), metrics_slowest_until(r->metrics, until));
+    /* At most half of the timeout, because it can be meant for more than two messages. */
+    int64_t half = t.timeout / 2;
+    t.slack = t.slowest < half ? MIN(half, t.timeout - 2 * t.slowest) : half;
+    /* Two clocks measure a lease, and only a message lies between their ends. */
+    t.clock_slack = has_lease(c) ? MIN(t.slack, histogram_min(r->metrics->delay)) : t.slack;
+    t.is_monotonic = c->algorithm->assumes & DASIM_MONOTONIC_CLOCK;
+    t.sees_steps = !t.is_monotonic || world_config_of(r->world)->clocks.lacks_monotonic;
+    return t;
+}
+
+/* The simulated time that the timeout takes on a clock with this drift. */
+static int64_t drifted(int64_t timeout, int64_t ppb)
+{
+    __int128 billion = 1000000000, actual = timeout * billion / (billion + ppb);
+    return (int64_t)MIN(actual, INT64_MAX);
+}
+
+static bool is_possible(const timing *t, const timing_fault *f)
+{
+    if (f->kind == TIMING_PAUSE) {
+        return !f->was_idle && f->amount >= t->slack;
+    }
+    if (f->kind == TIMING_STEP && (!t->sees_steps || (f->was_idle && t->is_monotonic))) {
+        return false;
+    }
+    int64_t error =
+        f->kind == TIMING_STEP ? f->amount : drifted(t->timeout, f->amount) - t->timeout;
+    return t->timeout > 0 && ABS(error) >= t->clock_slack;
+}
+
+static void append_timeout(GString *text, int64_t timeout)
+{
+    if (timeout > 0) {
+        g_string_append_printf(text, ", and a timeout is %s", duration_format(timeout).text);
+    }
+}
+
+static void append_fault(GString *text, const timing *t, const timing_fault *f)
+{
+    if (f->kind == TIMING_DRIFT) {
+        bool is_fast = f->amount > 0;
+        if (is_fast) {
+            g_string_append_printf(text, "the slowest message took %s, and ",
+                                   duration_format(t->slowest).text);
+        }
+        g_string_append_printf(text, "the %s clock of node %" PRIu32 " %s a timeout of %s to %s",
+                               is_fast ? "fast" : "slow", f->node,
+                               is_fast ? "shortens" : "lengthens", duration_format(t->timeout).text,
+                               duration_format(drifted(t->timeout, f->amount)).text);
+    } else if (f->kind == TIMING_STEP) {
+        g_string_append_printf(text, "the clock of node %" PRIu32 " jumped %sby %s at %s", f->node,
+                               f->amount < 0 ? "back " : "", duration_format(ABS(f->amount)).text,
+                               duration_format(f->since.at).text);
+    } else {
+        g_string_append_printf(text, "node %" PRIu32 " was paused from %s", f->node,
+                               duration_format(f->since.at).text);
+        if (f->amount < INT64_MAX) {
+            g_string_append_printf(text, " to %s", duration_format(f->since.at + f->amount).text);
+        }
+    }
+}
+
+/* Returns the length of the longest pause that is a possible cause and has ended. */
+static int64_t append_faults(GString *text, const timing *t, const breaches *b, moment_of_run until)
+{
+    uint32_t count, found = 0;
+    int64_t longest = 0;
+    const timing_fault *all = breaches_timing_faults(b, &count);
+    for (uint32_t i = count; i-- > 0;) {
+        const timing_fault *f = &all[i];
+        if (f->since.at > until.at || !is_possible(t, f)) {
+            continue;
+        }
+        if (f->kind == TIMING_PAUSE && f->amount < INT64_MAX) {
+            longest = MAX(longest, f->amount);
+        }
+        if (++found <= FAULTS_NAMED_MAX) {
+            g_string_append(text, found == 1 ? POSSIBLE_CAUSE : "; " ALSO_POSSIBLE);
+            append_fault(text, t, f);
+        }
+        if (found == 1 && f->kind != TIMING_DRIFT) {
+            append_timeout(text, t->timeout);
+        }
+    }
+    g_string_append(text, found > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
+    return longest;
+}
+
+char *timing_words(const component_config *c, const run_result *r, moment_of_run until)
+{
+    const timing t = timing_of(c, r, until.at);
+    const disturbances *d = breaches_disturbances(r->breaches);
+    GString *text = g_string_new(NULL);
+    int64_t delay = t.slowest - append_faults(text, &t, r->breaches, until);
+    bool was_in_time = t.timeout > 0 ? delay < t.timeout / 2
+                                     : algorithm_provides(c->algorithm, DASIM_DETECTOR) &&
+                                           d->suspicion.number == 0;
+    if (delay > 0 && !was_in_time) {
+        bool is_alone = text->len == 0;
+        g_string_append_printf(text, "%sthe slowest message took %s",
+                               is_alone ? "" : "; " ALSO_POSSIBLE, duration_format(t.slowest).text);
+        append_timeout(text, is_alone ? t.timeout : 0);
+        if (d->slow.number > 0 && d->slow.at <= until.at) {
+            g_string_append_printf(text, "; node %" PRIu32 " became slow at %s", d->slow.node,
+                                   duration_format(d->slow.at).text);
+        } else if (is_alone && t.timeout > 0) {
+            g_string_append(text, ": choose a longer one, or shorter delays in `links`");
+        }
+    }
+    return g_string_free(text, text->len == 0);
+}
