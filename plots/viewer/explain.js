@@ -243,9 +243,9 @@ function explain(run, violation) {
     return run.explanations.get(violation);
 }
 
-/* One run cannot show which of several pauses and clocks has made a timeout wrong. */
+/* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named. */
 function otherTimingFaults(reasons, best) {
-    const all = reasons.filter(({ kind }) => kind === 'pause' || kind === 'clock');
+    const clock = reasons.find(({ kind }) => kind === 'clock'), all = reasons.filter((reason) => reason.kind === 'pause' || reason === clock);
     return all[0] === best ? all.slice(1, CAUSES_MAX).map(({ text }) => `also, ${text}`).join('; ') : '';
 }
 

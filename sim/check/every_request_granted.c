@@ -265,7 +265,8 @@ static void find_beginning(const granting *self, const world *w, request *oldest
     if (!was_unasked && wait_graph_reason(self->graph, oldest->node, oldest->resource, &reason)) {
         take_later(&reason.since, (moment_of_run){oldest->record, oldest->since});
         append_reason(self, &reason, why);
-        reason_notes_add(notes, reason.holder == NOBODY ? PART_CYCLE : PART_HOLDER, why, why->len);
+        reason_notes_add(notes, reason.holder == NOBODY ? PART_CYCLE : PART_UNRELEASED, why,
+                         why->len);
         oldest->record = reason.since.record;
         oldest->since = reason.since.at;
         g_free(reason.text);

@@ -182,9 +182,12 @@ static void add_what(GString *json, const html_run *h)
 
 static void add_parts(GString *json, const export_verdict *v)
 {
-    static const char *const keys[REASON_PARTS] =
-        {[PART_CAUSE] = "cause",   [PART_OTHERS] = "others",           [PART_LASTING] = "lasting",
-         [PART_HOLDER] = "holder", [PART_UNREQUESTED] = "unrequested", [PART_CYCLE] = "cycle"};
+    static const char *const keys[REASON_PARTS] = {[PART_CAUSE] = "cause",
+                                                   [PART_OTHERS] = "others",
+                                                   [PART_LASTING] = "lasting",
+                                                   [PART_UNRELEASED] = "holder",
+                                                   [PART_UNREQUESTED] = "unrequested",
+                                                   [PART_CYCLE] = "cycle"};
     for (size_t i = 0; i < REASON_PARTS; i++) {
         if (v->parts[i]) {
             g_string_append_c(json, ',');

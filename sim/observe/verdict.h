@@ -21,7 +21,7 @@ typedef enum reason_part {
     PART_CAUSE,       /* the fault that is named first */
     PART_OTHERS,      /* the other possible causes */
     PART_LASTING,     /* the faults that still last */
-    PART_HOLDER,      /* a holder does not release its resource */
+    PART_UNRELEASED,  /* a holder does not release its resource */
     PART_UNREQUESTED, /* the same after a grant without a request */
     PART_CYCLE,       /* clients wait for each other */
     REASON_PARTS
