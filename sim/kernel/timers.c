@@ -70,7 +70,7 @@ bool world_has_overdue_timer(const world *w, uint32_t node, uint32_t component)
     return false;
 }
 
-bool world_has_armed_timer(const world *w, uint32_t node)
+bool world_is_involved(const world *w, uint32_t node)
 {
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
         for (uint32_t t = 0; t < w->stack[i].timer_count; t++) {
@@ -79,7 +79,7 @@ bool world_has_armed_timer(const world *w, uint32_t node)
             }
         }
     }
-    return false;
+    return core_of(w, node)->sent > 0;
 }
 
 void timer_arm(world *w, uint32_t node, core *c, uint32_t component, uint32_t timer,

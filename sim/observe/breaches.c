@@ -170,7 +170,7 @@ static void on_clock(breaches *b, const world *w, const record *r, int64_t step)
     if (step != 0) {
         b->others.has_step = true;
         add_timing(b, (timing_fault){TIMING_STEP, r->node, now, MAX(step, -INT64_MAX),
-                                     !world_has_armed_timer(w, r->node)});
+                                     !world_is_involved(w, r->node)});
     }
     add_drift(b, w, r->node, now);
 }

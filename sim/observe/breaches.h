@@ -32,7 +32,7 @@ typedef struct timing_fault {
     uint32_t node;
     moment_of_run since;
     int64_t amount; /* of a drift in ppb, else in ns. INT64_MAX: the pause has not ended */
-    bool was_idle;  /* no event waited for the end of the pause; no timer was armed at the step */
+    bool was_idle;  /* no event waited for the end of the pause; a step: see world_is_involved() */
 } timing_fault;
 
 enum { TIMING_FAULTS_MAX = 1 << 16 }; /* later ones are not kept */

@@ -37,11 +37,12 @@ static timing timing_of(const component_config *c, const run_result *r, int64_t 
 {
     timing t = {.timeout = component_timeout(c)};
     t.slowest = MIN(histogram_max(r->metrics->delay), metrics_slowest_until(r->metrics, until));
+    int64_t half = t.timeout / 2, fastest = histogram_min(r->metrics->delay);
+    int64_t delay = t.slowest < half ? t.slowest : fastest; /* a pause can have delayed it */
     /* At most half of the timeout, because it can be meant for more than two messages. */
-    int64_t half = t.timeout / 2;
-    t.slack = t.slowest < half ? MIN(half, t.timeout - 2 * t.slowest) : half;
+    t.slack = delay < half ? MIN(half, t.timeout - 2 * delay) : half;
     /* Two clocks measure a lease, and only a message lies between their ends. */
-    t.clock_slack = has_lease(c) ? MIN(t.slack, histogram_min(r->metrics->delay)) : t.slack;
+    t.clock_slack = has_lease(c) ? MIN(t.slack, fastest) : t.slack;
     t.is_monotonic = c->algorithm->assumes & DASIM_MONOTONIC_CLOCK;
     t.sees_steps = !t.is_monotonic || world_config_of(r->world)->clocks.lacks_monotonic;
     return t;

@@ -148,7 +148,8 @@ Test (explanations, a_larger_fault_after_the_violation_hides_no_earlier_one) {
     "clocks = { monotonic = false }, "                                                             \
     "faults = { at('10ms', cut(1, 0, { both = true })), " fault " } }"
 
-Test (explanations, a_clock_that_makes_a_lease_too_long_is_named) {
+Test (explanations, a_clock_that_changes_the_length_of_a_lease_is_named) {
+    expect_words(LEASED("at('19ms', step_clock(0, '28ms'))"), "node 0 jumped by 28.0 ms", true);
     expect_words(LEASED("at(0, set_drift(1, '-20%')), at('150ms', set_drift(1, 0))"),
                  "the slow clock of node 1 lengthens a timeout of 100 ms to 125 ms", true);
     expect_words(LEASED("at('20ms', step_clock(1, '-30ms'))"),

@@ -507,8 +507,8 @@ Test (summary, of_the_assumptions_only_those_that_the_run_has_broken_are_named) 
          "alive_timeout = '20ms' }, duration = '1s', links = { latency = '1ms' }, workload = "
          "lock_clients { clients = { 1, 2 }, think = '3ms', hold = '9ms', entries = 5 }, "
          "faults = { when('GRANT', nth(1), pause(receiver(), { lasts = '100ms' })) } }",
-         "coordinator assumes that a message and its answer take less time than the timeouts;\n"
-         "                          possible cause: node"},
+         "coordinator assumes that a message and its answer take less time than the timeouts; "
+         "possible\n                          cause: node"},
         {"return scenario { nodes = 2, run = mutex.suzuki_kasami { regenerate = '300ms' }, "
          "links = { latency = '300ms' }, workload = lock_clients { clients = { 1 }, entries = 1 } "
          "}",
