@@ -25,8 +25,11 @@ static closeness closeness_of_stop(const setbacks *s, const world *w, const endl
 {
     uint64_t last_message = followups_last_message(s->followups, r->node);
     bool takes_part = r->node == wait->node || last_message > wait->since.record;
-    if (wait->is_common && takes_part && setback_lasts(w, r)) {
-        return r->node == wait->node ? FAULT_DIRECT : FAULT_NEAR;
+    if (wait->is_common && r->kind == RECORD_PAUSE && r->node == wait->node) {
+        return FAULT_DIRECT;
+    }
+    if (wait->is_common && last_message > wait->since.record && setback_lasts(w, r)) {
+        return FAULT_NEAR;
     }
     return r->number < wait->served          ? FAULT_REMOTE
            : r->number == wait->holder_crash ? FAULT_DIRECT
