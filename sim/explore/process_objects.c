@@ -302,6 +302,25 @@ bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_
     return shares;
 }
 
+void process_note_post(process_steps *p, const position *at)
+{
+    uint32_t size;
+    const process_call *c = process_steps_call(p, at->view.call, &size);
+    const open_object *o = find(p, at->view.objects, c);
+    if (o && c->kind == PROCESS_MAKES_CALL && c->op == DASIM_POST) {
+        *(uint64_t *)map_at(&p->posters, o->name) |= 1u << at->process;
+    }
+}
+
+uint32_t process_steps_posters(const process_steps *p, uint32_t number)
+{
+    uint32_t size;
+    const process_view *v = process_steps_view(p, number);
+    const open_object *o = find(p, v->objects, process_steps_call(p, v->call, &size));
+    const uint64_t *posters = o ? map_find(&p->posters, o->name) : NULL;
+    return posters ? (uint32_t)*posters : 0;
+}
+
 /* Does the end of the process concern others? It can unlock something. */
 static bool has_locks(const process_steps *p, uint32_t objects)
 {
@@ -370,11 +389,11 @@ static void append_name(const process_steps *p, const open_object *o, GString *t
 static void note_missing(process_steps *p, const process_view *v, const open_object *o,
                          uint32_t word)
 {
-    if (p->missing == NULL) {
+    if (p->warning == NULL) {
         GString *text = g_string_new(NULL);
         append_name(p, o, text);
         g_string_append_printf(text, " has no word %" PRIu32 " (line %" PRIu32 ")", word, v->line);
-        p->missing = g_string_free(text, FALSE);
+        p->warning = g_string_free(text, FALSE);
     }
 }
 

@@ -162,6 +162,8 @@ static void append_omissions(const exploration *x, GString *text)
         {OMITS_LOST_GRANT, "a grant to a killed process does not count"},
         {OMITS_OFF_TICK, "clocks are read only at whole ticks"},
         {OMITS_OVERLAP, "system calls do not overlap"},
+        {OMITS_WEAK_SIGNAL, "unlike in POSIX, a process wakes only after a signal, and no later "
+                            "process enters the monitor before it"},
         {OMITS_LEADER_CYCLE, "leaders that change without end are not found"},
         {OMITS_OWN_CYCLE, "events do not overtake the messages of a node to itself for ever"},
     };
@@ -229,9 +231,9 @@ void explore_append_bounds(const exploration *x, GString *text)
     } else if (x->result.is_sampled) {
         g_string_append(text, "; of random numbers with more than 256 values, 4 were tried");
     }
-    const char *missing = x->options.processes ? process_steps_missing(x->options.processes) : NULL;
-    if (missing) {
-        g_string_append_printf(text, "; %s", missing);
+    const char *warning = x->options.processes ? process_steps_warning(x->options.processes) : NULL;
+    if (warning) {
+        g_string_append_printf(text, "; %s", warning);
     }
     if (x->leaves_out_faults) {
         g_string_append(text, "; the faults of the scenario are left out");
