@@ -1,5 +1,5 @@
-/* The reason of a blocked lock or election, compared with runs that lack one fault: if it works without a
- * fault, the reason must name it. */
+/* The reason of a blocked lock or election, compared with runs that lack one fault: if it works
+ * without a fault, the reason must name it. */
 #include "test_run.h"
 
 #include <criterion/criterion.h>
