@@ -6,19 +6,16 @@
 
 #include <string.h>
 
-/* ------------------------------------------------------------------------------- the answer */
-
 typedef struct search {
     const setbacks *of;
     uint32_t node;    /* that waits */
     uint32_t ignored; /* bits: components whose messages do not count */
-    uint64_t since;
-    record first; /* number 0: none yet */
+    record first;     /* number 0: none yet */
 } search;
 
 static void consider(search *s, const record *r)
 {
-    if (r->number > s->since && (s->first.number == 0 || r->number < s->first.number)) {
+    if (s->first.number == 0 || r->number < s->first.number) {
         s->first = *r;
     }
 }
@@ -57,19 +54,19 @@ static const char *fault_of(const record *r)
 
 void setbacks_begin_reason(setbacks *s, run_end end)
 {
-    s->named = end.named_faults;
+    s->notes = end.notes;
 }
 
 void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node)
 {
-    lasting_faults_note(s->named, kind, node);
+    lasting_faults_note(s->notes, kind, node);
 }
 
 /* "node 3 crashed at 12.0 ms", and then `end`. */
 static void prepend_with(const setbacks *s, const world *w, const record *r, const char *end,
                          GString *text)
 {
-    lasting_faults_note_record(s->named, r);
+    lasting_faults_note_record(s->notes, r);
     char *what = words_of(w, r);
     char hop[48] = "";
     if (record_has_hop(r)) {
@@ -85,6 +82,22 @@ static void prepend_with(const setbacks *s, const world *w, const record *r, con
 static void prepend(const setbacks *s, const world *w, const record *r, GString *text)
 {
     prepend_with(s, w, r, "; ", text);
+}
+
+static void blame(const setbacks *s, const record *r)
+{
+    if (s->notes && r->kind != RECORD_SEND) {
+        s->notes->blamed = r->number;
+    }
+}
+
+/* The only fault that the reason names. */
+static void prepend_cause(const setbacks *s, const world *w, const record *r, GString *text)
+{
+    size_t before = text->len;
+    prepend(s, w, r, text);
+    reason_notes_add(s->notes, PART_CAUSE, text, text->len - before);
+    blame(s, r);
 }
 
 bool setback_lasts(const world *w, const record *r)
@@ -165,6 +178,7 @@ static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, G
     if (all->len > 0) {
         g_string_append(all, "; ");
         g_string_prepend(text, all->str + strlen(", "));
+        reason_notes_add(s->notes, PART_LASTING, text, all->len - strlen(", "));
     }
     g_string_free(all, TRUE);
 }
@@ -175,7 +189,7 @@ static void consider_received(void *context, uint64_t way, int64_t unused)
     search *s = context;
     const record *r = &((const losses *)map_find(&s->of->lost, way))->first.record;
     if (r->peer == s->node && !(s->ignored >> r->component & 1)) {
-        s->first = s->first.number == 0 || r->number < s->first.number ? *r : s->first;
+        consider(s, r);
     }
 }
 
@@ -189,13 +203,18 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
 {
     char held[48];
     g_snprintf(held, sizeof held, " while it held resource %" PRIu32 "; ", wait->resource);
-    g_string_prepend(text, found->has_more ? "there are more possible causes; " : "");
+    size_t before = text->len;
+    g_string_prepend(text, found->has_more ? MORE_POSSIBLE "; " : "");
     for (uint32_t i = found->count; i-- > 0;) {
         const record *r = &found->closest[i].record;
+        before = i > 0 ? before : text->len;
         prepend_with(s, w, r, r->number == wait->holder_crash ? held : "; ", text);
-        g_string_prepend(text, i > 0                ? "also possible: "
-                               : is_doubtful(found) ? "possible cause: "
-                                                    : "");
+        g_string_prepend(text, i > 0 ? ALSO_POSSIBLE : is_doubtful(found) ? POSSIBLE_CAUSE : "");
+        reason_notes_add(s->notes, i > 0 ? PART_OTHERS : PART_CAUSE, text, text->len - before);
+        /* Nearly every election follows a fault, so a remote one says little. */
+        if (!wait->is_common || found->closest[i].closeness > FAULT_REMOTE) {
+            blame(s, r);
+        }
     }
 }
 
@@ -204,7 +223,7 @@ moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wai
 {
     record overdue = followups_overdue(s->followups, world_now(w), s->is_paused);
     suspects found = setbacks_suspects(s, w, wait, &overdue);
-    if (is_doubtful(&found) || !setback_lasts(w, &found.closest[0].record)) {
+    if (is_doubtful(&found) || (found.count > 0 && !setback_lasts(w, &found.closest[0].record))) {
         prepend_lasting(s, w, wait->since.record, text);
     }
     if (found.silence.number > 0) {
@@ -216,63 +235,6 @@ moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wai
     }
     prepend_suspects(s, w, wait, &found, text);
     return found.since;
-}
-
-/* ------------------------------------------------------------------- what happens at most once */
-
-typedef struct single_search {
-    search to_node, any;
-} single_search;
-
-static void consider_single(void *context, uint64_t way, int64_t unused)
-{
-    (void)unused;
-    single_search *s = context;
-    const setbacks *of = s->any.of;
-    const setback *lost = &((const losses *)map_find(&of->lost, way))->first;
-    const record *r = &lost->record;
-    if (of->is_separate && lost->request.record != s->any.since) {
-        return;
-    }
-    if (r->peer == s->any.node) {
-        consider(&s->to_node, r);
-    } else if (r->reason != REASON_DOWN) { /* then the crash is the reason */
-        consider(&s->any, r);
-    }
-}
-
-void setbacks_explain(const setbacks *s, const world *w, uint32_t node, uint64_t own,
-                      moment_of_run *since, GString *text)
-{
-    single_search found = {{.of = s, .node = node, .since = own},
-                           {.of = s, .node = node, .since = since->record}};
-    map_each(&s->lost, consider_single, &found);
-    for (guint i = 0; i < s->stops->len; i++) {
-        const record *r = &g_array_index(s->stops, record, i);
-        if (followups_last_message(s->followups, r->node) > since->record) {
-            consider(&found.any, r);
-        }
-    }
-    for (guint i = s->stops->len; i-- > 0 && found.any.first.number == 0;) {
-        const record *r = &g_array_index(s->stops, record, i);
-        bool lasts = r->kind == RECORD_PAUSE || !world_is_up(w, r->node);
-        if (lasts && followups_last_message(s->followups, r->node) > since->record) {
-            found.any.first = *r; /* it came earlier */
-        }
-    }
-    const record *r = found.to_node.first.number > 0 ? &found.to_node.first : &found.any.first;
-    record overdue = {0};
-    if (r->number == 0) {
-        overdue = followups_overdue(s->followups, world_now(w), s->is_paused);
-        bool can_help = !s->is_separate || (overdue.peer == node && overdue.number > since->record);
-        r = can_help ? &overdue : r;
-    } else if (r->kind == RECORD_LOST && r->reason == REASON_LOSS) {
-        prepend_lasting(s, w, since->record, text);
-    }
-    if (r->number > 0) {
-        take_later(since, (moment_of_run){r->number, r->at});
-        prepend(s, w, r, text);
-    }
 }
 
 static void consider_repeated(void *context, uint64_t way, int64_t unused)
@@ -293,7 +255,7 @@ bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32
     search found = {.of = s, .node = node, .ignored = ~setbacks_components(w, component)};
     map_each(&s->lost, is_repeated ? consider_repeated : consider_received, &found);
     if (found.first.number > 0) {
-        prepend(s, w, &found.first, text);
+        prepend_cause(s, w, &found.first, text);
     }
     return found.first.number > 0;
 }
@@ -313,7 +275,7 @@ bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GSt
 {
     const record *crash = setbacks_crash(s, number);
     if (crash) {
-        prepend(s, w, crash, text);
+        prepend_cause(s, w, crash, text);
     }
     return crash != NULL;
 }
