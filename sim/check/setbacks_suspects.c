@@ -129,6 +129,10 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         rank(&k, &(setback){*overdue, .fault = overdue->number}, FAULT_NEAR);
     }
     closeness best = found->closest[0].closeness;
+    if (wait->is_common && best == FAULT_REMOTE && found->count == 1 &&
+        found->closest[0].record.reason == REASON_DOWN) {
+        return (suspects){.since = wait->since}; /* every election calls the crashed leader */
+    }
     for (uint32_t i = 0; i < found->count; i++) {
         suspect *each = &found->closest[i];
         prefer_crash(s, wait, each);
