@@ -69,6 +69,9 @@ static void append_verdict(const exploration *x, const char *name, bool is_final
                       ? "inconclusive: holds in all runs that end, the others were not checked"
                   : x->result.is_sampled ? "holds with the random numbers that were tried"
                                          : "holds in all runs");
+        if (is_final && x->result.is_bounded) {
+            g_string_append(text, "\n      it can stay false in runs that exceed the bound");
+        }
     }
     g_string_append_c(text, '\n');
 }
@@ -208,7 +211,9 @@ static void append_cases(const exploration *x, GString *text)
         } else {
             bool is_sure =
                 x->result.end == SEARCH_COMPLETE && !x->doubt[0] && !x->result.is_sampled;
-            g_string_append(text, is_sure ? "unreachable\n" : "not reached\n");
+            g_string_append(text, is_sure           ? "unreachable\n"
+                                  : x->result.steps ? "not reached before the violation\n"
+                                                    : "not reached\n");
         }
     }
 }

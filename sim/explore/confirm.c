@@ -307,7 +307,7 @@ static const char *why_not_repeated(const exploration *x)
                ? "in a run, timers keep their durations, and no run that was tried has this order "
                  "then; --timed searches only the orders that these durations allow"
            : schedule_has_ties(x) && !x->scenario->world.shuffle_ties
-               ? "steps overtake a timer of 0 or a message of a node to itself, and no run that "
+               ? "it needs a certain order of steps at the same instant, and no run that "
                  "was tried has this order; `shuffle_ties = true` allows more orders"
                : "none of the runs that were tried repeats this violation";
 }

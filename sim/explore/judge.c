@@ -487,6 +487,17 @@ bool judge_is_final(const property_judge *j, uint32_t i)
     return at(j, i)->is_final;
 }
 
+void judge_leave_out_final(property_judge *j)
+{
+    for (uint32_t i = 0; i < judge_count(j); i++) {
+        judged *each = at(j, i);
+        if (each->is_final && each->reason == NULL) {
+            each->reason = g_strdup("it is false in some states and must be true in the end, but "
+                                    "no run ends within the bound");
+        }
+    }
+}
+
 bool judge_contains(const property_judge *j, const property *p)
 {
     uint32_t i = 0;

@@ -2,6 +2,7 @@
 #include "explore/explore.h"
 
 #include "base/duration.h"
+#include "base/plural.h"
 #include "explore/client_state.h"
 #include "explore/field_bounds.h"
 #include "explore/process_steps.h"
@@ -219,8 +220,8 @@ void explore_append_bounds(const exploration *x, GString *text)
         field_bounds_append(x->bounds, &x->config, text);
     }
     if (x->options.in_flight > 0) {
-        g_string_append_printf(text, "; at most %" PRIu32 " messages in flight on each link",
-                               x->options.in_flight);
+        g_string_append_printf(text, "; at most %" PRIu32 " message%s in flight on each link",
+                               x->options.in_flight, plural_s(x->options.in_flight));
     }
     if (has_tied_requests(x)) {
         g_string_append(text, "; requests of a node at the same time keep their order");

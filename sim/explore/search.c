@@ -31,6 +31,7 @@ typedef struct search {
     search_end cut;     /* the same for a limit that is reached within a state */
     recent_steps *recent;
     bool judges_endless; /* it notes all steps, so runs that never end can be judged */
+    bool has_end;        /* some run has ended */
     numbers *unmets;     /* of `unmet` */
     GArray *unmet_in;    /* uint32_t, by state: one of these numbers; 0: none */
     GArray *doubts;      /* uint16_t, by state: state_doubtful_servers() */
@@ -196,6 +197,7 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
                process_steps_are_endless(x->options->processes)) {
         b->end = SEARCH_COUNTS;
     } else if (b->end == SEARCH_COMPLETE && x->steps.events == 0 && can_end) {
+        x->has_end = true;
         bool stops = state_processes_left(x->options, x->steps.nodes, x->steps.row.numbers, x->n);
         if (!stops &&
             state_doubtful_servers(x->options, x->steps.nodes, x->steps.row.numbers, x->n)) {
@@ -503,6 +505,9 @@ void search_run(world *w, uint32_t component, const search_options *o, search_re
         judge_endless_runs(x, result, cycle);
     }
     finish(x, cycle, result);
+    if (result->end == SEARCH_COMPLETE && result->is_bounded && !x->has_end) {
+        judge_leave_out_final(o->judge);
+    }
     step_relay_free(x->relay);
     node_steps_free(x->steps.nodes);
     channels_free(x->steps.channels);
