@@ -15,6 +15,12 @@ typedef struct request {
     unsigned char body[];
 } request;
 
+/* A request that has ended, although its own answer can still come. */
+typedef struct overdue {
+    int64_t key; /* as in responses.open */
+    int64_t at;  /* -1: a crash has ended it */
+} overdue;
+
 struct responses {
     const dasim_algorithm *algorithms[STACK_MAX]; /* NULL: its service has no answers */
     bool differs[STACK_MAX]; /* an answer had other values than the request that led to it */
@@ -26,7 +32,8 @@ struct responses {
     origins *origins;
     map waiting;     /* number of a note with REASON_WAITS -> its time, until its REQUEST follows */
     GArray *crashed; /* int64_t: times of the requests that a crash has ended */
-    GHashTable *open; /* node, component and request -> GArray of request *, the oldest first */
+    GHashTable *overdue; /* number of the request -> overdue */
+    GHashTable *open;    /* node, component and request -> GArray of request *, the oldest first */
 };
 
 static bool has_answers(const dasim_algorithm *a)
@@ -71,6 +78,7 @@ responses *responses_new(const world *w)
         x->origins = origins_new();
         map_init(&x->waiting, sizeof(int64_t));
         x->crashed = g_array_new(FALSE, FALSE, sizeof(int64_t));
+        x->overdue = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
         x->open = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, free_requests);
     }
     return x;
@@ -83,6 +91,7 @@ void responses_free(responses *x)
         origins_free(x->origins);
         g_array_free(x->crashed, TRUE);
         g_hash_table_destroy(x->open);
+        g_hash_table_destroy(x->overdue);
         g_free(x->open_counts);
         g_free(x);
     }
@@ -193,6 +202,27 @@ static guint find_request(responses *x, const GArray *requests, const record *r,
     return x->differs[r->component] && !is_second_answer ? 0 : none;
 }
 
+static void add_overdue(responses *x, uint64_t number, overdue ended)
+{
+    g_hash_table_insert(x->overdue, g_memdup2(&number, sizeof number),
+                        g_memdup2(&ended, sizeof ended));
+}
+
+/* An answer from before a crash can end a new request. The answer to that one then ends the next,
+ * and so on. Their times begin with the request that led to them, not with the one that they end. */
+static int64_t take_beginning(responses *x, const request *ended, int64_t key, const record *r,
+                              origin of)
+{
+    const overdue *cause = g_hash_table_lookup(x->overdue, &of.request);
+    if (cause == NULL || cause->key != key || compare(x, ended, r) == EQUAL_VALUES) {
+        return ended->at;
+    }
+    int64_t since = cause->at < 0 ? ended->at : cause->at;
+    g_hash_table_remove(x->overdue, &of.request);
+    add_overdue(x, ended->number, (overdue){key, ended->at});
+    return since;
+}
+
 static bool take_request(responses *x, const record *r, uint32_t answered, origin of,
                          int64_t *since)
 {
@@ -203,7 +233,7 @@ static bool take_request(responses *x, const record *r, uint32_t answered, origi
         x->stray_answers++;
         return false;
     }
-    *since = request_at(requests, found)->at;
+    *since = take_beginning(x, request_at(requests, found), key, r, of);
     x->last_answered = request_at(requests, found)->number;
     g_array_remove_index(requests, found);
     x->open_counts[r->node]--;
@@ -223,6 +253,8 @@ static void on_crash(responses *x, uint32_t node)
         if ((uint32_t)(*(const uint64_t *)key >> 32) == node) {
             for (guint i = 0; i < requests->len; i++) {
                 g_array_append_vals(x->crashed, &request_at(requests, i)->at, 1);
+                add_overdue(x, request_at(requests, i)->number,
+                            (overdue){*(const int64_t *)key, -1});
             }
             x->open_count -= requests->len;
             g_array_set_size(requests, 0);
