@@ -138,7 +138,9 @@ size_t precision_runs(const observation *all, size_t count, uint32_t relative_pp
             estimate e = moments_estimate(&m);
             double size = e.value < 0 ? -e.value : e.value;
             /* A mean of 0 has no relative precision: a rare event may not have happened yet. */
-            if (e.runs >= PRECISION_RUNS_MIN && size > 0 &&
+            /* After n equal values, up to 3 / n of all runs can still differ (rule of three). */
+            bool is_tested = estimate_half_width(e) > 0 || (double)e.runs * g >= 3;
+            if (e.runs >= PRECISION_RUNS_MIN && size > 0 && is_tested &&
                 estimate_half_width(e) <= share * size) {
                 return look;
             }
