@@ -96,16 +96,30 @@ uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m)
                                                               : 0;
 }
 
+/* Returns true if the metric looks better because the cell has given up a part of its work. */
+static bool lacks_work(const analysis_cell *c, const char *metric)
+{
+    static const char *const totals[] = {"messages_sent", "messages_received", "messages_lost",
+                                         "bytes_sent", NULL};
+    static const char *const of_writes[] = {"write_ns", "messages_per_write", "messages_per_access",
+                                            "accesses_per_second", NULL};
+    bool is_total = g_strv_contains(totals, metric);
+    return (c->waits_given_up > 0 && (is_total || g_str_equal(metric, "waiting_ns"))) ||
+           (c->writes_given_up > 0 && (is_total || g_strv_contains(of_writes, metric)));
+}
+
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
 {
-    bool hides_requests = c->has_unanswered && !(m && g_str_equal(m->kind->name, "unanswered"));
+    bool hides_requests = c->unanswered > 0 && !(m && g_str_equal(m->kind->name, "unanswered"));
     bool hides_times = m && analysis_unfinished(c, m) > 0;
+    bool hides_work = m && lacks_work(c, m->kind->name);
     return c->stalled > 0      ? "stalled"
            : c->unexpected > 0 ? "unexpected"
            : c->failed > 0     ? "failed"
            : c->limited > 0    ? "incomplete"
            : hides_requests    ? "unanswered"
            : hides_times       ? "unfinished"
+           : hides_work        ? "given up"
                                : NULL;
 }
 

@@ -152,10 +152,13 @@ GPtrArray *report_choose_metrics(const analysis *a, const char *const *names)
             g_ptr_array_add(chosen, (void *)(uintptr_t)m);
         }
     }
-    /* No verdict shows these writes, and the other metrics leave them out. */
-    const analysis_metric *given_up = find_metric(a, "writes_given_up");
-    if (names == NULL && given_up && given_up->is_notable) {
-        g_ptr_array_add(chosen, (void *)(uintptr_t)given_up);
+    /* No verdict shows these requests, and the other metrics leave them out. */
+    static const char *const given_up[] = {"waits_given_up", "writes_given_up"};
+    for (size_t i = 0; names == NULL && i < G_N_ELEMENTS(given_up); i++) {
+        const analysis_metric *m = find_metric(a, given_up[i]);
+        if (m && m->is_notable) {
+            g_ptr_array_add(chosen, (void *)(uintptr_t)m);
+        }
     }
     return chosen;
 }
@@ -453,6 +456,11 @@ void report_explain_missing(const analysis *a, const analysis_comparison *c, GSt
         g_string_append(
             out, "\nincomplete: cells take no part in comparisons if a limit has ended "
                  "some of their runs, because\nonly the beginning of these runs was measured.\n");
+    }
+    if (total(a, "waits_given_up") + total(a, "writes_given_up") > 0) {
+        g_string_append(
+            out, "\ngiven up: the cell has given up waits or writes. Values that can look better "
+                 "for this reason\ntake no part in comparisons.\n");
     }
     if (report_has_excluded(a, "unanswered")) {
         g_string_append(out, "\nunanswered: cells with unanswered requests take no part in "
