@@ -66,7 +66,9 @@ difference paired_difference(const observation *first, size_t first_count,
     double half = student_quantile(STATISTICS_CONFIDENCE, runs - 1) * error;
     d.by.low = d.by.value - half;
     d.by.high = d.by.value + half;
-    d.p = size == 0 ? 1 : error == 0 ? 0 : student_tail(size / error, runs - 1);
+    /* Without variance there is no t. The sign test remains: all runs agree by chance. */
+    double same_signs = runs > 64 ? 0 : 1 / (double)(UINT64_C(1) << (runs - 1));
+    d.p = size == 0 ? 1 : error == 0 ? same_signs : student_tail(size / error, runs - 1);
     return d;
 }
 

@@ -118,8 +118,8 @@ bool quantile_is_known(uint64_t count, uint32_t ppm);
  */
 typedef struct difference {
     estimate by; /* first minus second */
-    double p;    /* probability of a t at least as large if there is no difference (two-sided); 0 if
-                  * the difference is the same in every run */
+    double p;    /* probability of a t at least as large if there is no difference (two-sided); that
+                  * of the sign test if the difference is the same in every run */
 } difference;
 difference paired_difference(const observation *first, size_t first_count,
                              const observation *second, size_t second_count);

@@ -48,7 +48,7 @@ Test (difference, constant_ratios_have_p_0_or_1) {
         other_three[i] = (observation){3 * (33 + i), 33 + i};
     }
     difference d = paired_difference(three, 20, eight, 20);
-    cr_expect(d.by.value == -5 && d.by.low == -5 && d.by.high == -5 && d.p == 0);
+    cr_expect(d.by.value == -5 && d.by.low == -5 && d.by.high == -5 && d.p == 0x1p-19);
     d = paired_difference(three, 20, other_three, 20);
     cr_expect(d.by.value == 0 && d.by.low == 0 && d.p == 1);
 }
