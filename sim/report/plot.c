@@ -133,13 +133,18 @@ static void append_share(GString *text, uint64_t count, uint64_t runs, const cha
 }
 
 /* The line below the title; "" if all runs of the chosen cells are as expected. */
-static char *faults_in_words(const plot_frame *f)
+static char *faults_in_words(const plot_frame *f, const analysis_metric *m)
 {
     uint64_t stalled = 0, unexpected = 0, failed = 0, limited = 0, runs = 0;
-    uint64_t not_agreed = 0, not_recovered = 0;
+    uint64_t not_agreed = 0, not_recovered = 0, unanswered = 0, waits = 0, writes = 0, missing = 0;
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < f->cells->len; i++) {
-        const analysis_cell *c = f->analysis->cells->pdata[g_array_index(f->cells, guint, i)];
+        guint cell = g_array_index(f->cells, guint, i);
+        const analysis_cell *c = f->analysis->cells->pdata[cell];
+        missing += c->seeds->len - analysis_mean(&m->cells[cell]).runs;
+        unanswered += c->unanswered;
+        waits += c->waits_given_up;
+        writes += c->writes_given_up;
         stalled += c->stalled;
         unexpected += c->unexpected;
         failed += c->failed;
@@ -158,10 +163,14 @@ static char *faults_in_words(const plot_frame *f)
     append_share(text, not_agreed, runs, "ended without an agreed leader");
     append_share(text, not_recovered, runs, "did not recover from a fault");
     append_share(text, limited, runs, "ended early, at a limit");
+    append_share(text, unanswered, runs, "left requests unanswered");
+    append_share(text, waits, runs, "gave up waits");
+    append_share(text, writes, runs, "gave up writes");
+    append_share(text, missing, runs, "had no value");
     return g_string_free(text, FALSE);
 }
 
-plot *plot_new(const plot_frame *f, const char *name, const char *script)
+plot *plot_new(const plot_frame *f, const analysis_metric *m, const char *name, const char *script)
 {
     plot *p = g_new0(plot, 1);
     p->name = g_strdup(name);
@@ -170,7 +179,7 @@ plot *plot_new(const plot_frame *f, const char *name, const char *script)
     p->settings = g_string_new(NULL);
     p->data = g_string_new(NULL);
     const char *title = f->choice->title;
-    char *details = faults_in_words(f);
+    char *details = faults_in_words(f, m);
     plot_append_title(p->settings, f->paper, title ? title : f->analysis->question, details);
     g_free(details);
     return p;

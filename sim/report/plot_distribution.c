@@ -77,7 +77,7 @@ static guint middle_cell(const plot_frame *f, const plot_series *series)
 }
 
 /* The line below the title counts only the runs of the cells that the figure shows. */
-static plot *new_plot(const plot_frame *f, const char *name)
+static plot *new_plot(const plot_frame *f, const analysis_metric *m, const char *name)
 {
     plot_frame shown = *f;
     shown.cells = g_array_new(FALSE, FALSE, sizeof(guint));
@@ -87,7 +87,7 @@ static plot *new_plot(const plot_frame *f, const char *name)
             g_array_append_val(shown.cells, cell);
         }
     }
-    plot *p = plot_new(&shown, name, "distribution.gp");
+    plot *p = plot_new(&shown, m, name, "distribution.gp");
     g_array_free(shown.cells, TRUE);
     return p;
 }
@@ -98,7 +98,7 @@ void plot_distribution(const plot_frame *f, const analysis_metric *m, GPtrArray 
     char *name = g_strdup_printf("%s_distribution", m->kind->name), *metric = plot_title(m, unit);
     GString *title = g_string_new(metric);
     GPtrArray *labels = g_ptr_array_new(), *drawn = g_ptr_array_new();
-    plot *p = new_plot(f, name);
+    plot *p = new_plot(f, m, name);
     double min = INFINITY, max = 0;
     bool varies = false; /* otherwise the means say everything */
     for (guint i = 0; i < f->series->len; i++) {

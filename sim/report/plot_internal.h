@@ -79,7 +79,7 @@ void plot_set_colours(plot *p, const GPtrArray *series);
 /* Sets `hue` and `paler` of all series. */
 void plot_choose_colours(plot_frame *f);
 
-plot *plot_new(const plot_frame *f, const char *name, const char *script);
+plot *plot_new(const plot_frame *f, const analysis_metric *m, const char *name, const char *script);
 void plot_free(void *p);
 
 /* Each appends its figure of a metric, unless there is nothing to see. */

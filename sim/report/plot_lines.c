@@ -238,7 +238,7 @@ static void set_x_axis(const plot_frame *f, plot *p)
 
 void plot_lines(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
 {
-    plot *p = plot_new(f, m->kind->name, "lines.gp");
+    plot *p = plot_new(f, m, m->kind->name, "lines.gp");
     number_unit unit = plot_unit(f, m);
     double *last = g_new(double, f->series->len);
     bounds b = no_bounds;
@@ -277,7 +277,7 @@ void plot_lines(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
 
 void plot_dots(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
 {
-    plot *p = plot_new(f, m->kind->name, "dots.gp");
+    plot *p = plot_new(f, m, m->kind->name, "dots.gp");
     number_unit unit = plot_unit(f, m);
     bounds b = no_bounds;
     const char **names = g_new(const char *, f->series->len);

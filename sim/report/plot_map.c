@@ -92,7 +92,8 @@ static void set_axis(plot *p, const char *name, const plot_axis *axis)
 }
 
 /* The line below the title counts only the runs of this map. */
-static plot *new_map(const plot_frame *f, const plot_axis *y, const char *others, const char *name)
+static plot *new_map(const plot_frame *f, const analysis_metric *m, const plot_axis *y,
+                     const char *others, const char *name)
 {
     plot_frame part = *f;
     part.cells = g_array_new(FALSE, FALSE, sizeof(guint));
@@ -104,7 +105,7 @@ static plot *new_map(const plot_frame *f, const plot_axis *y, const char *others
         }
         g_free(combination);
     }
-    plot *p = plot_new(&part, name, "map.gp");
+    plot *p = plot_new(&part, m, name, "map.gp");
     g_array_free(part.cells, TRUE);
     return p;
 }
@@ -122,7 +123,7 @@ static void add_map(const plot_frame *f, const analysis_metric *m, const plot_ax
     g_string_truncate(name, MIN(name->len, NAME_MAX_BYTES)); /* plot.c numbers equal names */
     char *metric = plot_title(m, unit);
     char *title = g_strdup_printf("%s%s%s", others, *others ? ": " : "", metric);
-    plot *p = new_map(f, y, others, name->str);
+    plot *p = new_map(f, m, y, others, name->str);
     double min = INFINITY, max = -INFINITY, *values = values_of(f, m, y, others);
     for (guint row = 0; row < y->values->len; row++) {
         for (guint column = 0; column < f->x->values->len; column++) {

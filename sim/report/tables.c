@@ -103,7 +103,8 @@ static char *mean_text(const analysis *a, const analysis_metric *m, guint cell, 
     GString *text = g_string_new(NULL);
     char *mean = number_with_interval(e, unit);
     g_string_append(text, mean);
-    if (is_partial(a, m, cell)) {
+    /* A single value has no interval, so it would look like the value of all runs. */
+    if (is_partial(a, m, cell) || (e.runs == 1 && m->cells[cell].runs->len > 1)) {
         g_string_append_printf(text, " from %" PRIu64 " run%s", e.runs, plural_s(e.runs));
     }
     if (unfinished > 0) {
