@@ -206,6 +206,18 @@ static void drop_outputs(outputs *o)
     }
 }
 
+/* A script must not take the result of an earlier run for that of a scenario that cannot start. A
+ * file with another extension stays: it can be an input that the scenario has not read yet. */
+static void replace_old_result(const char *name, int status)
+{
+    output json = {0};
+    if (name && g_str_has_suffix(name, ".json") && g_file_test(name, G_FILE_TEST_IS_REGULAR) &&
+        output_open(&json, name) == EXIT_AS_EXPECTED) {
+        fprintf(json.file, "{\"status\":\"invalid\",\"exit_status\":%d}\n", status);
+        output_close(&json);
+    }
+}
+
 static int run_seeded(const arguments *a, uint64_t seed, stop in_debugger)
 {
     int status = EXIT_USAGE;
@@ -226,6 +238,8 @@ static int run_seeded(const arguments *a, uint64_t seed, stop in_debugger)
         }
         drop_outputs(&o); /* if there was no run, there are no files */
         scenario_free(s);
+    } else if (good) {
+        replace_old_result(arguments_value(a, "json"), status);
     }
     window_clear(&o.window);
     catalogue_free(modules);
