@@ -206,7 +206,7 @@ static void drop_outputs(outputs *o)
     }
 }
 
-/* A script must not take the result of an earlier run for that of a scenario that cannot start. A
+/* A service must not take the result of an earlier run for that of an upload that cannot start. A
  * file with another extension stays: it can be an input that the scenario has not read yet. */
 static void replace_old_result(const char *name, int status)
 {
@@ -238,7 +238,7 @@ static int run_seeded(const arguments *a, uint64_t seed, stop in_debugger)
         }
         drop_outputs(&o); /* if there was no run, there are no files */
         scenario_free(s);
-    } else if (good) {
+    } else if (good && o.is_untrusted) {
         replace_old_result(arguments_value(a, "json"), status);
     }
     window_clear(&o.window);
