@@ -209,7 +209,7 @@ static void add_overdue(responses *x, uint64_t number, overdue ended)
 }
 
 /* An answer from before a crash can end a new request. The answer to that one then ends the next,
- * and so on. Their times begin with the request that led to them, not with the one that they end. */
+ * and so on. Their times begin with the request that led to them, not the one that they end. */
 static int64_t take_beginning(responses *x, const request *ended, int64_t key, const record *r,
                               origin of)
 {
