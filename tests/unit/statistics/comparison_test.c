@@ -40,7 +40,7 @@ Test (difference, only_runs_that_both_have_are_paired) {
 }
 
 /* 3 and 8 messages per entry, in every run. */
-Test (difference, constant_ratios_have_p_0_or_1) {
+Test (difference, constant_ratios_have_the_p_of_the_sign_test) {
     observation three[20], eight[20], other_three[20];
     for (int i = 0; i < 20; i++) {
         three[i] = (observation){3 * (100 + i % 7), 100 + i % 7};
