@@ -2,7 +2,6 @@
 #include "sweep/store_internal.h"
 
 #include "run/run_fields.h"
-#include <sys/stat.h>
 
 static void bind_text(sqlite3_stmt *statement, int index, const char *text)
 {
@@ -44,34 +43,6 @@ int64_t store_find_id(store *s, sqlite3_stmt *statement, GError **error)
     return id;
 }
 
-/* Returns true if the sweep already has a file with the same text in the same folder, so that the
- * commands with that name still repeat its runs. */
-static bool is_copy(store *s, const char *file, const cell_facts *facts)
-{
-    static const char name_sql[] = "SELECT scenario FROM sweeps WHERE digest = ?1 AND version = ?2";
-    sqlite3_stmt *find = store_statement(s, name_sql);
-    bind_digest(find, 1, facts->scenario);
-    bind_text(find, 2, cell_version);
-    const char *known =
-        sqlite3_step(find) == SQLITE_ROW ? (const char *)sqlite3_column_text(find, 0) : NULL;
-    char *folder = g_path_get_dirname(file),
-         *known_folder = known ? g_path_get_dirname(known) : NULL;
-    char *text = NULL, *known_text = NULL;
-    struct stat status, known_status;
-    bool is_same = known && g_str_equal(folder, known_folder) && stat(file, &status) == 0 &&
-                   stat(known, &known_status) == 0 && S_ISREG(status.st_mode) &&
-                   S_ISREG(known_status.st_mode) && status.st_size == known_status.st_size &&
-                   g_file_get_contents(file, &text, NULL, NULL) &&
-                   g_file_get_contents(known, &known_text, NULL, NULL) &&
-                   g_str_equal(text, known_text);
-    sqlite3_reset(find);
-    g_free(known_text);
-    g_free(text);
-    g_free(known_folder);
-    g_free(folder);
-    return is_same;
-}
-
 /* The latest sweep has the highest ID, also if the database had it before. No checksum covers these
  * IDs. Returns the new ID, or -1. */
 static int64_t make_latest(store *s, int64_t sweep, GError **error)
@@ -107,7 +78,7 @@ static int64_t add_sweep(store *s, const char *file, const cell_facts *facts, GE
     /* In the commands of the views, the name must not look like an option. */
     sqlite3_bind_text(add, 3, g_strconcat(*file == '-' ? "./" : "", file, NULL), -1, g_free);
     bind_text(add, 4, facts->question);
-    if (!is_copy(s, file, facts) && !store_execute(s, add, error)) {
+    if (!store_execute(s, add, error)) {
         return -1;
     }
     bind_digest(find, 1, facts->scenario);
