@@ -206,12 +206,24 @@ static void drop_outputs(outputs *o)
     }
 }
 
-/* A service must not take the result of an earlier run for that of an upload that cannot start. A
- * file with another extension stays: it can be an input that the scenario has not read yet. */
+static bool is_result(const char *name)
+{
+    static const char beginning[] = "{\"scenario\":";
+    char found[sizeof beginning] = "";
+    FILE *file = g_file_test(name, G_FILE_TEST_IS_REGULAR) ? fopen(name, "r") : NULL;
+    bool is = file && fgets(found, sizeof found, file) && g_str_equal(found, beginning);
+    if (file) {
+        fclose(file);
+    }
+    return is;
+}
+
+/* A service must not take the result of an earlier run for that of an upload that cannot start.
+ * Any other file stays: it can be the scenario, or data that it has not read yet. */
 static void replace_old_result(const char *name, int status)
 {
     output json = {0};
-    if (name && g_str_has_suffix(name, ".json") && g_file_test(name, G_FILE_TEST_IS_REGULAR) &&
+    if (name && g_str_has_suffix(name, ".json") && is_result(name) &&
         output_open(&json, name) == EXIT_AS_EXPECTED) {
         fprintf(json.file, "{\"status\":\"invalid\",\"exit_status\":%d}\n", status);
         output_close(&json);
