@@ -468,7 +468,7 @@ static unsigned count_overtakings(const char *preempt)
     unsigned count = 0;
     for (uint64_t seed = 1; seed <= 20; seed++) {
         outcome o = perform(text, seed, NULL);
-        count += verdict_of(&o, "assertions")->finding.verdict == VERDICT_VIOLATED;
+        count += o.result->status != RUN_DONE;
         cr_expect_neq(verdict_of(&o, "race_free")->finding.verdict, VERDICT_VIOLATED);
         outcome_clear(&o);
     }
@@ -480,4 +480,13 @@ Test (shared_memory, a_woken_process_is_overtaken_only_with_preemption) {
     unsigned count = count_overtakings("true");
     cr_expect(count > 0 && count < 20, "%u", count);
     cr_expect_eq(count_overtakings("false"), 0);
+}
+
+Test (shared_memory, to_enter_again_after_a_timeout_is_no_progress) {
+    outcome o = perform("return scenario { nodes = 1, run = channel.shared_memory {},\n"
+                        "  processes = { process(0, function(p) local m = p:monitor('m')\n"
+                        "    p:enter(m) repeat until p:wait(m, 'c', { timeout = '1ms' }) end) } }",
+                        1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.verdict, VERDICT_VIOLATED);
+    outcome_clear(&o);
 }
