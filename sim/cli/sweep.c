@@ -260,7 +260,7 @@ static bool print_summary(sweep *s, const sweep_options *o, const display *d)
 {
     GError *error = NULL;
     GString *text = g_string_new(NULL);
-    bool fine = d->json ? summary_json(s, text, &error) : summary_text(s, o, text, &error);
+    bool fine = d->json ? summary_json(s, o, text, &error) : summary_text(s, o, text, &error);
     if (error) {
         complain("%s", error->message);
         g_error_free(error);

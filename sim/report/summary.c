@@ -12,13 +12,6 @@
 
 /* ------------------------------------------------------------------------------- for a terminal */
 
-/* The width of the interval relative to the mean, as precision_runs() defines it. */
-static double relative_width(estimate e)
-{
-    double half = estimate_half_width(e), size = fabs(e.value);
-    return half < size ? half / (size - half) : INFINITY;
-}
-
 /* --seeds can end before --precision is reached. Names the widest interval. A mean of 0 has no
  * relative width; it is named only if all other means are precise enough. */
 static void append_imprecise(const analysis *a, const sweep_options *o, GString *text)
@@ -36,11 +29,11 @@ static void append_imprecise(const analysis *a, const sweep_options *o, GString 
                 continue;
             }
             estimate e = analysis_mean(&m->cells[cell]);
-            if (e.value == 0 ? worst == NULL : relative_width(e) > width) {
+            if (e.value == 0 ? worst == NULL : estimate_precision(e) > width) {
                 worst = m;
                 worst_cell = cell;
                 is_zero = e.value == 0;
-                width = is_zero ? width : relative_width(e);
+                width = is_zero ? width : estimate_precision(e);
             }
         }
     }
@@ -249,7 +242,7 @@ static bool append_cell(store *s, const analysis *a, guint cell, GString *out, G
     return fine;
 }
 
-bool summary_json(sweep *s, GString *text, GError **error)
+bool summary_json(sweep *s, const sweep_options *options, GString *text, GError **error)
 {
     analysis *a = analysis_of_cells(s->store, s->cells, error);
     if (a == NULL) {
@@ -259,7 +252,15 @@ bool summary_json(sweep *s, GString *text, GError **error)
     for (guint i = 0; i < a->cells->len && fine; i++) {
         fine = append_cell(s->store, a, i, text, error);
     }
-    g_string_append_printf(text, "{\"kind\":\"end\",\"interrupted\":%s,\"exit_status\":%d}\n",
+    g_string_append(text, "{\"kind\":\"end\",");
+    if (options->precision_ppm > 0) {
+        GString *missed = g_string_new(NULL);
+        append_imprecise(a, options, missed);
+        g_string_append_printf(text, "\"precision_missed\":%s,",
+                               missed->len > 0 ? "true" : "false");
+        g_string_free(missed, TRUE);
+    }
+    g_string_append_printf(text, "\"interrupted\":%s,\"exit_status\":%d}\n",
                            s->interrupted ? "true" : "false", sweep_exit_status(s));
     analysis_free(a);
     return fine;

@@ -9,6 +9,6 @@
 bool summary_text(const sweep *s, const sweep_options *options, GString *text, GError **error);
 
 /* For programs, as JSON Lines: one {"kind":"cell",...} for each cell, then {"kind":"end",...}. */
-bool summary_json(sweep *s, GString *text, GError **error);
+bool summary_json(sweep *s, const sweep_options *options, GString *text, GError **error);
 
 #endif

@@ -121,6 +121,15 @@ double estimate_half_width(estimate e)
     return below > above ? below : above;
 }
 
+double estimate_precision(estimate e)
+{
+    double half = estimate_half_width(e), size = fabs(e.value);
+    if (!(half < size)) {
+        return INFINITY;
+    }
+    return half > 0 ? half / (size - half) : 3 / (double)e.runs;
+}
+
 size_t precision_next(size_t count)
 {
     size_t more = count / 8;
@@ -129,19 +138,14 @@ size_t precision_next(size_t count)
 
 size_t precision_runs(const observation *all, size_t count, uint32_t relative_ppm)
 {
-    double g = (double)relative_ppm / 1000000, share = g / (1 + g);
+    double wanted = (double)relative_ppm / 1000000;
     moments m = {0};
     size_t look = precision_next(0);
     for (size_t i = 0; i < count; i++) {
         moments_add(&m, all[i]);
         if (i + 1 == look) {
             estimate e = moments_estimate(&m);
-            double size = e.value < 0 ? -e.value : e.value;
-            /* A mean of 0 has no relative precision: a rare event may not have happened yet. */
-            /* After n equal values, up to 3 / n of all runs can still differ (rule of three). */
-            bool is_tested = estimate_half_width(e) > 0 || (double)e.runs * g >= 3;
-            if (e.runs >= PRECISION_RUNS_MIN && size > 0 && is_tested &&
-                estimate_half_width(e) <= share * size) {
+            if (e.runs >= PRECISION_RUNS_MIN && estimate_precision(e) <= wanted) {
                 return look;
             }
             look = precision_next(look);

@@ -167,6 +167,9 @@ void effect_table(const contender *cells, size_t cell_count, size_t contenders, 
  * 1981) found it close to nominal for g <= 15 % and n >= 10; README.md has our measurements.
  */
 size_t precision_runs(const observation *all, size_t count, uint32_t relative_ppm);
+/* The smallest such g that the estimate has. Infinite for a mean of 0: a rare event may not have
+ * happened yet. 3 / n for n equal values: this share of runs can still differ (rule of three). */
+double estimate_precision(estimate e);
 
 /* The number of runs after which to look again; more than `count`. */
 size_t precision_next(size_t count);
