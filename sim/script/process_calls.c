@@ -337,6 +337,7 @@ static bool continues_wait(call_state *c)
     if ((a->flags & DASIM_WAIT_AGAIN) && c->answer.value == 0) {
         c->answer.value = c->woken_with;
     }
+    a->flags &= ~(uint32_t)DASIM_WAIT_AGAIN;
     return false;
 }
 
@@ -528,9 +529,13 @@ void scenario_answered(scenario *of, uint32_t process, const dasim_call *reply)
     }
 }
 
-size_t call_bytes_written(const process_handle *h)
+uint64_t call_progress(const process_handle *h)
 {
-    return h->call ? h->call->written : 0;
+    const call_state *c = h->call;
+    if (c && c->asked.form->call == DASIM_WAIT && (c->asked.flags & DASIM_WAIT_AGAIN)) {
+        return c->woken_with == 0 ? 1 : 2;
+    }
+    return c ? c->written : 0;
 }
 
 void process_forget_call(process_handle *h)

@@ -85,8 +85,8 @@ struct call_asked {
 
 /* Checks the arguments on the stack, and stops the process until the call is answered. */
 int call_ask(lua_State *L, const call_form *form);
-/* Of a write in several parts that is in progress; otherwise 0. */
-size_t call_bytes_written(const process_handle *h);
+/* Distinguishes the parts of a long write, or of a wait for a condition; otherwise 0. */
+uint64_t call_progress(const process_handle *h);
 /* Adds the methods of a table, which ends with an empty row, to the Lua table on top of the stack.
  * */
 void call_forms_open(lua_State *L, const call_form *forms);

@@ -381,7 +381,7 @@ static uint64_t position_of(const scenario *of, uint32_t process, position_kind 
     uint64_t surprises = kind == POSITION_BUT_DRAWS ? mix(h->surprises - h->draws, 0)
                                                     : mix(h->surprises, sandbox_draws(s->box));
     uint64_t sum = mix(surprises, sum_calls(&t, h->thread.lua));
-    return tour_end(&t, mix(mix(sum, call_bytes_written(h)), sum_settings(&t, h)));
+    return tour_end(&t, mix(mix(sum, call_progress(h)), sum_settings(&t, h)));
 }
 
 uint64_t scenario_process_position(const scenario *of, uint32_t process)
