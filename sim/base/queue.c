@@ -366,7 +366,8 @@ void queue_sweep(queue *q, queue_dead dead, queue_move move, void *context)
         }
     }
     q->front_end = kept;
-    for (uint32_t number = 0; number < BUCKETS; number++) {
+    const bool has_buckets = q->front_end - q->front_first < q->count;
+    for (uint32_t number = 0; has_buckets && number < BUCKETS; number++) {
         for (uint32_t c = detach(q, number); c != NONE;) {
             uint32_t count = q->pool[c].count;
             for (uint32_t i = 0; i < count; i++) {

@@ -259,6 +259,7 @@ static void abandon_entry(lock_clients *self, world *w, uint32_t node, clients_s
     release_all(self, w, node, s);
     s->counts.setbacks++;
     s->counts.busy--;
+    world_count_stale(w, 1); /* the end of its entry */
     if (self->config.isolated) {
         s->clients[node].turns++; /* so that its pending alarm is ignored */
         s->clients[node].phase = PHASE_RESTING;
@@ -271,14 +272,20 @@ static void abandon_entry(lock_clients *self, world *w, uint32_t node, clients_s
 
 /* -------------------------------------------------------------------------------- callbacks */
 
+/* The client has lost a resource since it has set the alarm. */
+static bool is_stale(void *self, const world *w, uint32_t node, uint64_t data)
+{
+    return data != state_of(self, w)->clients[node].turns;
+}
+
 static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
 {
     lock_clients *self = context;
     clients_state *s = state_of(self, w);
     if (data == alarm_turn) {
         begin_turn(self, w, s);
-    } else if (data != s->clients[node].turns) {
-        return; /* the client has lost a resource since then */
+    } else if (is_stale(self, w, node, data)) {
+        return;
     } else if (s->clients[node].phase == PHASE_HOLDING) {
         complete_entry(self, w, node, s);
     } else if (s->counts.draining) {
@@ -418,7 +425,8 @@ client_load *lock_clients_make(world *w, const void *config)
                 .on_boot = on_boot,
                 .on_crash = on_crash,
                 .on_indication = on_indication,
-                .on_alarm = on_alarm};
+                .on_alarm = on_alarm,
+                .is_stale = is_stale};
     self->load = (client_load){.drain = load_drain,
                                .is_complete = is_complete,
                                .is_idle = load_is_idle,

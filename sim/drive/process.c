@@ -422,6 +422,13 @@ bool processes_await_grant(const processes *self, const world *w)
     return process_state_of(self, w)->requests > 0;
 }
 
+bool process_alarm_is_stale(void *context, const world *w, uint32_t node, uint64_t data)
+{
+    (void)node;
+    const process *p = &process_state_of(context, w)->processes[data >> 32];
+    return !process_must_die(p) && (p->turn != (uint32_t)data || !process_is_alive(p));
+}
+
 void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data)
 {
     (void)node;
@@ -457,6 +464,7 @@ void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data)
             }
             process_wake(self, w, id, more);
         } else {
+            world_count_stale(w, p->until > world_now(w)); /* its timeout */
             go_on(self, w, id);
         }
     }

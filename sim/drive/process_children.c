@@ -259,8 +259,7 @@ void process_die(const processes *self, world *w, uint32_t id)
             process_stop_asking(self, w, id);
         }
     }
-    /* The end of its sleep or timeout must not prolong the run. */
-    world_cancel_alarms(w, self->load.driver, (uint64_t)id << 32, (uint64_t)id << 32 | UINT32_MAX);
+    world_count_stale(w, PROCESS_ALARMS_MAX);
     self->config.dead(self->config.context, id);
     process_end(self, w, id, STATUS_SIGNAL + SIGNAL_KILL);
     load_check_end(&self->load, w);

@@ -125,6 +125,8 @@ static void on_crash(void *context, world *w, uint32_t node)
         }
     }
     process_host_at(self, s, host)->leader = 0;
+    uint32_t count = self->first[host + 1] - self->first[host] + self->config.children;
+    world_count_stale(w, PROCESS_ALARMS_MAX * count);
     process_crash_children(self, w, node);
     process_crash_locks(self, w, node);
     load_check_end(&self->load, w);
@@ -298,7 +300,8 @@ processes *processes_new(world *w, const processes_config *config)
                 .on_boot = on_boot,
                 .on_crash = on_crash,
                 .on_indication = on_indication,
-                .on_alarm = process_on_alarm};
+                .on_alarm = process_on_alarm,
+                .is_stale = process_alarm_is_stale};
     self->load = (client_load){.drain = load_drain,
                                .is_complete = load_is_complete,
                                .is_idle = is_idle,

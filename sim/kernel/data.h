@@ -303,7 +303,7 @@ typedef struct globals {
     int64_t now;
     int64_t end; /* no event after this time is handled; see world_end_of_time() */
     uint64_t records, events;
-    uint64_t stale;      /* pending events of timers that were disarmed or armed again */
+    uint64_t stale;      /* at most so many pending events are stale (timers.c) */
     uint64_t at_instant; /* events handled at `now` */
     uint64_t cuts;       /* number of cuts */
     message_luck luck;

@@ -55,6 +55,7 @@ void world_crash(world *w, uint32_t node, stable_loss loss)
     c->wake_pending = WAKE_NONE;
     c->crash_after = 0;
     disarm_all(w, c);
+    world_count_stale(w, 2); /* its EVENT_WAKE and the alarm of a client */
     drop_waiting(w, c);
     zero_states(w, c);
     if (loss == STABLE_LOST && w->stable_stride > 0) {

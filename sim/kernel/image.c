@@ -199,21 +199,6 @@ static void hash_node(const world *w, digest *d, uint32_t node)
     hash_components(w, d, node, WHOLE_WORLD);
 }
 
-/* Will this event have an effect? */
-static bool has_effect(const world *w, const event *e)
-{
-    switch (e->kind) {
-    case EVENT_TIMER:
-        return timer_is_valid(w, e);
-    case EVENT_ALARM:
-        return e->node == NOBODY || is_running(core_of(w, e->node), e->generation);
-    case EVENT_WAKE:
-        return is_running(core_of(w, e->node), e->generation);
-    default:
-        return true;
-    }
-}
-
 static bool is_on_the_way(const event *e)
 {
     event_kind kind = e->kind & ~EVENT_FLAGS;
@@ -224,7 +209,7 @@ static bool is_on_the_way(const event *e)
 static void hash_event(const world *w, digest *d, int64_t at, uint32_t slot)
 {
     const event *e = event_at(w, slot);
-    if (!has_effect(w, e)) {
+    if (event_is_stale(w, slot)) {
         return;
     }
     uint32_t generation = e->kind == EVENT_TIMER ? 0 : e->generation;
@@ -359,7 +344,7 @@ uint64_t world_hash_without_times(const world *w, uint32_t components)
     queue *copy = copy_of_pending(w);
     for (queue_entry next; queue_pop(copy, INT64_MAX, &next);) {
         const event *e = event_at(w, next.item);
-        if (has_effect(w, e) && belongs_to(e, components)) {
+        if (!event_is_stale(w, next.item) && belongs_to(e, components)) {
             d = digest_new();
             hash_event(w, d, 0, next.item);
             sum += end_digest(d);

@@ -306,10 +306,14 @@ static bool end_has_moved(world *w)
     return w->g.end > end;
 }
 
-/* Cancelled timers and the periodic events of clocks do not prolong a run. */
-static bool is_idle(const world *w)
+/* Stale events and the periodic events of clocks do not prolong a run. */
+static bool is_idle(world *w)
 {
-    return queue_count(w->pending) <= w->g.background + w->g.stale;
+    if (queue_count(w->pending) > w->g.background + w->g.stale) {
+        return false;
+    }
+    events_remove_stale(w);
+    return queue_count(w->pending) <= w->g.background;
 }
 
 /* No event up to `limit` is left, or none up to the end of time. */

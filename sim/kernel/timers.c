@@ -1,8 +1,9 @@
 /*
  * Timers run on the local clock of their node. The pending event of a timer is valid if it has the
  * same generation as the timer. To disarm a timer or to arm it again changes only the generation.
- * The loop ignores invalid events; if they are more than half of all pending events, they are
- * removed.
+ * Its old event is then stale: it will have no effect, like the alarms of a crashed node and the
+ * timeout of a wait that has ended. Stale events are removed if they can be more than half of many
+ * pending events, or all of them.
  */
 #include "kernel/events.h"
 
@@ -13,19 +14,57 @@ static timer_slot *slot_of(const world *w, core *c, uint32_t component, uint32_t
     return &timers_of(w, c)[w->stack[component].timer_first + timer];
 }
 
-static bool is_stale(void *context, const queue_entry *entry)
+static uint64_t alarm_data(const world *w, uint32_t slot)
 {
-    world *w = context;
-    const event *e = event_at(w, entry->item);
-    if (e->kind != EVENT_TIMER || timer_is_valid(w, e)) {
-        return false;
-    }
-    event_drop(w, entry->item);
-    w->g.stale--;
-    return true;
+    uint64_t data;
+    memcpy(&data, event_body(w, slot), sizeof data);
+    return data;
 }
 
-/* Another pending event has become invalid. */
+static bool alarm_is_stale(const world *w, uint32_t slot)
+{
+    const event *e = event_at(w, slot);
+    const driver *d = &w->drivers[e->component];
+    return !is_running(core_of(w, e->node), e->generation) ||
+           (d->is_stale && d->is_stale(d->self, w, e->node, alarm_data(w, slot)));
+}
+
+bool event_is_stale(const world *w, uint32_t slot)
+{
+    const event *e = event_at(w, slot);
+    switch (e->kind) {
+    case EVENT_TIMER:
+        return !timer_is_valid(w, e);
+    case EVENT_ALARM:
+        return e->node != NOBODY && alarm_is_stale(w, slot);
+    case EVENT_WAKE:
+        return !is_running(core_of(w, e->node), e->generation);
+    default:
+        return false;
+    }
+}
+
+static bool drop_if_stale(void *w, const queue_entry *entry)
+{
+    bool is_stale = event_is_stale(w, entry->item);
+    if (is_stale) {
+        event_drop(w, entry->item);
+    }
+    return is_stale;
+}
+
+void events_remove_stale(world *w)
+{
+    queue_sweep(w->pending, drop_if_stale, NULL, w);
+    w->g.stale = 0;
+}
+
+void world_count_stale(world *w, uint32_t alarms)
+{
+    w->g.stale += w->steps_clock == 0 ? alarms : 0;
+}
+
+/* The event of another timer has become stale. */
 static void count_stale(world *w)
 {
     if (UNLIKELY(w->steps_clock != 0)) {
@@ -33,7 +72,7 @@ static void count_stale(world *w)
     }
     if (UNLIKELY(++w->g.stale > w->compact_at)) {
         if (w->g.stale > queue_count(w->pending) / 2) {
-            queue_sweep(w->pending, is_stale, NULL, w);
+            events_remove_stale(w);
         }
         w->compact_at = w->g.stale * 2 > SWEEP_MIN ? w->g.stale * 2 : SWEEP_MIN;
     }
@@ -153,10 +192,7 @@ static void look_at(void *context, const queue_entry *entry)
     looking *l = context;
     const event *e = event_at(l->w, entry->item);
     event_kind kind = e->kind & ~EVENT_FLAGS;
-    bool is_of_node = kind == EVENT_ALARM && e->node != NOBODY;
-    if (kind == EVENT_WANDER || kind == EVENT_SYNC ||
-        (kind == EVENT_TIMER && !timer_is_valid(l->w, e)) ||
-        (is_of_node && !is_running(core_of(l->w, e->node), e->generation))) {
+    if (kind == EVENT_WANDER || kind == EVENT_SYNC || event_is_stale(l->w, entry->item)) {
         return;
     }
     world_outlook *result = &l->result;
@@ -200,42 +236,13 @@ static void visit_alarm(void *context, const queue_entry *entry)
     const alarm_search *s = context;
     const event *e = event_at(s->w, entry->item);
     if ((e->kind & ~EVENT_FLAGS) == EVENT_ALARM && e->component == s->driver) {
-        uint64_t data;
-        memcpy(&data, event_body(s->w, entry->item), sizeof data);
-        s->visit(s->context, entry->at, e->node, data);
+        s->visit(s->context, entry->at, e->node, alarm_data(s->w, entry->item));
     }
 }
 
 void world_each_alarm(const world *w, uint32_t driver_index, alarm_visitor visit, void *context)
 {
     queue_each(w->pending, visit_alarm, &(alarm_search){w, driver_index, visit, context});
-}
-
-typedef struct alarm_range {
-    world *w;
-    uint32_t driver;
-    uint64_t min, max;
-} alarm_range;
-
-static bool cancel_alarm(void *context, const queue_entry *entry)
-{
-    const alarm_range *range = context;
-    const event *e = event_at(range->w, entry->item);
-    if ((e->kind & ~EVENT_FLAGS) != EVENT_ALARM || e->component != range->driver) {
-        return false;
-    }
-    uint64_t data;
-    memcpy(&data, event_body(range->w, entry->item), sizeof data);
-    bool is_cancelled = entry->at > range->w->g.now && data >= range->min && data <= range->max;
-    if (is_cancelled) {
-        event_drop(range->w, entry->item);
-    }
-    return is_cancelled;
-}
-
-void world_cancel_alarms(world *w, uint32_t driver_index, uint64_t min, uint64_t max)
-{
-    queue_sweep(w->pending, cancel_alarm, NULL, &(alarm_range){w, driver_index, min, max});
 }
 
 /* -------------------------------------------------------------------------- free memory */

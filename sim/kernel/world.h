@@ -67,6 +67,8 @@ typedef struct driver {
     void (*on_indication)(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
                           const void *arg, size_t size);
     void (*on_alarm)(void *self, world *w, uint32_t node, uint64_t data);
+    /* Will on_alarm() ignore this alarm of a node, now and later? See world_count_stale(). */
+    bool (*is_stale)(void *self, const world *w, uint32_t node, uint64_t data);
     /* Sees each record. It may call world_post() and world_halt(), and nothing else that changes
      * the world. */
     void (*on_record)(void *self, world *w, const record *r);
@@ -436,9 +438,9 @@ void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uin
 /* The same for an alarm that is due now and makes a request. If it must wait because the node is
  * paused or busy, a note with REASON_WAITS becomes its cause. */
 void world_request_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_t data);
-/* Removes the future alarms of a driver whose data is from `min` to `max`. It looks at all pending
- * events. */
-void world_cancel_alarms(world *w, uint32_t driver_index, uint64_t min, uint64_t max);
+/* Up to so many alarms have become stale, or do so in this event; they must not prolong the run.
+ * At a crash, the kernel itself counts one, for a client of the workload. */
+void world_count_stale(world *w, uint32_t alarms);
 /* Calls visit() for each pending alarm of a driver, in no particular order. */
 typedef void (*alarm_visitor)(void *context, int64_t at, uint32_t node, uint64_t data);
 void world_each_alarm(const world *w, uint32_t driver_index, alarm_visitor visit, void *context);

@@ -59,14 +59,18 @@ Test (blocked, a_run_ends_if_a_client_always_crashes_before_its_request) {
 
 Test (blocked, a_fault_that_happened_once_does_not_repeat) {
     outcome o =
-        perform("return scenario { nodes = 1, run = channel.pipe {}, settle = '1ms', faults = { "
+        perform("return scenario { nodes = 1, settle = '1ms', run = { channel.pipe {}, "
+                "algorithm { name = 'clock', provides = 'own', on_boot = function(me) me:arm('t', "
+                "'1ms') end, "
+                "on_timer = { t = function(me) me:arm('t', '1ms') end } } {} }, faults = { "
                 "at('1ns', pause(0, { lasts = '1ms' })), at('5ms', heal()) }, processes = { "
                 "process(0, function(p) local r, w = p:pipe() "
                 "p:fork(function(c) c:sleep('2ms') c:write(w, 'a') end) "
                 "p:read(r, 1, { timeout = '50ms' }) p:read(r, 1) end) } }",
                 1, NULL);
-    cr_expect_str_eq(o.result->explanation,
-                     "no client has made progress since 3.02 ms; a client of node 0 waits");
+    cr_expect_str_eq(
+        o.result->explanation,
+        "no client has made progress since 3.02 ms; a client of node 0 waits; only timers repeat");
     outcome_clear(&o);
 }
 

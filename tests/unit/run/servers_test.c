@@ -425,3 +425,29 @@ Test (servers, that_wait_only_for_each_other_are_no_success) {
                    SERVES("p:wait(jobs) p:post(y)") SERVES("p:wait(y)") ON(0, OPENS "p:post(jobs)"),
                    VERDICT_HOLDS, "serving");
 }
+
+/* In each of these runs, node 2 waits for ever after a few milliseconds. */
+Test (servers, events_without_an_effect_do_not_prolong_a_blocked_run) {
+#define VICTIM "process(2, function(p) p:sleep('5ms') p:lock(0) end) }, "
+#define UNUSED_TIMEOUT "processes = { process(1, function(p) p:lock(0, { timeout = '1h' }) end), "
+    static const char *const keys[] =
+        {UNUSED_TIMEOUT VICTIM,
+         UNUSED_TIMEOUT VICTIM "preempt = false",
+         UNUSED_TIMEOUT VICTIM "duration = '1s'",
+         "processes = { process(1, function(p) p:lock(0) p:sleep('1h') end), " VICTIM
+         "faults = { at('8ms', crash(1)) }",
+         "workload = lock_clients { clients = { 1, 2 }, hold = '1h', entries = 1 }, "
+         "faults = { at('8ms', crash(1)) }",
+         "workload = lock_clients { clients = { 2 }, entries = 1 }, service_time = '1h', "
+         "faults = { at('8ms', crash(0)) }"};
+    for (size_t i = 0; i < G_N_ELEMENTS(keys); i++) {
+        char *text =
+            g_strdup_printf("return scenario { nodes = 3, run = mutex.coordinator {}, %s }",
+                            keys[i]);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(o.result->exit_status, 1, "%s", keys[i]);
+        cr_expect_lt(o.result->ended_at, 10000000, "%s", keys[i]);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
