@@ -274,6 +274,21 @@ static void explain_stalled(const analysis *a, GString *out)
     }
 }
 
+static void explain_other_measures(const analysis *a, GString *out)
+{
+    guint count = 0;
+    for (guint i = 0; i < a->metrics->len; i++) {
+        const analysis_metric *m = a->metrics->pdata[i];
+        count += metric_is_own(m->kind) && has_values(a, m);
+    }
+    if (count > IMPORTANT_MAX) {
+        g_string_append_printf(
+            out,
+            "\nThe table has %d of the %u metrics of measure(); choose others with --metric.\n",
+            IMPORTANT_MAX, count);
+    }
+}
+
 /* Only a run whose work ended before the warm-up has no number of messages. */
 static void explain_unmeasured(const analysis *a, GString *out)
 {
@@ -375,6 +390,9 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
     text_table_append(t, style, out);
     text_table_free(t);
     g_array_free(columns, TRUE);
+    if (names == NULL) {
+        explain_other_measures(a, out);
+    }
     if (has_partial) {
         g_string_append(out,
                         "\nfrom N runs: measure() has returned nothing in the other runs. Means "
