@@ -7,11 +7,13 @@
  * others charge for work that the interpreter does within one instruction. Most cannot raise an
  * error, because Lua is not always in a consistent state there; the next instruction raises it.
  *
- * New keys of tables are checked here, too. That may raise an error, as Lua does for the key nil.
+ * New keys of tables and the operands of == are checked here, too. That may raise an error, as Lua does for the key nil.
  *
- * The structures repeat lobject.h of Lua 5.4.
+ * The structures repeat lobject.h and lstate.h of Lua 5.4.
  */
 #include "sandbox/lua_wraps.h"
+#include "base/hints.h"
+#include "sandbox/opcodes.h"
 #include "sandbox/safe_power.h"
 
 #include <math.h>
@@ -23,6 +25,7 @@
 
 #define POWER_UNITS 400
 #define FLOAT_TEXT_UNITS 60
+#define CHECK_UNITS 10
 #define CHAIN_UNITS 2
 #define NUMERAL_USUAL 200 /* bytes */
 #define CHAIN_MAX 64      /* colliding keys in a row; by chance there are fewer than 10 */
@@ -30,11 +33,13 @@
 typedef struct lua_value {
     union {
         double number;
+        lua_Integer integer;
         void *pointer;
     } as;
     unsigned char type;
 } lua_value;
 
+#define TYPE_INTEGER LUA_TNUMBER
 #define TYPE_FLOAT (LUA_TNUMBER | 1 << 4)
 #define TYPE_USERDATA (LUA_TUSERDATA | 1 << 6)
 #define EVENT_MODE 3  /* TM_MODE in ltm.h */
@@ -241,13 +246,18 @@ typedef struct lua_userdata {
     struct lua_table *metatable;
 } lua_userdata;
 
+static bool is_userdata_with_equal(const lua_value *value)
+{
+    if (value->type != TYPE_USERDATA || !sandbox_running)
+        return false;
+    struct lua_table *events = ((const lua_userdata *)value->as.pointer)->metatable;
+    return events && luaT_gettm(events, EVENT_EQUAL, sandbox_running->equal_name);
+}
+
 /* A table finds a userdata only by its address, so it would not find one that is equal by __eq. */
 static void check_key(lua_State *lua, const struct lua_value *key)
 {
-    if (key->type != TYPE_USERDATA || !sandbox_running)
-        return;
-    struct lua_table *events = ((const lua_userdata *)key->as.pointer)->metatable;
-    if (events && luaT_gettm(events, EVENT_EQUAL, sandbox_running->equal_name))
+    if (is_userdata_with_equal(key))
         luaG_runerror(lua, "a value with a unit, or a list or record of an algorithm, cannot be "
                            "the key of a table; write t[tostring(value)]");
 }
@@ -269,4 +279,82 @@ void __wrap_luaH_set(lua_State *lua, struct lua_table *table, const struct lua_v
     check_key(lua, key);
     luaH_set(lua, table, key, value);
     count_colliding_keys(table, before, key);
+}
+
+/* ------------------------------------------------------------------------------------ equality */
+
+/* The beginnings of CallInfo, lua_State, Proto and LClosure. */
+typedef struct lua_call {
+    lua_value *function; /* its registers follow it */
+    lua_value *top;
+} lua_frame;
+
+typedef struct lua_thread {
+    void *next;
+    unsigned char type, marked, status, allows_hook;
+    unsigned short frame_count;
+    lua_value *top;
+    void *shared;
+    lua_frame *frame;
+} lua_thread;
+
+typedef struct lua_code {
+    void *next;
+    unsigned char type, marked, parameter_count, has_varargs, register_count;
+    int sizes[7], first_line, last_line;
+    const lua_value *constants;
+} lua_code;
+
+typedef struct lua_closure {
+    void *next;
+    unsigned char type, marked, upvalue_count;
+    void *gray;
+    const lua_code *code;
+} lua_closure;
+
+void sandbox_check_equality(sandbox *s, lua_CFunction check)
+{
+    s->check_equality = check;
+}
+
+/* Calls the check as Lua calls a metamethod; the stack always has room for that. */
+static NOINLINE void check_operands(lua_State *lua, lua_value userdata, lua_value other)
+{
+    lua_thread *thread = (lua_thread *)lua;
+    int type = other.type & 0x0f;
+    if ((type != LUA_TNUMBER && type != LUA_TSTRING && type != LUA_TTABLE) ||
+        !is_userdata_with_equal(&userdata) || !sandbox_running->check_equality)
+        return;
+    spend(CHECK_UNITS);
+    thread->top = thread->frame->top;
+    lua_pushcfunction(lua, sandbox_running->check_equality);
+    *thread->top++ = userdata;
+    *thread->top++ = other;
+    lua_call(lua, 2, 0);
+}
+
+static NOINLINE int before_equality(lua_State *lua, const uint32_t *next)
+{
+    int goes_on = luaG_traceexec(lua, next); /* it stores the line, and can move the stack */
+    const decoded i = instruction_decode(*next);
+    const lua_value *function = ((const lua_thread *)lua)->frame->function;
+    const lua_closure *closure = function->as.pointer;
+    const lua_value number = {{.integer = (int)i.b - SIGNED_OPERAND_OFFSET}, TYPE_INTEGER};
+    const lua_value *left = &function[1 + i.a];
+    const lua_value *right = i.operation == OP_EQ    ? &function[1 + i.b]
+                             : i.operation == OP_EQK ? &closure->code->constants[i.b]
+                                                     : &number;
+    if (left->type == TYPE_USERDATA)
+        check_operands(lua, *left, *right);
+    else if (right->type == TYPE_USERDATA)
+        check_operands(lua, *right, *left);
+    return goes_on;
+}
+
+/* Lua calls this function before each instruction, because the sandbox counts them. */
+int __wrap_luaG_traceexec(lua_State *lua, const uint32_t *next)
+{
+    static const bool is_equality[128] = {[OP_EQ] = true, [OP_EQK] = true, [OP_EQI] = true};
+    return UNLIKELY(is_equality[instruction_decode(*next).operation]) ? before_equality(lua, next)
+                                                                      : luaG_traceexec(lua, next);
 }

@@ -48,6 +48,8 @@ void __wrap_luaH_set(lua_State *lua, struct lua_table *table, const struct lua_v
 void luaH_set(lua_State *lua, struct lua_table *table, const struct lua_value *key,
               struct lua_value *value);
 const struct lua_value *luaH_get(struct lua_table *table, const struct lua_value *key);
+int __wrap_luaG_traceexec(lua_State *lua, const uint32_t *next);
+int luaG_traceexec(lua_State *lua, const uint32_t *next);
 void luaG_runerror(lua_State *lua, const char *format, ...);
 
 #endif

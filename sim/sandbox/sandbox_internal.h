@@ -31,6 +31,7 @@ struct sandbox {
     void *host;
     void (*on_catch)(void *host);    /* NULL: none */
     sandbox_order_check check_order; /* NULL: none */
+    lua_CFunction check_equality;    /* NULL: none */
     struct lua_string *equal_name;   /* "__eq", which Lua never frees */
     lua_CFunction assertion;         /* assert(), whatever name the script gives to it */
     bool has_asserted;               /* it has raised the error of the last sandbox_call() */

@@ -1,6 +1,6 @@
 /*
  * Checks that Lua calls the functions of lua_wraps.c: the order of its tables must not depend on
- * the process, and numbers, tables and powers must be as lua_wraps.c expects them.
+ * the process, and numbers, tables, powers and comparisons must be as lua_wraps.c expects them.
  */
 #include "sandbox/self_test.h"
 
@@ -50,9 +50,25 @@ static bool tables_have_room(lua_State *lua)
     return same;
 }
 
+/* As the check of equality: stores the second operand. */
+static int store_operand(lua_State *lua)
+{
+    lua_setfield(lua, LUA_REGISTRYINDEX, "operand");
+    return 0;
+}
+
+static void push_userdata_with_equal(lua_State *lua)
+{
+    lua_newuserdatauv(lua, 0, 0);
+    lua_newtable(lua);
+    lua_pushboolean(lua, true);
+    lua_setfield(lua, -2, "__eq");
+    lua_setmetatable(lua, -2);
+}
+
 static const char *mistake_of(sandbox *s)
 {
-    static const char program[] = "local x, y = ... return x ^ y";
+    static const char program[] = "local x, y, z = ... return z ~= 2.5 and x ^ y";
     lua_State *lua = sandbox_lua(s);
     char *order = walk_order(lua);
     bool same = strcmp(order, EXPECTED_ORDER) == 0;
@@ -68,9 +84,14 @@ static const char *mistake_of(sandbox *s)
         return "its parser";
     lua_pushnumber(lua, 10);
     lua_pushnumber(lua, 0.3);
-    same = sandbox_call(s, 2, 1, 1000, NULL) && lua_tonumber(lua, -1) == safe_power(10, 0.3) &&
+    push_userdata_with_equal(lua);
+    sandbox_check_equality(s, store_operand);
+    same = sandbox_call(s, 3, 1, 1000, NULL) && lua_tonumber(lua, -1) == safe_power(10, 0.3) &&
            s->left < 1000 - 200; /* our power was charged */
-    return same ? NULL : "its powers";
+    if (!same)
+        return "its powers";
+    lua_getfield(lua, LUA_REGISTRYINDEX, "operand");
+    return lua_tonumber(lua, -1) == 2.5 ? NULL : "its comparisons";
 }
 
 void sandbox_self_test(void)

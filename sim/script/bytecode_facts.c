@@ -233,9 +233,9 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             read_table_comparison(in, code, n, a, b);
             read_table_comparison(in, code, n, b, a);
             break;
-        case OP_EQI: /* B is the number + 127 */
+        case OP_EQI:
             read_comparison(in, code, n, a, COMPARED_NUMBER, none);
-            if (b < 127) {
+            if (b < SIGNED_OPERAND_OFFSET) {
                 read_comparison(in, code, n, a, COMPARED_NEGATIVE, none);
             }
             break;

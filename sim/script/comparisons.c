@@ -135,11 +135,9 @@ G_GNUC_NORETURN static void refuse(lua_State *L, const fact *f, const shape *val
          [COMPARED_NIL] = "so it is never nil",
          [COMPARED_EMPTY_TABLE] =
              "but never equal to {}; use # for the length of a list, and count() for a per_node",
-         [COMPARED_TABLE] =
-             "but never equal to a table; compare its parts, or use sub(1) for a copy of a list",
+         [COMPARED_TABLE] = "but " NEVER_A_TABLE,
          [COMPARED_SUB] = "but never equal to a result of sub(); use sub() on both sides",
-         [COMPARED_OUTER] =
-             "but never equal to a table; compare its parts, or use sub(1) for a copy of a list",
+         [COMPARED_OUTER] = "but " NEVER_A_TABLE,
          [COMPARED_AS_CONDITION] = "so it always counts as true"};
     char hint[96];
     if (value->kind == SHAPE_CHOICE && f->with == COMPARED_TEXT) {

@@ -1,13 +1,17 @@
 /*
  * Refuses comparisons of declared fields that always have the same result: me.phase == "raedy",
  * m.ok == 0, run.nodes[1].since == 0. Lua does not report them, and a property that looks for
- * something impossible holds in every run.
+ * something impossible holds in every run. These checks come before the run; handles.c has those
+ * that need the values.
  */
 #ifndef DASIM_SCRIPT_COMPARISONS_H
 #define DASIM_SCRIPT_COMPARISONS_H
 
 #include "script/algorithm.h"
 #include "script/data_search.h"
+
+#define NEVER_A_TABLE                                                                              \
+    "never equal to a table; compare its parts, or use sub(1) for a copy of a list"
 
 /* `f` is a FACT_COMPARES of a function that the search has reached from a handler of `c`. */
 void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f);

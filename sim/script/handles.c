@@ -1,6 +1,7 @@
 /* Handles are full userdata. Each kind has a metatable in the registry, under the address of its
  * entry in `keys`. Scripts cannot read or change the metatables. Only quantities have arithmetic.
  * */
+#include "script/comparisons.h"
 #include "script/script.h"
 
 #include "kernel/steps.h"
@@ -258,6 +259,30 @@ static void refuse_wrong_order(lua_State *L, const char *left, const char *right
     }
 }
 
+/* For Lua, 5 * ms ~= "5ms", 0 * ms ~= 0, and me.log ~= { 1, 2 }. A value with a unit may be compared
+ * with a mark such as -1 or "never", because that result is right. */
+static int refuse_wrong_inequality(lua_State *L)
+{
+    char found[2][128];
+    const handle *first = lua_touserdata(L, 1);
+    if (first->kind == HANDLE_VIEW && lua_istable(L, 2)) {
+        fail_at(L, line_of_caller(L), "a field of a node or a message is " NEVER_A_TABLE);
+    }
+    const quantity_handle *h = handle_at(L, 1, HANDLE_QUANTITY);
+    quantity other = {.value = 0};
+    bool has_same_unit =
+        h && (lua_type(L, 2) == LUA_TSTRING ? is_quantity(lua_tostring(L, 2), &other) &&
+                                                  other.dimension == h->quantity.dimension
+                                            : lua_isnumber(L, 2) && lua_tonumber(L, 2) == 0);
+    if (has_same_unit && other.value == h->quantity.value) {
+        fail_at(L, line_of_caller(L),
+                "for Lua, %s is not equal to %s; write both sides as products, such as 0 * ms or 5 "
+                "* ms",
+                describe(L, 1, found[0]), describe(L, 2, found[1]));
+    }
+    return 0;
+}
+
 /* "5ms", "a distribution": without addresses. */
 static int as_text(lua_State *L)
 {
@@ -313,6 +338,7 @@ void handles_open(lua_State *L)
         lua_rawsetp(L, LUA_REGISTRYINDEX, &keys[kind]);
     }
     sandbox_check_string_order(sandbox_of(L), refuse_wrong_order);
+    sandbox_check_equality(sandbox_of(L), refuse_wrong_inequality);
     const char *name;
     quantity q;
     for (size_t i = 0; (i = unit_constant(i, &name, &q)) > 0;) {
