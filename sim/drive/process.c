@@ -127,7 +127,7 @@ static uint64_t draw(const processes *self, world *w, uint32_t purpose, uint32_t
 static void sleep_for(const processes *self, world *w, uint32_t id, const distribution *time)
 {
     uint64_t u = time->kind == DISTRIBUTION_FIXED ? 0 : draw(self, w, PURPOSE_SLEEP, id, 0);
-    int64_t after = MAX(0, distribution_sample(time, u));
+    int64_t after = MAX(0, distribution_sample(time, process_follows_times(self, w) ? 0 : u));
     after = duration_after(after, process_gap(self, w, id, after));
     process_state_of(self, w)->processes[id].until = duration_after(world_now(w), after);
     process_wake(self, w, id, after);

@@ -252,6 +252,9 @@ void process_start(const processes *self, world *w, uint32_t id);
 int64_t process_gap(const processes *self, world *w, uint32_t id, int64_t step);
 /* The process makes a step. `only_reads`: perhaps it waits for a change. */
 void process_count_step(const processes *self, world *w, uint32_t id, bool only_reads);
+/* Does the list of `preempt` give the time of the next step? Then a sleep of random length is as
+ * short as possible, so that this step is not late. */
+bool process_follows_times(const processes *self, const world *w);
 /* The process could continue now. 0: it may. Otherwise the time after which to ask again. */
 int64_t process_must_wait(const processes *self, world *w, uint32_t id);
 

@@ -193,6 +193,13 @@ static int64_t time_until_turn(const processes *self, const world *w, int64_t ne
                        : 0;
 }
 
+bool process_follows_times(const processes *self, const world *w)
+{
+    const preempt_config *config = &self->config.preempt;
+    uint64_t steps = process_state_of(self, w)->steps;
+    return config->kind == PREEMPT_ORDER && steps < config->steps && config->order[steps].at > 0;
+}
+
 /* PREEMPT_ORDER: the run differs from the list. `step`: counted from 1. */
 static void note_left_out(const processes *self, world *w, uint32_t id, uint64_t step)
 {

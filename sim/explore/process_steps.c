@@ -67,10 +67,10 @@ static const char *unknown_words(const operation *o)
                : "does something that a search does not know";
 }
 
-/* In ns. A random time is not known, and counts as 0. */
+/* In ns. Of a random time, the shortest: see process_follows_times(). */
 static int64_t sleep_of(const operation *o)
 {
-    return o->time.kind == DISTRIBUTION_FIXED ? CLAMP(o->time.a, 0, SLEEP_MAX) : 0;
+    return CLAMP(distribution_sample(&o->time, 0), 0, SLEEP_MAX);
 }
 
 /* Gives the process an answer, 0 to start it, and continues it until its next call. */

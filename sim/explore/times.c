@@ -142,7 +142,8 @@ const char *times_read(times *t, const scenario *s, const world *w, const client
         }
     }
     add_params(t, s);
-    if (!is_zero(&clocks->offset) || !is_zero(&clocks->drift) || clocks->wander_every > 0) {
+    if (!is_zero(&clocks->offset) || !is_zero(&clocks->drift) || clocks->wander_every > 0 ||
+        !is_zero(&clocks->sync_error)) {
         *key = "clocks";
         return "its `clocks` are not exact";
     }
