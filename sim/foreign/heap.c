@@ -121,12 +121,21 @@ static void join_free_blocks(heap *all, uint32_t index)
     list_free_blocks(all);
 }
 
+/* A write to array[count].field skips the fields before it. So the guard is as large as an element of
+ * an array with four elements. */
+static size_t guard_size(size_t requested)
+{
+    enum { GUARD_MIN = 8, GUARD_MAX = 256 };
+    size_t size = requested / 4;
+    return size < GUARD_MIN ? GUARD_MIN : size > GUARD_MAX ? GUARD_MAX : size;
+}
+
 static void *allocate(size_t requested)
 {
     heap *all = the_heap();
     const size_t room = FOREIGN_WINDOW->heap_size;
     dasim_node *self = node();
-    uint32_t index = requested < room ? size_index(requested + AFTER_LEAST) : SIZES;
+    uint32_t index = requested < room ? size_index(requested + guard_size(requested)) : SIZES;
     size_t size = index < SIZES ? block_size(index) : 0;
     if (all->used == 0) {
         all->used = heap_first();

@@ -14,7 +14,7 @@
 #include <string.h>
 
 enum { UNIT = 16, EXACT = 64, STEPS = 4, SIZES = EXACT + 1 + 26 * STEPS };
-enum { NEW = 0xA5, FREED = 0xDE, AFTER = 0xFD, AFTER_LEAST = 8 };    /* patterns of bytes */
+enum { NEW = 0xA5, FREED = 0xDE, AFTER = 0xFD };                     /* patterns of bytes */
 enum { USED = 0x55534544, FREE = 0x46524545, ALIGNED = 0x414C4947 }; /* marks of heads */
 
 /* Before each block. */

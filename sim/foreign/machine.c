@@ -40,7 +40,9 @@ int clock_gettime(clockid_t clock, struct timespec *now)
         return -1;
     }
     bool is_date = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
-    *now = to_timespec(is_date ? dasim_clock(node()) : monotonic_clock());
+    bool is_processor = clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
+    *now = is_processor ? (struct timespec){0} /* as for clock() */
+                        : to_timespec(is_date ? dasim_clock(node()) : monotonic_clock());
     return 0;
 }
 

@@ -80,7 +80,7 @@ __attribute__((cold)) static bool misuse_number(dasim_node *self, const char *wh
 /* The handler may not call another function. */
 COLD static void end_calls(const handler *h)
 {
-    char text[128];
+    char text[sizeof h->world->g.failure.text];
     if (h->function == ACCEPTS) { /* see message_is_accepted() */
         module_fail(h->world, MODULE_MISUSE,
                     "it called a function of dasim.h, but may only look at the state and the "
@@ -91,7 +91,8 @@ COLD static void end_calls(const handler *h)
     if (h->calls_left == 0) {
         snprintf(text, sizeof text,
                  "it %scalled functions of dasim.h %" PRIu64 " times; is there an endless loop?",
-                 h->info->algorithm->foreign ? "printed a line or " : "", h->world->calls_max);
+                 h->info->algorithm->foreign ? "used rand() or a clock, printed a line or " : "",
+                 h->world->calls_max);
         module_abandon(MODULE_LOOP, text);
     }
     module_abandon(MODULE_CRASH, "its stack is full; is there an endless recursion?");

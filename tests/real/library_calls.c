@@ -133,6 +133,7 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
     (void)self, (void)message;
     assert(milliseconds(CLOCK_REALTIME) < first_date); /* the scenario has set the clock back */
     assert(milliseconds(CLOCK_MONOTONIC) >= first_uptime);
+    assert(milliseconds(CLOCK_PROCESS_CPUTIME_ID) == 0 && clock() == 0);
     printf("the monotonic clock has not gone back\n");
 }
 

@@ -1,7 +1,7 @@
 /* Prints in an endless loop.
  *
  * foreign: yes
- * page: it printed a line or called functions of dasim.h
+ * page: it used rand() or a clock, printed a line or called functions of dasim.h
  * status: 1
  */
 #include <dasim.h>
