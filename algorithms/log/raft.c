@@ -24,12 +24,40 @@
  *           next APPEND. A CONFIRM of the leader: the same, answered after 2T. If the client is at
  *           a follower: 2T more, and COMMAND, APPEND and ACK, or READ and INDEX. If a follower
  *           lacks d entries of a new leader: d refusals, then it has them after (2d+1)T.
- * Assumes:  nothing about messages; stable storage survives crashes. Requests complete if a
+ * Assumes:  nothing about messages; synced writes survive crashes. Requests complete if a
  *           majority is up and messages are faster than the timeout.
  * Promises: no term has two leaders; no two nodes apply different commands at the same index;
  *           whatever happens to messages, clocks and nodes.
  */
 #include "raft.h"
+
+/* ------------------------------------------------------------------------------------- the disk */
+
+/* The stable storage, for a change. */
+static stable *change(dasim_node *self)
+{
+    ((state *)self->state)->is_unsynced = true;
+    return self->stable;
+}
+
+/* Writes the changes to the disk. Returns false if it fails; the next call tries again. */
+static bool save(dasim_node *self)
+{
+    state *my = self->state;
+    if (my->is_unsynced) {
+        my->is_unsynced = !dasim_sync(self);
+    }
+    return !my->is_unsynced;
+}
+
+/* No message may depend on something that a crash can undo. So a node is silent while its disk
+ * fails, as if its messages were lost. */
+static void send(dasim_node *self, uint32_t to, enum message type, const void *body, size_t size)
+{
+    if (save(self)) {
+        dasim_send(self, to, type, body, size);
+    }
+}
 
 /* ---------------------------------------------------------------------------- clients' requests */
 
@@ -41,10 +69,10 @@ static void submit(dasim_node *self, const request *r)
         return;
     }
     if (r->is_read) {
-        dasim_send(self, my->leader, READ, &(read_index){r->serial, 0}, sizeof(read_index));
+        send(self, my->leader, READ, &(read_index){r->serial, 0}, sizeof(read_index));
     } else {
         command c = {r->command.value, r->command.object, r->serial};
-        dasim_send(self, my->leader, COMMAND, &c, sizeof c);
+        send(self, my->leader, COMMAND, &c, sizeof c);
     }
 }
 
@@ -70,12 +98,13 @@ static void need_room(dasim_node *self, uint32_t entries)
 static void accept(dasim_node *self, bool is_read, const client_command *c)
 {
     state *my = self->state;
-    stable *kept = self->stable;
+    stable *kept = change(self);
     if (my->requests == self->params[WAITING]) {
         dasim_leave(self, "too many requests wait; increase the parameter `waiting`");
     }
     request *r = &requests_of(self)[my->requests++];
     *r = (request){.command = *c, .serial = ++kept->serial, .index = UNKNOWN, .is_read = is_read};
+    save(self);
     submit(self, r);
     if (my->requests == 1 && self->params[REPEAT_EVERY] > 0) {
         dasim_arm(self, REPEAT, self->params[REPEAT_EVERY]);
@@ -154,7 +183,7 @@ static void send_append(dasim_node *self, uint32_t to)
     m.count = kept->length - m.previous < PART ? kept->length - m.previous : PART;
     memcpy(m.entries, &kept->log[m.previous], m.count * sizeof(entry));
     p->sent = m.previous + m.count;
-    dasim_send(self, to, APPEND, &m, offsetof(append, entries) + m.count * sizeof(entry));
+    send(self, to, APPEND, &m, offsetof(append, entries) + m.count * sizeof(entry));
 }
 
 static void send_append_to_all(dasim_node *self)
@@ -193,7 +222,7 @@ static void advance_committed(dasim_node *self)
     uint32_t before = my->committed;
     for (uint32_t index = kept->length; index > before && term_at(kept, index) == kept->term;
          index--) {
-        uint32_t stored = 1;
+        uint32_t stored = save(self);
         for (uint32_t node = 0; node < self->nodes; node++) {
             stored += node != self->id && my->peers[node].stored >= index;
         }
@@ -239,7 +268,7 @@ static void become_leader(dasim_node *self)
     name_leader(self, self->id);
     if (self->params[BLANK]) {
         need_room(self, kept->length + 1);
-        kept->log[kept->length++] = (entry){.term = kept->term, .origin = DASIM_NO_NODE};
+        change(self)->log[kept->length++] = (entry){.term = kept->term, .origin = DASIM_NO_NODE};
     }
     send_append_to_all(self);
     advance_committed(self);
@@ -261,7 +290,7 @@ static void count_votes(dasim_node *self)
 static void start_term(dasim_node *self, uint32_t term, enum role role, uint32_t voted)
 {
     state *my = self->state;
-    stable *kept = self->stable;
+    stable *kept = change(self);
     kept->term = term;
     kept->voted = voted;
     my->role = (uint8_t)role;
@@ -280,8 +309,10 @@ static void campaign(dasim_node *self)
     dasim_disarm(self, HEARTBEAT);
     await_leader(self);
     ask m = {kept->term, kept->length, term_at(kept, kept->length)};
-    dasim_broadcast(self, ASK, &m, sizeof m);
-    count_votes(self); /* a single node needs no other votes */
+    if (save(self)) {
+        dasim_broadcast(self, ASK, &m, sizeof m);
+        count_votes(self); /* a single node needs no other votes */
+    }
 }
 
 /* Every message with a later term ends the term of its receiver. */
@@ -307,10 +338,10 @@ static void on_ask(dasim_node *self, uint32_t from, const ask *m)
     bool is_free = kept->voted == DASIM_NO_NODE || kept->voted == from;
     vote answer = {.term = kept->term, .granted = m->term == kept->term && is_free && is_complete};
     if (answer.granted) {
-        kept->voted = from;
+        change(self)->voted = from;
         await_leader(self);
     }
-    dasim_send(self, from, VOTE, &answer, sizeof answer);
+    send(self, from, VOTE, &answer, sizeof answer);
 }
 
 static void on_vote(dasim_node *self, uint32_t from, const vote *m)
@@ -325,14 +356,15 @@ static void on_vote(dasim_node *self, uint32_t from, const vote *m)
 /* --------------------------------------------------------------------------------- replication */
 
 /* The follower deletes its own entries from the first one that differs. */
-static void store(stable *kept, uint32_t index, const entry *e)
+static void store(dasim_node *self, uint32_t index, const entry *e)
 {
+    stable *kept = self->stable;
     if (index <= kept->length && term_at(kept, index) != e->term) {
         memset(&kept->log[index - 1], 0, (kept->length - index + 1) * sizeof(entry));
         kept->length = index - 1;
     }
     if (index > kept->length) {
-        kept->log[index - 1] = *e;
+        change(self)->log[index - 1] = *e;
         kept->length = index;
     }
 }
@@ -364,7 +396,7 @@ static void on_append(dasim_node *self, uint32_t from, const append *m)
         answer.index += m->count;
         need_room(self, answer.index);
         for (uint32_t i = 0; i < m->count; i++) {
-            store(kept, m->previous + 1 + i, &m->entries[i]);
+            store(self, m->previous + 1 + i, &m->entries[i]);
         }
         uint32_t committed = m->committed < answer.index ? m->committed : answer.index;
         if (committed > my->committed) {
@@ -372,7 +404,7 @@ static void on_append(dasim_node *self, uint32_t from, const append *m)
             apply(self);
         }
     }
-    dasim_send(self, from, ACK, &answer, sizeof answer);
+    send(self, from, ACK, &answer, sizeof answer);
 }
 
 /* Reads can be answered if a majority has acknowledged an APPEND that was sent after the request:
@@ -389,7 +421,7 @@ static void answer_reads(dasim_node *self)
         }
         if (loyal > self->nodes / 2) {
             read_index m = {reads[i].serial, reads[i].index};
-            dasim_send(self, reads[i].origin, INDEX, &m, sizeof m);
+            send(self, reads[i].origin, INDEX, &m, sizeof m);
         } else {
             reads[left++] = reads[i];
         }
@@ -444,7 +476,7 @@ static void on_command(dasim_node *self, uint32_t from, const command *m)
         return;
     }
     need_room(self, kept->length + 1);
-    kept->log[kept->length++] = (entry){m->value, m->object, kept->term, from, m->serial};
+    change(self)->log[kept->length++] = (entry){m->value, m->object, kept->term, from, m->serial};
     send_append_to_all(self);
     advance_committed(self);
 }
@@ -509,6 +541,7 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
     case INDEX:
         on_index(self, body);
     }
+    save(self);
 }
 
 static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t size)
@@ -535,6 +568,7 @@ static void on_timer(dasim_node *self, uint32_t timer)
     case HEARTBEAT:
         if (my->role == LEADER) {
             send_append_to_all(self);
+            advance_committed(self); /* a single node whose disk works again gets no ACK */
             dasim_arm(self, HEARTBEAT, self->params[HEARTBEAT_EVERY]);
         }
         break;
@@ -546,11 +580,12 @@ static void on_timer(dasim_node *self, uint32_t timer)
 /* After a crash, the node applies the log again from its beginning. */
 static void on_boot(dasim_node *self, bool recovering)
 {
-    stable *kept = self->stable;
+    stable *kept = change(self);
     ((state *)self->state)->leader = DASIM_NO_NODE;
     if (!recovering) {
         kept->voted = DASIM_NO_NODE;
     }
+    save(self);
     await_leader(self);
 }
 

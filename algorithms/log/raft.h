@@ -244,7 +244,8 @@ typedef struct state {
     uint32_t round;     /* leader: increases with each read */
     uint32_t requests, reads;
     uint8_t role;
-    uint8_t unused[3];
+    bool is_unsynced; /* the disk lacks changes of the stable storage */
+    uint8_t unused[2];
     peer peers[]; /* [node], then the requests and the reads */
 } state;
 
