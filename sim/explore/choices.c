@@ -18,9 +18,10 @@ uint64_t choices_draw(void *self, uint32_t purpose, uint64_t subject, uint64_t n
     choices *c = self;
     (void)subject;
     (void)n;
-    if (purpose != PURPOSE_NODE) {
+    if (purpose != PURPOSE_NODE && purpose != PURPOSE_DISK) {
         return 0;
     }
+    c->has_drawn |= purpose == PURPOSE_NODE;
     if (bound == 0 || bound > CHOICE_BOUND_MAX || c->drawn == CHOICES_MAX ||
         c->combinations * bound > COMBINATIONS_MAX) {
         uint64_t before = c->large_values, count = MIN(bound - 1, UINT32_MAX - 1) + 1;
@@ -39,7 +40,7 @@ uint64_t choices_draw(void *self, uint32_t purpose, uint64_t subject, uint64_t n
 void choices_begin(choices *c)
 {
     c->count = 0;
-    c->has_large = false;
+    c->has_large = c->has_drawn = false;
     choices_repeat(c);
 }
 

@@ -22,6 +22,7 @@ typedef struct choices {
     uint32_t sample;       /* which values large numbers have; 0: they are 0 */
     bool tries_all;        /* `sample` is less than `large_values`; else than CHOICE_SAMPLES */
     uint64_t large_values; /* combinations of the large numbers so far; at most UINT32_MAX */
+    bool has_drawn;        /* the algorithm has; what a crash loses is a choice, too */
     bool has_large;        /* the step draws a large number */
     bool is_sampled;       /* so did some step, and not all values were tried */
     bool is_partial;       /* other values were not tried, but matter */

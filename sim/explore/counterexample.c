@@ -229,6 +229,8 @@ static void append_crash(const exploration *x, const schedule *t, guint i, GStri
     fault f = {.at = t->at[i] - t->gap / 2,
                .action = {.kind = ACTION_CRASH,
                           .who = node,
+                          .lose_stable =
+                              step_at(x, i)->loses_unsynced ? STABLE_UNSYNCED_LOST : STABLE_KEPT,
                           .in_broadcast = !crash->is_between,
                           .sends = crash->sends,
                           .immediately = crash->is_immediate && !crash->is_between}};
@@ -275,7 +277,10 @@ static char *faults_of(const exploration *x, const schedule *t)
         if (call) {
             g_string_append(out, "    at(");
             write_quantity(out, DIMENSION_DURATION, t->at[i]);
-            g_string_append_printf(out, ", %s(%u)),\n", call, s->node);
+            g_string_append_printf(out, ", %s(%u%s)),\n", call, s->node,
+                                   s->loses_unsynced && !s->crashes
+                                       ? ", { stable = \"unsynced lost\" }"
+                                       : "");
         }
     }
     g_string_append(out, "  }");

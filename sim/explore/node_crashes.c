@@ -1,7 +1,7 @@
 /*
  * The moments of a step at which its node can crash, see node_crash. What a handler stores and
  * indicates between two messages makes a difference; if there is nothing between them, both moments
- * are the same.
+ * are the same. A crash with unsynced writes has two results, see steps_add_disks().
  */
 #include "explore/node_steps_internal.h"
 
@@ -12,11 +12,27 @@ static void add_trigger(node_steps *s, uint8_t kind)
     g_byte_array_append(s->triggers, &kind, 1);
 }
 
+static void note_crash(node_steps *s, const record *r)
+{
+    s->loses_unsynced = r->type == STABLE_UNSYNCED_LOST;
+    if (s->loses_unsynced) {
+        node_steps_omit(s, OMITS_TORN);
+    }
+    if (world_has_synced(s->world)) {
+        node_steps_omit(s, OMITS_SYNC_CRASH);
+    }
+    if (steps_store_without_disk(s->world, r->node)) {
+        node_steps_omit(s, OMITS_NO_DISK);
+    }
+}
+
 void node_steps_note_trigger(node_steps *s, const record *r)
 {
     if (r->kind == RECORD_RECEIVE || r->kind == RECORD_TIMER || r->kind == RECORD_REQUEST ||
         r->kind == RECORD_BOOT) {
         add_trigger(s, r->kind);
+    } else if (r->kind == RECORD_CRASH) {
+        note_crash(s, r);
     }
 }
 

@@ -351,7 +351,7 @@ bool node_steps_run(node_steps *s, uint32_t input)
 {
     const uint32_t id = s->client.id;
     const bool waits = s->client.lets_wait, boots = input == INPUT_BOOT || input == INPUT_RESTART;
-    s->has_read_clock = s->has_led = s->crashes_between = false;
+    s->has_read_clock = s->has_led = s->crashes_between = s->loses_unsynced = false;
     g_byte_array_set_size(s->triggers, 0);
     if (input == INPUT_LET_WAIT) {
         s->client.lets_wait = 1;
@@ -453,6 +453,8 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
         r.has_own = s->has_own;
         r.durations = s->times.is_free ? save_durations(s) : 0;
         r.crashes_between = s->crashes_between;
+        r.loses_unsynced = s->loses_unsynced;
+        r.has_drawn = s->choices.has_drawn;
         if (s->triggers->len > 0) {
             r.triggers = numbers_of(s->trigger_lists, s->triggers->data, s->triggers->len);
         }

@@ -95,7 +95,8 @@ typedef struct node_answer {
     uint32_t process, answer;
 } node_answer;
 
-/* One possible result of a step. Several exist if the algorithm draws random numbers. */
+/* One possible result of a step. Several exist if the algorithm draws random numbers, or if the
+ * node crashes with unsynced writes. */
 typedef struct node_result {
     uint32_t node;              /* what the node is afterwards */
     uint32_t first, count;      /* of its outputs */
@@ -105,6 +106,8 @@ typedef struct node_result {
     bool has_own;                   /* it has sent itself messages */
     bool has_led;                   /* without a term, and has already named another leader */
     bool crashes_between;           /* two events, and not within a handler */
+    bool loses_unsynced;            /* writes, in a crash */
+    bool has_drawn;                 /* random numbers */
     uint32_t triggers;              /* see node_steps_triggers() */
     uint32_t durations;             /* see node_steps_duration() */
     uint32_t next;                  /* index of the next possible result; 0: this is the last */

@@ -59,6 +59,7 @@ struct node_steps {
     uint32_t omissions;       /* the same: OMITS_... */
     uint32_t doom;            /* of the present step, see `client` */
     uint32_t events;          /* of the present step that have begun */
+    bool loses_unsynced;      /* see node_result */
     bool crashes_between;     /* see node_result */
     GByteArray *triggers;     /* of the present step, see node_steps_triggers() */
     numbers *trigger_lists, *duration_lists;

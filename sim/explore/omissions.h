@@ -20,6 +20,10 @@ typedef enum omission {
     OMITS_OFF_TICK = 1 << 9,   /* a handler reads its clock between two ticks */
     OMITS_OVERLAP = 1 << 10,   /* a property sees system calls that overlap */
 
+    OMITS_NO_DISK = 1 << 20,    /* a crash loses what an algorithm stores before its first sync */
+    OMITS_TORN = 1 << 21,       /* a crash loses only some of the unsynced writes */
+    OMITS_SYNC_CRASH = 1 << 22, /* a crash between a sync and an indication, or another sync */
+
     /* Only in runs that never end: */
     OMITS_LEADER_CYCLE = 1 << 11, /* a node leaves its leader again and again */
     OMITS_OWN_CYCLE = 1 << 12,    /* events come before its messages to itself again and again */

@@ -159,6 +159,9 @@ static void append_omissions(const exploration *x, GString *text)
         {OMITS_OWN_DELAY, "no pause or `service_time` delays a message of a node to itself"},
         {OMITS_BOOT_CRASH, "no node crashes within on_boot"},
         {OMITS_STEP_CRASH, "some crashes between two messages of one step are left out"},
+        {OMITS_NO_DISK, "an algorithm that has never synced keeps all its stable storage"},
+        {OMITS_TORN, "a crash loses all unsynced writes or none"},
+        {OMITS_SYNC_CRASH, "syncs do not fail, and a handler crashes only where it sends"},
         {OMITS_OLD_TERMS, "only the last 8 terms of each leader are compared"},
         {OMITS_LOST_GRANT, "a grant to a killed process does not count"},
         {OMITS_OFF_TICK, "clocks are read only at whole ticks"},
@@ -173,9 +176,6 @@ static void append_omissions(const exploration *x, GString *text)
         if (x->result.omissions & restrictions[i].kind) {
             g_string_append_printf(text, "; %s", restrictions[i].words);
         }
-    }
-    if (x->options.crashes > 0 && !x->result.steps && world_has_synced(x->world)) {
-        g_string_append(text, "; no crash loses unsynced writes");
     }
 }
 

@@ -400,6 +400,9 @@ static void prepare(search *x, uint32_t component)
     if (o->processes) {
         process_steps_begin(o->processes, o->promises & RACE_FREE);
     }
+    if (o->crashes > 0) {
+        steps_add_disks(x->world);
+    }
     s->nodes = node_steps_new(x->world, component, o->clients, &o->times, o->judge);
     s->channels = channels_new(s->nodes, o->fifo, o->keeps, o->times.tick > 0);
     node_steps_bound(s->nodes, o->bounds, o->bound_count);
@@ -453,6 +456,7 @@ static uint32_t omissions_of(const search *x)
     needless |= x->judges_endless && x->found.may_repeat ? 0 : OMITS_LEADER_CYCLE | OMITS_OWN_CYCLE;
     needless |= o->elects & AGREEMENT_ON_LEADER ? 0 : OMITS_LEADER_CYCLE;
     needless |= o->elects & ONE_LEADER_PER_TERM ? 0 : OMITS_OLD_TERMS;
+    needless |= o->restarts > 0 || world_has_synced(x->world) ? 0 : OMITS_NO_DISK;
     return all & ~needless;
 }
 

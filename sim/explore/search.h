@@ -128,10 +128,11 @@ typedef struct search_step {
                      * its node resumed because it should have expired before */
     uint32_t stops; /* if it stops a timer that is due: 1 + the index of the step that armed it */
     bool is_message;
-    bool is_duplicated; /* the message has not arrived, but now there is another copy of it */
-    bool is_random;     /* what happens depends on random numbers */
-    bool is_ignored;    /* the message arrives at a node that has crashed */
-    bool crashes;       /* the node crashes within the step */
+    bool is_duplicated;  /* the message has not arrived, but now there is another copy of it */
+    bool loses_unsynced; /* the node crashes, and loses such writes */
+    bool is_random;      /* what happens depends on random numbers */
+    bool is_ignored;     /* the message arrives at a node that has crashed */
+    bool crashes;        /* the node crashes within the step */
     search_crash crash;
     bool is_first;    /* the next step happens at the same instant, on the same node, and before
                          * its messages to itself arrive */

@@ -130,6 +130,9 @@ static void append_step(const exploration *x, const search_step *step, bool has_
     if (step->crashes) {
         append_crash(step->node, &step->crash, text);
     }
+    if (step->loses_unsynced) {
+        g_string_append(text, "; it loses what it has written since its last sync");
+    }
     if (step->is_first) {
         g_string_append(text, "; what it sends itself arrives later");
     }

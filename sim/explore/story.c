@@ -246,6 +246,8 @@ static void tell_step(story *s, const origin *o)
         for (uint32_t i = 0; index != 0 && i < r.count; i++) {
             add_message(s, o->node, node_steps_output(s->steps, r.first + i));
         }
+        step.is_random &= r.has_drawn;
+        step.loses_unsynced = r.loses_unsynced;
         tell_answers(s, &r, &step);
         count_triggers(s, o->node, &r, &step.crash);
         if (index != 0) {

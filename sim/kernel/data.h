@@ -338,6 +338,7 @@ struct world {
     bool is_selective;     /* an algorithm does not accept every message at any time */
     uint8_t clock_readers; /* a bit for each component that has read its clock; see steps.h */
     int64_t steps_clock;   /* what all clocks show in single steps; 0: there are none */
+    bool steps_have_disks; /* see steps_add_disks() */
     bool steps_are_timed;  /* the times at which timers expire matter */
     bool halted, flooded;  /* see halt.c; flooded: it was halted by events_overflow() */
     uint32_t events_max, long_bodies_max; /* of `events` and `long_bodies` that can be pending */

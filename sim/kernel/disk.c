@@ -61,6 +61,33 @@ static unsigned char *stable_of(const world *w, uint32_t node)
     return w->stable + (size_t)node * w->stable_stride;
 }
 
+unsigned char *disk_copy(const world *w, uint32_t node, uint32_t component)
+{
+    node_disk *d = disk_of(w, node);
+    return d->has_copy >> component & 1 ? part_of(w, (unsigned char *)(d + 1), component) : NULL;
+}
+
+void disk_set_copy(world *w, uint32_t node, uint32_t component, const void *copy)
+{
+    node_disk *d = disk_of(w, node);
+    const uint64_t bit = UINT64_C(1) << component;
+    d->has_copy = copy ? d->has_copy | bit : d->has_copy & ~bit;
+    if (copy) {
+        memcpy(part_of(w, (unsigned char *)(d + 1), component), copy,
+               w->stack[component].stable_size);
+    }
+}
+
+bool disk_has_unsynced(const world *w, uint32_t node)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < w->config.stack_size && !has; i++) {
+        const unsigned char *copy = disk_copy(w, node, i);
+        has = copy && memcmp(copy, part_of(w, stable_of(w, node), i), w->stack[i].stable_size) != 0;
+    }
+    return has;
+}
+
 /* --------------------------------------------------------------------------------- dasim_sync */
 
 void disk_delay_events(world *w, uint32_t node)
@@ -96,9 +123,7 @@ bool disk_sync(world *w, uint32_t node, uint32_t component)
         return false;
     }
     if (!w->keeps_unsynced) {
-        memcpy(part_of(w, (unsigned char *)(d + 1), component),
-               part_of(w, stable_of(w, node), component), w->stack[component].stable_size);
-        d->has_copy |= UINT64_C(1) << component;
+        disk_set_copy(w, node, component, part_of(w, stable_of(w, node), component));
     }
     return true;
 }

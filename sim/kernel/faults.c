@@ -50,6 +50,9 @@ void world_crash(world *w, uint32_t node, stable_loss loss)
     if (!(c->flags & CORE_UP)) {
         return;
     }
+    if (w->steps_have_disks && disk_has_unsynced(w, node)) {
+        loss = choose(w, PURPOSE_DISK, node, 0, 2) ? STABLE_UNSYNCED_LOST : STABLE_KEPT;
+    }
     w->last_crash = emit(w, RECORD_CRASH, 0, node, NOBODY, loss, w->cause, NULL, 0, REASON_NONE);
     c->flags &= (uint8_t) ~(CORE_UP | CORE_PAUSED | CORE_CRASHING);
     c->wake_pending = WAKE_NONE;
@@ -171,6 +174,12 @@ void world_crash_in_broadcast(world *w, uint32_t node, uint32_t sends, bool imme
     }
 }
 
+void world_cancel_crash(world *w, uint32_t node)
+{
+    ALWAYS(node < w->node_count);
+    core_of(w, node)->crash_after = 0;
+}
+
 void links_changed(world *w, uint32_t from, uint32_t to, record_reason reason)
 {
     w->blocked = w->g.cuts > 0 || w->g.partitioned;
@@ -272,6 +281,6 @@ void world_calm(world *w)
 {
     rules_without_faults(w);
     for (uint32_t i = 0; i < w->node_count; i++) {
-        core_of(w, i)->crash_after = 0;
+        world_cancel_crash(w, i);
     }
 }

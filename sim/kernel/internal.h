@@ -66,6 +66,10 @@ void disks_need(world *w); /* creates them if there are none */
 size_t disks_bytes(const world *w);
 bool disk_sync(world *w, uint32_t node, uint32_t component); /* dasim_sync() */
 void disk_crash(world *w, uint32_t node, stable_loss loss);
+/* What the disk has of a component; NULL: the component has never synced. */
+unsigned char *disk_copy(const world *w, uint32_t node, uint32_t component);
+void disk_set_copy(world *w, uint32_t node, uint32_t component, const void *copy);
+bool disk_has_unsynced(const world *w, uint32_t node); /* writes that a crash can lose */
 /* What the next crash of the node within a handler loses. */
 void disk_plan_loss(world *w, uint32_t node, stable_loss loss);
 stable_loss disk_planned_loss(const world *w, uint32_t node);

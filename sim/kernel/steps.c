@@ -29,11 +29,54 @@ bool steps_have_begun(const world *w)
     return w->steps_clock != 0;
 }
 
+void steps_add_disks(world *w)
+{
+    disks_need(w);
+    w->steps_have_disks = w->stable_stride > 0;
+}
+
+bool steps_store_without_disk(const world *w, uint32_t node)
+{
+    bool stores = false;
+    for (uint32_t i = 0; w->steps_have_disks && i < w->config.stack_size; i++) {
+        const unsigned char *stable = world_stable(w, node, i);
+        const uint32_t size = disk_copy(w, node, i) ? 0 : w->stack[i].stable_size;
+        for (uint32_t at = 0; at < size && !stores; at++) {
+            stores = stable[at] != 0;
+        }
+    }
+    return stores;
+}
+
+/* For each component: whether it has synced, and what. */
+static void save_disk(const world *w, uint32_t node, unsigned char *next)
+{
+    for (uint32_t i = 0; i < w->config.stack_size; i++) {
+        const unsigned char *copy = disk_copy(w, node, i);
+        *next++ = copy != NULL;
+        if (copy) {
+            memcpy(next, copy, w->stack[i].stable_size);
+        } else {
+            memset(next, 0, w->stack[i].stable_size);
+        }
+        next += w->stack[i].stable_size;
+    }
+}
+
+static void load_disk(world *w, uint32_t node, const unsigned char *next)
+{
+    for (uint32_t i = 0; i < w->config.stack_size; i++) {
+        disk_set_copy(w, node, i, *next ? next + 1 : NULL);
+        next += 1 + w->stack[i].stable_size;
+    }
+}
+
 size_t steps_node_size(const world *w)
 {
     size_t size = 2 + w->timer_count * sizeof(int64_t);
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
         size += w->stack[i].state_size + w->stack[i].stable_size;
+        size += w->steps_have_disks ? 1 + w->stack[i].stable_size : 0;
     }
     return size;
 }
@@ -55,6 +98,9 @@ void steps_save_node(const world *w, uint32_t node, void *to)
         next += l->state_size;
         memcpy(next, world_stable(w, node, i), l->stable_size);
         next += l->stable_size;
+    }
+    if (w->steps_have_disks) {
+        save_disk(w, node, next);
     }
 }
 
@@ -78,6 +124,9 @@ void steps_load_node(world *w, uint32_t node, const void *from)
         next += l->state_size;
         memcpy((void *)(uintptr_t)world_stable(w, node, i), next, l->stable_size);
         next += l->stable_size;
+    }
+    if (w->steps_have_disks) {
+        load_disk(w, node, next);
     }
 }
 
@@ -301,6 +350,11 @@ time_shift steps_shift_node(world *w, uint32_t node, time_shift shift)
         const component_info *l = &w->stack[i];
         shift_fields(w, l->algorithm->state, (void *)(uintptr_t)world_state(w, node, i),
                      l->state_size, &shift);
+        unsigned char *copy = w->steps_have_disks ? disk_copy(w, node, i) : NULL;
+        if (copy) {
+            time_shift same = shift; /* synced storage must stay equal to its copy */
+            shift_fields(w, l->algorithm->stable, copy, l->stable_size, &same);
+        }
         shift_fields(w, l->algorithm->stable, (void *)(uintptr_t)world_stable(w, node, i),
                      l->stable_size, &shift);
     }
@@ -375,5 +429,5 @@ void steps_describe_byte(const world *w, size_t at, char *text, size_t size)
         }
         start += l->stable_size;
     }
-    snprintf(text, size, "nothing");
+    snprintf(text, size, "the disk");
 }

@@ -30,6 +30,12 @@ typedef void (*message_taker)(void *context, const sent_message *m);
  * not, it can expire at any moment. */
 void steps_begin(world *w, bool is_timed);
 
+/* Before steps_node_size(). The disk of a node is then a part of it. At each crash with unsynced
+ * writes, the chooser decides (PURPOSE_DISK) whether all of them are kept (0) or lost (1). */
+void steps_add_disks(world *w);
+/* With disks: does a component of the node store something, although it has never synced? */
+bool steps_store_without_disk(const world *w, uint32_t node);
+
 /* Has steps_begin() been called? */
 bool steps_have_begun(const world *w);
 

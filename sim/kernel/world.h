@@ -67,8 +67,8 @@ typedef struct driver {
     void (*on_indication)(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
                           const void *arg, size_t size);
     void (*on_alarm)(void *self, world *w, uint32_t node, uint64_t data);
-    /* Sees each record. It may call world_post() and world_halt(), and nothing else that changes
-     * the world. */
+    /* Sees each record. It may call world_post(), world_halt(), world_crash_in_broadcast() and
+     * world_cancel_crash(), and nothing else that changes the world. */
     void (*on_record)(void *self, world *w, const record *r);
     /* Receives what world_post() has stored, after the event and all handlers that follow from it
      * on its node. */
@@ -478,6 +478,8 @@ void world_slow(world *w, uint32_t node,
  * what the handler has stored and indicated has happened. What it does afterwards has no effect. */
 void world_crash_in_broadcast(world *w, uint32_t node, uint32_t sends, bool immediately,
                               stable_loss loss);
+/* Takes that back. Both only concern later handlers, so on_record may call them. */
+void world_cancel_crash(world *w, uint32_t node);
 void world_clock_step(world *w, uint32_t node, int64_t by);   /* ns */
 void world_clock_rate(world *w, uint32_t node, int64_t ppb);  /* new drift */
 int64_t world_clock_drift(const world *w, uint32_t node);     /* ppb, with corrections */
