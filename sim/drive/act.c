@@ -151,6 +151,14 @@ static void last_until(faults *f, world *w, const action *a, uint32_t node, bool
     }
 }
 
+void fault_plan_crash(faults *f, world *w, const action *a, uint32_t node, uint32_t index)
+{
+    node_mark *mark = fault_mark_of(f, w, node);
+    mark->down_for = a->lasts;
+    mark->in_broadcast = index + 1;
+    world_crash_in_broadcast(w, node, a->sends, a->immediately, a->lose_stable);
+}
+
 static void crash(faults *f, world *w, const action *a, uint32_t node, fault_progress *p)
 {
     bool up = world_is_up(w, node);
@@ -160,10 +168,8 @@ static void crash(faults *f, world *w, const action *a, uint32_t node, fault_pro
         fault_had_effect(fault_progress_at(f, w, mark->in_broadcast - 1), EFFECT_REPLACED);
     }
     if (up && a->in_broadcast) {
-        mark->down_for = a->lasts;
-        mark->in_broadcast = index + 1;
         fault_had_effect(p, EFFECT_IS_PENDING);
-        world_crash_in_broadcast(w, node, a->sends, a->immediately, a->lose_stable);
+        fault_plan_crash(f, w, a, node, index);
         return;
     }
     if (up) {
@@ -355,20 +361,19 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
     }
 }
 
-/* Without the actions of functions, which have no fault. */
-static void log_action(faults *f, const world *w, const action *a, uint64_t who)
+void fault_log(faults *f, int64_t at, const action *a, uint64_t who)
 {
     if (f->log == NULL || who == UINT64_MAX) {
         return;
     }
     fault done = {.trigger = TRIGGER_AT,
-                  .at = world_now(w),
+                  .at = at,
                   .until = INT64_MAX,
                   .times = 1,
                   .action = *a,
                   .line = f->config.faults[f->with_number[who]].line};
     if (a->kind == ACTION_PARTITION) {
-        done.action.groups = g_memdup2(a->groups, world_nodes(w) * sizeof *a->groups);
+        done.action.groups = g_memdup2(a->groups, world_nodes(f->world) * sizeof *a->groups);
         g_ptr_array_add(f->logged_groups, (void *)(uintptr_t)done.action.groups);
     }
     g_array_append_val(f->log, done);
@@ -406,7 +411,7 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
         bool found = f->config.kill(f->config.context, w, a->process) > 0;
         fault_had_effect(p, found ? EFFECT_DONE : EFFECT_NO_TARGET);
         state->done += found;
-        log_action(f, w, a, who);
+        fault_log(f, world_now(w), a, who);
         return; /* the records follow */
     }
     default:
@@ -415,7 +420,7 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
     state->done += world_records(w) != before; /* every change writes a record */
     fault_had_effect(p, state->done > done ? EFFECT_DONE : EFFECT_NONE);
     if (state->done > done || a->in_broadcast || a->kind == ACTION_REQUEST) {
-        log_action(f, w, a, who);
+        fault_log(f, world_now(w), a, who);
     }
 }
 

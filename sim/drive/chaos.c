@@ -24,11 +24,14 @@ static const int64_t periods[] = {20 * MS, 100 * MS, 500 * MS, INT64_C(2000) * M
 static const int64_t lengths[] = {5 * MS, 50 * MS, 300 * MS, INT64_C(1000) * MS};
 static const int64_t ends[] = {1000 * MS, INT64_C(3000) * MS, INT64_C(10000) * MS};
 static const int64_t ratios[] = {PERCENT / 10, PERCENT, 5 * PERCENT, 20 * PERCENT};
+/* For `in_handlers`: a protocol can have ten events, or thousands before its critical one. */
+static const uint32_t handler_odds[] = {0, 0, 0, 0, 2, 5, 20, 200};
 
 /* The random draws of a kind. They are made even if the kind is omitted, so that the faults of one
  * kind do not depend on the others. */
 typedef struct drawn {
     bool is_on, tests_disk;
+    uint32_t in_handlers;
     int64_t every, lasts, ratio, amount;
 } drawn;
 
@@ -46,6 +49,8 @@ static drawn draw_kind(uint64_t seed, uint32_t kind)
         .ratio = ratios[draw(seed, kind, 3, G_N_ELEMENTS(ratios))],
         .amount = lengths[draw(seed, kind, 4, G_N_ELEMENTS(lengths))],
         .tests_disk = kind == CHAOS_CRASH && draw(seed, kind, 5, 2) == 1,
+        .in_handlers =
+            kind == CHAOS_CRASH ? handler_odds[draw(seed, kind, 6, G_N_ELEMENTS(handler_odds))] : 0,
     };
 }
 
@@ -162,6 +167,7 @@ static void add_repeated(uint32_t kind, drawn d, int64_t end, GArray *out)
     fault f = {.trigger = TRIGGER_EVERY,
                .until = end,
                .draw_first = true,
+               .in_handlers = d.in_handlers,
                .times = UINT64_MAX,
                .every = {DISTRIBUTION_EXPONENTIAL, d.every, 0, 1, INT64_MAX, NULL}};
     f.action = (action){.kind = actions[kind],
@@ -352,6 +358,7 @@ static void append_kind(GString *text, uint32_t kind, drawn d)
     if (kind < CHAOS_LOSS) {
         g_string_append_printf(text, " every %s for %s", duration_format(d.every).text,
                                duration_format(d.lasts).text);
+        g_string_append(text, d.in_handlers > 0 ? ", and within handlers" : "");
     } else if (kind < CHAOS_DELAY) {
         g_string_append_printf(text, " %" PRId64 ".%" PRId64 " %%", d.ratio / PERCENT,
                                d.ratio * 10 / PERCENT % 10);

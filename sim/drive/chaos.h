@@ -15,7 +15,9 @@
 #include <glib.h>
 
 typedef enum chaos_kind {
-    CHAOS_CRASH, /* nodes crash and recover; in half of the runs, they lose unsynced writes */
+    /* Nodes crash and recover. In half of the runs, they lose unsynced writes. Independently, in
+     * half of the runs they also crash within handlers, see handler_crashes.c. */
+    CHAOS_CRASH,
     CHAOS_PAUSE,
     CHAOS_SLOW,
     CHAOS_CUT, /* in one direction */

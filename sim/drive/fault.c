@@ -12,6 +12,8 @@
 
 /* Limit for one event; more is a cycle, such as a pause that triggers a resume, and so on. */
 enum { POSTED_MAX = 1000000 };
+/* No index in `posted`: the first boots and their requests are complete. */
+enum { POST_STARTED = POSTED_MAX };
 /* Limit for the repetitions of a fault that faults_last() computes. */
 enum { REPETITIONS_MAX = 1000000 };
 
@@ -71,7 +73,11 @@ static void plan_first(faults *f, world *w, bool at_zero)
 
 static void on_start(void *self, world *w)
 {
-    plan_first(self, w, false);
+    faults *f = self;
+    if (f->in_handlers > 0) {
+        world_post(w, f->driver, POST_STARTED);
+    }
+    plan_first(f, w, false);
 }
 
 static void on_alarm(void *self, world *w, uint32_t node, uint64_t data)
@@ -140,6 +146,9 @@ static void on_record(void *self, world *w, const record *r)
     if (r->kind == RECORD_INDICATION && r->component == f->election) {
         fault_elected(f, w, r);
     }
+    if (f->in_handlers > 0) {
+        fault_watch_handlers(f, w, r);
+    }
     for (uint32_t k = first; k < end; k++) {
         uint32_t i = f->by_kind[k];
         if (is_triggered(f, w, i, r)) {
@@ -151,6 +160,12 @@ static void on_record(void *self, world *w, const record *r)
 static void on_post(void *self, world *w, uint64_t data)
 {
     faults *f = self;
+    if (data == POST_STARTED) {
+        for (uint32_t node = 0; node < world_nodes(w); node++) {
+            fault_mark_of(f, w, node)->started_at = -1; /* faults at time 0 come later */
+        }
+        return;
+    }
     posting p = g_array_index(f->posted, posting, data);
     fault_act(f, w, &f->config.faults[p.fault].action, &p.event,
               &fault_state_of(f, w)->progress[p.fault], f->numbers[p.fault]);
@@ -266,7 +281,10 @@ faults *faults_new(world *w, const faults_config *config)
     number_faults(f);
     make_matchers(f);
     f->election = can_name_role(config) ? world_component(w, DASIM_ELECTION) : STACK_MAX;
-    bool watches = sort_by_kind(f) || f->election < STACK_MAX;
+    for (uint32_t i = 0; i < config->fault_count; i++) {
+        f->in_handlers = config->faults[i].in_handlers > 0 ? i + 1 : f->in_handlers;
+    }
+    bool watches = sort_by_kind(f) || f->election < STACK_MAX || f->in_handlers > 0;
     driver d = {.self = f,
                 .state_bytes = sizeof(fault_state) +
                                (config->fault_count + (size_t)config->rule_count + 1) *

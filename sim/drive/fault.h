@@ -117,6 +117,9 @@ typedef struct fault {
     uint64_t times;
     event_pattern event;
     action action;
+    /* Only for the crashes of drive/chaos.h: until `until`, a node also tries to crash within a
+     * handler, at one of so many instants at which it is active. 0: never. */
+    uint32_t in_handlers;
     int line; /* in the scenario, for messages */
 } fault;
 

@@ -1,4 +1,4 @@
-/* The inside of faults. Private to fault.c, act*.c and match.c. */
+/* The inside of faults. Private to fault.c, the files below and missed.c. */
 #ifndef DASIM_DRIVE_FAULT_INTERNAL_H
 #define DASIM_DRIVE_FAULT_INTERNAL_H
 
@@ -7,7 +7,7 @@
 #include <glib.h>
 
 /* For world_choose(); README.md says which numbers are in use. */
-enum { PURPOSE_EVERY = PURPOSE_DRIVER + 16, PURPOSE_TARGET, PURPOSE_GROUP };
+enum { PURPOSE_EVERY = PURPOSE_DRIVER + 16, PURPOSE_TARGET, PURPOSE_GROUP, PURPOSE_HANDLER };
 
 /* The nodes of the event that triggered a fault; NOBODY: there is no such node. */
 typedef struct occasion {
@@ -50,6 +50,7 @@ typedef struct fault_progress {
 typedef struct node_mark {
     int64_t down_until, paused_until; /* end of the crash or pause; 0: none is planned */
     int64_t down_for;                 /* duration of a planned crash in a broadcast; 0: no end */
+    int64_t started_at;               /* its last boot; only for fault_watch_handlers() */
     uint64_t term;                    /* of its last indication LEADER */
     uint32_t slows;        /* number of the last slowness; the end of an earlier one is ignored */
     uint32_t in_broadcast; /* a crash in its next broadcast is planned: fault_index_of() + 1 */
@@ -91,6 +92,7 @@ struct faults {
     world *world;
     uint32_t driver;           /* ID in the world */
     uint32_t election;         /* the component; STACK_MAX: none, or no action needs it */
+    uint32_t in_handlers;      /* 1 + the index of the fault that has `in_handlers`; 0: none */
     GArray *requests;          /* kept_request: those that alarms refer to by their index */
     uint32_t acting;           /* during faults_act(): index in `action_lines` */
     GArray *action_lines;      /* action_line */
@@ -140,6 +142,10 @@ alarm_kind alarm_kind_of(uint64_t data); /* for ALARM_FAULT, the data are the fa
 void fault_act(faults *f, world *w, const action *planned, const occasion *event, fault_progress *p,
                uint64_t who);
 void fault_end(faults *f, world *w, uint64_t data);
+/* See faults_log(). It leaves out the actions of functions, which have no fault. */
+void fault_log(faults *f, int64_t at, const action *a, uint64_t who);
+/* The node, which is up, will crash within a handler. `index`: see fault_index_of(). */
+void fault_plan_crash(faults *f, world *w, const action *a, uint32_t node, uint32_t index);
 /* A node has crashed. If this was a planned crash in a broadcast, its end is planned now. */
 void fault_crashed(faults *f, world *w, uint32_t node);
 bool action_has_end(const action *a);
@@ -177,5 +183,10 @@ bool action_is_on_links(const action *a);
 /* NOBODY is any node. */
 bool fault_has_link(const world *w, uint32_t from, uint32_t to);
 void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uint32_t to);
+
+/* ------------------------------------------------------------------------ handler_crashes.c */
+
+/* For each record, if a fault has `in_handlers`. */
+void fault_watch_handlers(faults *f, world *w, const record *r);
 
 #endif

@@ -213,9 +213,10 @@ static bool can_lose_unsynced(const session *s)
     const GArray *list = faults_of(s);
     bool can = scenario_calls_back(s->scenario) || s->scenario->process_count > 0;
     for (guint i = 0; i < list->len; i++) {
-        const action *a = &g_array_index(list, fault, i).action;
-        can |= a->kind == ACTION_CALL || a->tests_disk || a->lose_stable == STABLE_UNSYNCED_LOST ||
-               a->lose_stable == STABLE_TORN;
+        const fault *f = &g_array_index(list, fault, i);
+        const action *a = &f->action;
+        can |= a->kind == ACTION_CALL || f->in_handlers > 0 || a->tests_disk ||
+               a->lose_stable == STABLE_UNSYNCED_LOST || a->lose_stable == STABLE_TORN;
     }
     return can;
 }

@@ -60,8 +60,8 @@ function reasonsFitTheirViolation() {
     claim(restart.endsWith('Before that, node 0 crashed at 12.0 ms.'), 'a violation does not precede the restart that causes it', restart);
     const later = explanationOf(runOf('scenarios/lecture/36_readers_together.lua', '--chaos', 'all', '--seed', '24'), 'every_request_granted');
     claim(/During the wait, REQUEST .* twice, the second time at 184 ms/.test(later), 'a fault after the place of the violation is not before it', later);
-    const grant = explanationOf(runOf('scenarios/lecture/36_readers_together.lua', '--chaos', 'all', '--seed', '19'), 'every_request_granted');
-    claim(/at 3\.47 s without a request.* Before that, node 4 crashed/.test(grant), 'the reason of a grant without a request precedes it', grant);
+    const grant = explanationOf(runOf('scenarios/lecture/36_readers_together.lua', '--chaos', 'all', '--seed', '101'), 'every_request_granted');
+    claim(/at 7\.92 s without a request.* Before that, node 3 crashed/.test(grant), 'the reason of a grant without a request precedes it', grant);
     const leaders = explanationOf(runOf('scenarios/lecture/67_two_coordinators_one_lock.lua'), 'one_leader_per_term');
     claim(/Before that, ELECTION .* from node 0 had not reached node 1 yet/.test(leaders), 'no message of the lock explains two leaders', leaders);
 }

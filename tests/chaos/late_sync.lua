@@ -1,5 +1,6 @@
 -- Can two nodes win if a node sends its vote before the vote is on the disk?
 local late = param("late", true, "the sync follows the message")
+local crashes = param("crashes", true, "the scenario has its own random crashes")
 
 local voting = algorithm {
   name = "voting", provides = "voting",
@@ -27,12 +28,13 @@ property("one_winner", "at most one node wins", function(run)
   if #run.WON > 1 then return "two nodes have won", run.WON[2] end
 end)
 
+local faults = { at("1ms", request(0, "RUN")), at("10ms", request(1, "RUN")) }
+if crashes then
+  faults[3] = every(exponential("20ms"), crash(random_node(),
+    { lasts = "1ms", after_sends = 1, immediately = true, stable = "unsynced lost" }))
+end
+
 return scenario {
   nodes = 3, run = voting {}, duration = "100ms", links = { latency = exponential("10ms") },
-  faults = {
-    at("1ms", request(0, "RUN")),
-    at("10ms", request(1, "RUN")),
-    every(exponential("20ms"), crash(random_node(),
-      { lasts = "1ms", after_sends = 1, immediately = true, stable = "unsynced lost" })),
-  },
+  faults = faults,
 }
