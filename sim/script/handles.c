@@ -259,7 +259,18 @@ static void refuse_wrong_order(lua_State *L, const char *left, const char *right
     }
 }
 
-/* For Lua, 5 * ms ~= "5ms", 0 * ms ~= 0, and me.log ~= { 1, 2 }. A value with a unit may be compared
+bool quantity_is_written_as(lua_State *L, int index, int other)
+{
+    const quantity_handle *h = handle_at(L, index, HANDLE_QUANTITY);
+    quantity q = {.value = 0};
+    bool has_same_unit =
+        h && (lua_type(L, other) == LUA_TSTRING
+                  ? is_quantity(lua_tostring(L, other), &q) && q.dimension == h->quantity.dimension
+                  : lua_isnumber(L, other) && lua_tonumber(L, other) == 0);
+    return has_same_unit && q.value == h->quantity.value;
+}
+
+/* For Lua, 5 * ms ~= "5ms", 0 * ms ~= 0, me.log ~= { 1, 2 } and leader() ~= 3. A value with a unit may be compared
  * with a mark such as -1 or "never", because that result is right. */
 static int refuse_wrong_inequality(lua_State *L)
 {
@@ -268,19 +279,25 @@ static int refuse_wrong_inequality(lua_State *L)
     if (first->kind == HANDLE_VIEW && lua_istable(L, 2)) {
         fail_at(L, line_of_caller(L), "a field of a node or a message is " NEVER_A_TABLE);
     }
-    const quantity_handle *h = handle_at(L, 1, HANDLE_QUANTITY);
-    quantity other = {.value = 0};
-    bool has_same_unit =
-        h && (lua_type(L, 2) == LUA_TSTRING ? is_quantity(lua_tostring(L, 2), &other) &&
-                                                  other.dimension == h->quantity.dimension
-                                            : lua_isnumber(L, 2) && lua_tonumber(L, 2) == 0);
-    if (has_same_unit && other.value == h->quantity.value) {
+    if (first->kind == HANDLE_TARGET && lua_type(L, 2) == LUA_TNUMBER && script_of(L)->loaded) {
+        fail_at(L, line_of_caller(L),
+                "a target such as leader() is never equal to a number: it becomes a node only in "
+                "an action; read the state of the node instead");
+    }
+    if (quantity_is_written_as(L, 1, 2)) {
         fail_at(L, line_of_caller(L),
                 "for Lua, %s is not equal to %s; write both sides as products, such as 0 * ms or 5 "
                 "* ms",
                 describe(L, 1, found[0]), describe(L, 2, found[1]));
     }
     return 0;
+}
+
+/* __eq of targets, so that refuse_wrong_inequality() sees them. */
+static int is_never_equal(lua_State *L)
+{
+    lua_pushboolean(L, false);
+    return 1;
 }
 
 /* "5ms", "a distribution": without addresses. */
@@ -327,6 +344,9 @@ void handles_open(lua_State *L)
         lua_setfield(L, -2, "__metatable");
         if (kind == HANDLE_QUANTITY) {
             luaL_setfuncs(L, arithmetic, 0);
+        } else if (kind == HANDLE_TARGET) {
+            lua_pushcfunction(L, is_never_equal);
+            lua_setfield(L, -2, "__eq");
         }
         bool is_mistaken_for_number = kind == HANDLE_NOBODY || kind == HANDLE_DISTRIBUTION;
         for (const luaL_Reg *each = arithmetic; is_mistaken_for_number && each->name; each++) {

@@ -49,7 +49,8 @@ static bool pop_equal(lua_State *L, int depth)
             is &= pop_equal(L, depth + 1);
         }
     } else {
-        is = lua_compare(L, a, b, LUA_OPEQ);
+        is = lua_compare(L, a, b, LUA_OPEQ) || quantity_is_written_as(L, a, b) ||
+             quantity_is_written_as(L, b, a);
     }
     lua_pop(L, 2);
     return is;
