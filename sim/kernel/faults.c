@@ -57,8 +57,6 @@ void world_crash(world *w, uint32_t node, stable_loss loss)
     c->flags &= (uint8_t) ~(CORE_UP | CORE_PAUSED | CORE_CRASHING);
     c->wake_pending = WAKE_NONE;
     c->crash_after = 0;
-    disarm_all(w, c);
-    world_count_stale(w, 2); /* its EVENT_WAKE and the alarm of a client */
     drop_waiting(w, c);
     zero_states(w, c);
     if (loss == STABLE_LOST && w->stable_stride > 0) {
@@ -71,6 +69,8 @@ void world_crash(world *w, uint32_t node, stable_loss loss)
             w->drivers[i].on_crash(w->drivers[i].self, w, node);
         }
     }
+    disarm_all(w, c);        /* only now, because drivers can ask which timers were overdue */
+    world_count_stale(w, 2); /* its EVENT_WAKE and the alarm of a client */
 }
 
 static bool has_indications(const world *w, uint32_t node)

@@ -1,5 +1,6 @@
 #include "run/process_report.h"
 
+#include <dasim_channel.h>
 #include <string.h>
 
 /* "p:lock(1)" */
@@ -136,6 +137,14 @@ void report_processes(const session *s, const unseen *u, bool is_at_rest)
     }
 }
 
+/* The channel could answer the call if its node were not slow or paused. For DASIM_WAIT, the
+ * records show that (check/blockers.c). */
+static bool answer_can_be_overdue(const session *s, uint32_t node, const process_status *status)
+{
+    return status->kind == OPERATION_CALL && status->call != DASIM_WAIT &&
+           world_has_overdue_timer(s->world, node, status->object);
+}
+
 /* False: the process is not alive on this node. A call of this instant can still have an answer. */
 static bool status_on_node(const session *s, uint32_t process, uint32_t node, process_status *out)
 {
@@ -143,7 +152,9 @@ static bool status_on_node(const session *s, uint32_t process, uint32_t node, pr
         scenario_process_node(s->scenario, process) != node) {
         return false;
     }
-    bool waits = out->step == PROCESS_REPEATS ? out->awaits != AWAITS_NOTHING : !out->has_timeout;
+    bool waits = out->step == PROCESS_REPEATS
+                     ? out->awaits != AWAITS_NOTHING
+                     : !out->has_timeout && !answer_can_be_overdue(s, node, out);
     out->step = waits && out->since < world_now(s->world) ? out->step : PROCESS_CONTINUES;
     return true;
 }

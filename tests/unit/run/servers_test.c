@@ -451,3 +451,14 @@ Test (servers, events_without_an_effect_do_not_prolong_a_blocked_run) {
         g_free(text);
     }
 }
+
+Test (servers, a_writer_that_only_waits_for_its_slow_node_is_not_stuck_at_a_crash) {
+    const char *text =
+        "return scenario { nodes = 1, run = channel.pipe { posix = true }, service_time = '1s', "
+        "faults = { at('5ms', crash(0)) }, processes = { process(0, function(p) "
+        "local r, w = p:pipe() p:fork(function(c) c:write(w, ('x'):rep(20000)) end) p:close(w) "
+        "while p:read(r) ~= '' do end end) } }";
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    outcome_clear(&o);
+}
