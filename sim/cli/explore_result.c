@@ -144,7 +144,7 @@ static void append_verdicts(const exploration *x, GString *text)
         const property *p = x->expected->pdata[i];
         if (!g_strv_contains(checked, p->name) && !judge_contains(x->options.judge, p) &&
             explore_extent(x, p)) {
-            append_verdict(x, p->name, false, explore_extent(x, p), text);
+            append_verdict(x, p->name, p->liveness, explore_extent(x, p), text);
             append_untested(x, p, text);
         }
     }

@@ -12,8 +12,6 @@
  */
 #include "explore/fair_cycle.h"
 
-#include <stdbool.h>
-
 /* Marks of states. All other marks are smaller than INSIDE. */
 #define UNSEEN UINT32_C(0)
 #define INSIDE (UINT32_MAX - 1) /* in the region that is being examined */
@@ -43,6 +41,7 @@ typedef struct cycle_search {
     region best;     /* the smallest fair region; size UINT32_MAX: none yet */
     uint32_t start;  /* where the cycle begins and ends */
     uint64_t effort; /* states that were visited to make cycles */
+    bool *recurs;    /* not NULL: gets the states of all fair regions, and none is the best */
 } cycle_search;
 
 /* --------------------------------------------------------------------------------- fair regions */
@@ -96,6 +95,12 @@ static void examine(cycle_search *x, const uint32_t *states, uint32_t size)
 {
     region found = {x->node, size, UINT32_MAX};
     if (size > x->best.size || (size == 1 && !has_loop(x->graph, states[0]))) {
+        return;
+    }
+    if (x->recurs) {
+        for (uint32_t i = is_fair(x, states, size) ? size : 0; i-- > 0;) {
+            x->recurs[states[i]] = true;
+        }
         return;
     }
     for (uint32_t i = 0; i < size; i++) {
@@ -176,7 +181,17 @@ static void begin(cycle_search *x, uint32_t node)
     x->node = node;
     x->seen = 0;
     for (uint32_t s = 1; s <= x->graph->states; s++) {
-        x->marks[s] = x->graph->waiting[s] >> node & 1 ? UNSEEN : OUTSIDE;
+        x->marks[s] = x->recurs || (x->graph->waiting[s] >> node & 1) ? UNSEEN : OUTSIDE;
+    }
+}
+
+static void search_regions(cycle_search *x, uint32_t node)
+{
+    begin(x, node);
+    for (uint32_t s = 1; s <= x->graph->states; s++) {
+        if (x->marks[s] == UNSEEN) {
+            search_from(x, s);
+        }
     }
 }
 
@@ -319,7 +334,7 @@ static fair_cycle *make_cycle(cycle_search *x)
 
 /* --------------------------------------------------------------------------------------- public */
 
-fair_cycle *fair_cycle_find(const state_graph *graph)
+static cycle_search new_search(const state_graph *graph)
 {
     cycle_search x = {.graph = graph,
                       .marks = g_new(uint32_t, (gsize)graph->states + 1),
@@ -329,22 +344,37 @@ fair_cycle *fair_cycle_find(const state_graph *graph)
                       .best = {.size = UINT32_MAX}};
     g_assert(graph->states < LEADS_BACK);
     x.marks[0] = OUTSIDE; /* where the steps beyond a bound lead to */
-    uint32_t nodes = 0;   /* a bit for each one whose client waits in some state */
+    return x;
+}
+
+static void clear_search(cycle_search *x)
+{
+    g_free(x->marks);
+    g_free(x->stack);
+    g_array_unref(x->neglected);
+}
+
+bool *fair_cycle_states(const state_graph *graph)
+{
+    cycle_search x = new_search(graph);
+    x.recurs = g_new0(bool, (gsize)graph->states + 1);
+    search_regions(&x, 0);
+    clear_search(&x);
+    return x.recurs;
+}
+
+fair_cycle *fair_cycle_find(const state_graph *graph)
+{
+    cycle_search x = new_search(graph);
+    uint32_t nodes = 0; /* a bit for each one whose client waits in some state */
     for (uint32_t s = 1; s <= graph->states; s++) {
         nodes |= graph->waiting[s];
     }
     for (; nodes != 0; nodes &= nodes - 1) {
-        begin(&x, (uint32_t)__builtin_ctz(nodes));
-        for (uint32_t s = 1; s <= graph->states; s++) {
-            if (x.marks[s] == UNSEEN) {
-                search_from(&x, s);
-            }
-        }
+        search_regions(&x, (uint32_t)__builtin_ctz(nodes));
     }
     fair_cycle *cycle = x.best.size == UINT32_MAX ? NULL : make_cycle(&x);
-    g_free(x.marks);
-    g_free(x.stack);
-    g_array_unref(x.neglected);
+    clear_search(&x);
     return cycle;
 }
 

@@ -9,6 +9,7 @@
 #define DASIM_EXPLORE_FAIR_CYCLE_H
 
 #include <glib.h>
+#include <stdbool.h>
 #include <stdint.h>
 
 /* The action of all steps that a run may leave out for ever, such as faults. Such a step can be
@@ -39,5 +40,9 @@ enum { FAIR_CYCLE_BYTES = 8 }; /* that it needs for each state */
  * several cycles, it returns a short one. */
 fair_cycle *fair_cycle_find(const state_graph *graph);
 void fair_cycle_free(fair_cycle *cycle); /* NULL is allowed */
+
+/* Returns for each state whether a fair run can come back to it for ever, whoever waits. For
+ * g_free(). */
+bool *fair_cycle_states(const state_graph *graph);
 
 #endif

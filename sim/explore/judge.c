@@ -76,8 +76,8 @@ static bool can_judge(const property *p)
 static bool can_judge_lock(const property *p)
 {
     static const char *const by_search[] = {"mutual_exclusion", "every_request_granted", NULL};
-    return p->service && g_str_equal(p->service, DASIM_MUTEX) && p->rule &&
-           !g_strv_contains(by_search, p->name) &&
+    return p->service && g_str_equal(p->service, DASIM_MUTEX) &&
+           (p->rule || p == &deadlock_detected) && !g_strv_contains(by_search, p->name) &&
            !(records_of(p) & ~(uint32_t)(KNOWN_RECORDS | RECORDS(RECORD_CLIENT)));
 }
 
@@ -487,13 +487,22 @@ bool judge_is_final(const property_judge *j, uint32_t i)
     return at(j, i)->is_final;
 }
 
+void judge_leave_out(property_judge *j, const property *p, const char *reason)
+{
+    for (uint32_t i = 0; i < judge_count(j); i++) {
+        if (at(j, i)->property == p && at(j, i)->reason == NULL) {
+            at(j, i)->reason = g_strdup(reason);
+        }
+    }
+}
+
 void judge_leave_out_final(property_judge *j)
 {
     for (uint32_t i = 0; i < judge_count(j); i++) {
-        judged *each = at(j, i);
-        if (each->is_final && each->reason == NULL) {
-            each->reason = g_strdup("it is false in some states and must be true in the end, but "
-                                    "no run ends within the bound");
+        if (at(j, i)->is_final) {
+            judge_leave_out(j, at(j, i)->property,
+                            "it is false in some states and must be true in the end, but "
+                            "no run ends within the bound");
         }
     }
 }

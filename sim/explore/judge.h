@@ -56,6 +56,8 @@ const property *judge_property(const property_judge *j, uint32_t i, const char *
 bool judge_is_tested(const property_judge *j, uint32_t i);
 /* Does the property say what must happen in the end? Then runs that never end matter. */
 bool judge_is_final(const property_judge *j, uint32_t i);
+/* The property cannot be decided. The first reason counts. */
+void judge_leave_out(property_judge *j, const property *p, const char *reason);
 /* No run has ended within the bounds, so such properties cannot be decided. `j` can be NULL. */
 void judge_leave_out_final(property_judge *j);
 bool judge_contains(const property_judge *j, const property *p); /* `j` can be NULL */

@@ -108,6 +108,17 @@ void properties_find_of_lock(exploration *x, bool has_extra_grants)
     }
 }
 
+static bool judge_decides(const property_judge *j, const property *p)
+{
+    for (uint32_t i = 0; i < judge_count(j); i++) {
+        const char *reason;
+        if (judge_property(j, i, &reason) == p) {
+            return reason == NULL;
+        }
+    }
+    return false;
+}
+
 const search_extent *explore_extent(const exploration *x, const property *p)
 {
     bool is_first = (g_strv_contains(checked_properties(x->client_kind, &x->options), p->name) &&
@@ -120,7 +131,7 @@ const search_extent *explore_extent(const exploration *x, const property *p)
     const search_extent *extent = is_first ? &x->first : NULL;
     for (int i = 0; i < LOCK_SEARCHES && !extent; i++) {
         const lock_search *l = &x->of_lock[i];
-        bool is_here = judge_contains(l->judge, p) ||
+        bool is_here = judge_decides(l->judge, p) ||
                        (p == &single_token && (l->follows & FOLLOW_TOKENS)) ||
                        (p == &granted_in_order && (l->follows & FOLLOW_REQUESTS));
         extent = is_here ? &l->extent : NULL;
@@ -147,7 +158,9 @@ bool properties_are_left_out(const exploration *x)
 {
     bool leaves = x->inapplicable && x->inapplicable->len > 0;
     for (guint i = 0; x->expected && i < x->expected->len; i++) {
-        leaves |= !explore_decides(x, x->expected->pdata[i]);
+        const property *p = x->expected->pdata[i];
+        const search_extent *extent = explore_extent(x, p);
+        leaves |= !explore_decides(x, p) || (p->liveness && extent && extent->may_repeat);
     }
     for (uint32_t i = 0; i < judge_count(x->options.judge); i++) {
         const char *reason;

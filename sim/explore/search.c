@@ -78,8 +78,9 @@ static search_end judge_run(search *x, bool is_end)
     return must_begin_again(x) ? SEARCH_AGAIN : x->steps.violated ? SEARCH_JUDGED : SEARCH_COMPLETE;
 }
 
-/* Would a property be violated if nothing else happened? */
-static bool has_unmet(search *x, uint32_t state)
+/* Notes the properties that would be violated if nothing else happened. Returns true if one can be
+ * false on a cycle through this state. The past stays the same on a cycle, but the nodes do not. */
+static bool note_unmet(search *x, uint32_t state)
 {
     property_judge *j = x->options->judge;
     uint32_t number = x->steps.row.numbers[row_past(&x->steps.row)];
@@ -97,11 +98,9 @@ static bool has_unmet(search *x, uint32_t state)
         list = numbers_of(x->unmets, u, (uint32_t)size);
         g_free(u);
     }
-    if (list > 0) {
-        g_array_set_size(x->unmet_in, state + 1);
-        g_array_index(x->unmet_in, uint32_t, state) = list;
-    }
-    return list > 0;
+    g_array_set_size(x->unmet_in, state + 1);
+    g_array_index(x->unmet_in, uint32_t, state) = list;
+    return judge_needs_nodes(j, number, true);
 }
 
 static bool has_doubt(search *x, uint32_t state)
@@ -154,12 +153,37 @@ static const unmet *find_unmet(const search *x, uint32_t state, const property *
     return NULL;
 }
 
+/* As starvation_find(), for runs whose requests stop. Such a run is judged in a state in which it
+ * can be at any late time, before and after they stop. No property stays false, but one that is
+ * false in such a state does not hold either. */
+static uint32_t find_after_requests(search *x, uint32_t *starved, GArray *cycle)
+{
+    starvation *s = x->found.starvation;
+    bool *before = numbers_count(x->unmets) > 0 ? starvation_late_states(s) : NULL;
+    const bool stops = starvation_stop_requests(s);
+    bool *after = before && stops ? starvation_late_states(s) : NULL;
+    for (uint32_t size, state = 1; before && state < x->unmet_in->len; state++) {
+        uint32_t number = g_array_index(x->unmet_in, uint32_t, state);
+        while (number > 0 && before[state] && (after == NULL || after[state])) {
+            const unmet *u = numbers_bytes(x->unmets, number, &size);
+            judge_leave_out(x->options->judge, u->property,
+                            "it can be true and false in turn for ever, so its verdict depends on "
+                            "when a run stops");
+            number = u->next;
+        }
+    }
+    g_free(before);
+    g_free(after);
+    return stops ? starvation_find(s, starved, cycle) : 0;
+}
+
 /* As starvation_find(). If properties are false in turn, none of them stays false, so each
  * has its own search. *p: the property of the last search. */
 static uint32_t find_cycle(search *x, uint32_t *starved, GArray *cycle, const property **p)
 {
     starvation *s = x->found.starvation;
-    uint32_t found = 0, i = 0, count = x->unmet_in->len > 0 ? judge_count(x->options->judge) : 0;
+    uint32_t found = 0, i = 0,
+             count = numbers_count(x->unmets) > 0 ? judge_count(x->options->judge) : 0;
     do {
         const char *reason;
         *p = count > 0 ? judge_property(x->options->judge, i, &reason) : NULL;
@@ -171,7 +195,7 @@ static uint32_t find_cycle(search *x, uint32_t *starved, GArray *cycle, const pr
         }
         found = is_ever_false || count == 0 ? starvation_find(s, starved, cycle) : 0;
     } while (found == 0 && ++i < count);
-    return found == 0 && starvation_stop_requests(s) ? starvation_find(s, starved, cycle) : found;
+    return found == 0 ? find_after_requests(x, starved, cycle) : found;
 }
 
 static void explore_state(search *x, uint32_t state, uint16_t waiting)
@@ -249,7 +273,7 @@ static void explore_block(search *x, step_block *b)
             uint16_t waiting = b->waiting[i];
             bool lasts = instant_node(&x->steps) == x->n;
             b->waiting[i] =
-                lasts ? waiting | (uint16_t)(has_unmet(x, state) << WAITING_PROPERTY) : 0;
+                lasts ? waiting | (uint16_t)(note_unmet(x, state) << WAITING_PROPERTY) : 0;
             b->waiting[i] |= (uint16_t)((lasts && has_doubt(x, state)) << WAITING_PROPERTY);
             explore_state(x, state, waiting);
         }

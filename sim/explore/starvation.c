@@ -112,14 +112,33 @@ uint64_t starvation_memory(const starvation *s, uint64_t states, uint64_t steps)
            steps * (sizeof(graph_edge) + sizeof(uint32_t));
 }
 
-uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle)
+static state_graph graph_of(starvation *s)
 {
     uint64_t end = s->edges->len;
     g_array_append_val(s->first, end);
-    const state_graph graph = {.states = s->waiting->len - 1,
-                               .first = (const uint64_t *)(const void *)s->first->data,
-                               .edges = (const graph_edge *)(const void *)s->edges->data,
-                               .waiting = (const uint16_t *)(const void *)s->waiting->data};
+    return (state_graph){.states = s->waiting->len - 1,
+                         .first = (const uint64_t *)(const void *)s->first->data,
+                         .edges = (const graph_edge *)(const void *)s->edges->data,
+                         .waiting = (const uint16_t *)(const void *)s->waiting->data};
+}
+
+bool *starvation_late_states(starvation *s)
+{
+    const state_graph graph = graph_of(s);
+    bool *is_late = fair_cycle_states(&graph);
+    for (uint32_t state = 1; state <= graph.states; state++) {
+        uint64_t edge = graph.first[state];
+        while (edge < graph.first[state + 1] && graph.edges[edge].action == ACTION_OPTIONAL) {
+            edge++;
+        }
+        is_late[state] |= edge == graph.first[state + 1];
+    }
+    return is_late;
+}
+
+uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle)
+{
+    const state_graph graph = graph_of(s);
     fair_cycle *found = fair_cycle_find(&graph);
     uint32_t state = found ? found->state : 0;
     for (guint i = 0; found && i < found->edges->len; i++) {
