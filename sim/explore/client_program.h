@@ -24,6 +24,11 @@ typedef struct client_action {
     unsigned char argument[CLIENT_ARGUMENT_MAX];
 } client_action;
 
+static inline bool client_action_is_immediate(const client_action *a)
+{
+    return a->time.max == 0 && a->gap.max == 0;
+}
+
 typedef enum client_return {
     RETURN_NEVER,
     RETURN_TO_ENTRY, /* it begins the entry again that the crash has ended */

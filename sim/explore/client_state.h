@@ -28,7 +28,7 @@ typedef struct client {
     interval resumes;   /* until then; 0 if it is not paused */
     uint32_t doom;      /* 1 + the moment of the next step at which its node crashes; 0: none */
     uint32_t lets_wait; /* 1: its node lets the next messages to itself wait */
-    uint32_t takes_own; /* 1: some of those that waited have arrived, see INPUT_OWN */
+    uint32_t takes_own; /* see node_view */
     uint32_t own;       /* such messages, as a number of node_steps.c; 0: none */
     request_order order;
 } client;

@@ -261,7 +261,7 @@ static char *faults_of(const exploration *x, const schedule *t)
             append_crash(x, t, i, out);
         }
         if (t->gap > 0 && begins_instant(x, t, i)) {
-            append_pause_of(x, s->node, MAX(t->at[i] - t->gap / 2, 0), schedule_handled_at(x, t, i),
+            append_pause_of(x, s->node, schedule_paused_at(x, t, i), schedule_handled_at(x, t, i),
                             out);
         }
         if (!s->is_message && s->input == INPUT_PAUSE) {

@@ -389,10 +389,21 @@ static void search_again(exploration *x)
     search_run(x->world, x->component, &x->options, &x->result);
 }
 
+/* Has a search found nothing, but left out orders that one with `sees_nodes` has? */
+static bool must_see_nodes(const exploration *x)
+{
+    const search_options *o = &x->options;
+    const bool reads_order =
+        x->config.nodes > 1 && o->judge && scenario_operations_read(x->scenario) > 0;
+    return x->result.end == SEARCH_COMPLETE && !o->sees_nodes && search_has_instants(o) &&
+           (x->result.omissions & (OMITS_OWN_CLIENT | (reads_order ? OMITS_OWN_ORDER : 0)));
+}
+
 /* Searches with other times until they fit the scenario. */
 static bool finish_search(exploration *x, GError **error)
 {
-    while (x->result.end == SEARCH_PROBLEM || x->result.end == SEARCH_AGAIN) {
+    while (x->result.end == SEARCH_PROBLEM || x->result.end == SEARCH_AGAIN || must_see_nodes(x)) {
+        x->options.sees_nodes |= must_see_nodes(x);
         if (x->result.end == SEARCH_PROBLEM && !adapt_times(x, error)) {
             return false;
         }

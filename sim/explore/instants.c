@@ -44,8 +44,6 @@ void instant_try(successors *s, const origin *first)
     state_row *r = &s->row;
     if (s->tried == 2) {
         g_array_append_val(s->after_two, r->fingerprint);
-    }
-    if (s->tried == 2 || s->only_looks) {
         return;
     }
     const uint32_t base = r->base, from = s->from;
@@ -108,7 +106,7 @@ static bool is_order_seen(successors *s, uint32_t node)
 
 bool instant_is_searched(successors *s)
 {
-    if (s->options->processes || s->options->own_first) {
+    if (!search_has_instants(s->options)) {
         node_steps_omit(s->nodes, OMITS_OWN_LAST);
         return false;
     }
@@ -135,58 +133,63 @@ static bool is_alone(const successors *s, uint32_t node)
     return is;
 }
 
-/* Is a property violated during a step of the node, because of what others are at this instant? */
-static void look_at_steps(successors *s, uint32_t node)
-{
-    const node_view v = *node_steps_view(s->nodes, s->row.numbers[node]);
-    if (v.is_up && !v.is_paused && !v.has_own && !is_over(s)) {
-        s->node = s->from = node;
-        s->tried = 1;
-        s->only_looks = true;
-        successors_step_running(s, node);
-        s->only_looks = false;
-        s->tried = 0;
-    }
-}
-
-/* Shows what nodes are between two messages to themselves. Returns true if these messages have
- * begun to arrive: everything else of this instant has happened before. */
-static bool show_own_steps(successors *s)
+/* Lets the next message of each node to itself arrive. Returns true if these messages had already
+ * begun to arrive: everything that was due at this instant has happened before. */
+static bool take_own_steps(successors *s)
 {
     bool has_begun = false;
     for (uint32_t i = 0; i < s->row.n && !is_over(s); i++) {
         const node_view v = *node_steps_view(s->nodes, s->row.numbers[i]);
-        has_begun |= v.takes_own;
+        has_begun |= v.takes_own != OWN_WAITS;
         if (v.has_own) {
-            successors_step_own(s, i);
+            successors_step_patiently(s, i, INPUT_OWN);
         }
     }
     return has_begun;
 }
 
+/* What can have become due within the instant: timers of 0, and requests without a delay. The whole
+ * step of a node has shown before whether they can come between its own messages. */
+static void take_immediate_steps(successors *s, uint32_t node)
+{
+    const node_view v = *node_steps_view(s->nodes, s->row.numbers[node]);
+    const bool is_free = v.takes_own == OWN_WAITS;
+    const bool is_between =
+        v.takes_own == OWN_ARRIVES && (node_steps_omissions(s->nodes) & OMITS_OWN_CLIENT);
+    if ((is_free || is_between) && v.action != 0 && v.client.min == 0 &&
+        client_action_is_immediate(&s->options->clients[node].actions[v.current])) {
+        for (uint32_t i = 0; i < v.actions && !is_over(s); i++) {
+            successors_step_patiently(s, node, v.action + i);
+        }
+    }
+    uint64_t timers = is_free && s->options->times.tick > 0 ? v.timers : 0;
+    for (; timers != 0 && !is_over(s); timers &= timers - 1) {
+        successors_step_patiently(s, node, INPUT_TIMER + (uint32_t)__builtin_ctzll(timers));
+    }
+}
+
 /* Messages of `node` and perhaps of others to themselves wait. They arrive after its next step, or
- * later. What several nodes do at the same instant is independent, so if messages of several nodes
- * wait, that is only to be seen: nothing new can follow. */
+ * later. What several nodes do at the same instant is independent: only a function of the scenario
+ * can see its order. */
 void instant_go_on(successors *s, uint32_t node)
 {
-    const uint32_t others = s->row.n - node - 1;
-    node_steps_omit(s->nodes, OMITS_OWN_CYCLE);
-    if (s->options->sees_nodes && show_own_steps(s)) {
-        return;
+    const bool splits = s->options->sees_nodes, has_begun = splits && take_own_steps(s);
+    if (!has_begun) {
+        node_steps_omit(s->nodes, OMITS_OWN_CYCLE);
     }
-    s->node = s->from = node;
-    if (is_alone(s, node)) {
+    if (!has_begun && is_alone(s, node) && !is_over(s)) {
         successors_step_running(s, node);
     }
-    for (uint32_t i = 0; i < s->row.n && s->options->sees_nodes; i++) {
-        look_at_steps(s, i);
-    }
     s->is_patient = true;
-    for (uint32_t i = 0; i <= (s->options->sees_nodes ? others : 0) && !is_over(s); i++) {
-        const node_view v = *node_steps_view(s->nodes, s->row.numbers[node + i]);
-        s->node = s->from = node + i;
-        if (v.is_up && !v.is_paused) {
-            successors_step_running(s, node + i);
+    for (uint32_t i = 0; i < s->row.n && !is_over(s); i++) {
+        const node_view *v = node_steps_view(s->nodes, s->row.numbers[i]);
+        if (!v->is_up || v->is_paused) {
+            continue;
+        }
+        if (has_begun) {
+            take_immediate_steps(s, i);
+        } else if (splits || i == node) {
+            successors_step_running(s, i);
         }
     }
     s->is_patient = false;

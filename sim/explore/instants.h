@@ -5,6 +5,8 @@
  *
  * Mostly, this changes nothing: what happens before they arrive could also happen before the step
  * that has sent them. Then they arrive in this step, and there are no such states.
+ *
+ * With `sees_nodes`, they always wait, each of them is a step, and other nodes make steps, too.
  */
 #ifndef DASIM_EXPLORE_INSTANTS_H
 #define DASIM_EXPLORE_INSTANTS_H

@@ -47,7 +47,7 @@ static guint first_overtaken(const node_steps *s, guint index, bool has_booted)
     const client *c = &s->client;
     const client_program *p = node_steps_program(s);
     const client_action *a = c->rounds > 0 && !c->waits ? &p->actions[c->next] : NULL;
-    if (a == NULL || a->time.max > 0 || a->gap.max > 0) {
+    if (a == NULL || !client_action_is_immediate(a)) {
         return G_MAXUINT;
     }
     if (has_booted) {
@@ -94,7 +94,11 @@ bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before)
         note_omissions(s, i, has_booted, due_before);
         s->has_read_clock |= steps_read_clock(s->world);
         node_steps_begin_event(s);
+        const guint facts = s->facts->len;
         fine = node_steps_step_message(s, g_array_index(s->own, uint32_t, i), false);
+        if (s->facts->len > facts && (has_booted || facts > s->first_fact)) {
+            node_steps_omit(s, OMITS_OWN_ORDER);
+        }
     }
     g_array_set_size(s->own, 0);
     return fine;
@@ -104,13 +108,14 @@ bool node_steps_handle_first_own(node_steps *s)
 {
     uint32_t message = g_array_index(s->own, uint32_t, 0);
     g_array_remove_index(s->own, 0);
-    s->client.takes_own = 1;
+    s->client.takes_own = MAX(s->client.takes_own, OWN_ARRIVES);
     return node_steps_step_message(s, message, false);
 }
 
 void node_steps_save_own(node_steps *s, guint first)
 {
     if (s->own->len == 0 || !world_is_up(s->world, s->client.id)) {
+        s->client.takes_own = OWN_WAITS;
         return;
     }
     guint count = s->own->len;

@@ -71,7 +71,8 @@ static void on_record(void *self, world *w, const record *r)
         return;
     }
     uint32_t fact = judge_fact(s->judge, w, r);
-    step_moment moment = {s->facts->len - s->first_fact, judge_selects(s->judge, w, r), 0};
+    step_moment moment = {s->facts->len - s->first_fact, judge_selects(s->judge, w, r), 0,
+                          r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION};
     if (moment.record != 0) {
         size_t size = steps_node_size(w);
         void *bytes = g_malloc(size);
@@ -378,6 +379,7 @@ bool node_steps_run(node_steps *s, uint32_t input)
         stop_clients(s);
     }
     if (waits) {
+        s->client.takes_own = input == INPUT_BOOT ? OWN_OF_START : s->client.takes_own;
         node_steps_save_own(s, first);
     }
     return fine;
@@ -447,6 +449,7 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
         bool fine = node_steps_run(s, input);
         bool has_read = steps_read_clock(s->world) || s->has_read_clock;
         if (!fine) {
+            s->fails_at_random |= s->choices.drawn > 0;
             node_steps_note_failure(s, node, has_read);
             return 0;
         }
@@ -573,6 +576,11 @@ uint64_t node_steps_memory(const node_steps *s)
 bool node_steps_are_sampled(const node_steps *s)
 {
     return s->choices.is_sampled;
+}
+
+bool node_steps_fail_at_random(const node_steps *s)
+{
+    return s->fails_at_random;
 }
 
 bool node_steps_are_partial(const node_steps *s)

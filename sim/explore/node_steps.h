@@ -31,6 +31,10 @@ typedef struct step_times {
     struct compared_durations *compared; /* by handlers in Lua, see units.h */
 } step_times;
 
+/* Have the waiting messages of a node to itself begun to arrive? Nothing comes before those of its
+ * first boot. */
+enum { OWN_WAITS, OWN_ARRIVES, OWN_OF_START };
+
 /* What a search must know about a node without looking into it. */
 typedef struct node_view {
     uint64_t timers;  /* a bit for each timer that expires now, or can do so; at most 64 */
@@ -45,13 +49,13 @@ typedef struct node_view {
     bool waits;       /* for an answer */
     bool is_granted_twice; /* it was granted a resource that it already had */
     bool is_up, is_paused;
-    interval resumes; /* time until it resumes, if it is paused */
-    bool has_own;     /* messages to itself wait until it has handled other things */
-    bool takes_own;   /* they have begun to arrive */
-    bool is_outside;  /* a field exceeds its bound */
-    bool has_called;  /* the client has called an election, and learned of no leader since */
-    uint8_t leader;   /* that the node names: its ID + 1; 0: none */
-    uint32_t doubts;  /* for node_steps_doubts() */
+    interval resumes;  /* time until it resumes, if it is paused */
+    bool has_own;      /* messages to itself wait until it has handled other things */
+    uint8_t takes_own; /* OWN_... */
+    bool is_outside;   /* a field exceeds its bound */
+    bool has_called;   /* the client has called an election, and learned of no leader since */
+    uint8_t leader;    /* that the node names: its ID + 1; 0: none */
+    uint32_t doubts;   /* for node_steps_doubts() */
     led_terms led;
 } node_view;
 
@@ -88,6 +92,7 @@ typedef struct step_moment {
     uint32_t facts;  /* of the same step, before it */
     uint32_t record; /* see judge_moment() */
     uint32_t node;   /* what the node is then, for node_steps_load_moment() */
+    bool is_operation;
 } step_moment;
 
 /* The answer to a call of a process: its number, see process_steps.h. */
@@ -253,7 +258,8 @@ uint64_t node_steps_memory(const node_steps *s); /* bytes */
 /* Only 0 was tried for some random numbers, but their value matters: they can have more than 256
  * values, or a handler draws more than 32 of them. */
 bool node_steps_are_partial(const node_steps *s);
-bool node_steps_are_sampled(const node_steps *s); /* a few values of such numbers were tried */
+bool node_steps_are_sampled(const node_steps *s);    /* a few values of such numbers were tried */
+bool node_steps_fail_at_random(const node_steps *s); /* the failed step has drawn a number */
 
 typedef enum step_problem {
     STEP_FINE,

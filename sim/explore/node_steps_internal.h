@@ -55,12 +55,13 @@ struct node_steps {
     uint64_t aged_steps;      /* that were tried with other ages of their times */
     uint64_t scattered_steps; /* the same with irregular distances of their times */
     bool has_read_clock;      /* a handler of the step, before the last one */
-    bool has_extra_grants;    /* in any step so far */
-    uint32_t omissions;       /* the same: OMITS_... */
-    uint32_t doom;            /* of the present step, see `client` */
-    uint32_t events;          /* of the present step that have begun */
-    bool crashes_between;     /* see node_result */
-    GByteArray *triggers;     /* of the present step, see node_steps_triggers() */
+    bool fails_at_random;
+    bool has_extra_grants; /* in any step so far */
+    uint32_t omissions;    /* the same: OMITS_... */
+    uint32_t doom;         /* of the present step, see `client` */
+    uint32_t events;       /* of the present step that have begun */
+    bool crashes_between;  /* see node_result */
+    GByteArray *triggers;  /* of the present step, see node_steps_triggers() */
     numbers *trigger_lists, *duration_lists;
     bool has_led;              /* the step has made its node a leader without a term */
     map known;                 /* node and input -> index of the first result */

@@ -12,6 +12,7 @@ typedef enum omission {
     OMITS_OWN_REQUEST = 1 << 2, /* a request at time 0 */
     OMITS_OWN_CLIENT = 1 << 3,  /* a request directly after an answer */
     OMITS_OWN_DELAY = 1 << 4,   /* those of other nodes, while this one pauses or is busy */
+    OMITS_OWN_ORDER = 1 << 20,  /* an operation of another node between two of this one */
 
     OMITS_BOOT_CRASH = 1 << 5, /* a crash before a message of on_boot */
     OMITS_STEP_CRASH = 1 << 6, /* a crash between two messages of another step */

@@ -27,6 +27,7 @@ typedef struct attempt_kind {
     bool ascends;
     bool is_loose; /* at the same tick, nodes can do things in another order than in the search */
     bool stops_timers; /* a step that stops a timer at its tick comes before it would expire */
+    bool ends_early;   /* so does the last step, for all timers that are due then */
     bool is_exact;     /* no time passes between the steps of a tick */
     bool pauses;       /* see schedule */
     uint32_t seed; /* not 0: steps are late by random times, so durations are longer or shorter */
@@ -78,12 +79,26 @@ static guint tied_to(const exploration *x, guint i)
     return i;
 }
 
+/* Does step i come before a timer of 0 of its node that is still due at the end? */
+static bool precedes_due_timer(const exploration *x, guint i)
+{
+    bool precedes = false;
+    for (guint k = 0; k < x->result.timers->len; k++) {
+        const search_timer *timer = &g_array_index(x->result.timers, search_timer, k);
+        const search_step *arms = step_at(x, timer->armed);
+        precedes |= timer->is_due && timer->armed < i && arms->node == step_at(x, i)->node &&
+                    arms->at == step_at(x, x->result.repeats - 1)->at;
+    }
+    return precedes;
+}
+
 /* Equal times leave the order of tied steps to the kernel. A pause keeps their order. */
 bool schedule_joins_next(const exploration *x, const schedule *t, guint i)
 {
     return step_at(x, i)->is_first ||
            (t->pauses && i >= x->config.nodes && i + 1 < x->result.repeats &&
-            step_at(x, i + 1)->node == step_at(x, i)->node && tied_to(x, i + 1) <= i);
+            step_at(x, i + 1)->node == step_at(x, i)->node &&
+            (tied_to(x, i + 1) <= i || precedes_due_timer(x, i + 1)));
 }
 
 /* The last step before `end` that is handled at the same instant as step i. */
@@ -127,6 +142,20 @@ static bool must_follow(const exploration *x, guint i, guint k, bool is_loose)
              g_array_index(x->result.messages, search_message, s->input).sent == k));
 }
 
+/* Delays the timers that are due at the last step until after it. Returns true if a time has
+ * changed. */
+static bool delay_due_timers(const exploration *x, const guint *source, schedule *t)
+{
+    const guint last = source[x->result.repeats - 1];
+    bool changes = false;
+    for (guint i = 0; i < x->result.timers->len; i++) {
+        const search_timer *timer = &g_array_index(x->result.timers, search_timer, i);
+        changes |= timer->is_due && source[timer->armed] != last &&
+                   delay_until(&t->at[source[timer->armed]], t->at[last] + t->gap);
+    }
+    return changes;
+}
+
 /* How long after its tick each step happens; less than 0: before it. Returns false if no times give
  * this order. */
 static bool order_ticks(const exploration *x, const attempt_kind *a, schedule *t)
@@ -143,7 +172,7 @@ static bool order_ticks(const exploration *x, const attempt_kind *a, schedule *t
         }
     }
     for (guint round = 0; changes && round <= count; round++) {
-        changes = false;
+        changes = a->ends_early && delay_due_timers(x, source, t);
         for (guint i = x->config.nodes; i < count; i++) {
             const search_step *s = step_at(x, i);
             if (a->stops_timers && s->stops > 0 && source[s->stops - 1] != source[i]) {
@@ -211,6 +240,7 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
 {
     const attempt_kind drawn = {.is_loose = attempt % 2 == 0,
                                 .stops_timers = attempt % 4 < 2,
+                                .ends_early = attempt % 8 < 2,
                                 .seed = attempt};
     const attempt_kind *a = attempt < G_N_ELEMENTS(attempts) ? &attempts[attempt] : &drawn;
     guint count = x->result.steps->len, nodes = x->config.nodes;
@@ -219,12 +249,14 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
     }
     s->gap = a->is_exact ? 0 : MAX(s->gap, 1);
     s->pauses = a->pauses;
+    s->seed = a->seed;
     s->at = g_new0(int64_t, count + 1);
     if (tick == 0 && (attempt == 1 || attempt == 2) && x->result.timers->len > 0) {
         s->gap = ms / 1000;
         return fit_durations(x, a->is_loose, s);
     }
-    bool is_possible = tick == 0 ? attempt == 0 : order_ticks(x, a, s);
+    bool is_possible =
+        tick == 0 ? attempt == 0 || (a->seed > 0 && schedule_has_ties(x)) : order_ticks(x, a, s);
     for (guint i = nodes; i < count; i++) {
         int64_t after = (1 + (step_at(x, i)->slept + ms - 1) / ms) * ms;
         after = restart_of(x, i) > 0 && restart_of(x, i) < i ? 0 : after;
@@ -238,6 +270,21 @@ bool schedule_waits(const exploration *x, const schedule *t, guint i)
 {
     return (schedule_joins_next(x, t, i) || (i > 0 && schedule_joins_next(x, t, i - 1))) &&
            restart_of(x, i) == 0;
+}
+
+/* Nodes resume in the order in which they have paused, and their messages to themselves arrive in
+ * this order. The search has allowed any order, so the attempts try several. */
+int64_t schedule_paused_at(const exploration *x, const schedule *t, guint i)
+{
+    int64_t earlier = t->gap / 2;
+    if (t->seed > 0) {
+        earlier -=
+            (int64_t)rng_below(rng_draw(rng_key_of(t->seed, 1, 0), i), (uint64_t)t->gap / 4 + 1);
+        while (i > 0 && schedule_joins_next(x, t, i - 1)) {
+            i--;
+        }
+    }
+    return MAX(t->at[i] - earlier, 0);
 }
 
 int64_t schedule_handled_at(const exploration *x, const schedule *t, guint i)

@@ -5,9 +5,10 @@
 #include "explore/counterexample.h"
 
 typedef struct schedule {
-    int64_t *at; /* ns, by index of the step; the last element is the end */
-    int64_t gap; /* ns between steps at the same tick, and the latency of the links */
-    bool pauses; /* a node also pauses to let steps come before a timer of 0 */
+    int64_t *at;   /* ns, by index of the step; the last element is the end */
+    int64_t gap;   /* ns between steps at the same tick, and the latency of the links */
+    bool pauses;   /* a node also pauses to let steps come before a timer of 0 */
+    uint32_t seed; /* not 0: nodes pause in a random order */
 } schedule;
 
 static inline const search_step *step_at(const exploration *x, guint i)
@@ -29,6 +30,8 @@ bool schedule_has_ties(const exploration *x);
 bool schedule_joins_next(const exploration *x, const schedule *t, guint i);
 /* Does the node pause, so that step i happens at the same instant as another one? */
 bool schedule_waits(const exploration *x, const schedule *t, guint i);
+/* When this pause begins, if step i is the first one of its node. */
+int64_t schedule_paused_at(const exploration *x, const schedule *t, guint i);
 /* When the node handles step i. */
 int64_t schedule_handled_at(const exploration *x, const schedule *t, guint i);
 

@@ -56,12 +56,18 @@ typedef struct search_options {
     uint32_t cases;
     bool (*is_case)(void *context, const world *w, uint32_t i);
     void *context;
-    bool sees_nodes; /* cases or properties read what several nodes are, also within an instant */
+    bool sees_nodes; /* it matters what nodes are, or do, between their messages to themselves */
     const volatile sig_atomic_t *interrupted; /* may be NULL */
     /* Called again and again during the search; may be NULL. */
     void (*on_progress)(void *context, uint64_t states, uint64_t depth);
     void *progress_context;
 } search_options;
+
+/* Can messages of a node to itself wait? */
+static inline bool search_has_instants(const search_options *o)
+{
+    return o->processes == NULL && !o->own_first;
+}
 
 typedef enum search_end {
     SEARCH_COMPLETE,     /* there is no other state */
@@ -106,6 +112,7 @@ typedef struct search_message {
 typedef struct search_timer {
     uint32_t armed, ended; /* indexes of steps; UINT32_MAX: it has not ended */
     bool expires;
+    bool is_due;      /* at the last step, but it has not expired yet */
     int64_t duration; /* see node_steps_duration() */
 } search_timer;
 
@@ -133,8 +140,8 @@ typedef struct search_step {
     bool is_ignored;    /* the message arrives at a node that has crashed */
     bool crashes;       /* the node crashes within the step */
     search_crash crash;
-    bool is_first;    /* the next step happens at the same instant, on the same node, and before
-                         * its messages to itself arrive */
+    bool has_own;     /* messages of the node to itself wait afterwards */
+    bool is_first;    /* those of any node do, so the next step happens at the same instant */
     bool is_granted;  /* the client of the node receives a resource */
     bool is_answered; /* it receives the answer to a request */
     uint32_t action;  /* index in its program: what it does, or which answer it receives */

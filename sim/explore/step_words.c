@@ -130,7 +130,7 @@ static void append_step(const exploration *x, const search_step *step, bool has_
     if (step->crashes) {
         append_crash(step->node, &step->crash, text);
     }
-    if (step->is_first) {
+    if (step->has_own) {
         g_string_append(text, "; what it sends itself arrives later");
     }
     for (uint32_t woken = step->woken; woken != 0; woken &= woken - 1) {

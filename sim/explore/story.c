@@ -150,6 +150,18 @@ static void note_timers(story *s, const origin *o, uint32_t before, const node_r
     }
 }
 
+static void note_due_timers(story *s)
+{
+    for (uint32_t node = 0; node < s->n; node++) {
+        for (uint32_t i = 0; i < node_steps_timers(s->steps); i++) {
+            if (s->pending[node][i] > 0) {
+                g_array_index(s->result->timers, search_timer, s->pending[node][i] - 1).is_due =
+                    node_steps_view(s->steps, s->nodes[node])->timers >> i & 1;
+            }
+        }
+    }
+}
+
 /* The process that makes the call; see process_steps.h. */
 static void begin_call(story *s, uint32_t node, uint32_t call, search_step *step)
 {
@@ -233,12 +245,13 @@ static void tell_step(story *s, const origin *o)
         s->nodes[o->node] = node_steps_doomed(s->steps, s->nodes[o->node], moment);
     }
     if (o->fate == FATE_FIRST) {
-        step.is_first = true;
         s->nodes[o->node] = node_steps_patient(s->steps, s->nodes[o->node]);
     }
-    if ((o->fate == FATE_ARRIVES && (is_up || !step.is_message)) || step.crashes || step.is_first) {
+    if ((o->fate == FATE_ARRIVES && (is_up || !step.is_message)) || step.crashes ||
+        o->fate == FATE_FIRST) {
         uint32_t index = node_steps_take(s->steps, s->nodes[o->node], o->input);
-        step.is_random = index != 0 && node_steps_result(s->steps, index)->next != 0;
+        step.is_random = index == 0 ? node_steps_fail_at_random(s->steps)
+                                    : node_steps_result(s->steps, index)->next != 0;
         for (uint32_t i = 0; i < o->choice; i++) {
             index = node_steps_result(s->steps, index)->next;
         }
@@ -255,6 +268,11 @@ static void tell_step(story *s, const origin *o)
         const node_view *after = node_steps_view(s->steps, s->nodes[o->node]);
         step.is_granted = index != 0 && (after->held & ~held) != 0;
         step.is_answered = index != 0 && waited && after->is_up && !after->waits;
+        step.has_own = index != 0 && after->has_own && o->input != INPUT_OWN;
+    }
+    for (uint32_t i = 0; i < s->n && o->fate == FATE_FIRST; i++) {
+        const node_view *v = node_steps_view(s->steps, s->nodes[i]);
+        step.is_first |= v->has_own && v->takes_own != OWN_OF_START;
     }
     g_array_append_val(s->result->steps, step);
 }
@@ -315,6 +333,7 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
          1)) {
         result->end = SEARCH_STARVES;
     }
+    note_due_timers(&s);
     result->repeats = result->steps->len;
     for (guint i = 0; cycle && i < cycle->len; i++) {
         tell_step(&s, &g_array_index(cycle, origin, i));

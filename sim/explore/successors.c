@@ -117,21 +117,40 @@ static void apply(successors *s, const node_result *r)
     s->block->end = is_flooded ? SEARCH_FLOOD : s->block->end;
 }
 
-/* Is a property violated during the step? The row is still that of the state before it. */
-static bool violates_during(successors *s, const node_result *r)
+/* Judges the moment after the past `now`. In a run, operations begin when all nodes have booted.
+ * So the nodes from `next` on do that first, in each possible way. */
+static void judge_with_all_nodes(successors *s, const step_moment *m, uint32_t now, uint32_t *nodes,
+                                 uint32_t next)
 {
-    uint32_t now = s->row.numbers[row_past(&s->row)], facts = 0;
-    for (uint32_t i = 0; i < r->moments && !s->violated; i++) {
-        const step_moment *m = node_steps_moment(s->nodes, r->first_moment + i);
-        for (; facts < m->facts; facts++) {
-            uint32_t fact = node_steps_fact(s->nodes, r->first_fact + facts);
-            now = judge_after(s->options->judge, now, fact);
-        }
+    if (next == s->row.n) {
         for (uint32_t k = 0; k < s->row.n; k++) {
-            node_steps_load(s->nodes, s->row.numbers[k]);
+            node_steps_load(s->nodes, nodes[k]);
         }
         node_steps_load_moment(s->nodes, m, s->node);
         s->violated = judge_moment(s->options->judge, now, m->record);
+        return;
+    }
+    uint32_t index =
+        node_steps_take(s->nodes, node_steps_patient(s->nodes, s->row.numbers[next]), INPUT_BOOT);
+    for (; index != 0 && !s->violated; index = node_steps_result(s->nodes, index)->next) {
+        nodes[next] = node_steps_result(s->nodes, index)->node;
+        judge_with_all_nodes(s, m, now, nodes, next + 1);
+    }
+}
+
+/* Is a property violated during the step? The row is still that of the state before it. */
+static bool violates_during(successors *s, const node_result *r)
+{
+    uint32_t now = s->row.numbers[row_past(&s->row)], facts = 0, nodes[SEARCH_NODES_MAX];
+    for (uint32_t i = 0; i < r->moments && !s->violated; i++) {
+        const step_moment m = *node_steps_moment(s->nodes, r->first_moment + i);
+        for (; facts < m.facts; facts++) {
+            uint32_t fact = node_steps_fact(s->nodes, r->first_fact + facts);
+            now = judge_after(s->options->judge, now, fact);
+        }
+        memcpy(nodes, s->row.numbers, s->row.n * sizeof *nodes);
+        judge_with_all_nodes(s, &m, now, nodes,
+                             s->starts && m.is_operation ? s->node + 1 : s->row.n);
     }
     return s->violated != NULL;
 }
@@ -225,9 +244,11 @@ static void crash_within(successors *s, uint32_t input, uint32_t place, uint32_t
     }
 }
 
-/* The results of take_input() after which messages of the node to itself wait. */
+/* The results of take_input() after which messages of the node to itself wait. If each event
+ * of this instant is a step, all results. */
 static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32_t rest)
 {
+    const bool takes_all = s->options->sees_nodes && (s->starts || instant_node(s) < s->row.n);
     uint32_t node = node_steps_patient(s->nodes, s->row.numbers[s->node]);
     uint32_t index = node_steps_take(s->nodes, node, input);
     if (index == 0) {
@@ -236,7 +257,15 @@ static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32
     for (uint32_t choice = 0; index != 0 && index != STEP_MUST_WAIT && !is_over(s); choice++) {
         const node_result r = *node_steps_result(s->nodes, index);
         index = r.next;
-        if (node_steps_view(s->nodes, r.node)->has_own) {
+        if (takes_all && violates_during(s, &r)) {
+            end_within(s, SEARCH_JUDGED, input, FATE_FIRST, choice);
+        } else if (takes_all && r.has_led &&
+                   state_has_rival(s->options, s->nodes, s->row.numbers, s->row.n, s->node)) {
+            end_within(s, SEARCH_TWO_LEADERS, input, FATE_FIRST, choice);
+        } else if (takes_all || node_steps_view(s->nodes, r.node)->has_own) {
+            if (r.facts > 0 && s->tried == 0) {
+                node_steps_omit(s->nodes, OMITS_OWN_ORDER);
+            }
             if (place != 0) {
                 row_set(&s->row, place, rest);
             }
@@ -272,7 +301,7 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
     for (uint32_t choice = 0; index != 0; choice++) {
         const node_result *r = node_steps_result(s->nodes, index);
         index = r->next;
-        if (r->moments > 0 && (s->tried == 0 || s->only_looks) && violates_during(s, r)) {
+        if (r->moments > 0 && s->tried == 0 && violates_during(s, r)) {
             end_within(s, SEARCH_JUDGED, input, FATE_ARRIVES, choice);
             return;
         }
@@ -443,10 +472,10 @@ void successors_step_running(successors *s, uint32_t node)
     s->from = node;
 }
 
-void successors_step_own(successors *s, uint32_t node)
+void successors_step_patiently(successors *s, uint32_t node, uint32_t input)
 {
     s->node = s->from = node;
-    take_patiently(s, INPUT_OWN, 0, 0);
+    take_patiently(s, input, 0, 0);
 }
 
 /* Nothing can reach the node before it starts, so the order of its own messages always matters. */
@@ -563,7 +592,18 @@ void successors_start_node(successors *s, uint32_t state, uint32_t node)
 {
     s->state = state;
     s->node = s->from = node;
-    take_input(s, INPUT_BOOT, 0, 0);
+    /* The whole step shows failures and omissions. */
+    if (!s->options->sees_nodes || !search_has_instants(s->options) ||
+        node_steps_take(s->nodes, s->row.numbers[node], INPUT_BOOT) == 0) {
+        take_input(s, INPUT_BOOT, 0, 0);
+        return;
+    }
+    s->starts = true;
+    take_patiently(s, INPUT_BOOT, 0, 0);
+    s->starts = false;
+    if (can_crash_in(s, INPUT_BOOT)) {
+        crash_within(s, INPUT_BOOT, 0, 0);
+    }
 }
 
 void successors_find(successors *s, uint32_t state)

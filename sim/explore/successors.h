@@ -24,7 +24,7 @@ typedef struct successors {
     /* Messages of a node to itself. */
     bool has_own;       /* a step of this node has sent some */
     bool is_patient;    /* they wait after the next step */
-    bool only_looks;    /* a step is only tried to see whether it violates a property */
+    bool starts;        /* so they do after the first boot, which is this step */
     uint32_t tried;     /* 1, 2: the step is only tried, as the first or second one of two */
     origin first;       /* if it is the second one */
     uint32_t before;    /* what the node is before both */
@@ -45,8 +45,8 @@ void successors_start_node(successors *s, uint32_t state, uint32_t node);
 
 /* What a running node does by itself, and which messages arrive at it. */
 void successors_step_running(successors *s, uint32_t node);
-/* The first waiting message of the node to itself arrives, if others wait after it. */
-void successors_step_own(successors *s, uint32_t node);
+/* The node handles an input that is no message; its messages to itself wait afterwards. */
+void successors_step_patiently(successors *s, uint32_t node, uint32_t input);
 
 /* The last number of the first row. */
 uint32_t successors_faults(const search_options *o);

@@ -44,6 +44,7 @@ static bool acts_the_same(node_steps *s, uint32_t node, uint32_t input, const no
     const time_shift usual = s->after;
     uint32_t first = s->outputs->len, first_fact = s->facts->len, moments = s->moments->len;
     uint32_t answers = s->answers->len;
+    s->first_fact = first_fact;
     choices_repeat(&s->choices);
     s->after = *after;
     node_steps_load(s, node);

@@ -1,5 +1,5 @@
 -- A client that holds for no time releases between two messages of its node to itself.
--- explore | 0 | no client acts between two messages of its node to itself
+-- explore | 1 | 3  the client of node 0 releases the lock
 -- explore --set hold=1ms | 0 | in any order of messages and events$
 local tidy = algorithm {
   name = "tidy", provides = "mutex",

@@ -24,9 +24,10 @@
     "  at(0, request(0, \"PROPOSE\", { value = 1 }), request(1, \"PROPOSE\", { value = 2 })),\n"   \
     "  at(\"1ms\", request(1, \"PROPOSE\", { value = 3 })) } }"
 
+/* The plain search has no requests between two messages of a node to itself, so clients think. */
 #define MEMORY(run, writes, rest)                                                                  \
     "return scenario { nodes = 2, run = memory." run ", workload = memory_clients {\n"             \
-    "  accesses = 2, writes = \"" writes "\" } " rest " }"
+    "  accesses = 2, think = '1ms', writes = \"" writes "\" } " rest " }"
 
 /* `first`: what violates the scenario; NULL: it holds. The plain search remembers all operations:
  * its states are the same if a property reads all of them, too. */
