@@ -79,26 +79,12 @@ static guint tied_to(const exploration *x, guint i)
     return i;
 }
 
-/* Does step i come before a timer of 0 of its node that is still due at the end? */
-static bool precedes_due_timer(const exploration *x, guint i)
-{
-    bool precedes = false;
-    for (guint k = 0; k < x->result.timers->len; k++) {
-        const search_timer *timer = &g_array_index(x->result.timers, search_timer, k);
-        const search_step *arms = step_at(x, timer->armed);
-        precedes |= timer->is_due && timer->armed < i && arms->node == step_at(x, i)->node &&
-                    arms->at == step_at(x, x->result.repeats - 1)->at;
-    }
-    return precedes;
-}
-
 /* Equal times leave the order of tied steps to the kernel. A pause keeps their order. */
 bool schedule_joins_next(const exploration *x, const schedule *t, guint i)
 {
     return step_at(x, i)->is_first ||
            (t->pauses && i >= x->config.nodes && i + 1 < x->result.repeats &&
-            step_at(x, i + 1)->node == step_at(x, i)->node &&
-            (tied_to(x, i + 1) <= i || precedes_due_timer(x, i + 1)));
+            step_at(x, i + 1)->node == step_at(x, i)->node && tied_to(x, i + 1) <= i);
 }
 
 /* The last step before `end` that is handled at the same instant as step i. */
