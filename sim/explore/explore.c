@@ -383,10 +383,12 @@ bool explore_bound(exploration *x, const char *text, GError **error)
 static void search_again(exploration *x)
 {
     const char *message;
-    search_clear(&x->result);
-    world_free(x->world);
-    x->world = world_new(&x->config, &message);
-    search_run(x->world, x->component, &x->options, &x->result);
+    do {
+        search_clear(&x->result);
+        world_free(x->world);
+        x->world = world_new(&x->config, &message);
+        search_run(x->world, x->component, &x->options, &x->result);
+    } while (sharing_restore_tables(x));
 }
 
 /* Has a search found nothing, but left out orders that one with `sees_nodes` has? */

@@ -67,6 +67,8 @@ static void on_record(void *self, world *w, const record *r)
 {
     node_steps *s = self;
     node_steps_note_trigger(s, r);
+    s->used |= (uint32_t)(r->kind != RECORD_BOOT && r->kind != RECORD_CRASH) << r->component;
+    s->lowest = MIN(s->lowest, r->component);
     if (s->judge == NULL) {
         return;
     }
@@ -101,7 +103,8 @@ static void mark_requests(const node_steps *s, const node_view *view, node_marks
     marks->holds = !view->waits && (view->held >> marks->order.resource & 1);
 }
 
-uint32_t node_steps_save(node_steps *s)
+/* What the present node is, as it is stored. */
+static const GByteArray *present_bytes(node_steps *s)
 {
     g_byte_array_set_size(s->buffer, (guint)s->size);
     memcpy(s->buffer->data, &s->client, sizeof s->client);
@@ -115,7 +118,20 @@ uint32_t node_steps_save(node_steps *s)
     if (s->size > PACKED_MIN) {
         pack_bytes(s->buffer->data, s->size, s->packed);
     }
-    const GByteArray *bytes = s->size > PACKED_MIN ? s->packed : s->buffer;
+    return s->size > PACKED_MIN ? s->packed : s->buffer;
+}
+
+bool node_steps_is(node_steps *s, uint32_t node)
+{
+    uint32_t size;
+    const GByteArray *present = present_bytes(s);
+    const void *stored = numbers_bytes(s->nodes, node, &size);
+    return size == present->len && memcmp(stored, present->data, size) == 0;
+}
+
+uint32_t node_steps_save(node_steps *s)
+{
+    const GByteArray *bytes = present_bytes(s);
     uint32_t number = numbers_of(s->nodes, bytes->data, bytes->len);
     if (number == s->views->len) {
         const node_view view = node_steps_look(s);
@@ -445,6 +461,8 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
                          .first_answer = s->answers->len};
         s->first_fact = s->facts->len;
         node_steps_load(s, node);
+        s->with_times = steps_with_times(s->world, s->client.id);
+        s->lowest = STACK_MAX;
         node_steps_watch_comparisons(s, s->times.tick);
         bool fine = node_steps_run(s, input);
         bool has_read = steps_read_clock(s->world) || s->has_read_clock;
@@ -546,6 +564,11 @@ void node_steps_omit(node_steps *s, omission kind)
 uint32_t node_steps_omissions(const node_steps *s)
 {
     return s->omissions;
+}
+
+uint32_t node_steps_used(const node_steps *s)
+{
+    return s->used;
 }
 
 bool node_steps_have_extra_grants(const node_steps *s)

@@ -279,6 +279,9 @@ typedef enum step_problem {
 /* Why a step is not possible. `need`: see STEP_NEEDS_TICK; `text`: where the time is stored. */
 step_problem node_steps_problem(const node_steps *s, int64_t *need, const char **text);
 
+/* A bit for each component that has handled or indicated something in the steps until now. */
+uint32_t node_steps_used(const node_steps *s);
+
 /* Can a client get more grants than it has entries? It has begun an entry again after it lost a
  * resource, or has got a grant without a request. */
 bool node_steps_have_extra_grants(const node_steps *s);

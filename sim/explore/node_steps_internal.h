@@ -55,6 +55,9 @@ struct node_steps {
     uint64_t aged_steps;      /* that were tried with other ages of their times */
     uint64_t scattered_steps; /* the same with irregular distances of their times */
     bool has_read_clock;      /* a handler of the step, before the last one */
+    uint32_t with_times;      /* before the present step, see steps_with_times() */
+    uint32_t lowest;          /* no component below this one has a record in it, so none has run */
+    uint32_t used;            /* see node_steps_used() */
     bool fails_at_random;
     bool has_extra_grants; /* in any step so far */
     uint32_t omissions;    /* the same: OMITS_... */
@@ -127,6 +130,8 @@ void node_steps_take_answer(node_steps *s, world *w, uint32_t component, uint32_
 
 /* The number of the node that makes a step, as it is in the world now. */
 uint32_t node_steps_save(node_steps *s);
+/* Would it return this number? That is faster, and makes no new number. */
+bool node_steps_is(node_steps *s, uint32_t node);
 /* Runs the handler of the present node. Returns false if the module fails. */
 bool node_steps_run(node_steps *s, uint32_t input);
 

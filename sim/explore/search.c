@@ -505,6 +505,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
     }
     result->cases = x->cases;
     result->omissions = omissions_of(x);
+    result->used = node_steps_used(nodes);
     result->is_sampled = node_steps_are_sampled(nodes);
     result->is_partial = node_steps_are_partial(nodes);
 }

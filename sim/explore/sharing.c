@@ -12,6 +12,11 @@ static bool has_answers(const component_config *c)
            algorithm_provides(c->algorithm, DASIM_MEMORY);
 }
 
+static bool is_transport(const component_config *c)
+{
+    return algorithm_provides(c->algorithm, DASIM_TRANSPORT);
+}
+
 static bool is_channel(const component_config *c)
 {
     return algorithm_provides(c->algorithm, DASIM_CHANNEL);
@@ -43,20 +48,37 @@ bool sharing_is_possible(const scenario *s)
 
 void sharing_shrink_tables(exploration *x)
 {
-    int64_t most = most_processes(x->scenario);
     for (uint32_t i = 0; i < x->config.stack_size && sharing_is_possible(x->scenario); i++) {
         component_config *c = &x->config.stack[i];
         const dasim_param *declared = c->algorithm->params;
+        const char *name = is_channel(c) ? "processes" : is_transport(c) ? "pool" : "";
         uint32_t count = 0, which = UINT32_MAX;
         for (; declared && declared[count].name; count++) {
-            which = strcmp(declared[count].name, "processes") == 0 ? count : which;
+            which = strcmp(declared[count].name, name) == 0 ? count : which;
         }
-        if (is_channel(c) && which < count && c->params[which] > most) {
+        if (which == UINT32_MAX) {
+            continue;
+        }
+        int64_t most = is_channel(c) ? most_processes(x->scenario) : declared[which].min;
+        if (c->params[which] > most) {
             x->params[i] = g_memdup2(c->params, count * sizeof *c->params);
             x->params[i][which] = most;
             c->params = x->params[i];
         }
     }
+}
+
+bool sharing_restore_tables(exploration *x)
+{
+    bool has_changed = false;
+    for (uint32_t i = 0; i < x->config.stack_size; i++) {
+        component_config *c = &x->config.stack[i];
+        if (is_transport(c) && (x->result.used >> i & 1)) {
+            has_changed |= c->params != x->scenario->world.stack[i].params;
+            c->params = x->scenario->world.stack[i].params;
+        }
+    }
+    return has_changed;
 }
 
 /* Is the property about this scenario, and must it hold? */

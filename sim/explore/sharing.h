@@ -9,6 +9,9 @@ bool sharing_is_possible(const scenario *s);
 /* Channels keep tables for many processes. Here they get only those that exist: so a node is
  * smaller, and does the same. Before the world is made. */
 void sharing_shrink_tables(exploration *x);
+/* That has also given each transport the smallest `pool`. If the search has used one, it gets its
+ * pool back, and this returns true: the search must begin again. */
+bool sharing_restore_tables(exploration *x);
 /* Sets the processes of the search, and what must hold of them. Returns NULL, or why they cannot be
  * explored. */
 const char *sharing_read_processes(exploration *x);

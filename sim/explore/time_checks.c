@@ -20,18 +20,20 @@ enum { AGES = 120, THOROUGH_STEPS = 256, COMPARED_AGES = 256 };
 
 enum { MESSAGE_TIMES = 64 }; /* room for the times in a message */
 
-static bool tries_age(uint64_t step, uint32_t index)
+/* The first index from `index` on that this step tries; AGES: none. */
+static uint32_t next_age(uint64_t step, uint32_t index)
 {
-    return step < THOROUGH_STEPS || step % AGES == index || index == AGES - 1;
+    const uint32_t own = (uint32_t)(step % AGES);
+    return step < THOROUGH_STEPS || index == AGES ? index : index <= own ? own : AGES - 1;
 }
 
 static int64_t age_at(uint32_t index)
 {
-    int64_t age = 1000;
-    while (index-- > 0) {
-        age += age / 4;
+    static int64_t ages[AGES] = {1000};
+    for (uint32_t i = 1; ages[index] == 0; i++) {
+        ages[i] = ages[i - 1] + ages[i - 1] / 4;
     }
-    return age;
+    return ages[index];
 }
 
 /* Runs the handler once more, with the same random numbers and other times: `before` changes the
@@ -92,11 +94,10 @@ static int64_t old_times(node_steps *s, uint32_t node)
     return (int64_t)*known - 1;
 }
 
-/* What the present node would be if all its declared times were the same. */
-static uint32_t save_without_times(node_steps *s)
+/* Makes all declared times of the present node the same. */
+static void level_times(node_steps *s)
 {
     steps_shift_node(s->world, s->client.id, (time_shift){.oldest = INT64_MAX, .floor = STEPS_NOW});
-    return node_steps_save(s);
 }
 
 static uint32_t without_times(node_steps *s, uint32_t node)
@@ -104,7 +105,8 @@ static uint32_t without_times(node_steps *s, uint32_t node)
     uint64_t *known = map_at(&s->timeless, node);
     if (*known == 0) {
         node_steps_load(s, node);
-        *known = save_without_times(s);
+        level_times(s);
+        *known = node_steps_save(s);
     }
     return (uint32_t)*known;
 }
@@ -116,8 +118,9 @@ static bool ignores_times(node_steps *s, uint32_t node, uint32_t input, const no
 {
     static const time_shift none = {0};
     const uint32_t expected = without_times(s, r->node);
-    return acts_the_same(s, node, input, r, clock, &stored, &none, NULL) &&
-           save_without_times(s) == expected;
+    const bool same = acts_the_same(s, node, input, r, clock, &stored, &none, NULL);
+    level_times(s);
+    return same && node_steps_is(s, expected);
 }
 
 /* Would the handler do the same if its clock were later by `by`? */
@@ -166,8 +169,8 @@ static bool is_same_at_all_ages(node_steps *s, uint32_t node, uint32_t input, co
                                 age_check *is_same)
 {
     bool same = true;
-    for (uint32_t i = 0; i < AGES && same; i++) {
-        same = !tries_age(s->aged_steps, i) || is_same(s, node, input, r, age_at(i));
+    for (uint32_t i = 0; same && (i = next_age(s->aged_steps, i)) < AGES; i++) {
+        same = is_same(s, node, input, r, age_at(i));
     }
     s->aged_steps++;
     /* A handler in Lua shows what it compares. The age grows by the smallest difference each time,
@@ -274,8 +277,8 @@ static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const 
     if (same && has_read_clock && count > 0) {
         same = is_same_at_all_ages(s, node, input, r, is_same_older_by);
     }
-    for (uint32_t i = 0; i < AGES && same && count > 1; i++) {
-        same = !tries_age(s->scattered_steps, i) || is_same_scattered(s, node, input, r, age_at(i));
+    for (uint32_t i = 0; same && count > 1 && (i = next_age(s->scattered_steps, i)) < AGES; i++) {
+        same = is_same_scattered(s, node, input, r, age_at(i));
     }
     s->scattered_steps += count > 1;
     if (!same) {
@@ -320,8 +323,10 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
         return has_declared_times(s, node, input, r, has_read_clock) &&
                has_short_ticks(s, uneven) && has_long_memory(s, node, input, r, has_read_clock);
     }
+    const bool sees_times = s->with_times >> s->lowest != 0; /* a component sees only its own */
     if ((has_read_clock && !is_timeless(s, node, input, r)) ||
-        (old_times(s, node) > 0 && !is_same_at_all_ages(s, node, input, r, is_same_apart))) {
+        (sees_times && old_times(s, node) > 0 &&
+         !is_same_at_all_ages(s, node, input, r, is_same_apart))) {
         node_steps_refuse(s, STEP_NEEDS_TIME);
     }
     return s->problem == STEP_FINE;

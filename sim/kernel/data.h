@@ -339,7 +339,8 @@ struct world {
     uint8_t clock_readers; /* a bit for each component that has read its clock; see steps.h */
     int64_t steps_clock;   /* what all clocks show in single steps; 0: there are none */
     bool steps_are_timed;  /* the times at which timers expire matter */
-    bool halted, flooded;  /* see halt.c; flooded: it was halted by events_overflow() */
+    struct time_field *time_fields; /* of a node, for single steps; NULL: there are no steps */
+    bool halted, flooded;           /* see halt.c; flooded: it was halted by events_overflow() */
     uint32_t events_max, long_bodies_max; /* of `events` and `long_bodies` that can be pending */
     uint64_t records_at_halt;
     uint64_t last_crash; /* see world_last_crash() */

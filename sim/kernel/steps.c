@@ -3,6 +3,7 @@
 #include "kernel/events.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 typedef struct step {
     void (*begin)(world *w, const struct step *s);
@@ -13,6 +14,43 @@ typedef struct step {
     size_t size;
 } step;
 
+/* A declared field that can contain times. */
+typedef struct time_field {
+    const dasim_field *fields; /* of its block; NULL ends a list */
+    uint32_t index, offset, stride, count;
+    uint32_t component;
+    bool is_stable;
+} time_field;
+
+static time_field time_field_of(const world *w, const dasim_field *fields, uint32_t index)
+{
+    const uint32_t nodes = w->node_count, resources = w->config.resources;
+    return (time_field){.fields = fields,
+                        .index = index,
+                        .offset = field_offset(fields, index, nodes, resources),
+                        .stride = field_stride(&fields[index]),
+                        .count = field_count(&fields[index], nodes, resources)};
+}
+
+/* Returns the number of such fields in a node. `list` gets them, unless it is NULL. */
+static size_t find_time_fields(const world *w, time_field *list)
+{
+    size_t count = 0;
+    for (uint32_t block = 0; block < 2 * w->config.stack_size; block++) {
+        const dasim_algorithm *a = w->stack[block / 2].algorithm;
+        const dasim_field *fields = block % 2 == 1 ? a->stable : a->state;
+        for (uint32_t i = 0; fields && fields[i].name; i++) {
+            if (list && field_is_from_clock(&fields[i])) {
+                list[count] = time_field_of(w, fields, i);
+                list[count].component = block / 2;
+                list[count].is_stable = block % 2 == 1;
+            }
+            count += field_is_from_clock(&fields[i]);
+        }
+    }
+    return count;
+}
+
 /* ------------------------------------------------------------------------------------- nodes */
 
 void steps_begin(world *w, bool is_timed)
@@ -22,6 +60,9 @@ void steps_begin(world *w, bool is_timed)
     clocks_init(w);
     w->steps_clock = STEPS_NOW;
     w->steps_are_timed = is_timed;
+    w->time_fields = calloc(find_time_fields(w, NULL) + 1, sizeof(time_field));
+    ALWAYS(w->time_fields != NULL);
+    find_time_fields(w, w->time_fields);
 }
 
 bool steps_have_begun(const world *w)
@@ -122,7 +163,7 @@ static bool run_step(world *w, const step *s, message_taker take, void *context)
     if (s->begin != nothing) { /* otherwise its handler has already run */
         w->clock_readers = 0;
     }
-    w->g.stale = w->g.at_instant = 0;
+    w->g.at_instant = 0;
     modules_run(w, begin_step, (void *)(uintptr_t)s);
     take_sent(w, take, context);
     return !w->g.failed;
@@ -273,23 +314,40 @@ static int64_t shifted(int64_t time, time_shift *shift)
     return time;
 }
 
-static void shift_fields(const world *w, const dasim_field *fields, void *block, size_t size,
-                         time_shift *shift)
+/* `size`: of a message, which can end early; SIZE_MAX: the block is complete. */
+static inline void shift_field(const world *w, const time_field *f, void *block, size_t size,
+                               time_shift *shift)
 {
-    uint32_t nodes = w->node_count, resources = w->config.resources;
-    for (uint32_t i = 0; fields && fields[i].name; i++) {
-        if (!field_is_from_clock(&fields[i])) {
-            continue;
-        }
-        uint32_t offset = field_offset(fields, i, nodes, resources);
-        uint32_t count = field_present(block, size, fields, i, nodes, resources);
-        for (uint32_t k = 0; k < count; k++) {
-            int64_t value = field_value(block, &fields[i], offset, k);
-            if (is_time(value)) {
-                field_set(block, &fields[i], offset, k, shifted(value, shift));
-            }
+    uint32_t count =
+        size == SIZE_MAX && f->fields[f->index].used == NULL
+            ? f->count
+            : field_present(block, size, f->fields, f->index, w->node_count, w->config.resources);
+    for (size_t at = f->offset; count > 0; count--, at += f->stride) {
+        int64_t value;
+        memcpy(&value, (char *)block + at, sizeof value);
+        if (is_time(value)) {
+            value = shifted(value, shift);
+            memcpy((char *)block + at, &value, sizeof value);
         }
     }
+}
+
+static void *block_of(const world *w, uint32_t node, const time_field *f)
+{
+    return (void *)(uintptr_t)(f->is_stable ? world_stable(w, node, f->component)
+                                            : world_state(w, node, f->component));
+}
+
+uint32_t steps_with_times(const world *w, uint32_t node)
+{
+    uint32_t components = 0;
+    for (const time_field *f = w->time_fields; f->fields; f++) {
+        for (uint32_t i = 0; i < f->count; i++) {
+            int64_t value = field_value(block_of(w, node, f), &f->fields[f->index], f->offset, i);
+            components |= (uint32_t)is_time(value) << f->component;
+        }
+    }
+    return components;
 }
 
 time_shift steps_shift_node(world *w, uint32_t node, time_shift shift)
@@ -297,12 +355,8 @@ time_shift steps_shift_node(world *w, uint32_t node, time_shift shift)
     for (uint32_t i = 0; i < w->timer_count; i++) {
         timers_of(w, core_of(w, node))[i].deadline -= shift.by;
     }
-    for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        const component_info *l = &w->stack[i];
-        shift_fields(w, l->algorithm->state, (void *)(uintptr_t)world_state(w, node, i),
-                     l->state_size, &shift);
-        shift_fields(w, l->algorithm->stable, (void *)(uintptr_t)world_stable(w, node, i),
-                     l->stable_size, &shift);
+    for (const time_field *f = w->time_fields; f->fields; f++) {
+        shift_field(w, f, block_of(w, node, f), SIZE_MAX, &shift);
     }
     return shift;
 }
@@ -310,7 +364,13 @@ time_shift steps_shift_node(world *w, uint32_t node, time_shift shift)
 void steps_shift_message(const world *w, uint32_t component, uint32_t type, void *body,
                          uint32_t size, time_shift shift)
 {
-    shift_fields(w, w->stack[component].algorithm->messages[type].fields, body, size, &shift);
+    const dasim_field *fields = w->stack[component].algorithm->messages[type].fields;
+    for (uint32_t i = 0; fields && fields[i].name; i++) {
+        if (field_is_from_clock(&fields[i])) {
+            const time_field f = time_field_of(w, fields, i);
+            shift_field(w, &f, body, size, &shift);
+        }
+    }
 }
 
 void steps_forget_times(const world *w, const dasim_field *fields, void *body, uint32_t size)

@@ -78,6 +78,8 @@ typedef struct time_shift {
 time_shift steps_shift_node(world *w, uint32_t node, time_shift shift);
 void steps_shift_message(const world *w, uint32_t component, uint32_t type, void *body,
                          uint32_t size, time_shift shift);
+/* A bit for each component of the node that has stored a time. */
+uint32_t steps_with_times(const world *w, uint32_t node);
 /* Sets the times in the fields to 0. */
 void steps_forget_times(const world *w, const dasim_field *fields, void *body, uint32_t size);
 /* What byte `at` of a saved node is: "field 'asked' of the state of mutex.coordinator". */

@@ -134,6 +134,7 @@ void world_free(world *w)
     }
     free(w->neighbour_first);
     free(w->ring_positions);
+    free(w->time_fields);
     calls_forget(w);
     foreign_leave_place(w);
     guards_free(w);
