@@ -173,10 +173,7 @@ static void on_send(void *self, world *w, const record *send, interception *what
     for (uint32_t i = 0; i < f->config.rule_count; i++) {
         const message_rule *rule = &f->config.rules[i];
         if (is_triggered(f, w, f->config.fault_count + i, send)) {
-            what->drop |= rule->what.drop;
-            what->duplicate |= rule->what.duplicate;
-            what->delay = duration_after(what->delay, rule->what.delay);
-            what->copy_delay = duration_after(what->copy_delay, rule->what.copy_delay);
+            interception_add(what, &rule->what);
             change_body(&rule->change, send, what);
         }
     }

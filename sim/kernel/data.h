@@ -285,7 +285,7 @@ typedef struct pair_state {
 typedef struct held_message {
     int64_t sent_at;
     uint64_t n;
-    int64_t delay, copy_delay; /* these four as in `interception` */
+    int64_t delay, copy_delay[COPIES_MAX]; /* these four as in `interception` */
     uint32_t drop, duplicate;
 } held_message;
 

@@ -341,6 +341,16 @@ void link_lose(world *w, const event *head, const void *body, record_reason reas
     }
 }
 
+void interception_add(interception *all, const interception *more)
+{
+    all->drop |= more->drop;
+    all->changed |= more->changed;
+    all->delay = duration_after(all->delay, more->delay);
+    for (uint32_t i = 0; i < more->duplicate && all->duplicate < COPIES_MAX; i++) {
+        all->copy_delay[all->duplicate++] = more->copy_delay[i];
+    }
+}
+
 /* Asks the drivers what they do with this message. */
 static interception intercept(world *w, const event *head, const void *body)
 {
@@ -363,11 +373,7 @@ static interception intercept(world *w, const event *head, const void *body)
         if (w->drivers[i].on_send) {
             interception by_driver = {.body = all.body};
             w->drivers[i].on_send(w->drivers[i].self, w, &send, &by_driver);
-            all.drop |= by_driver.drop;
-            all.duplicate |= by_driver.duplicate;
-            all.delay = duration_after(all.delay, by_driver.delay);
-            all.copy_delay = duration_after(all.copy_delay, by_driver.copy_delay);
-            all.changed |= by_driver.changed;
+            interception_add(&all, &by_driver);
         }
     }
     return all;
@@ -407,8 +413,10 @@ static void pass_link(transmission *t, const event *head, const void *body,
                               .component = head->component};
         }
         transmission copy = *t;
-        copy.n = ~t->n; /* the copy has its own random draws */
-        schedule_arrival(&copy, head, body, duration_after(leaves, by_drivers->copy_delay));
+        for (uint64_t i = 0; i == 0 || i < by_drivers->duplicate; i++) {
+            copy.n = ~t->n ^ (i << 29); /* each copy has its own random draws */
+            schedule_arrival(&copy, head, body, duration_after(leaves, by_drivers->copy_delay[i]));
+        }
     }
 }
 
@@ -440,9 +448,9 @@ static NOINLINE bool hold_for_sync(const transmission *t, event head, const void
     *held = (held_message){.sent_at = w->g.now,
                            .n = t->n,
                            .delay = by_drivers->delay,
-                           .copy_delay = by_drivers->copy_delay,
                            .drop = by_drivers->drop,
                            .duplicate = by_drivers->duplicate};
+    memcpy(held->copy_delay, by_drivers->copy_delay, sizeof held->copy_delay);
     event_new(w, at, &head, body, (uint64_t)at); /* equal tie draws keep the order of a pair */
     return true;
 }
@@ -458,10 +466,10 @@ static void depart(world *w, event head, const void *body)
 {
     held_message held;
     ALWAYS(map_take(&w->held, pair_key(head.peer, head.number), &held));
-    const interception by_drivers = {.drop = held.drop,
-                                     .duplicate = held.duplicate,
-                                     .delay = held.delay,
-                                     .copy_delay = held.copy_delay};
+    interception by_drivers = {.drop = held.drop,
+                               .duplicate = (uint8_t)held.duplicate,
+                               .delay = held.delay};
+    memcpy(by_drivers.copy_delay, held.copy_delay, sizeof held.copy_delay);
     head.kind = EVENT_MESSAGE | (head.kind & EVENT_FLAGS);
     transmission t = first_link(w, &head, held.n);
     pass_link(&t, &head, body, &by_drivers);

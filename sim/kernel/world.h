@@ -46,14 +46,20 @@ typedef struct observer {
     uint32_t records; /* the kinds that it needs, see RECORDS(); 0: every record */
 } observer;
 
+enum { COPIES_MAX = 4 };
+
 /* What a driver does with a message that is being sent. */
 typedef struct interception {
-    bool drop, duplicate;
-    int64_t delay;       /* additional delay, ns, not negative */
-    int64_t copy_delay;  /* the same, of the duplicate */
-    unsigned char *body; /* a copy that the driver can change, if it sets `changed` */
+    bool drop;
+    uint8_t duplicate;              /* number of additional copies */
+    int64_t delay;                  /* additional delay, ns, not negative */
+    int64_t copy_delay[COPIES_MAX]; /* the same, of each copy */
+    unsigned char *body;            /* a copy that the driver can change, if it sets `changed` */
     bool changed;
 } interception;
+
+/* Adds what `more` does. Copies beyond COPIES_MAX are left out. */
+void interception_add(interception *all, const interception *more);
 
 /* Any callback can be NULL. Requests that a callback makes are handled after it has returned. A
  * driver keeps its data in world_driver_state(), which is saved and restored with the world. */

@@ -181,8 +181,8 @@ static int make_duplicate(lua_State *L)
     bool has_delay = lua_gettop(L) > 3 || (lua_gettop(L) == 3 && lua_type(L, 3) != LUA_TTABLE);
     rule_plan *rule = make_rule(L, "duplicate", has_delay ? 3 : 2);
     location p = argument_of(L, "duplicate", 3);
-    rule->what.duplicate = true;
-    rule->what.copy_delay = has_delay ? take_duration(L, 3, &p) : 0;
+    rule->what.duplicate = 1;
+    rule->what.copy_delay[0] = has_delay ? take_duration(L, 3, &p) : 0;
     return 1;
 }
 

@@ -362,7 +362,7 @@ bool write_rule(GString *out, const message_rule *rule)
     write_pattern(out, &rule->event, RECORD_SEND);
     g_string_append(out, ", ");
     write_nth(out, &rule->event);
-    int64_t delay = what->duplicate ? what->copy_delay : what->delay;
+    int64_t delay = what->duplicate ? what->copy_delay[0] : what->delay;
     if (!what->drop && (!what->duplicate || delay > 0)) {
         g_string_append(out, ", ");
         write_quantity(out, DIMENSION_DURATION, delay);
