@@ -83,7 +83,7 @@ static guint tied_to(const exploration *x, guint i)
 bool schedule_joins_next(const exploration *x, const schedule *t, guint i)
 {
     return step_at(x, i)->is_first ||
-           (t->pauses && i >= x->config.nodes && i + 1 < x->result.repeats &&
+           (t->pauses && !step_at(x, i)->is_of_start && i + 1 < x->result.repeats &&
             step_at(x, i + 1)->node == step_at(x, i)->node && tied_to(x, i + 1) <= i);
 }
 
@@ -101,7 +101,7 @@ static guint last_of_instant(const exploration *x, const schedule *t, guint i, g
  * the start of the nodes, which cannot be late. */
 static guint source_of(const exploration *x, const schedule *t, guint i)
 {
-    while (i >= x->config.nodes) {
+    while (!step_at(x, i)->is_of_start) {
         const guint earlier = step_is_timer(step_at(x, i))
                                   ? last_of_instant(x, t, step_at(x, i)->armed, i)
                               : restart_of(x, i) > 0 ? restart_of(x, i)
@@ -205,7 +205,9 @@ static bool fit_durations(const exploration *x, bool is_loose, schedule *s)
     for (guint round = 0; changes && fits && round <= count; round++) {
         changes = false;
         for (guint i = nodes; i < count; i++) {
-            int64_t after = step_is_timer(step_at(x, i)) ? 0 : 2 * s->gap + step_at(x, i)->slept;
+            int64_t after = step_is_timer(step_at(x, i)) || step_at(x, i)->is_of_start
+                                ? 0
+                                : 2 * s->gap + step_at(x, i)->slept;
             for (guint k = 0; k < i; k++) {
                 changes |= (i == count - 1 || must_follow(x, i, k, is_loose)) &&
                            delay_until(&s->at[i], s->at[k] + after);
@@ -215,7 +217,7 @@ static bool fit_durations(const exploration *x, bool is_loose, schedule *s)
             const search_timer *t = &g_array_index(x->result.timers, search_timer, i);
             fits = !t->expires || t->duration < time_max - s->at[t->armed];
             changes |= fits && fit_timer(x, t, is_loose, s);
-            fits &= t->armed >= nodes || s->at[t->armed] == 0;
+            fits &= !step_at(x, t->armed)->is_of_start || s->at[t->armed] == 0;
         }
     }
     s->at[count] = s->at[count - 1] + ms;
@@ -245,7 +247,9 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
         tick == 0 ? attempt == 0 || (a->seed > 0 && schedule_has_ties(x)) : order_ticks(x, a, s);
     for (guint i = nodes; i < count; i++) {
         int64_t after = (1 + (step_at(x, i)->slept + ms - 1) / ms) * ms;
-        after = restart_of(x, i) > 0 && restart_of(x, i) < i ? 0 : after;
+        after = step_at(x, i)->is_of_start || (restart_of(x, i) > 0 && restart_of(x, i) < i)
+                    ? 0
+                    : after;
         s->at[i] = tick == 0 ? s->at[i - 1] + after : s->at[i] + step_at(x, i)->at * tick;
     }
     s->at[count] = s->at[count - 1] + MAX(tick, ms);

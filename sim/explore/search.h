@@ -142,6 +142,7 @@ typedef struct search_step {
     search_crash crash;
     bool has_own;     /* messages of the node to itself wait afterwards */
     bool is_first;    /* those of any node do, so the next step happens at the same instant */
+    bool is_of_start; /* it happens at the instant at which the nodes start */
     bool is_granted;  /* the client of the node receives a resource */
     bool is_answered; /* it receives the answer to a request */
     uint32_t action;  /* index in its program: what it does, or which answer it receives */

@@ -217,8 +217,12 @@ static void tell_step(story *s, const origin *o)
     search_step step = {.node = o->node,
                         .input = o->input,
                         .at = s->now,
+                        .is_of_start = o->input == INPUT_BOOT,
                         .is_message = o->input < INPUT_BOOT};
     const node_view *before = node_steps_view(s->steps, s->nodes[o->node]);
+    for (uint32_t i = 0; i < s->n; i++) {
+        step.is_of_start |= node_steps_view(s->steps, s->nodes[i])->takes_own == OWN_OF_START;
+    }
     const uint32_t held = before->held;
     const bool waited = before->waits || input_action(o->input) != UINT32_MAX;
     step.action = input_action(o->input) != UINT32_MAX ? input_action(o->input) : before->current;
@@ -270,9 +274,8 @@ static void tell_step(story *s, const origin *o)
         step.is_answered = index != 0 && waited && after->is_up && !after->waits;
         step.has_own = index != 0 && after->has_own && o->input != INPUT_OWN;
     }
-    for (uint32_t i = 0; i < s->n && o->fate == FATE_FIRST; i++) {
-        const node_view *v = node_steps_view(s->steps, s->nodes[i]);
-        step.is_first |= v->has_own && v->takes_own != OWN_OF_START;
+    for (uint32_t i = 0; i < s->n && o->fate == FATE_FIRST && !step.is_of_start; i++) {
+        step.is_first |= node_steps_view(s->steps, s->nodes[i])->has_own;
     }
     g_array_append_val(s->result->steps, step);
 }

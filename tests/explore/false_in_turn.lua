@@ -28,7 +28,9 @@ local lamp = algorithm {
   },
 }
 
-property("dark", "the lamp is off", function(run) return run.nodes[0].is_on and "it is on" or nil end)
+property("dark", "the lamp is off", function(run)
+  return run.nodes[0].is_on and "it is on" or nil
+end)
 
 return scenario {
   nodes = 1, run = lamp {}, duration = "21ms",

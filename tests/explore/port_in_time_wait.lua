@@ -2,7 +2,7 @@
 -- explore --untimed | 2 | try time_wait = 0
 -- explore --untimed --set time_wait=0s | 0 | every_process_ends +holds in all runs
 -- An unused transport does not make the nodes large.
--- explore --untimed --set time_wait=0s --set transport=true --memory 1200KiB | 0 | holds in all runs
+-- explore --untimed --set time_wait=0s --set transport=true --memory 1200KiB | 0 | holds in all
 local function restarts(p)
   local listener, client = p:socket("internet", "stream"), p:socket("internet", "stream")
   p:bind(listener, 80)
