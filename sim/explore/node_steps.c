@@ -67,11 +67,14 @@ static void on_record(void *self, world *w, const record *r)
 {
     node_steps *s = self;
     node_steps_note_trigger(s, r);
+    s->used |= (uint32_t)(r->kind != RECORD_BOOT && r->kind != RECORD_CRASH) << r->component;
+    s->lowest = MIN(s->lowest, r->component);
     if (s->judge == NULL) {
         return;
     }
     uint32_t fact = judge_fact(s->judge, w, r);
-    step_moment moment = {s->facts->len - s->first_fact, judge_selects(s->judge, w, r), 0};
+    step_moment moment = {s->facts->len - s->first_fact, judge_selects(s->judge, w, r), 0,
+                          r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION};
     if (moment.record != 0) {
         size_t size = steps_node_size(w);
         void *bytes = g_malloc(size);
@@ -100,7 +103,8 @@ static void mark_requests(const node_steps *s, const node_view *view, node_marks
     marks->holds = !view->waits && (view->held >> marks->order.resource & 1);
 }
 
-uint32_t node_steps_save(node_steps *s)
+/* What the present node is, as it is stored. */
+static const GByteArray *present_bytes(node_steps *s)
 {
     g_byte_array_set_size(s->buffer, (guint)s->size);
     memcpy(s->buffer->data, &s->client, sizeof s->client);
@@ -114,7 +118,20 @@ uint32_t node_steps_save(node_steps *s)
     if (s->size > PACKED_MIN) {
         pack_bytes(s->buffer->data, s->size, s->packed);
     }
-    const GByteArray *bytes = s->size > PACKED_MIN ? s->packed : s->buffer;
+    return s->size > PACKED_MIN ? s->packed : s->buffer;
+}
+
+bool node_steps_is(node_steps *s, uint32_t node)
+{
+    uint32_t size;
+    const GByteArray *present = present_bytes(s);
+    const void *stored = numbers_bytes(s->nodes, node, &size);
+    return size == present->len && memcmp(stored, present->data, size) == 0;
+}
+
+uint32_t node_steps_save(node_steps *s)
+{
+    const GByteArray *bytes = present_bytes(s);
     uint32_t number = numbers_of(s->nodes, bytes->data, bytes->len);
     if (number == s->views->len) {
         const node_view view = node_steps_look(s);
@@ -378,6 +395,7 @@ bool node_steps_run(node_steps *s, uint32_t input)
         stop_clients(s);
     }
     if (waits) {
+        s->client.takes_own = input == INPUT_BOOT ? OWN_OF_START : s->client.takes_own;
         node_steps_save_own(s, first);
     }
     return fine;
@@ -443,10 +461,13 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
                          .first_answer = s->answers->len};
         s->first_fact = s->facts->len;
         node_steps_load(s, node);
+        s->with_times = steps_with_times(s->world, s->client.id);
+        s->lowest = STACK_MAX;
         node_steps_watch_comparisons(s, s->times.tick);
         bool fine = node_steps_run(s, input);
         bool has_read = steps_read_clock(s->world) || s->has_read_clock;
         if (!fine) {
+            s->fails_at_random |= s->choices.drawn > 0;
             node_steps_note_failure(s, node, has_read);
             return 0;
         }
@@ -547,6 +568,11 @@ uint32_t node_steps_omissions(const node_steps *s)
     return s->omissions;
 }
 
+uint32_t node_steps_used(const node_steps *s)
+{
+    return s->used;
+}
+
 bool node_steps_have_extra_grants(const node_steps *s)
 {
     return s->has_extra_grants;
@@ -575,6 +601,11 @@ uint64_t node_steps_memory(const node_steps *s)
 bool node_steps_are_sampled(const node_steps *s)
 {
     return s->choices.is_sampled;
+}
+
+bool node_steps_fail_at_random(const node_steps *s)
+{
+    return s->fails_at_random;
 }
 
 bool node_steps_are_partial(const node_steps *s)

@@ -12,26 +12,27 @@ typedef enum omission {
     OMITS_OWN_REQUEST = 1 << 2, /* a request at time 0 */
     OMITS_OWN_CLIENT = 1 << 3,  /* a request directly after an answer */
     OMITS_OWN_DELAY = 1 << 4,   /* those of other nodes, while this one pauses or is busy */
+    OMITS_OWN_ORDER = 1 << 5,   /* an operation of another node between two of this one */
 
-    OMITS_BOOT_CRASH = 1 << 5, /* a crash before a message of on_boot */
-    OMITS_STEP_CRASH = 1 << 6, /* a crash between two messages of another step */
-    OMITS_OLD_TERMS = 1 << 7,  /* a second leader of a term that is no longer in `led_terms` */
-    OMITS_LOST_GRANT = 1 << 8, /* a killed process holds a resource for an instant */
-    OMITS_OFF_TICK = 1 << 9,   /* a handler reads its clock between two ticks */
-    OMITS_OVERLAP = 1 << 10,   /* a property sees system calls that overlap */
+    OMITS_BOOT_CRASH = 1 << 6, /* a crash before a message of on_boot */
+    OMITS_STEP_CRASH = 1 << 7, /* a crash between two messages of another step */
+    OMITS_OLD_TERMS = 1 << 8,  /* a second leader of a term that is no longer in `led_terms` */
+    OMITS_LOST_GRANT = 1 << 9, /* a killed process holds a resource for an instant */
+    OMITS_OFF_TICK = 1 << 10,  /* a handler reads its clock between two ticks */
+    OMITS_OVERLAP = 1 << 11,   /* a property sees system calls that overlap */
 
-    OMITS_NO_DISK = 1 << 20,    /* a crash loses what an algorithm stores before its first sync */
-    OMITS_TORN = 1 << 21,       /* a crash loses only some of the unsynced writes */
-    OMITS_SYNC_CRASH = 1 << 22, /* a crash between a sync and an indication, or another sync */
+    OMITS_NO_DISK = 1 << 12,    /* a crash loses what an algorithm stores before its first sync */
+    OMITS_TORN = 1 << 13,       /* a crash loses only some of the unsynced writes */
+    OMITS_SYNC_CRASH = 1 << 14, /* a crash between a sync and an indication, or another sync */
 
     /* Only in runs that never end: */
-    OMITS_LEADER_CYCLE = 1 << 11, /* a node leaves its leader again and again */
-    OMITS_OWN_CYCLE = 1 << 12,    /* events come before its messages to itself again and again */
+    OMITS_LEADER_CYCLE = 1 << 15, /* a node leaves its leader again and again */
+    OMITS_OWN_CYCLE = 1 << 16,    /* events come before its messages to itself again and again */
 
     /* Runs with more clients would show whether servers are idle or in a deadlock. */
-    OMITS_FURTHER_CLIENTS = 1 << 13,
+    OMITS_FURTHER_CLIENTS = 1 << 17,
     /* POSIX allows more runs than the queues of a monitor do. */
-    OMITS_WEAK_SIGNAL = 1 << 14,
+    OMITS_WEAK_SIGNAL = 1 << 18,
 } omission;
 
 #endif

@@ -285,7 +285,7 @@ typedef struct pair_state {
 typedef struct held_message {
     int64_t sent_at;
     uint64_t n;
-    int64_t delay, copy_delay; /* these four as in `interception` */
+    int64_t delay, copy_delay[COPIES_MAX]; /* these four as in `interception` */
     uint32_t drop, duplicate;
 } held_message;
 
@@ -340,7 +340,8 @@ struct world {
     int64_t steps_clock;   /* what all clocks show in single steps; 0: there are none */
     bool steps_have_disks; /* see steps_add_disks() */
     bool steps_are_timed;  /* the times at which timers expire matter */
-    bool halted, flooded;  /* see halt.c; flooded: it was halted by events_overflow() */
+    struct time_field *time_fields; /* of a node, for single steps; NULL: there are no steps */
+    bool halted, flooded;           /* see halt.c; flooded: it was halted by events_overflow() */
     uint32_t events_max, long_bodies_max; /* of `events` and `long_bodies` that can be pending */
     uint64_t records_at_halt;
     uint64_t last_crash; /* see world_last_crash() */
