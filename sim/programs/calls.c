@@ -2,7 +2,7 @@
  * The system calls with which a program waits or looks at the time.
  *
  * A thread that would wait stands still before the call instead. dasim finds out itself when the
- * call would return: there is a line, the word of a futex has changed, or the time has come. Calls
+ * call would return: a pipe has bytes, the word of a futex has changed, or the time has come. Calls
  * that wait for descriptors are made without a timeout, and again when another thread has done
  * something.
  */
@@ -14,12 +14,10 @@
 #include <linux/futex.h>
 #include <linux/sockios.h>
 #include <poll.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/ioctl.h>
 #include <sys/resource.h>
-#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/sysinfo.h>
 #include <sys/time.h>
@@ -35,9 +33,9 @@ static const int64_t second = 1000000000, millisecond = 1000000, microsecond = 1
 static const int64_t date_at_0 = INT64_C(1767225600) * 1000000000;
 static const int64_t uptime_at_0 = INT64_C(1000) * 1000000000;
 
-/* The first looks at the clock take no time. Then each takes 1 us, so that a program which looks at
- * it until a certain time comes to an end. */
-enum { LOOKS_MAX = 1000, TIME_OF_LOOK = 1000 };
+/* The first looks at the clock take no time; Python needs 2,000 to start. Then the thread sleeps
+ * after each 100, so that a program which looks at it until a certain time comes to an end. */
+enum { FREE_LOOKS = 5000, CALLS_IN_TURN = 100, TIME_OF_TURN = 100000, LOOKS_MAX = 1000000 };
 
 /* ----------------------------------------------------------------------------------- clocks */
 
@@ -46,12 +44,22 @@ static bool is_date(uint64_t clock)
     return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
 }
 
+/* Negative numbers are those of other threads and processes. */
+static bool is_processor_time(uint64_t clock)
+{
+    return clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID ||
+           (clockid_t)clock < 0;
+}
+
 /* The monotonic clock of Linux is always positive, however far the clock of the node is behind. */
 static int64_t at_0(const thread *t, uint64_t clock)
 {
     const program *p = t->program;
     if (is_date(clock)) {
         return date_at_0 + p->stepped;
+    }
+    if (is_processor_time(clock)) {
+        return p->busy - p->clock;
     }
     return p->began > -uptime_at_0 ? uptime_at_0 : uptime_at_0 - p->began;
 }
@@ -116,9 +124,8 @@ static void describe_machine(thread *t, uint64_t address, int64_t uptime)
     answer_with(t, 0, address, &shown, sizeof shown);
 }
 
-static void look_at_clock(thread *t, const system_call *c)
+static void show_clock(thread *t, const system_call *c)
 {
-    t->program->clock += ++t->program->looks > LOOKS_MAX ? TIME_OF_LOOK : 0;
     const uint64_t first = c->arguments[0];
     const int64_t uptime = now_of(t) + at_0(t, CLOCK_MONOTONIC);
     const struct timespec now =
@@ -148,7 +155,7 @@ static void look_at_clock(thread *t, const system_call *c)
 
 /* -------------------------------------------------------------------------------- waiting */
 
-static void wait_for(thread *t, wait_kind kind, int64_t until)
+void call_wait(thread *t, wait_kind kind, int64_t until)
 {
     t->state = THREAD_WAITS;
     t->wait = kind;
@@ -156,10 +163,36 @@ static void wait_for(thread *t, wait_kind kind, int64_t until)
     t->program->steps += kind != WAIT_WATCH;
 }
 
+static void look_at_clock(thread *t, const system_call *c)
+{
+    program *p = t->program;
+    if (t->watches || ++p->looks <= FREE_LOOKS || p->looks % CALLS_IN_TURN != 0) {
+        show_clock(t, c);
+    } else if (p->looks <= LOOKS_MAX) {
+        p->busy += TIME_OF_TURN;
+        call_wait(t, WAIT_LOOK, after(t, TIME_OF_TURN));
+    } else {
+        threads_abort(
+            p, g_strdup(
+                   "its program has read the clock 1,000,000 times without waiting; let it sleep"));
+    }
+}
+
+/* A call that does not wait. In a loop, it can ask for something that another thread must do. */
+static void poll_once(thread *t)
+{
+    if (!t->watches && ++t->program->polls % CALLS_IN_TURN == 0) {
+        t->program->steps++;
+        t->state = THREAD_READY;
+    } else {
+        thread_continue(t, false);
+    }
+}
+
 /* `time` is on this clock of Linux. */
 static void wait_until(thread *t, wait_kind kind, int64_t time, uint64_t clock)
 {
-    wait_for(t, kind, at_time(t, time, clock));
+    call_wait(t, kind, at_time(t, time, clock));
     t->until_date = is_date(clock) && time != PROGRAM_NEVER;
 }
 
@@ -185,7 +218,7 @@ static void watch(thread *t)
     if (t->ahead < watch_time) {
         answer(t, 0);
     } else {
-        wait_for(t, WAIT_WATCH, PROGRAM_NEVER);
+        call_wait(t, WAIT_WATCH, PROGRAM_NEVER);
     }
 }
 
@@ -200,7 +233,7 @@ static void sleep_for(thread *t, const system_call *c)
     } else if (!is_plain && c->arguments[1] & TIMER_ABSTIME) {
         wait_until(t, WAIT_TIME, duration, c->arguments[0]);
     } else {
-        wait_for(t, WAIT_TIME, after(t, duration));
+        call_wait(t, WAIT_TIME, after(t, duration));
     }
 }
 
@@ -212,36 +245,22 @@ static void wait_for_word(thread *t, const system_call *c)
     t->address = c->arguments[0];
     t->value = (uint32_t)c->arguments[2];
     if (is_relative) {
-        wait_for(t, WAIT_WORD, after(t, time));
+        call_wait(t, WAIT_WORD, after(t, time));
     } else {
         wait_until(t, WAIT_WORD, time,
                    operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC);
     }
 }
 
-/* Is the standard input of this process the pipe from dasim? */
-static bool reads_lines(const thread *t)
+static void wait_for_input(thread *t, const system_call *c)
 {
-    char file[64];
-    struct stat own, other;
-    snprintf(file, sizeof file, "/proc/%d/fd/0", t->id);
-    return fstat(t->program->in_there, &own) == 0 && stat(file, &other) == 0 &&
-           own.st_ino == other.st_ino && own.st_dev == other.st_dev;
-}
-
-static bool has_line(const program *p)
-{
-    int unread = 0;
-    return ioctl(p->in, FIONREAD, &unread) == 0 && unread > 0;
-}
-
-static void wait_for_line(thread *t)
-{
-    bool waits = reads_lines(t) && !(fcntl(t->program->in_there, F_GETFL) & O_NONBLOCK);
-    if (waits && !has_line(t->program)) {
-        wait_for(t, WAIT_INPUT, PROGRAM_NEVER);
-    } else {
+    int descriptor = (int)c->arguments[0];
+    if (c->arguments[2] == 0 || !status_pipe_is_empty(t->id, descriptor)) {
         thread_continue(t, false);
+    } else if (status_read_waits(t->id, descriptor)) {
+        call_wait(t, WAIT_INPUT, PROGRAM_NEVER);
+    } else {
+        poll_once(t);
     }
 }
 
@@ -335,10 +354,9 @@ static void try_call(thread *t, const struct repeated_call *r)
 static void begin_repeated(thread *t, const system_call *c, const struct repeated_call *r)
 {
     if (!t->repeats) {
-        t->call = *c;
         int64_t timeout = timeout_of(t, r);
         if (timeout == 0) {
-            thread_continue(t, false);
+            poll_once(t);
             return;
         }
         t->until = timeout == PROGRAM_NEVER ? timeout : after(t, timeout);
@@ -346,6 +364,9 @@ static void begin_repeated(thread *t, const system_call *c, const struct repeate
         if (has_sets(c)) {
             copy_sets(t, false);
         }
+    }
+    if (t->is_interrupted) {
+        registers_block(t->id, t->blocked);
     }
     try_call(t, r);
 }
@@ -361,12 +382,24 @@ static void end_repeated(thread *t)
         left.tv_nsec /= r->form == AS_TIMEVAL ? microsecond : 1;
         memory_write(t->id, timeout, &left, sizeof left);
     }
-    t->repeats = false;
+    t->repeats = t->is_interrupted = false;
 }
 
 void call_ends(thread *t)
 {
-    bool has_result = registers_result(t->id) != find_repeated(t->call.number)->nothing;
+    enum { RESTARTABLE = 512 }; /* Linux makes it EINTR, unless the handler has SA_RESTART */
+    const struct repeated_call *r = find_repeated(t->call.number);
+    if (r == NULL) { /* it has sent a signal */
+        t->program->has_signals = true;
+        t->program->steps += !t->watches;
+        t->state = THREAD_READY;
+        return;
+    }
+    bool has_result = registers_result(t->id) != r->nothing;
+    if (!has_result && t->is_interrupted) {
+        registers_set_result(t->id, r->form == WITH_FLAG ? -RESTARTABLE : -EINTR);
+        has_result = true;
+    }
     if (!has_result && t->until > t->program->clock) {
         t->state = THREAD_WAITS;
         t->wait = WAIT_CALL;
@@ -419,7 +452,7 @@ static void send_signal(thread *t, const system_call *c)
     pid_t to = (pid_t)c->arguments[0];
     pid_t owner = to == 0 ? getpgid(t->id) : to < 0 ? -to : to;
     if (to != -1 && is_own_process(t->program, owner)) {
-        thread_continue(t, false);
+        thread_continue(t, true);
     } else {
         answer(t, -EPERM);
     }
@@ -464,6 +497,7 @@ void call_begins(thread *t)
         memory_write(t->id, c.arguments[3], &no_usage, sizeof no_usage);
         registers_set_argument(t->id, 3, c.arguments[3] = 0);
     }
+    t->call = c;
     if (r) {
         begin_repeated(t, &c, r);
         return;
@@ -471,7 +505,14 @@ void call_begins(thread *t)
     switch (c.number) {
     case SYS_read:
     case SYS_readv:
-        wait_for_line(t);
+        wait_for_input(t, &c);
+        break;
+    case SYS_rt_sigsuspend:
+#ifdef SYS_pause
+    case SYS_pause:
+#endif
+        t->program->has_signals = true; /* one that was blocked until now */
+        call_wait(t, WAIT_SIGNAL, PROGRAM_NEVER);
         break;
     case SYS_futex:
         wait_for_word(t, &c);
@@ -520,13 +561,26 @@ void call_begins(thread *t)
     }
 }
 
+static bool has_child(const thread *t)
+{
+    const GPtrArray *all = t->program->threads;
+    for (guint i = 0; i < all->len; i++) {
+        if (((const thread *)all->pdata[i])->parent == t->id) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* What the thread waits for has happened, or its time is over. */
 static bool is_over(const thread *t)
 {
     uint32_t word;
     switch (t->wait) {
     case WAIT_INPUT:
-        return has_line(t->program);
+        return !status_pipe_is_empty(t->id, (int)t->call.arguments[0]);
+    case WAIT_CHILD:
+        return !has_child(t);
     case WAIT_WORD:
         return !memory_read(t->id, t->address, &word, sizeof word) || word != t->value;
     case WAIT_CALL:
@@ -537,22 +591,66 @@ static bool is_over(const thread *t)
     }
 }
 
-bool call_can_continue(thread *t)
+bool call_resume(thread *t)
 {
-    bool is_late = t->until <= t->program->clock;
-    if (!is_over(t) && !is_late) {
+    bool has_happened = is_over(t);
+    if (!has_happened && t->until > t->program->clock) {
         return false;
     }
-    if (t->wait == WAIT_CALL && is_over(t)) {
+    if (t->wait == WAIT_LOOK) {
+        show_clock(t, &t->call);
+        return true;
+    }
+    if (t->wait == WAIT_CALL && has_happened) {
         repeat_call(t);
     } else if (t->wait == WAIT_CALL) {
         end_repeated(t);
     } else if (t->wait == WAIT_TIME || t->wait == WAIT_WATCH) {
         registers_skip(t->id, 0);
-    } else if (!is_over(t)) {
+    } else if (!has_happened) {
         registers_skip(t->id, -ETIMEDOUT);
     }
     t->until_date = false;
-    t->state = THREAD_READY;
+    thread_continue(t, false);
+    return true;
+}
+
+/* A sleep for a duration returns the time that is left. */
+static void write_rest_of_sleep(const thread *t)
+{
+    bool is_plain = t->call.number == SYS_nanosleep;
+    struct timespec left = to_timespec(t->until == PROGRAM_NEVER ? t->until : t->until - now_of(t));
+    if (is_plain || !(t->call.arguments[1] & TIMER_ABSTIME)) {
+        memory_write(t->id, t->call.arguments[is_plain ? 1 : 3], &left, sizeof left);
+    }
+}
+
+/* Linux itself ends a call without a timeout, because the signal is pending. */
+bool call_interrupt(thread *t)
+{
+    if (t->wait == WAIT_LOOK || t->wait == WAIT_CHILD || t->wait == WAIT_WATCH) {
+        return false;
+    }
+    t->blocked = registers_blocked(t->id);
+    if (t->call.number == SYS_rt_sigsuspend) {
+        memory_read(t->id, t->call.arguments[0], &t->blocked, sizeof t->blocked);
+    }
+    if (!status_has_signal(t->id, t->blocked)) {
+        return false;
+    }
+    if (t->wait == WAIT_CALL) { /* a result comes first, so the handler must not run yet */
+        registers_block(t->id, UINT64_MAX);
+        t->is_interrupted = true;
+        repeat_call(t);
+    } else if (call_resume(t)) {
+        return true;
+    } else if (t->wait == WAIT_TIME) {
+        write_rest_of_sleep(t);
+        registers_skip(t->id, -EINTR);
+    } else if (t->until != PROGRAM_NEVER) {
+        registers_skip(t->id, -EINTR);
+    }
+    t->until_date = false;
+    thread_continue(t, false);
     return true;
 }

@@ -15,6 +15,9 @@
 #include <unistd.h>
 
 static const int calls[] = {
+    SYS_read,
+    SYS_readv,
+    SYS_rt_sigsuspend,
     SYS_clock_gettime,
     SYS_gettimeofday,
     SYS_times,
@@ -51,6 +54,7 @@ static const int calls[] = {
     SYS_epoll_wait,
     SYS_time,
     SYS_alarm,
+    SYS_pause,
 #endif
 };
 
@@ -177,18 +181,13 @@ static bool refuse_truncation(int call, unsigned flags_index)
 
 bool filter_calls(void)
 {
-    /* read() and readv() only from the standard input, futex() only to wait */
+    /* futex() only to wait */
     const struct sock_filter begin[] = {
         LOAD(arch),
         IF_EQUAL(OWN_PROCESSOR, 0, 2),
         LOAD(nr),
         BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, FIRST_UNKNOWN, 0, 1),
         RETURN(SECCOMP_RET_ERRNO | ENOSYS),
-        IF_EQUAL(SYS_readv, 1, 0),
-        IF_EQUAL(SYS_read, 0, 3),
-        LOAD(args[0]),
-        IF_EQUAL(0, 0, 6),
-        RETURN(SECCOMP_RET_TRACE),
         IF_EQUAL(SYS_futex, 0, 5),
         LOAD(args[1]),
         BPF_STMT(BPF_ALU | BPF_AND | BPF_K, FUTEX_CMD_MASK),
@@ -202,8 +201,7 @@ bool filter_calls(void)
     for (int i = 0; i < BEGIN; i++) {
         all[i] = begin[i];
     }
-    all[8].jf = ALLOWS - 9; /* a jump counts from the next instruction */
-    all[14].jf = ALLOWS - 15;
+    all[BEGIN - 2].jf = ALLOWS - (BEGIN - 1); /* a jump counts from the next instruction */
     for (int i = 0; i < CALLS + REFUSED; i++) {
         int at = BEGIN + i, call = i < CALLS ? calls[i] : refused[i - CALLS];
         all[at] =

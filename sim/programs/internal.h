@@ -14,11 +14,14 @@ typedef enum thread_state {
 } thread_state;
 
 typedef enum wait_kind {
-    WAIT_TIME,  /* only for the time `until` */
-    WAIT_INPUT, /* for a line */
-    WAIT_WORD,  /* until the word at `address` is not `value` any more */
-    WAIT_CALL,  /* the call had no result yet: it is made again when another thread has run */
-    WAIT_WATCH  /* the thread in which Go watches the others: see watch() in calls.c */
+    WAIT_TIME,   /* only for the time `until` */
+    WAIT_LOOK,   /* the same, before a look at the clock in a busy loop */
+    WAIT_SIGNAL, /* only for a signal */
+    WAIT_CHILD,  /* after vfork(), until the child calls execve() or ends */
+    WAIT_INPUT,  /* until it can read from a pipe */
+    WAIT_WORD,   /* until the word at `address` is not `value` any more */
+    WAIT_CALL,   /* the call had no result yet: it is made again when another thread has run */
+    WAIT_WATCH   /* the thread in which Go watches the others: see watch() in calls.c */
 } wait_kind;
 
 enum { SETS_MAX = 384 }; /* bytes of the descriptors of select() */
@@ -27,8 +30,8 @@ typedef struct thread {
     pid_t id, process;
     struct program *program;
     thread_state state;
-    int signal;  /* that it receives when it continues */
-    bool is_new; /* its first stop is still to come */
+    pid_t parent; /* the thread that waits for it with WAIT_CHILD; 0: none */
+    bool is_new;  /* its first stop is still to come */
 
     wait_kind wait;
     system_call call;
@@ -37,6 +40,8 @@ typedef struct thread {
     uint64_t address;
     uint32_t value;
     bool repeats;        /* WAIT_CALL: the same call is made again */
+    bool is_interrupted; /* WAIT_CALL: ... for the last time, because of a signal */
+    uint64_t blocked;    /* its blocked signals before that */
     uint64_t tried;      /* WAIT_CALL, WAIT_WATCH: `steps` of the program at that time */
     int64_t ahead;       /* WAIT_WATCH: by this time, its clock is fast */
     bool watches, slept; /* it is the thread that watches; it has slept before */
@@ -46,11 +51,15 @@ typedef struct thread {
 struct program {
     pid_t process;
     int in, out, notes;       /* the ends of this process; `notes`: its standard error */
-    int in_there;             /* the end of the program, to look at its flags */
+    int in_there;             /* the end of the program: while it is open, write() cannot fail */
     int64_t clock;            /* the time that the program sees, in ns; it never goes back */
     int64_t began;            /* `clock` at its start */
     int64_t stepped;          /* the sum of all steps of the node's clock; dates follow them */
-    uint32_t looks;           /* at the clock, since it has continued */
+    uint32_t looks;           /* at the clock, since it has last waited in another way */
+    uint32_t polls;           /* calls that ask whether something has happened, but do not wait */
+    int64_t busy;             /* ns that its looks at the clock have taken */
+    bool has_signals;         /* perhaps: it has sent one, or a thread has ended */
+    bool is_warned;           /* that two of its threads have run at the same time */
     uint64_t random;          /* the state of its random numbers */
     uint64_t steps;           /* how often a thread has done something and then waited */
     GPtrArray *threads;       /* thread *, in the order of their starts */
@@ -69,10 +78,25 @@ struct program {
  * These functions let it continue, or set what it waits for. */
 void call_begins(thread *t);
 void call_ends(thread *t);
+void call_wait(thread *t, wait_kind kind, int64_t until);
 /* The clock of the node has made a step of this size. */
 void call_sees_step(thread *t, int64_t step);
-/* Can a thread that waits continue now? If so, its next step is prepared. */
-bool call_can_continue(thread *t);
+/* These let a thread that waits continue, or return false: if its wait is over, or if it has a
+ * signal. */
+bool call_resume(thread *t);
+bool call_interrupt(thread *t);
+
+/* ---- status.c */
+/* The number after `key` in the status of a thread; 0 if the thread has ended. */
+uint64_t status_number(pid_t id, const char *key);
+/* Does it wait inside a system call? */
+bool status_is_blocked(pid_t id);
+/* Is a signal pending that calls a handler or ends the process? */
+bool status_has_signal(pid_t id, uint64_t blocked);
+/* Is this a pipe without bytes that still has a writer? */
+bool status_pipe_is_empty(pid_t id, int descriptor);
+/* Does read() wait if there are no bytes? */
+bool status_read_waits(pid_t id, int descriptor);
 
 /* ---- filter.c. In the new process: stops it before these calls. Returns false if Linux does not
  * allow that. */
@@ -82,6 +106,7 @@ bool filter_calls(void);
 typedef enum threads_end {
     THREADS_WAIT,  /* all of them */
     THREADS_ENDED, /* the program has ended */
+    THREADS_BLOCK, /* in a system call that is not simulated, for too long */
     THREADS_RUN_ON /* for longer than anybody waits */
 } threads_end;
 
@@ -90,6 +115,8 @@ void threads_begin(program *p);
 /* Lets them run until all wait. `owner`, `wake`: see program_continue(). */
 threads_end threads_run(program *p, int owner, int64_t *wake);
 void threads_kill(program *p);
+/* Makes the program end for this reason, which it then owns. */
+void threads_abort(program *p, char *reason);
 /* Lets the thread run; `until_end_of_call`: only to the end of the call before which it stands. */
 void thread_continue(thread *t, bool until_end_of_call);
 

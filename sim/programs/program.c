@@ -25,6 +25,9 @@ static _Noreturn void become(char **words, char **environment, const char *path,
     sigset_t none;
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, NULL);
+    for (int number = 1; number < NSIG; number++) { /* dasim or its parent can ignore some */
+        signal(number, SIG_DFL);
+    }
     setpgid(0, 0);
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     personality(ADDR_NO_RANDOMIZE); /* the same addresses each time */
@@ -192,12 +195,12 @@ static void describe_end(program *p, GString *reply)
 {
     int status = p->status;
     if (!p->has_begun) {
-        g_string_assign(reply,
-                        WIFEXITED(status) && WEXITSTATUS(status) == STATUS_UNWATCHED
-                            ? "its program cannot be started: this system does not allow "
-                              "dasim to watch it (ptrace, seccomp)"
-                            : "its program cannot be started: it is no program for this "
-                              "system; a script must begin with #! and an interpreter that exists");
+        g_string_assign(reply, WIFEXITED(status) && WEXITSTATUS(status) == STATUS_UNWATCHED
+                                   ? "its program cannot be started: this system does not allow "
+                                     "dasim to watch it (ptrace, seccomp)"
+                                   : "its program cannot be started: it is no program for this "
+                                     "system; a script must begin with #! and an interpreter that "
+                                     "exists, and have no line ends of Windows");
     } else if (WIFEXITED(status)) {
         g_string_printf(reply, "its program has ended, with exit status %d", WEXITSTATUS(status));
         append_last_remark(p, reply);
@@ -282,17 +285,24 @@ static threads_end give(program *p, int owner, const char *line, int64_t *wake)
 bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped,
                       GString *reply, int64_t *wake)
 {
+    bool is_busy = false;
     for (guint i = 0; i < p->threads->len; i++) {
-        call_sees_step(p->threads->pdata[i], stepped - p->stepped);
+        thread *t = p->threads->pdata[i];
+        call_sees_step(t, stepped - p->stepped);
+        is_busy |= t->wait == WAIT_LOOK;
     }
     p->stepped = stepped;
     p->clock = MAX(p->clock, now);
-    p->looks = 0;
+    p->looks = is_busy ? p->looks : 0;
     threads_end end = give(p, owner, line, wake);
     bool good = false, has_room = program_collect(p);
     if (end == THREADS_ENDED) {
         good = take_last_lines(p, reply);
         *wake = now;
+    } else if (end == THREADS_BLOCK) {
+        g_string_assign(reply,
+                        "its program has waited for 10 s in a call that dasim does not simulate, "
+                        "such as reading a socket or writing to a full pipe; call poll() first");
     } else if (end == THREADS_RUN_ON) {
         g_string_assign(reply, "its program did not wait for the next line within 10 s");
     } else if (p->input->len > INPUT_MAX) {

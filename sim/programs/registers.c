@@ -100,6 +100,13 @@ int64_t registers_result(pid_t thread)
     return (int64_t)get(thread).RESULT;
 }
 
+void registers_set_result(pid_t thread, int64_t result)
+{
+    registers r = get(thread);
+    r.RESULT = (unsigned long long)result;
+    set(thread, &r);
+}
+
 void registers_repeat(pid_t thread, const system_call *call)
 {
     registers r = get(thread);
@@ -134,6 +141,18 @@ bool registers_give_counter(pid_t thread, uint64_t value)
     (void)thread, (void)value;
     return false;
 #endif
+}
+
+uint64_t registers_blocked(pid_t thread)
+{
+    uint64_t signals = 0;
+    ptrace(PTRACE_GETSIGMASK, thread, sizeof signals, &signals);
+    return signals;
+}
+
+void registers_block(pid_t thread, uint64_t signals)
+{
+    ptrace(PTRACE_SETSIGMASK, thread, sizeof signals, &signals);
 }
 
 uint64_t registers_free_address(pid_t thread)

@@ -23,12 +23,17 @@ void registers_skip(pid_t thread, int64_t result);
 
 /* After the call. */
 int64_t registers_result(pid_t thread);
+void registers_set_result(pid_t thread, int64_t result);
 /* The thread will make the same call again. */
 void registers_repeat(pid_t thread, const system_call *call);
 
 /* If the thread was stopped because it reads the counter of the processor: it reads `value`
  * instead. Returns false if it does something else. */
 bool registers_give_counter(pid_t thread, uint64_t value);
+
+/* The signals that the thread blocks, a bit for each. */
+uint64_t registers_blocked(pid_t thread);
+void registers_block(pid_t thread, uint64_t signals);
 
 /* An address below the stack that no function uses. */
 uint64_t registers_free_address(pid_t thread);

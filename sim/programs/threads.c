@@ -1,7 +1,6 @@
 /*
- * Which thread of a program runs. One thread of each process runs until it waits, then the next one
- * does, in the order of their starts. A thread that runs for long without a system call may wait
- * for another one in a loop; then that one may run, too.
+ * Which thread of a program runs. One thread of all its processes runs until it waits, then the
+ * next one does, in the order of their starts. Only start_second() lets two run at the same time.
  */
 #define _GNU_SOURCE
 #include "programs/internal.h"
@@ -9,44 +8,23 @@
 #include <elf.h>
 #include <poll.h>
 #include <signal.h>
-#include <stdio.h>
-#include <string.h>
 #include <sys/ptrace.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <time.h>
 
-enum { PATIENCE_S = 10, PAUSE_NS = 2000000, ALONE_US = 200000, ROUND_MAX_US = 1000000 };
+enum { PATIENCE_S = 10, PAUSE_NS = 2000000, ALONE_US = 1000000, ROUND_MAX_US = 1000000 };
 
 static GHashTable *all_threads; /* ID -> thread *, of all programs */
 
 /* -------------------------------------------------------------------------------- the threads */
-
-/* The number after `key` in the status of a thread; 0 if the thread has ended. */
-static uint64_t status_of(pid_t id, const char *key)
-{
-    char file[64], line[128];
-    uint64_t value = 0;
-    snprintf(file, sizeof file, "/proc/%d/status", id);
-    FILE *status = fopen(file, "re");
-    while (status && fgets(line, sizeof line, status)) {
-        if (g_str_has_prefix(line, key)) {
-            value = g_ascii_strtoull(line + strlen(key), NULL, 10);
-            break;
-        }
-    }
-    if (status) {
-        fclose(status);
-    }
-    return value;
-}
 
 /* It runs until its first stop. */
 static thread *add_thread(program *p, pid_t id)
 {
     thread *t = g_new0(thread, 1);
     *t = (thread){.id = id,
-                  .process = (pid_t)status_of(id, "Tgid:"),
+                  .process = (pid_t)status_number(id, "Tgid:"),
                   .program = p,
                   .is_new = true,
                   .until = PROGRAM_NEVER};
@@ -66,6 +44,7 @@ static void remove_thread(thread *t, int status)
 {
     program *p = t->program;
     p->steps++;
+    p->has_signals = true;
     if (t->id == p->process) {
         p->has_ended = true;
         p->status = status;
@@ -77,9 +56,7 @@ static void remove_thread(thread *t, int status)
 void thread_continue(thread *t, bool until_end_of_call)
 {
     t->state = THREAD_RUNS;
-    ptrace(until_end_of_call ? PTRACE_SYSCALL : PTRACE_CONT, t->id, NULL,
-           (void *)(intptr_t)t->signal);
-    t->signal = 0;
+    ptrace(until_end_of_call ? PTRACE_SYSCALL : PTRACE_CONT, t->id, NULL, NULL);
 }
 
 /* --------------------------------------------------------------------------------- the start */
@@ -142,11 +119,17 @@ static void on_stop(thread *t, int status)
     } else if (event != 0) {
         unsigned long id;
         ptrace(PTRACE_GETEVENTMSG, t->id, NULL, &id);
-        find_thread(t->program, (pid_t)id);
-        thread_continue(t, false);
-    } else {
-        t->signal = was_new ? 0 : signal;
+        thread *child = find_thread(t->program, (pid_t)id);
+        if (event == PTRACE_EVENT_VFORK) {
+            child->parent = t->id;
+            call_wait(t, WAIT_CHILD, PROGRAM_NEVER);
+        } else {
+            thread_continue(t, false);
+        }
+    } else if (was_new) {
         t->state = THREAD_READY;
+    } else {
+        ptrace(PTRACE_CONT, t->id, NULL, (void *)(intptr_t)signal);
     }
 }
 
@@ -202,13 +185,21 @@ static void kill_all(const program *p)
     }
 }
 
+void threads_abort(program *p, char *reason)
+{
+    g_free(p->ending);
+    p->ending = reason;
+    p->has_signals = true;
+    kill_all(p);
+}
+
 static uint64_t used_kib(const program *p)
 {
     uint64_t sum = 0;
     for (guint i = 0; i < p->threads->len; i++) {
         const thread *t = p->threads->pdata[i];
         if (t->id == t->process) {
-            sum += status_of(t->id, "VmRSS:") + status_of(t->id, "VmSwap:");
+            sum += status_number(t->id, "VmRSS:") + status_number(t->id, "VmSwap:");
         }
     }
     return sum;
@@ -227,54 +218,23 @@ static void limit_memory(program *p, gint64 now)
     bool is_set = getrlimit(RLIMIT_RSS, &of_user) == 0 && of_user.rlim_cur != RLIM_INFINITY;
     guint64 max_kib = is_set ? of_user.rlim_cur / 1024 : USUAL_KIB;
     if (used_kib(p) > max_kib) {
-        p->ending = g_strdup_printf("its program has used more than %" G_GUINT64_FORMAT
-                                    " MiB of memory; `ulimit -m` sets another limit",
-                                    max_kib / 1024);
-        kill_all(p);
+        threads_abort(p, g_strdup_printf("its program has used more than %" G_GUINT64_FORMAT
+                                         " MiB of memory; `ulimit -m` sets another limit",
+                                         max_kib / 1024));
     }
 }
 
 /* -------------------------------------------------------------------------------- who is next */
 
-static bool process_runs(const program *p, pid_t process)
+/* The number of threads that run; `only_blocked`: and wait inside a system call. */
+static guint count_running(const program *p, bool only_blocked)
 {
+    guint count = 0;
     for (guint i = 0; i < p->threads->len; i++) {
         const thread *t = p->threads->pdata[i];
-        if (t->process == process && t->state == THREAD_RUNS) {
-            return true;
-        }
+        count += t->state == THREAD_RUNS && (!only_blocked || status_is_blocked(t->id));
     }
-    return false;
-}
-
-/* Continues a thread of each process in which none runs; `others`: of any process. Returns false if
- * nothing runs now: all threads wait. */
-static bool start_next(program *p, bool others)
-{
-    const guint first = p->last + 1;
-    bool runs = false;
-    for (guint i = 0; i < p->threads->len; i++) {
-        guint index = (first + i) % p->threads->len;
-        thread *t = p->threads->pdata[index];
-        if (t->state == THREAD_READY && (others || !process_runs(p, t->process))) {
-            p->last = index;
-            thread_continue(t, false);
-        }
-        runs |= t->state == THREAD_RUNS;
-    }
-    return runs;
-}
-
-/* Finds a thread that waits and can continue now, in a process in which none runs. */
-static bool wake_one(program *p)
-{
-    for (guint i = 0; i < p->threads->len; i++) {
-        thread *t = p->threads->pdata[i];
-        if (t->state == THREAD_WAITS && !process_runs(p, t->process) && call_can_continue(t)) {
-            return true;
-        }
-    }
-    return false;
+    return count;
 }
 
 /* A thread that waits can be killed, for example by exit() in another thread. Linux reports its end
@@ -284,11 +244,56 @@ static bool has_killed_thread(const program *p)
     unsigned long unused;
     for (guint i = 0; i < p->threads->len; i++) {
         const thread *t = p->threads->pdata[i];
-        if (ptrace(PTRACE_GETEVENTMSG, t->id, NULL, &unused) != 0) {
+        if (t->state != THREAD_RUNS && ptrace(PTRACE_GETEVENTMSG, t->id, NULL, &unused) != 0) {
             return true;
         }
     }
     return false;
+}
+
+/* Signals take effect before anything else happens. Returns false if there are none. */
+static bool deliver_signal(program *p)
+{
+    if (has_killed_thread(p)) {
+        return true;
+    }
+    for (guint i = 0; i < p->threads->len; i++) {
+        thread *t = p->threads->pdata[i];
+        if (t->state == THREAD_WAITS && call_interrupt(t)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns false if no thread can continue. */
+static bool start_next(program *p)
+{
+    p->has_signals = p->has_signals && deliver_signal(p);
+    for (guint i = 1; !p->has_signals && i <= p->threads->len; i++) {
+        guint index = (p->last + i) % p->threads->len;
+        thread *t = p->threads->pdata[index];
+        if (t->state == THREAD_READY) {
+            thread_continue(t, false);
+        } else if (t->state == THREAD_RUNS || !call_resume(t)) {
+            continue;
+        }
+        p->last = index;
+        return true;
+    }
+    return p->has_signals;
+}
+
+/* The thread that runs may need another one: it is blocked in a call that is not simulated, or it
+ * has computed for long, perhaps in a loop that waits for a variable. */
+static void start_second(program *p)
+{
+    if (start_next(p) && !p->is_warned) {
+        p->is_warned = true;
+        g_string_append(
+            p->remarks,
+            "dasim: two threads or processes run at the same time, so another run can differ\n");
+    }
 }
 
 static int64_t earliest(const program *p)
@@ -300,31 +305,63 @@ static int64_t earliest(const program *p)
     return first;
 }
 
+/* The time of the processor that its processes have used, in us. A load on the machine does not
+ * count. */
+static gint64 computed_us(const program *p)
+{
+    gint64 sum = 0;
+    for (guint i = 0; i < p->threads->len; i++) {
+        const thread *t = p->threads->pdata[i];
+        clockid_t clock;
+        struct timespec used;
+        if (t->id == t->process && clock_getcpuclockid(t->id, &clock) == 0 &&
+            clock_gettime(clock, &used) == 0) {
+            sum += used.tv_sec * G_USEC_PER_SEC + used.tv_nsec / 1000;
+        }
+    }
+    return sum;
+}
+
+/* To be called if a thread runs, but nothing has happened for a while. *since: computed_us() at the
+ * first such call, or -1. */
+static void on_silence(program *p, gint64 *since)
+{
+    gsize written = p->lines->len + p->remarks->len;
+    guint running = count_running(p, false);
+    bool blocks = running > 0 && count_running(p, true) == running;
+    program_collect(p); /* perhaps it only waits until somebody reads what it writes */
+    blocks &= p->lines->len + p->remarks->len == written;
+    gint64 computed = computed_us(p);
+    *since = *since < 0 ? computed : *since;
+    if (blocks || computed - *since > ALONE_US) {
+        p->steps += blocks;
+        start_second(p);
+    }
+}
+
 threads_end threads_run(program *p, int owner, int64_t *wake)
 {
     struct pollfd dasim = {.fd = owner, .events = POLLIN};
-    gint64 begin = g_get_monotonic_time(), last_event = begin, last_round = begin;
+    gint64 begin = g_get_monotonic_time(), last_round = begin, silent_since = -1;
     while (!p->has_ended) {
-        if (take_event(p)) {
-            last_event = 0;
-            continue;
-        }
         gint64 now = g_get_monotonic_time();
-        last_event = last_event ? last_event : now;
         begin += MAX(now - last_round - ROUND_MAX_US, 0); /* dasim was stopped, as by Ctrl-Z */
         last_round = now;
         limit_memory(p, now);
-        bool runs = start_next(p, now - last_event > ALONE_US);
-        if (wake_one(p)) {
+        if (now - begin > PATIENCE_S * G_USEC_PER_SEC) {
+            return count_running(p, true) > 0 ? THREADS_BLOCK : THREADS_RUN_ON;
+        }
+        if (take_event(p)) {
+            silent_since = -1;
             continue;
         }
-        if (!runs && !has_killed_thread(p)) {
+        if (count_running(p, false) == 0 && !start_next(p) && !has_killed_thread(p)) {
             *wake = earliest(p);
             return THREADS_WAIT;
         }
-        if (!wait_for_event()) { /* perhaps the program waits until somebody reads what it writes */
-            bool has_room = program_collect(p);
-            if (!has_room || now - begin > PATIENCE_S * G_USEC_PER_SEC || poll(&dasim, 1, 0) > 0) {
+        if (!wait_for_event()) {
+            on_silence(p, &silent_since);
+            if (!program_collect(p) || poll(&dasim, 1, 0) > 0) {
                 return THREADS_RUN_ON;
             }
         }

@@ -1,0 +1,73 @@
+/* What Linux shows about a thread in /proc. */
+#define _GNU_SOURCE
+#include "programs/internal.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+/* The text after `key` in a file of the thread, valid until the next call; "" if it has ended. */
+static const char *text_after(pid_t id, const char *name, const char *key)
+{
+    static char line[128];
+    char path[64];
+    bool found = false;
+    snprintf(path, sizeof path, "/proc/%d/%s", id, name);
+    FILE *file = fopen(path, "re");
+    while (file && !found && fgets(line, sizeof line, file)) {
+        found = g_str_has_prefix(line, key);
+    }
+    if (file) {
+        fclose(file);
+    }
+    return found ? line + strlen(key) : "";
+}
+
+uint64_t status_number(pid_t id, const char *key)
+{
+    return g_ascii_strtoull(text_after(id, "status", key), NULL, 10);
+}
+
+bool status_is_blocked(pid_t id)
+{
+    return *text_after(id, "status", "State:\t") == 'S';
+}
+
+static uint64_t signals_of(pid_t id, const char *key)
+{
+    return g_ascii_strtoull(text_after(id, "status", key), NULL, 16);
+}
+
+#define BIT(signal) (UINT64_C(1) << ((signal)-1))
+
+bool status_has_signal(pid_t id, uint64_t blocked)
+{
+    const uint64_t harmless = BIT(SIGCHLD) | BIT(SIGURG) | BIT(SIGWINCH) | BIT(SIGCONT) |
+                              BIT(SIGSTOP) | BIT(SIGTSTP) | BIT(SIGTTIN) | BIT(SIGTTOU);
+    uint64_t pending = (signals_of(id, "SigPnd:") | signals_of(id, "ShdPnd:")) & ~blocked;
+    return pending != 0 &&
+           (pending & ~signals_of(id, "SigIgn:") & (signals_of(id, "SigCgt:") | ~harmless)) != 0;
+}
+
+bool status_pipe_is_empty(pid_t id, int descriptor)
+{
+    char path[64], target[8] = "";
+    snprintf(path, sizeof path, "/proc/%d/fd/%d", id, descriptor);
+    if (readlink(path, target, sizeof target - 1) < 0 || !g_str_has_prefix(target, "pipe:")) {
+        return false;
+    }
+    struct pollfd end = {.fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC), .events = POLLIN};
+    bool is_empty = end.fd >= 0 && poll(&end, 1, 0) == 0;
+    close(end.fd);
+    return is_empty;
+}
+
+bool status_read_waits(pid_t id, int descriptor)
+{
+    char name[32];
+    snprintf(name, sizeof name, "fdinfo/%d", descriptor);
+    return !(g_ascii_strtoull(text_after(id, name, "flags:"), NULL, 8) & (O_NONBLOCK | O_WRONLY));
+}
