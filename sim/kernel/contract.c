@@ -631,5 +631,6 @@ module_context module_context_of(const dasim_node *self)
     return (module_context){.world = h->world,
                             .algorithm = h->world->stack[h->component].algorithm,
                             .stable_is_new = h->stable_is_new,
-                            .crashing_send = crashing_send(h)};
+                            .crashing_send = crashing_send(h),
+                            .has_crashed = h->crashes};
 }

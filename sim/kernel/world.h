@@ -183,6 +183,7 @@ typedef struct module_context {
                          * time or has lost it */
     /* The node crashes at this send of the handler, counted from 1; 0: at none. */
     uint32_t crashing_send;
+    bool has_crashed; /* at an earlier send: the rest of the handler has no effect */
 } module_context;
 module_context module_context_of(const dasim_node *self);
 

@@ -53,7 +53,8 @@ void external_begin_run(const volatile sig_atomic_t *interrupted)
     services_clear();
 }
 
-int64_t external_now(dasim_node *self)
+/* The clock of the node without its steps, in ns. */
+static int64_t external_now(dasim_node *self)
 {
     return world_steady_time(module_context_of(self).world, self->id);
 }
@@ -94,6 +95,7 @@ static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, siz
     static char lines[EXTERNAL_TEXT_MAX + 1];
     static bool is_answer_left; /* by a run that was interrupted */
     int64_t now = external_now(self);
+    /* dasim_clock() also keeps run/repetition.h from taking `state` for that of the program. */
     external_request request = {kind, self->id, (uint32_t)size, 0, now, dasim_clock(self) - now};
     external_answer a;
     if (external_launcher < 0) {
@@ -211,9 +213,9 @@ static bool read_place(dasim_node *self, const char *line, bool *is_client, uint
 
 static void wait_for_services(dasim_node *self)
 {
-    int64_t next = services_next(self);
-    if (next < INT64_MAX) {
-        dasim_arm(self, TIMER_SERVICE, MAX(next - external_now(self), 0));
+    int64_t delay = services_delay(self);
+    if (delay < INT64_MAX) {
+        dasim_arm(self, TIMER_SERVICE, delay);
     }
 }
 

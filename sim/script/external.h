@@ -44,13 +44,12 @@ extern int external_launcher;
 /* A socket to a launcher for EXTERNAL_DIGEST; -1: the digest of a scenario leaves out the files
  * outside of its folder. Only the process that plans a sweep needs them. */
 extern int external_digests;
+/* Has a file that a command names changed since the sweep was planned? Each run reads it again. */
+bool external_file_has_changed(void);
 
 /* Empties the services. While `*interrupted` is not 0, the run does not wait for a program that
  * computes for long. It can be NULL. */
 void external_begin_run(const volatile sig_atomic_t *interrupted);
-
-/* The clock of the node without its steps, in ns. */
-int64_t external_now(dasim_node *self);
 
 /* Does this component consist of programs? */
 bool external_is_algorithm(const dasim_algorithm *a);

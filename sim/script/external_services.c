@@ -1,6 +1,10 @@
 /*
  * The data are no part of the world: programs cannot be saved and restored either.
  *
+ * A service has no events. A timer of the sender carries out a request when it arrives. If the
+ * sender is down or paused then, the next node that uses a service does it first, with its own
+ * random draws. No node can see the difference.
+ *
  * seq-kv keeps the values that each key had in the last STATES_MAX states. A request that changes
  * nothing can see any of them, but none before the last one that its node has seen. Other requests
  * see the newest state.
@@ -29,7 +33,8 @@ typedef struct version {
 typedef struct transfer {
     uint32_t node;
     bool is_answer;
-    int64_t at; /* ns on the clock of the node */
+    bool is_forgotten; /* the node has crashed */
+    int64_t at;        /* of its arrival, in simulated time */
     char *line;
     const struct service *service;
 } transfer;
@@ -157,10 +162,11 @@ static void apply_newest(store *s, const char *key, const char *body, GString *r
     }
 }
 
-static void apply_sequential(dasim_node *self, const char *key, const char *body, GString *reply)
+static void apply_sequential(dasim_node *self, uint32_t sender, const char *key, const char *body,
+                             GString *reply)
 {
     store *s = &all.sequential;
-    uint64_t *seen = &all.seen[self->id];
+    uint64_t *seen = &all.seen[sender];
     uint64_t oldest = MAX(*seen, s->state > STATES_MAX ? s->state - STATES_MAX : 0);
     uint64_t state = oldest + dasim_random(self, s->state - oldest + 1);
     char *value = apply(s, state, key, body, reply);
@@ -193,22 +199,26 @@ static void merge(store *to, const store *from)
     to->state = MAX(to->state, from->state);
 }
 
-static void apply_copies(dasim_node *self, const char *key, const char *body, GString *reply)
+static void apply_copies(dasim_node *self, uint32_t sender, const char *key, const char *body,
+                         GString *reply)
 {
+    (void)sender;
     uint64_t from = dasim_random(self, COPIES), to = dasim_random(self, COPIES);
     merge(&all.copies[to], &all.copies[from]);
     apply_newest(&all.copies[dasim_random(self, COPIES)], key, body, reply);
 }
 
-static void apply_linearizable(dasim_node *self, const char *key, const char *body, GString *reply)
+static void apply_linearizable(dasim_node *self, uint32_t sender, const char *key, const char *body,
+                               GString *reply)
 {
-    (void)self;
+    (void)self, (void)sender;
     apply_newest(&all.linearizable, key, body, reply);
 }
 
 static const struct service {
     const char *name;
-    void (*apply)(dasim_node *self, const char *key, const char *body, GString *reply);
+    void (*apply)(dasim_node *self, uint32_t sender, const char *key, const char *body,
+                  GString *reply);
 } services[] = {{"lin-kv", apply_linearizable},
                 {"seq-kv", apply_sequential},
                 {"lww-kv", apply_copies},
@@ -240,11 +250,11 @@ static char *carry_out(dasim_node *self, const transfer *t)
     } else if (key == NULL) {
         refuse(text, MALFORMED, "the request has no key");
     } else {
-        t->service->apply(self, key, body, text);
+        t->service->apply(self, t->node, key, body, text);
     }
     char *line = g_strdup_printf("{\"src\": \"%s\", \"dest\": \"n%" PRIu32
                                  "\", \"body\": {%s, \"in_reply_to\": %s}}",
-                                 t->service->name, self->id, text->str, number ? number : "null");
+                                 t->service->name, t->node, text->str, number ? number : "null");
     g_free(key);
     g_free(number);
     g_string_free(text, TRUE);
@@ -259,18 +269,20 @@ static void clear_transfer(void *t)
 }
 
 /* As long as a message from this node to the next one. `base` counts with its median. */
-static void add_transfer(dasim_node *self, const struct service *service, bool is_answer,
-                         char *line)
+static int64_t draw_delay(dasim_node *self, uint32_t node)
 {
     const world *w = module_context_of(self).world;
-    const uint32_t next = (self->id + 1) % self->nodes;
-    const distribution *delay = &world_quality(w, self->id, next)->delay;
+    const uint32_t next = (node + 1) % self->nodes;
+    const distribution *delay = &world_quality(w, node, next)->delay;
     int64_t constant =
-        world_usual_latency(w, self->id, next) - distribution_sample(delay, UINT64_MAX / 2);
-    int64_t takes =
-        duration_after(constant, distribution_sample(delay, dasim_random(self, UINT64_MAX)));
-    const transfer t = {self->id, is_answer, duration_after(external_now(self), takes), line,
-                        service};
+        world_usual_latency(w, node, next) - distribution_sample(delay, UINT64_MAX / 2);
+    return duration_after(constant, distribution_sample(delay, dasim_random(self, UINT64_MAX)));
+}
+
+/* `t.at` is the time at which it is sent. */
+static void add_transfer(dasim_node *self, transfer t)
+{
+    t.at = duration_after(t.at, draw_delay(self, t.node));
     if (all.transfers == NULL) {
         all.transfers = g_array_new(FALSE, FALSE, sizeof(transfer));
         g_array_set_clear_func(all.transfers, clear_transfer);
@@ -278,15 +290,20 @@ static void add_transfer(dasim_node *self, const struct service *service, bool i
     g_array_append_val(all.transfers, t);
 }
 
-/* The index of the next one of this node; UINT32_MAX: there is none. */
-static guint next_transfer(const dasim_node *self)
+static transfer *transfer_at(guint index)
 {
-    const GArray *list = all.transfers;
+    return &g_array_index(all.transfers, transfer, index);
+}
+
+/* The index of the first one that is for this node to handle: its own, or any request that has
+ * arrived before `now`. UINT32_MAX: there is none. */
+static guint next_transfer(uint32_t node, int64_t now)
+{
     guint next = UINT32_MAX;
-    for (guint i = 0; list && i < list->len; i++) {
-        const transfer *t = &g_array_index(list, transfer, i);
-        if (t->node == self->id &&
-            (next == UINT32_MAX || t->at < g_array_index(list, transfer, next).at)) {
+    for (guint i = 0; all.transfers && i < all.transfers->len; i++) {
+        const transfer *t = transfer_at(i);
+        if ((t->node == node || (!t->is_answer && t->at < now)) &&
+            (next == UINT32_MAX || t->at < transfer_at(next)->at)) {
             next = i;
         }
     }
@@ -295,26 +312,42 @@ static guint next_transfer(const dasim_node *self)
 
 void services_send(dasim_node *self, const char *name, const char *line)
 {
-    add_transfer(self, find_service(name), false, g_strdup(line));
+    module_context context = module_context_of(self);
+    if (!context.has_crashed) {
+        add_transfer(self, (transfer){.node = self->id,
+                                      .at = world_now(context.world),
+                                      .line = g_strdup(line),
+                                      .service = find_service(name)});
+    }
 }
 
-int64_t services_next(const dasim_node *self)
+int64_t services_delay(const dasim_node *self)
 {
-    guint next = next_transfer(self);
-    return next < UINT32_MAX ? g_array_index(all.transfers, transfer, next).at : INT64_MAX;
+    enum { BILLION = 1000000000 };
+    const world *w = module_context_of(self).world;
+    guint next = next_transfer(self->id, 0);
+    if (next == UINT32_MAX) {
+        return INT64_MAX;
+    }
+    __int128 delay = MAX(transfer_at(next)->at - world_now(w), 0);
+    delay = (delay * (BILLION + world_clock_drift(w, self->id)) + BILLION - 1) / BILLION;
+    return (int64_t)MIN(delay, INT64_MAX);
 }
 
 bool services_take_answer(dasim_node *self, char *line, size_t size)
 {
+    const int64_t now = world_now(module_context_of(self).world);
     bool found = false;
-    while (!found && services_next(self) <= external_now(self)) {
-        guint next = next_transfer(self);
-        const transfer t = g_array_index(all.transfers, transfer, next);
-        found = t.is_answer;
+    for (guint next; !found && (next = next_transfer(self->id, now)) < UINT32_MAX &&
+                     transfer_at(next)->at <= now;) {
+        transfer t = *transfer_at(next);
+        found = t.is_answer && !t.is_forgotten;
         if (found) {
             g_strlcpy(line, t.line, size);
-        } else {
-            add_transfer(self, t.service, true, carry_out(self, &t));
+        } else if (!t.is_answer) {
+            t.line = carry_out(self, &t);
+            t.is_answer = true;
+            add_transfer(self, t);
         }
         g_array_remove_index(all.transfers, next);
     }
@@ -323,8 +356,8 @@ bool services_take_answer(dasim_node *self, char *line, size_t size)
 
 void services_forget(const dasim_node *self)
 {
-    for (guint next; (next = next_transfer(self)) < UINT32_MAX;) {
-        g_array_remove_index(all.transfers, next);
+    for (guint i = 0; all.transfers && i < all.transfers->len; i++) {
+        transfer_at(i)->is_forgotten |= transfer_at(i)->node == self->id;
     }
 }
 

@@ -23,9 +23,9 @@ void services_send(dasim_node *self, const char *name, const char *line);
 /* Copies the next answer that has arrived at this node; false: there is none. Requests that have
  * arrived at a service until now take effect. */
 bool services_take_answer(dasim_node *self, char *line, size_t size);
-/* The time of external_now() at which the next call is useful; INT64_MAX: never. */
-int64_t services_next(const dasim_node *self);
-/* The node has crashed: it gets no answer to what it has sent before. */
+/* After this time on the clock of the node, the next call is useful; INT64_MAX: never. */
+int64_t services_delay(const dasim_node *self);
+/* The node has crashed: what it has sent before takes effect, but it gets no answer. */
 void services_forget(const dasim_node *self);
 
 #endif
