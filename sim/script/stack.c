@@ -431,7 +431,8 @@ static void lay_out(lua_State *L, component *c, scenario *out)
     out->stack[layer] =
         (scenario_layer){c->algorithm, c->params, script_allocate(L, size),
                          in_lua && strcmp(in_lua->algorithm.name, c->algorithm->name) != 0,
-                         in_lua || catalogue_is_of_user(script_of(L)->modules, c->algorithm->name)};
+                         in_lua || external_is_algorithm(c->algorithm) ||
+                             catalogue_is_of_user(script_of(L)->modules, c->algorithm->name)};
     memcpy(out->stack[layer].file, file ? file : "", size);
     out->world.stack[layer].sees_steps = external_is_algorithm(c->algorithm);
     c->layer = layer + 1;
