@@ -162,8 +162,9 @@ static void replace(relay *y)
     y->exits++;
     y->has_exited = false;
     if (!fork_server_fork(y->server, 0, &y->socket)) {
-        complain("the process that starts workers has ended unexpectedly");
-        MPI_Abort(MPI_COMM_WORLD, EXIT_BUG);
+        complain("the process that starts workers has ended, for example because a program or a "
+                 "module was changed during the sweep; run the same command again");
+        MPI_Abort(MPI_COMM_WORLD, EXIT_FILE);
     }
 }
 

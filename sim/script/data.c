@@ -126,21 +126,48 @@ static bool exists(const script *s, const char *name)
 
 int external_digests = -1;
 
-/* A confined process cannot read a file outside the folder of the scenario, so a launcher does it.
- * This leaves out the interpreters of the system, which differ between the machines of a sweep. */
-static void note_outside_file(lua_State *L, const char *name)
+static GHashTable *program_files; /* path -> struct stat, from before its content was read */
+
+/* Returns false if this is no file of a program in a sweep. That leaves out the interpreters of the
+ * system, which differ between the machines of a sweep. */
+static bool watch_file(const char *name, const char *path)
 {
-    const script *s = script_of(L);
-    char path[4096];
     struct stat status;
-    bool is_absolute = *name == '/';
     bool is_of_system = g_str_has_prefix(name, "/usr/") || g_str_has_prefix(name, "/bin/");
-    g_snprintf(path, sizeof path, "%s%s%s", is_absolute ? "" : s->folder, is_absolute ? "" : "/",
-               name);
     if (external_digests < 0 || is_of_system || stat(path, &status) != 0 ||
         !S_ISREG(status.st_mode)) {
-        return;
+        return false;
     }
+    program_files = program_files ? program_files : g_hash_table_new(g_str_hash, g_str_equal);
+    if (!g_hash_table_contains(program_files, path)) {
+        g_hash_table_insert(program_files, g_strdup(path), g_memdup2(&status, sizeof status));
+    }
+    return true;
+}
+
+bool external_file_has_changed(void)
+{
+    GHashTableIter each;
+    void *path, *value;
+    if (program_files == NULL) {
+        return false;
+    }
+    g_hash_table_iter_init(&each, program_files);
+    while (g_hash_table_iter_next(&each, &path, &value)) {
+        struct stat now, *before = value;
+        if (stat(path, &now) != 0 || now.st_ino != before->st_ino ||
+            now.st_size != before->st_size || now.st_ctim.tv_sec != before->st_ctim.tv_sec ||
+            now.st_ctim.tv_nsec != before->st_ctim.tv_nsec) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A confined process cannot read a file outside the folder of the scenario, so a launcher does
+ * it. */
+static void note_outside_file(lua_State *L, const char *path)
+{
     const external_request request = {.kind = EXTERNAL_DIGEST, .size = (uint32_t)strlen(path)};
     digest_value content;
     if (!transfer_send(external_digests, &request, sizeof request) ||
@@ -148,24 +175,28 @@ static void note_outside_file(lua_State *L, const char *name)
         !transfer_receive(external_digests, &content, sizeof content)) {
         fail_at(L, line_of_caller(L), "the process that starts programs has ended");
     }
-    digest_add(s->inputs, &content, sizeof content);
+    digest_add(script_of(L)->inputs, &content, sizeof content);
 }
 
 void data_keep_program(lua_State *L, int index, const location *p)
 {
     const char *at = take_text(L, index, p);
-    char name[1024];
+    char name[1024], path[4096];
     for (size_t length; *(at += strspn(at, " \t'\"")) != '\0'; at += length) {
         length = strcspn(at, " \t'\"");
         g_snprintf(name, sizeof name, "%.*s", (int)length, at);
-        if (*at != '/' && exists(script_of(L), name)) {
+        bool is_absolute = *name == '/';
+        g_snprintf(path, sizeof path, "%s%s%s", is_absolute ? "" : script_of(L)->folder,
+                   is_absolute ? "" : "/", name);
+        bool is_watched = watch_file(name, path);
+        if (!is_absolute && exists(script_of(L), name)) {
             gsize size = 0;
             const char *text = load(L, index, p, name, &size);
             if (strlen(text) == size) {
                 keep_source(L, name, text, size);
             }
-        } else {
-            note_outside_file(L, name);
+        } else if (is_watched) {
+            note_outside_file(L, path);
         }
     }
 }

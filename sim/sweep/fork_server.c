@@ -189,9 +189,9 @@ static void collect_exited(server *s, int options)
 {
     int status;
     for (pid_t pid; (pid = waitpid(-1, &status, options)) > 0;) {
-        /* Every new worker would crash, too, and no run is responsible. The sweep starts another
+        /* Every new worker would end, too, and no run is responsible. The sweep starts another
          * server, which loads the files again. */
-        if (overwritten_module()) {
+        if (overwritten_module() || external_file_has_changed()) {
             _exit(EXIT_FILE);
         }
         for (guint i = 0; i < s->children->len; i++) {

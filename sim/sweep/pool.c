@@ -219,8 +219,8 @@ static bool replace_server(pool *p, char **error)
         return false;
     }
     if (plan.high != p->plan.high || plan.low != p->plan.low) {
-        *error = g_strdup(
-            "the scenario or a module was changed during the sweep; run the same command again");
+        *error = g_strdup("the scenario, a program or a module was changed during the sweep; run "
+                          "the same command again");
         return false;
     }
     for (uint32_t slot = 0; slot < p->jobs; slot++) {

@@ -3,6 +3,7 @@
 #include "sweep/worker.h"
 
 #include "drive/chaos.h"
+#include "script/external.h"
 #include "sweep/result.h"
 
 #include <errno.h>
@@ -128,6 +129,9 @@ static bool run_batch(worker *w, frame *f)
         run_seed(w, cell, seed);
         ++*w->marks;
         confine_time(0);
+        if (external_file_has_changed()) { /* the result can be that of another program */
+            return false;
+        }
         bool is_time = w->out->len >= SEND_BYTES || now() - w->sent_at >= HOLD_NS || count == 1;
         if (is_time && !send_all(w)) {
             return false;
