@@ -2,8 +2,8 @@
  * Does each answer repeat its request? After Maelstrom's workload echo.
  *
  * ECHO has a value, and ECHO_OK should have the same. A node can answer its requests in any order.
- * If it writes a NOTE together with a wrong answer, this says more than the values: a program
- * answers with texts.
+ * If it writes a NOTE "answers ..." together with a wrong answer, this says more than the values: a
+ * program answers with texts.
  */
 #include "check/operations.h"
 
@@ -23,7 +23,7 @@ typedef struct echoes {
     value_texts texts;
     finding wrong;   /* the first wrong answer */
     bool has_answer; /* to a request */
-    uint64_t noted;  /* the last NOTE ... */
+    uint64_t noted;  /* the cause of the last such NOTE ... */
     char *note;      /* ... and its text; NULL: none yet */
     uint32_t nodes;
     GArray *of_node[]; /* [node]: pending_echo, the oldest first; NULL: no request yet */
@@ -40,7 +40,7 @@ static void *make(const property *p, const world *w)
 static char *words_of(const echoes *self, const record *r, int64_t given, int64_t value)
 {
     duration_text at = duration_format(r->at);
-    return self->note && self->noted + 1 == r->number
+    return self->note && self->noted == r->cause
                ? g_strdup_printf("node %" PRIu32 " %s at %s", r->node, self->note, at.text)
                : g_strdup_printf("node %" PRIu32 " answers %s to ECHO %s at %s", r->node,
                                  value_text_of(&self->texts, given).text,
@@ -64,14 +64,24 @@ static void take_answer(echoes *self, const record *r, int64_t value)
     g_array_remove_index(pending, i < pending->len ? i : 0);
 }
 
+/* All notes of a handler come before its answers. The first is about the first wrong answer. */
+static void take_note(echoes *self, const record *r)
+{
+    char *text = record_text(r);
+    if (text && g_str_has_prefix(text, "answers ") && r->cause != self->noted) {
+        g_free(self->note);
+        self->note = g_strdup(text);
+        self->noted = r->cause;
+    }
+    g_free(text);
+}
+
 static void on_record(void *state, const world *w, const record *r)
 {
     (void)w;
     echoes *self = state;
     if (r->kind == RECORD_NOTE) {
-        g_free(self->note);
-        self->note = record_text(r);
-        self->noted = r->number;
+        take_note(self, r);
         return;
     }
     GArray **pending = &self->of_node[r->node];

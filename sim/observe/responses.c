@@ -229,6 +229,11 @@ static bool take_request(responses *x, const record *r, uint32_t answered, origi
     int64_t key = key_of(r, answered);
     GArray *requests = g_hash_table_lookup(x->open, &key);
     guint found = requests ? find_request(x, requests, r, of) : 0;
+    /* Programs name the request in their answer, and their other answers are not indicated. */
+    if (requests && found == requests->len &&
+        strcmp(x->algorithms[r->component]->name, "external") == 0) {
+        found = 0;
+    }
     if (requests == NULL || found == requests->len) {
         x->stray_answers++;
         return false;

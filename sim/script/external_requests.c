@@ -308,20 +308,17 @@ static bool read_values(const char *list, program_reply *a)
     return good;
 }
 
-/* Any other answer than the text of the request has another value, usually -1; then the remark
- * contains both texts. */
+/* Any other answer than the text of the request has the value -1 or -2, so it does not fit another
+ * request either. Then the remark contains both texts. */
 static void read_echo(const open_request *r, const char *value, program_reply *a)
 {
     char text[64] = "", exact[64];
     bool is_text = json_string(value, text, sizeof text);
     a->size = sizeof a->argument.value;
-    a->argument.value = -1;
-    sscanf(text, "Please echo %" SCNd64, &a->argument.value);
+    a->argument.value = (int64_t)r->value;
     snprintf(exact, sizeof exact, "Please echo %" PRId64, a->argument.value);
     if (strcmp(text, exact) != 0) {
         a->argument.value = (int64_t)r->value == -1 ? -2 : -1;
-    }
-    if (a->argument.value != (int64_t)r->value) {
         snprintf(a->remark, sizeof a->remark, "answers %s%s%s to \"Please echo %" PRId64 "\"",
                  is_text ? "\"" : "", is_text ? text : "without a text", is_text ? "\"" : "",
                  (int64_t)r->value);
