@@ -318,7 +318,9 @@ static void serve(int socket)
 {
     request r;
     const struct sigaction notice = {.sa_handler = on_interrupt, .sa_flags = SA_RESTART};
+    /* If they stayed ignored, gnuplot would ignore them, too. */
     sigaction(SIGINT, &notice, NULL);
+    sigaction(SIGTERM, &notice, NULL);
     while (helper_next(socket, &r, sizeof r)) {
         int code = 0;
         if (r.name[0] == '\0') {
