@@ -263,7 +263,7 @@ static void tell_step(story *s, const origin *o)
         for (uint32_t i = 0; index != 0 && i < r.count; i++) {
             add_message(s, o->node, node_steps_output(s->steps, r.first + i));
         }
-        step.is_random &= r.has_drawn;
+        step.is_random &= index == 0 || r.has_drawn;
         step.loses_unsynced = r.loses_unsynced;
         tell_answers(s, &r, &step);
         count_triggers(s, o->node, &r, &step.crash);

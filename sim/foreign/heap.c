@@ -121,8 +121,8 @@ static void join_free_blocks(heap *all, uint32_t index)
     list_free_blocks(all);
 }
 
-/* A write to array[count].field skips the fields before it. So the guard is as large as an element of
- * an array with four elements. */
+/* A write to array[count].field skips the fields before it. So the guard is as large as an element
+ * of an array with four elements. */
 static size_t guard_size(size_t requested)
 {
     enum { GUARD_MIN = 8, GUARD_MAX = 256 };

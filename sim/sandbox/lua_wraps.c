@@ -7,7 +7,8 @@
  * others charge for work that the interpreter does within one instruction. Most cannot raise an
  * error, because Lua is not always in a consistent state there; the next instruction raises it.
  *
- * New keys of tables and the operands of == are checked here, too. That may raise an error, as Lua does for the key nil.
+ * New keys of tables and the operands of == are checked here, too. That may raise an error, as Lua
+ * does for the key nil.
  *
  * The structures repeat lobject.h and lstate.h of Lua 5.4.
  */

@@ -77,7 +77,8 @@ void sandbox_on_catch(sandbox *s, void (*notify)(void *host));
 typedef void (*sandbox_order_check)(lua_State *lua, const char *a, const char *b);
 void sandbox_check_string_order(sandbox *s, sandbox_order_check check);
 /* For Lua, a userdata is never equal to a number, a string or a table, whatever its __eq says.
- * Before such a comparison of a userdata that has __eq, `check` is called with the userdata and the other value. It may raise an error. */
+ * Before such a comparison of a userdata that has __eq, `check` is called with the userdata and the
+ * other value. It may raise an error. */
 void sandbox_check_equality(sandbox *s, lua_CFunction check);
 
 /* Compiles Lua source and pushes the function. On an error it pushes nothing. The source may begin

@@ -270,8 +270,8 @@ bool quantity_is_written_as(lua_State *L, int index, int other)
     return has_same_unit && q.value == h->quantity.value;
 }
 
-/* For Lua, 5 * ms ~= "5ms", 0 * ms ~= 0, me.log ~= { 1, 2 } and leader() ~= 3. A value with a unit may be compared
- * with a mark such as -1 or "never", because that result is right. */
+/* For Lua, 5 * ms ~= "5ms", 0 * ms ~= 0, me.log ~= { 1, 2 } and leader() ~= 3. A value with a unit
+ * may be compared with a mark such as -1 or "never", because that result is right. */
 static int refuse_wrong_inequality(lua_State *L)
 {
     char found[2][128];

@@ -60,7 +60,8 @@ void *handle_new(lua_State *L, handle_kind kind, size_t size);
 /* Returns NULL if the value is no such handle. */
 void *handle_at(lua_State *L, int index, handle_kind kind);
 void quantity_push(lua_State *L, quantity q);
-/* Is the value at `index` a quantity, and that at `other` the same as a string or as the number 0? */
+/* Is the value at `index` a quantity, and that at `other` the same as a string or as the number
+ * 0? */
 bool quantity_is_written_as(lua_State *L, int index, int other);
 /* Pushes the metatable that all handles of a kind share. */
 void handle_metatable(lua_State *L, handle_kind kind);
