@@ -49,7 +49,8 @@ static size_t arrays(const world *w)
 static const char *missing(const world_config *config)
 {
     (void)config;
-    return "the state needs a field with the role \"reader\", and one with the role \"writer\"";
+    return "the state needs a field with the role \"reader\", and one with the role \"writer\"; "
+           "only an algorithm in C can declare these roles";
 }
 
 static void start(void *state, const world *w)

@@ -87,6 +87,8 @@ const algorithm_declaration *declaration_of(const script *s, const dasim_algorit
 const dasim_algorithm *component_new(lua_State *L, const algorithm_declaration *d,
                                      const dasim_algorithm *const lower[USES_MAX]);
 void component_free(lua_component *c);
+/* NULL: this algorithm of the stack is not in Lua. */
+const lua_component *component_in_lua(const script *s, const dasim_algorithm *a);
 
 /* The shape of the argument of an operation of a component in the stack. The module can be in C. */
 const shape *argument_shape(lua_State *L, uint32_t component, bool is_request, uint32_t op);

@@ -336,7 +336,7 @@ void component_free(lua_component *c)
     g_byte_array_free(c->bytes, TRUE);
 }
 
-static const lua_component *component_in_lua(const script *s, const dasim_algorithm *a)
+const lua_component *component_in_lua(const script *s, const dasim_algorithm *a)
 {
     for (guint i = 0; i < s->components->len; i++) {
         const lua_component *c = s->components->pdata[i];

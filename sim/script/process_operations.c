@@ -206,8 +206,8 @@ G_GNUC_NORETURN static void fail_held(lua_State *L, const char *method, const he
     }
     fail_at(L, line_of_caller(L),
             "the process already holds resource %u; call p:unlock(%u) before %s(%u), or write "
-            "p:lock(%u, { reentrant = true })",
-            resource, resource, method, resource, resource);
+            "p:lock(%u, { %sreentrant = true })",
+            resource, resource, method, resource, resource, held->reads ? "shared = true, " : "");
 }
 
 static int lock(lua_State *L, const char *method, lock_options options)

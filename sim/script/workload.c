@@ -4,6 +4,7 @@
 
 #include "drive/lock_clients.h"
 #include "drive/request_clients.h"
+#include "script/algorithm.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -148,6 +149,12 @@ void check_shared(lua_State *L, int line, const char *what, const scenario *out)
         is_below |= (c->algorithm->assumes & DASIM_SHARES) != 0;
         if (c->offered && algorithm_provides(c->algorithm, DASIM_MUTEX) &&
             !(c->algorithm->assumes & DASIM_SHARES)) {
+            if (component_in_lua(script_of(L), c->algorithm)) {
+                fail_at(L, line,
+                        "%s: mutex.%s does not declare that readers can hold a resource together; "
+                        "it needs \"shares\" in `assumes`, and ACQUIRE_SHARED in `on_request`",
+                        what, c->algorithm->name);
+            }
             fail_at(L, line,
                     "%s: the clients of mutex.%s cannot hold a resource together; use "
                     "mutex.read_write { ... }%s",

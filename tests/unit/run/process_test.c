@@ -417,6 +417,14 @@ static const struct {
     {"run = mutex.coordinator { lease = '5ms', request_timeout = '9ms' }",
      "p:lock(0) p:sleep('9ms') p:lock(0)",
      "the process has lost resource 0, but has not unlocked it; call p:unlock(0) before p:lock(0)"},
+    {READERS, "p:lock(0, { shared = true }) p:lock(0, { shared = true })",
+     "the process already holds resource 0; call p:unlock(0) before p:lock(0), or write p:lock(0, "
+     "{ shared = true, reentrant = true })"},
+    {"run = algorithm { name = 'own', provides = 'mutex', state = {}, on_request = { ACQUIRE = "
+     "function() end, RELEASE = function() end } } {}",
+     "p:lock(0, { shared = true })",
+     "p:lock: mutex.own does not declare that readers can hold a resource together; it needs "
+     "\"shares\" in `assumes`, and ACQUIRE_SHARED in `on_request`"},
     {READERS, "p:lock(0, { shared = true }) p:lock(0, { reentrant = true })",
      "the process holds resource 0 only for reading; call p:unlock(0) before p:lock(0)"},
     {LOCK, "p:sleep(\"3ms\") p:lock(0, { timeout = \"1ms\" }) p:unlock(0)",
