@@ -1,15 +1,15 @@
 /*
  * Every deadlock is detected: of the clients that wait in a cycle at the end of a run, at least one
  * has reported it (DEADLOCK), and has been in a cycle ever since. The report of a node counts for
- * those of its processes that are in a cycle.
+ * those of its processes that are in a cycle. For cycles through readers, see wait_case.h.
  */
-#include "check/wait_graph.h"
+#include "check/wait_case.h"
 
 typedef struct detection {
     wait_graph *graph;
     uint32_t component, resources;
     GArray *reporters;   /* uint32_t: clients that have been in a cycle since their report */
-    uint64_t reports;    /* of cycles that existed */
+    uint64_t reports;    /* of cycles that may have existed */
     uint32_t first_node; /* the first of these reports */
     int64_t first_at;
 } detection;
@@ -23,6 +23,11 @@ static void *make(const property *p, const world *w)
     self->resources = world_config_of(w)->resources;
     self->reporters = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     return self;
+}
+
+static void observe_messages(void *state, world *w)
+{
+    wait_graph_observe_messages(((detection *)state)->graph, w);
 }
 
 static bool has_reported(const detection *self, uint32_t client)
@@ -39,7 +44,7 @@ static void on_report(detection *self, const record *r)
 {
     for (uint32_t id = 0; id < wait_graph_clients(self->graph); id++) {
         if (wait_graph_node(self->graph, id) == r->node && !has_reported(self, id) &&
-            wait_graph_has_cycle(self->graph, id)) {
+            wait_graph_may_be_in_cycle(self->graph, id)) {
             g_array_append_val(self->reporters, id);
         }
     }
@@ -52,7 +57,7 @@ static void on_report(detection *self, const record *r)
 static void forget_ended_cycles(detection *self)
 {
     for (guint i = self->reporters->len; i-- > 0;) {
-        if (!wait_graph_has_cycle(self->graph, g_array_index(self->reporters, uint32_t, i))) {
+        if (!wait_graph_may_be_in_cycle(self->graph, g_array_index(self->reporters, uint32_t, i))) {
             g_array_remove_index(self->reporters, i);
         }
     }
@@ -65,27 +70,70 @@ static void on_record(void *state, const world *w, const record *r)
     uint32_t resource;
     lock_step step = lock_step_of(self->component, self->resources, r, &resource);
     if (step == LOCK_DEADLOCK) {
-        if (wait_graph_in_cycle(self->graph, r->node)) {
+        if (wait_graph_node_may_be_in_cycle(self->graph, r->node)) {
             on_report(self, r);
         }
     } else if (step != LOCK_OTHER || r->kind == RECORD_CLIENT) {
-        bool can_end_cycle = self->reporters->len > 0 && wait_graph_in_cycle(self->graph, r->node);
+        bool can_end_cycle =
+            self->reporters->len > 0 && wait_graph_node_may_be_in_cycle(self->graph, r->node);
         wait_graph_record(self->graph, r);
         if (can_end_cycle) {
             forget_ended_cycles(self);
         }
+    } else {
+        wait_graph_record(self->graph, r);
     }
 }
 
-static bool is_reported(const detection *self, const GArray *cycle)
+/* Has a client of the cycle reported it, or a writer for which one of its readers waits? */
+static wait_evidence evidence_of_report(const detection *self, const GArray *cycle, const world *w,
+                                        const run_end *end)
 {
+    wait_evidence best = WAIT_ABSENT;
     for (guint i = 0; i < cycle->len; i++) {
-        uint32_t client = g_array_index(cycle, wait_edge, i).client;
-        if (has_reported(self, client)) {
-            return true;
+        const wait_edge edge = g_array_index(cycle, wait_edge, i);
+        if (has_reported(self, edge.client)) {
+            return WAIT_SHOWN;
+        }
+        for (guint k = 0; edge.is_behind_writer && k < self->reporters->len; k++) {
+            uint32_t writer = g_array_index(self->reporters, uint32_t, k);
+            if (wait_graph_may_be_behind(self->graph, edge, writer)) {
+                wait_case *cycles =
+                    wait_case_of_node(self->graph, wait_graph_node(self->graph, writer));
+                wait_evidence evidence = cycles ? wait_case_evidence(cycles, w, end) : WAIT_ABSENT;
+                best = MAX(best, evidence);
+                wait_case_free(cycles);
+            }
         }
     }
-    return false;
+    return best;
+}
+
+/* Changes the result if a cycle of the case is not reported. Returns true if that is certain. */
+static bool judge_case(const detection *self, const wait_case *cycles, const world *w, run_end end,
+                       finding *result)
+{
+    wait_evidence evidence = wait_case_evidence(cycles, w, &end);
+    if (evidence == WAIT_ABSENT) {
+        return false;
+    }
+    GArray *cycle = wait_case_cycle(cycles, w, &end);
+    wait_evidence reported = evidence_of_report(self, cycle, w, &end);
+    bool is_missed = evidence == WAIT_SHOWN && reported == WAIT_ABSENT;
+    if (is_missed) {
+        char *text = wait_graph_sentence(self->graph, cycle, world_now(w));
+        GString *reason = g_string_new(text);
+        g_string_append(reason, "; none of them has reported the deadlock");
+        finding_clear(result);
+        *result = finding_at_end(end, 0, world_now(w), reason);
+        g_free(text);
+    } else if (reported != WAIT_SHOWN && result->verdict == VERDICT_HOLDS) {
+        *result = wait_case_doubt(evidence == WAIT_SHOWN ? reported : evidence,
+                                  (moment_of_run){0, world_now(w)},
+                                  "there may be a cycle that none of its clients has reported");
+    }
+    g_array_free(cycle, TRUE);
+    return is_missed;
 }
 
 static void judge(void *state, const world *w, run_end end, finding *result)
@@ -94,20 +142,11 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     bool is_missed = false;
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = self->reports == 0};
     for (uint32_t id = 0; id < wait_graph_clients(self->graph) && !is_missed; id++) {
-        GArray *cycle = wait_graph_cycle(self->graph, id);
-        is_missed = cycle && !is_reported(self, cycle);
-        if (is_missed) {
-            char *text = wait_graph_sentence(self->graph, cycle, world_now(w));
-            GString *reason = g_string_new(text);
-            g_string_append(reason, "; none of them has reported the deadlock");
-            *result = finding_at_end(end, 0, world_now(w), reason);
-            g_free(text);
-        }
-        if (cycle) {
-            g_array_free(cycle, TRUE);
-        }
+        wait_case *cycles = wait_case_of_client(self->graph, id);
+        is_missed = cycles && judge_case(self, cycles, w, end, result);
+        wait_case_free(cycles);
     }
-    if (!is_missed && self->reports > 0) {
+    if (result->verdict == VERDICT_HOLDS && self->reports > 0) {
         char *times = self->reports == 1
                           ? g_strdup("once,")
                           : g_strdup_printf("%" PRIu64 " times, first", self->reports);
@@ -136,7 +175,8 @@ const property deadlock_detected = {
     .applies = deadlock_detector,
     .make = make,
     .on_record = on_record,
-    .records = WAIT_RECORDS,
+    .records = WAIT_RECORDS | MESSAGE_RECORDS,
+    .observe_messages = observe_messages,
     .judge = judge,
     .destroy = destroy,
 };

@@ -155,6 +155,7 @@ static void on_step(granting *self, const record *r)
 static void observe_messages(void *state, world *w)
 {
     setbacks_observe_messages(((granting *)state)->setbacks, w);
+    wait_graph_observe_messages(((granting *)state)->graph, w);
 }
 
 static void on_record(void *state, const world *w, const record *r)
@@ -163,6 +164,8 @@ static void on_record(void *state, const world *w, const record *r)
     setbacks_record(((granting *)state)->setbacks, r);
     if (!(RECORDS(r->kind) & MESSAGE_RECORDS)) {
         on_step(state, r);
+    } else {
+        wait_graph_record(((granting *)state)->graph, r);
     }
 }
 

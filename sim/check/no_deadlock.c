@@ -12,16 +12,13 @@
  * until time passes: a cycle that ends at the instant at which it begins depends on the order of
  * the records, which means nothing.
  *
- * A reader waits for other readers only if a writer is before it in the queue, which only later
- * grants show. So a cycle with such an edge is a candidate. It was no deadlock if one of these
- * readers receives its resource before any writer does. If no grant follows, the candidate is a
- * deadlock, unless a fault can explain that: the node of such a reader has lost a message since its
- * last grant, or a node stays paused. Then the property is inconclusive.
+ * A cycle in which a reader waits for a reader is a candidate until later records decide it
+ * (wait_case.h). If they cannot, the property is inconclusive.
  *
  * The state is not flat: processes become clients during the run.
  */
 #include "check/safety.h"
-#include "check/wait_graph.h"
+#include "check/wait_case.h"
 
 /* A client that may have closed a cycle. */
 typedef struct suspect {
@@ -31,17 +28,16 @@ typedef struct suspect {
 } suspect;
 
 typedef struct candidate {
-    uint32_t client; /* the suspect; it has at most one candidate */
-    GArray *guesses; /* wait_edge: of the readers that are perhaps not behind a writer */
-    finding violation;
+    wait_case *cycles;
+    moment_of_run since;
 } candidate;
 
 typedef struct deadlocks {
     wait_graph *graph;
     uint32_t component, resources;
-    GArray *suspects;   /* suspect: all of the same instant */
-    GArray *candidates; /* candidate: the oldest first */
-    bool *has_lost;     /* by node: a message from or to it, since its last grant */
+    GArray *suspects;      /* suspect: all of the same instant */
+    GArray *candidates;    /* candidate: the oldest first */
+    moment_of_run unknown; /* of the first candidate that records cannot decide; record 0: none */
     bool has_grant;
 } deadlocks;
 
@@ -53,78 +49,62 @@ static void start(void *state, const world *w)
     self->resources = world_config_of(w)->resources;
     self->suspects = g_array_new(FALSE, FALSE, sizeof(suspect));
     self->candidates = g_array_new(FALSE, FALSE, sizeof(candidate));
-    self->has_lost = g_new0(bool, world_nodes(w));
 }
 
-static void clear_candidate(candidate *c)
+static void observe_messages(void *state, world *w)
 {
-    g_array_free(c->guesses, TRUE);
-    finding_clear(&c->violation);
+    wait_graph_observe_messages(((deadlocks *)state)->graph, w);
 }
 
 static void clear(void *state)
 {
     deadlocks *self = state;
     wait_graph_free(self->graph);
-    g_free(self->has_lost);
     g_array_free(self->suspects, TRUE);
     for (guint i = 0; i < self->candidates->len; i++) {
-        clear_candidate(&g_array_index(self->candidates, candidate, i));
+        wait_case_free(g_array_index(self->candidates, candidate, i).cycles);
     }
     g_array_free(self->candidates, TRUE);
 }
 
-static void report(const candidate *c, finding *v)
+/* Reports the candidate if it is shown. */
+static wait_evidence judge_candidate(const deadlocks *self, const candidate *c, const world *w,
+                                     const run_end *end, finding *v)
 {
-    *v = c->violation;
-    v->reason = g_strdup(v->reason);
-}
-
-static GArray *guesses_of(const wait_graph *graph, const GArray *cycle)
-{
-    GArray *guesses = g_array_new(FALSE, FALSE, sizeof(wait_edge));
-    for (guint i = 0; i < cycle->len; i++) {
-        wait_edge edge = g_array_index(cycle, wait_edge, i);
-        uint32_t holder = g_array_index(cycle, wait_edge, (i + 1) % cycle->len).client;
-        if (wait_graph_both_read(graph, edge, holder)) {
-            g_array_append_val(guesses, edge);
-        }
+    wait_evidence evidence = wait_case_evidence(c->cycles, w, end);
+    if (evidence == WAIT_SHOWN) {
+        GArray *cycle = wait_case_cycle(c->cycles, w, end);
+        *v = (finding){VERDICT_VIOLATED, c->since.record, c->since.at,
+                       wait_graph_sentence(self->graph, cycle, c->since.at)};
+        g_array_free(cycle, TRUE);
     }
-    return guesses;
+    return evidence;
 }
 
-static bool has_candidate(const deadlocks *self, uint32_t client)
+static bool has_candidate(const deadlocks *self, const wait_case *cycles)
 {
     for (guint i = 0; i < self->candidates->len; i++) {
-        if (g_array_index(self->candidates, candidate, i).client == client) {
+        if (wait_case_equals(g_array_index(self->candidates, candidate, i).cycles, cycles)) {
             return true;
         }
     }
     return false;
 }
 
-/* Returns true if the suspect is in a cycle without guesses. */
+/* Returns true if the suspect is in a cycle that needs no further evidence. */
 static bool closed_cycle(deadlocks *self, const suspect *s, finding *v)
 {
-    GArray *cycle = wait_graph_cycle(self->graph, s->client);
-    if (cycle == NULL) {
+    candidate new = {wait_case_of_client(self->graph, s->client), {s->record, s->at}};
+    if (new.cycles == NULL) {
         return false;
     }
-    candidate new = {s->client,
-                     guesses_of(self->graph, cycle),
-                     {VERDICT_VIOLATED, s->record, s->at,
-                      wait_graph_sentence(self->graph, cycle, s->at)}};
-    g_array_free(cycle, TRUE);
-    bool is_certain = new.guesses->len == 0;
-    if (is_certain) {
-        report(&new, v);
-    }
-    if (is_certain || has_candidate(self, s->client)) {
-        clear_candidate(&new);
+    bool is_shown = judge_candidate(self, &new, NULL, NULL, v) == WAIT_SHOWN;
+    if (is_shown || has_candidate(self, new.cycles)) {
+        wait_case_free(new.cycles);
     } else {
         g_array_append_val(self->candidates, new);
     }
-    return is_certain;
+    return is_shown;
 }
 
 /* The newest suspect first: if it is in the cycle, it closed the cycle. */
@@ -145,8 +125,9 @@ static void add_suspect(deadlocks *self, uint32_t client, const record *r)
     }
 }
 
-/* Clients that wait for the resource can be behind this request, and so wait for its readers. */
-static void on_request_to_write(deadlocks *self, const record *r, uint32_t resource)
+/* Other clients than the one that makes a request can now wait for the readers of the resource:
+ * those behind a writer, and the processes of the same node. */
+static void suspect_readers(deadlocks *self, const record *r, uint32_t resource)
 {
     uint32_t reader;
     for (uint32_t i = 0; (reader = wait_graph_reader(self->graph, resource, i)) != NOBODY; i++) {
@@ -154,37 +135,24 @@ static void on_request_to_write(deadlocks *self, const record *r, uint32_t resou
     }
 }
 
-/* Removes the guesses that a grant confirms. Returns false if it shows that one was wrong. */
-static bool check_guesses(const wait_graph *graph, GArray *guesses, uint32_t node,
-                          uint32_t resource)
+/* Returns true if the record shows that a candidate was a deadlock. */
+static bool check_candidates(deadlocks *self, const record *r, finding *v)
 {
-    bool reads = wait_graph_node_reads(graph, node, resource);
-    for (guint i = guesses->len; i-- > 0;) {
-        wait_edge guess = g_array_index(guesses, wait_edge, i);
-        if (guess.resource == resource && !reads) {
-            g_array_remove_index(guesses, i);
-        } else if (guess.resource == resource && wait_graph_node(graph, guess.client) == node) {
-            return false;
-        }
-    }
-    return true;
-}
-
-static bool on_granted(deadlocks *self, const record *r, uint32_t resource, finding *v)
-{
-    self->has_grant = true;
-    self->has_lost[r->node] = false;
     for (guint i = 0; i < self->candidates->len;) {
-        candidate *c = &g_array_index(self->candidates, candidate, i);
-        if (!check_guesses(self->graph, c->guesses, r->node, resource)) {
-            add_suspect(self, c->client, r); /* it can be in another cycle */
-            clear_candidate(c);
-            g_array_remove_index(self->candidates, i);
-        } else if (c->guesses->len == 0) {
-            report(c, v);
+        const candidate *c = &g_array_index(self->candidates, candidate, i);
+        wait_evidence evidence =
+            wait_case_record(c->cycles, r) ? judge_candidate(self, c, NULL, NULL, v) : WAIT_OPEN;
+        if (evidence == WAIT_SHOWN) {
             return true;
-        } else {
+        }
+        if (evidence == WAIT_UNKNOWN && self->unknown.record == 0) {
+            self->unknown = c->since;
+        }
+        if (evidence == WAIT_OPEN) {
             i++;
+        } else {
+            wait_case_free(c->cycles);
+            g_array_remove_index(self->candidates, i);
         }
     }
     return false;
@@ -192,37 +160,25 @@ static bool on_granted(deadlocks *self, const record *r, uint32_t resource, find
 
 static bool step(void *state, const world *w, const record *r, finding *v)
 {
+    (void)w;
     deadlocks *self = state;
-    if (r->kind == RECORD_LOST && r->node < world_nodes(w) && r->peer < world_nodes(w)) {
-        self->has_lost[r->node] = self->has_lost[r->peer] = true;
-    }
     if (self->suspects->len > 0 && r->at > g_array_index(self->suspects, suspect, 0).at) {
         if (check_suspects(self, v)) {
             return true;
         }
         g_array_set_size(self->suspects, 0);
     }
+    if (check_candidates(self, r, v)) {
+        return true;
+    }
     uint32_t resource, client = wait_graph_record(self->graph, r);
     lock_step change = lock_step_of(self->component, self->resources, r, &resource);
-    if (change == LOCK_ACQUIRE && r->type == DASIM_ACQUIRE) {
-        on_request_to_write(self, r, resource);
+    if (change == LOCK_ACQUIRE && (r->type == DASIM_ACQUIRE || client == NOBODY)) {
+        suspect_readers(self, r, resource);
     }
     add_suspect(self, client, r);
-    return change == LOCK_GRANTED && on_granted(self, r, resource, v);
-}
-
-/* Can a fault be the reason why a reader of the cycle has not received its resource? */
-static bool fault_explains(const deadlocks *self, const world *w, const candidate *c)
-{
-    bool explains = false;
-    for (guint i = 0; i < c->guesses->len; i++) {
-        uint32_t reader = g_array_index(c->guesses, wait_edge, i).client;
-        explains |= self->has_lost[wait_graph_node(self->graph, reader)];
-    }
-    for (uint32_t node = 0; node < world_nodes(w) && !explains; node++) {
-        explains = world_is_paused(w, node);
-    }
-    return explains;
+    self->has_grant |= change == LOCK_GRANTED;
+    return false;
 }
 
 /* The suspects stay: `dasim explore` asks for the verdict of one state twice. */
@@ -234,18 +190,19 @@ static void finish(void *state, const world *w, finding *result)
     if (check_suspects(state, result)) {
         return;
     }
+    moment_of_run since = self->unknown;
+    wait_evidence best = since.record > 0 ? WAIT_UNKNOWN : WAIT_ABSENT;
     for (guint i = 0; i < self->candidates->len; i++) {
         const candidate *c = &g_array_index(self->candidates, candidate, i);
-        if (!fault_explains(self, w, c)) {
-            report(c, result);
+        wait_evidence evidence = judge_candidate(self, c, w, safety_end(state), result);
+        if (evidence == WAIT_SHOWN) {
             return;
         }
+        since = evidence > best ? c->since : since;
+        best = MAX(best, evidence);
     }
-    if (self->candidates->len > 0) {
-        result->verdict = VERDICT_INCONCLUSIVE;
-        result->reason = g_strdup(
-            "clients wait in a cycle if a reader is behind a writer; records do not show whether "
-            "it is, or whether it waits because of a lost message or a paused node");
+    if (best != WAIT_ABSENT) {
+        *result = wait_case_doubt(best, since, "clients may wait in a cycle");
     } else if (wait_graph_without_holder(self->graph, &edge)) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason =
@@ -257,7 +214,7 @@ static void finish(void *state, const world *w, finding *result)
 }
 
 static const safety_rule rule = {
-    .records = WAIT_RECORDS | RECORDS(RECORD_LOST),
+    .records = WAIT_RECORDS | MESSAGE_RECORDS,
     .size = sizeof(deadlocks),
     .start = start,
     .step = step,
@@ -274,5 +231,6 @@ const property no_deadlock = {
     .service = DASIM_MUTEX,
     .rule = &rule,
     .deciding = WAIT_RECORDS,
+    .observe_messages = observe_messages,
     SAFETY_FUNCTIONS,
 };

@@ -4,16 +4,28 @@
  *
  * The graph is that of simulated time, which no detector can see. If several clients report a
  * deadlock at the same instant, all are right, although the first victim ends the cycle: the order
- * of their records means nothing. The state is not flat: processes become clients during the run.
+ * of their records means nothing. With readers, only later records can decide a report
+ * (wait_case.h).
+ *
+ * The state is not flat: processes become clients during the run.
  */
 #include "check/safety.h"
-#include "check/wait_graph.h"
+#include "check/wait_case.h"
+
+typedef struct report {
+    wait_case *cycles;
+    uint32_t node;
+    moment_of_run made;
+} report;
 
 typedef struct reports {
     wait_graph *graph;
     uint32_t component, resources, nodes;
-    int64_t ended_at; /* the last instant at which a cycle ended */
-    bool *was_in;     /* by node: it was in a cycle until then */
+    int64_t ended_at;   /* the last instant at which a cycle ended */
+    wait_case **was_in; /* by node: its cycles until then; NULL: none */
+    bool *has_reported; /* by node: its report has taken these cycles */
+    GArray *open;       /* report */
+    report unknown; /* the first one that records cannot decide, without cycles; record 0: none */
     bool has_report;
 } reports;
 
@@ -25,13 +37,28 @@ static void start(void *state, const world *w)
     self->resources = world_config_of(w)->resources;
     self->nodes = world_nodes(w);
     self->ended_at = -1;
-    self->was_in = g_new0(bool, self->nodes);
+    self->was_in = g_new0(wait_case *, self->nodes);
+    self->has_reported = g_new0(bool, self->nodes);
+    self->open = g_array_new(FALSE, FALSE, sizeof(report));
+}
+
+static void observe_messages(void *state, world *w)
+{
+    wait_graph_observe_messages(((reports *)state)->graph, w);
 }
 
 static void clear(void *state)
 {
     reports *self = state;
     wait_graph_free(self->graph);
+    for (uint32_t i = 0; i < self->nodes; i++) {
+        wait_case_free(self->was_in[i]);
+    }
+    for (guint i = 0; i < self->open->len; i++) {
+        wait_case_free(g_array_index(self->open, report, i).cycles);
+    }
+    g_array_free(self->open, TRUE);
+    g_free(self->has_reported);
     g_free(self->was_in);
 }
 
@@ -72,12 +99,84 @@ static char *sentence(const wait_graph *graph, const record *r)
 /* Called before a record that may end a cycle. */
 static void remember_cycles(reports *self, const record *r)
 {
-    if (r->at != self->ended_at && wait_graph_in_cycle(self->graph, r->node)) {
+    if (r->at != self->ended_at && wait_graph_node_may_be_in_cycle(self->graph, r->node)) {
         self->ended_at = r->at;
         for (uint32_t i = 0; i < self->nodes; i++) {
-            self->was_in[i] = wait_graph_in_cycle(self->graph, i);
+            wait_case_free(self->was_in[i]);
+            self->was_in[i] = wait_case_of_node(self->graph, i);
+            self->has_reported[i] = false;
         }
     }
+}
+
+static wait_evidence evidence_of(const wait_case *cycles)
+{
+    return cycles ? wait_case_evidence(cycles, NULL, NULL) : WAIT_ABSENT;
+}
+
+static bool is_open(const reports *self, const wait_case *cycles)
+{
+    for (guint i = 0; i < self->open->len; i++) {
+        if (wait_case_equals(g_array_index(self->open, report, i).cycles, cycles)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns false if the node is certainly in no cycle. */
+static bool accept_report(reports *self, const record *r)
+{
+    bool has_ended = r->at == self->ended_at;
+    if (has_ended && self->has_reported[r->node]) {
+        return true;
+    }
+    report new = {wait_case_of_node(self->graph, r->node), r->node, {r->number, r->at}};
+    if (has_ended && evidence_of(self->was_in[r->node]) > evidence_of(new.cycles)) {
+        wait_case_free(new.cycles);
+        new.cycles = g_steal_pointer(&self->was_in[r->node]);
+        self->has_reported[r->node] = true;
+    }
+    wait_evidence evidence = evidence_of(new.cycles);
+    if (evidence == WAIT_ABSENT || evidence == WAIT_SHOWN || is_open(self, new.cycles)) {
+        wait_case_free(new.cycles);
+    } else {
+        g_array_append_val(self->open, new);
+    }
+    return evidence != WAIT_ABSENT;
+}
+
+static finding phantom(const report *wrong)
+{
+    return (finding){VERDICT_VIOLATED, wrong->made.record, wrong->made.at,
+                     g_strdup_printf("at %s node %" PRIu32
+                                     " reports a deadlock, but is not in a cycle: a reader does "
+                                     "not wait for the client that would close it",
+                                     duration_format(wrong->made.at).text, wrong->node)};
+}
+
+/* Returns true if the record shows that an earlier report was wrong. */
+static bool check_open(reports *self, const record *r, finding *v)
+{
+    for (guint i = 0; i < self->open->len;) {
+        const report *each = &g_array_index(self->open, report, i);
+        wait_evidence evidence =
+            wait_case_record(each->cycles, r) ? evidence_of(each->cycles) : WAIT_OPEN;
+        if (evidence == WAIT_ABSENT) {
+            *v = phantom(each);
+            return true;
+        }
+        if (evidence == WAIT_UNKNOWN && self->unknown.made.record == 0) {
+            self->unknown = (report){NULL, each->node, each->made};
+        }
+        if (evidence == WAIT_OPEN) {
+            i++;
+        } else {
+            wait_case_free(each->cycles);
+            g_array_remove_index(self->open, i);
+        }
+    }
+    return false;
 }
 
 static bool step(void *state, const world *w, const record *r, finding *v)
@@ -86,13 +185,20 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     reports *self = state;
     uint32_t resource;
     lock_step change = lock_step_of(self->component, self->resources, r, &resource);
-    if (change != LOCK_ACQUIRE && change != LOCK_DEADLOCK) {
+    if (change != LOCK_ACQUIRE && change != LOCK_DEADLOCK && (RECORDS(r->kind) & WAIT_RECORDS)) {
         remember_cycles(self, r);
+    }
+    for (uint32_t i = 0; r->at == self->ended_at && i < self->nodes; i++) {
+        if (self->was_in[i]) {
+            wait_case_record(self->was_in[i], r);
+        }
+    }
+    if (check_open(self, r, v)) {
+        return true;
     }
     wait_graph_record(self->graph, r);
     self->has_report |= change == LOCK_DEADLOCK;
-    if (change != LOCK_DEADLOCK || wait_graph_in_cycle(self->graph, r->node) ||
-        (r->at == self->ended_at && self->was_in[r->node])) {
+    if (change != LOCK_DEADLOCK || accept_report(self, r)) {
         return false;
     }
     v->reason = sentence(self->graph, r);
@@ -101,13 +207,28 @@ static bool step(void *state, const world *w, const record *r, finding *v)
 
 static void finish(void *state, const world *w, finding *result)
 {
-    (void)w;
     const reports *self = state;
+    const report *doubtful = &self->unknown;
+    wait_evidence worst = doubtful->made.record > 0 ? WAIT_UNKNOWN : WAIT_SHOWN;
     result->is_empty = !self->has_report;
+    for (guint i = 0; i < self->open->len; i++) {
+        const report *each = &g_array_index(self->open, report, i);
+        wait_evidence evidence = wait_case_evidence(each->cycles, w, safety_end(state));
+        doubtful = evidence < worst ? each : doubtful;
+        worst = MIN(worst, evidence);
+    }
+    if (worst == WAIT_ABSENT) {
+        *result = phantom(doubtful);
+    } else if (worst != WAIT_SHOWN) {
+        char *claim = g_strdup_printf("node %" PRIu32 " reports a deadlock that may not exist",
+                                      doubtful->node);
+        *result = wait_case_doubt(worst, doubtful->made, claim);
+        g_free(claim);
+    }
 }
 
 static const safety_rule rule = {
-    .records = WAIT_RECORDS,
+    .records = WAIT_RECORDS | MESSAGE_RECORDS,
     .size = sizeof(reports),
     .start = start,
     .step = step,
@@ -124,5 +245,7 @@ const property no_phantom_deadlock = {
     .service = DASIM_MUTEX,
     .applies = deadlock_detector,
     .rule = &rule,
+    .deciding = WAIT_RECORDS,
+    .observe_messages = observe_messages,
     SAFETY_FUNCTIONS,
 };

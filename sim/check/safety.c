@@ -7,6 +7,7 @@ typedef struct safety_check {
     const safety_rule *rule;
     int64_t at;        /* time of the last record of rule->records */
     finding violation; /* VERDICT_HOLDS: there is none yet */
+    run_end end;
     _Alignas(max_align_t) unsigned char state[];
 } safety_check;
 
@@ -24,6 +25,12 @@ void *safety_make(const property *p, const world *w)
 void *safety_state(void *self)
 {
     return ((safety_check *)self)->state;
+}
+
+const run_end *safety_end(const void *state)
+{
+    const void *self = (const char *)state - offsetof(safety_check, state);
+    return &((const safety_check *)self)->end;
 }
 
 void safety_violate(void *self, const finding *violation)
@@ -48,8 +55,8 @@ void safety_record(void *check, const world *w, const record *r)
 
 void safety_judge(void *check, const world *w, run_end end, finding *result)
 {
-    (void)end;
     safety_check *self = check;
+    self->end = end;
     *result = self->violation;
     result->reason = g_strdup(self->violation.reason);
     if (result->verdict == VERDICT_HOLDS && self->rule->finish) {

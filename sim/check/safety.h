@@ -50,6 +50,9 @@ void safety_destroy(void *self);
 void *safety_state(void *self);
 void safety_violate(void *self, const finding *violation);
 
+/* How the run has ended. Only for finish(). */
+const run_end *safety_end(const void *state);
+
 #define SAFETY_FUNCTIONS                                                                           \
     .make = safety_make, .on_record = safety_record, .judge = safety_judge,                        \
     .destroy = safety_destroy

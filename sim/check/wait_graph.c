@@ -20,6 +20,7 @@ wait_graph *wait_graph_new(const world *w)
     self->holders = g_new0(set, self->resources);
     self->ends = g_new0(lock_end, self->resources);
     self->queue = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    read_requests_init(&self->reads);
     return self;
 }
 
@@ -78,11 +79,15 @@ static inline bool take_out(set *s, uint32_t id)
 
 /* For the lock, all processes of a node are one client. So its last request says whether the one
  * that waits or holds only reads. */
-static void keep_request(wait_graph *self, uint32_t node, uint32_t resource, bool only_reads)
+static void keep_request(wait_graph *self, const record *r, uint32_t resource)
 {
-    client *c = client_at(self, node);
+    client *c = client_at(self, r->node);
     take_out(&c->read, resource);
-    if (only_reads) {
+    if (r->type == DASIM_ACQUIRE_SHARED) {
+        self->has_readers = true;
+        /* A client that uses no other resource is seldom in a cycle before its grant. */
+        bool uses_others = c->is_shared || c->held.count > 0 || c->wanted.count > 0;
+        read_requests_begin(&self->reads, r, resource, uses_others);
         add(&c->read, resource, self->now);
     } else if (!find(&c->to_write, resource)) {
         add(&c->to_write, resource, self->now);
@@ -94,15 +99,13 @@ static bool only_reads(const wait_graph *self, uint32_t id, uint32_t resource)
     return find(&client_at(self, client_at(self, id)->node)->read, resource) != NULL;
 }
 
-static bool has_writer(const wait_graph *self, uint32_t resource)
+uint32_t wait_graph_writers(const wait_graph *self, uint32_t resource)
 {
-    bool has = false;
-    for (uint32_t id = 0; id < self->clients->len && !has; id++) {
-        const client *c = client_at(self, id);
-        has = find(&c->to_write, resource) ||
-              (find(&c->wanted, resource) && !only_reads(self, id, resource));
+    uint32_t count = 0;
+    for (uint32_t node = 0; node < self->nodes; node++) {
+        count += find(&client_at(self, node)->to_write, resource) != NULL;
     }
-    return has;
+    return count;
 }
 
 bool wait_graph_node_reads(const wait_graph *self, uint32_t node, uint32_t resource)
@@ -123,10 +126,48 @@ uint32_t wait_graph_reader(const wait_graph *self, uint32_t resource, uint32_t i
     return exists ? holders->members[index].id : NOBODY;
 }
 
+/* A process whose node has no request waits for another process of that node. */
+bool wait_graph_may_wait_for(const wait_graph *self, wait_edge edge, uint32_t holder)
+{
+    return !wait_graph_both_read(self, edge, holder) ||
+           read_requests_find(&self->reads, client_at(self, edge.client)->node, edge.resource);
+}
+
+bool wait_graph_may_be_behind(const wait_graph *self, wait_edge edge, uint32_t writer)
+{
+    return wait_graph_reader(self, edge.resource, 0) != NOBODY &&
+           find(&client_at(self, writer)->wanted, edge.resource) &&
+           !only_reads(self, writer, edge.resource) &&
+           read_requests_find(&self->reads, client_at(self, edge.client)->node, edge.resource);
+}
+
 bool wait_graph_waits_for(const wait_graph *self, uint32_t id, uint32_t holder, uint32_t resource)
 {
-    return !wait_graph_both_read(self, (wait_edge){id, resource}, holder) ||
-           has_writer(self, resource);
+    if (!wait_graph_both_read(self, (wait_edge){id, resource}, holder)) {
+        return true;
+    }
+    uint32_t node = client_at(self, id)->node;
+    const read_request *request = read_requests_find(&self->reads, node, resource);
+    return request && request->undelivered == 0 && wait_graph_writers(self, resource) > 0 &&
+           !read_requests_has_lost(&self->reads, node, request->record);
+}
+
+static void on_message(void *graph, const world *w, const record *r)
+{
+    (void)w;
+    read_requests *reads = &((wait_graph *)graph)->reads;
+    if (r->kind == RECORD_LOST || map_count(&reads->effects) > 0) {
+        read_requests_record(reads, r);
+    }
+}
+
+void wait_graph_observe_messages(wait_graph *self, world *w)
+{
+    const world_config *config = world_config_of(w);
+    if (self->component < config->stack_size &&
+        config->stack[self->component].algorithm->assumes & DASIM_SHARES) {
+        world_observe(w, &(observer){self, on_message, MESSAGE_RECORDS});
+    }
 }
 
 /* ---------------------------------------------------------------------------------- records */
@@ -194,6 +235,10 @@ static void on_crash(wait_graph *self, uint32_t node)
 {
     remove_edges(self, node);
     client_at(self, node)->to_write.count = 0;
+    self->last_crash = self->now.record;
+    for (uint32_t resource = 0; self->has_readers && resource < self->resources; resource++) {
+        read_requests_end(&self->reads, node, resource);
+    }
     for (uint32_t id = self->nodes; id < self->clients->len; id++) {
         if (client_at(self, id)->node == node) {
             remove_edges(self, id);
@@ -242,9 +287,14 @@ uint32_t wait_graph_record(wait_graph *self, const record *r)
         return on_client(self, r);
     }
     lock_step step = lock_step_of(self->component, self->resources, r, &resource);
+    if (self->has_readers && step == LOCK_GRANTED) {
+        read_requests_end(&self->reads, r->node, resource);
+    } else if (self->has_readers && step == LOCK_OTHER) {
+        read_requests_record(&self->reads, r);
+    }
     bool is_client = step != LOCK_OTHER && !client_at(self, r->node)->is_shared;
     if (step == LOCK_ACQUIRE) {
-        keep_request(self, r->node, resource, r->type == DASIM_ACQUIRE_SHARED);
+        keep_request(self, r, resource);
     }
     if (step == LOCK_GRANTED) {
         take_out(&client_at(self, r->node)->to_write, resource);
@@ -331,6 +381,7 @@ void wait_graph_free(wait_graph *self)
     }
     g_free(self->holders);
     g_free(self->ends);
+    read_requests_clear(&self->reads);
     g_array_free(self->clients, TRUE);
     g_array_free(self->queue, TRUE);
     g_free(self);

@@ -6,9 +6,7 @@
  * end of its lease, or its crash. A client does not hold a resource that it was granted without a
  * request, because it would never release it. A client waits for all holders of the resource (there
  * are several if mutual exclusion is violated, or if they only read), but not for the clients
- * before it in a queue. A client that only reads waits for others that only read if a writer has
- * requested the resource. This edge is a guess: records do not show which request is first in the
- * queue.
+ * before it in a queue. A reader may or may not wait for other readers: see wait_case.h.
  */
 #ifndef DASIM_CHECK_WAIT_GRAPH_H
 #define DASIM_CHECK_WAIT_GRAPH_H
@@ -21,6 +19,7 @@ typedef struct wait_graph wait_graph;
 /* `client` waits for `resource`, which the client of the next edge holds. */
 typedef struct wait_edge {
     uint32_t client, resource;
+    bool is_behind_writer; /* both only read, and a writer has requested the resource */
 } wait_edge;
 
 wait_graph *wait_graph_new(const world *w); /* for the lock whose clients are checked */
@@ -29,8 +28,11 @@ void wait_graph_free(wait_graph *g);        /* NULL is allowed */
 /* The kinds of records that change an edge. */
 #define WAIT_RECORDS (LOCK_RECORDS | RECORDS(RECORD_CLIENT))
 
+/* Messages show why a reader waits. The graph observes them itself if the lock allows readers. */
+void wait_graph_observe_messages(wait_graph *g, world *w);
+
 /* Returns the client that got a new edge, so that it may have closed a cycle; NOBODY: no client
- * did. A request to write can also close cycles through each wait_graph_reader(). */
+ * did. A request can also close cycles through each wait_graph_reader(). */
 uint32_t wait_graph_record(wait_graph *g, const record *r);
 
 /* Clients have IDs: first all nodes, then the processes. If processes share a node, they are
@@ -41,15 +43,16 @@ bool wait_graph_waits(const wait_graph *g, uint32_t client);
 /* Does the client hold a resource while it waits for one? Otherwise it is in no cycle. */
 bool wait_graph_holds_and_waits(const wait_graph *g, uint32_t client);
 
-/* Is the last request of the node for the resource only for reading? */
-bool wait_graph_node_reads(const wait_graph *g, uint32_t node, uint32_t resource);
-/* Does the edge lead from a reader to a reader of another node? */
-bool wait_graph_both_read(const wait_graph *g, wait_edge edge, uint32_t holder);
 /* One of the clients that hold the resource to read it, from index 0; NOBODY after the last. */
 uint32_t wait_graph_reader(const wait_graph *g, uint32_t resource, uint32_t index);
 
-/* Do only readers of other nodes hold the resource, for which this node need not wait? */
+/* Do only readers of other nodes hold the resource, and is it not shown that this node waits behind
+ * a writer? */
 bool wait_graph_could_share(const wait_graph *g, uint32_t node, uint32_t resource);
+
+/* Does the edge begin at a reader that may wait for this writer, while readers hold the
+ * resource? */
+bool wait_graph_may_be_behind(const wait_graph *g, wait_edge edge, uint32_t writer);
 
 /* Finds a client that waits although no client holds the resource, if others wait, too. */
 bool wait_graph_without_holder(const wait_graph *g, wait_edge *found);
@@ -83,13 +86,10 @@ typedef struct wait_reason {
  * the waiting client could share. `node` waits for `resource`. */
 bool wait_graph_reason(const wait_graph *g, uint32_t node, uint32_t resource, wait_reason *reason);
 
-/* A shortest cycle through a client: its edges, beginning with that of the client. NULL: there is
- * none. Free it with g_array_free. */
-GArray *wait_graph_cycle(wait_graph *g, uint32_t client);
-bool wait_graph_has_cycle(wait_graph *g, uint32_t client);
-
-/* True if a client of the node is in a cycle. */
-bool wait_graph_in_cycle(wait_graph *g, uint32_t node);
+/* Is the client in a cycle if each reader waits for all others? Without readers, this is exact. */
+bool wait_graph_may_be_in_cycle(wait_graph *g, uint32_t client);
+/* The same for any client of the node. */
+bool wait_graph_node_may_be_in_cycle(wait_graph *g, uint32_t node);
 
 /* "at 6.00 ms node 1 holds resource 0 and waits for resource 1; node 2 ...", from the client with
  * the lowest ID. To be freed. */

@@ -1,7 +1,8 @@
-/* The data of the wait-for graph. Only for wait_graph.c and wait_graph_paths.c. */
+/* The data of the wait-for graph. Only for wait_graph.c, wait_graph_paths.c and wait_case.c. */
 #ifndef DASIM_CHECK_WAIT_GRAPH_INTERNAL_H
 #define DASIM_CHECK_WAIT_GRAPH_INTERNAL_H
 
+#include "check/read_requests.h"
 #include "check/wait_graph.h"
 
 /* An element of a small set. */
@@ -17,12 +18,11 @@ typedef struct set {
 
 typedef struct client {
     uint32_t node;
-    bool is_shared;    /* a node whose processes are the clients */
-    set held, wanted;  /* resources */
-    set read;          /* resources that the last request of a node only reads */
-    set to_write;      /* that a node has requested for writing, even if its client has given up */
-    uint64_t search;   /* the last search that reached this client ... */
-    wait_edge reached; /* ... and the edge on which it did */
+    bool is_shared;   /* a node whose processes are the clients */
+    set held, wanted; /* resources */
+    set read;         /* resources that the last request of a node only reads */
+    set to_write;     /* that a node has requested for writing, even if its client has given up */
+    uint64_t search;  /* the last search that reached this client */
 } client;
 
 struct wait_graph {
@@ -31,8 +31,11 @@ struct wait_graph {
     set *holders;    /* by resource: clients */
     lock_end *ends;  /* by resource */
     uint64_t searches;
-    GArray *queue;     /* uint32_t: clients that a search has reached */
-    moment_of_run now; /* of the current record */
+    GArray *queue;       /* uint32_t: clients that a search has reached */
+    moment_of_run now;   /* of the current record */
+    uint64_t last_crash; /* its record; 0: none */
+    bool has_readers;    /* a node has requested a resource to read it */
+    read_requests reads;
 };
 
 /* Valid until a client is added. */
@@ -41,7 +44,16 @@ static inline client *client_at(const wait_graph *self, uint32_t id)
     return &g_array_index(self->clients, client, id);
 }
 
-/* Must client `id` wait for this holder of the resource? */
+/* Is the last request of the node for the resource only for reading? */
+bool wait_graph_node_reads(const wait_graph *self, uint32_t node, uint32_t resource);
+/* Does the edge lead from a reader to a reader of another node? */
+bool wait_graph_both_read(const wait_graph *self, wait_edge edge, uint32_t holder);
+/* The number of nodes with a pending request to write the resource. */
+uint32_t wait_graph_writers(const wait_graph *self, uint32_t resource);
+/* Is there a lock with which the client would wait for this holder? */
+bool wait_graph_may_wait_for(const wait_graph *self, wait_edge edge, uint32_t holder);
+/* If client `id` never receives the resource, is this holder the reason? Among readers, that needs
+ * a writer, a delivered request and no lost grant. */
 bool wait_graph_waits_for(const wait_graph *self, uint32_t id, uint32_t holder, uint32_t resource);
 
 #endif

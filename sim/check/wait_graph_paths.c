@@ -5,26 +5,27 @@ enum { CLIENTS_NAMED_MAX = 8 };
 
 /* -------------------------------------------------------------------------------------- cycles */
 
-/* Adds the holders for which client `id` waits to the queue. Returns true if `target` is one. */
-static bool reach_holders(wait_graph *self, uint32_t id, uint32_t target, wait_edge *last)
+/* Adds the holders for which client `id` may wait to the queue. Returns true if `target` is one. */
+static bool reach_holders(wait_graph *self, uint32_t id, uint32_t target)
 {
     const set *wanted = &client_at(self, id)->wanted;
     for (uint32_t i = 0; i < wanted->count; i++) {
         const wait_edge edge = {id, wanted->members[i].id};
+        if (self->has_readers && wait_graph_may_be_behind(self, edge, target)) {
+            return true;
+        }
         const set *holders = &self->holders[edge.resource];
         for (uint32_t k = 0; k < holders->count; k++) {
             uint32_t id_of_holder = holders->members[k].id;
             client *holder = client_at(self, id_of_holder);
-            if (!wait_graph_waits_for(self, id, id_of_holder, edge.resource)) {
+            if (!wait_graph_may_wait_for(self, edge, id_of_holder)) {
                 continue;
             }
             if (id_of_holder == target) {
-                *last = edge;
                 return true;
             }
             if (holder->search != self->searches) {
                 holder->search = self->searches;
-                holder->reached = edge;
                 g_array_append_val(self->queue, id_of_holder);
             }
         }
@@ -38,31 +39,21 @@ bool wait_graph_holds_and_waits(const wait_graph *self, uint32_t id)
 }
 
 /* A breadth-first search. */
-GArray *wait_graph_cycle(wait_graph *self, uint32_t id)
+bool wait_graph_may_be_in_cycle(wait_graph *self, uint32_t id)
 {
-    if (!wait_graph_holds_and_waits(self, id)) {
-        return NULL;
+    if (!self->has_readers && !wait_graph_holds_and_waits(self, id)) {
+        return false;
     }
-    wait_edge last = {id, 0};
     guint next = 0;
     self->searches++;
     client_at(self, id)->search = self->searches;
     g_array_set_size(self->queue, 0);
     g_array_append_val(self->queue, id);
     while (next < self->queue->len &&
-           !reach_holders(self, g_array_index(self->queue, uint32_t, next), id, &last)) {
+           !reach_holders(self, g_array_index(self->queue, uint32_t, next), id)) {
         next++;
     }
-    if (next == self->queue->len) {
-        return NULL;
-    }
-    GArray *cycle = g_array_new(FALSE, FALSE, sizeof(wait_edge));
-    g_array_append_val(cycle, last);
-    while (last.client != id) {
-        last = client_at(self, last.client)->reached;
-        g_array_prepend_val(cycle, last);
-    }
-    return cycle;
+    return next < self->queue->len;
 }
 
 /* Some of the clients in a cycle share a node? Then all are named as processes. */
@@ -97,7 +88,6 @@ char *wait_graph_sentence(const wait_graph *self, const GArray *cycle, int64_t n
     g_string_append_printf(text, "at %s ", duration_format(now).text);
     for (guint i = 0; i < count && i < CLIENTS_NAMED_MAX; i++) {
         const wait_edge *edge = &edges[(first + i) % count];
-        const uint32_t next = edges[(first + i + 1) % count].client;
         g_string_append(text, i > 0 ? "; " : "");
         append_name(self, text, edge->client, as_processes);
         if (count == 1) {
@@ -107,8 +97,7 @@ char *wait_graph_sentence(const wait_graph *self, const GArray *cycle, int64_t n
             g_string_append_printf(text,
                                    " holds resource %" PRIu32 " and waits for resource %" PRIu32,
                                    edges[(first + i + count - 1) % count].resource, edge->resource);
-            bool both_read = wait_graph_both_read(self, *edge, next);
-            g_string_append(text, both_read ? " behind a request to write it" : "");
+            g_string_append(text, edge->is_behind_writer ? " behind a request to write it" : "");
         }
     }
     if (count > CLIENTS_NAMED_MAX) {
@@ -117,20 +106,10 @@ char *wait_graph_sentence(const wait_graph *self, const GArray *cycle, int64_t n
     return g_string_free(text, FALSE);
 }
 
-bool wait_graph_has_cycle(wait_graph *self, uint32_t id)
-{
-    GArray *cycle = wait_graph_cycle(self, id);
-    if (cycle == NULL) {
-        return false;
-    }
-    g_array_free(cycle, TRUE);
-    return true;
-}
-
-bool wait_graph_in_cycle(wait_graph *self, uint32_t node)
+bool wait_graph_node_may_be_in_cycle(wait_graph *self, uint32_t node)
 {
     for (uint32_t id = 0; id < self->clients->len; id++) {
-        if (client_at(self, id)->node == node && wait_graph_has_cycle(self, id)) {
+        if (client_at(self, id)->node == node && wait_graph_may_be_in_cycle(self, id)) {
             return true;
         }
     }

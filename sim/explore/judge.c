@@ -28,6 +28,7 @@ typedef struct judged {
     char *reason;                /* why it cannot be decided; NULL: it can */
     bool is_tested;              /* a past has contained its subject */
     bool is_final;               /* it was false in a state after which it can become true */
+    bool has_doubt;              /* a run can end without a verdict */
     operation_reader operations; /* of a generic property */
 } judged;
 
@@ -392,8 +393,13 @@ static bool is_violated(property_judge *j, judged *each, bool is_end)
     each->property->judge(each->check, j->world, (run_end){.settled = is_end}, &f);
     bool is = f.verdict == VERDICT_VIOLATED;
     each->is_tested |= f.verdict != VERDICT_HOLDS || !f.is_empty;
-    each->is_final |=
-        f.verdict == VERDICT_INCONCLUSIVE && each->reason == NULL && each->property->rule == NULL;
+    /* A doubt with a record is about the edge of a reader, see check/wait_case.h. */
+    bool is_of_reader =
+        f.record > 0 && (each->property == &no_deadlock || each->property == &no_phantom_deadlock);
+    if (f.verdict == VERDICT_INCONCLUSIVE && each->reason == NULL) {
+        each->is_final |= each->property->rule == NULL || is_of_reader;
+        each->has_doubt |= is_of_reader && is_end;
+    }
     if (is) {
         g_free(j->words);
         j->words = scenario_owns(each->property) ? g_steal_pointer(&f.reason) : NULL;
@@ -505,4 +511,15 @@ bool judge_contains(const property_judge *j, const property *p)
         i++;
     }
     return i < judge_count(j);
+}
+
+bool judge_is_undecided(const property_judge *j, const property *p, bool omits_ends)
+{
+    bool is = false;
+    for (uint32_t i = 0; i < judge_count(j); i++) {
+        const judged *each = at(j, i);
+        is |= each->property == p &&
+              (each->reason || each->has_doubt || (each->is_final && omits_ends));
+    }
+    return is;
 }

@@ -59,5 +59,8 @@ bool judge_is_final(const property_judge *j, uint32_t i);
 /* No run has ended within the bounds, so such properties cannot be decided. `j` can be NULL. */
 void judge_leave_out_final(property_judge *j);
 bool judge_contains(const property_judge *j, const property *p); /* `j` can be NULL */
+/* For a property of a lock: was there a cycle through readers that no later step has decided?
+ * `omits_ends`: the search has not followed all runs to their end. `j` can be NULL. */
+bool judge_is_undecided(const property_judge *j, const property *p, bool omits_ends);
 
 #endif

@@ -9,6 +9,7 @@ typedef struct lock_fact {
     uint32_t node, resource;
     uint32_t fact, index; /* its number; its position in the past */
     bool is_over;         /* it belongs to an entry that can be forgotten */
+    bool reads;           /* a request to read */
     bool waits;           /* the last step of its client is a request */
 } lock_fact;
 
@@ -35,6 +36,23 @@ static uint32_t first_waiting(const lock_fact *all, uint32_t count)
         i++;
     }
     return i;
+}
+
+/* A cycle ends if a client loses a resource while it waits. Whether a cycle through readers was a
+ * deadlock is open as long as a reader of that time waits, and its grant must still be judged. */
+static bool has_open_cycle(const lock_fact *all, uint32_t count)
+{
+    bool has_reader = false;
+    for (uint32_t i = 0; i < count; i++) {
+        has_reader |= all[i].reads && next_step(all, i, count) + 1 >= count;
+        for (uint32_t k = 0; has_reader && all[i].step == LOCK_RELEASE && k < i; k++) {
+            if (all[k].node == all[i].node && all[k].step == LOCK_ACQUIRE &&
+                next_step(all, k, count) > i) {
+                return true;
+            }
+        }
+    }
+    return false;
 }
 
 /* Clients that wait come last. So the sorted past has no cycle that the real one does not have. */
@@ -68,8 +86,10 @@ uint32_t lock_past_forget(const past *p, const world *w, uint32_t component, boo
         all[i].step = lock_step_of(component, world_config_of(w)->resources, &r, &all[i].resource);
         is_simple &= all[i].step == LOCK_ACQUIRE || all[i].step == LOCK_GRANTED ||
                      all[i].step == LOCK_RELEASE;
-        needs_order |= all[i].step == LOCK_ACQUIRE && r.type == DASIM_ACQUIRE_SHARED;
+        all[i].reads = all[i].step == LOCK_ACQUIRE && r.type == DASIM_ACQUIRE_SHARED;
+        needs_order |= all[i].reads;
     }
+    is_simple = is_simple && !has_open_cycle(all, count);
     uint32_t waiting = !is_simple ? 0 : needs_order ? first_waiting(all, count) : count;
     for (uint32_t i = 0; i < waiting; i++) {
         uint32_t granted = next_step(all, i, count);

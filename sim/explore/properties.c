@@ -123,7 +123,10 @@ const search_extent *explore_extent(const exploration *x, const property *p)
         bool is_here = judge_contains(l->judge, p) ||
                        (p == &single_token && (l->follows & FOLLOW_TOKENS)) ||
                        (p == &granted_in_order && (l->follows & FOLLOW_REQUESTS));
-        extent = is_here ? &l->extent : NULL;
+        bool is_undecided =
+            l->extent.end == SEARCH_COMPLETE &&
+            judge_is_undecided(l->judge, p, l->extent.may_repeat || x->result.is_bounded);
+        extent = is_here && !is_undecided ? &l->extent : NULL;
     }
     return extent;
 }

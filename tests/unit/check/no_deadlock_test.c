@@ -36,10 +36,6 @@ Test (no_deadlock, is_violated_by_a_cycle_of_waiting_clients) {
         {"closed by a grant", "1A0.0 2A1.0 3A1.1 4G1.1 5A0.1 6G0.0", VERDICT_VIOLATED, 6, 6,
          "at 6 ns node 0 holds resource 0 and waits for resource 1; node 1 holds resource 1 and "
          "waits for resource 0"},
-        {"of readers, if a client that writes is before one of them",
-         "1O0.0 2G0.0 3O1.1 4G1.1 5A2.1 6O0.1 7A3.0 8O1.0", VERDICT_VIOLATED, 8, 8,
-         "at 8 ns node 0 holds resource 0 and waits for resource 1 behind a request to write it; "
-         "node 1 holds resource 1 and waits for resource 0 behind a request to write it"},
         {"with oneself", "1A2.1 2G2.1 3A2.1", VERDICT_VIOLATED, 3, 3,
          "at 3 ns node 2 waits for resource 1, which it holds itself"},
         {"through one of two holders", "1A0.0 2G0.0 3A1.0 4G1.0 5A2.1 6G2.1 7A2.0 8A1.1",
@@ -211,6 +207,10 @@ Test (no_deadlock, processes_of_a_node_are_distinguished) {
 Test (no_deadlock, grants_show_whether_a_reader_was_behind_a_writer) {
     static const judged_case cases[] = {
         HOLDS("the reader is first", READERS "6A2.0 7A0.1 8G1.0"),
+        {"of readers, if a client that writes is before one of them",
+         "1O0.0 2G0.0 3O1.1 4G1.1 5A2.1 6O0.1 7A3.0 8O1.0", VERDICT_VIOLATED, 8, 8,
+         "at 8 ns node 0 holds resource 0 and waits for resource 1 behind a request to write it; "
+         "node 1 holds resource 1 and waits for resource 0 behind a request to write it"},
         {"a later request to write is first", READERS "6A0.1 7A2.0", VERDICT_VIOLATED, 7, 7,
          BEHIND_WRITER},
         {"a timeout ends the deadlock", READERS "6A0.1 7A2.0 8Q0.1 8R0.0 9G2.0 10R2.0 11G1.0",

@@ -105,6 +105,49 @@ Test (lock_order, finds_a_deadlock_that_a_lease_ends) {
     scenario_free(s);
 }
 
+/* A lock on node 0 that lets a reader enter unless the condition is true. */
+static const char *violated_if_reader_waits(const char *condition)
+{
+    return violated_in(
+        g_strdup_printf(
+            "local function ask(reads) return function(me, m)\n"
+            "  me:send(0, 'ASK', { resource = m.resource, reads = reads }) end end\n"
+            "local entries = list(6, { node = 0, r = 0, reads = false })\n"
+            "local lock = algorithm { name = 'own', provides = 'mutex', assumes = { 'shares' },\n"
+            "  messages = { ASK = { resource = 0, reads = false }, GRANT = { resource = 0 },\n"
+            "    FREE = { resource = 0 } }, state = { queue = entries, held = entries },\n"
+            "  on_request = { ACQUIRE = ask(false), ACQUIRE_SHARED = ask(true),\n"
+            "    RELEASE = function(me, m) me:send(0, 'FREE', m) end },\n"
+            "  on_message = { GRANT = function(me, m) me:indicate('GRANTED', m) end,\n"
+            "    ASK = function(me, m)\n"
+            "      me.queue:add { node = m.from, r = m.resource, reads = m.reads } end,\n"
+            "    FREE = function(me, m) local _, i = me.held:find { node = m.from, r = m.resource "
+            "}\n"
+            "      me.held:remove(i) end },\n"
+            "  on_any = function(me) for i = 1, #me.queue do local e = me.queue[i]\n"
+            "    local holder = me.held:find { r = e.r }\n"
+            "    if not holder or holder.reads and e.reads and not (%s) then\n"
+            "      me.held:add { node = e.node, r = e.r, reads = e.reads }\n"
+            "      me:send(e.node, 'GRANT', { resource = e.r }) me.queue:remove(i) return true\n"
+            "  end end end }\n"
+            "local function both(a, b) return function(p) p:lock(a, { shared = a == 0 })\n"
+            "  p:lock(b, { shared = b == 0 }) p:unlock(b) p:unlock(a) end end\n"
+            "return scenario { nodes = 4, resources = 2, run = lock {}, processes = {\n"
+            "    process(1, both(0, 1)), process(2, both(1, 0)),\n"
+            "    process(3, function(p) p:lock(0) p:unlock(0) end) },\n"
+            "  expect = { every_request_granted = 'any', no_deadlock = 'holds' } }",
+            condition),
+        NULL);
+}
+
+Test (lock_order, assumes_no_policy_for_readers) {
+    cr_expect_str_eq(violated_if_reader_waits("false"), "");
+    cr_expect_str_eq(violated_if_reader_waits("me.queue:find { r = e.r, reads = false }"),
+                     "no_deadlock");
+    cr_expect_str_eq(violated_if_reader_waits("not me.queue:find { r = e.r, reads = false }"),
+                     "no_deadlock");
+}
+
 /* The order in which the clients came multiplied the states of three philosophers by 50 or more. */
 Test (lock_order, a_search_for_deadlocks_remembers_only_the_clients_that_hold_or_wait) {
     scenario *s = load_text(

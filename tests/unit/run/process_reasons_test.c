@@ -25,6 +25,24 @@ Test (process_reasons, readers_without_a_writer_are_in_no_cycle) {
     expect_reason(text, "every_request_granted", "was lost");
 }
 
+Test (process_reasons, a_reader_whose_grant_is_lost_does_not_wait_for_a_later_writer) {
+    const char *text = SCENARIO(
+        "resources = 2, run = mutex.read_write {}, faults = { drop('GRANT', nth(2), { to = 2 }) }",
+        ON(1, READS(0) "p:lock(1)") ON(2, "p:lock(1) " READS(0))
+            ON(3, "p:sleep('50ms') p:lock(0)"));
+    expect_reason(text, "every_process_ends", "GRANT from node 0 to node 2 was lost");
+    expect_reason(text, "every_request_granted", "GRANT from node 0 to node 2 was lost");
+}
+
+Test (process_reasons, a_reader_whose_request_is_in_flight_is_not_behind_a_writer) {
+    const char *text =
+        SCENARIO("resources = 2, run = mutex.read_write {}, faults = { delay('REQUEST', nth(2), "
+                 "'50ms', { from = 2 }) }",
+                 ON(1, READS(0) "p:lock(1, { timeout = '5ms' }) p:unlock(0)")
+                     ON(2, "p:lock(1) " READS(0)) ON(3, "p:sleep('1ms') p:lock(0) p:unlock(0)"));
+    expect_reason(text, "no_deadlock", "clients may wait in a cycle");
+}
+
 #define USES(time, resource) "p:sleep('" time "') p:lock(" #resource ") p:unlock(" #resource ")"
 
 Test (process_reasons, a_wait_is_dated_by_its_lost_request_although_others_are_served) {
