@@ -194,6 +194,29 @@ enum {
     DASIM_POLL_READ_HANGUP = 8192 /* the other end will send no more */
 };
 
+/* -------------------------------------------------------------------------------------- waking
+ * A module can ignore this section. It then hands data and locks directly to a process that waits.
+ * A real kernel only wakes the process, so others can overtake it before it runs.
+ *
+ * INPUT, OUTPUT, ACCEPT and WAIT can have the flag WAKE_FIRST. If such a call has waited and could
+ * now continue, the module may indicate DASIM_WAKE instead, which is no answer. When the process
+ * runs, dasim sends the request DASIM_WAKE, and the module attempts the call again. If the call
+ * must still wait, the `flags` of this request say whether to wake the process first again. */
+enum { DASIM_WAKE = 7 };
+enum { DASIM_CALL_WAKE_FIRST = 64, DASIM_WOKEN = 1 };
+
+/* A call that has waited could continue. Returns true if it must not do so yet. The module stores
+ * `*wake` with the call: first its flag WAKE_FIRST or 0, then DASIM_WOKEN. */
+static inline bool dasim_wake_first(dasim_node *self, uint32_t process, uint32_t *wake)
+{
+    if (*wake == DASIM_CALL_WAKE_FIRST) {
+        const dasim_call call = {process, -1, 0, 0, 0};
+        *wake = DASIM_WOKEN;
+        dasim_indicate(self, DASIM_WAKE, &call, sizeof call);
+    }
+    return *wake == DASIM_WOKEN;
+}
+
 /* -------------------------------------------------------------------------------------- errors */
 
 /* The numbers of Linux, on every platform. DASIM_ERRORS(MACRO) calls MACRO(name, number) for

@@ -109,13 +109,13 @@ static void unblock(dasim_node *self, uint32_t process)
     }
 }
 
-/* Returns the process that has waited longest for the pipe, or DASIM_NO_NODE. */
+/* Returns the process that has waited longest for the pipe and is not woken, or DASIM_NO_NODE. */
 static uint32_t first_in(dasim_node *self, uint32_t next, const pipe *p)
 {
     uint32_t first = DASIM_NO_NODE;
     for (uint32_t i = 0; MY->blocked > 0 && i < self->params[PROCESSES]; i++) {
         const process_state *its = &MY->processes[i];
-        if (its->blocked == next && &MY->pipes[its->pipe] == p &&
+        if (its->blocked == next && &MY->pipes[its->pipe] == p && its->wake != DASIM_WOKEN &&
             (first == DASIM_NO_NODE || its->since < MY->processes[first].since)) {
             first = i;
         }
@@ -181,6 +181,9 @@ static bool continue_write(dasim_node *self, pipe *p)
         return false;
     }
     process_state *its = &MY->processes[process];
+    if (dasim_wake_first(self, process, &its->wake)) {
+        return true;
+    }
     uint32_t now = p->readers > 0 ? write_rest(self, p, its) : 0, done = its->size - its->left;
     if (p->readers > 0 && its->left > 0) {
         its->since = ++MY->turns;
@@ -203,6 +206,9 @@ static bool continue_read(dasim_node *self, pipe *p)
     } reply;
     if (process == DASIM_NO_NODE) {
         return false;
+    }
+    if (dasim_wake_first(self, process, &MY->processes[process].wake)) {
+        return true;
     }
     uint32_t done = 0, wanted = MY->processes[process].left;
     while (done < wanted && p->count > 0) {
@@ -368,6 +374,20 @@ static bool keep(dasim_node *self, process_state *its, const uint8_t *bytes)
 
 /* ---------------------------------------------------------------------------------- the calls */
 
+/* The process of this blocked read or write runs, so it need not be woken for this attempt. */
+static int64_t attempt(dasim_node *self, const dasim_call *call)
+{
+    process_state *its = &MY->processes[call->process];
+    bool is_woken_writer = its->blocked == IN_WRITE && its->wake == DASIM_WOKEN;
+    its->wake = 0;
+    if (is_woken_writer) { /* with posix, continue_all() would leave it to the timer */
+        continue_write(self, &MY->pipes[its->pipe]);
+    }
+    continue_all(self, &MY->pipes[its->pipe]);
+    its->wake = call->flags & DASIM_CALL_WAKE_FIRST;
+    return LATER;
+}
+
 /* These functions return the answer, or LATER if it is sent elsewhere. */
 static int64_t call_write(dasim_node *self, const dasim_call *call, const file *f)
 {
@@ -387,8 +407,7 @@ static int64_t call_write(dasim_node *self, const dasim_call *call, const file *
     bool is_full = p->count == SLOTS || done == piece, waits = done < size && !f->nonblock;
     if (waits && is_full && keep(self, &rest, bytes + done)) {
         block(self, call->process, rest);
-        continue_all(self, p);
-        return LATER;
+        return attempt(self, call);
     }
     continue_all(self, p);
     int64_t none = is_full && !waits ? -DASIM_EAGAIN : -DASIM_ENOMEM;
@@ -406,8 +425,7 @@ static int64_t call_read(dasim_node *self, const dasim_call *call, const file *f
         return size == 0 ? 0 : -DASIM_EAGAIN;
     }
     block(self, call->process, (process_state){IN_READ, f->pipe, .left = size});
-    continue_all(self, p);
-    return LATER;
+    return attempt(self, call);
 }
 
 /* Returns the pipe with this name, or without a name an unused pipe. NULL: there is none. */
@@ -569,6 +587,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     bool exists = size >= sizeof *call && process < self->params[PROCESSES];
     int64_t value = !exists                           ? -DASIM_ENFILE
                     : call->flags & DASIM_CALL_CANCEL ? cancel(self, process)
+                    : op == DASIM_WAKE                ? attempt(self, call)
                     : op == DASIM_EXIT                ? call_exit(self, process)
                     : op == DASIM_FORK                ? call_fork(self, process, call->value)
                     : op == DASIM_PIPE                ? call_pipe(self, call, &other)

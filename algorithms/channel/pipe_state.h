@@ -38,6 +38,7 @@ typedef struct process_state {
     uint32_t seen, reads;  /* IN_OPEN: opens of the other direction so far; opens for reading */
     int32_t descriptor;    /* IN_OPEN: the new descriptor */
     uint32_t has_more;     /* IN_WRITE: the call has more than `size` bytes */
+    uint32_t wake, unused; /* IN_READ, IN_WRITE: see dasim_wake_first() */
     uint32_t files[DESCRIPTORS];
 } process_state;
 typedef struct state {

@@ -14,7 +14,10 @@
  * Three kinds of objects exclude other processes: a mutex, a semaphore, and a monitor. A monitor is
  * a mutex with named conditions, as in Mesa: a process that is signalled joins the end of the queue
  * for the mutex, and must check its condition again. With DASIM_WAIT_UNLOCKED it joins the queue
- * only with its next call, so others can overtake it. All queues are first come, first served.
+ * only with its next call, so others can overtake it.
+ *
+ * All queues are first come, first served. But if dasim asks to wake a process first, the object
+ * stays free until this process runs, and others can take it. The parameter `fifo` prevents that.
  *
  * A file is a segment that survives a crash of the node; its accesses take `file_step`. The lock of
  * a file is advisory: a process that does not lock the file can still change it. As in Linux, a
@@ -31,7 +34,7 @@
  */
 #include "shared_memory_state.h"
 
-enum param { STEP, FILE_STEP, LOCK, OBJECTS, WORDS, PROCESSES, DESCRIPTORS };
+enum param { STEP, FILE_STEP, LOCK, OBJECTS, WORDS, PROCESSES, DESCRIPTORS, FIFO, SPURIOUS };
 
 static const dasim_param params[] = {
     [STEP] = {"step", DASIM_DURATION, 100, 0, INT64_MAX / 4, "time of a load or a store"},
@@ -45,6 +48,10 @@ static const dasim_param params[] = {
     [PROCESSES] = {"processes", DASIM_COUNT, 32, 1, 65536, "largest number of processes of a node"},
     [DESCRIPTORS] = {"descriptors", DASIM_COUNT, 16, 1, 1024,
                      "largest number of descriptors of a process"},
+    [FIFO] = {"fifo", DASIM_SWITCH, 0, 0, 1,
+              "strong semaphores and fair locks: a release serves the process that waits longest"},
+    [SPURIOUS] = {"spurious", DASIM_SWITCH, 0, 0, 1,
+                  "one of four waits for a condition ends without a signal, as POSIX allows"},
     {0},
 };
 
@@ -153,7 +160,7 @@ static opened *referred(dasim_node *self, const process_state *t)
 /* ---- queues */
 
 /* Returns the process that has waited longest for the object, or for one of its conditions; or
- * NULL. */
+ * NULL. Woken processes do not count. */
 static process_state *first_in_queue(dasim_node *self, uint32_t index, const text *condition)
 {
     const state *my = self->state;
@@ -161,7 +168,7 @@ static process_state *first_in_queue(dasim_node *self, uint32_t index, const tex
     for (uint32_t i = 0; i < my->seen; i++) {
         process_state *t = &processes_of(self)[i];
         if (t->phase == (condition ? CONDITION : QUEUEING) && t->object == index &&
-            (first == NULL || t->ticket < first->ticket) &&
+            t->wake != DASIM_WOKEN && (first == NULL || t->ticket < first->ticket) &&
             (condition == NULL || is_same(&t->text, condition))) {
             first = t;
         }
@@ -190,20 +197,25 @@ static bool is_free_for(dasim_node *self, const opened *its, bool shared)
     return true;
 }
 
-/* The process receives the object for which it waits, if this is possible. */
+/* The process receives the object for which it waits, or is woken. False: it is not free. */
 static bool take(dasim_node *self, process_state *t)
 {
     object *o = (object *)self->stable + t->object;
     opened *its = &opened_of(self)[t->opened];
     bool shared = (t->call.flags & DASIM_WAIT_SHARED) != 0;
     if (t->call.size > 0 && (t->call.flags & DASIM_WAIT_UNLOCKED)) { /* it does not want it yet */
-        answer(self, t, t->result);
+        if (!dasim_wake_first(self, t->call.process, &t->wake)) {
+            answer(self, t, t->result);
+        }
         return true;
     }
     if (o->kind == DASIM_ATTACH_SEMAPHORE ? o->count == 0
         : o->kind == DASIM_ATTACH_MUTEX   ? o->owner != 0
                                           : !is_free_for(self, its, shared)) {
         return false;
+    }
+    if (dasim_wake_first(self, t->call.process, &t->wake)) {
+        return true;
     }
     if (o->kind == DASIM_ATTACH_SEMAPHORE) {
         o->count--;
@@ -217,6 +229,17 @@ static bool take(dasim_node *self, process_state *t)
     }
     answer(self, t, t->result);
     return true;
+}
+
+/* The same for a process that runs. `flags`: of its request. */
+static bool attempt(dasim_node *self, process_state *t, uint32_t flags)
+{
+    t->wake = 0;
+    if (take(self, t)) {
+        return true;
+    }
+    t->wake = self->params[FIFO] ? 0 : flags & DASIM_CALL_WAKE_FIRST;
+    return false;
 }
 
 /* After a release: waiting processes receive the object, in the order of the queue. */
@@ -375,7 +398,9 @@ static int64_t wait(dasim_node *self, process_state *t, opened *its)
     }
     bool is_late = t->result != 0; /* its timeout has already passed */
     if (waits) {
-        queue_up(self, t, is_late ? QUEUEING : CONDITION, index);
+        bool ends = is_late || (self->params[SPURIOUS] && dasim_random(self, 4) == 3);
+        queue_up(self, t, ends ? QUEUEING : CONDITION, index);
+        t->wake = t->call.flags & DASIM_CALL_WAKE_FIRST;
         unlock_mutex(o);
         serve(self, index);
         return 0;
@@ -395,7 +420,10 @@ static int64_t wait(dasim_node *self, process_state *t, opened *its)
     }
     t->opened = (uint32_t)(its - opened_of(self));
     queue_up(self, t, QUEUEING, index);
-    return take(self, t) ? 0 : tries ? DASIM_EAGAIN : is_late ? DASIM_ETIMEDOUT : 0;
+    return attempt(self, t, t->call.flags) ? 0
+           : tries                         ? DASIM_EAGAIN
+           : is_late                       ? DASIM_ETIMEDOUT
+                                           : 0;
 }
 
 /* Processes that are signalled join the end of the queue for the mutex. */
@@ -553,6 +581,10 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
         cancel(self, t);
         return;
     }
+    if (op == DASIM_WAKE && t->wake == DASIM_WOKEN) {
+        attempt(self, t, call->flags);
+        return;
+    }
     leave_queue(self, t); /* it was killed while it waited */
     *t = (process_state){.phase = STEPPING, .op = op, .call = *call};
     t->call.size = fits ? call->size : 0;
@@ -592,7 +624,7 @@ DASIM_ALGORITHM(
             "Processes attach segments by name. A load and a store are two steps that take time,\n"
             "so an update can be lost between them, unless a mutex, a semaphore or a monitor\n"
             "excludes the other processes. Files are slower and survive a crash; their locks are\n"
-            "advisory. Queues are first come, first served, but readers of a file pass writers.",
+            "advisory. With preemption, others can overtake a process that waits, as in Linux.",
         .provides = DASIM_CHANNEL, .assumes = DASIM_MONOTONIC_CLOCK, .params = params,
         .timers = (const char *const[]){"step", NULL}, .state_size = state_size,
         .stable_size = stable_size, .timer_count = timer_count, .on_boot = on_boot,

@@ -39,10 +39,11 @@ typedef struct opened {
  * of their queues. */
 typedef struct process_state {
     uint32_t phase, op;
-    uint64_t ticket; /* 0: it does not wait */
-    int64_t result;  /* QUEUEING: the answer if the process receives the object */
-    uint32_t object; /* QUEUEING, CONDITION: the object for which it waits */
-    uint32_t opened; /* QUEUEING for a file: the open file that will have the lock */
+    uint64_t ticket;       /* 0: it does not wait */
+    int64_t result;        /* QUEUEING: the answer if the process receives the object */
+    uint32_t object;       /* QUEUEING, CONDITION: the object for which it waits */
+    uint32_t opened;       /* QUEUEING for a file: the open file that will have the lock */
+    uint32_t wake, unused; /* QUEUEING, CONDITION: see dasim_wake_first() */
     dasim_call call;
     text text; /* directly after the call */
 } process_state;

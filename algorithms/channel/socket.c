@@ -397,6 +397,7 @@ static void store_call(dasim_node *self, wait w, const uint8_t *text)
     }
     w.rest = w.call.size - w.base - kept;
     w.call.size = w.base + kept;
+    w.wake = w.call.flags & DASIM_CALL_WAKE_FIRST;
     my->waits[process] = w;
     my->order[my->waiting++] = process;
 }
@@ -411,6 +412,23 @@ static void remove_call(dasim_node *self, uint32_t position)
     }
 }
 
+/* Returns true if a stored call would take data, a connection, or room in a stream. */
+static bool would_take(dasim_node *self, const wait *w)
+{
+    const socket *s = socket_described(self, &w->call);
+    uint32_t count;
+    switch (s ? w->op : 0) {
+    case DASIM_INPUT:
+        return s->used > 0;
+    case DASIM_ACCEPT:
+        return stream_pending(self, s, true, &count) != NULL;
+    case DASIM_OUTPUT:
+        return s->type == DASIM_SOCKET_STREAM && s->phase == CONNECTED && stream_room(self, s) > 0;
+    default:
+        return false;
+    }
+}
+
 /* Attempts all stored calls again, the oldest first. */
 static void settle(dasim_node *self)
 {
@@ -419,12 +437,14 @@ static void settle(dasim_node *self)
     while (i < my->waiting) {
         uint32_t process = my->order[i];
         wait w = my->waits[process];
-        bool served = serve(self, &w, text_of(self, process));
+        bool is_woken = w.wake && would_take(self, &w) && dasim_wake_first(self, process, &w.wake);
+        bool served = !is_woken && serve(self, &w, text_of(self, process));
+        bool has_sent = w.done > my->waits[process].done;
         my->waits[process] = w;
         if (served) {
             remove_call(self, i);
         }
-        i = served ? 0 : i + 1;
+        i = served || has_sent ? 0 : i + 1;
     }
     streams_watch(self);
 }
@@ -464,6 +484,13 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     if (w.call.flags & DASIM_CALL_CANCEL) {
         cancel(self, process, true);
         streams_watch(self);
+        return;
+    }
+    if (op == DASIM_WAKE) {
+        wait *stored = &socket_state(self)->waits[process];
+        stored->wake = 0;
+        settle(self);
+        stored->wake = w.call.flags & DASIM_CALL_WAKE_FIRST;
         return;
     }
     if (op == DASIM_EXIT) { /* this call has no answer */

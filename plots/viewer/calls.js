@@ -29,7 +29,7 @@ function indexSystemCalls(run) {
     for (let i = 0; isChannel.includes(true) && i < run.count; i++) {
         if (run.kind[i] === KIND.CRASH) { /* its processes can start and end again */
             [...ended].filter((key) => key.startsWith(`${run.node[i]},`)).forEach((key) => ended.delete(key));
-        } else if (isChannel[run.whatOf[i]]) {
+        } else if (isChannel[run.whatOf[i]] && !isWake(run, i)) {
             const call = readCall(run, i);
             if (call) {
                 run.calls.set(i, call);
@@ -45,6 +45,9 @@ function indexSystemCalls(run) {
         }
     }
 }
+
+/* A process is woken, or then attempts its call again. The call is still in progress. */
+const isWake = (run, index) => run.what[run.whatOf[index]].label === 'WAKE';
 
 function joinAnswer(run, call, index, open) {
     const key = `${call.node},${call.process},${call.module},${call.name}`, request = run.calls.get(open.get(key));
@@ -425,7 +428,7 @@ function readInWords(run, request, answer, object) {
 function isQuietCall(run, index) {
     const call = run.calls.get(index);
     if (!call) {
-        return run.kind[index] === KIND.TIMER && serviceOf(run, index) === 'channel';
+        return (run.kind[index] === KIND.TIMER || isWake(run, index)) && serviceOf(run, index) === 'channel';
     }
     if (call.isForeign || (call.isRequest && call.flags >= CALL_CANCEL)) {
         return true;

@@ -365,7 +365,7 @@ static const dasim_call *call_of(const record *r)
     const dasim_call *call = r->body;
     bool is_whole = call && r->size >= sizeof *call && call->size <= r->size - sizeof *call;
     bool is_known = is_whole && call->process < PROCESSES_MAX && call->descriptor < DESCRIPTORS_MAX;
-    return is_known ? call : NULL;
+    return is_known && r->type != DASIM_WAKE ? call : NULL;
 }
 
 bool race_node_memory(race_node *n, const record *r, race_access *out)

@@ -8,6 +8,7 @@
  *
  *   NEW -> STARTING -> RUNNING -> SLEEPING             -> RUNNING -> ... -> OVER
  *                              -> WAITING -> READY     -> RUNNING
+ *                              -> WAITING (woken)      -> WAITING
  *                              -> WAITING (timeout)    -> RUNNING
  *                              -> STOPPED (drained, so it does not send its request)
  *   crash: all except NEW and OVER -> DEAD (-> STARTING with on_recover)
@@ -112,7 +113,7 @@ void process_answer(const processes *self, world *w, uint32_t id, uint64_t value
     if (self->config.preempt.kind != PREEMPT_NEVER) {
         p->turn++; /* the alarm of a timeout does not end the gap */
     }
-    process_wake(self, w, id, process_gap(self, w, id, world_now(w) - p->since));
+    process_wake(self, w, id, process_gap(self, w, id, world_now(w) - p->attempted));
 }
 
 /* ------------------------------------------------------------------------------- operations */
@@ -194,7 +195,8 @@ static void begin_step(const processes *self, world *w, uint32_t id, const opera
     p->kind = (uint16_t)o->kind;
     p->object = o->object;
     p->call = o->call;
-    p->since = world_now(w);
+    p->since = p->attempted = world_now(w);
+    p->is_woken = false;
     p->until = o->timeout >= 0 ? p->since + MIN(o->timeout, INT64_MAX - p->since) : -1;
     p->asked = world_records(w);
     p->timed_out = false;
@@ -440,7 +442,7 @@ void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data)
         wait_for_timer(self, w, id);
         return;
     }
-    if (p->phase == PHASE_WAITING) {
+    if (p->phase == PHASE_WAITING && !p->is_woken) {
         time_out(self, w, id);
         return;
     }
@@ -448,7 +450,7 @@ void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data)
         p->value = 0;
         process_change(s, p, PHASE_READY, p->holds);
     }
-    if (p->phase == PHASE_STARTING || p->phase == PHASE_READY) {
+    if (process_could_run(p)) {
         int64_t more = process_must_wait(self, w, id);
         if (more > 0) {
             /* It will have its turn, so the run goes on, unless all turns have been idle. */
@@ -456,6 +458,8 @@ void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data)
                 s->counts.idle_at = world_now(w);
             }
             process_wake(self, w, id, more);
+        } else if (p->phase == PHASE_WAITING) {
+            process_attempt_again(self, w, id);
         } else {
             go_on(self, w, id);
         }

@@ -31,8 +31,35 @@ bool process_send(const processes *self, world *w, uint32_t node, uint32_t compo
     return world_request(w, node, component, op, self->request->data, self->request->len);
 }
 
+/* Its call can wait for something that another process could take first. */
+static bool can_be_woken(const process *p)
+{
+    return p->loop.has_descriptor && (p->call == DASIM_INPUT || p->call == DASIM_OUTPUT ||
+                                      p->call == DASIM_ACCEPT || p->call == DASIM_WAIT);
+}
+
+/* Such a module could pass a call on with its flags, but not DASIM_WAKE. */
+static bool uses_channel(const dasim_algorithm *a)
+{
+    for (const dasim_use *use = a->uses; use && use->service; use++) {
+        if (strcmp(use->service, DASIM_CHANNEL) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void take_answer(const processes *self, world *w, uint32_t id, const dasim_call *reply)
 {
+    if (can_be_woken(&process_state_of(self, w)->processes[id]) &&
+        (reply->flags & DASIM_CALL_WAKE_FIRST)) {
+        /* The module has copied this random flag, but a loop is recognised by equal answers. */
+        g_byte_array_set_size(self->request, 0);
+        g_byte_array_append(self->request, (const guint8 *)reply, sizeof *reply + reply->size);
+        dasim_call *copy = (dasim_call *)(void *)self->request->data;
+        copy->flags &= ~(uint32_t)DASIM_CALL_WAKE_FIRST;
+        reply = copy;
+    }
     process_take_answer(self, w, id, reply, sizeof *reply + reply->size);
     self->config.answered(self->config.context, id, reply);
     process_answer(self, w, id, 0);
@@ -52,9 +79,39 @@ void process_call(const processes *self, world *w, uint32_t id, const operation 
     }
     p->known |= 1u << o->object;
     p->loop.has_descriptor = o->descriptor >= 0;
+    if (can_be_woken(p) && !uses_channel(world_config_of(w)->stack[o->object].algorithm)) {
+        call.flags |= process_wake_flag(self, w, id);
+    }
     if (!process_send(self, w, process_node(self, s, id), o->object, o->call, call, o->text)) {
         call = (dasim_call){.process = call.process, .descriptor = -1, .value = -DASIM_ENOSYS};
         take_answer(self, w, id, &call);
+    }
+}
+
+static void on_wake(const processes *self, world *w, uint32_t id)
+{
+    process *p = &process_state_of(self, w)->processes[id];
+    p->is_woken = true;
+    p->turn++; /* as in Linux, the attempt comes before a timeout */
+    process_wake(self, w, id, process_wake_delay(self, w, id));
+}
+
+void process_attempt_again(const processes *self, world *w, uint32_t id)
+{
+    process_state *s = process_state_of(self, w);
+    process *p = &s->processes[id];
+    const dasim_call call = {.process = process_index(self, s, id),
+                             .descriptor = -1,
+                             .flags = process_wake_flag(self, w, id)};
+    p->is_woken = false;
+    p->attempted = world_now(w);
+    process_count_step(self, w, id, false);
+    if (p->call == DASIM_OUTPUT) { /* it can write a part without an answer */
+        process_has_changed(self, w, id);
+    }
+    process_send(self, w, process_node(self, s, id), p->object, DASIM_WAKE, call, NULL);
+    if (p->until >= 0) {
+        process_wake(self, w, id, MAX(0, p->until - world_now(w)));
     }
 }
 
@@ -154,6 +211,10 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
     }
     process *p = &s->processes[id];
     if (p->phase != PHASE_WAITING) {
+        return;
+    }
+    if (op == DASIM_WAKE && p->kind == OPERATION_CALL && p->object == component) {
+        on_wake(self, w, id);
         return;
     }
     p->is_idle |= has_changed_nothing(w, component, op, reply);

@@ -187,8 +187,8 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
 {
     process_state *s = process_state_of(self, w);
     const process *p = &s->processes[id];
-    bool waits =
-        p->phase == PHASE_WAITING && p->until <= world_now(w) && !polling_can_wake(self, w, id);
+    bool waits = p->phase == PHASE_WAITING && !p->is_woken && p->until <= world_now(w) &&
+                 !polling_can_wake(self, w, id);
     if (!process_is_alive(p) && p->cause == 0) {
         return false;
     }

@@ -100,14 +100,15 @@ typedef struct process_loop {
 } process_loop;
 
 typedef struct process {
-    uint64_t draws;   /* n of its random draws */
-    uint64_t value;   /* READY: the answer; WAITING with an ASK: its place in the queue */
-    int64_t since;    /* of the operation that blocks, or of the end of the process */
-    int64_t deferred; /* 1 + the last time at which it waited for an overdue timer; 0: never */
-    int64_t until;    /* WAITING: the end of the timeout; -1: none. SLEEPING: when it ends */
-    uint64_t asked;   /* the last record before `since` */
-    uint64_t cause;   /* the record that last let it continue, or that ended it; 0: none yet */
-    uint32_t turn;    /* number of the operation that blocks */
+    uint64_t draws;    /* n of its random draws */
+    uint64_t value;    /* READY: the answer; WAITING with an ASK: its place in the queue */
+    int64_t since;     /* of the operation that blocks, or of the end of the process */
+    int64_t attempted; /* `since`, or when it last attempted its call after it was woken */
+    int64_t deferred;  /* 1 + the last time at which it waited for an overdue timer; 0: never */
+    int64_t until;     /* WAITING: the end of the timeout; -1: none. SLEEPING: when it ends */
+    uint64_t asked;    /* the last record before `since` */
+    uint64_t cause;    /* the record that last let it continue, or that ended it; 0: none yet */
+    uint32_t turn;     /* number of the operation that blocks */
     uint32_t object;
     uint32_t previous, next; /* in the queue for a resource: ID + 1; 0: none */
     uint32_t holds;          /* number of locks */
@@ -115,7 +116,8 @@ typedef struct process {
     uint32_t call;           /* CALL, ASK, HEAR; FORK: ID of the child + 1; LOCK: 1 if it only
                               * reads */
     uint32_t known;          /* bit by channel component: it has received a call of the process */
-    uint32_t has_forked;
+    uint16_t has_forked;
+    uint16_t is_woken;     /* WAITING: its alarm is set, at which it attempts its call again */
     uint32_t node, parent; /* of a child; parent: ID + 1; 0: it has none, or the parent is over */
     uint32_t status;       /* of a child that is over */
     uint8_t timed_out;     /* READY: the operation has timed out */
@@ -193,6 +195,12 @@ process_host *process_host_at(const processes *self, process_state *s, uint32_t 
 process_host *process_host_of(const processes *self, const world *w, uint32_t id);
 /* False if it has not started, is over or dead. */
 bool process_is_alive(const process *p);
+/* It waits only for its turn. */
+static inline bool process_could_run(const process *p)
+{
+    return p->phase == PHASE_STARTING || p->phase == PHASE_READY ||
+           (p->phase == PHASE_WAITING && p->is_woken);
+}
 
 /* The only way to change the phase of a process and its number of locks, so that the counts of the
  * state are right. */
@@ -248,6 +256,10 @@ last_change process_loop_since(const processes *self, const world *w, uint32_t i
 void process_start(const processes *self, world *w, uint32_t id);
 /* How long the process does not continue after a step that has taken `step` ns. */
 int64_t process_gap(const processes *self, world *w, uint32_t id, int64_t step);
+/* DASIM_CALL_WAKE_FIRST if others may overtake the process when its wait ends; otherwise 0. */
+uint32_t process_wake_flag(const processes *self, world *w, uint32_t id);
+/* How long a woken process needs until it runs. */
+int64_t process_wake_delay(const processes *self, world *w, uint32_t id);
 /* The process makes a step. `only_reads`: perhaps it waits for a change. */
 void process_count_step(const processes *self, world *w, uint32_t id, bool only_reads);
 /* The process could continue now. 0: it may. Otherwise the time after which to ask again. */
@@ -256,6 +268,8 @@ int64_t process_must_wait(const processes *self, world *w, uint32_t id);
 /* -------------------------------------------------------------------------- process_calls.c */
 
 void process_call(const processes *self, world *w, uint32_t id, const operation *o);
+/* The process was woken in its CALL, and runs now. */
+void process_attempt_again(const processes *self, world *w, uint32_t id);
 /* The CALL of the process has timed out. */
 void process_give_up(const processes *self, world *w, uint32_t id);
 /* An answer of a channel component. */

@@ -8,8 +8,8 @@
  *   lock at the same depth. So they have one order, and cannot end in a deadlock.
  * - No process of the node has tried to take a lock, or has waited with a timeout. The answer to
  *   such a call shows whether the lock is free.
- * - Another process that waits for the lock gets it within one period, because queues are first
- *   come, first served. Until then it does not count as waiting.
+ * - Another process that waits for the lock gets it or is woken within one period, because queues
+ *   are first come, first served. Until then it does not count as waiting.
  *
  * A semaphore that is used in this way counts as a lock. A server is meant to go on, so the run
  * must not end because of its loop.
@@ -105,9 +105,10 @@ bool polling_can_wake(const processes *self, const world *w, uint32_t id)
     if (waiting->kind != OPERATION_CALL || waiting->call != DASIM_WAIT) {
         return false;
     }
-    while ((other = process_next(self, s, process_node(self, s, id), &i)) != NOBODY) {
+    const uint32_t node = process_node(self, s, id);
+    while ((other = process_next(self, s, node, &i)) != NOBODY) {
         const process_loop *l = &s->processes[other].loop;
-        bool has_had_period = l->looks.began - l->looks.lasts > waiting->since;
+        bool has_had_period = l->looks.began - l->looks.lasts > waiting->attempted;
         if (l->polling.returns == RETURNS_MIN && !has_had_period &&
             process_repeats(self, w, other)) {
             return true;

@@ -18,6 +18,10 @@
  * process that spins would stop all others; as in the paper, it receives the lowest priority after
  * a while.
  *
+ * With both, a process whose wait ends must run before it takes its data or lock (DASIM_WAKE), so
+ * others can overtake it. A given order and a search do not need this: to be overtaken has the same
+ * effect as to make the call later.
+ *
  * PREEMPT_ORDER: a list names the process that makes each step; after it, nothing is preempted. A
  * step is everything until the next call has its effect, or until the process must wait for others.
  * A process that sleeps keeps its turn. If one cannot make its step, the next one has its turn,
@@ -26,7 +30,7 @@
 #include "drive/process_internal.h"
 
 /* Purposes for world_choose(); README.md says which numbers are in use. */
-enum { PURPOSE_GAP = PURPOSE_DRIVER + 34, PURPOSE_PRIORITY, PURPOSE_CHANGE };
+enum { PURPOSE_GAP = PURPOSE_DRIVER + 34, PURPOSE_PRIORITY, PURPOSE_CHANGE, PURPOSE_WAKE };
 
 /* Times in ns. A step that takes no time counts as NO_TIME. After a long wait the gaps do not
  * become longer than after a step of LONG_STEP. */
@@ -80,6 +84,31 @@ int64_t process_gap(const processes *self, world *w, uint32_t id, int64_t step)
     return random_gap(counted_step(step), draw);
 }
 
+/* The time until a process that is new or woken has a processor. */
+static int64_t start_delay(const processes *self, world *w, uint32_t id)
+{
+    uint64_t draw = choose_for(self, w, PURPOSE_GAP, id);
+    return part_of(NO_TIME << draw % 8, draw);
+}
+
+/* With random gaps, half of the waits end immediately. So both orders are frequent, no process
+ * starves, and a release wakes only one process on average, however many wait. */
+uint32_t process_wake_flag(const processes *self, world *w, uint32_t id)
+{
+    preempt_kind kind = self->config.preempt.kind;
+    bool wakes = kind == PREEMPT_RANDOM ? choose_for(self, w, PURPOSE_WAKE, id) % 2
+                                        : kind == PREEMPT_PRIORITIES;
+    return wakes ? DASIM_CALL_WAKE_FIRST : 0;
+}
+
+int64_t process_wake_delay(const processes *self, world *w, uint32_t id)
+{
+    int64_t waited = world_now(w) - process_state_of(self, w)->processes[id].attempted;
+    return self->config.preempt.kind == PREEMPT_RANDOM
+               ? MAX(start_delay(self, w, id), process_gap(self, w, id, waited))
+               : 0;
+}
+
 int64_t preempt_longest_gap(const preempt_config *c, int64_t step)
 {
     return c->kind == PREEMPT_NEVER    ? 0
@@ -104,8 +133,7 @@ void process_start(const processes *self, world *w, uint32_t id)
     p->loop = (process_loop){0};
     process_change(s, p, PHASE_STARTING, 0);
     if (self->config.preempt.kind == PREEMPT_RANDOM) { /* any process can be the first */
-        uint64_t draw = choose_for(self, w, PURPOSE_GAP, id);
-        after = part_of(NO_TIME << draw % 8, draw);
+        after = start_delay(self, w, id);
     } else if (self->config.preempt.kind == PREEMPT_PRIORITIES) {
         p->priority = INT64_MAX / 2 + (int64_t)(choose_for(self, w, PURPOSE_PRIORITY, id) >> 2);
         p->spins = 0;
@@ -154,15 +182,11 @@ static int64_t time_before_others(const processes *self, const world *w, uint32_
     if (world_is_paused(w, process_node(self, s, id))) {
         return 0;
     }
-    switch (p->phase) {
-    case PHASE_STARTING:
-    case PHASE_READY: /* it continues now, or asks when it may */
+    if (process_could_run(p)) { /* it continues now, or asks when it may */
         return ask_again_after(self);
-    case PHASE_WAITING:
-        return next == INT64_MAX ? 0 : MIN(next, MAX(0, p->since + BLOCKED_AFTER - world_now(w)));
-    default:
-        return 0;
     }
+    bool can_be_answered = p->phase == PHASE_WAITING && next != INT64_MAX;
+    return can_be_answered ? MIN(next, MAX(0, p->since + BLOCKED_AFTER - world_now(w))) : 0;
 }
 
 /* PREEMPT_ORDER: how long the step of this process still takes. */
@@ -177,9 +201,7 @@ static int64_t step_left(const processes *self, const world *w, uint32_t id, int
 static bool can_step(const processes *self, const world *w, uint32_t id)
 {
     const process_state *s = process_state_of(self, w);
-    process_phase phase = s->processes[id].phase;
-    return (phase == PHASE_STARTING || phase == PHASE_READY) &&
-           !world_is_paused(w, process_node(self, s, id));
+    return process_could_run(&s->processes[id]) && !world_is_paused(w, process_node(self, s, id));
 }
 
 /* PREEMPT_ORDER: the time until the next step of the list can begin; `next`: see next_answer(). */
@@ -263,7 +285,7 @@ int64_t process_must_wait(const processes *self, world *w, uint32_t id)
         if (other->priority > p->priority) {
             longest = MAX(longest, time_before_others(self, w, i, next));
         } else {
-            others_wait |= other->phase == PHASE_READY || other->phase == PHASE_STARTING;
+            others_wait |= process_could_run(other);
         }
     }
     if (longest > 0) {

@@ -137,7 +137,7 @@ static void on_operation(breaches *b, const record *r)
     component_breaches *c = &b->components[r->component];
     dasim_call call;
     c->has_request |= r->kind == RECORD_REQUEST;
-    if (!c->is_channel || r->type >= DASIM_OWN || r->size < sizeof call ||
+    if (!c->is_channel || r->type >= DASIM_OWN || r->type == DASIM_WAKE || r->size < sizeof call ||
         b->others.stray.number > 0) {
         return;
     }

@@ -550,7 +550,7 @@ void descriptors_record(descriptors *d, const world *w, const record *r)
     }
     const dasim_call *call = r->body;
     if (call == NULL || r->size < sizeof *call || call->size > r->size - sizeof *call ||
-        call->process >= 1 << 24) {
+        call->process >= 1 << 24 || r->type == DASIM_WAKE) {
         return;
     }
     caller *c = caller_at(d, r->node, r->component, call->process);

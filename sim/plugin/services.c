@@ -181,7 +181,7 @@ static const operation detector_indications[] = {
     CALL(FORK), CALL(EXIT), CALL(CLOSE), CALL(DUP), CALL(OPTION), CALL(SELECT), CALL(PIPE),        \
         CALL(MKFIFO), CALL(OPEN), CALL(INPUT), CALL(OUTPUT), CALL(SOCKET), CALL(BIND),             \
         CALL(LISTEN), CALL(CONNECT), CALL(ACCEPT), CALL(SHUTDOWN), CALL(ATTACH), CALL(DETACH),     \
-        ACCESS(LOAD, word_fields), ACCESS(STORE, word_fields), CALL(WAIT), CALL(POST)
+        ACCESS(LOAD, word_fields), ACCESS(STORE, word_fields), CALL(WAIT), CALL(POST), CALL(WAKE)
 
 static const operation calls[] = {
     CALLS,

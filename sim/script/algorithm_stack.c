@@ -211,7 +211,8 @@ static void connect_timers(const builder *b)
 static bool is_rare(uint32_t op, const char *name)
 {
     return op < DASIM_OWN && (strcmp(name, "LOST") == 0 || strcmp(name, "DEADLOCK") == 0 ||
-                              strcmp(name, "ACQUIRE_SHARED") == 0 || dasim_is_update(op));
+                              strcmp(name, "ACQUIRE_SHARED") == 0 || strcmp(name, "WAKE") == 0 ||
+                              dasim_is_update(op));
 }
 
 /* The functions for the requests or the indications of `a`. */

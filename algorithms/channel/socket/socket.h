@@ -79,10 +79,11 @@ typedef struct resting_port {
 /* A call that is attempted. */
 typedef struct wait {
     dasim_call call;
-    uint32_t op;   /* 0: the process does not wait */
-    uint32_t done; /* OUTPUT: bytes that are sent */
-    uint32_t base; /* OUTPUT: the stored text begins at this byte */
-    uint32_t rest; /* OUTPUT: bytes at the end of the text for which there was no room */
+    uint32_t op;           /* 0: the process does not wait */
+    uint32_t done;         /* OUTPUT: bytes that are sent */
+    uint32_t base;         /* OUTPUT: the stored text begins at this byte */
+    uint32_t rest;         /* OUTPUT: bytes at the end of the text for which there was no room */
+    uint32_t wake, unused; /* see dasim_wake_first() */
 } wait;
 
 typedef struct state {
