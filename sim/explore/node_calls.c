@@ -131,7 +131,7 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
 {
     enum { EXPIRATIONS_MAX = 1000 };
     uint32_t expirations = 0;
-    const guint seen = s->facts->len + s->moments->len;
+    const guint seen = s->facts->len + s->moments->len, answers = s->answers->len;
     uint32_t process = process_steps_find(s->processes, s->client.id, c->call.process);
     uint64_t before = armed_timers(s), armed;
     bool fine = true;
@@ -160,6 +160,9 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
         fine = steps_expire(s->world, s->client.id, (uint32_t)__builtin_ctzll(armed),
                             node_steps_take_message, s) &&
                node_steps_handle_own(s, false, 0);
+    }
+    if (s->answers->len == answers && c->op != DASIM_EXIT) {
+        node_steps_omit(s, OMITS_OVERTAKING_CYCLE);
     }
     return fine;
 }

@@ -28,6 +28,8 @@ typedef enum omission {
     OMITS_FURTHER_CLIENTS = 1 << 13,
     /* POSIX allows more runs than the queues of a monitor do. */
     OMITS_WEAK_SIGNAL = 1 << 14,
+    /* In a run that never ends, others overtake a process that waits in a call again and again. */
+    OMITS_OVERTAKING_CYCLE = 1 << 15,
 } omission;
 
 #endif

@@ -163,10 +163,12 @@ static void append_omissions(const exploration *x, GString *text)
         {OMITS_LOST_GRANT, "a grant to a killed process does not count"},
         {OMITS_OFF_TICK, "clocks are read only at whole ticks"},
         {OMITS_OVERLAP, "system calls do not overlap"},
-        {OMITS_WEAK_SIGNAL, "unlike in POSIX, a process wakes only after a signal, and a signal "
-                            "wakes the process that has waited longest"},
+        {OMITS_WEAK_SIGNAL,
+         "unlike in POSIX, a process wakes only after a signal (unless `spurious` is set), and a "
+         "signal wakes the process that has waited longest"},
         {OMITS_LEADER_CYCLE, "leaders that change without end are not found"},
         {OMITS_OWN_CYCLE, "events do not overtake the messages of a node to itself for ever"},
+        {OMITS_OVERTAKING_CYCLE, "no process that waits in a call is overtaken for ever"},
     };
     _Static_assert(LED_TERMS == 8, "the words contain this number");
     for (size_t i = 0; i < G_N_ELEMENTS(restrictions) && !x->result.steps; i++) {

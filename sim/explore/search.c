@@ -450,7 +450,9 @@ static uint32_t omissions_of(const search *x)
     if ((all & of_own) && (o->own_first || o->processes)) {
         all = (all & ~of_own) | OMITS_OWN_LAST; /* it includes them */
     }
-    needless |= x->judges_endless && x->found.may_repeat ? 0 : OMITS_LEADER_CYCLE | OMITS_OWN_CYCLE;
+    needless |= x->judges_endless && x->found.may_repeat
+                    ? 0
+                    : OMITS_LEADER_CYCLE | OMITS_OWN_CYCLE | OMITS_OVERTAKING_CYCLE;
     needless |= o->elects & AGREEMENT_ON_LEADER ? 0 : OMITS_LEADER_CYCLE;
     needless |= o->elects & ONE_LEADER_PER_TERM ? 0 : OMITS_OLD_TERMS;
     return all & ~needless;
