@@ -306,7 +306,7 @@ static void on_access(intervals *x, const record *r)
 static void on_call(intervals *x, const record *r)
 {
     const dasim_call *call = r->body;
-    if (r->size >= sizeof *call) {
+    if (r->size >= sizeof *call && r->type != DASIM_WAKE) {
         interval of = of_client(INTERVAL_CALLING, r->node, (int32_t)call->process, 0);
         open_or_close(x, of, r, r->kind == RECORD_REQUEST);
         if (r->type == DASIM_EXIT) {
