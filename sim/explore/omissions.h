@@ -33,6 +33,8 @@ typedef enum omission {
     OMITS_FURTHER_CLIENTS = 1 << 17,
     /* POSIX allows more runs than the queues of a monitor do. */
     OMITS_WEAK_SIGNAL = 1 << 18,
+    /* In a run that never ends, others overtake a process that waits in a call again and again. */
+    OMITS_OVERTAKING_CYCLE = 1 << 19,
 } omission;
 
 #endif
