@@ -38,7 +38,8 @@ typedef struct deadlocks {
     GArray *suspects;      /* suspect: all of the same instant */
     GArray *candidates;    /* candidate: the oldest first */
     moment_of_run unknown; /* of the first candidate that records cannot decide; record 0: none */
-    bool has_grant;
+    moment_of_run last_suspect;
+    bool has_grant, has_reader;
 } deadlocks;
 
 static void start(void *state, const world *w)
@@ -91,6 +92,17 @@ static bool has_candidate(const deadlocks *self, const wait_case *cycles)
     return false;
 }
 
+/* Hundreds of readers can make hundreds of candidates, each with an edge for each pair. */
+static bool has_room(const deadlocks *self)
+{
+    enum { EDGES_MAX = 20000 };
+    uint64_t edges = 0;
+    for (guint i = 0; i < self->candidates->len; i++) {
+        edges += wait_case_edges(g_array_index(self->candidates, candidate, i).cycles);
+    }
+    return edges < EDGES_MAX;
+}
+
 /* Returns true if the suspect is in a cycle that needs no further evidence. */
 static bool closed_cycle(deadlocks *self, const suspect *s, finding *v)
 {
@@ -100,6 +112,9 @@ static bool closed_cycle(deadlocks *self, const suspect *s, finding *v)
     }
     bool is_shown = judge_candidate(self, &new, NULL, NULL, v) == WAIT_SHOWN;
     if (is_shown || has_candidate(self, new.cycles)) {
+        wait_case_free(new.cycles);
+    } else if (!has_room(self)) {
+        self->unknown = self->unknown.record > 0 ? self->unknown : new.since;
         wait_case_free(new.cycles);
     } else {
         g_array_append_val(self->candidates, new);
@@ -122,6 +137,7 @@ static void add_suspect(deadlocks *self, uint32_t client, const record *r)
     if (client != NOBODY && wait_graph_holds_and_waits(self->graph, client)) {
         suspect new = {client, r->number, r->at};
         g_array_append_val(self->suspects, new);
+        self->last_suspect = (moment_of_run){r->number, r->at};
     }
 }
 
@@ -177,8 +193,22 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         suspect_readers(self, r, resource);
     }
     add_suspect(self, client, r);
+    self->has_reader |= change == LOCK_ACQUIRE && r->type == DASIM_ACQUIRE_SHARED;
     self->has_grant |= change == LOCK_GRANTED;
     return false;
+}
+
+/* Finds a cycle that is no candidate: there was no room for it, or it was closed by the arrival of
+ * a request to read. */
+static bool has_cycle_at_end(const deadlocks *self, const world *w, finding *v)
+{
+    bool has = false;
+    for (uint32_t id = 0; id < wait_graph_clients(self->graph) && !has; id++) {
+        candidate last = {wait_case_of_client(self->graph, id), self->last_suspect};
+        has = last.cycles && judge_candidate(self, &last, w, safety_end(self), v) == WAIT_SHOWN;
+        wait_case_free(last.cycles);
+    }
+    return has;
 }
 
 /* The suspects stay: `dasim explore` asks for the verdict of one state twice. */
@@ -200,6 +230,9 @@ static void finish(void *state, const world *w, finding *result)
         }
         since = evidence > best ? c->since : since;
         best = MAX(best, evidence);
+    }
+    if (self->has_reader && has_cycle_at_end(self, w, result)) {
+        return;
     }
     if (best != WAIT_ABSENT) {
         *result = wait_case_doubt(best, since, "clients may wait in a cycle");

@@ -122,6 +122,11 @@ void wait_case_free(wait_case *c)
     }
 }
 
+uint32_t wait_case_edges(const wait_case *c)
+{
+    return c->edges->len;
+}
+
 /* The first edge begins at the subject. */
 bool wait_case_equals(const wait_case *a, const wait_case *b)
 {
@@ -225,11 +230,17 @@ static GArray *cycle_through(const wait_case *c, uint32_t id, const wait_evidenc
 {
     const case_edge **reached = g_new0(const case_edge *, c->graph->clients->len);
     uint32_t *queue = g_new(uint32_t, c->edges->len + 1), length = 1;
+    guint *first = g_new0(guint, c->graph->clients->len); /* 1 + an edge of the client; 0: none */
+    guint *following = g_new(guint, c->edges->len);       /* the same after each edge */
+    for (guint i = c->edges->len; i-- > 0;) {
+        following[i] = first[edge_at(c, i)->from.client];
+        first[edge_at(c, i)->from.client] = i + 1;
+    }
     queue[0] = id;
     for (uint32_t next = 0; next < length && reached[id] == NULL; next++) {
-        for (guint i = 0; i < c->edges->len; i++) {
+        for (guint i = first[queue[next]]; i-- > 0; i = following[i]) {
             const case_edge *e = edge_at(c, i);
-            if (e->from.client == queue[next] && of_edge[i] >= min && reached[e->to] == NULL) {
+            if (of_edge[i] >= min && reached[e->to] == NULL) {
                 reached[e->to] = e;
                 queue[length++] = e->to;
             }
@@ -239,6 +250,8 @@ static GArray *cycle_through(const wait_case *c, uint32_t id, const wait_evidenc
     for (uint32_t to = id; cycle && (to != id || cycle->len == 0); to = reached[to]->from.client) {
         g_array_prepend_vals(cycle, &reached[to]->from, 1);
     }
+    g_free(following);
+    g_free(first);
     g_free(queue);
     g_free(reached);
     return cycle;

@@ -32,6 +32,8 @@ void wait_case_free(wait_case *c); /* NULL is allowed */
 
 /* Call it before the graph sees the record. Returns true if the evidence may have changed. */
 bool wait_case_record(wait_case *c, const record *r);
+/* Each record of the lock takes a time in proportion to this number. */
+uint32_t wait_case_edges(const wait_case *c);
 /* Will both cases always have the same evidence? */
 bool wait_case_equals(const wait_case *a, const wait_case *b);
 

@@ -18,6 +18,7 @@ wait_graph *wait_graph_new(const world *w)
         add_client(self, node);
     }
     self->holders = g_new0(set, self->resources);
+    self->writers = g_new0(uint32_t, self->resources);
     self->ends = g_new0(lock_end, self->resources);
     self->queue = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     read_requests_init(&self->reads);
@@ -91,6 +92,7 @@ static void keep_request(wait_graph *self, const record *r, uint32_t resource)
         add(&c->read, resource, self->now);
     } else if (!find(&c->to_write, resource)) {
         add(&c->to_write, resource, self->now);
+        self->writers[resource]++;
     }
 }
 
@@ -101,11 +103,7 @@ static bool only_reads(const wait_graph *self, uint32_t id, uint32_t resource)
 
 uint32_t wait_graph_writers(const wait_graph *self, uint32_t resource)
 {
-    uint32_t count = 0;
-    for (uint32_t node = 0; node < self->nodes; node++) {
-        count += find(&client_at(self, node)->to_write, resource) != NULL;
-    }
-    return count;
+    return self->writers[resource];
 }
 
 bool wait_graph_node_reads(const wait_graph *self, uint32_t node, uint32_t resource)
@@ -126,11 +124,17 @@ uint32_t wait_graph_reader(const wait_graph *self, uint32_t resource, uint32_t i
     return exists ? holders->members[index].id : NOBODY;
 }
 
-/* A process whose node has no request waits for another process of that node. */
+/* A process whose node has no request waits for another process of that node. If the lock has let
+ * readers share, and no writer waits, a reader whose messages are in flight waits only for them. */
 bool wait_graph_may_wait_for(const wait_graph *self, wait_edge edge, uint32_t holder)
 {
-    return !wait_graph_both_read(self, edge, holder) ||
-           read_requests_find(&self->reads, client_at(self, edge.client)->node, edge.resource);
+    if (!wait_graph_both_read(self, edge, holder)) {
+        return true;
+    }
+    const read_request *request =
+        read_requests_find(&self->reads, client_at(self, edge.client)->node, edge.resource);
+    return request &&
+           (!self->has_shared || self->writers[edge.resource] > 0 || request->undelivered == 0);
 }
 
 bool wait_graph_may_be_behind(const wait_graph *self, wait_edge edge, uint32_t writer)
@@ -196,6 +200,7 @@ static uint32_t on_hold(wait_graph *self, uint32_t id, uint32_t resource)
     }
     add(&c->held, resource, self->now);
     add(&self->holders[resource], id, self->now);
+    self->has_shared |= self->holders[resource].count > 1;
     return id;
 }
 
@@ -234,7 +239,9 @@ static void remove_edges(wait_graph *self, uint32_t id)
 static void on_crash(wait_graph *self, uint32_t node)
 {
     remove_edges(self, node);
-    client_at(self, node)->to_write.count = 0;
+    for (set *requested = &client_at(self, node)->to_write; requested->count > 0;) {
+        self->writers[requested->members[--requested->count].id]--;
+    }
     self->last_crash = self->now.record;
     for (uint32_t resource = 0; self->has_readers && resource < self->resources; resource++) {
         read_requests_end(&self->reads, node, resource);
@@ -297,7 +304,7 @@ uint32_t wait_graph_record(wait_graph *self, const record *r)
         keep_request(self, r, resource);
     }
     if (step == LOCK_GRANTED) {
-        take_out(&client_at(self, r->node)->to_write, resource);
+        self->writers[resource] -= take_out(&client_at(self, r->node)->to_write, resource);
     }
     if (step == LOCK_ACQUIRE && is_client) {
         return on_wait(self, r->node, resource);
@@ -381,6 +388,7 @@ void wait_graph_free(wait_graph *self)
     }
     g_free(self->holders);
     g_free(self->ends);
+    g_free(self->writers);
     read_requests_clear(&self->reads);
     g_array_free(self->clients, TRUE);
     g_array_free(self->queue, TRUE);

@@ -27,14 +27,16 @@ typedef struct client {
 
 struct wait_graph {
     uint32_t component, resources, nodes;
-    GArray *clients; /* client: the nodes, then the processes */
-    set *holders;    /* by resource: clients */
-    lock_end *ends;  /* by resource */
+    GArray *clients;   /* client: the nodes, then the processes */
+    set *holders;      /* by resource: clients */
+    lock_end *ends;    /* by resource */
+    uint32_t *writers; /* by resource: the nodes that have it in `to_write` */
     uint64_t searches;
     GArray *queue;       /* uint32_t: clients that a search has reached */
     moment_of_run now;   /* of the current record */
     uint64_t last_crash; /* its record; 0: none */
     bool has_readers;    /* a node has requested a resource to read it */
+    bool has_shared;     /* a resource has had several holders */
     read_requests reads;
 };
 

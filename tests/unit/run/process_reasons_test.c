@@ -43,6 +43,19 @@ Test (process_reasons, a_reader_whose_request_is_in_flight_is_not_behind_a_write
     expect_reason(text, "no_deadlock", "clients may wait in a cycle");
 }
 
+Test (process_reasons, readers_can_be_in_a_cycle_although_they_have_shared_another_resource) {
+    const char *text = SCENARIO(
+        "resources = 3, run = algorithm { name = 'a', provides = 'mutex', assumes = { 'shares' }, "
+        "messages = { ASK = { resource = 0 }, GRANT = { resource = 0 } }, "
+        "state = { taken = list(8, 0) }, on_request = { ACQUIRE = print, RELEASE = print, "
+        "ACQUIRE_SHARED = function(me, m) me:send(0, 'ASK', m) end }, "
+        "on_message = { GRANT = function(me, m) me:indicate('GRANTED', m) end, "
+        "ASK = function(me, m) if m.resource == 2 or not me.taken:find(m.resource) then "
+        "me.taken:add(m.resource) me:send(m.from, 'GRANT', m) end end } } {}",
+        ON(1, READS(2) READS(0) READS(1)) ON(2, READS(2) READS(1) READS(0)));
+    expect_reason(text, "no_deadlock", "holds resource 0 and waits for");
+}
+
 #define USES(time, resource) "p:sleep('" time "') p:lock(" #resource ") p:unlock(" #resource ")"
 
 Test (process_reasons, a_wait_is_dated_by_its_lost_request_although_others_are_served) {
