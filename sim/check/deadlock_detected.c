@@ -176,6 +176,7 @@ const property deadlock_detected = {
     .make = make,
     .on_record = on_record,
     .records = WAIT_RECORDS | MESSAGE_RECORDS,
+    .deciding = WAIT_RECORDS,
     .observe_messages = observe_messages,
     .judge = judge,
     .destroy = destroy,
