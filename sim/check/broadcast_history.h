@@ -10,7 +10,8 @@
  *
  * A crash ends the requests of its node: a broadcast that no node has delivered until then is
  * abandoned. It need not be delivered, and the broadcasts of later incarnations need not wait for
- * it. After a crash, a node may deliver messages again, but not in another order.
+ * it; but a node that has delivered one of those must not deliver it any more. After a crash, a
+ * node may deliver messages again, but not in another order.
  *
  * The state is not flat: there can be any number of messages.
  */

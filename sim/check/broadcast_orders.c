@@ -60,33 +60,45 @@ static const message *find_missing(broadcasts *self, uint32_t node, uint32_t ind
     return causal && oldest == NULL ? find_abandoned(self, node, delivered) : oldest;
 }
 
-/* Several nodes have broadcast this value. Can the node deliver one of these messages now? */
-static bool fits_any(broadcasts *self, uint32_t node, uint32_t first, bool causal)
+/* The node delivers this value for the n-th time. Returns the earliest of its broadcasts that no
+ * later message has overtaken, and that needs no missing message: this choice leaves the most
+ * possibilities for later deliveries. If there is none, returns NULL and sets the reason. */
+static const message *find_in_order(broadcasts *self, const record *r, uint32_t first, uint64_t n,
+                                    bool causal, finding *v)
 {
-    for (uint64_t n = 1; n <= message_at(self, first)->times; n++) {
-        uint32_t index = nth_broadcast(self, first, n);
-        if (find_missing(self, node, index, causal) == NULL) {
-            const message *m = message_at(self, index);
-            find_missing_of(self, node, m->sender, m->number, m->incarnation); /* counts it */
-            return true;
+    const uint32_t *counts = &self->counts[(gsize)r->node * self->nodes];
+    const message *early = NULL, *missing = NULL;
+    for (uint64_t each = n; each <= message_at(self, first)->times; each++) {
+        uint32_t index = nth_broadcast(self, first, each);
+        const message *m = message_at(self, index);
+        if (m->number <= counts[m->sender]) {
+            continue;
+        }
+        const message *needed = find_missing(self, r->node, index, causal);
+        if (needed == NULL) {
+            return m;
+        }
+        if (early == NULL || early->is_abandoned) {
+            early = m;
+            missing = needed;
         }
     }
-    return false;
-}
-
-/* One node has broadcast this value, and a node delivers it for the n-th time. Replaces *index by
- * that of the first broadcast which no later message has overtaken; false if there is none. */
-static bool find_not_overtaken(broadcasts *self, const uint32_t *counts, uint64_t n,
-                               uint32_t *index)
-{
-    for (const uint32_t first = *index; n <= message_at(self, first)->times; n++) {
-        *index = nth_broadcast(self, first, n);
-        const message *m = message_at(self, *index);
-        if (m->number > counts[m->sender]) {
-            return true;
-        }
+    uint32_t sender = message_at(self, first)->sender;
+    if (early) {
+        v->reason =
+            delivery_sentence(self, r, first, "before %s, which node %" PRIu32 " %s before it",
+                              text_of(self, missing).text, early->sender,
+                              causal ? "has sent or delivered" : "has sent");
+    } else if (n > 1) {
+        v->reason = delivery_sentence(self, r, first,
+                                      "after a message that was sent after this repetition");
+    } else { /* only an abandoned message can have been left out */
+        v->reason =
+            delivery_sentence(self, r, first,
+                              "after %s, which node %" PRIu32 " has sent later, after a crash",
+                              text_of(self, sent_by(self, sender, counts[sender])).text, sender);
     }
-    return false;
+    return NULL;
 }
 
 /* The node has just delivered this message. Had it delivered the previous one of this `sender`
@@ -122,23 +134,18 @@ static bool step_order(broadcasts *self, const record *r, bool causal, finding *
     uint32_t *counts = &self->counts[(gsize)r->node * self->nodes];
     uint64_t n = count_for_order(self, index, r->node);
     bool is_shared = message_at(self, index)->is_shared;
-    if (n == 0 || (is_shared && (n > 1 || fits_any(self, r->node, index, causal)))) {
+    if (n == 0 || (is_shared && n > 1)) {
         return false;
     }
-    if (n > 1 && !find_not_overtaken(self, counts, n, &index)) {
-        v->reason = delivery_sentence(self, r, index,
-                                      "after a message that was sent after this repetition");
+    const message *m = find_in_order(self, r, index, n, causal, v);
+    if (m == NULL) {
         return true;
     }
-    const message *m = message_at(self, index),
-                  *missing = find_missing(self, r->node, index, causal);
-    if (missing) {
-        v->reason =
-            delivery_sentence(self, r, index, "before %s, which node %" PRIu32 " %s before it",
-                              text_of(self, missing).text, m->sender,
-                              causal ? "has sent or delivered" : "has sent");
-        return true;
+    if (is_shared) { /* it can also be that of another sender, so it overtakes nothing */
+        find_missing_of(self, r->node, m->sender, m->number, m->incarnation); /* counts it */
+        return false;
     }
+    index = (uint32_t)(m - message_at(self, 0));
     const uint32_t *needs = &g_array_index(self->needs, uint32_t, (gsize)index * self->nodes);
     for (uint32_t sender = 0; causal && sender < self->nodes; sender++) {
         counts[sender] = MAX(counts[sender], needs[sender]);

@@ -89,25 +89,28 @@ static void destroy_delivery(void *state)
     g_free(state);
 }
 
-/* Must all live nodes deliver this message? If that is so only because a node has delivered it,
- * *witness is this node; otherwise NOBODY. */
-static bool is_due(broadcasts *self, uint32_t index, bool uniform, uint32_t *witness)
+/* The broadcast because of which all live nodes must deliver this value; NULL: they need not. If
+ * they must only because a node has delivered it, *witness is this node; otherwise NOBODY. */
+static const message *find_due(broadcasts *self, uint32_t index, bool uniform, uint32_t *witness)
 {
     const message *m = message_at(self, index);
     *witness = NOBODY;
     if (m->first != index) {
-        return false; /* find_unequal() judges repetitions */
+        return NULL; /* find_unequal() judges repetitions */
     }
-    bool due = false;
-    for (uint64_t n = 1; n <= m->times && !due; n++) {
+    for (uint64_t n = 1; n <= m->times; n++) {
         const message *each = message_at(self, nth_broadcast(self, index, n));
-        due = self->up[each->sender] && !each->is_abandoned;
+        if (self->up[each->sender] && !each->is_abandoned) {
+            return each;
+        }
     }
-    for (uint32_t node = 0; node < self->nodes && !due; node++) {
-        due = (uniform || self->up[node]) && delivery_of(self, index, node)->place > 0;
-        *witness = due ? node : NOBODY;
+    for (uint32_t node = 0; node < self->nodes; node++) {
+        if ((uniform || self->up[node]) && delivery_of(self, index, node)->place > 0) {
+            *witness = node;
+            return m;
+        }
     }
-    return due;
+    return NULL;
 }
 
 /* The node has not delivered the message. */
@@ -171,11 +174,11 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = true};
     for (guint i = 0; i < self->messages->len; i++) {
         uint32_t witness;
-        bool due = is_due(self, i, uniform, &witness);
+        const message *due = find_due(self, i, uniform, &witness);
         for (uint32_t node = 0; node < self->nodes && due; node++) {
             result->is_empty &= !self->up[node];
             if (self->up[node] && delivery_of(self, i, node)->place == 0) {
-                *result = missing_delivery(self, w, node, message_at(self, i), witness, end);
+                *result = missing_delivery(self, w, node, due, witness, end);
                 return;
             }
         }

@@ -136,12 +136,35 @@ Test (generic, a_crash_ends_the_broadcasts_that_no_node_has_delivered) {
 }
 
 Test (generic, a_broadcast_that_is_delivered_after_the_crash_of_its_sender_can_be_a_cause) {
-    judge(&causal_order, "0b1 0X 1r1 0B 1b2 0b3 2r3 2r1 2r2", NULL);
+    judge(&causal_order, "0b1 0X 1r1 0B 1b2 0b3 2r1 2r3 2r2", NULL);
     judge(&causal_order, "0b1 0X 0B 1b2 1r1 0b3 2r3 2r2", NULL);
     judge(&causal_order, "0b1 0X 1r1 0B 1b2 0b3 2r3 2r2",
           "node 2 has DELIVER 2 at 8 ns, before 1, which node 1 has sent or delivered before it");
     judge(&causal_order, "0b1 0X 0B 0r1 0b2 1r2",
           "node 1 has DELIVER 2 at 6 ns, before 1, which node 0 has sent or delivered before it");
+}
+
+Test (generic, a_broadcast_from_before_a_crash_is_delivered_in_order_or_not_at_all) {
+    const property *all[] = {&fifo_order, &causal_order};
+    const char *late =
+        "node 2 has DELIVER 1 at 8 ns, after 3, which node 0 has sent later, after a crash";
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
+        judge(all[i], "0b1 0X 0B 0b2 1r1 1r2 2r2", NULL);
+        judge(all[i], "0b1 0X 1r1 0B 1b2 0b3 2r3 2r1 2r2", late);
+        judge(all[i], "0b1 0b2 0X 0B 0b3 1r3 2r3 2r1", late);
+    }
+}
+
+Test (generic, a_client_can_repeat_a_broadcast_after_a_crash) {
+    const property *all[] = {&fifo_order, &causal_order};
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
+        judge(all[i], "0b1 0b2 0X 0B 0b2 0r2 1r1 1r2", NULL);
+        judge(all[i], "0b1 0X 0B 0b2 0b1 1r2 1r1 2r1 2r2", NULL);
+    }
+    judge(&fifo_order, "0b1 0b2 0X 0B 0b3 0b2 1r2",
+          "node 1 has DELIVER 2 at 7 ns, before 3, which node 0 has sent before it");
+    judge(&reliable_delivery, "0b1 0X 0B 0b1",
+          "node 0 has never delivered 1, which node 0 broadcast at 4 ns");
 }
 
 Test (generic, after_a_crash_a_node_delivers_in_the_same_order) {
