@@ -5,6 +5,9 @@
  *
  * A poll that omits a message, but returns a later one, has lost it: the client will continue after
  * the later one. It does not matter when the omitted message became known.
+ *
+ * No later message shows that the last ones of a stream are lost. They could still come, so this is
+ * a liveness property of its own: polls_catch_up.
  */
 #include "check/operations.h"
 
@@ -21,7 +24,8 @@ typedef struct message {
     int64_t stream, offset, value;
     int64_t at;
     uint64_t record; /* of the SEND, SEND_OK or POLL_OK */
-    uint32_t node, unused;
+    uint32_t node;
+    bool is_acknowledged; /* the record is a SEND_OK */
 } message;
 
 /* A poll, or the committed offsets that a client gets. */
@@ -35,6 +39,8 @@ typedef struct last_requests {
     guint send;                  /* index + 1 in `sent`; 0: none */
     GArray *from;                /* int64_t: the argument of POLL */
     bool send_waits, poll_waits; /* for an answer */
+    uint64_t poll_began;         /* record of the POLL */
+    moment_of_run empty_answer;  /* to this POLL; record 0: none, or the node has crashed since */
 } last_requests;
 
 typedef struct streams {
@@ -45,6 +51,7 @@ typedef struct streams {
     GArray *messages, *polls;
     GArray *sent;    /* message: the stream and the value of each SEND */
     GArray *highest; /* int64_t, by stream: the highest offset that a client has committed */
+    moment_of_run last_acknowledged; /* the last SEND_OK */
     finding wrong;
     bool has_polled; /* a poll has returned a message */
 } streams;
@@ -111,7 +118,8 @@ static int64_t number_at(const GArray *list, guint index)
 static void add_message(streams *self, const record *r, int64_t stream, int64_t offset,
                         int64_t value)
 {
-    const message m = {stream, offset, value, r->at, r->number, r->node, 0};
+    const message m =
+        {stream, offset, value, r->at, r->number, r->node, r->type == self->reader.indication_op};
     g_array_append_val(self->messages, m);
 }
 
@@ -131,6 +139,7 @@ static void add_poll(streams *self, const record *r, const GArray *list)
                                "needs three: stream, offset and value",
                                r->node, list->len, plural_s(list->len)));
     }
+    self->last[r->node].empty_answer = (moment_of_run){p.count == 0 ? r->number : 0, r->at};
     self->has_polled |= p.count > 0;
     g_array_append_val(self->polls, p);
 }
@@ -191,6 +200,8 @@ static void on_request(streams *self, const record *r, const GArray *list)
         g_array_append_vals(last->from, list->data, list->len);
         self->overlap = last->poll_waits ? *r : self->overlap;
         last->poll_waits = true;
+        last->poll_began = r->number;
+        last->empty_answer.record = 0;
     } else if (r->type == self->commit) {
         add_commit(self, list);
     }
@@ -205,6 +216,7 @@ static void on_indication(streams *self, const world *w, const record *r, const 
             operations_field(&self->reader, r, offset_field(self->reader.indication), NULL);
         add_message(self, r, sent->stream, offset, sent->value);
         last->send_waits = false;
+        self->last_acknowledged = (moment_of_run){r->number, r->at};
     } else if (r->type == self->polled) {
         add_poll(self, r, list);
         last->poll_waits = false;
@@ -221,6 +233,7 @@ static void on_record(void *state, const world *w, const record *r)
     streams *self = state;
     if (r->kind == RECORD_CRASH) {
         self->last[r->node].send_waits = self->last[r->node].poll_waits = false;
+        self->last[r->node].empty_answer.record = 0;
     } else if (r->component == self->reader.component) {
         GArray *list = g_array_new(FALSE, FALSE, sizeof(int64_t));
         operations_list(w, r, list);
@@ -413,6 +426,54 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     operations_doubt(&self->overlap, result);
 }
 
+/* The sentence if the empty last poll of the node has asked for a message that exists, or NULL. */
+static GString *find_unpolled(const streams *self, uint32_t node)
+{
+    const last_requests *last = &self->last[node];
+    for (guint i = 0; i < self->messages->len; i++) {
+        const message *m = MESSAGE(self, i);
+        bool is_listed = m->stream >= 0 && m->stream < last->from->len;
+        int64_t from = is_listed ? number_at(last->from, (guint)m->stream) : -1;
+        if (m->is_acknowledged && from >= 0 && m->offset >= from) {
+            GString *text = g_string_new(NULL);
+            g_string_printf(text,
+                            "node %" PRIu32 " returns nothing from offset %" PRId64
+                            " of stream %" PRId64 " on, but node %" PRIu32
+                            " has acknowledged message %" PRId64 " at offset %" PRId64
+                            "; this final poll is %s after the last acknowledgement",
+                            node, from, m->stream, m->node, m->value, m->offset,
+                            duration_format(last->empty_answer.at - self->last_acknowledged.at)
+                                .text);
+            return text;
+        }
+    }
+    return NULL;
+}
+
+static void judge_final_polls(void *state, const world *w, run_end end, finding *result)
+{
+    const streams *self = state;
+    uint64_t since = self->last_acknowledged.record;
+    bool has_final_poll = false;
+    (void)w;
+    *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = since == 0};
+    for (uint32_t node = 0; node < self->reader.nodes && result->record == 0; node++) {
+        moment_of_run answer = self->last[node].empty_answer;
+        bool is_final = answer.record > 0 && self->last[node].poll_began > since;
+        GString *text = is_final ? find_unpolled(self, node) : NULL;
+        has_final_poll |= is_final;
+        if (text) {
+            *result = finding_at_end(end, answer.record, answer.at, text);
+        }
+    }
+    if (since > 0 && !has_final_poll) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        result->reason = g_strdup(
+            "after the last acknowledgement, no client has polled until its node returned nothing");
+    }
+    operations_doubt(&self->overlap, result);
+}
+
 /* What the algorithm would have to declare; NULL: nothing. */
 static const char *missing(const world_config *config)
 {
@@ -434,8 +495,10 @@ static bool applies(const world_config *config)
 const property polls_in_order = {
     .name = "polls_in_order",
     .subject = "poll that returns a message",
-    .statement = "a poll returns the messages of a stream in order, none twice, and omits none",
-    .detail = "A client must have sent each message to this stream before.",
+    .statement = "a poll returns messages of a stream in order, none twice, and skips none",
+    .detail =
+        "A client must have sent each message to this stream before. A poll may lack the newest\n"
+        "messages, even for ever: polls_catch_up checks that they come in the end.",
     .reference = "Maelstrom, doc/workloads.md, kafka",
     .operations = &of_streams,
     .applies = applies,
@@ -444,5 +507,26 @@ const property polls_in_order = {
     .on_record = on_record,
     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
     .judge = judge,
+    .destroy = destroy,
+};
+
+const property polls_catch_up = {
+    .name = "polls_catch_up",
+    .subject = "acknowledged message",
+    .statement = "a final poll is empty only if it asks for no acknowledged message",
+    .detail =
+        "The last poll of a node is final if it begins after the last acknowledgement, and the "
+        "node\n"
+        "does not crash afterwards. This is stricter than Maelstrom, which lets polls lag for "
+        "ever.",
+    .reference = "Maelstrom, doc/workloads.md, kafka",
+    .liveness = true,
+    .operations = &of_streams,
+    .applies = applies,
+    .missing = missing,
+    .make = make,
+    .on_record = on_record,
+    .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
+    .judge = judge_final_polls,
     .destroy = destroy,
 };

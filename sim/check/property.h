@@ -129,6 +129,7 @@ struct property {
     X(no_phantom_deadlock)                                                                         \
     X(nodes_agree)                                                                                 \
     X(one_leader_per_term)                                                                         \
+    X(polls_catch_up)                                                                              \
     X(polls_in_order)                                                                              \
     X(race_free)                                                                                   \
     X(read_committed)                                                                              \

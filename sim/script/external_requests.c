@@ -124,7 +124,7 @@ static const struct service {
     {"set", set_requests, set_answers, PROMISES("every_value_read")},
     {"counter", counter_requests, counter_answers, PROMISES("exact_sum")},
     {"register", register_requests, register_answers, PROMISES("atomic_register")},
-    {"streams", stream_requests, stream_answers, PROMISES("polls_in_order")},
+    {"streams", stream_requests, stream_answers, PROMISES("polls_in_order", "polls_catch_up")},
     {"transactions", transaction_requests, transaction_answers,
      PROMISES("serializable", "strictly_serializable")},
 };

@@ -207,7 +207,8 @@ local function answer_stream(me, m)
     local found = {}
     for _, e in ipairs(me.sent) do
       local is_new = e.offset >= m.values[e.stream + 1] or bug == "repeats" and e.offset == 0
-      if is_new and not (bug == "forgets" and e.value == 7) then
+      local is_lost = bug == "forgets" and e.value == 7 or bug == "truncates" and e.offset > 3
+      if is_new and not is_lost and not (bug == "selfish" and m.from ~= me.id) then
         table.move({ e.stream, e.offset, e.value }, 1, 3, #found + 1, found)
       end
     end
@@ -267,7 +268,7 @@ local streams = algorithm {
 local algorithms = {
   echo_repeats = echo, unique_ids = ids, every_value_read = set, exact_sum = counter,
   atomic_register = register, read_committed = transactions, serializable = transactions,
-  strictly_serializable = transactions, polls_in_order = streams,
+  strictly_serializable = transactions, polls_in_order = streams, polls_catch_up = streams,
   every_request_answered = echo,
 }
 

@@ -55,6 +55,7 @@ generic every_request_answered deaf mute
 generic unique_ids forgets collides
 generic atomic_register stale blind
 generic polls_in_order forgets repeats
+generic polls_catch_up truncates selfish
 generic read_committed splits
 generic serializable splits misses
 generic strictly_serializable splits misses

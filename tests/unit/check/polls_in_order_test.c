@@ -49,19 +49,24 @@ static void play(record_script *h, const char *text)
     }
 }
 
-static void judge(const char *text, const char *reason)
+static void judge_with(const property *p, const char *text, verdict expected, const char *reason)
 {
     record_script h = records_of_stack(4, 1, NULL, &stub);
     finding f;
-    h.self = polls_in_order.make(&polls_in_order, h.world);
-    h.watch = polls_in_order.on_record;
+    h.self = p->make(p, h.world);
+    h.watch = p->on_record;
     play(&h, text);
-    polls_in_order.judge(h.self, h.world, (run_end){.settled = true}, &f);
-    polls_in_order.destroy(h.self);
+    p->judge(h.self, h.world, (run_end){.settled = true}, &f);
+    p->destroy(h.self);
     records_end(&h);
-    cr_expect_eq(f.verdict, reason ? VERDICT_VIOLATED : VERDICT_HOLDS, "%s", text);
+    cr_expect_eq(f.verdict, expected, "%s", text);
     cr_expect(g_strcmp0(f.reason, reason) == 0, "%s: %s", text, f.reason);
     finding_clear(&f);
+}
+
+static void judge(const char *text, const char *reason)
+{
+    judge_with(&polls_in_order, text, reason ? VERDICT_VIOLATED : VERDICT_HOLDS, reason);
 }
 
 Test (polls_in_order, offsets_can_have_gaps_and_polls_can_be_late) {
@@ -108,4 +113,17 @@ Test (polls_in_order, a_poll_invents_no_message) {
     const char *reason = "node 1 returns message 5 in stream 0, but no client has sent it before";
     judge("1p0 1=015", reason);
     judge("1p0 1=015 0s05 0o1", reason);
+}
+
+Test (polls_in_order, only_the_last_poll_must_catch_up) {
+    const property *p = &polls_catch_up;
+    const char *open =
+        "after the last acknowledgement, no client has polled until its node returned nothing";
+    judge_with(p, "0s05 0o1 1p0 1= 1p0 1=015 1p2 1=", VERDICT_HOLDS, NULL);
+    judge_with(p, "0s05 1p0 1= 2p0 2=015", VERDICT_HOLDS, NULL);
+    judge_with(p, "0s05 1p0 0o1 1=", VERDICT_INCONCLUSIVE, open);
+    judge_with(p, "0s05 0o1 0s06 0o2 1p0 1=015", VERDICT_INCONCLUSIVE, open);
+    judge_with(p, "0s05 0o1 0s06 0o2 1p0 1=015 1p2 1=", VERDICT_VIOLATED,
+               "node 1 returns nothing from offset 2 of stream 0 on, but node 0 has acknowledged "
+               "message 6 at offset 2; this final poll is 4 ns after the last acknowledgement");
 }

@@ -52,6 +52,7 @@ Test (never_tested, a_request_without_an_answer_tests_no_safety_property) {
                           "BROADCAST", "DELIVER", answers, "", answers);
         expect_of_service("consistent_cut", "SNAPSHOT", "RECORDED", answers, "", answers);
     }
+    expect_of_service("polls_catch_up", "SEND", "SEND_OK", false, "", false);
     expect_of_service("unique_ids", "GENERATE", "GENERATE_OK", false, "", false);
     expect_of_service("read_committed serializable strictly_serializable", "TXN", "TXN_OK", false,
                       "", false);
