@@ -25,13 +25,15 @@ static const operation_names of_counters = {additions, read_answers, .without_va
 
 /* With request() or processes, a node can have several requests at the same time, and answer them
  * in any order. So the changes from the first request to the last answer form a batch. It is known
- * how many of them were acknowledged, but not which ones. */
+ * how many of them were acknowledged, but not which ones, unless the answers have their values. */
 typedef struct change {
     int64_t value, at;
     uint64_t record;
     uint32_t node;
     uint32_t next;                /* index + 1 of the next change of the batch; 0: none */
     uint32_t count, acknowledged; /* of the batch if this is its first change, else 0 */
+    uint32_t successes, failures; /* answers between this request and the next one of the batch */
+    bool is_named;                /* an acknowledgement has its value */
 } change;
 
 typedef struct node_state {
@@ -54,6 +56,10 @@ typedef struct final_reads {
     int64_t last_done_at;
     node_state *of_node; /* [node] */
 
+    /* Of a set, unless an acknowledgement has shown that it does not repeat the added value. */
+    bool names_values;
+    map latest; /* a node and a value -> index + 1 of its last change */
+
     /* While a counter is judged. */
     uint64_t sure;        /* the sum of the batches with an acknowledgement */
     guint unsure;         /* the number of additions without an acknowledgement */
@@ -69,6 +75,9 @@ static void *make(const property *p, const world *w)
     self->algorithm = world_config_of(w)->stack[self->reader.component].algorithm;
     self->read = operation_find(self->algorithm, true, "READ");
     self->changes = g_array_new(FALSE, FALSE, sizeof(change));
+    self->names_values =
+        p->operations == &of_sets && operations_has_field(self->reader.request, "value");
+    map_init(&self->latest, sizeof(uint64_t));
     self->of_node = g_new0(node_state, self->reader.nodes);
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
         self->of_node[node].values = g_array_new(FALSE, FALSE, sizeof(int64_t));
@@ -83,6 +92,7 @@ static void destroy(void *state)
         g_array_free(self->of_node[node].values, TRUE);
     }
     value_texts_clear(&self->texts);
+    map_clear(&self->latest);
     g_free(self->of_node);
     g_array_free(self->changes, TRUE);
     g_free(self);
@@ -94,6 +104,13 @@ static void destroy(void *state)
 static change *change_at(const final_reads *self, uint32_t number)
 {
     return number > 0 ? &g_array_index(self->changes, change, number - 1) : NULL;
+}
+
+/* The entry of `latest` for the node and the value of this operation. */
+static uint64_t *latest_of(final_reads *self, const operation_reader *reader, const record *r)
+{
+    const int64_t pair[] = {r->node, operations_field(reader, r, "value", NULL)};
+    return map_at(&self->latest, operation_key((int64_t)digest_of(pair, sizeof pair).low));
 }
 
 static void on_request(final_reads *self, const record *r)
@@ -115,6 +132,9 @@ static void on_request(final_reads *self, const record *r)
         }
         n->last_change = self->changes->len;
         change_at(self, n->change)->count++;
+        if (self->names_values) {
+            *latest_of(self, &self->reader, r) = n->last_change;
+        }
         g_array_free(value, TRUE);
     }
 }
@@ -129,12 +149,29 @@ static bool acknowledges(const dasim_algorithm *a, uint32_t indication, uint32_t
            (operation_completes(a, indication, request) && g_str_has_suffix(name, "_OK"));
 }
 
+/* Marks the change of the open batch whose value this acknowledgement has; false: there is none. */
+static bool mark_named(final_reads *self, const record *r)
+{
+    operation_reader reader = self->reader;
+    reader.indication = operation_of(self->algorithm, false, r->type);
+    uint32_t number = (uint32_t)*latest_of(self, &reader, r);
+    if (!operations_has_field(reader.indication, "value") ||
+        number < self->of_node[r->node].change) {
+        return false;
+    }
+    change_at(self, number)->is_named = true;
+    return true;
+}
+
 static void end_change(final_reads *self, const record *r, bool is_acknowledged)
 {
     node_state *n = &self->of_node[r->node];
     self->last_done = is_acknowledged ? r->number : self->last_done;
     self->last_done_at = is_acknowledged ? r->at : self->last_done_at;
     change_at(self, n->change)->acknowledged += is_acknowledged;
+    change_at(self, n->last_change)->successes += is_acknowledged;
+    change_at(self, n->last_change)->failures += !is_acknowledged;
+    self->names_values = self->names_values && (!is_acknowledged || mark_named(self, r));
     n->change = --n->changes_open > 0 ? n->change : 0;
 }
 
@@ -254,24 +291,38 @@ static GString *find_surplus(const final_reads *self, uint32_t node, GHashTable 
     return NULL;
 }
 
+/* Can each acknowledgement of the batch belong to an earlier request whose value was read? Each
+ * other answer uses up a request, too: if possible, one whose value was not read. */
+static bool fits_answers(const final_reads *self, const change *first, GHashTable *seen)
+{
+    int64_t read = 0, unread = 0; /* requests without an answer so far */
+    for (const change *c = first; c && read >= 0; c = change_at(self, c->next)) {
+        bool is_read = g_hash_table_contains(seen, &c->value);
+        unread += !is_read - (int64_t)c->failures;
+        read += is_read - (int64_t)c->successes + MIN(unread, 0);
+        unread = MAX(unread, 0);
+    }
+    return read >= 0;
+}
+
 /* The sentence if the node reads too few values of the batch that begins with `first`, or NULL. */
 static GString *find_missing(const final_reads *self, uint32_t node, const change *first,
                              GHashTable *seen)
 {
-    const change *missing = NULL;
+    const change *missing = NULL; /* and certainly acknowledged */
     uint32_t found = 0;
-    for (const change *c = first; c && found < first->acknowledged; c = change_at(self, c->next)) {
+    for (const change *c = first; c && missing == NULL; c = change_at(self, c->next)) {
         if (g_hash_table_contains(seen, &c->value)) {
             found++;
-        } else if (missing == NULL) {
+        } else if (first->acknowledged == first->count || (self->names_values && c->is_named)) {
             missing = c;
         }
     }
-    if (found == first->acknowledged) {
+    if (found == first->count || (missing == NULL && fits_answers(self, first, seen))) {
         return NULL;
     }
     GString *text = begin(node);
-    if (first->acknowledged == first->count) {
+    if (missing) {
         g_string_append_printf(text,
                                "does not read %s, which node %" PRIu32
                                " has acknowledged; its client added it at %s",
@@ -281,9 +332,13 @@ static GString *find_missing(const final_reads *self, uint32_t node, const chang
         g_string_append_printf(text,
                                "reads %" PRIu32 " of the %" PRIu32
                                " values that clients of node %" PRIu32
-                               " began to add at %s, but that node has acknowledged %" PRIu32,
-                               found, first->count, first->node, duration_format(first->at).text,
-                               first->acknowledged);
+                               " began to add at %s, but that node has acknowledged ",
+                               found, first->count, first->node, duration_format(first->at).text);
+        if (found < first->acknowledged) {
+            g_string_append_printf(text, "%" PRIu32, first->acknowledged);
+        } else {
+            g_string_append(text, "another one, as the order of its answers shows");
+        }
     }
     append_waiting_time(self, node, text);
     return text;
@@ -298,7 +353,8 @@ static GString *judge_set(const final_reads *self, uint32_t node)
     }
     GString *text = find_surplus(self, node, known, seen);
     for (guint i = 0; i < self->changes->len && text == NULL; i++) {
-        text = find_missing(self, node, change_at(self, i + 1), seen);
+        const change *first = change_at(self, i + 1);
+        text = first->acknowledged > 0 ? find_missing(self, node, first, seen) : NULL;
     }
     g_hash_table_destroy(known);
     g_hash_table_destroy(seen);
@@ -436,6 +492,10 @@ static bool applies_to_counters(const world_config *config)
     return missing_of_counters(config) == NULL;
 }
 
+#define FINAL_READ                                                                                 \
+    "The last read of a node is final if it begins after the last acknowledgement, and the node\n" \
+    "does not crash afterwards. Other reads are not checked. A change without an\n"                \
+    "acknowledgement may count or not."
 #define MAELSTROM "Maelstrom, doc/workloads.md, "
 #define RECORDS_OF_READS                                                                           \
     (RECORDS(RECORD_BOOT) | RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) |                      \
@@ -445,6 +505,7 @@ const property every_value_read = {
     .name = "every_value_read",
     .subject = "final read",
     .statement = "each final read has each acknowledged value once, and no others",
+    .detail = FINAL_READ,
     .reference = MAELSTROM "broadcast and g-set",
     .liveness = true,
     .operations = &of_sets,
@@ -461,6 +522,7 @@ const property exact_sum = {
     .name = "exact_sum",
     .subject = "final read",
     .statement = "each final read gives the sum of the acknowledged additions",
+    .detail = FINAL_READ,
     .reference = MAELSTROM "g-counter and pn-counter",
     .liveness = true,
     .operations = &of_counters,

@@ -26,3 +26,31 @@ Test (overlapping_changes, a_sum_has_as_many_additions_as_were_acknowledged) {
         g_free(steps);
     }
 }
+
+/* 1 and 2 are inserted, then come the steps and the final read. */
+#define AFTER_TWO(steps, read)                                                                     \
+    "answers = { INSERT = { 'INSERT_OK', 'BUSY' } } "                                              \
+    "step(0, 'INSERT', v(1)) step(0, 'INSERT', v(2)) " steps                                       \
+    " step(1, 'READ', {}) step(1, 'READ_OK', v" read ")"
+#define OK "step(0, 'INSERT_OK', {}) "
+#define BUSY "step(0, 'BUSY', {}) "
+#define THIRD "step(0, 'INSERT', v(3)) "
+
+Test (overlapping_changes, an_answer_belongs_to_an_earlier_request) {
+    judge("every_value_read", SET, AFTER_TWO(OK THIRD BUSY BUSY, "{ 2 }"), VERDICT_HOLDS, NULL);
+    judge("every_value_read", SET, AFTER_TWO(OK THIRD BUSY BUSY, "{ 3 }"), VERDICT_VIOLATED,
+          "acknowledged another one");
+    judge("every_value_read", SET, AFTER_TWO(BUSY THIRD OK OK, "{ 1, 3 }"), VERDICT_HOLDS, NULL);
+    judge("every_value_read", SET, AFTER_TWO(BUSY THIRD OK OK, "{ 1, 2 }"), VERDICT_VIOLATED,
+          "acknowledged another one");
+}
+
+#define NAMING_SET                                                                                 \
+    "READ = {}, INSERT = v(0)", "READ_OK = v(list(4, 0)), INSERT_OK = v(0), BUSY = {}"
+#define NAMES(value) AFTER_TWO("step(0, 'INSERT_OK', v(" #value ")) " BUSY, "{ 1 }")
+
+Test (overlapping_changes, an_acknowledgement_can_name_its_value) {
+    judge("every_value_read", NAMING_SET, NAMES(1), VERDICT_HOLDS, NULL);
+    judge("every_value_read", NAMING_SET, NAMES(2), VERDICT_VIOLATED, "does not read 2");
+    judge("every_value_read", NAMING_SET, NAMES(7), VERDICT_HOLDS, NULL);
+}
