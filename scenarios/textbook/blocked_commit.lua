@@ -55,7 +55,7 @@ local two_phase = algorithm {
   },
 }
 
-property("nobody_blocks", "every live node learns the decision", function(run)
+property("nobody_blocks", "no live node stays uncertain", function(run)
   local stuck = {}
   for id, node in pairs(run.nodes) do
     if node.up and node.phase == "uncertain" then stuck[#stuck + 1] = id end

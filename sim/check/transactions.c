@@ -473,23 +473,26 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
     judge(state, w, WW | WR | RW | RT, result);
 }
 
-#define TRANSACTIONS(its_name, its_statement, its_judge)                                           \
+#define TRANSACTIONS(its_name, its_statement, its_detail, its_judge)                               \
     {                                                                                              \
         .name = its_name, .subject = "completed read", .statement = its_statement,                 \
-        .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999",                       \
+        .detail = its_detail, .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999", \
         .operations = &of_transactions, .make = make, .on_record = on_record,                      \
         .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),   \
         .judge = its_judge, .destroy = destroy                                                     \
     }
 
-const property read_committed =
-    TRANSACTIONS("read_committed",
-                 "transactions read only what others have completed, in one order",
-                 judge_committed);
+#define NO_REAL_TIME "The order need not be that of real time; strictly_serializable checks this."
+
+const property read_committed = TRANSACTIONS(
+    "read_committed", "in one order of all transactions, none reads the values of a later one",
+    "A read may miss the newest values of a list, but it has all or none of those that\n"
+    "another transaction appends to this list.\n" NO_REAL_TIME,
+    judge_committed);
 const property serializable =
     TRANSACTIONS("serializable", "one order of all transactions explains what they read",
-                 judge_serializable);
+                 NO_REAL_TIME, judge_serializable);
 const property strictly_serializable =
     TRANSACTIONS("strictly_serializable",
-                 "one order in real time of all transactions explains what they read",
+                 "one order in real time of all transactions explains what they read", NULL,
                  judge_strictly);

@@ -52,8 +52,10 @@ property("finds_crashes", "at the end, all live nodes suspect exactly the nodes 
     end
   end)
 
--- The states are not enough: the component above knows only the indications.
-property("reports_crashes", "at the end, all live nodes report exactly the nodes that are down",
+-- The states are not enough: the component above knows only the indications. run.history has no
+-- crashes, so the reports of a node from before its own crash count, too.
+property("reports_crashes",
+  "live nodes have reported all nodes that are down; those that never crashed report no others",
   function(run)
     local reported = {}
     for i in pairs(run.nodes) do reported[i] = {} end
