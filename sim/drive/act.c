@@ -390,7 +390,7 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
     fault_state *state = fault_state_of(f, w);
     uint64_t before = world_records(w), done = state->done;
     action resolved = *planned, *a = &resolved;
-    if (state->stopped) {
+    if (state->stopped || f->endless) {
         return;
     }
     switch (a->kind) {

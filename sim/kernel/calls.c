@@ -135,6 +135,19 @@ COLD static void end_endless_calls(world *w, uint64_t calls)
     module_fail(w, MODULE_ENDLESS, text, 0, NOBODY);
 }
 
+/* A signal waits for the end of a usual event, but not of one with more calls or posts. */
+enum { USUAL_CALLS_MAX = 100 };
+
+COLD static bool ends_long_event(world *w, uint64_t calls)
+{
+    if (calls > w->calls_max) {
+        end_endless_calls(w, calls);
+    } else if (*w->interrupt) {
+        world_halt(w);
+    }
+    return w->g.failed || w->halted;
+}
+
 /* Handles all calls in order. If there are none, handles the next post; it can lead to new
  * calls. */
 void calls_drain(world *w)
@@ -146,14 +159,16 @@ void calls_drain(world *w)
             return;
         }
         if (w->call_count > 0) {
-            if (UNLIKELY(++calls > w->calls_max)) {
-                end_endless_calls(w, calls);
+            if (UNLIKELY(++calls > USUAL_CALLS_MAX) && ends_long_event(w, calls)) {
                 continue;
             }
             component_call next;
             const void *arg = call_take(w, &next);
             call_handle(w, &next, arg);
         } else if (w->posts_done < w->post_count) {
+            if (UNLIKELY(w->posts_done > USUAL_CALLS_MAX) && ends_long_event(w, calls)) {
+                continue;
+            }
             post next = w->posts[w->posts_done++];
             w->cause = next.cause;
             w->drivers[next.driver].on_post(w->drivers[next.driver].self, w, next.data);

@@ -118,7 +118,8 @@ static NOINLINE void handle_wake(world *w, core *c, uint32_t slot)
         handle_event(w, c, next);
         calls_drain(w);
         again = c->incarnation == incarnation && !(c->flags & (CORE_PAUSED | CORE_SLOW)) &&
-                !w->g.failed && disk_busy_until(w, e.node) <= w->g.now;
+                !w->g.failed && !w->halted && !*w->interrupt &&
+                disk_busy_until(w, e.node) <= w->g.now;
     }
     if ((c->flags & CORE_UP) && next != SLAB_NONE) { /* others that wait can be handled, too */
         node_wake(w, e.node, c);

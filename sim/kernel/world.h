@@ -229,7 +229,8 @@ uint32_t world_drive(world *w, const driver *d);
 /* Adds every record to `d` (kernel/pack.h), which still belongs to the caller. */
 void world_set_digest(world *w, digest *d);
 void world_set_chooser(world *w, chooser choose, void *context);
-/* world_run() returns WORLD_STOPPED after the current event if *flag is not 0. */
+/* world_run() returns WORLD_STOPPED after the current event if *flag is not 0. A very long event
+ * ends as with world_halt(). */
 void world_set_interrupt(world *w, const volatile sig_atomic_t *flag);
 bool world_is_interrupted(const world *w);
 

@@ -13,7 +13,7 @@
 
 static void execute_actions(session *s)
 {
-    for (guint i = 0; i < s->actions->len; i++) {
+    for (guint i = 0; i < s->actions->len && !world_is_interrupted(s->world); i++) {
         action next = g_array_index(s->actions, action, i);
         faults_act(s->faults, s->world, &next);
     }

@@ -243,6 +243,19 @@ static void signal_at_record_50(void *self, const world *w, const record *r)
     signalled |= r->number == 50;
 }
 
+Test (run, a_signal_ends_a_storm_of_faults_within_one_event) {
+    run_observer watching = {.on_record = signal_at_record_50};
+    run_options options = {.observers = &watching, .observer_count = 1, .interrupted = &signalled};
+    outcome o = perform("return scenario { nodes = 3, run = mutex.coordinator {}, duration = '1s', "
+                        "faults = { at(0, step_clock(0, '1ns')), "
+                        "when('clock', each(), step_clock(all(), '1ns')) } }",
+                        1, &options);
+    cr_expect_eq(o.result->status, RUN_INTERRUPTED);
+    cr_expect_lt(o.result->records, 1000);
+    outcome_clear(&o);
+    signalled = 0;
+}
+
 /* All 200 nodes start in one event. */
 Test (run, no_function_of_the_scenario_is_called_after_a_signal) {
     run_observer watching = {.on_record = signal_at_record_50};
