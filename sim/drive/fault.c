@@ -135,8 +135,12 @@ static bool is_triggered(faults *f, const world *w, uint32_t i, const record *r)
     uint64_t count = p->count;
     bool happens = matcher_counts(&f->matchers[i], &f->config, w, r, &count);
     p->matched_at = count > p->count ? r->at : p->matched_at;
-    p->count = s->stopped ? p->count : count;
-    return happens && !s->stopped;
+    bool is_permanent = i >= f->config.fault_count && f->matchers[i].event.times == UINT64_MAX;
+    if (s->stopped && !is_permanent) {
+        return false;
+    }
+    p->count = count;
+    return happens;
 }
 
 static void on_record(void *self, world *w, const record *r)

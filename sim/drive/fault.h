@@ -171,7 +171,7 @@ void faults_free(faults *f);
 
 /* From now on there are no new faults. Present faults whose end is planned, by `lasts` or by a
  * later recover(), resume(), mend() or heal() at a given time, end now. Those without an end are
- * permanent, and stay. See also world_calm(). */
+ * permanent, and stay, as do rules for each() message. See also world_calm(). */
 void faults_stop(faults *f, world *w);
 
 /* Time of the last fault, or end of a fault, that will certainly happen; -1: there is none. This

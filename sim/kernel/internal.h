@@ -174,7 +174,7 @@ void rules_init(world *w);
 /* After each change of the rules: notes whether links differ, or have more than a latency. */
 void rules_summarise(world *w);
 void rules_free(world *w);
-/* Sets all keys that are faults to zero, for all links. A loss of 100% stays: it is a cut. */
+/* Sets all keys that are faults to zero, for all links, except link_certain_faults(). */
 void rules_without_faults(world *w);
 void rules_reserve(world *w, uint32_t count); /* room for so many rules */
 void links_changed(world *w, uint32_t from, uint32_t to, record_reason reason); /* emits LINKS */

@@ -294,6 +294,15 @@ void world_end_quality(world *w, uint32_t id)
     links_changed(w, c.from, c.to, REASON_QUALITY);
 }
 
+uint32_t link_certain_faults(const link_quality *q)
+{
+    bool has_bursts = q->burst.enter > 0;
+    bool bursts_lose_all = has_bursts && q->burst.loss == UINT64_MAX;
+    return (q->loss == UINT64_MAX && has_bursts == bursts_lose_all ? LINK_BIT(LINK_LOSS) : 0) |
+           (bursts_lose_all && q->burst.leave == 0 ? LINK_BIT(LINK_BURST) : 0) |
+           (q->corrupt == UINT64_MAX ? LINK_BIT(LINK_CORRUPT) : 0);
+}
+
 void rules_without_faults(world *w)
 {
     const link_quality no_faults = {0};
@@ -304,8 +313,7 @@ void rules_without_faults(world *w)
     }
     for (uint32_t i = 0; i < w->quality_count; i++) {
         quality_rule *rule = &w->qualities[i];
-        bool is_cut = rule->quality.loss == UINT64_MAX; /* no matter of chance */
-        uint32_t mask = is_cut ? faults & ~LINK_BIT(LINK_LOSS) : faults;
+        uint32_t mask = faults & ~link_certain_faults(&rule->quality);
         changes |= (rule->features & mask) != 0;
         merge(rule, mask, &no_faults);
     }

@@ -517,9 +517,12 @@ const link_quality *world_quality(const world *w, uint32_t from, uint32_t to);
 /* ns: the median of what is drawn for each message, and the delay between the places of both
  * nodes. */
 int64_t world_usual_latency(const world *w, uint32_t from, uint32_t to);
+/* The keys (LINK_BIT) that let no message pass intact, which is no matter of chance: a loss or a
+ * corruption of 100%, or a burst without an end that loses everything. */
+uint32_t link_certain_faults(const link_quality *quality);
 /* From now on, links do not lose, duplicate, reorder or damage messages by chance, and no planned
- * crash in a broadcast happens. Cuts, partitions, a loss of 100%, pauses, slowness and crashes
- * stay. */
+ * crash in a broadcast happens. Cuts, partitions, link_certain_faults(), pauses, slowness and
+ * crashes stay. */
 void world_calm(world *w);
 
 /* ---------------------------------------------------------------------------- replay (traces) */

@@ -181,7 +181,7 @@ Test (fault, a_fault_that_triggers_itself_ends) {
 
 Test (fault, after_the_stop_faults_with_an_end_are_over_and_permanent_ones_stay) {
     world_config c = ticking(4);
-    message_rule rule = {.event = on(RECORD_SEND, NULL, 1, UINT64_MAX), .what = {.drop = true}};
+    message_rule rule = {.event = on(RECORD_SEND, NULL, 1, 1000000), .what = {.drop = true}};
     fault list[] = {once(10 * ms, lasting(ACTION_CRASH, node(1), 50 * ms)),
                     once(10 * ms, lasting(ACTION_PAUSE, node(2), 50 * ms)),
                     once(10 * ms, lasting(ACTION_PARTITION, node(2), 50 * ms)),

@@ -444,3 +444,34 @@ Test (settle, no_election_can_succeed_through_a_node_that_is_down) {
     cr_expect_eq(verdict_of(&o, "every_access_completed")->finding.verdict, VERDICT_VIOLATED);
     outcome_clear(&o);
 }
+
+/* Node 0 repeats its message until all others have stored it and decided. */
+static void expect_termination(const char *faults_text, verdict expected)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 'c', promises = { 'termination' }, "
+        "requests = { PROPOSE = {} }, indications = { DECIDE = {} }, messages = { M = 'm' }, "
+        "stable = { x = 0 }, state = { done = false }, "
+        "on_request = { PROPOSE = function(me) me:indicate('DECIDE') me:arm('t', '10ms') end }, "
+        "on_timer = { t = function(me) me:broadcast('M') me:arm('t', '10ms') end }, "
+        "on_message = { M = function(me) if not me.done and me:sync() then me.done = true "
+        "me:indicate('DECIDE') end end } }\n"
+        "return scenario { nodes = 4, run = a {}, duration = '50ms', settle = '500ms', "
+        "faults = { at(0, request(0, 'PROPOSE')), %s } }",
+        faults_text);
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, "termination")->finding.verdict, expected, "%s", faults_text);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+#define BURST(rest) "at(0, set_links { burst = { enter = '100%', " rest " })"
+
+Test (settle, a_loss_that_is_certain_and_has_no_end_stays) {
+    expect_termination("drop('M', each(), { to = 3 })", VERDICT_VIOLATED);
+    expect_termination("drop('M', nth(1, 1000))", VERDICT_HOLDS);
+    expect_termination("at(0, set_links { corrupt = '100%' })", VERDICT_VIOLATED);
+    expect_termination(BURST("leave = 0, loss = '100%' }"), VERDICT_VIOLATED);
+    expect_termination(BURST("leave = '1%', loss = '100%' }"), VERDICT_HOLDS);
+    expect_termination(BURST("leave = '1%', loss = '99%' }, loss = '100%'"), VERDICT_HOLDS);
+}
