@@ -40,15 +40,20 @@ static void plan(const faults *f, world *w, uint32_t i, int64_t at)
     world_alarm(w, f->driver, at, NOBODY, f->numbers[i]);
 }
 
-/* Sets the alarm for repetition `n` = 0, 1, ... of a fault; the one before was at `from`. */
-static void plan_repetition(faults *f, world *w, uint32_t i, int64_t from, uint64_t n)
+int64_t fault_repeats_at(const faults *f, world *w, uint32_t i, int64_t from, uint64_t n)
 {
     const fault *t = &f->config.faults[i];
     uint64_t draw = t->every.kind == DISTRIBUTION_FIXED
                         ? 0
                         : world_choose(w, PURPOSE_EVERY, f->numbers[i], n, 0);
     int64_t at = duration_after(from, period_of(t, draw));
-    if (at <= t->until) {
+    return n < t->times && at <= t->until ? at : -1;
+}
+
+static void plan_repetition(faults *f, world *w, uint32_t i, int64_t from, uint64_t n)
+{
+    int64_t at = fault_repeats_at(f, w, i, from, n);
+    if (at >= 0) {
         plan(f, w, i, at);
     }
 }
@@ -137,6 +142,7 @@ static bool is_triggered(faults *f, const world *w, uint32_t i, const record *r)
     p->matched_at = count > p->count ? r->at : p->matched_at;
     bool is_permanent = i >= f->config.fault_count && f->matchers[i].event.times == UINT64_MAX;
     if (s->stopped && !is_permanent) {
+        p->is_left_out |= happens;
         return false;
     }
     p->count = count;
@@ -171,8 +177,10 @@ static void on_post(void *self, world *w, uint64_t data)
         return;
     }
     posting p = g_array_index(f->posted, posting, data);
-    fault_act(f, w, &f->config.faults[p.fault].action, &p.event,
-              &fault_state_of(f, w)->progress[p.fault], f->numbers[p.fault]);
+    fault_state *s = fault_state_of(f, w);
+    s->progress[p.fault].is_left_out |= s->stopped; /* the stop itself has triggered it */
+    fault_act(f, w, &f->config.faults[p.fault].action, &p.event, &s->progress[p.fault],
+              f->numbers[p.fault]);
 }
 
 static void change_body(const body_change *c, const record *send, interception *what)
@@ -324,58 +332,6 @@ void faults_free(faults *f)
     }
 }
 
-/* ------------------------------------------------------------------------------- the stop */
-
-typedef struct planned_end {
-    int64_t at;
-    uint64_t data;
-} planned_end;
-
-static bool ends_faults(action_kind kind)
-{
-    return kind == ACTION_RECOVER || kind == ACTION_RESUME || kind == ACTION_MEND ||
-           kind == ACTION_HEAL;
-}
-
-static bool is_repair(const faults *f, uint64_t data)
-{
-    if (alarm_kind_of(data) != ALARM_FAULT) {
-        return alarm_kind_of(data) == ALARM_END;
-    }
-    return ends_faults(f->config.faults[f->with_number[data]].action.kind);
-}
-
-static void collect_alarm(void *context, int64_t at, uint32_t node, uint64_t data)
-{
-    (void)node;
-    g_array_append_vals(context, &(planned_end){at, data}, 1);
-}
-
-/* The order in the queue of a restored world can be another one. */
-static int by_time(const void *a, const void *b)
-{
-    const planned_end *x = a, *y = b;
-    return x->at != y->at ? (x->at > y->at) - (x->at < y->at)
-                          : (x->data > y->data) - (x->data < y->data);
-}
-
-void faults_stop(faults *f, world *w)
-{
-    GArray *ends = g_array_new(FALSE, FALSE, sizeof(planned_end));
-    world_each_alarm(w, f->driver, collect_alarm, ends);
-    g_array_sort(ends, by_time);
-    fault_state_of(f, w)->stopping = true;
-    for (guint i = 0; i < ends->len; i++) {
-        uint64_t data = g_array_index(ends, planned_end, i).data;
-        if (is_repair(f, data)) {
-            on_alarm(f, w, NOBODY, data);
-        }
-    }
-    g_array_free(ends, TRUE);
-    fault_state_of(f, w)->stopped = true;
-    world_calm(w);
-}
-
 /* -------------------------------------------------------------------------------- questions */
 
 /* Time of the last repetition of a fault; -1: there is none, or it is not certain. Its random draws
@@ -463,21 +419,10 @@ int64_t faults_last_work(const faults *f)
                                  last_end(s));
 }
 
-/* `i`: index in `progress`. Only a when() or a rule has matching records. */
-static bool comes_nearer(const faults *f, uint32_t i, int64_t recently)
+bool fault_comes_nearer(const faults *f, uint32_t i, int64_t recently)
 {
     const fault_progress *p = &fault_state_of(f, f->world)->progress[i];
     return p->count < f->matchers[i].event.nth && p->matched_at > recently;
-}
-
-const fault *faults_next_repair(const faults *f, int64_t recently)
-{
-    for (uint32_t i = 0; i < f->config.fault_count; i++) {
-        if (ends_faults(f->config.faults[i].action.kind) && comes_nearer(f, i, recently)) {
-            return &f->config.faults[i];
-        }
-    }
-    return NULL;
 }
 
 static bool begins_after(const faults *f, uint32_t i, int64_t from, int64_t recently)
@@ -488,7 +433,7 @@ static bool begins_after(const faults *f, uint32_t i, int64_t from, int64_t rece
         rng_key key = rng_key_of(world_config_of(f->world)->seed, PURPOSE_EVERY, f->numbers[i]);
         first = duration_after(first, period_of(t, rng_draw(key, 0)));
     }
-    return t->trigger == TRIGGER_WHEN ? comes_nearer(f, i, recently)
+    return t->trigger == TRIGGER_WHEN ? fault_comes_nearer(f, i, recently)
                                       : t->times > 0 && first > from && first <= t->until;
 }
 
@@ -521,7 +466,7 @@ bool faults_follow(const faults *f, int64_t from, int64_t recently)
             begins_after(f, i, from, recently) && !(others >> f->config.faults[i].action.kind & 1);
     }
     for (uint32_t i = 0; i < f->config.rule_count && !follow; i++) {
-        follow = comes_nearer(f, f->config.fault_count + i, recently);
+        follow = fault_comes_nearer(f, f->config.fault_count + i, recently);
     }
     for (uint32_t node = 0; node < world_nodes(f->world) && all_up; node++) {
         all_up = world_is_up(f->world, node);

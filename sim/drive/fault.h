@@ -146,6 +146,7 @@ typedef struct faults_config {
     uint32_t rule_count;
     /* For ACTION_CALL. */
     void (*call)(void *context, world *w, int function);
+    bool (*can_act)(void *context, int function); /* NULL: no function can */
     void *context;
     /* Returns the name of the message, operation or timer of a record. Not to be freed. */
     const char *(*type_name)(const world *w, const record *r);
@@ -170,8 +171,8 @@ void faults_continue(faults *f, const faults *before);
 void faults_free(faults *f);
 
 /* From now on there are no new faults. Present faults whose end is planned, by `lasts` or by a
- * later recover(), resume(), mend() or heal() at a given time, end now. Those without an end are
- * permanent, and stay, as do rules for each() message. See also world_calm(). */
+ * later repair at a given time, end now. Those without an end are permanent, and stay, as do rules
+ * for each() message. See also world_calm(). */
 void faults_stop(faults *f, world *w);
 
 /* Time of the last fault, or end of a fault, that will certainly happen; -1: there is none. This
@@ -198,7 +199,8 @@ bool faults_follow(const faults *f, int64_t from, int64_t recently);
 /* Does such a fault end this process? */
 bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_t node,
                         const char *name);
-/* Such a when() that ends other faults; NULL: there is none. */
+/* A fault that can end a present outage: such a when(), or one that faults_stop() has left out.
+ * NULL: there is none. */
 const fault *faults_next_repair(const faults *f, int64_t recently);
 
 /* Number of records that faults and rules have counted while they wait for a later one, as in

@@ -44,6 +44,7 @@ typedef struct fault_progress {
     uint32_t effect;         /* fault_effect; not of a message rule */
     uint32_t member;         /* of a partition, for which it has found no node: index in `chosen` */
     uint32_t from, to;       /* the nodes of EFFECT_NO_LINK */
+    uint64_t is_left_out;    /* it would have happened after faults_stop() */
 } fault_progress;
 
 /* If faults of the same kind overlap, the node recovers or resumes when the last one ends. */
@@ -112,6 +113,11 @@ struct faults {
 };
 
 fault_state *fault_state_of(const faults *f, const world *w);
+/* Time of repetition `n` = 0, 1, ... of fault `i`, if the one before is at `from`; -1: none. */
+int64_t fault_repeats_at(const faults *f, world *w, uint32_t i, int64_t from, uint64_t n);
+/* A when() or a rule waits for a later record, and one has matched after the time `recently`.
+ * `i`: index in `progress`. */
+bool fault_comes_nearer(const faults *f, uint32_t i, int64_t recently);
 
 /* ------------------------------------------------------------------------------------ act.c */
 

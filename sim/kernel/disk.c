@@ -157,6 +157,17 @@ void world_keep_unsynced(world *w)
     w->keeps_unsynced = true;
 }
 
+bool disk_always_fails(const disk_config *config)
+{
+    enum { ALL = 1000000000 }; /* in ppb */
+    return config->full || config->fails >= ALL;
+}
+
+bool disk_is_broken(const world *w, uint32_t node)
+{
+    return w->disks && disk_always_fails(&disk_of(w, node)->config);
+}
+
 void world_disk(world *w, uint32_t node, const disk_config *config)
 {
     ALWAYS(node < w->node_count);

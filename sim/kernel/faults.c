@@ -278,6 +278,40 @@ void world_heal(world *w)
     }
 }
 
+typedef struct outage_search {
+    outage_visitor visit;
+    void *context;
+} outage_search;
+
+static void report_cut(void *context, uint32_t from, uint32_t to)
+{
+    const outage_search *search = context;
+    search->visit(search->context, (outage){OUTAGE_CUT, from, to, 0});
+}
+
+void world_each_outage(const world *w, outage_visitor visit, void *context)
+{
+    for (uint32_t node = 0; node < w->node_count; node++) {
+        const bool has[] = {[OUTAGE_DOWN] = !world_is_up(w, node),
+                            [OUTAGE_PAUSE] = world_is_paused(w, node),
+                            [OUTAGE_DISK] = disk_is_broken(w, node),
+                            [OUTAGE_SPLIT] = core_of(w, node)->group != core_of(w, 0)->group};
+        for (outage_kind kind = 0; kind <= OUTAGE_SPLIT; kind++) {
+            if (has[kind]) {
+                visit(context, (outage){kind, node, NOBODY, 0});
+            }
+        }
+    }
+    world_each_cut(w, report_cut, &(outage_search){visit, context});
+    for (uint32_t i = 0; i < w->quality_count; i++) {
+        const quality_rule *rule = &w->qualities[i];
+        uint32_t keys = link_certain_faults(&rule->quality);
+        if (keys != 0 && rule_of(w, rule->from, rule->to) == rule) {
+            visit(context, (outage){OUTAGE_QUALITY, rule->from, rule->to, keys});
+        }
+    }
+}
+
 void world_calm(world *w)
 {
     rules_without_faults(w);

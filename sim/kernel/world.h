@@ -470,6 +470,7 @@ typedef struct disk_config {
     int64_t fails; /* ppb of the calls */
     bool full;     /* all fail */
 } disk_config;
+bool disk_always_fails(const disk_config *config);
 void world_disk(world *w, uint32_t node, const disk_config *config);
 void world_recover(world *w, uint32_t node); /* also starts a node of `late` */
 void world_pause(world *w, uint32_t node);
@@ -520,6 +521,24 @@ int64_t world_usual_latency(const world *w, uint32_t from, uint32_t to);
 /* The keys (LINK_BIT) that let no message pass intact, which is no matter of chance: a loss or a
  * corruption of 100%, or a burst without an end that loses everything. */
 uint32_t link_certain_faults(const link_quality *quality);
+/* A fault that stops a node, a link or a disk completely. */
+typedef enum outage_kind {
+    OUTAGE_DOWN, /* also a node that has not joined */
+    OUTAGE_PAUSE,
+    OUTAGE_DISK,  /* each sync fails */
+    OUTAGE_SPLIT, /* `node` is in another group than node 0 */
+    OUTAGE_CUT,
+    OUTAGE_QUALITY,
+    OUTAGE_KINDS
+} outage_kind;
+typedef struct outage {
+    outage_kind kind;
+    uint32_t node, peer; /* of links: from and to; NOBODY: any node */
+    uint32_t keys;       /* OUTAGE_QUALITY: link_certain_faults() */
+} outage;
+/* Calls `visit` for each one that lasts now, in no particular order. */
+typedef void (*outage_visitor)(void *context, outage found);
+void world_each_outage(const world *w, outage_visitor visit, void *context);
 /* From now on, links do not lose, duplicate, reorder or damage messages by chance, and no planned
  * crash in a broadcast happens. Cuts, partitions, link_certain_faults(), pauses, slowness and
  * crashes stay. */

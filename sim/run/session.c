@@ -72,6 +72,11 @@ static void on_call(void *context, world *w, int function)
     }
 }
 
+static bool can_act(void *context, int function)
+{
+    return scenario_call_can_act(((session *)context)->scenario, function);
+}
+
 /* ACTION_KILL of a fault. */
 static uint32_t on_kill(void *context, world *w, const char *name)
 {
@@ -194,6 +199,7 @@ static void add_drivers(session *s)
         .has_clients = s->load_count > 0,
         .has_functions = scenario_calls_back(of) || of->process_count > 0,
         .call = on_call,
+        .can_act = can_act,
         .kill = on_kill,
         .context = s,
         .type_name = record_type_name,

@@ -246,8 +246,10 @@ static char *why_still_at_work(const execution *x)
     const fault *repair = faults_next_repair(s->faults, session_recently(s));
     if (repair) {
         return g_strdup_printf(
-            "the when() in line %d is still to come: set a `duration` that includes it",
-            repair->line);
+            "the %s() in line %d is still to come%s: set a `duration` that includes %s",
+            repair->trigger == TRIGGER_WHEN ? "when" : action_name(repair->action.kind),
+            repair->line, repair->trigger == TRIGGER_WHEN ? "" : " and can end a fault",
+            repair->trigger == TRIGGER_EVERY ? "its `until_`" : "it");
     }
     int acting = session_acting_line(s);
     if (acting > 0 && (x->is_blocked || !execution_has_settling_left(x))) {

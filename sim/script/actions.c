@@ -271,7 +271,7 @@ static int make_call(lua_State *L)
     action_handle *h = new_action(L, "call", ACTION_CALL, 0);
     h->plan.action.function = (int)s->functions->len;
     lua_pushvalue(L, 1);
-    planned_call call = {luaL_ref(L, LUA_REGISTRYINDEX), {.id = s->functions->len + 1}};
+    planned_call call = {luaL_ref(L, LUA_REGISTRYINDEX), {.id = s->functions->len + 1}, false};
     g_array_append_val(s->functions, call);
     return 1;
 }

@@ -75,6 +75,17 @@ static void look_for_act(data_search *search, const fact *f)
         fact_uses_all_globals(f) || (f->kind == FACT_READS_GLOBAL && strcmp(f->name, "act") == 0);
 }
 
+static bool reaches_act(data_search *search, int function)
+{
+    data_search_visit(search, function);
+    bool reaches = search->has_reached_goal;
+    if (reaches) { /* otherwise nothing that it has seen needs another visit */
+        lua_pop(search->L, 1);
+        data_search_begin(search);
+    }
+    return reaches;
+}
+
 int callbacks_find_acting(lua_State *L)
 {
     GArray *all = script_of(L)->record_callbacks;
@@ -84,12 +95,12 @@ int callbacks_find_acting(lua_State *L)
     for (guint i = 0; i < all->len; i++) {
         record_callback *callback = &g_array_index(all, record_callback, i);
         sandbox_works_for(L, callback->plan.line);
-        data_search_visit(&search, callback->function);
-        callback->can_act = search.has_reached_goal;
-        if (callback->can_act) { /* otherwise nothing that it has seen needs another visit */
-            lua_pop(L, 1);
-            data_search_begin(&search);
-        }
+        callback->can_act = reaches_act(&search, callback->function);
+    }
+    GArray *calls = script_of(L)->functions;
+    for (guint i = 0; i < calls->len; i++) {
+        planned_call *call = &g_array_index(calls, planned_call, i);
+        call->can_act = reaches_act(&search, call->function);
     }
     return 0;
 }
@@ -325,6 +336,11 @@ int scenario_acting_line(const scenario *of, const world *w, const record *r)
         }
     }
     return 0;
+}
+
+bool scenario_call_can_act(const scenario *s, int function)
+{
+    return g_array_index(s->script->functions, planned_call, function).can_act;
 }
 
 bool scenario_watches(const scenario *s)

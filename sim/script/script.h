@@ -186,6 +186,7 @@ typedef struct child_name {
 typedef struct planned_call {
     int function; /* reference in Lua's registry */
     sandbox_stream random;
+    bool can_act; /* the function can reach act() */
 } planned_call;
 
 struct script {

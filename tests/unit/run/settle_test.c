@@ -475,3 +475,30 @@ Test (settle, a_loss_that_is_certain_and_has_no_end_stays) {
     expect_termination(BURST("leave = '1%', loss = '100%' }"), VERDICT_HOLDS);
     expect_termination(BURST("leave = '1%', loss = '99%' }, loss = '100%'"), VERDICT_HOLDS);
 }
+
+#define PAUSED "at(0, pause(1), pause(2), pause(3)), "
+#define CUT "at(0, cut(0, any())), "
+
+Test (settle, each_planned_repair_happens_when_faults_stop) {
+    expect_termination(PAUSED "every('1s', resume(random_node()), { times = 3 })", VERDICT_HOLDS);
+    expect_termination(PAUSED "every('1s', resume(random_node()), { times = 2 })",
+                       VERDICT_VIOLATED);
+    expect_termination(PAUSED "every('1s', resume(random_node()), { until_ = '2s' })",
+                       VERDICT_VIOLATED);
+    expect_termination(PAUSED "every('1s', resume(1))", VERDICT_VIOLATED);
+    expect_termination(CUT "every('1s', mend(0, random_node()))", VERDICT_HOLDS);
+    expect_termination("at(0, set_links { loss = '100%' }), at('2s', set_links { loss = 0 })",
+                       VERDICT_HOLDS);
+    expect_termination("at(0, disk(1, { full = true })), at('2s', disk(1, {}))", VERDICT_HOLDS);
+    expect_termination("at(0, disk(1, { full = true })), at('2s', disk(2, {}))", VERDICT_VIOLATED);
+}
+
+Test (settle, a_fault_that_a_later_action_can_end_is_not_permanent) {
+    expect_termination(CUT "at('2s', call(function() act(heal()) end))", VERDICT_INCONCLUSIVE);
+    expect_termination(CUT "at('2s', call(function() end))", VERDICT_VIOLATED);
+    expect_termination(CUT "at(0, pause(1, { lasts = '2s' })), when('resume', heal())",
+                       VERDICT_INCONCLUSIVE);
+    expect_termination("at(0, partition { 1 }), at('2s', partition { 2 })", VERDICT_INCONCLUSIVE);
+    expect_termination("at(0, pause(1)), at('2s', crash(1, { lasts = '1ms' }))",
+                       VERDICT_INCONCLUSIVE);
+}

@@ -1,0 +1,178 @@
+/*
+ * The stop of faults, and the question whether an outage is permanent.
+ *
+ * A planned repair happens at the stop. Other actions can end an outage, too, but also cause one,
+ * as a function or a new partition can. They are left out, and faults_next_repair() names them.
+ */
+#include "drive/fault_internal.h"
+
+enum { RANDOM_REPAIRS_MAX = 10000 }; /* at the stop; further repetitions are left out */
+
+static void collect_outage(void *outages, outage found)
+{
+    g_array_append_vals(outages, &found, 1);
+}
+
+static GArray *outages_now(const faults *f)
+{
+    GArray *outages = g_array_new(FALSE, FALSE, sizeof(outage));
+    world_each_outage(f->world, collect_outage, outages);
+    return outages;
+}
+
+static bool can_be(target t, uint32_t node)
+{
+    return t.kind != TARGET_NODE || node == NOBODY || t.number == node;
+}
+
+static bool can_end(const faults *f, const action *a, const outage *o)
+{
+    bool is_node = can_be(a->who, o->node), is_link = is_node && can_be(a->whom, o->peer);
+    switch (a->kind) {
+    case ACTION_RECOVER:
+        return o->kind == OUTAGE_DOWN && is_node;
+    case ACTION_CRASH:
+        return o->kind == OUTAGE_PAUSE && is_node && !a->in_broadcast;
+    case ACTION_RESUME:
+        return o->kind == OUTAGE_PAUSE && is_node;
+    case ACTION_DISK:
+        return o->kind == OUTAGE_DISK && is_node && (a->lasts > 0 || !disk_always_fails(&a->disk));
+    case ACTION_MEND:
+        return o->kind == OUTAGE_CUT &&
+               (is_link || (a->both && can_be(a->who, o->peer) && can_be(a->whom, o->node)));
+    case ACTION_HEAL:
+        return o->kind == OUTAGE_CUT || o->kind == OUTAGE_SPLIT;
+    case ACTION_PARTITION:
+        return o->kind == OUTAGE_SPLIT;
+    case ACTION_QUALITY:
+        return is_link && (o->keys & a->quality_mask & ~link_certain_faults(&a->quality)) != 0;
+    case ACTION_CALL:
+        return f->config.can_act && f->config.can_act(f->config.context, a->function);
+    default:
+        return false;
+    }
+}
+
+static bool can_end_any(const faults *f, const action *a, const GArray *outages)
+{
+    bool can = false;
+    for (guint i = 0; i < outages->len && !can; i++) {
+        can = can_end(f, a, &g_array_index(outages, outage, i));
+    }
+    return can;
+}
+
+static bool is_needed(const faults *f, const action *a)
+{
+    GArray *outages = outages_now(f);
+    bool is = can_end_any(f, a, outages);
+    g_array_free(outages, TRUE);
+    return is;
+}
+
+const fault *faults_next_repair(const faults *f, int64_t recently)
+{
+    const fault_state *s = fault_state_of(f, f->world);
+    GArray *outages = outages_now(f);
+    const fault *next = NULL;
+    for (uint32_t i = 0; i < f->config.fault_count && next == NULL; i++) {
+        const fault *t = &f->config.faults[i];
+        bool comes = s->progress[i].is_left_out || fault_comes_nearer(f, i, recently);
+        bool is_drawn = t->line == 0; /* by --chaos, for the first phase only */
+        next = comes && !is_drawn && can_end_any(f, &t->action, outages) ? t : NULL;
+    }
+    g_array_free(outages, TRUE);
+    return next;
+}
+
+/* ------------------------------------------------------------------------------- the stop */
+
+typedef struct planned_end {
+    int64_t at;
+    uint64_t data;
+} planned_end;
+
+static void collect_alarm(void *context, int64_t at, uint32_t node, uint64_t data)
+{
+    (void)node;
+    g_array_append_vals(context, &(planned_end){at, data}, 1);
+}
+
+/* The order in the queue of a restored world can be another one. */
+static int by_time(const void *a, const void *b)
+{
+    const planned_end *x = a, *y = b;
+    return x->at != y->at ? (x->at > y->at) - (x->at < y->at)
+                          : (x->data > y->data) - (x->data < y->data);
+}
+
+static GArray *pending_alarms(const faults *f)
+{
+    GArray *alarms = g_array_new(FALSE, FALSE, sizeof(planned_end));
+    world_each_alarm(f->world, f->driver, collect_alarm, alarms);
+    g_array_sort(alarms, by_time);
+    return alarms;
+}
+
+static bool is_repair(const faults *f, const action *a)
+{
+    if (a->kind == ACTION_QUALITY || a->kind == ACTION_DISK) {
+        return a->lasts == 0 && is_needed(f, a);
+    }
+    return a->kind == ACTION_RECOVER || a->kind == ACTION_RESUME || a->kind == ACTION_MEND ||
+           a->kind == ACTION_HEAL;
+}
+
+/* Returns the time at which it must be repeated; -1: never. Each repetition with a random target
+ * can end another outage. */
+static int64_t repair_now(faults *f, world *w, planned_end planned, uint32_t *repetitions)
+{
+    uint32_t i = f->with_number[planned.data];
+    const fault *t = &f->config.faults[i];
+    const action *a = &t->action;
+    fault_progress *p = &fault_state_of(f, w)->progress[i];
+    bool repeats = t->trigger == TRIGGER_EVERY &&
+                   (a->who.kind == TARGET_RANDOM || a->whom.kind == TARGET_RANDOM);
+    if (!is_repair(f, a) || (repeats && ++*repetitions > RANDOM_REPAIRS_MAX)) {
+        p->is_left_out = true;
+        return -1;
+    }
+    p->count++;
+    fault_act(f, w, a, &no_occasion, p, planned.data);
+    return repeats && is_needed(f, a) ? fault_repeats_at(f, w, i, planned.at, p->count) : -1;
+}
+
+/* Replaces the alarm at `index` by a later one, and keeps the order. */
+static void postpone(GArray *alarms, guint index, planned_end later)
+{
+    planned_end *all = &g_array_index(alarms, planned_end, 0);
+    for (; index + 1 < alarms->len && by_time(&all[index + 1], &later) < 0; index++) {
+        all[index] = all[index + 1];
+    }
+    all[index] = later;
+}
+
+void faults_stop(faults *f, world *w)
+{
+    fault_state *s = fault_state_of(f, w);
+    GArray *alarms = pending_alarms(f);
+    uint32_t repetitions = 0;
+    s->stopping = true;
+    for (guint i = 0; i < alarms->len && !s->stopped && !world_is_interrupted(w);) {
+        int64_t again = -1;
+        planned_end next = g_array_index(alarms, planned_end, i);
+        if (alarm_kind_of(next.data) == ALARM_END) {
+            fault_end(f, w, next.data);
+        } else if (alarm_kind_of(next.data) == ALARM_FAULT) {
+            again = repair_now(f, w, next, &repetitions);
+        }
+        if (again >= 0) {
+            postpone(alarms, i, (planned_end){again, next.data});
+        } else {
+            i++;
+        }
+    }
+    g_array_free(alarms, TRUE);
+    s->stopped = true;
+    world_calm(w);
+}
