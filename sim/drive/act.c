@@ -243,6 +243,15 @@ static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fau
     }
 }
 
+static bool is_one_group(const uint16_t *groups, uint32_t nodes)
+{
+    uint32_t same = 1;
+    while (same < nodes && groups[same] == groups[0]) {
+        same++;
+    }
+    return same == nodes;
+}
+
 /* Replaces the groups in `a` by those with the chosen members. Random ones come last, so that they
  * differ from all others. Returns false if one of them does not exist. */
 static bool choose_members(faults *f, world *w, action *a, const occasion *event, fault_progress *p,
@@ -264,19 +273,12 @@ static bool choose_members(faults *f, world *w, action *a, const occasion *event
             f->groups[node] = m->group;
         }
     }
-    fault_state_of(f, w)->last = node + 1;
+    if (!is_one_group(a->groups, world_nodes(w))) {
+        fault_state_of(f, w)->last = node + 1;
+    }
     a->chosen = NULL;
     a->chosen_count = 0;
     return true;
-}
-
-static bool is_one_group(const uint16_t *groups, uint32_t nodes)
-{
-    uint32_t same = 1;
-    while (same < nodes && groups[same] == groups[0]) {
-        same++;
-    }
-    return same == nodes;
 }
 
 /* Two groups. If one of them is empty, it gets a random node. */
@@ -348,9 +350,8 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
     fault_had_effect(p, needs_state(a->kind) ? EFFECT_NO_CHANGE : EFFECT_DONE);
     replace_by_node(&a->who, first);
     replace_by_node(&a->whom, second);
-    if (first != NOBODY) {
-        fault_state_of(f, w)->last = first + 1;
-    }
+    fault_state *state = fault_state_of(f, w);
+    uint64_t changes = world_records(w) + state->done;
     if (a->tests_disk && world_has_disk(w, first)) {
         a->lose_stable = STABLE_UNSYNCED_LOST;
     }
@@ -358,6 +359,11 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
         fault_act_on_links(f, w, a, first, second);
     } else {
         act_on_nodes(f, w, a, first, p);
+    }
+    bool happens_later = a->in_broadcast || a->kind == ACTION_REQUEST;
+    if (first != NOBODY && (!needs_state(a->kind) || world_records(w) + state->done > changes ||
+                            (happens_later && world_is_up(w, first)))) {
+        state->last = first + 1;
     }
 }
 

@@ -425,7 +425,7 @@ bool fault_comes_nearer(const faults *f, uint32_t i, int64_t recently)
     return p->count < f->matchers[i].event.nth && p->matched_at > recently;
 }
 
-static bool begins_after(const faults *f, uint32_t i, int64_t from, int64_t recently)
+int64_t fault_first_time(const faults *f, uint32_t i)
 {
     const fault *t = &f->config.faults[i];
     int64_t first = t->at;
@@ -433,6 +433,13 @@ static bool begins_after(const faults *f, uint32_t i, int64_t from, int64_t rece
         rng_key key = rng_key_of(world_config_of(f->world)->seed, PURPOSE_EVERY, f->numbers[i]);
         first = duration_after(first, period_of(t, rng_draw(key, 0)));
     }
+    return first;
+}
+
+static bool begins_after(const faults *f, uint32_t i, int64_t from, int64_t recently)
+{
+    const fault *t = &f->config.faults[i];
+    int64_t first = fault_first_time(f, i);
     return t->trigger == TRIGGER_WHEN ? fault_comes_nearer(f, i, recently)
                                       : t->times > 0 && first > from && first <= t->until;
 }

@@ -240,6 +240,7 @@ typedef struct missed_fault {
     uint64_t requests, made;    /* with EFFECT_DONE: it has made only a part of its requests */
     uint32_t from, to;          /* the nodes of EFFECT_NO_LINK */
     int64_t at;
+    bool has_no_time;     /* its first period ends after `until` */
     const action *action; /* NULL: a message rule */
     const target *target; /* for which it found no node; NULL: for none, or it needs a process */
 } missed_fault;

@@ -113,6 +113,7 @@ struct faults {
 };
 
 fault_state *fault_state_of(const faults *f, const world *w);
+int64_t fault_first_time(const faults *f, uint32_t i); /* can be after its `until` */
 /* Time of repetition `n` = 0, 1, ... of fault `i`, if the one before is at `from`; -1: none. */
 int64_t fault_repeats_at(const faults *f, world *w, uint32_t i, int64_t from, uint64_t n);
 /* A when() or a rule waits for a later record, and one has matched after the time `recently`.

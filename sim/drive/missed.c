@@ -56,8 +56,13 @@ static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault 
         return fault_is_missed(w, &line->fault, &line->progress, out);
     }
     const fault_progress *p = &fault_state_of(f, w)->progress[i];
-    return i < c->fault_count ? fault_is_missed(w, &c->faults[i], p, out)
-                              : rule_is_missed(&c->rules[i - c->fault_count], p, out);
+    if (i >= c->fault_count) {
+        return rule_is_missed(&c->rules[i - c->fault_count], p, out);
+    }
+    const fault *t = &c->faults[i];
+    bool is = fault_is_missed(w, t, p, out);
+    out->has_no_time = is && t->draw_first && fault_first_time(f, i) > t->until;
+    return is;
 }
 
 bool faults_missed(const faults *f, const world *w, uint32_t *next, missed_fault *out)

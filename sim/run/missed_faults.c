@@ -57,6 +57,8 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, int
             g_string_append(text, " before the workload ended at ");
             append_duration(text, worked_until);
         }
+    } else if (missed->has_no_time) {
+        g_string_append(text, ": its first period ends after `until_`");
     } else if (missed->at > 0) {
         g_string_append(text, ": it was planned for ");
         append_duration(text, missed->at);

@@ -66,6 +66,11 @@ void pattern_ends(const reader *r, pattern_plan *plan)
     }
     if (reader_get(r, "to", &p)) {
         take_end(r->L, &p, &plan->event.to);
+        bool has_peer = plan->named == NAMED_MESSAGE || plan->event.kind == RECORD_LINKS;
+        if (!has_peer && plan->event.to.kind != TARGET_ANY) {
+            fail_at(r->L, r->line,
+                    "`to` is only for messages and links; write `node` in the pattern");
+        }
         lua_pop(r->L, 1);
     }
 }

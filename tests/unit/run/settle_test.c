@@ -502,3 +502,8 @@ Test (settle, a_fault_that_a_later_action_can_end_is_not_permanent) {
     expect_termination("at(0, pause(1)), at('2s', crash(1, { lasts = '1ms' }))",
                        VERDICT_INCONCLUSIVE);
 }
+
+Test (settle, last_ignores_a_fault_that_did_not_happen) {
+    expect_termination("at(0, pause(1)), at('1ms', recover(2)), at('2ms', resume(last()))",
+                       VERDICT_HOLDS);
+}

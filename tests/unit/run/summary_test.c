@@ -324,6 +324,8 @@ Test (summary, a_fault_that_finds_no_target_is_named) {
                 DID_NOT "it found no node for random_node()\n");
     summary_has(LOCK("faults = { at('50us', cut(0, role('holding'))) }"),
                 DID_NOT "it found no node with the role holding\n");
+    summary_has(LOCK("faults = { every('10ms', crash(0), { until_ = '5ms' }) }"),
+                DID_NOT "its first period ends after `until_`\n");
     summary_has(LOCK("faults = { at('1ms', pause(last())) }"),
                 DID_NOT "it found no node for last()\n");
 }

@@ -252,6 +252,8 @@ static const struct {
 } wrong[] = {
     {"at(\"1s\")", "at() needs an action, for example at(\"1s\", crash(3))"},
     {"at(\"-1s\", heal())", "argument 1 of at() is \"-1s\", but must be at least 0"},
+    {"when('crash', { to = 1 }, heal())",
+     "`to` is only for messages and links; write `node` in the pattern"},
     {"at(1, heal())",
      "argument 1 of at() is 1, but a duration needs a unit; did you mean \"1ms\"?"},
     {"at(\"1s\", 5)", "argument 2 of at() is 5, but must be an action such as crash(3) or heal()"},
