@@ -89,6 +89,24 @@ void fault_end(faults *f, world *w, uint64_t data)
     }
 }
 
+bool fault_end_is_of(const faults *f, uint64_t data, const outage *o)
+{
+    static const unsigned ends[OUTAGE_KINDS] = {
+        [OUTAGE_DOWN] = END_CRASH,      [OUTAGE_PAUSE] = END_PAUSE, [OUTAGE_DISK] = END_DISK,
+        [OUTAGE_SPLIT] = END_PARTITION, [OUTAGE_CUT] = END_CUT,     [OUTAGE_QUALITY] = END_QUALITY};
+    if (data >> 2 * ID_BITS != ends[o->kind]) {
+        return false;
+    }
+    switch (o->kind) {
+    case OUTAGE_SPLIT:
+        return (fault_state_of(f, f->world)->partitions & ID_MASK) == (data & ID_MASK);
+    case OUTAGE_CUT:
+        return world_cut_until(f->world, o->node, o->peer) < INT64_MAX;
+    default:
+        return o->kind == OUTAGE_QUALITY || id_of(data >> ID_BITS) == o->node;
+    }
+}
+
 alarm_kind alarm_kind_of(uint64_t data)
 {
     uint64_t kind = data >> 2 * ID_BITS;

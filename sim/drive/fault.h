@@ -202,6 +202,9 @@ bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_
 /* A fault that can end a present outage: such a when(), or one that faults_stop() has left out.
  * NULL: there is none. */
 const fault *faults_next_repair(const faults *f, int64_t recently);
+/* The present outages that nothing planned can end: a GArray of outage, to be freed. `is_cut`: the
+ * run has ended early, so the event of each when() could still come. */
+GArray *faults_permanent(const faults *f, bool is_cut);
 
 /* Number of records that faults and rules have counted while they wait for a later one, as in
  * nth(1000). It rises as long as such a fault comes nearer. */

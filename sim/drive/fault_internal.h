@@ -149,6 +149,8 @@ alarm_kind alarm_kind_of(uint64_t data); /* for ALARM_FAULT, the data are the fa
 void fault_act(faults *f, world *w, const action *planned, const occasion *event, fault_progress *p,
                uint64_t who);
 void fault_end(faults *f, world *w, uint64_t data);
+/* Can the alarm, an ALARM_END, end this outage? */
+bool fault_end_is_of(const faults *f, uint64_t data, const outage *o);
 /* See faults_log(). It leaves out the actions of functions, which have no fault. */
 void fault_log(faults *f, int64_t at, const action *a, uint64_t who);
 /* The node, which is up, will crash within a handler. `index`: see fault_index_of(). */

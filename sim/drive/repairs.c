@@ -176,3 +176,33 @@ void faults_stop(faults *f, world *w)
     s->stopped = true;
     world_calm(w);
 }
+
+static bool has_end(const faults *f, const outage *o, const GArray *alarms, bool is_cut)
+{
+    const fault_state *s = fault_state_of(f, f->world);
+    bool has = false;
+    for (guint i = 0; i < alarms->len && !s->stopped && !has; i++) {
+        uint64_t data = g_array_index(alarms, planned_end, i).data;
+        has = alarm_kind_of(data) == ALARM_FAULT
+                  ? can_end(f, &f->config.faults[f->with_number[data]].action, o)
+                  : fault_end_is_of(f, data, o);
+    }
+    for (uint32_t i = 0; i < f->config.fault_count && !has; i++) {
+        const fault *t = &f->config.faults[i];
+        bool comes = s->progress[i].is_left_out || (is_cut && t->trigger == TRIGGER_WHEN);
+        has = comes && can_end(f, &t->action, o);
+    }
+    return has;
+}
+
+GArray *faults_permanent(const faults *f, bool is_cut)
+{
+    GArray *outages = outages_now(f), *alarms = pending_alarms(f);
+    for (guint i = outages->len; i-- > 0;) {
+        if (has_end(f, &g_array_index(outages, outage, i), alarms, is_cut)) {
+            g_array_remove_index_fast(outages, i);
+        }
+    }
+    g_array_free(alarms, TRUE);
+    return outages;
+}

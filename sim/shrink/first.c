@@ -317,13 +317,36 @@ static bool make_entries(const shrink_options *o, first_run *run, GError **error
     return wrong == 0;
 }
 
-static bool read_entries(const shrink_options *o, const char *text, first_run *run, GError **error)
+/* Do the first entries give all faults and rules of the scenario? */
+static bool are_enough(trial *t, const first_run *run, guint count)
+{
+    GString *list = g_string_new("{ ");
+    for (guint i = 0; i < count; i++) {
+        g_string_append_printf(list, "%s,\n", g_array_index(run->entries, draft_entry, i).text);
+    }
+    g_string_append_c(list, '}');
+    char *text = draft_set(run->text, "faults", list->str);
+    scenario *s = text ? trial_load(t, text, NULL) : NULL;
+    bool are = s && s->faults->len == run->scenario->faults->len &&
+               s->rules->len == run->scenario->rules->len;
+    scenario_free(s);
+    g_free(text);
+    g_string_free(list, TRUE);
+    return are;
+}
+
+static bool read_entries(const shrink_options *o, trial *t, const char *text, first_run *run,
+                         GError **error)
 {
     if (!draft_can_set(text, "faults")) {
         refuse_without_keys(o, error);
         return false;
     }
     run->entries = draft_entries(text, "faults");
+    /* The last entries can be nil, as `wanted and at(...) or nil` is. No fault may follow them. */
+    while (run->entries && run->entries->len > 0 && are_enough(t, run, run->entries->len - 1)) {
+        g_array_remove_index(run->entries, run->entries->len - 1);
+    }
     return run->entries || make_entries(o, run, error);
 }
 
@@ -380,7 +403,7 @@ static void explain_refusal(const shrink_options *o, trial *t, const candidate *
 static bool find_candidate(const shrink_options *o, trial *t, const char *text, first_run *run,
                            GPtrArray *pool, candidate *out, GError **error)
 {
-    if (!run_first(o, t, run, error) || !read_entries(o, text, run, error) ||
+    if (!run_first(o, t, run, error) || !read_entries(o, t, text, run, error) ||
         !can_write(o, run, error)) {
         return false;
     }

@@ -9,9 +9,9 @@
 typedef struct search {
     const shrink_options *options;
     trial trial;
-    candidate best;  /* the smallest one that fails */
-    guint permanent; /* its faults without an end; no other candidate may have more */
-    GPtrArray *pool; /* memory of the plans */
+    candidate best;    /* the smallest one that fails */
+    GArray *permanent; /* its outages without an end; no other candidate may have more */
+    GPtrArray *pool;   /* memory of the plans */
 } search;
 
 /* If the candidate fails, it becomes the best one. Takes it. */

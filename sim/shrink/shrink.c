@@ -8,7 +8,6 @@
 #include "shrink/comment.h"
 #include "shrink/draft.h"
 #include "shrink/first.h"
-#include "shrink/permanent.h"
 #include "shrink/plan.h"
 #include "shrink/search_internal.h"
 
@@ -89,29 +88,49 @@ static bool has_enough_nodes(search *s, const candidate *c)
     return !can_differ || !fails_without_faults(s, c) || fails_without_faults(s, &s->best);
 }
 
-static guint permanent_in(search *s, const char *text)
+static guint count_like(const GArray *outages, const outage *wanted, bool on_any_node)
 {
-    scenario *of = trial_load(&s->trial, text, NULL);
-    guint count = of ? permanent_faults(of) : 0;
-    scenario_free(of);
+    guint count = 0;
+    for (guint i = 0; i < outages->len; i++) {
+        const outage *o = &g_array_index(outages, outage, i);
+        count += o->kind == wanted->kind &&
+                 (on_any_node || (o->node == wanted->node && o->peer == wanted->peer));
+    }
     return count;
+}
+
+/* With a new permanent fault, a right algorithm would fail, too. If the candidate has not only lost
+ * faults, the same ones can hit other nodes; then they are counted. */
+static bool has_new_outage(const search *s, const candidate *c, const GArray *permanent)
+{
+    bool can_move = c->nodes != s->best.nodes || c->plan->len >= s->best.plan->len;
+    bool has = false;
+    for (guint i = 0; i < permanent->len && !has; i++) {
+        const outage *o = &g_array_index(permanent, outage, i);
+        guint needed = o->kind == OUTAGE_SPLIT ? 1 : count_like(permanent, o, can_move);
+        has = count_like(s->permanent, o, can_move) < needed;
+    }
+    return has;
 }
 
 bool search_try(search *s, candidate c)
 {
     char *text = candidate_text(&c);
     s->trial.seed = c.seed;
-    guint permanent = text && !is_over(s) ? permanent_in(s, text) : 0;
-    bool fails = text && permanent <= s->permanent && trial_fails(&s->trial, text, NULL) &&
-                 has_enough_requests(s, &c) && has_enough_nodes(s, &c);
+    bool fails = text && trial_fails(&s->trial, text, NULL);
+    GArray *permanent = g_steal_pointer(&s->trial.permanent);
+    fails = fails && !has_new_outage(s, &c, permanent) && has_enough_requests(s, &c) &&
+            has_enough_nodes(s, &c);
     fails = fails && !is_over(s); /* a run that was left out does not show that a draft works */
     g_free(text);
     if (fails) {
         candidate before = s->best;
         s->best = c;
-        s->permanent = permanent;
+        g_array_unref(s->permanent);
+        s->permanent = g_steal_pointer(&permanent);
         c = before;
     }
+    g_clear_pointer(&permanent, g_array_unref);
     candidate_clear(&c);
     return fails;
 }
@@ -483,13 +502,12 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
     bool found = first_candidate(o, &s.trial, s.pool, &s.best, error);
     if (found) {
         result->before = size_of(&s);
-        char *text = candidate_text(&s.best);
-        s.permanent = permanent_in(&s, text);
-        g_free(text);
+        s.permanent = g_steal_pointer(&s.trial.permanent);
         shrink_all(&s);
         result->after = size_of(&s);
         result->is_minimal = !is_over(&s);
         result->text = finished_text(&s);
+        g_array_unref(s.permanent);
         candidate_clear(&s.best);
     }
     result->runs = s.trial.runs;

@@ -1,5 +1,7 @@
 #include "shrink/trial.h"
 
+#include "run/session.h"
+
 #include <inttypes.h>
 #include <string.h>
 
@@ -16,6 +18,7 @@ void trial_end(trial *t)
 {
     scenario_files_free(t->files);
     g_hash_table_destroy(t->refused);
+    g_clear_pointer(&t->permanent, g_array_unref);
     g_free(t->reason);
     g_free(t->error);
 }
@@ -59,6 +62,8 @@ static void take(trial *t, const run_result *result, const run_verdict *v)
     t->reason = g_strdup(reason ? reason : "");
     t->at = v && v->finding.record > 0 ? v->finding.at : -1;
     t->is_long = result->status == RUN_LIMIT;
+    g_clear_pointer(&t->permanent, g_array_unref);
+    t->permanent = faults_permanent(result->session->faults, result->status != RUN_DONE);
 }
 
 /* The function that failed in a foreign module, and its caller: "free, list_remove". */

@@ -32,6 +32,8 @@ typedef struct trial {
     int64_t decided_at; /* nothing after this time matters in the first run; INT64_MAX: all does */
     uint64_t events;    /* that a run needs at most to show it */
 
+    GArray *permanent; /* faults_permanent() of the last run that failed */
+
     char *error; /* the last run was refused because a function of the scenario failed with this
                   * message; NULL: it was not */
 
