@@ -333,7 +333,7 @@ static void act_on_nodes(faults *f, world *w, const action *a, uint32_t who, fau
 {
     uint32_t first = who == NOBODY ? 0 : who;
     uint32_t end = who == NOBODY ? world_nodes(w) : who + 1;
-    for (uint32_t node = first; node < end; node++) {
+    for (uint32_t node = first; node < end && !world_is_interrupted(w); node++) {
         act_on_node(f, w, a, node, p);
     }
 }

@@ -146,14 +146,14 @@ typedef struct faults_config {
     uint32_t rule_count;
     /* For ACTION_CALL. */
     void (*call)(void *context, world *w, int function);
-    bool (*can_act)(void *context, int function); /* NULL: no function can */
     void *context;
     /* Returns the name of the message, operation or timer of a record. Not to be freed. */
     const char *(*type_name)(const world *w, const record *r);
     /* For ACTION_KILL. Returns the number of processes that it has killed. */
     uint32_t (*kill)(void *context, world *w, const char *process);
-    bool has_clients;   /* a workload or processes make requests, too */
-    bool has_functions; /* of the scenario, which can call faults_act() */
+    bool has_clients;                             /* a workload or processes make requests, too */
+    bool has_functions;                           /* of the scenario, which can call faults_act() */
+    bool (*can_act)(void *context, int function); /* of an ACTION_CALL; NULL: none can */
 } faults_config;
 
 typedef struct faults faults;

@@ -269,10 +269,14 @@ void node_boot(world *w, uint32_t node, bool recovering)
 
 static void start_nodes(world *w, void *context)
 {
+    enum { USUAL_NODES_MAX = 200 }; /* a signal does not wait for the start of more nodes */
     (void)context;
     for (uint32_t i = 0; i < w->node_count && !w->halted; i++) {
         if (!is_late(&w->config, i)) {
             node_boot(w, i, false);
+        }
+        if (i >= USUAL_NODES_MAX && *w->interrupt) {
+            world_halt(w);
         }
     }
     for (uint32_t i = 0; i < w->driver_count; i++) {

@@ -256,6 +256,16 @@ Test (run, a_signal_ends_a_storm_of_faults_within_one_event) {
     signalled = 0;
 }
 
+Test (run, a_signal_does_not_wait_for_the_start_of_many_nodes) {
+    volatile sig_atomic_t stop = 1;
+    outcome o =
+        perform("return scenario { nodes = 500, run = mutex.coordinator {}, duration = '1s' }", 1,
+                &(run_options){.interrupted = &stop});
+    cr_expect_eq(o.result->status, RUN_INTERRUPTED);
+    cr_expect_lt(o.result->records, 500);
+    outcome_clear(&o);
+}
+
 /* All 200 nodes start in one event. */
 Test (run, no_function_of_the_scenario_is_called_after_a_signal) {
     run_observer watching = {.on_record = signal_at_record_50};
