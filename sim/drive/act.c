@@ -89,6 +89,24 @@ void fault_end(faults *f, world *w, uint64_t data)
     }
 }
 
+bool fault_end_is_of(const faults *f, uint64_t data, const outage *o)
+{
+    static const unsigned ends[OUTAGE_KINDS] = {
+        [OUTAGE_DOWN] = END_CRASH,      [OUTAGE_PAUSE] = END_PAUSE, [OUTAGE_DISK] = END_DISK,
+        [OUTAGE_SPLIT] = END_PARTITION, [OUTAGE_CUT] = END_CUT,     [OUTAGE_QUALITY] = END_QUALITY};
+    if (data >> 2 * ID_BITS != ends[o->kind]) {
+        return false;
+    }
+    switch (o->kind) {
+    case OUTAGE_SPLIT:
+        return (fault_state_of(f, f->world)->partitions & ID_MASK) == (data & ID_MASK);
+    case OUTAGE_CUT:
+        return world_cut_until(f->world, o->node, o->peer) < INT64_MAX;
+    default:
+        return o->kind == OUTAGE_QUALITY || id_of(data >> ID_BITS) == o->node;
+    }
+}
+
 alarm_kind alarm_kind_of(uint64_t data)
 {
     uint64_t kind = data >> 2 * ID_BITS;
@@ -243,6 +261,15 @@ static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fau
     }
 }
 
+static bool is_one_group(const uint16_t *groups, uint32_t nodes)
+{
+    uint32_t same = 1;
+    while (same < nodes && groups[same] == groups[0]) {
+        same++;
+    }
+    return same == nodes;
+}
+
 /* Replaces the groups in `a` by those with the chosen members. Random ones come last, so that they
  * differ from all others. Returns false if one of them does not exist. */
 static bool choose_members(faults *f, world *w, action *a, const occasion *event, fault_progress *p,
@@ -264,19 +291,12 @@ static bool choose_members(faults *f, world *w, action *a, const occasion *event
             f->groups[node] = m->group;
         }
     }
-    fault_state_of(f, w)->last = node + 1;
+    if (!is_one_group(a->groups, world_nodes(w))) {
+        fault_state_of(f, w)->last = node + 1;
+    }
     a->chosen = NULL;
     a->chosen_count = 0;
     return true;
-}
-
-static bool is_one_group(const uint16_t *groups, uint32_t nodes)
-{
-    uint32_t same = 1;
-    while (same < nodes && groups[same] == groups[0]) {
-        same++;
-    }
-    return same == nodes;
 }
 
 /* Two groups. If one of them is empty, it gets a random node. */
@@ -313,7 +333,7 @@ static void act_on_nodes(faults *f, world *w, const action *a, uint32_t who, fau
 {
     uint32_t first = who == NOBODY ? 0 : who;
     uint32_t end = who == NOBODY ? world_nodes(w) : who + 1;
-    for (uint32_t node = first; node < end; node++) {
+    for (uint32_t node = first; node < end && !world_is_interrupted(w); node++) {
         act_on_node(f, w, a, node, p);
     }
 }
@@ -348,9 +368,8 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
     fault_had_effect(p, needs_state(a->kind) ? EFFECT_NO_CHANGE : EFFECT_DONE);
     replace_by_node(&a->who, first);
     replace_by_node(&a->whom, second);
-    if (first != NOBODY) {
-        fault_state_of(f, w)->last = first + 1;
-    }
+    fault_state *state = fault_state_of(f, w);
+    uint64_t changes = world_records(w) + state->done;
     if (a->tests_disk && world_has_disk(w, first)) {
         a->lose_stable = STABLE_UNSYNCED_LOST;
     }
@@ -358,6 +377,11 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
         fault_act_on_links(f, w, a, first, second);
     } else {
         act_on_nodes(f, w, a, first, p);
+    }
+    bool happens_later = a->in_broadcast || a->kind == ACTION_REQUEST;
+    if (first != NOBODY && (!needs_state(a->kind) || world_records(w) + state->done > changes ||
+                            (happens_later && world_is_up(w, first)))) {
+        state->last = first + 1;
     }
 }
 
@@ -390,7 +414,7 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
     fault_state *state = fault_state_of(f, w);
     uint64_t before = world_records(w), done = state->done;
     action resolved = *planned, *a = &resolved;
-    if (state->stopped) {
+    if (state->stopped || f->endless) {
         return;
     }
     switch (a->kind) {

@@ -151,8 +151,9 @@ typedef struct faults_config {
     const char *(*type_name)(const world *w, const record *r);
     /* For ACTION_KILL. Returns the number of processes that it has killed. */
     uint32_t (*kill)(void *context, world *w, const char *process);
-    bool has_clients;   /* a workload or processes make requests, too */
-    bool has_functions; /* of the scenario, which can call faults_act() */
+    bool has_clients;                             /* a workload or processes make requests, too */
+    bool has_functions;                           /* of the scenario, which can call faults_act() */
+    bool (*can_act)(void *context, int function); /* of an ACTION_CALL; NULL: none can */
 } faults_config;
 
 typedef struct faults faults;
@@ -170,8 +171,8 @@ void faults_continue(faults *f, const faults *before);
 void faults_free(faults *f);
 
 /* From now on there are no new faults. Present faults whose end is planned, by `lasts` or by a
- * later recover(), resume(), mend() or heal() at a given time, end now. Those without an end are
- * permanent, and stay. See also world_calm(). */
+ * later repair at a given time, end now. Those without an end are permanent, and stay, as do rules
+ * for each() message. See also world_calm(). */
 void faults_stop(faults *f, world *w);
 
 /* Time of the last fault, or end of a fault, that will certainly happen; -1: there is none. This
@@ -198,8 +199,12 @@ bool faults_follow(const faults *f, int64_t from, int64_t recently);
 /* Does such a fault end this process? */
 bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_t node,
                         const char *name);
-/* Such a when() that ends other faults; NULL: there is none. */
+/* A fault that can end a present outage: such a when(), or one that faults_stop() has left out.
+ * NULL: there is none. */
 const fault *faults_next_repair(const faults *f, int64_t recently);
+/* The present outages that nothing planned can end: a GArray of outage, to be freed. `is_cut`: the
+ * run has ended early, so the event of each when() could still come. */
+GArray *faults_permanent(const faults *f, bool is_cut);
 
 /* Number of records that faults and rules have counted while they wait for a later one, as in
  * nth(1000). It rises as long as such a fault comes nearer. */
@@ -238,6 +243,7 @@ typedef struct missed_fault {
     uint64_t requests, made;    /* with EFFECT_DONE: it has made only a part of its requests */
     uint32_t from, to;          /* the nodes of EFFECT_NO_LINK */
     int64_t at;
+    bool has_no_time;     /* its first period ends after `until` */
     const action *action; /* NULL: a message rule */
     const target *target; /* for which it found no node; NULL: for none, or it needs a process */
 } missed_fault;

@@ -62,7 +62,8 @@ bool block_is_near(const unsigned char *block, size_t size, const void *address)
 
 /* ------------------------------------------------------------------------------ disks */
 
-void disks_need(world *w); /* creates them if there are none */
+bool disk_is_broken(const world *w, uint32_t node); /* see disk_always_fails() */
+void disks_need(world *w);                          /* creates them if there are none */
 size_t disks_bytes(const world *w);
 bool disk_sync(world *w, uint32_t node, uint32_t component); /* dasim_sync() */
 void disk_crash(world *w, uint32_t node, stable_loss loss);
@@ -174,7 +175,7 @@ void rules_init(world *w);
 /* After each change of the rules: notes whether links differ, or have more than a latency. */
 void rules_summarise(world *w);
 void rules_free(world *w);
-/* Sets all keys that are faults to zero, for all links. A loss of 100% stays: it is a cut. */
+/* Sets all keys that are faults to zero, for all links, except link_certain_faults(). */
 void rules_without_faults(world *w);
 void rules_reserve(world *w, uint32_t count); /* room for so many rules */
 void links_changed(world *w, uint32_t from, uint32_t to, record_reason reason); /* emits LINKS */

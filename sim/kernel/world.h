@@ -236,7 +236,8 @@ uint32_t world_drive(world *w, const driver *d);
 /* Adds every record to `d` (kernel/pack.h), which still belongs to the caller. */
 void world_set_digest(world *w, digest *d);
 void world_set_chooser(world *w, chooser choose, void *context);
-/* world_run() returns WORLD_STOPPED after the current event if *flag is not 0. */
+/* world_run() returns WORLD_STOPPED after the current event if *flag is not 0. A very long event
+ * ends as with world_halt(). */
 void world_set_interrupt(world *w, const volatile sig_atomic_t *flag);
 bool world_is_interrupted(const world *w);
 
@@ -476,6 +477,7 @@ typedef struct disk_config {
     int64_t fails; /* ppb of the calls */
     bool full;     /* all fail */
 } disk_config;
+bool disk_always_fails(const disk_config *config);
 void world_disk(world *w, uint32_t node, const disk_config *config);
 void world_recover(world *w, uint32_t node); /* also starts a node of `late` */
 void world_pause(world *w, uint32_t node);
@@ -523,9 +525,30 @@ const link_quality *world_quality(const world *w, uint32_t from, uint32_t to);
 /* ns: the median of what is drawn for each message, and the delay between the places of both
  * nodes. */
 int64_t world_usual_latency(const world *w, uint32_t from, uint32_t to);
+/* The keys (LINK_BIT) that let no message pass intact, which is no matter of chance: a loss or a
+ * corruption of 100%, or a burst without an end that loses everything. */
+uint32_t link_certain_faults(const link_quality *quality);
+/* A fault that stops a node, a link or a disk completely. */
+typedef enum outage_kind {
+    OUTAGE_DOWN, /* also a node that has not joined */
+    OUTAGE_PAUSE,
+    OUTAGE_DISK,  /* each sync fails */
+    OUTAGE_SPLIT, /* `node` is in another group than node 0 */
+    OUTAGE_CUT,
+    OUTAGE_QUALITY,
+    OUTAGE_KINDS
+} outage_kind;
+typedef struct outage {
+    outage_kind kind;
+    uint32_t node, peer; /* of links: from and to; NOBODY: any node */
+    uint32_t keys;       /* OUTAGE_QUALITY: link_certain_faults() */
+} outage;
+/* Calls `visit` for each one that lasts now, in no particular order. */
+typedef void (*outage_visitor)(void *context, outage found);
+void world_each_outage(const world *w, outage_visitor visit, void *context);
 /* From now on, links do not lose, duplicate, reorder or damage messages by chance, and no planned
- * crash in a broadcast happens. Cuts, partitions, a loss of 100%, pauses, slowness and crashes
- * stay. */
+ * crash in a broadcast happens. Cuts, partitions, link_certain_faults(), pauses, slowness and
+ * crashes stay. */
 void world_calm(world *w);
 
 /* ---------------------------------------------------------------------------- replay (traces) */

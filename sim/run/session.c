@@ -13,7 +13,7 @@
 
 static void execute_actions(session *s)
 {
-    for (guint i = 0; i < s->actions->len; i++) {
+    for (guint i = 0; i < s->actions->len && !world_is_interrupted(s->world); i++) {
         action next = g_array_index(s->actions, action, i);
         faults_act(s->faults, s->world, &next);
     }
@@ -70,6 +70,11 @@ static void on_call(void *context, world *w, int function)
     if (s->actions->len > 0) {
         world_post(w, s->callback_driver, 0);
     }
+}
+
+static bool can_act(void *context, int function)
+{
+    return scenario_call_can_act(((session *)context)->scenario, function);
 }
 
 /* ACTION_KILL of a fault. */
@@ -194,6 +199,7 @@ static void add_drivers(session *s)
         .has_clients = s->load_count > 0,
         .has_functions = scenario_calls_back(of) || of->process_count > 0,
         .call = on_call,
+        .can_act = can_act,
         .kill = on_kill,
         .context = s,
         .type_name = record_type_name,

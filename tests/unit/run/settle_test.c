@@ -444,3 +444,66 @@ Test (settle, no_election_can_succeed_through_a_node_that_is_down) {
     cr_expect_eq(verdict_of(&o, "every_access_completed")->finding.verdict, VERDICT_VIOLATED);
     outcome_clear(&o);
 }
+
+/* Node 0 repeats its message until all others have stored it and decided. */
+static void expect_termination(const char *faults_text, verdict expected)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 'c', promises = { 'termination' }, "
+        "requests = { PROPOSE = {} }, indications = { DECIDE = {} }, messages = { M = 'm' }, "
+        "stable = { x = 0 }, state = { done = false }, "
+        "on_request = { PROPOSE = function(me) me:indicate('DECIDE') me:arm('t', '10ms') end }, "
+        "on_timer = { t = function(me) me:broadcast('M') me:arm('t', '10ms') end }, "
+        "on_message = { M = function(me) if not me.done and me:sync() then me.done = true "
+        "me:indicate('DECIDE') end end } }\n"
+        "return scenario { nodes = 4, run = a {}, duration = '50ms', settle = '500ms', "
+        "faults = { at(0, request(0, 'PROPOSE')), %s } }",
+        faults_text);
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, "termination")->finding.verdict, expected, "%s", faults_text);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+#define BURST(rest) "at(0, set_links { burst = { enter = '100%', " rest " })"
+
+Test (settle, a_loss_that_is_certain_and_has_no_end_stays) {
+    expect_termination("drop('M', each(), { to = 3 })", VERDICT_VIOLATED);
+    expect_termination("drop('M', nth(1, 1000))", VERDICT_HOLDS);
+    expect_termination("at(0, set_links { corrupt = '100%' })", VERDICT_VIOLATED);
+    expect_termination(BURST("leave = 0, loss = '100%' }"), VERDICT_VIOLATED);
+    expect_termination(BURST("leave = '1%', loss = '100%' }"), VERDICT_HOLDS);
+    expect_termination(BURST("leave = '1%', loss = '99%' }, loss = '100%'"), VERDICT_HOLDS);
+}
+
+#define PAUSED "at(0, pause(1), pause(2), pause(3)), "
+#define CUT "at(0, cut(0, any())), "
+
+Test (settle, each_planned_repair_happens_when_faults_stop) {
+    expect_termination(PAUSED "every('1s', resume(random_node()), { times = 3 })", VERDICT_HOLDS);
+    expect_termination(PAUSED "every('1s', resume(random_node()), { times = 2 })",
+                       VERDICT_VIOLATED);
+    expect_termination(PAUSED "every('1s', resume(random_node()), { until_ = '2s' })",
+                       VERDICT_VIOLATED);
+    expect_termination(PAUSED "every('1s', resume(1))", VERDICT_VIOLATED);
+    expect_termination(CUT "every('1s', mend(0, random_node()))", VERDICT_HOLDS);
+    expect_termination("at(0, set_links { loss = '100%' }), at('2s', set_links { loss = 0 })",
+                       VERDICT_HOLDS);
+    expect_termination("at(0, disk(1, { full = true })), at('2s', disk(1, {}))", VERDICT_HOLDS);
+    expect_termination("at(0, disk(1, { full = true })), at('2s', disk(2, {}))", VERDICT_VIOLATED);
+}
+
+Test (settle, a_fault_that_a_later_action_can_end_is_not_permanent) {
+    expect_termination(CUT "at('2s', call(function() act(heal()) end))", VERDICT_INCONCLUSIVE);
+    expect_termination(CUT "at('2s', call(function() end))", VERDICT_VIOLATED);
+    expect_termination(CUT "at(0, pause(1, { lasts = '2s' })), when('resume', heal())",
+                       VERDICT_INCONCLUSIVE);
+    expect_termination("at(0, partition { 1 }), at('2s', partition { 2 })", VERDICT_INCONCLUSIVE);
+    expect_termination("at(0, pause(1)), at('2s', crash(1, { lasts = '1ms' }))",
+                       VERDICT_INCONCLUSIVE);
+}
+
+Test (settle, last_ignores_a_fault_that_did_not_happen) {
+    expect_termination("at(0, pause(1)), at('1ms', recover(2)), at('2ms', resume(last()))",
+                       VERDICT_HOLDS);
+}
