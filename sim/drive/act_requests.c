@@ -43,7 +43,7 @@ void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index
         argument = memcpy(&access, r->argument, sizeof access);
         access.tag = access.tag != 0 ? access.tag : free_tag(f, fault_mark_of(f, w, node));
     }
-    world_request(w, node, r->component, r->op, argument, r->size);
+    world_planned_request(w, node, r->component, r->op, argument, r->size);
 }
 
 /* Returns its index + 1. A fault has only one request; those of functions differ in their argument.

@@ -106,8 +106,9 @@ static void call_handle(world *w, const component_call *call, const void *arg)
     if (!is_running(c, call->incarnation) || ((c->flags & CORE_CRASHING) && call->is_request)) {
         return;
     }
-    w->cause = emit(w, call->is_request ? RECORD_REQUEST : RECORD_INDICATION, call->component,
-                    call->node, NOBODY, call->op, call->cause, arg, call->size, REASON_NONE);
+    w->cause =
+        emit(w, call->is_request ? RECORD_REQUEST : RECORD_INDICATION, call->component, call->node,
+             NOBODY, call->op, call->cause, arg, call->size, (record_reason)call->reason);
     if (call->is_request) {
         handler_begin(w, c, call->node, call->component, ON_REQUEST, arg, call->size);
         w->handler.info->algorithm->on_request(&w->view->self, call->op, arg, call->size);
@@ -173,6 +174,16 @@ bool world_request(world *w, uint32_t node, uint32_t component, uint32_t op, con
     }
     call_push(w, node, component, true, op, arg, size);
     return true;
+}
+
+void world_planned_request(world *w, uint32_t node, uint32_t component, uint32_t op,
+                           const void *arg, size_t size)
+{
+    if (world_request(w, node, component, op, arg, size) && w->cause > 0 &&
+        operation_answers(w->stack[component].algorithm, op) > 0) {
+        uint32_t last = (w->call_first + w->call_count - 1) & (w->call_capacity - 1);
+        w->calls[last].call.reason = REASON_PLANNED;
+    }
 }
 
 void world_note(world *w, uint32_t node, uint32_t client, const char *text, size_t size)

@@ -181,6 +181,7 @@ typedef struct component_call {
     uint32_t op, size;
     uint8_t component; /* the one that provides the service */
     uint8_t is_request;
+    uint8_t reason; /* of its record */
 } component_call;
 
 /* A request or indication that waits until the current handler has returned. No call remains after

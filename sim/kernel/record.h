@@ -74,7 +74,8 @@ typedef enum record_kind {
     REASON(REASON_AGREE, 14, "agree")     /* NOTE: "SUBJECT = VALUE", as all nodes must say it */  \
     REASON(REASON_MEND, 15,                                                                        \
            "mend") /* LINKS only: the cut of all links ends; other faults remain */                \
-    REASON(REASON_WAITS, 16, "waits") /* NOTE: the REQUEST that it causes waits from now on */
+    REASON(REASON_WAITS, 16, "waits")     /* NOTE: the REQUEST that it causes waits from now on */ \
+    REASON(REASON_PLANNED, 17, "planned") /* REQUEST with a cause: no client waits for it */
 
 #define REASON_CONSTANT(constant, number, name) constant = (number),
 typedef enum record_reason { RECORD_REASONS(REASON_CONSTANT) REASON_KINDS } record_reason;

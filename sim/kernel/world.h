@@ -431,6 +431,10 @@ void *world_driver_state(world *w, uint32_t driver_index);
  * requests. `size` is at most ARGUMENT_MAX. */
 bool world_request(world *w, uint32_t node, uint32_t component, uint32_t op, const void *arg,
                    size_t size);
+/* The same if no client waits for the answer. If the algorithm declares one, the record shows this:
+ * it has no cause, or REASON_PLANNED. */
+void world_planned_request(world *w, uint32_t node, uint32_t component, uint32_t op,
+                           const void *arg, size_t size);
 
 /* Emit a RECORD_NOTE, RECORD_CLIENT or RECORD_PROCESS. Not from on_record. */
 void world_note(world *w, uint32_t node, uint32_t client, const char *text, size_t size);
