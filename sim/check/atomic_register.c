@@ -2,16 +2,18 @@
  * Is there one order of all reads, writes and compare-and-sets that explains their results and
  * keeps real time? After Maelstrom's workload lin-kv. register_orders.c searches for this order.
  *
- * If the requests have a field `key`, each key is a register of its own. An answer belongs to the
- * oldest request of its kind on the node; if it has a `key`, to the oldest one with this key.
+ * If the requests have a field `key`, each key is a register of its own.
+ * observe/pairing.h says which request an answer ends. If it could be that of another request, a
+ * violation counts only if it remains with every pairing; otherwise the verdict is inconclusive.
  * After a declared answer with an unknown name, the operation can take effect or not.
- * A READ_OK without such a request is a violation, unless it repeats the last one, or a crash has
- * ended a READ of the node.
+ * A READ_OK without such a request is a violation, unless it repeats the last one, or a READ of
+ * the node has ended without a result.
  */
 #include "check/register_orders.h"
 
 #include "base/map.h"
 #include "base/service.h"
+#include "observe/pairing.h"
 #include "plugin/plugin.h"
 
 #include <string.h>
@@ -34,19 +36,37 @@ static const operation_names of_registers = {changes, change_answers, true};
 /* A request without an answer. */
 typedef struct open_request {
     register_orders *of;
-    bool has_key;
-    int64_t key;
+    moment_of_run made;
     register_kind kind;
     uint32_t node, operation;
 } open_request;
+
+/* Requests of one kind on one node, from the first one until each has had an answer. */
+typedef struct batch {
+    moment_of_run first, last; /* last: record 0 until then */
+    uint32_t missing;          /* answers */
+    uint64_t doubted;          /* the last answer that could belong to several requests; 0: none */
+    bool has_timeout;          /* a client has given up a request, whose answer can still come */
+    bool has_failure;          /* a request has ended without a result */
+} batch;
+
+typedef struct doubt {
+    const register_orders *of;
+    doubtful_operation known;
+    const batch *until; /* a WRITE has ended with this batch; otherwise NULL */
+} doubt;
 
 typedef struct registers {
     operation_reader readers[KINDS];
     value_texts texts, key_texts;
     instant *instant;
-    GPtrArray *all;      /* register_orders * */
-    map by_key;          /* key -> register_orders * */
-    GArray *open;        /* open_request, the oldest first */
+    GPtrArray *all; /* register_orders * */
+    map by_key;     /* key -> register_orders * */
+    GArray *open;   /* open_request, the oldest first */
+    pairing *pairing;
+    batch **batches; /* [node][register_kind]: the last one, or NULL */
+    GPtrArray *all_batches;
+    GArray *doubts;      /* doubt */
     map last_reads;      /* read_key() -> the value of the last READ_OK */
     bool *has_lost_read; /* by node */
     finding unrequested; /* the first such READ_OK; record 0: none */
@@ -127,15 +147,61 @@ static void *make(const property *p, const world *w)
     self->all = g_ptr_array_new_with_free_func(register_orders_free);
     map_init(&self->by_key, sizeof(uint64_t));
     self->open = g_array_new(FALSE, FALSE, sizeof(open_request));
+    self->pairing = pairing_new(w, false);
+    self->batches = g_new0(batch *, (gsize)world_nodes(w) * (CAS + 1));
+    self->all_batches = g_ptr_array_new_with_free_func(g_free);
+    self->doubts = g_array_new(FALSE, FALSE, sizeof(doubt));
     map_init(&self->last_reads, sizeof(int64_t));
     self->has_lost_read = g_new0(bool, world_nodes(w));
     return self;
 }
 
-/* ---------------------------------------------------------------------------------------- keys */
+/* ------------------------------------------------------------------------------------- requests */
+
+static batch **batch_of(const registers *self, uint32_t node, register_kind kind)
+{
+    return &self->batches[(gsize)node * (CAS + 1) + kind];
+}
+
+static batch *join_batch(registers *self, const record *r, register_kind kind)
+{
+    batch **last = batch_of(self, r->node, kind);
+    if (*last == NULL || ((*last)->missing == 0 && (*last)->doubted > 0)) {
+        *last = g_new0(batch, 1);
+        g_ptr_array_add(self->all_batches, *last);
+    }
+    if ((*last)->missing == 0) {
+        **last = (batch){.first = {r->number, r->at}};
+    }
+    (*last)->missing++;
+    return *last;
+}
+
+/* Ends the open request with this number, and returns it. */
+static open_request end_request(registers *self, uint64_t number, const record *r, bool is_given_up,
+                                int64_t result)
+{
+    guint index = self->open->len - 1;
+    while (g_array_index(self->open, open_request, index).made.record != number) {
+        index--;
+    }
+    const open_request request = g_array_index(self->open, open_request, index);
+    g_array_remove_index(self->open, index);
+    instant_end(self->instant, r);
+    self->has_result |= !is_given_up && request.kind != WRITE;
+    self->has_lost_read[request.node] |= is_given_up && request.kind == READ;
+    (*batch_of(self, request.node, request.kind))->has_failure |= is_given_up;
+    register_orders_end(request.of, r, request.operation, is_given_up, result);
+    return request;
+}
 
 static void on_request(registers *self, const record *r, register_kind kind, int64_t value)
 {
+    uint64_t given_up = pairing_request(self->pairing, r);
+    join_batch(self, r, kind)->has_timeout |= given_up > 0;
+    if (given_up > 0) {
+        end_request(self, given_up, r, true, 0);
+    }
     const operation_reader *reader = &self->readers[kind];
     int64_t key = operations_field(reader, r, "key", &self->key_texts);
     bool has_key = operations_has_field(reader->request, "key");
@@ -150,20 +216,8 @@ static void on_request(registers *self, const record *r, register_kind kind, int
     int64_t from = operations_field(reader, r, "from", &self->texts);
     int64_t to = kind == CAS ? operations_field(reader, r, "to", &self->texts) : value;
     uint32_t operation = register_orders_begin(*known, r, self->instant, kind, from, to);
-    const open_request new = {*known, has_key, key, kind, r->node, operation};
+    const open_request new = {*known, {r->number, r->at}, kind, r->node, operation};
     g_array_append_val(self->open, new);
-}
-
-/* Ends the open request with this index. */
-static void end_request(registers *self, guint index, const record *r, bool is_given_up,
-                        int64_t result)
-{
-    const open_request request = g_array_index(self->open, open_request, index);
-    g_array_remove_index(self->open, index);
-    instant_end(self->instant, r);
-    self->has_result |= !is_given_up && request.kind != WRITE;
-    self->has_lost_read[request.node] |= is_given_up && request.kind == READ;
-    register_orders_end(request.of, r, request.operation, is_given_up, result);
 }
 
 static uint64_t read_key(uint32_t node, int64_t key)
@@ -186,24 +240,49 @@ static void on_unrequested_read(registers *self, const record *r, int64_t key, i
                                   duration_format(r->at).text)};
 }
 
+/* What any pairing shows: a READ has begun with its batch or later, and a WRITE has ended with it.
+ * The result of a CAS, or of a READ with an unknown key, shows nothing. */
+static void add_doubt(registers *self, const open_request *request, const record *r, const batch *b)
+{
+    const operation_reader *reads = &self->readers[READ];
+    doubt new = {request->of, {request->operation, request->made}};
+    if (request->kind == WRITE) {
+        new.until = b;
+    } else if (request->kind == READ && (operations_has_field(reads->indication, "key") ||
+                                         !operations_has_field(reads->request, "key"))) {
+        new.known.request = b->first;
+        new.known.answer = (moment_of_run){r->number, r->at};
+    }
+    g_array_append_val(self->doubts, new);
+}
+
 static void on_answer(registers *self, const record *r, const operation_reader *reader,
                       uint32_t kind, int64_t value)
 {
     bool has_key = operations_has_field(reader->indication, "key");
     int64_t key = has_key ? operations_field(reader, r, "key", NULL) : 0;
-    for (guint i = 0; i < self->open->len; i++) {
-        const open_request *each = &g_array_index(self->open, open_request, i);
-        if (each->node == r->node && each->kind == answered[kind] &&
-            (!has_key || !each->has_key || each->key == key)) {
-            end_request(self, i, r, kind >= UNCERTAIN_WRITE, kind == READ ? value : kind == CAS);
-            if (kind == READ) {
-                *(int64_t *)map_at(&self->last_reads, read_key(r->node, key)) = value;
-            }
-            return;
+    const paired found = pairing_answer(self->pairing, r, reader->request_op);
+    if (found.request == 0) {
+        if (kind == READ) {
+            on_unrequested_read(self, r, key, value);
         }
+        return;
+    }
+    batch *b = *batch_of(self, r->node, answered[kind]);
+    if (found.has_rival || (b->has_timeout && !found.is_caused)) {
+        b->doubted = r->number;
+    }
+    if (--b->missing == 0) {
+        b->last = (moment_of_run){r->number, r->at};
+    }
+    bool is_uncertain = kind >= UNCERTAIN_WRITE;
+    const open_request request =
+        end_request(self, found.request, r, is_uncertain, kind == READ ? value : kind == CAS);
+    if (b->doubted > found.request && !is_uncertain) {
+        add_doubt(self, &request, r, b);
     }
     if (kind == READ) {
-        on_unrequested_read(self, r, key, value);
+        *(int64_t *)map_at(&self->last_reads, read_key(r->node, key)) = value;
     }
 }
 
@@ -220,18 +299,21 @@ static void on_other_indication(registers *self, const world *w, const record *r
     }
 }
 
-static void on_record(void *state, const world *w, const record *r)
+static void on_crash(registers *self, const record *r)
 {
-    registers *self = state;
-    if (r->kind == RECORD_RECEIVE) {
-        instant_receive(self->instant, r);
-        return;
-    }
-    for (guint i = self->open->len; r->kind == RECORD_CRASH && i-- > 0;) {
-        if (g_array_index(self->open, open_request, i).node == r->node) {
-            end_request(self, i, r, true, 0);
+    for (guint i = self->open->len; i-- > 0;) {
+        const open_request *each = &g_array_index(self->open, open_request, i);
+        if (each->node == r->node) {
+            end_request(self, each->made.record, r, true, 0);
         }
     }
+    for (uint32_t kind = READ; kind <= CAS; kind++) {
+        *batch_of(self, r->node, (register_kind)kind) = NULL;
+    }
+}
+
+static void on_operation(registers *self, const world *w, const record *r)
+{
     for (uint32_t kind = READ; kind < KINDS; kind++) {
         operation_step s = operations_read(&self->readers[kind], r, &self->texts);
         if (s.direction == DIRECTION_REQUEST && kind <= CAS) {
@@ -246,6 +328,38 @@ static void on_record(void *state, const world *w, const record *r)
     }
 }
 
+static void on_record(void *state, const world *w, const record *r)
+{
+    registers *self = state;
+    pairing_record(self->pairing, r,
+                   r->kind == RECORD_REQUEST && r->component == self->readers[READ].component);
+    if (r->kind == RECORD_RECEIVE) {
+        instant_receive(self->instant, r);
+    } else if (r->kind == RECORD_CRASH) {
+        on_crash(self, r);
+    } else if (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) {
+        on_operation(self, w, r);
+    }
+}
+
+/* The violation of this register that does not depend on the pairing; record 0: none. */
+static finding confirm(const registers *self, const world *w, const register_orders *of)
+{
+    GArray *doubts = g_array_new(FALSE, FALSE, sizeof(doubtful_operation));
+    for (guint i = 0; i < self->doubts->len; i++) {
+        doubt each = g_array_index(self->doubts, doubt, i);
+        if (each.until && !each.until->has_failure) {
+            each.known.answer = each.until->last;
+        }
+        if (each.of == of) {
+            g_array_append_val(doubts, each.known);
+        }
+    }
+    finding found = register_orders_confirm(of, w, doubts);
+    g_array_free(doubts, TRUE);
+    return found;
+}
+
 static void judge(void *state, const world *w, run_end run, finding *result)
 {
     registers *self = state;
@@ -253,13 +367,25 @@ static void judge(void *state, const world *w, run_end run, finding *result)
     (void)run;
     *result =
         self->unrequested.record > 0 ? self->unrequested : (finding){.verdict = VERDICT_HOLDS};
+    result->reason = g_strdup(result->reason);
+    const finding *likely = NULL;
     for (guint i = 0; i < self->all->len; i++) {
         const finding *wrong = register_orders_judge(self->all->pdata[i], w, &is_too_large);
-        if (wrong && (result->record == 0 || wrong->record < result->record)) {
-            *result = *wrong;
+        finding sure = wrong ? confirm(self, w, self->all->pdata[i]) : (finding){0};
+        likely = likely ? likely : wrong;
+        if (sure.record > 0 && (result->record == 0 || sure.record < result->record)) {
+            finding_clear(result);
+            *result = sure;
+        } else {
+            finding_clear(&sure);
         }
     }
-    result->reason = g_strdup(result->reason);
+    if (result->record == 0 && likely) {
+        *result = (finding){VERDICT_INCONCLUSIVE, likely->record, likely->at, .is_ambiguous = true};
+        result->reason =
+            g_strdup_printf("%s, unless an answer belongs to another request of its node",
+                            likely->reason);
+    }
     result->is_empty = !self->has_result;
     if (result->record == 0 && is_too_large) {
         result->verdict = VERDICT_INCONCLUSIVE;
@@ -273,6 +399,10 @@ static void destroy(void *state)
     value_texts_clear(&self->texts);
     value_texts_clear(&self->key_texts);
     g_ptr_array_free(self->all, TRUE);
+    pairing_free(self->pairing);
+    g_free(self->batches);
+    g_ptr_array_free(self->all_batches, TRUE);
+    g_array_free(self->doubts, TRUE);
     map_clear(&self->by_key);
     map_clear(&self->last_reads);
     g_free(self->has_lost_read);
@@ -296,8 +426,7 @@ const property atomic_register = {
     .missing = missing,
     .make = make,
     .on_record = on_record,
-    .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
-    .tie_records = RECORDS(RECORD_RECEIVE),
+    .deciding = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
     .judge = judge,
     .destroy = destroy,
 };

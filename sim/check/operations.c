@@ -435,6 +435,7 @@ void operations_doubt(const record *overlap, finding *result)
             (finding){VERDICT_INCONCLUSIVE, overlap->number, overlap->at,
                       g_strdup_printf("node %" PRIu32 " has two requests at the same time, and "
                                       "an answer does not show to which of them it belongs",
-                                      overlap->node)};
+                                      overlap->node),
+                      .is_ambiguous = true};
     }
 }

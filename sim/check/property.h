@@ -31,6 +31,7 @@ typedef struct finding {
     bool is_empty;   /* the run lacks the subject of the property; counts only if it holds */
     uint64_t blamed; /* the record of an earlier fault that has caused the violation; 0: unknown */
     char *parts[REASON_PARTS]; /* NULL: the reason has no such part */
+    bool is_ambiguous;         /* inconclusive, because an answer can belong to several requests */
 } finding;
 
 /* Frees the reason and its parts. */

@@ -27,11 +27,11 @@ enum { MANY_STATES = 1 << 10, EFFORT_MAX = 1 << 19 };
 
 typedef struct pending_operation {
     uint32_t kind, node;
-    uint64_t record;         /* of its request */
-    int64_t from, to;        /* WRITE: only `to` */
-    bool is_used, has_ended; /* both: it can take effect later, or waits in `completions` */
-    bool has_result;         /* it waits in `completions` */
-    bool may_be_done;        /* in assumed states, it can have taken effect before them */
+    uint64_t record;  /* of its request */
+    int64_t from, to; /* WRITE: only `to` */
+    bool is_used;
+    bool has_result;  /* it waits in `completions` */
+    bool may_be_done; /* in assumed states, it can have taken effect before them */
     int64_t result;
     uint64_t earlier; /* a bit for each operation that has ended before it began */
 } pending_operation;
@@ -205,7 +205,8 @@ static void complete(register_orders *self, const completion *c)
     }
 }
 
-static void report(register_orders *self, const completion *c, const pending_operation *o)
+static finding violation(const register_orders *self, const completion *c,
+                         const pending_operation *o)
 {
     GString *text = g_string_new(NULL);
     g_string_printf(text, "no order explains that node %" PRIu32, o->node);
@@ -222,10 +223,10 @@ static void report(register_orders *self, const completion *c, const pending_ope
         g_string_append_printf(text, " for key %s", self->key);
     }
     g_string_append_printf(text, " at %s", duration_format(c->at).text);
-    self->wrong = (finding){.verdict = VERDICT_VIOLATED,
-                            .record = c->record,
-                            .at = c->at,
-                            .reason = g_string_free(text, FALSE)};
+    return (finding){.verdict = VERDICT_VIOLATED,
+                     .record = c->record,
+                     .at = c->at,
+                     .reason = g_string_free(text, FALSE)};
 }
 
 static void complete_all(register_orders *self)
@@ -235,7 +236,7 @@ static void complete_all(register_orders *self)
         const pending_operation o = self->pending[c->operation];
         complete(self, c);
         if (g_hash_table_size(self->states) == 0 && !self->has_lost_orders && !self->is_too_large) {
-            report(self, c, &o);
+            self->wrong = violation(self, c, &o);
         }
     }
     g_array_set_size(self->completions, 0);
@@ -384,35 +385,30 @@ static void forget(register_orders *self, uint32_t operation)
     self->pending[operation].is_used = false;
 }
 
-/* The oldest operation of this kind that the node has not ended; PENDING_MAX: there is none. */
-static uint32_t find_oldest(const register_orders *self, uint32_t node, register_kind kind)
+/* The operation with this request; PENDING_MAX: there is none. */
+static uint32_t find_pending(const register_orders *self, uint64_t request)
 {
-    uint32_t found = PENDING_MAX;
-    for (uint32_t i = 0; i < PENDING_MAX; i++) {
-        const pending_operation *o = &self->pending[i];
-        if (o->is_used && !o->has_ended && o->node == node && o->kind == kind &&
-            (found == PENDING_MAX || o->record < self->pending[found].record)) {
-            found = i;
-        }
+    uint32_t i = 0;
+    while (i < PENDING_MAX && !(self->pending[i].is_used && self->pending[i].record == request)) {
+        i++;
     }
-    return found;
+    return i;
 }
 
 /* An operation of the node has ended, or its client does not wait any more. */
-static void end(register_orders *self, const record *r, register_kind kind, bool is_given_up,
-                int64_t result)
+static void end(register_orders *self, const record *r, const register_operation *o,
+                bool is_given_up, int64_t result)
 {
-    uint32_t i = find_oldest(self, r->node, kind);
+    uint32_t i = find_pending(self, o->request.record);
     if (i == PENDING_MAX) {
         return;
     }
     const completion c = {i, result, r->number, r->at};
-    self->pending[i].has_ended = true;
     if (!is_given_up) {
         g_array_append_val(self->completions, c);
         self->pending[i].has_result = true;
         self->pending[i].result = result;
-    } else if (kind == READ) {
+    } else if (o->kind == READ) {
         forget(self, i);
     } else {
         self->has_open_change = true;
@@ -457,21 +453,53 @@ void register_orders_end(register_orders *self, const record *r, uint32_t operat
         o->result = result;
     }
     if (advance(self, r->at)) {
-        end(self, r, o->kind, is_given_up, result);
+        end(self, r, o, is_given_up, result);
     }
+}
+
+static finding search_history(const register_orders *self, const world *w, const GArray *history)
+{
+    const register_operation *o = NULL;
+    verdict found = register_search(w, history, self->zero, &o);
+    if (found != VERDICT_VIOLATED) {
+        return (finding){.verdict = found};
+    }
+    return violation(self, &(completion){0, o->result, o->answer.record, o->answer.at},
+                     &(pending_operation){o->kind, o->node, .from = o->from, .to = o->to});
 }
 
 const finding *register_orders_judge(register_orders *self, const world *w, bool *is_unknown)
 {
     advance(self, INT64_MAX);
     if (self->wrong.record == 0 && (self->is_too_large || !has_known_state(self))) {
-        const register_operation *o = NULL;
-        verdict found = register_search(w, self->history, self->zero, &o);
-        *is_unknown |= found == VERDICT_INCONCLUSIVE;
-        if (found == VERDICT_VIOLATED) {
-            report(self, &(completion){0, o->result, o->answer.record, o->answer.at},
-                   &(pending_operation){o->kind, o->node, .from = o->from, .to = o->to});
-        }
+        self->wrong = search_history(self, w, self->history);
+        *is_unknown |= self->wrong.verdict == VERDICT_INCONCLUSIVE;
     }
     return self->wrong.record > 0 ? &self->wrong : NULL;
+}
+
+static int by_request(const void *a, const void *b)
+{
+    uint64_t first = ((const register_operation *)a)->request.record;
+    uint64_t second = ((const register_operation *)b)->request.record;
+    return (first > second) - (first < second);
+}
+
+finding register_orders_confirm(const register_orders *self, const world *w, const GArray *doubts)
+{
+    GArray *history = g_array_new(FALSE, FALSE, sizeof(register_operation));
+    g_array_append_vals(history, self->history->data, self->history->len);
+    bool is_affected = false;
+    for (guint i = 0; i < doubts->len; i++) {
+        const doubtful_operation *doubt = &g_array_index(doubts, doubtful_operation, i);
+        register_operation *o = &g_array_index(history, register_operation, doubt->operation);
+        is_affected |= o->answer.at <= self->wrong.at;
+        o->request = doubt->request;
+        o->answer = doubt->answer;
+    }
+    g_array_sort(history, by_request);
+    finding found = is_affected ? search_history(self, w, history) : self->wrong;
+    found.reason = is_affected ? found.reason : g_strdup(found.reason);
+    g_array_free(history, TRUE);
+    return found;
 }

@@ -19,13 +19,24 @@ void register_orders_free(void *orders);
  * Returns the index of the operation. */
 uint32_t register_orders_begin(register_orders *self, const record *r, instant *now,
                                register_kind kind, int64_t from, int64_t to);
-/* This operation, the oldest of its kind on its node, has ended, or its client has given it
- * up. `result`: the value of a READ; 1 if a CAS has written, otherwise 0. */
+/* This operation has ended, or its client has given it up.
+ * `result`: the value of a READ; 1 if a CAS has written, otherwise 0. */
 void register_orders_end(register_orders *self, const record *r, uint32_t operation,
                          bool is_given_up, int64_t result);
 
 /* At the end of the run: the first result that no order explains, or NULL. It belongs to `self`.
  * Sets *is_unknown if there were too many orders to find one. */
 const finding *register_orders_judge(register_orders *self, const world *w, bool *is_unknown);
+
+/* An operation whose answer can be that of another request. With any pairing, its result has come
+ * about between these moments; record 0 in `answer`: nothing is known of it. */
+typedef struct doubtful_operation {
+    uint32_t operation;
+    moment_of_run request, answer;
+} doubtful_operation;
+
+/* After a violation: the one that remains with this list of doubtful_operation; record 0: none.
+ * For finding_clear(). */
+finding register_orders_confirm(const register_orders *self, const world *w, const GArray *doubts);
 
 #endif

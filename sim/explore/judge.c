@@ -27,6 +27,7 @@ typedef struct judged {
     void *check;
     char *reason;                /* why it cannot be decided; NULL: it can */
     bool is_tested;              /* a past has contained its subject */
+    bool is_ambiguous;           /* in a past, see `finding`; another one can still violate it */
     bool is_final;               /* it was false in a state after which it can become true */
     operation_reader operations; /* of a generic property */
 } judged;
@@ -392,8 +393,9 @@ static bool is_violated(property_judge *j, judged *each, bool is_end)
     each->property->judge(each->check, j->world, (run_end){.settled = is_end}, &f);
     bool is = f.verdict == VERDICT_VIOLATED;
     each->is_tested |= f.verdict != VERDICT_HOLDS || !f.is_empty;
-    each->is_final |=
-        f.verdict == VERDICT_INCONCLUSIVE && each->reason == NULL && each->property->rule == NULL;
+    each->is_ambiguous |= f.is_ambiguous;
+    each->is_final |= f.verdict == VERDICT_INCONCLUSIVE && !f.is_ambiguous &&
+                      each->reason == NULL && each->property->rule == NULL;
     if (is) {
         g_free(j->words);
         j->words = scenario_owns(each->property) ? g_steal_pointer(&f.reason) : NULL;
@@ -473,7 +475,9 @@ uint32_t judge_count(const property_judge *j)
 const property *judge_property(const property_judge *j, uint32_t i, const char **reason)
 {
     const judged *each = at(j, i);
-    *reason = each->reason;
+    *reason = each->reason || !each->is_ambiguous
+                  ? each->reason
+                  : "in some runs, an answer does not show to which request it belongs";
     return each->property;
 }
 

@@ -175,6 +175,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     c->marks = g_array_new(FALSE, FALSE, sizeof(mark));
     c->marks_max = PART_MARKS;
     c->intervals = intervals_new(w, on_interval, c);
+    intervals_pair_answers(c->intervals, w);
     c->locks = local_locks_new(add_interval, c);
     c->lock_names = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     c->messages = in_flight_new(about->window, count, c);

@@ -58,6 +58,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
                            "last_record,node_group,lock");
     t->window = about->window;
     t->intervals = intervals_new(w, on_interval, t);
+    intervals_pair_answers(t->intervals, w);
     t->locks = local_locks_new(add_row, t);
     return t;
 }

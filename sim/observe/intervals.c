@@ -40,8 +40,7 @@ static inline uint64_t key_of(const interval *i)
         return i->client < 0 ? UINT64_C(1) << 63 | node | i->resource
                              : (uint64_t)i->client << 32 | i->resource;
     case INTERVAL_ASKING:
-        return i->is_planned ? UINT64_C(1) << 63 | i->first
-                             : node | (i->resource * STACK_MAX + i->peer);
+        return UINT64_C(1) << 63 | i->first;
     case INTERVAL_CUT:
         return node | i->peer;
     default:
@@ -328,19 +327,10 @@ static void on_declared(intervals *x, const record *r)
 {
     const dasim_algorithm *a = x->heard[r->component];
     interval of = {.kind = INTERVAL_ASKING, .node = r->node, .peer = r->component, .client = -1};
-    const dasim_message *o = a ? operation_of(a, r->kind == RECORD_REQUEST, r->type) : NULL;
-    if (o == NULL) {
-        return;
-    }
-    if (r->kind == RECORD_REQUEST && operation_answers(a, r->type) > 0) {
+    if (x->responses && a && r->kind == RECORD_REQUEST && operation_answers(a, r->type) > 0) {
         of.resource = r->type;
-        of.is_planned = x->responses && r->cause == 0;
         of.first = r->number;
-        close_one(x, of, r);
         open(x, of, r);
-    } else if (r->kind == RECORD_INDICATION && o->answers) {
-        of.resource = operation_find(a, true, o->answers);
-        close_one(x, of, r);
     }
 }
 
@@ -414,22 +404,20 @@ static void note_start(intervals *x, uint32_t node, int64_t at, uint64_t number)
     x->has_started[node] = true;
 }
 
-/* Returns true if the record answers a planned request. */
-static bool close_planned(intervals *x, const record *r)
+static void close_asking(intervals *x, const record *r)
 {
     int64_t since;
-    if (!responses_on_record(x->responses, r, &since)) {
-        return false;
+    responses_on_record(x->responses, r, &since);
+    uint64_t request = responses_last_ended(x->responses);
+    if (request > 0) {
+        close_one(x, (interval){.kind = INTERVAL_ASKING, .first = request}, r);
     }
-    uint64_t request = responses_last_answered(x->responses);
-    return close_one(x, (interval){.kind = INTERVAL_ASKING, .is_planned = true, .first = request},
-                     r);
 }
 
 void intervals_record(intervals *x, const record *r)
 {
-    if (x->responses && close_planned(x, r)) {
-        return;
+    if (x->responses) {
+        close_asking(x, r);
     }
     switch ((record_kind)r->kind) {
     case RECORD_REQUEST:

@@ -37,7 +37,6 @@ typedef struct interval {
     int32_t client;       /* -1: the node itself */
     bool reads;           /* HOLDING: it shares the resource with others that only read */
     bool is_abandoned;    /* HOLDING of a mutex: the process has ended meanwhile */
-    bool is_planned;      /* ASKING: a request() at a given time, which no later one replaces */
     int64_t from, to;     /* simulated time, ns */
     uint64_t first, last; /* records that began and ended it; last 0: the run ended first */
 } interval;
@@ -48,7 +47,7 @@ typedef struct intervals intervals;
  * in the order of their beginning. */
 intervals *intervals_new(const world *w, void (*on_interval)(void *self, const interval *ended),
                          void *self);
-/* Lets each planned request wait for its own answer. To be called once, before the first record;
+/* Adds the intervals of the kind ASKING. To be called once, before the first record;
  * intervals_record() then needs the records of messages, too. */
 void intervals_pair_answers(intervals *x, const world *w);
 void intervals_free(intervals *x); /* NULL is allowed */

@@ -160,6 +160,25 @@ Test (judge, remembers_all_operations_that_a_property_of_dasim_reads) {
     expect_the_same(REGISTER("", "me:indicate('WRITE_OK')"), NULL, NULL, false);
 }
 
+/* A search does not know which request led to an answer. */
+Test (judge, does_not_decide_what_depends_on_the_pairing_of_answers) {
+    scenario *s = load_text(
+        "local a = algorithm { name = 'a', promises = { 'atomic_register' },\n"
+        "requests = { CAS = { from = 0, to = 0 } }, indications = { CAS_OK = {} }, on_request = {\n"
+        "CAS = function(me, m) if m.from == 0 then me:indicate('CAS_OK') end end } }\n"
+        "return scenario { nodes = 1, run = a {}, duration = '1s', faults = {\n"
+        "at('1ms', request(0, 'CAS', { from = 5 })), at('2ms', request(0, 'CAS')) } }",
+        1);
+    exploration x = {.options.times.is_free = true};
+    cr_assert(explore_prepare(&x, s, NULL) && explore_run(&x, NULL));
+    cr_expect_null(explore_violated(&x));
+    const char *reason;
+    cr_expect_eq(judge_property(x.options.judge, 0, &reason), &atomic_register);
+    cr_expect_not_null(reason);
+    explore_clear(&x);
+    scenario_free(s);
+}
+
 Test (judge, needs_only_the_order_at_each_node) {
     expect_the_same(BROADCAST("m.vc <= me.vc", "\"causal_order\", \"reliable_delivery\""), NULL,
                     NULL, false);

@@ -48,6 +48,7 @@ static void expect_on_stack(const dasim_algorithm *below, const dasim_algorithm 
     record_script h = records_of_stack(4, 3, below, top);
     listing l = {.text = g_string_new(NULL)};
     l.intervals = intervals_new(h.world, on_interval, &l);
+    intervals_pair_answers(l.intervals, h.world);
     h.watch = on_record;
     h.self = &l;
     records_play(&h, script);
@@ -168,6 +169,7 @@ static void operation(record_script *h, int64_t at, record_kind kind, uint32_t t
                       const void *body, uint32_t size)
 {
     records_add(h, (record){.at = at,
+                            .cause = 1, /* a request without one is planned */
                             .node = 1,
                             .peer = NOBODY,
                             .type = type,

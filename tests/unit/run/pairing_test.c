@@ -1,0 +1,108 @@
+/* Metrics and atomic_register agree with the clients about which answer ends which request. */
+#include "steps.h"
+
+#include "../observe/metric_text.h"
+
+static void run_has(const char *text, const char *metric, const char *value)
+{
+    outcome o = perform(text, 1, NULL);
+    expect_metric(o.result->metrics, metric, value, text);
+    outcome_clear(&o);
+}
+
+/* A timer answers every 10 ms with the sum, which at first is the value of the request. */
+#define SUMS(rest)                                                                                 \
+    "local a = algorithm { name = 'a', requests = { ADD = { value = 0 } },\n"                      \
+    "indications = { OK = { value = 0 } }, answers = { ADD = 'OK' }, state = { x = 0, w = false "  \
+    "},\n"                                                                                         \
+    "on_boot = function(me) me:arm('t', '10ms') end,\n"                                            \
+    "on_request = { ADD = function(me, m) me.x = me.x + m.value me.w = true end },\n"              \
+    "on_timer = { t = function(me) me:arm('t', '10ms')\n"                                          \
+    "if me.w then me.w = false me:indicate('OK', { value = me.x }) end end } }\n"                  \
+    "return scenario { nodes = 1, run = a {}, duration = '95ms', " rest " }"
+
+Test (pairing, an_answer_can_have_another_value_than_its_request) {
+    const char *const texts[] =
+        {SUMS("workload = request_clients { requests = 4, think = '13ms' }"),
+         SUMS("faults = { every('20ms', request(0, 'ADD', { value = 1 }), { from = '3ms' }) }")};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        run_has(texts[i], "unanswered", "0");
+        run_has(texts[i], "response_ns", "7000000");
+    }
+}
+
+/* Node 0 has the register; a round trip takes 10 ms. `read`: what it answers. */
+#define SERVER(read, rest)                                                                         \
+    "local v = { value = 0 } local a = algorithm { name = 'a', promises = { 'atomic_register' "    \
+    "},\n"                                                                                         \
+    "requests = { READ = {}, WRITE = v, CAS = { from = 0, to = 0 } }, state = { x = 0 },\n"        \
+    "indications = { READ_OK = v, WRITE_OK = v, CAS_OK = {}, CAS_FAILED = {} },\n"                 \
+    "answers = { READ = 'READ_OK', WRITE = 'WRITE_OK', CAS = { 'CAS_OK', 'CAS_FAILED' } },\n"      \
+    "messages = { Q = {}, R = v, W = v, K = v, C = { a = 0, b = 0 }, D = { ok = false } },\n"      \
+    "on_request = { READ = function(me) me:send(0, 'Q') end,\n"                                    \
+    "WRITE = function(me, m) me:send(0, 'W', m) end,\n"                                            \
+    "CAS = function(me, m) me:send(0, 'C', { a = m.from, b = m.to }) end }, on_message = {\n"      \
+    "Q = function(me, m) me:send(m.from, 'R', { value = " read " }) end,\n"                        \
+    "W = function(me, m) me.x = m.value me:send(m.from, 'K', m) end,\n"                            \
+    "C = function(me, m) me:send(m.from, 'D', { ok = me.x == m.a })\n"                             \
+    "if me.x == m.a then me.x = m.b end end,\n"                                                    \
+    "R = function(me, m) me:indicate('READ_OK', m) end,\n"                                         \
+    "K = function(me, m) me:indicate('WRITE_OK', m) end,\n"                                        \
+    "D = function(me, m) me:indicate(m.ok and 'CAS_OK' or 'CAS_FAILED') end } }\n"                 \
+    "return scenario { nodes = 2, run = a {}, links = { latency = '5ms' }, " rest " }"
+#define CLIENT(fault, calls)                                                                       \
+    "faults = { " fault " }, processes = { process(1, function(p) " calls " end) }"
+#define READS_TWICE                                                                                \
+    "p:ask('READ', {}, { timeout = '20ms' }) p:ask('WRITE', { value = 1 }) p:ask('READ')"
+
+static void expect_register(const char *text, verdict expected)
+{
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, "atomic_register")->finding.verdict, expected, "%s", text);
+    outcome_clear(&o);
+}
+
+Test (pairing, after_a_timeout_the_answer_ends_the_new_request) {
+    expect_register(
+        SERVER("me.x",
+               CLIENT("drop('C', nth(1))",
+                      "p:ask('CAS', { from = 5 }, { timeout = '1s' }) p:ask('CAS', { to = 1 })")),
+        VERDICT_HOLDS);
+    expect_register(SERVER("me.x", CLIENT("drop('Q', nth(1))", READS_TWICE)), VERDICT_HOLDS);
+    expect_register(SERVER("0", CLIENT("drop('Q', nth(1))", READS_TWICE)), VERDICT_VIOLATED);
+}
+
+Test (pairing, a_violation_by_a_late_answer_is_inconclusive) {
+    expect_register(
+        SERVER("me.x",
+               CLIENT("",
+                      "p:ask('CAS', { to = 1 }, { timeout = '2ms' }) p:ask('CAS', { from = 5 })")),
+        VERDICT_INCONCLUSIVE);
+}
+
+Test (pairing, an_answer_from_before_a_crash_ends_no_planned_request_with_equal_fields) {
+    run_has(SERVER("me.x", "duration = '200ms', faults = { every('4ms', request(1, 'WRITE')), "
+                           "at('9ms', crash(1, { lasts = '1ms' })) }"),
+            "response_ns", "10000000");
+}
+
+Test (pairing, a_request_that_reacts_to_a_record_replaces_no_other_one) {
+    const char *text =
+        SERVER("me.x",
+               "duration = '1s', faults = { at('1ms', request(1, 'WRITE')), when({ indication = "
+               "'WRITE_OK' }, nth(1), request(1, 'READ'), request(1, 'READ')) }");
+    run_has(text, "unanswered", "0");
+}
+
+#define REGISTER "READ = {}, WRITE = v(0)", "READ_OK = v(0), WRITE_OK = {}"
+#define TWO_WRITES                                                                                 \
+    "step(0, 'WRITE', v(1)) step(0, 'WRITE', v(2)) step(0, 'WRITE_OK', {}) "                       \
+    "local function read(x) step(1, 'READ', {}) step(1, 'READ_OK', v(x)) end "
+
+Test (pairing, a_violation_must_remain_with_every_pairing) {
+    judge("atomic_register", REGISTER, TWO_WRITES "read(2) read(1)", VERDICT_INCONCLUSIVE,
+          "unless an answer belongs to another request");
+    judge("atomic_register", REGISTER, TWO_WRITES "read(3)", VERDICT_VIOLATED, "reads 3");
+    judge("atomic_register", REGISTER, TWO_WRITES "step(0, 'WRITE_OK', {}) read(2) read(1)",
+          VERDICT_VIOLATED, "reads 1");
+}
