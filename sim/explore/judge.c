@@ -27,6 +27,7 @@ typedef struct judged {
     void *check;
     char *reason;                /* why it cannot be decided; NULL: it can */
     bool is_tested;              /* a past has contained its subject */
+    bool is_ambiguous;           /* in a past, see `finding`; another one can still violate it */
     bool is_final;               /* it was false in a state after which it can become true */
     bool has_doubt;              /* a run can end without a verdict */
     operation_reader operations; /* of a generic property */
@@ -393,10 +394,11 @@ static bool is_violated(property_judge *j, judged *each, bool is_end)
     each->property->judge(each->check, j->world, (run_end){.settled = is_end}, &f);
     bool is = f.verdict == VERDICT_VIOLATED;
     each->is_tested |= f.verdict != VERDICT_HOLDS || !f.is_empty;
+    each->is_ambiguous |= f.is_ambiguous;
     /* A doubt with a record is about the edge of a reader, see check/wait_case.h. */
     bool is_of_reader =
         f.record > 0 && (each->property == &no_deadlock || each->property == &no_phantom_deadlock);
-    if (f.verdict == VERDICT_INCONCLUSIVE && each->reason == NULL) {
+    if (f.verdict == VERDICT_INCONCLUSIVE && !f.is_ambiguous && each->reason == NULL) {
         each->is_final |= each->property->rule == NULL || is_of_reader;
         each->has_doubt |= is_of_reader && is_end;
     }
@@ -479,7 +481,9 @@ uint32_t judge_count(const property_judge *j)
 const property *judge_property(const property_judge *j, uint32_t i, const char **reason)
 {
     const judged *each = at(j, i);
-    *reason = each->reason;
+    *reason = each->reason || !each->is_ambiguous
+                  ? each->reason
+                  : "in some runs, an answer does not show to which request it belongs";
     return each->property;
 }
 
