@@ -419,6 +419,11 @@ bool processes_have_left_request(const processes *self, const world *w)
     return process_state_of(self, w)->has_left_request;
 }
 
+bool processes_have_stopped(const processes *self, const world *w)
+{
+    return process_state_of(self, w)->stopped > 0;
+}
+
 bool processes_await_grant(const processes *self, const world *w)
 {
     return process_state_of(self, w)->requests > 0;

@@ -251,6 +251,8 @@ uint32_t processes_busy(const processes *p, const world *w);
 /* Has a process stopped waiting for the answer to an access or to p:ask(), because of a timeout or
  * a kill? The answer can still come when all processes have ended. */
 bool processes_have_left_request(const processes *p, const world *w);
+/* Does a process stand still only because the workload has ended? */
+bool processes_have_stopped(const processes *p, const world *w);
 /* Has a node requested a resource that is not granted yet? */
 bool processes_await_grant(const processes *p, const world *w);
 

@@ -102,7 +102,8 @@ bool polling_can_wake(const processes *self, const world *w, uint32_t id)
     const process_state *s = process_state_of(self, w);
     const process *waiting = &s->processes[id];
     uint32_t i = 0, other;
-    if (waiting->kind != OPERATION_CALL || waiting->call != DASIM_WAIT) {
+    if (waiting->kind != OPERATION_CALL || waiting->call != DASIM_WAIT ||
+        !processes_repeat(self, w)) {
         return false;
     }
     const uint32_t node = process_node(self, s, id);

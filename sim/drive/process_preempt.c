@@ -92,12 +92,17 @@ static int64_t start_delay(const processes *self, world *w, uint32_t id)
 }
 
 /* With random gaps, half of the waits end immediately. So both orders are frequent, no process
- * starves, and a release wakes only one process on average, however many wait. */
+ * starves, and a release wakes only one process on average, however many wait. With priorities,
+ * each woken process would also wait for all others, so the same applies to a crowd. */
 uint32_t process_wake_flag(const processes *self, world *w, uint32_t id)
 {
+    enum { CROWD = 10 };
     preempt_kind kind = self->config.preempt.kind;
-    bool wakes = kind == PREEMPT_RANDOM ? choose_for(self, w, PURPOSE_WAKE, id) % 2
-                                        : kind == PREEMPT_PRIORITIES;
+    if (kind == PREEMPT_PRIORITIES && process_state_of(self, w)->counts.unfinished < CROWD) {
+        return DASIM_CALL_WAKE_FIRST;
+    }
+    bool wakes = (kind == PREEMPT_RANDOM || kind == PREEMPT_PRIORITIES) &&
+                 choose_for(self, w, PURPOSE_WAKE, id) % 2;
     return wakes ? DASIM_CALL_WAKE_FIRST : 0;
 }
 

@@ -442,7 +442,10 @@ static void put_end(page *p, const scenario *s, const run_result *r)
     if (r->faults > 0) {
         g_string_append_printf(p->text, ", %" PRIu64 " fault%s", r->faults, plural_s(r->faults));
     }
-    g_string_append(p->text, r->no_events_left ? "; no events are left\n" : "\n");
+    const processes *all = r->session->processes;
+    bool could_continue = all && processes_have_stopped(all, r->world);
+    g_string_append(p->text,
+                    r->no_events_left && !could_continue ? "; no events are left\n" : "\n");
     put_epilogue(p, r);
     put_missed_faults(p, r);
     put_remarks(p, s, r);

@@ -110,3 +110,15 @@ Test (overtaking, a_process_that_polls_under_a_lock_starves_nobody) {
                            "repeat p:lock(m) local seen = p:read(x, 0) p:unlock(m) until seen == 1",
                            "p:lock(m) p:write(x, 0, 1) p:unlock(m)"});
 }
+
+Test (overtaking, a_write_does_not_wake_a_whole_crowd) {
+    outcome o = perform(
+        "return scenario { nodes = 1, run = channel.pipe { processes = 51 }, children = 50, "
+        "preempt = 'priorities', processes = { process(0, function(p) local r, w = p:pipe() "
+        "for i = 1, 50 do p:fork(function(c) c:close(w) while c:read(r, 1) ~= '' do end end) end "
+        "for i = 1, 200 do p:sleep('1ms') p:write(w, 'x') end end) } }",
+        1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    cr_expect_lt(o.result->events, 10000);
+    outcome_clear(&o);
+}
