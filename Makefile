@@ -233,8 +233,8 @@ soak: all $(SOAK) ## long random tests: 100,000 runs of each scenario in tests/s
 	    SRC='$(CURDIR)' CC='$(CC)' NODES=2,3,4,5,7,8,9,13,16,21,25,31,36,49,64 tests/complexity/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' SRC='$(CURDIR)' CC='$(CC)' \
 	    OPERATIONS='$(or $(OPERATIONS),2000000)' tests/channel/run
-	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' SRC='$(CURDIR)' CC='$(CC)' \
-	    OPERATIONS='$(or $(OPERATIONS),500000)' tests/sockets/run
+	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
+	    SRC='$(CURDIR)' CC='$(CC)' OPERATIONS='$(or $(OPERATIONS),500000)' tests/sockets/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SRC='$(CURDIR)' CC='$(CC)' SEEDS=1..10000 tests/chaos/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
