@@ -33,6 +33,7 @@ enum { HANDLES = 8, CASE_STEPS = 60, NAMES = 4, SENT_MAX = 150000 };
 typedef struct handle {
     bool open, listening, bound, connected, established;
     bool has_own_port; /* it was given by bind(), not by listen() */
+    bool was_listener; /* until shutdown() */
     int real, type, backlog, pending, real_port;
     int32_t model;
     size_t sent; /* bytes, including the overhead of the kernel for each packet */
@@ -319,6 +320,9 @@ static void connect_to_port(int i)
     if (port == NULL) {
         return;
     }
+    if (h->was_listener && !h->listening) {
+        return; /* README.md: a former listener */
+    }
     for (int k = 0; k < HANDLES && h->type == DASIM_SOCKET_STREAM; k++) {
         handle *l = &handles[k];
         if (l->open && l->listening && l->real_port == port[0]) {
@@ -488,6 +492,7 @@ static void do_shutdown(int i)
     same("shutdown", i, real(shutdown(h->real, how)), model_call(DASIM_SHUTDOWN, h->model, how, 0));
     if (domain == DASIM_SOCKET_INTERNET && listens && how != SHUT_WR) {
         h->listening = false;
+        h->was_listener = true;
     }
 }
 
