@@ -340,7 +340,7 @@ static void connect_to_port(int i)
     int64_t kernel = real(connect(h->real, (struct sockaddr *)&a, sizeof a));
     same("connect", i, kernel, model_call(DASIM_CONNECT, h->model, port[1], 0));
     h->connected = true;
-    h->established = h->established && kernel != -ECONNRESET;
+    h->established &= kernel != -ECONNRESET && kernel != -ECONNABORTED && kernel != -EPIPE;
 }
 
 static void do_accept(int i)

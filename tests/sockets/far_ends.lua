@@ -306,6 +306,35 @@ cases.after_shutdown = {
   end,
 }
 
+-- A connection is reset before its client has asked for the result of `connect`. A new connection of
+-- the socket has no bytes of the old one. After `shutdown`, there is no new one.
+cases.reset_before_the_result_of_connect = {
+  server = function(p)
+    local l = listener(p, 80)
+    for _, text in ipairs { "old", "new" } do
+      local s = p:accept(l)
+      p:write(s, text)
+      p:select({ s })
+      p:close(s) -- with an unread byte
+    end
+  end,
+  client = function(p)
+    local s = p:socket("internet", "stream", { nonblock = true })
+    local function connect_until_reset()
+      expect_error("EINPROGRESS", p:connect(s, 1, 80))
+      p:sleep("100ms")
+      assert(p:write(s, "x"))
+      p:sleep("100ms")
+    end
+    connect_until_reset()
+    expect_error("ECONNRESET", p:connect(s, 1, 80))
+    connect_until_reset()
+    assert(p:read(s) == "new")
+    expect_error("ENOTCONN", p:shutdown(s, "write"))
+    expect_error("EINVAL", p:connect(s, 1, 80))
+  end,
+}
+
 local which = param("which", "time_out", "a case")
 local case = cases[which]
 return scenario {

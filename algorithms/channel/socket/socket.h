@@ -54,7 +54,8 @@ typedef struct socket {
     uint32_t first, used;       /* start and length of the ring buffer, in bytes */
     uint32_t packets;           /* number of datagrams in the ring buffer */
     uint16_t has_reported_end;  /* an INPUT has found the final end of the stream */
-    uint16_t keeps_port;        /* its port is from BIND, and stays in use after the connection */
+    bool keeps_port;            /* its port is from BIND, and stays in use after the connection */
+    bool is_disconnecting;      /* SHUTDOWN came while it was `fresh` and CLOSED: no more CONNECT */
     uint32_t rank;              /* of the sockets of a port, the one bound last has the highest */
     int64_t probed;             /* CONNECTING: ns for which it has sent probes */
     uint64_t sent, limit;       /* bytes sent so far, and allowed so far */

@@ -230,6 +230,18 @@ static bool has_twin(dasim_node *self, const socket *s, uint32_t node, uint32_t 
     return false;
 }
 
+/* The process can then connect again. Unread bytes are lost, as in tcp_disconnect() of Linux. */
+static void forget_connection(dasim_node *self, socket *s)
+{
+    s->phase = IDLE;
+    s->shut = 0;
+    s->ended = false;
+    s->has_reported_end = false;
+    s->first = s->used = 0;
+    s->sent = s->limit = s->taken = 0;
+    s->advertised = socket_room(self);
+}
+
 static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
 {
     uint64_t node = (uint64_t)w->call.value >> 16;
@@ -251,7 +263,7 @@ static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
         send_frame(self, s, OPEN, s->advertised);
     }
     if (!s->fresh) {
-        return -DASIM_EISCONN;
+        return s->is_disconnecting ? -DASIM_EINVAL : -DASIM_EISCONN;
     }
     if (!waits && (begins || s->phase == CONNECTING)) {
         return begins ? -DASIM_EINPROGRESS : -DASIM_EALREADY;
@@ -263,8 +275,7 @@ static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
     if (s->phase == CONNECTED) {
         return 0;
     }
-    s->phase = IDLE; /* the process can try again */
-    s->shut = 0;
+    forget_connection(self, s);
     return s->error ? socket_take_error(s) : -DASIM_ECONNABORTED;
 }
 
@@ -346,7 +357,8 @@ int64_t socket_shut(dasim_node *self, const dasim_call *c, socket *s)
     }
     bool notifies = s->type == DASIM_SOCKET_STREAM && s->phase == CONNECTED,
          writes = !(s->shut & OUTPUT);
-    s->fresh = s->fresh && !notifies;
+    s->is_disconnecting |= s->fresh && s->phase == CLOSED;
+    s->fresh = s->fresh && !notifies && !s->is_disconnecting;
     s->shut |= ways;
     if (s->domain == DASIM_SOCKET_UNIX) {
         if (notifies) { /* output here is input at the other end */
