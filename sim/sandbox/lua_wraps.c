@@ -259,8 +259,8 @@ static bool is_userdata_with_equal(const lua_value *value)
 static void check_key(lua_State *lua, const struct lua_value *key)
 {
     if (is_userdata_with_equal(key))
-        luaG_runerror(lua, "a value with a unit, or a list or record of an algorithm, cannot be "
-                           "the key of a table; write t[tostring(value)]");
+        luaG_runerror(lua, "a value with a unit, a target, or a list or record of an algorithm "
+                           "cannot be the key of a table; use a string, as in t[tostring(5 * ms)]");
 }
 
 /* t[key] = value for a new key, and rawset(t, key, value). */
