@@ -464,6 +464,7 @@ bool faults_follow(const faults *f, int64_t from, int64_t recently)
     /* The network has healed, so that these change nothing; faults_end_process() is about KILL. */
     uint32_t others = 1u << ACTION_PAUSE | 1u << ACTION_SLOW | 1u << ACTION_MEND |
                       1u << ACTION_HEAL | 1u << ACTION_KILL;
+    others = fault_can_react(f, NULL) ? 0 : others;
     bool follow = false, all_up = true;
     for (uint32_t i = 0; i < f->config.fault_count && !follow; i++) {
         follow =

@@ -153,6 +153,7 @@ typedef struct faults_config {
     uint32_t (*kill)(void *context, world *w, const char *process);
     bool has_clients;                             /* a workload or processes make requests, too */
     bool has_functions;                           /* of the scenario, which can call faults_act() */
+    bool on_can_act;                              /* a function for on() can reach act() */
     bool (*can_act)(void *context, int function); /* of an ACTION_CALL; NULL: none can */
 } faults_config;
 
@@ -199,8 +200,8 @@ bool faults_follow(const faults *f, int64_t from, int64_t recently);
 /* Does such a fault end this process? */
 bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_t node,
                         const char *name);
-/* A fault that can end a present outage: such a when(), or one that faults_stop() has left out.
- * NULL: there is none. */
+/* A fault that can end a present outage, or trigger its end: such a when(), or one that
+ * faults_stop() has left out. NULL: there is none. */
 const fault *faults_next_repair(const faults *f, int64_t recently);
 /* The present outages that nothing planned can end: a GArray of outage, to be freed. `is_cut`: the
  * run has ended early, so the event of each when() could still come. */

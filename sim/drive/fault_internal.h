@@ -119,6 +119,8 @@ int64_t fault_repeats_at(const faults *f, world *w, uint32_t i, int64_t from, ui
 /* A when() or a rule waits for a later record, and one has matched after the time `recently`.
  * `i`: index in `progress`. */
 bool fault_comes_nearer(const faults *f, uint32_t i, int64_t recently);
+/* Can a further record trigger an action that ends one of `outages`, or with NULL any action? */
+bool fault_can_react(const faults *f, const GArray *outages);
 
 /* ------------------------------------------------------------------------------------ act.c */
 

@@ -3,6 +3,7 @@
  *
  * A planned repair happens at the stop. Other actions can end an outage, too, but also cause one,
  * as a function or a new partition can. They are left out, and faults_next_repair() names them.
+ * The records that follow from an action are unknown, so it can trigger any when() or on().
  */
 #include "drive/fault_internal.h"
 
@@ -23,6 +24,12 @@ static GArray *outages_now(const faults *f)
 static bool can_be(target t, uint32_t node)
 {
     return t.kind != TARGET_NODE || node == NOBODY || t.number == node;
+}
+
+static bool can_act(const faults *f, const action *a)
+{
+    return a->kind != ACTION_CALL ||
+           (f->config.can_act && f->config.can_act(f->config.context, a->function));
 }
 
 static bool can_end(const faults *f, const action *a, const outage *o)
@@ -47,7 +54,7 @@ static bool can_end(const faults *f, const action *a, const outage *o)
     case ACTION_QUALITY:
         return is_link && (o->keys & a->quality_mask & ~link_certain_faults(&a->quality)) != 0;
     case ACTION_CALL:
-        return f->config.can_act && f->config.can_act(f->config.context, a->function);
+        return can_act(f, a);
     default:
         return false;
     }
@@ -70,17 +77,34 @@ static bool is_needed(const faults *f, const action *a)
     return is;
 }
 
+bool fault_can_react(const faults *f, const GArray *outages)
+{
+    bool can = f->config.on_can_act && (outages == NULL || outages->len > 0);
+    for (uint32_t i = 0; i < f->config.fault_count && !can; i++) {
+        const fault *t = &f->config.faults[i];
+        uint64_t next = fault_state_of(f, f->world)->progress[i].count + 1;
+        can = t->trigger == TRIGGER_WHEN && t->line > 0 &&
+              next - MIN(next, t->event.nth) < t->event.times &&
+              (outages ? can_end_any(f, &t->action, outages) : can_act(f, &t->action));
+    }
+    return can;
+}
+
 const fault *faults_next_repair(const faults *f, int64_t recently)
 {
     const fault_state *s = fault_state_of(f, f->world);
     GArray *outages = outages_now(f);
-    const fault *next = NULL;
+    const fault *next = NULL, *trigger = NULL;
     for (uint32_t i = 0; i < f->config.fault_count && next == NULL; i++) {
         const fault *t = &f->config.faults[i];
         bool comes = s->progress[i].is_left_out || fault_comes_nearer(f, i, recently);
         bool is_drawn = t->line == 0; /* by --chaos, for the first phase only */
-        next = comes && !is_drawn && can_end_any(f, &t->action, outages) ? t : NULL;
+        if (comes && !is_drawn && can_act(f, &t->action)) {
+            trigger = t;
+            next = can_end_any(f, &t->action, outages) ? t : NULL;
+        }
     }
+    next = fault_can_react(f, outages) ? trigger : next;
     g_array_free(outages, TRUE);
     return next;
 }

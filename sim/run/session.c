@@ -199,6 +199,7 @@ static void add_drivers(session *s)
         .has_clients = s->load_count > 0,
         .has_functions = scenario_calls_back(of) || of->process_count > 0,
         .call = on_call,
+        .on_can_act = scenario_acting_line(of, s->world, NULL) > 0,
         .can_act = can_act,
         .kill = on_kill,
         .context = s,

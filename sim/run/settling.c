@@ -248,7 +248,7 @@ static char *why_still_at_work(const execution *x)
         return g_strdup_printf(
             "the %s() in line %d is still to come%s: set a `duration` that includes %s",
             repair->trigger == TRIGGER_WHEN ? "when" : action_name(repair->action.kind),
-            repair->line, repair->trigger == TRIGGER_WHEN ? "" : " and can end a fault",
+            repair->line, repair->trigger == TRIGGER_WHEN ? "" : " and can lead to a repair",
             repair->trigger == TRIGGER_EVERY ? "its `until_`" : "it");
     }
     int acting = session_acting_line(s);

@@ -329,9 +329,9 @@ int scenario_callback_line(const scenario *s)
 int scenario_acting_line(const scenario *of, const world *w, const record *r)
 {
     const script *s = of->script;
-    for (guint i = 0; (s->kinds >> r->kind & 1) && i < s->record_callbacks->len; i++) {
+    for (guint i = 0; (r == NULL || s->kinds >> r->kind & 1) && i < s->record_callbacks->len; i++) {
         const record_callback *callback = &g_array_index(s->record_callbacks, record_callback, i);
-        if (callback->can_act && pattern_matches(&callback->plan, w, r)) {
+        if (callback->can_act && (r == NULL || pattern_matches(&callback->plan, w, r))) {
             return callback->plan.line;
         }
     }

@@ -503,6 +503,21 @@ Test (settle, a_fault_that_a_later_action_can_end_is_not_permanent) {
                        VERDICT_INCONCLUSIVE);
 }
 
+#define LATE CUT "at('2s', pause(1)), "
+
+Test (settle, a_fault_after_the_duration_can_trigger_a_repair) {
+    expect_termination(LATE "when('pause', heal())", VERDICT_INCONCLUSIVE);
+    expect_termination(LATE "when('pause', resume(1)), when('resume', heal())",
+                       VERDICT_INCONCLUSIVE);
+    expect_termination(LATE "on('pause', function() act(heal()) end)", VERDICT_INCONCLUSIVE);
+    expect_termination(CUT "when('timer', nth(900), pause(1)), when('pause', heal())",
+                       VERDICT_INCONCLUSIVE);
+    expect_termination(LATE "when('pause', resume(1))", VERDICT_VIOLATED);
+    expect_termination(LATE "when('boot', heal())", VERDICT_VIOLATED); /* it has happened */
+    expect_termination(CUT "at('2s', call(function() end)), when('pause', heal())",
+                       VERDICT_VIOLATED);
+}
+
 Test (settle, last_ignores_a_fault_that_did_not_happen) {
     expect_termination("at(0, pause(1)), at('1ms', recover(2)), at('2ms', resume(last()))",
                        VERDICT_HOLDS);
