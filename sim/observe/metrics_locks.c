@@ -135,6 +135,23 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
     m->freed[resource] = -1;
 }
 
+/* An entry ends, completed or not. Returns the time of its grant; -1: the client does not have all
+ * its resources, or the entry belongs to the warm-up. */
+static inline int64_t count_waiting(metrics *m, uint32_t node, const lock_use *use)
+{
+    const node_requests *of_node = &m->requests_of[node];
+    if (use == NULL || use->granted_at < 0 || entry_requested_at(m, node, use) < m->warm_up ||
+        (m->together > 1 && of_node->held != m->together)) {
+        return -1;
+    }
+    int64_t since = m->together == 1 && use->waiting_from >= 0 ? use->waiting_from
+                                                               : entry_requested_at(m, node, use);
+    int64_t granted_at = m->together == 1 ? use->granted_at : of_node->granted_at;
+    histogram_add(m->waiting, granted_at - since);
+    metrics_time_request(m, since, granted_at);
+    return granted_at;
+}
+
 /* Ends the request or the entry of a node without completing it. */
 static void cancel(metrics *m, uint32_t node, uint32_t resource)
 {
@@ -153,9 +170,7 @@ static void cancel(metrics *m, uint32_t node, uint32_t resource)
 static void on_entry_lost(metrics *m, uint32_t node, uint32_t resource)
 {
     const lock_use *use = map_find(&m->uses, client_of(m, node, resource));
-    bool held = use && use->granted_at >= 0;
-    bool has_all = m->together == 1 || m->requests_of[node].held == m->together;
-    m->entries_lost += held && has_all && entry_requested_at(m, node, use) >= m->warm_up;
+    m->entries_lost += count_waiting(m, node, use) >= 0;
     cancel(m, node, resource);
 }
 
@@ -184,21 +199,13 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     m->freed[resource] = is_awaited ? r->at : -1;
     m->freed_by_reader[resource] = use.is_shared;
     node_requests *of_node = &m->requests_of[r->node];
-    int64_t since = use.waiting_from >= 0 ? use.waiting_from : use.requested_at;
-    int64_t granted_at = use.granted_at;
-    if (m->together > 1) {
-        since = of_node->since;
-        granted_at = of_node->granted_at;
-    }
     if (r->at >= m->warm_up && (m->together == 1 || of_node->held == m->together)) {
         bool is_early = entry_requested_at(m, r->node, &use) < m->warm_up;
         metrics_complete(m, &m->lock_costs, r->at, is_early);
         if (!is_early) {
             m->entries++;
             m->entries_of[r->node]++;
-            histogram_add(m->waiting, granted_at - since);
-            metrics_time_request(m, since, granted_at);
-            histogram_add(m->holding, r->at - granted_at);
+            histogram_add(m->holding, r->at - count_waiting(m, r->node, &use));
         }
     }
     of_node->open--;
@@ -233,6 +240,7 @@ static void on_refused(metrics *m, uint32_t node, uint32_t resource)
 static void on_crash(metrics *m, uint32_t node)
 {
     for (uint32_t r = 0; map_count(&m->uses) + map_count(m->queued) > 0 && r < m->resources; r++) {
+        count_waiting(m, node, map_find(&m->uses, client_of(m, node, r)));
         cancel(m, node, r);
         map_take(m->queued, client_of(m, node, r), NULL);
     }
