@@ -56,7 +56,7 @@ typedef struct final_reads {
     int64_t last_done_at;
     node_state *of_node; /* [node] */
 
-    /* Of a set, unless an acknowledgement has shown that it does not repeat the added value. */
+    /* Unless an acknowledgement has shown that it does not repeat the added value. */
     bool names_values;
     map latest; /* a node and a value -> index + 1 of its last change */
 
@@ -75,8 +75,7 @@ static void *make(const property *p, const world *w)
     self->algorithm = world_config_of(w)->stack[self->reader.component].algorithm;
     self->read = operation_find(self->algorithm, true, "READ");
     self->changes = g_array_new(FALSE, FALSE, sizeof(change));
-    self->names_values =
-        p->operations == &of_sets && operations_has_field(self->reader.request, "value");
+    self->names_values = operations_has_field(self->reader.request, "value");
     map_init(&self->latest, sizeof(uint64_t));
     self->of_node = g_new0(node_state, self->reader.nodes);
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
@@ -364,14 +363,16 @@ static GString *judge_set(const final_reads *self, uint32_t node)
 /* Subtracts from the sums as many additions of the batch as can be without effect. */
 static void omit_additions(final_reads *self, const world *w, const change *first, guint *effort)
 {
-    GArray *numbers = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    GArray *batch = g_array_new(FALSE, FALSE, sizeof(open_addition));
+    int64_t open = 0;
     for (const change *c = first; c; c = change_at(self, c->next)) {
-        g_array_append_vals(numbers, &c->value, 1);
+        open += 1 - (int64_t)c->successes - c->failures;
+        open_addition a = {c->value, c->failures, open, self->names_values && c->is_named};
+        g_array_append_val(batch, a);
     }
-    guint most = first->count - first->acknowledged;
-    self->lacks_sums = !subset_sums_subtract(w, numbers, most, self->sums, effort);
+    self->lacks_sums = !subset_sums_subtract(w, batch, self->sums, effort);
     self->has_mixed_batch = true;
-    g_array_free(numbers, TRUE);
+    g_array_free(batch, TRUE);
 }
 
 /* Each addition without an acknowledgement counts or not. */
@@ -434,6 +435,19 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
     find_sums(self, w);
     judge_reads(self, end, judge_sum, result);
     map_free(self->sums);
+    /* The value in ADD_OK can be something else, such as the new sum, and be equal by chance. */
+    if (result->verdict == VERDICT_VIOLATED && self->names_values && self->has_mixed_batch) {
+        finding named = *result;
+        self->names_values = false;
+        judge_counters(self, w, end, result);
+        if (result->verdict == VERDICT_HOLDS) {
+            *result =
+                (finding){VERDICT_INCONCLUSIVE, named.record, named.at,
+                          g_strconcat("if each acknowledgement repeats the value of its addition: ",
+                                      named.reason, NULL)};
+        }
+        finding_clear(&named);
+    }
 }
 
 /* What the algorithm would have to declare; NULL: nothing. READ_OK is a list of numbers, or their

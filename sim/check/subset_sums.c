@@ -48,47 +48,50 @@ bool subset_sums(const world *w, GArray *numbers, map *sums)
     return next == numbers->len;
 }
 
-/* A sum, and the fewest numbers that must be subtracted to get it. */
-typedef struct difference {
-    uint64_t sum;
-    int64_t count;
-} difference;
+/* `before` and `after` map the key of a sum to the fewest subtracted additions that are still
+ * without an answer. A sum that is not in `before` needs none. */
+typedef struct subtraction {
+    const open_addition *addition;
+    map before, after, sums;
+} subtraction;
 
-typedef struct differences {
-    map *counts;  /* key of a sum -> its count; none: 0 */
-    GArray *list; /* difference: a copy, because each number is subtracted only once */
-} differences;
-
-static void list_difference(void *context, uint64_t key, int64_t sum)
+static void subtract_or_not(void *context, uint64_t key, int64_t sum)
 {
-    differences *all = context;
-    int64_t count;
-    difference d = {(uint64_t)sum, map_get(all->counts, key, &count) ? count : 0};
-    g_array_append_val(all->list, d);
+    subtraction *s = context;
+    int64_t before = 0, known;
+    map_get(&s->before, key, &before);
+    for (unsigned times = 0; times <= !s->addition->is_certain; times++) {
+        int64_t rest = (int64_t)((uint64_t)sum - times * (uint64_t)s->addition->value);
+        int64_t open = MAX(before + times - s->addition->failures, 0);
+        key = operation_key(rest);
+        if (open <= s->addition->open && (!map_get(&s->after, key, &known) || open < known)) {
+            map_put(&s->sums, key, rest);
+            map_put(&s->after, key, open);
+        }
+    }
 }
 
-bool subset_sums_subtract(const world *w, const GArray *numbers, guint most, map *sums,
-                          guint *effort)
+/* A later answer could have excluded this sum. */
+static bool is_unproven(const void *counts, uint64_t key, int64_t open)
 {
-    differences all = {map_new(), g_array_new(FALSE, FALSE, sizeof(difference))};
+    return map_get(counts, key, &open) && open > 0;
+}
+
+bool subset_sums_subtract(const world *w, const GArray *additions, map *sums, guint *effort)
+{
+    map empty;
+    map_init(&empty, sizeof(int64_t));
+    subtraction s = {.after = empty};
     guint next = 0;
-    for (; next < numbers->len && may_continue(w, sums, *effort); next++) {
-        g_array_set_size(all.list, 0);
-        map_each(sums, list_difference, &all);
-        for (guint i = 0; i < all.list->len; i++) {
-            difference d = g_array_index(all.list, difference, i);
-            int64_t sum = (int64_t)(d.sum - g_array_index(numbers, uint64_t, next)), count;
-            uint64_t key = operation_key(sum);
-            bool is_better =
-                map_get(all.counts, key, &count) ? d.count + 1 < count : !map_get(sums, key, NULL);
-            if (d.count < most && is_better) {
-                map_put(sums, key, sum);
-                map_put(all.counts, key, d.count + 1);
-            }
-        }
-        *effort += 4 * all.list->len; /* about one unit for each access to a map */
+    for (; next < additions->len && may_continue(w, sums, *effort); next++) {
+        s = (subtraction){&g_array_index(additions, open_addition, next), s.after, empty, empty};
+        map_each(sums, subtract_or_not, &s);
+        *effort += 4 * (guint)map_count(sums);
+        map_clear(&s.before);
+        map_clear(sums);
+        *sums = s.sums;
     }
-    map_free(all.counts);
-    g_array_free(all.list, TRUE);
-    return next == numbers->len;
+    map_remove_if(sums, is_unproven, next < additions->len ? &s.after : &empty);
+    map_clear(&s.after);
+    return next == additions->len;
 }

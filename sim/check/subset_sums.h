@@ -12,9 +12,17 @@
  * interrupted, far fewer sums are too many. */
 bool subset_sums(const world *w, GArray *numbers, map *sums);
 
-/* Adds to a result of subset_sums() each of its sums minus at most `most` of the numbers. `effort`
- * counts the work of all calls for this result. Returns false if some sums can be missing. */
-bool subset_sums_subtract(const world *w, const GArray *numbers, guint most, map *sums,
-                          guint *effort);
+/* An addition that overlaps others, and the answers until the next one. */
+typedef struct open_addition {
+    int64_t value;
+    int64_t failures; /* answers that acknowledge nothing */
+    int64_t open;     /* additions without an answer after that */
+    bool is_certain;
+} open_addition;
+
+/* Adds to a result of subset_sums() each of its sums minus some of the additions, if each
+ * acknowledgement can belong to one of the others. `effort` counts the work of all calls for this
+ * result. Returns false if some sums can be missing. */
+bool subset_sums_subtract(const world *w, const GArray *additions, map *sums, guint *effort);
 
 #endif

@@ -54,3 +54,26 @@ Test (overlapping_changes, an_acknowledgement_can_name_its_value) {
     judge("every_value_read", NAMING_SET, NAMES(2), VERDICT_VIOLATED, "does not read 2");
     judge("every_value_read", NAMING_SET, NAMES(7), VERDICT_HOLDS, NULL);
 }
+
+/* The same for a counter. */
+#define ADDS(steps, sum)                                                                           \
+    "answers = { ADD = { 'ADD_OK', 'BUSY' } } step(0, 'ADD', v(1)) step(0, 'ADD', v(2)) " steps    \
+    " step(1, 'READ', {}) step(1, 'READ_OK', v(" #sum "))"
+#define ADDED "step(0, 'ADD_OK', {}) "
+#define FOUR "step(0, 'ADD', v(4)) "
+
+Test (overlapping_changes, the_order_of_answers_limits_the_sums) {
+    judge("exact_sum", COUNTER, ADDS(ADDED FOUR BUSY BUSY, 2), VERDICT_HOLDS, NULL);
+    judge("exact_sum", COUNTER, ADDS(ADDED FOUR BUSY BUSY, 4), VERDICT_VIOLATED, NULL);
+    judge("exact_sum", COUNTER, ADDS(BUSY FOUR ADDED ADDED, 5), VERDICT_HOLDS, NULL);
+    judge("exact_sum", COUNTER, ADDS(BUSY FOUR ADDED ADDED, 3), VERDICT_VIOLATED, NULL);
+}
+
+#define NAMING_COUNTER "READ = {}, ADD = v(0)", "READ_OK = v(0), ADD_OK = v(0), BUSY = {}"
+#define ADDED_TWO "step(0, 'ADD_OK', v(2)) " BUSY
+
+Test (overlapping_changes, a_sum_without_the_named_addition_does_not_hold) {
+    judge("exact_sum", NAMING_COUNTER, ADDS(ADDED_TWO, 2), VERDICT_HOLDS, NULL);
+    judge("exact_sum", NAMING_COUNTER, ADDS(ADDED_TWO, 1), VERDICT_INCONCLUSIVE, "repeats");
+    judge("exact_sum", NAMING_COUNTER, ADDS(ADDED_TWO, 0), VERDICT_VIOLATED, NULL);
+}
