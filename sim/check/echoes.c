@@ -138,6 +138,7 @@ const property echo_repeats = {
     .statement = "every request of a live client is answered with the value that it contains",
     .reference = "Maelstrom, doc/workloads.md, echo",
     .liveness = true,
+    .checks_answers = true,
     .operations = &of_echoes,
     .make = make,
     .on_record = on_record,

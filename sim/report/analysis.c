@@ -111,7 +111,8 @@ static void take_violation(void *into, guint cell, sqlite3_stmt *row)
     const property *violated =
         is_replaced ? NULL : property_find((const char *)sqlite3_column_text(row, 0));
     uint64_t seed = (uint64_t)sqlite3_column_int64(row, 1);
-    bool is_liveness = sqlite3_column_int(row, 2) > 0 || (violated && violated->liveness);
+    bool is_liveness = sqlite3_column_int(row, 2) > 0 ||
+                       (violated && violated->liveness && !violated->checks_answers);
     if (is_liveness && (stalled->count == 0 || seed != stalled->last_seed)) {
         stalled->count++;
         stalled->last_seed = seed;
