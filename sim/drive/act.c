@@ -4,9 +4,8 @@
  *
  *   63..60 kind (not 0) | 59..30 node or source | 29..0 number or destination
  *
- * Crashes, pauses and cuts that overlap last until the last of them ends; an end that comes earlier
- * is ignored. A new slowness or partition replaces the one before it: the number identifies it, and
- * the end of an older one is ignored.
+ * Crashes, pauses and cuts that overlap last until the last of them ends. A new slowness, disk or
+ * partition replaces the one before it. An alarm is stale unless its fault still ends at its time.
  *
  * A request of a client is no end, but uses the same data; its number is the index in `requests`.
  * It is an alarm of its node, so it waits while the node is paused.
@@ -27,12 +26,29 @@ node_mark *fault_mark_of(const faults *f, world *w, uint32_t node)
 
 void fault_end_after(faults *f, world *w, int64_t lasts, unsigned kind, uint32_t a, uint32_t b)
 {
-    fault_state *s = fault_state_of(f, w);
     int64_t at = duration_after(world_now(w), lasts);
     uint64_t data = (uint64_t)kind << 2 * ID_BITS;
     data |= (uint64_t)(a & ID_MASK) << ID_BITS | (b & ID_MASK);
-    s->last_end = at > s->last_end ? at : s->last_end;
     world_alarm(w, f->driver, at, NOBODY, data);
+}
+
+void fault_cancel_end(faults *f, world *w, int64_t until)
+{
+    if (until > world_now(w) && until < INT64_MAX) {
+        fault_state_of(f, w)->last_end = world_now(w);
+        world_count_stale(w, 1);
+    }
+}
+
+/* Replaces the planned end of a fault of the node. With `lasts` = 0, it has none. */
+static void plan_end(faults *f, world *w, unsigned kind, uint32_t node, int64_t lasts)
+{
+    int64_t *until = &fault_mark_of(f, w, node)->until[kind];
+    fault_cancel_end(f, w, *until);
+    *until = lasts > 0 ? duration_after(world_now(w), lasts) : 0;
+    if (lasts > 0) {
+        fault_end_after(f, w, lasts, kind, node, 0);
+    }
 }
 
 static uint32_t id_of(uint64_t bits)
@@ -41,70 +57,58 @@ static uint32_t id_of(uint64_t bits)
     return id == ID_MASK ? NOBODY : id;
 }
 
-bool fault_is_over(const faults *f, world *w, int64_t until)
+int64_t fault_end_time(const faults *f, int64_t at, uint64_t data)
 {
-    bool has_end = until > 0 && until < INT64_MAX;
-    return has_end && (until <= world_now(w) || fault_state_of(f, w)->stopping);
+    uint32_t kind = (uint32_t)(data >> 2 * ID_BITS), a = id_of(data >> ID_BITS);
+    return kind == END_QUALITY ? at
+           : kind == END_CUT   ? world_cut_until(f->world, a, id_of(data))
+                               : fault_mark_of(f, f->world, a)->until[kind];
+}
+
+/* Ends a fault that has its end in a node_mark. */
+static void end_now(faults *f, world *w, unsigned kind, uint32_t node)
+{
+    plan_end(f, w, kind, node, 0);
+    if (kind == END_CRASH) {
+        world_recover(w, node);
+    } else if (kind == END_PAUSE) {
+        world_resume(w, node);
+    } else if (kind == END_SLOW) {
+        world_slow(w, node, 0);
+    } else if (kind == END_DISK) {
+        world_disk(w, node, &(disk_config){0});
+    } else {
+        world_join(w);
+    }
 }
 
 void fault_end(faults *f, world *w, uint64_t data)
 {
     uint32_t a = id_of(data >> ID_BITS), number = (uint32_t)data & ID_MASK;
-    switch (data >> 2 * ID_BITS) {
-    case END_CRASH:
-        if (fault_is_over(f, w, fault_mark_of(f, w, a)->down_until)) {
-            world_recover(w, a);
-        }
-        break;
-    case END_PAUSE:
-        if (fault_is_over(f, w, fault_mark_of(f, w, a)->paused_until)) {
-            world_resume(w, a);
-        }
-        break;
-    case END_SLOW:
-        if ((fault_mark_of(f, w, a)->slows & ID_MASK) == number) {
-            world_slow(w, a, 0);
-        }
-        break;
-    case END_DISK:
-        if ((fault_mark_of(f, w, a)->disks & ID_MASK) == number) {
-            world_disk(w, a, &(disk_config){0});
-        }
-        break;
-    case END_QUALITY:
-        world_end_quality(w, number);
-        break;
-    case END_CUT:
-        if (fault_is_over(f, w, world_cut_until(w, a, id_of(data)))) {
-            world_mend(w, a, id_of(data));
-        }
-        break;
-    case CLIENT_REQUEST:
+    unsigned kind = (unsigned)(data >> 2 * ID_BITS);
+    if (kind == CLIENT_REQUEST) {
         fault_make_request(f, w, a, number);
-        break;
-    default:
-        if ((fault_state_of(f, w)->partitions & ID_MASK) == number) {
-            world_join(w);
-        }
+        return;
     }
+    if (kind == END_QUALITY) {
+        world_end_quality(w, number);
+    } else if (kind == END_CUT) {
+        world_mend(w, a, id_of(data));
+    } else {
+        end_now(f, w, kind, a);
+    }
+    fault_state_of(f, w)->last_end = world_now(w);
 }
 
-bool fault_end_is_of(const faults *f, uint64_t data, const outage *o)
+bool fault_end_is_of(uint64_t data, const outage *o)
 {
     static const unsigned ends[OUTAGE_KINDS] = {
         [OUTAGE_DOWN] = END_CRASH,      [OUTAGE_PAUSE] = END_PAUSE, [OUTAGE_DISK] = END_DISK,
         [OUTAGE_SPLIT] = END_PARTITION, [OUTAGE_CUT] = END_CUT,     [OUTAGE_QUALITY] = END_QUALITY};
-    if (data >> 2 * ID_BITS != ends[o->kind]) {
-        return false;
-    }
-    switch (o->kind) {
-    case OUTAGE_SPLIT:
-        return (fault_state_of(f, f->world)->partitions & ID_MASK) == (data & ID_MASK);
-    case OUTAGE_CUT:
-        return world_cut_until(f->world, o->node, o->peer) < INT64_MAX;
-    default:
-        return o->kind == OUTAGE_QUALITY || id_of(data >> ID_BITS) == o->node;
-    }
+    bool is_there =
+        id_of(data >> ID_BITS) == o->node && (o->kind != OUTAGE_CUT || id_of(data) == o->peer);
+    return data >> 2 * ID_BITS == ends[o->kind] &&
+           (is_there || o->kind == OUTAGE_SPLIT || o->kind == OUTAGE_QUALITY);
 }
 
 alarm_kind alarm_kind_of(uint64_t data)
@@ -124,12 +128,9 @@ void fault_crashed(faults *f, world *w, uint32_t node)
     mark->requests = 0; /* the kernel drops their alarms */
     mark->accesses = 0;
     mark->leads = false;
-    mark->down_until = 0;
-    if (mark->down_for > 0) {
-        mark->down_until = duration_after(world_now(w), mark->down_for);
-        fault_end_after(f, w, mark->down_for, END_CRASH, node, 0);
-        mark->down_for = 0;
-    }
+    plan_end(f, w, END_PAUSE, node, 0);
+    plan_end(f, w, END_CRASH, node, mark->down_for);
+    mark->down_for = 0;
 }
 
 bool action_has_end(const action *a)
@@ -155,16 +156,12 @@ static bool needs_state(action_kind kind)
 }
 
 /* A crash or pause begins, or prolongs one that has a planned end. */
-static void last_until(faults *f, world *w, const action *a, uint32_t node, bool begins,
-                       int64_t *until)
+static void last_until(faults *f, world *w, const action *a, uint32_t node, bool begins)
 {
-    int64_t end = a->lasts > 0 ? duration_after(world_now(w), a->lasts) : 0;
-    if (begins || (*until > 0 && (end == 0 || end > *until))) {
-        *until = end;
-        if (end > 0) {
-            fault_end_after(f, w, a->lasts, a->kind == ACTION_CRASH ? END_CRASH : END_PAUSE, node,
-                            0);
-        }
+    unsigned kind = a->kind == ACTION_CRASH ? END_CRASH : END_PAUSE;
+    int64_t until = fault_mark_of(f, w, node)->until[kind];
+    if (begins || (until > 0 && (a->lasts == 0 || a->lasts > until - world_now(w)))) {
+        plan_end(f, w, kind, node, a->lasts);
         fault_state_of(f, w)->done += !begins; /* because it writes no record */
     }
 }
@@ -195,7 +192,7 @@ static void crash(faults *f, world *w, const action *a, uint32_t node, fault_pro
         mark->in_broadcast = 0;
         world_crash(w, node, a->lose_stable);
     }
-    last_until(f, w, a, node, up, &mark->down_until);
+    last_until(f, w, a, node, up);
 }
 
 static void pause(faults *f, world *w, const action *a, uint32_t node)
@@ -203,28 +200,16 @@ static void pause(faults *f, world *w, const action *a, uint32_t node)
     if (world_is_up(w, node)) {
         bool begins = !world_is_paused(w, node);
         world_pause(w, node);
-        last_until(f, w, a, node, begins, &fault_mark_of(f, w, node)->paused_until);
+        last_until(f, w, a, node, begins);
     }
 }
 
 static void slow(faults *f, world *w, const action *a, uint32_t node)
 {
-    uint32_t number = ++fault_mark_of(f, w, node)->slows;
     uint64_t before = world_records(w);
     world_slow(w, node, a->amount);
-    if (a->lasts > 0) {
-        fault_state_of(f, w)->done += world_records(w) == before; /* it is slow for longer */
-        fault_end_after(f, w, a->lasts, END_SLOW, node, number);
-    }
-}
-
-static void disk(faults *f, world *w, const action *a, uint32_t node)
-{
-    uint32_t number = ++fault_mark_of(f, w, node)->disks;
-    world_disk(w, node, &a->disk);
-    if (a->lasts > 0) {
-        fault_end_after(f, w, a->lasts, END_DISK, node, number);
-    }
+    fault_state_of(f, w)->done += a->lasts > 0 && world_records(w) == before; /* slow for longer */
+    plan_end(f, w, END_SLOW, node, a->lasts);
 }
 
 static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fault_progress *p)
@@ -234,19 +219,20 @@ static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fau
         crash(f, w, a, node, p);
         break;
     case ACTION_RECOVER:
-        world_recover(w, node);
+        end_now(f, w, END_CRASH, node);
         break;
     case ACTION_PAUSE:
         pause(f, w, a, node);
         break;
     case ACTION_RESUME:
-        world_resume(w, node);
+        end_now(f, w, END_PAUSE, node);
         break;
     case ACTION_SLOW:
         slow(f, w, a, node);
         break;
     case ACTION_DISK:
-        disk(f, w, a, node);
+        world_disk(w, node, &a->disk);
+        plan_end(f, w, END_DISK, node, a->lasts);
         break;
     case ACTION_STEP:
         world_clock_step(w, node, a->amount);
@@ -317,16 +303,19 @@ static const uint16_t *draw_groups(faults *f, world *w)
 static void partition(faults *f, world *w, action *a, fault_progress *p)
 {
     a->groups = a->groups ? a->groups : draw_groups(f, w);
-    uint32_t number = ++fault_state_of(f, w)->partitions;
     if (is_one_group(a->groups, world_nodes(w))) { /* it only ends the partition before it */
         fault_had_effect(p, EFFECT_NO_CHANGE);
-        world_join(w);
+        end_now(f, w, END_PARTITION, 0);
         return;
     }
     world_partition(w, a->groups);
-    if (a->lasts > 0) {
-        fault_end_after(f, w, a->lasts, END_PARTITION, 0, number);
-    }
+    plan_end(f, w, END_PARTITION, 0, a->lasts);
+}
+
+static void cancel_end_of_cut(void *self, uint32_t from, uint32_t to)
+{
+    faults *f = self;
+    fault_cancel_end(f, f->world, world_cut_until(f->world, from, to));
 }
 
 static void act_on_nodes(faults *f, world *w, const action *a, uint32_t who, fault_progress *p)
@@ -424,7 +413,8 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
         }
         break;
     case ACTION_HEAL:
-        state->partitions++; /* so that the end of the last partition is ignored */
+        plan_end(f, w, END_PARTITION, 0, 0);
+        world_each_cut(w, cancel_end_of_cut, f);
         world_heal(w);
         break;
     case ACTION_CALL:

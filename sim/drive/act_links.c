@@ -22,16 +22,18 @@ bool fault_has_link(const world *w, uint32_t from, uint32_t to)
     return is_linked;
 }
 
-static void cut(faults *f, world *w, const action *a, uint32_t from, uint32_t to)
+/* Returns true if it prolongs a cut, which writes no record. */
+static bool cut(faults *f, world *w, uint32_t from, uint32_t to, int64_t until)
 {
-    int64_t until = a->lasts > 0 ? duration_after(world_now(w), a->lasts) : INT64_MAX;
-    if (until > world_cut_until(w, from, to)) {
-        fault_state_of(f, w)->done += world_cut_until(w, from, to) > 0; /* it writes no record */
+    int64_t before = world_cut_until(w, from, to);
+    if (until > before) {
+        fault_cancel_end(f, w, before);
         world_cut(w, from, to, until);
-        if (a->lasts > 0) {
-            fault_end_after(f, w, a->lasts, END_CUT, from, to);
+        if (until < INT64_MAX) {
+            fault_end_after(f, w, until - world_now(w), END_CUT, from, to);
         }
     }
+    return until > before && before > 0;
 }
 
 /* The links from -> to; NOBODY is any node. */
@@ -51,10 +53,7 @@ static void cut_others(faults *f, world *w, link_set links, link_set mended, int
     bool splits_from = links.from == NOBODY && mended.from != NOBODY;
     bool splits_to = links.to == NOBODY && mended.to != NOBODY;
     if (!overlap(links, mended)) {
-        world_cut(w, links.from, links.to, until);
-        if (until < INT64_MAX) {
-            fault_end_after(f, w, until - world_now(w), END_CUT, links.from, links.to);
-        }
+        cut(f, w, links.from, links.to, until);
         return;
     }
     for (uint32_t node = 0; (splits_from || splits_to) && node < world_nodes(w); node++) {
@@ -90,8 +89,9 @@ static void mend(faults *f, world *w, link_set mended)
         if (!overlap(links, mended)) {
             continue;
         }
+        fault_cancel_end(f, w, until);
         world_mend(w, links.from, links.to);
-        if (!fault_is_over(f, w, until)) {
+        if (until == INT64_MAX || (until > world_now(w) && !fault_state_of(f, w)->stopping)) {
             cut_others(f, w, links, mended, until);
         }
     }
@@ -108,10 +108,9 @@ void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uin
     } else if (a->kind == ACTION_QUALITY) {
         world_set_quality(w, from, to, a->quality_mask, &a->quality);
     } else if (a->kind == ACTION_CUT) {
-        cut(f, w, a, from, to);
-        if (back) {
-            cut(f, w, a, to, from);
-        }
+        int64_t until = a->lasts > 0 ? duration_after(world_now(w), a->lasts) : INT64_MAX;
+        fault_state_of(f, w)->done += cut(f, w, from, to, until);
+        fault_state_of(f, w)->done += back && cut(f, w, to, from, until);
     } else {
         mend(f, w, (link_set){from, to});
         if (back) {

@@ -85,17 +85,22 @@ static void on_start(void *self, world *w)
     plan_first(f, w, false);
 }
 
+/* A request that waits until its paused node continues was made before the stop. */
+static bool is_stale(void *self, const world *w, int64_t at, uint32_t node, uint64_t data)
+{
+    return node == NOBODY &&
+           (fault_state_of(self, w)->stopped ||
+            (alarm_kind_of(data) == ALARM_END && fault_end_time(self, at, data) != at));
+}
+
 static void on_alarm(void *self, world *w, uint32_t node, uint64_t data)
 {
-    (void)node;
     faults *f = self;
     fault_state *s = fault_state_of(f, w);
-    alarm_kind kind = alarm_kind_of(data);
-    /* A request that waits until its paused node continues was made before the stop. */
-    if (s->stopped && kind != ALARM_REQUEST) {
+    if (is_stale(f, w, world_now(w), node, data)) {
         return;
     }
-    if (kind != ALARM_FAULT) {
+    if (alarm_kind_of(data) != ALARM_FAULT) {
         fault_end(f, w, data);
         return;
     }
@@ -304,6 +309,7 @@ faults *faults_new(world *w, const faults_config *config)
                 .on_indication =
                     world_component(w, DASIM_MEMORY) < STACK_MAX ? fault_indicated : NULL,
                 .on_alarm = on_alarm,
+                .is_stale = is_stale,
                 .on_post = on_post,
                 .on_record = watches ? on_record : NULL,
                 .on_send = config->rule_count > 0 ? on_send : NULL};
@@ -351,9 +357,11 @@ static int64_t last_of_repeated(const faults *f, uint32_t i)
     return t->times > 0 && last <= t->until ? last : -1;
 }
 
-/* Time of the last planned fault whose action is one of `kinds` (bits); at least `last`. */
-static int64_t last_of(const faults *f, uint32_t kinds, int64_t last)
+/* Time of the last planned fault whose action is one of `kinds` (bits), or of its end. The faults
+ * that have begun are over at the time `over`, perhaps earlier than planned. */
+static int64_t last_of(const faults *f, uint32_t kinds, int64_t over)
 {
+    int64_t last = -1;
     for (uint32_t i = 0; i < f->config.fault_count; i++) {
         const fault *t = &f->config.faults[i];
         int64_t at = -1;
@@ -365,7 +373,8 @@ static int64_t last_of(const faults *f, uint32_t kinds, int64_t last)
         } else if (t->trigger == TRIGGER_EVERY) {
             at = last_of_repeated(f, i);
         }
-        if (at >= 0 && action_has_end(&t->action)) {
+        if (at >= 0 && action_has_end(&t->action) &&
+            (at >= world_now(f->world) || duration_after(at, t->action.lasts) <= over)) {
             at = duration_after(at, t->action.lasts);
         }
         last = MAX(at, last);
@@ -373,16 +382,24 @@ static int64_t last_of(const faults *f, uint32_t kinds, int64_t last)
     return last;
 }
 
-/* Time of the last end of a fault that has happened; -1: none. */
-static int64_t last_end(const fault_state *s)
+static void note_end(void *last, int64_t at, uint32_t node, uint64_t data)
 {
-    return s->last_end > 0 ? s->last_end : -1;
+    (void)node;
+    *(int64_t *)last = MAX(*(int64_t *)last, alarm_kind_of(data) == ALARM_END ? at : -1);
+}
+
+/* Time of the last end, past or pending, of a fault that has happened; -1: none. */
+static int64_t last_end(const faults *f)
+{
+    int64_t last = fault_state_of(f, f->world)->last_end;
+    world_each_alarm(f->world, f->driver, note_end, &last);
+    return last > 0 ? last : -1;
 }
 
 int64_t faults_last(const faults *f)
 {
-    const fault_state *s = fault_state_of(f, f->world);
-    return s->stopped ? -1 : last_of(f, UINT32_MAX, last_end(s));
+    int64_t over = last_end(f), last = last_of(f, UINT32_MAX, over);
+    return fault_state_of(f, f->world)->stopped ? -1 : MAX(last, over);
 }
 
 int64_t faults_last_request(const faults *f)
@@ -395,7 +412,7 @@ int64_t faults_last_beside_endless(const faults *f)
     for (uint32_t i = 0; i < f->config.fault_count; i++) {
         const fault *t = &f->config.faults[i];
         if (t->trigger == TRIGGER_EVERY && t->times > REPETITIONS_MAX && t->until == INT64_MAX) {
-            return last_of(f, UINT32_MAX, -1);
+            return last_of(f, UINT32_MAX, last_end(f));
         }
     }
     return INT64_MAX;
@@ -408,12 +425,11 @@ int64_t faults_last_work(const faults *f)
     while (up < nodes && world_is_up(f->world, up)) {
         up++;
     }
-    if (s->stopped) {
-        return -1;
+    if (s->stopped || up == nodes) {
+        return faults_last_request(f);
     }
-    return up == nodes ? faults_last_request(f)
-                       : last_of(f, 1u << ACTION_REQUEST | 1u << ACTION_RECOVER | 1u << ACTION_CALL,
-                                 last_end(s));
+    int64_t last = last_of(f, 1u << ACTION_REQUEST | 1u << ACTION_RECOVER | 1u << ACTION_CALL, -1);
+    return MAX(last, last_end(f));
 }
 
 bool fault_comes_nearer(const faults *f, uint32_t i, int64_t recently)
@@ -476,7 +492,7 @@ bool faults_follow(const faults *f, int64_t from, int64_t recently)
     for (uint32_t node = 0; node < world_nodes(f->world) && all_up; node++) {
         all_up = world_is_up(f->world, node);
     }
-    return follow || (!all_up && last_end(fault_state_of(f, f->world)) > from);
+    return follow || (!all_up && last_end(f) > from);
 }
 
 uint64_t faults_awaited(const faults *f)

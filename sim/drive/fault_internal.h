@@ -47,30 +47,38 @@ typedef struct fault_progress {
     uint64_t is_left_out;    /* it would have happened after faults_stop() */
 } fault_progress;
 
+enum {
+    END_CRASH = 1,
+    END_PAUSE,
+    END_SLOW,
+    END_CUT,
+    END_PARTITION,
+    CLIENT_REQUEST,
+    END_DISK,
+    END_QUALITY
+};
+
 /* If faults of the same kind overlap, the node recovers or resumes when the last one ends. */
 typedef struct node_mark {
-    int64_t down_until, paused_until; /* end of the crash or pause; 0: none is planned */
-    int64_t down_for;                 /* duration of a planned crash in a broadcast; 0: no end */
-    int64_t started_at;               /* its last boot; only for fault_watch_handlers() */
-    uint64_t term;                    /* of its last indication LEADER */
-    uint32_t slows;        /* number of the last slowness; the end of an earlier one is ignored */
+    int64_t until[END_DISK + 1]; /* planned ends; 0: none. Node 0 has that of the partition */
+    int64_t down_for;            /* duration of a planned crash in a broadcast; 0: no end */
+    int64_t started_at;          /* its last boot; only for fault_watch_handlers() */
+    uint64_t term;               /* of its last indication LEADER */
     uint32_t in_broadcast; /* a crash in its next broadcast is planned: fault_index_of() + 1 */
-    uint32_t disks;    /* number of the last ACTION_DISK; the end of an earlier one is ignored */
-    uint32_t requests; /* of ACTION_REQUEST, whose alarms are pending */
-    uint32_t accesses; /* of these, accesses to a memory that have no answer yet */
-    uint32_t overlaps; /* such accesses so far that began before another one had ended */
-    uint32_t leads;    /* see faults_follow_election() */
+    uint32_t requests;     /* of ACTION_REQUEST, whose alarms are pending */
+    uint32_t accesses;     /* of these, accesses to a memory that have no answer yet */
+    uint32_t overlaps;     /* such accesses so far that began before another one had ended */
+    uint32_t leads;        /* see faults_follow_election() */
 } node_mark;
 
 enum { FAULT_TAGS = 1000000 }; /* the first tag of such accesses: no other client has it */
 
 typedef struct fault_state {
     uint64_t done;
-    uint64_t groupings;  /* n of the random draws of groups */
-    uint64_t qualities;  /* number of changes of links so far that have an end */
-    int64_t last_end;    /* time of the last end that was planned */
-    uint32_t partitions; /* number of the last partition; the end of an earlier one is ignored */
-    uint32_t last;       /* TARGET_LAST: ID + 1; 0: there was none yet */
+    uint64_t groupings;         /* n of the random draws of groups */
+    uint64_t qualities;         /* number of changes of links so far that have an end */
+    int64_t last_end;           /* time of the last end so far */
+    uint32_t last;              /* TARGET_LAST: ID + 1; 0: there was none yet */
     uint32_t stopping, stopped; /* see faults_stop() */
     fault_progress progress[];  /* faults, rules, faults_act(); then the node_mark of each node */
 } fault_state;
@@ -127,21 +135,12 @@ bool fault_can_react(const faults *f, const GArray *outages);
 #define ID_BITS 30
 #define ID_MASK ((UINT32_C(1) << ID_BITS) - 1)
 
-enum {
-    END_CRASH = 1,
-    END_PAUSE,
-    END_SLOW,
-    END_CUT,
-    END_PARTITION,
-    CLIENT_REQUEST,
-    END_DISK,
-    END_QUALITY
-};
-
 /* Sets the alarm for the end of a fault; act.c describes `kind`, `a` and `b`. */
 void fault_end_after(faults *f, world *w, int64_t lasts, unsigned kind, uint32_t a, uint32_t b);
-/* `until`: when the fault ends; 0 or INT64_MAX: not by itself. faults_stop() does not wait. */
-bool fault_is_over(const faults *f, world *w, int64_t until);
+/* The end that is planned for `until` (0 or INT64_MAX: none) is no longer needed. */
+void fault_cancel_end(faults *f, world *w, int64_t until);
+/* The present end of the fault that this ALARM_END, set for `at`, is about. */
+int64_t fault_end_time(const faults *f, int64_t at, uint64_t data);
 
 /* What the data of an alarm stand for. */
 typedef enum alarm_kind { ALARM_FAULT, ALARM_END, ALARM_REQUEST } alarm_kind;
@@ -151,8 +150,8 @@ alarm_kind alarm_kind_of(uint64_t data); /* for ALARM_FAULT, the data are the fa
 void fault_act(faults *f, world *w, const action *planned, const occasion *event, fault_progress *p,
                uint64_t who);
 void fault_end(faults *f, world *w, uint64_t data);
-/* Can the alarm, an ALARM_END, end this outage? */
-bool fault_end_is_of(const faults *f, uint64_t data, const outage *o);
+/* Can the alarm, which is not stale, end this outage? */
+bool fault_end_is_of(uint64_t data, const outage *o);
 /* See faults_log(). It leaves out the actions of functions, which have no fault. */
 void fault_log(faults *f, int64_t at, const action *a, uint64_t who);
 /* The node, which is up, will crash within a handler. `index`: see fault_index_of(). */

@@ -273,9 +273,10 @@ static void abandon_entry(lock_clients *self, world *w, uint32_t node, clients_s
 /* -------------------------------------------------------------------------------- callbacks */
 
 /* The client has lost a resource since it has set the alarm. */
-static bool is_stale(void *self, const world *w, uint32_t node, uint64_t data)
+static bool is_stale(void *self, const world *w, int64_t at, uint32_t node, uint64_t data)
 {
-    return data != state_of(self, w)->clients[node].turns;
+    (void)at;
+    return node != NOBODY && data != state_of(self, w)->clients[node].turns;
 }
 
 static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
@@ -284,7 +285,7 @@ static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
     clients_state *s = state_of(self, w);
     if (data == alarm_turn) {
         begin_turn(self, w, s);
-    } else if (is_stale(self, w, node, data)) {
+    } else if (is_stale(self, w, world_now(w), node, data)) {
         return;
     } else if (s->clients[node].phase == PHASE_HOLDING) {
         complete_entry(self, w, node, s);

@@ -429,11 +429,12 @@ bool processes_await_grant(const processes *self, const world *w)
     return process_state_of(self, w)->requests > 0;
 }
 
-bool process_alarm_is_stale(void *context, const world *w, uint32_t node, uint64_t data)
+bool process_alarm_is_stale(void *context, const world *w, int64_t at, uint32_t node, uint64_t data)
 {
-    (void)node;
+    (void)at;
     const process *p = &process_state_of(context, w)->processes[data >> 32];
-    return !process_must_die(p) && (p->turn != (uint32_t)data || !process_is_alive(p));
+    return node != NOBODY && !process_must_die(p) &&
+           (p->turn != (uint32_t)data || !process_is_alive(p));
 }
 
 void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data)

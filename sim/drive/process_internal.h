@@ -210,7 +210,8 @@ void process_wake(const processes *self, world *w, uint32_t id, int64_t after);
 /* Answers the operation that blocks. */
 void process_answer(const processes *self, world *w, uint32_t id, uint64_t value);
 enum { PROCESS_ALARMS_MAX = 2 }; /* that one step leaves pending: its timeout and its end */
-bool process_alarm_is_stale(void *context, const world *w, uint32_t node, uint64_t data);
+bool process_alarm_is_stale(void *context, const world *w, int64_t at, uint32_t node,
+                            uint64_t data);
 void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data);
 
 /* ------------------------------------------------------------------------ process_polling.c */

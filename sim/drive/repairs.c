@@ -182,10 +182,11 @@ void faults_stop(faults *f, world *w)
     GArray *alarms = pending_alarms(f);
     uint32_t repetitions = 0;
     s->stopping = true;
-    for (guint i = 0; i < alarms->len && !s->stopped && !world_is_interrupted(w);) {
+    for (guint i = 0; i < alarms->len && !world_is_interrupted(w);) {
         int64_t again = -1;
         planned_end next = g_array_index(alarms, planned_end, i);
-        if (alarm_kind_of(next.data) == ALARM_END) {
+        if (alarm_kind_of(next.data) == ALARM_END &&
+            fault_end_time(f, next.at, next.data) == next.at) {
             fault_end(f, w, next.data);
         } else if (alarm_kind_of(next.data) == ALARM_FAULT) {
             again = repair_now(f, w, next, &repetitions);
@@ -196,6 +197,7 @@ void faults_stop(faults *f, world *w)
             i++;
         }
     }
+    world_count_stale(w, alarms->len);
     g_array_free(alarms, TRUE);
     s->stopped = true;
     world_calm(w);
@@ -205,11 +207,11 @@ static bool has_end(const faults *f, const outage *o, const GArray *alarms, bool
 {
     const fault_state *s = fault_state_of(f, f->world);
     bool has = false;
-    for (guint i = 0; i < alarms->len && !s->stopped && !has; i++) {
+    for (guint i = 0; i < alarms->len && !has; i++) {
         uint64_t data = g_array_index(alarms, planned_end, i).data;
         has = alarm_kind_of(data) == ALARM_FAULT
                   ? can_end(f, &f->config.faults[f->with_number[data]].action, o)
-                  : fault_end_is_of(f, data, o);
+                  : fault_end_is_of(data, o);
     }
     for (uint32_t i = 0; i < f->config.fault_count && !has; i++) {
         const fault *t = &f->config.faults[i];

@@ -209,9 +209,6 @@ static bool is_on_the_way(const event *e)
 static void hash_event(const world *w, digest *d, int64_t at, uint32_t slot)
 {
     const event *e = event_at(w, slot);
-    if (event_is_stale(w, slot)) {
-        return;
-    }
     uint32_t generation = e->kind == EVENT_TIMER ? 0 : e->generation;
     if (is_on_the_way(e)) {
         digest_add(d, &e->number, sizeof e->number);
@@ -241,7 +238,9 @@ static void hash_pending(const world *w, digest *d)
 {
     queue *copy = copy_of_pending(w);
     for (queue_entry next; queue_pop(copy, INT64_MAX, &next);) {
-        hash_event(w, d, next.at, next.item);
+        if (!event_is_stale(w, next.at, next.item)) {
+            hash_event(w, d, next.at, next.item);
+        }
     }
     queue_free(copy);
 }
@@ -301,7 +300,9 @@ digest_value world_hash(const world *w)
         hash_node(w, d, i);
         for (uint32_t slot = core_of(w, i)->wait_head; slot != SLAB_NONE;
              slot = event_at(w, slot)->next) {
-            hash_event(w, d, 0, slot);
+            if (!event_is_stale(w, w->g.now, slot)) {
+                hash_event(w, d, 0, slot);
+            }
         }
     }
     if (w->clocks) {
@@ -344,7 +345,7 @@ uint64_t world_hash_without_times(const world *w, uint32_t components)
     queue *copy = copy_of_pending(w);
     for (queue_entry next; queue_pop(copy, INT64_MAX, &next);) {
         const event *e = event_at(w, next.item);
-        if (!event_is_stale(w, next.item) && belongs_to(e, components)) {
+        if (!event_is_stale(w, next.at, next.item) && belongs_to(e, components)) {
             d = digest_new();
             hash_event(w, d, 0, next.item);
             sum += end_digest(d);

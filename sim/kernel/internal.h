@@ -222,7 +222,7 @@ void timer_disarm(world *w, core *c, uint32_t component, uint32_t timer);
 /* Was the timer neither disarmed nor armed again since this event was scheduled? */
 bool timer_is_valid(const world *w, const event *e);
 /* Will this pending event have no effect? */
-bool event_is_stale(const world *w, uint32_t slot);
+bool event_is_stale(const world *w, int64_t at, uint32_t slot);
 void events_remove_stale(world *w);
 /* Schedules all timers of a node again, after its clock has changed. `before`: what the clock
  * showed before the change. */

@@ -21,22 +21,22 @@ static uint64_t alarm_data(const world *w, uint32_t slot)
     return data;
 }
 
-static bool alarm_is_stale(const world *w, uint32_t slot)
+static bool alarm_is_stale(const world *w, int64_t at, uint32_t slot)
 {
     const event *e = event_at(w, slot);
     const driver *d = &w->drivers[e->component];
-    return !is_running(core_of(w, e->node), e->generation) ||
-           (d->is_stale && d->is_stale(d->self, w, e->node, alarm_data(w, slot)));
+    return (e->node != NOBODY && !is_running(core_of(w, e->node), e->generation)) ||
+           (d->is_stale && d->is_stale(d->self, w, at, e->node, alarm_data(w, slot)));
 }
 
-bool event_is_stale(const world *w, uint32_t slot)
+bool event_is_stale(const world *w, int64_t at, uint32_t slot)
 {
     const event *e = event_at(w, slot);
     switch (e->kind) {
     case EVENT_TIMER:
         return !timer_is_valid(w, e);
     case EVENT_ALARM:
-        return e->node != NOBODY && alarm_is_stale(w, slot);
+        return alarm_is_stale(w, at, slot);
     case EVENT_WAKE:
         return !is_running(core_of(w, e->node), e->generation);
     default:
@@ -46,7 +46,7 @@ bool event_is_stale(const world *w, uint32_t slot)
 
 static bool drop_if_stale(void *w, const queue_entry *entry)
 {
-    bool is_stale = event_is_stale(w, entry->item);
+    bool is_stale = event_is_stale(w, entry->at, entry->item);
     if (is_stale) {
         event_drop(w, entry->item);
     }
@@ -192,7 +192,8 @@ static void look_at(void *context, const queue_entry *entry)
     looking *l = context;
     const event *e = event_at(l->w, entry->item);
     event_kind kind = e->kind & ~EVENT_FLAGS;
-    if (kind == EVENT_WANDER || kind == EVENT_SYNC || event_is_stale(l->w, entry->item)) {
+    if (kind == EVENT_WANDER || kind == EVENT_SYNC ||
+        event_is_stale(l->w, entry->at, entry->item)) {
         return;
     }
     world_outlook *result = &l->result;
@@ -235,7 +236,8 @@ static void visit_alarm(void *context, const queue_entry *entry)
 {
     const alarm_search *s = context;
     const event *e = event_at(s->w, entry->item);
-    if ((e->kind & ~EVENT_FLAGS) == EVENT_ALARM && e->component == s->driver) {
+    if ((e->kind & ~EVENT_FLAGS) == EVENT_ALARM && e->component == s->driver &&
+        !alarm_is_stale(s->w, entry->at, entry->item)) {
         s->visit(s->context, entry->at, e->node, alarm_data(s->w, entry->item));
     }
 }

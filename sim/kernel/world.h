@@ -73,8 +73,8 @@ typedef struct driver {
     void (*on_indication)(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
                           const void *arg, size_t size);
     void (*on_alarm)(void *self, world *w, uint32_t node, uint64_t data);
-    /* Will on_alarm() ignore this alarm of a node, now and later? See world_count_stale(). */
-    bool (*is_stale)(void *self, const world *w, uint32_t node, uint64_t data);
+    /* Will on_alarm() ignore this alarm when its time `at` comes? See world_count_stale(). */
+    bool (*is_stale)(void *self, const world *w, int64_t at, uint32_t node, uint64_t data);
     /* Sees each record. It may call world_post(), world_halt(), world_crash_in_broadcast() and
      * world_cancel_crash(), and nothing else that changes the world. */
     void (*on_record)(void *self, world *w, const record *r);
@@ -453,7 +453,7 @@ void world_request_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_
 /* Up to so many alarms have become stale, or do so in this event; they must not prolong the run.
  * At a crash, the kernel itself counts one, for a client of the workload. */
 void world_count_stale(world *w, uint32_t alarms);
-/* Calls visit() for each pending alarm of a driver, in no particular order. */
+/* Calls visit() for each pending alarm of a driver that is not stale, in no particular order. */
 typedef void (*alarm_visitor)(void *context, int64_t at, uint32_t node, uint64_t data);
 void world_each_alarm(const world *w, uint32_t driver_index, alarm_visitor visit, void *context);
 

@@ -268,11 +268,11 @@ static bool run_experiment(execution *x, int64_t end)
         }
         /* A fault can have prolonged another one since `end` was computed. One that happens at this
          * very time can still give new work. */
-        int64_t last = last_work(x), now = world_now(x->session->world);
+        int64_t last = complete ? last_work(x) : longest, now = world_now(x->session->world);
         if (complete && (status == WORLD_STOPPED ? last < now : last <= now)) {
             return true;
         }
-        end = complete ? MIN(longest, last) : longest;
+        end = MIN(longest, last);
     }
 }
 

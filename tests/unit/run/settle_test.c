@@ -522,3 +522,35 @@ Test (settle, last_ignores_a_fault_that_did_not_happen) {
     expect_termination("at(0, pause(1)), at('1ms', recover(2)), at('2ms', resume(last()))",
                        VERDICT_HOLDS);
 }
+
+static void expect_early_end(const char *faults_text, const char *rest)
+{
+    char *text = g_strdup_printf(
+        "local long = { lasts = '30s' } return scenario { nodes = 4, "
+        "run = mutex.coordinator {}, workload = lock_clients { entries = 1 }, faults = { %s, %s }",
+        faults_text, rest);
+    outcome o = perform(text, 1, NULL);
+    cr_expect_lt(o.result->ended_at, 2000000000, "%s", text);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (settle, an_end_that_is_no_longer_needed_does_not_prolong_a_run) {
+    static const char *const cases[] = {
+        "at(0, pause(1, long), crash(1))",
+        "at(0, pause(1, long), resume(1))",
+        "at(0, pause(1, long), pause(1))",
+        "at(0, crash(1, long), recover(1), crash(1, { lasts = '1s' }))",
+        "at(0, slow(1, '1ms', long), slow(1, '2ms'))",
+        "at(0, disk(1, { full = true, lasts = '30s' }), disk(1, {}))",
+        "at(0, cut(1, 2, long), heal())",
+        "at(0, cut(1, any(), long), mend(1, 2), mend(1, any()))",
+        "at(0, partition({ 1 }, long), heal())",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        expect_early_end(cases[i], "at(0, crash(2)) }");
+        expect_early_end(cases[i], "drop('GRANT', nth(1)) }");
+    }
+    expect_early_end("at('30s', crash(1))", "drop('GRANT', nth(1)) }, duration = '1s'");
+    expect_early_end("at(0, pause(1, long))", "drop('GRANT', nth(1)) }, duration = '1s'");
+}
