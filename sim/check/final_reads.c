@@ -63,7 +63,7 @@ typedef struct final_reads {
     /* While a counter is judged. */
     uint64_t sure;        /* the sum of the batches with an acknowledgement */
     guint unsure;         /* the number of additions without an acknowledgement */
-    map *sums;            /* the possible differences to `sure` */
+    map sums;             /* the possible differences to `sure` */
     bool has_mixed_batch; /* only some of its additions were acknowledged */
     bool lacks_sums;
 } final_reads;
@@ -363,16 +363,15 @@ static GString *judge_set(const final_reads *self, uint32_t node)
 /* Subtracts from the sums as many additions of the batch as can be without effect. */
 static void omit_additions(final_reads *self, const world *w, const change *first, guint *effort)
 {
-    GArray *batch = g_array_new(FALSE, FALSE, sizeof(open_addition));
     int64_t open = 0;
     for (const change *c = first; c; c = change_at(self, c->next)) {
         open += 1 - (int64_t)c->successes - c->failures;
-        open_addition a = {c->value, c->failures, open, self->names_values && c->is_named};
-        g_array_append_val(batch, a);
+        int64_t unanswered = c->next == 0 ? open : 0; /* they count as failures */
+        open_addition a = {c->value, c->failures + unanswered, open - unanswered,
+                           self->names_values && c->is_named};
+        self->lacks_sums |= !subset_sums_subtract(w, a, &self->sums, effort);
     }
-    self->lacks_sums = !subset_sums_subtract(w, batch, self->sums, effort);
     self->has_mixed_batch = true;
-    g_array_free(batch, TRUE);
 }
 
 /* Each addition without an acknowledgement counts or not. */
@@ -391,8 +390,8 @@ static void find_sums(final_reads *self, const world *w)
             }
         }
     }
-    self->sums = map_new();
-    self->lacks_sums = !subset_sums(w, unsure, self->sums);
+    map_init(&self->sums, sizeof(possible_sum));
+    self->lacks_sums = !subset_sums(w, unsure, &self->sums);
     g_array_free(unsure, TRUE);
     for (guint i = 1, effort = 0; i <= self->changes->len && !self->lacks_sums; i++) {
         const change *first = change_at(self, i);
@@ -406,7 +405,9 @@ static GString *judge_sum(const final_reads *self, uint32_t node)
 {
     const node_state *n = &self->of_node[node];
     int64_t value = n->values->len > 0 ? g_array_index(n->values, int64_t, 0) : 0;
-    if (map_get(self->sums, operation_key((int64_t)((uint64_t)value - self->sure)), NULL)) {
+    const possible_sum *sum =
+        map_find(&self->sums, operation_key((int64_t)((uint64_t)value - self->sure)));
+    if (sum && sum->open == 0) {
         return NULL;
     }
     GString *text = begin(node);
@@ -434,7 +435,7 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
     final_reads *self = state;
     find_sums(self, w);
     judge_reads(self, end, judge_sum, result);
-    map_free(self->sums);
+    map_clear(&self->sums);
     /* The value in ADD_OK can be something else, such as the new sum, and be equal by chance. */
     if (result->verdict == VERDICT_VIOLATED && self->names_values && self->has_mixed_batch) {
         finding named = *result;

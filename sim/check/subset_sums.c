@@ -13,7 +13,7 @@ static int ascending(const void *first, const void *second)
 
 static void add_if_new(map *sums, GArray *list, uint64_t sum)
 {
-    map_put(sums, operation_key((int64_t)sum), (int64_t)sum);
+    *(possible_sum *)map_at(sums, operation_key((int64_t)sum)) = (possible_sum){(int64_t)sum, 0};
     if (map_count(sums) > list->len) {
         g_array_append_val(list, sum);
     }
@@ -48,50 +48,34 @@ bool subset_sums(const world *w, GArray *numbers, map *sums)
     return next == numbers->len;
 }
 
-/* `before` and `after` map the key of a sum to the fewest subtracted additions that are still
- * without an answer. A sum that is not in `before` needs none. */
 typedef struct subtraction {
-    const open_addition *addition;
-    map before, after, sums;
+    open_addition addition;
+    map before, *after;
 } subtraction;
 
 static void subtract_or_not(void *context, uint64_t key, int64_t sum)
 {
     subtraction *s = context;
-    int64_t before = 0, known;
-    map_get(&s->before, key, &before);
-    for (unsigned times = 0; times <= !s->addition->is_certain; times++) {
-        int64_t rest = (int64_t)((uint64_t)sum - times * (uint64_t)s->addition->value);
-        int64_t open = MAX(before + times - s->addition->failures, 0);
-        key = operation_key(rest);
-        if (open <= s->addition->open && (!map_get(&s->after, key, &known) || open < known)) {
-            map_put(&s->sums, key, rest);
-            map_put(&s->after, key, open);
+    const possible_sum *before = map_find(&s->before, key);
+    for (unsigned times = 0; times <= !s->addition.is_certain; times++) {
+        int64_t rest = (int64_t)((uint64_t)sum - times * (uint64_t)s->addition.value);
+        int64_t open = MAX(before->open + times - s->addition.failures, 0);
+        const possible_sum *known = map_find(s->after, operation_key(rest));
+        if (open <= (known ? known->open : s->addition.open)) {
+            *(possible_sum *)map_at(s->after, operation_key(rest)) = (possible_sum){rest, open};
         }
     }
 }
 
-/* A later answer could have excluded this sum. */
-static bool is_unproven(const void *counts, uint64_t key, int64_t open)
+bool subset_sums_subtract(const world *w, open_addition addition, map *sums, guint *effort)
 {
-    return map_get(counts, key, &open) && open > 0;
-}
-
-bool subset_sums_subtract(const world *w, const GArray *additions, map *sums, guint *effort)
-{
-    map empty;
-    map_init(&empty, sizeof(int64_t));
-    subtraction s = {.after = empty};
-    guint next = 0;
-    for (; next < additions->len && may_continue(w, sums, *effort); next++) {
-        s = (subtraction){&g_array_index(additions, open_addition, next), s.after, empty, empty};
-        map_each(sums, subtract_or_not, &s);
-        *effort += 4 * (guint)map_count(sums);
-        map_clear(&s.before);
-        map_clear(sums);
-        *sums = s.sums;
+    if (!may_continue(w, sums, *effort)) {
+        return false;
     }
-    map_remove_if(sums, is_unproven, next < additions->len ? &s.after : &empty);
-    map_clear(&s.after);
-    return next == additions->len;
+    subtraction s = {addition, *sums, sums};
+    map_init(sums, sizeof(possible_sum));
+    map_each(&s.before, subtract_or_not, &s);
+    *effort += 4 * (guint)map_count(&s.before); /* about one unit for each access to a map */
+    map_clear(&s.before);
+    return true;
 }

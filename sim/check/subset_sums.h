@@ -7,7 +7,12 @@
 
 #include <glib.h>
 
-/* Puts the operation_key() of each sum into `sums`; sums are modulo 2^64. Sorts `numbers`
+typedef struct possible_sum {
+    int64_t sum;
+    int64_t open; /* the fewest subtracted additions that still need an answer */
+} possible_sum;
+
+/* Puts each possible_sum into `sums`, by operation_key(); sums are modulo 2^64. Sorts `numbers`
  * (int64_t). Returns false if there are too many sums, so that some can be missing. If the world is
  * interrupted, far fewer sums are too many. */
 bool subset_sums(const world *w, GArray *numbers, map *sums);
@@ -20,9 +25,9 @@ typedef struct open_addition {
     bool is_certain;
 } open_addition;
 
-/* Adds to a result of subset_sums() each of its sums minus some of the additions, if each
- * acknowledgement can belong to one of the others. `effort` counts the work of all calls for this
- * result. Returns false if some sums can be missing. */
-bool subset_sums_subtract(const world *w, const GArray *additions, map *sums, guint *effort);
+/* Adds to a result of subset_sums() each of its sums minus the addition. Keeps only those in which
+ * each acknowledgement can belong to an addition that counts. `effort` counts the work of all calls
+ * for this result. Returns false if there are too many sums. */
+bool subset_sums_subtract(const world *w, open_addition addition, map *sums, guint *effort);
 
 #endif
