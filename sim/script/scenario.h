@@ -148,7 +148,7 @@ const struct shape *scenario_request_shape(const scenario *s, uint32_t component
 /* Returns true if the scenario uses on(). */
 bool scenario_calls_back(const scenario *s);
 int scenario_callback_line(const scenario *s); /* of the first on(); there must be one */
-/* The line of an on() for this record whose function can call act(); 0: there is none. */
+/* The line of an on() for this record (NULL: any) whose function can call act(); 0: none. */
 int scenario_acting_line(const scenario *s, const world *w, const record *r);
 bool scenario_call_can_act(const scenario *s, int function); /* of an ACTION_CALL */
 /* The scenario calls back, or a property is checked during the run. The run then calls
