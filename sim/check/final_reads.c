@@ -56,14 +56,14 @@ typedef struct final_reads {
     int64_t last_done_at;
     node_state *of_node; /* [node] */
 
-    /* Of a set, unless an acknowledgement has shown that it does not repeat the added value. */
+    /* Unless an acknowledgement has shown that it does not repeat the added value. */
     bool names_values;
     map latest; /* a node and a value -> index + 1 of its last change */
 
     /* While a counter is judged. */
     uint64_t sure;        /* the sum of the batches with an acknowledgement */
     guint unsure;         /* the number of additions without an acknowledgement */
-    map *sums;            /* the possible differences to `sure` */
+    map sums;             /* the possible differences to `sure` */
     bool has_mixed_batch; /* only some of its additions were acknowledged */
     bool lacks_sums;
 } final_reads;
@@ -75,8 +75,7 @@ static void *make(const property *p, const world *w)
     self->algorithm = world_config_of(w)->stack[self->reader.component].algorithm;
     self->read = operation_find(self->algorithm, true, "READ");
     self->changes = g_array_new(FALSE, FALSE, sizeof(change));
-    self->names_values =
-        p->operations == &of_sets && operations_has_field(self->reader.request, "value");
+    self->names_values = operations_has_field(self->reader.request, "value");
     map_init(&self->latest, sizeof(uint64_t));
     self->of_node = g_new0(node_state, self->reader.nodes);
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
@@ -364,14 +363,15 @@ static GString *judge_set(const final_reads *self, uint32_t node)
 /* Subtracts from the sums as many additions of the batch as can be without effect. */
 static void omit_additions(final_reads *self, const world *w, const change *first, guint *effort)
 {
-    GArray *numbers = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    int64_t open = 0;
     for (const change *c = first; c; c = change_at(self, c->next)) {
-        g_array_append_vals(numbers, &c->value, 1);
+        open += 1 - (int64_t)c->successes - c->failures;
+        int64_t unanswered = c->next == 0 ? open : 0; /* they count as failures */
+        open_addition a = {c->value, c->failures + unanswered, open - unanswered,
+                           self->names_values && c->is_named};
+        self->lacks_sums |= !subset_sums_subtract(w, a, &self->sums, effort);
     }
-    guint most = first->count - first->acknowledged;
-    self->lacks_sums = !subset_sums_subtract(w, numbers, most, self->sums, effort);
     self->has_mixed_batch = true;
-    g_array_free(numbers, TRUE);
 }
 
 /* Each addition without an acknowledgement counts or not. */
@@ -390,8 +390,8 @@ static void find_sums(final_reads *self, const world *w)
             }
         }
     }
-    self->sums = map_new();
-    self->lacks_sums = !subset_sums(w, unsure, self->sums);
+    map_init(&self->sums, sizeof(possible_sum));
+    self->lacks_sums = !subset_sums(w, unsure, &self->sums);
     g_array_free(unsure, TRUE);
     for (guint i = 1, effort = 0; i <= self->changes->len && !self->lacks_sums; i++) {
         const change *first = change_at(self, i);
@@ -405,7 +405,9 @@ static GString *judge_sum(const final_reads *self, uint32_t node)
 {
     const node_state *n = &self->of_node[node];
     int64_t value = n->values->len > 0 ? g_array_index(n->values, int64_t, 0) : 0;
-    if (map_get(self->sums, operation_key((int64_t)((uint64_t)value - self->sure)), NULL)) {
+    const possible_sum *sum =
+        map_find(&self->sums, operation_key((int64_t)((uint64_t)value - self->sure)));
+    if (sum && sum->open == 0) {
         return NULL;
     }
     GString *text = begin(node);
@@ -433,7 +435,20 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
     final_reads *self = state;
     find_sums(self, w);
     judge_reads(self, end, judge_sum, result);
-    map_free(self->sums);
+    map_clear(&self->sums);
+    /* The value in ADD_OK can be something else, such as the new sum, and be equal by chance. */
+    if (result->verdict == VERDICT_VIOLATED && self->names_values && self->has_mixed_batch) {
+        finding named = *result;
+        self->names_values = false;
+        judge_counters(self, w, end, result);
+        if (result->verdict == VERDICT_HOLDS) {
+            *result =
+                (finding){VERDICT_INCONCLUSIVE, named.record, named.at,
+                          g_strconcat("if each acknowledgement repeats the value of its addition: ",
+                                      named.reason, NULL)};
+        }
+        finding_clear(&named);
+    }
 }
 
 /* What the algorithm would have to declare; NULL: nothing. READ_OK is a list of numbers, or their
@@ -508,6 +523,7 @@ const property every_value_read = {
     .detail = FINAL_READ,
     .reference = MAELSTROM "broadcast and g-set",
     .liveness = true,
+    .checks_answers = true,
     .operations = &of_sets,
     .applies = applies_to_sets,
     .missing = missing_of_sets,
@@ -525,6 +541,7 @@ const property exact_sum = {
     .detail = FINAL_READ,
     .reference = MAELSTROM "g-counter and pn-counter",
     .liveness = true,
+    .checks_answers = true,
     .operations = &of_counters,
     .applies = applies_to_counters,
     .missing = missing_of_counters,

@@ -13,7 +13,7 @@ static int ascending(const void *first, const void *second)
 
 static void add_if_new(map *sums, GArray *list, uint64_t sum)
 {
-    map_put(sums, operation_key((int64_t)sum), (int64_t)sum);
+    *(possible_sum *)map_at(sums, operation_key((int64_t)sum)) = (possible_sum){(int64_t)sum, 0};
     if (map_count(sums) > list->len) {
         g_array_append_val(list, sum);
     }
@@ -48,47 +48,34 @@ bool subset_sums(const world *w, GArray *numbers, map *sums)
     return next == numbers->len;
 }
 
-/* A sum, and the fewest numbers that must be subtracted to get it. */
-typedef struct difference {
-    uint64_t sum;
-    int64_t count;
-} difference;
+typedef struct subtraction {
+    open_addition addition;
+    map before, *after;
+} subtraction;
 
-typedef struct differences {
-    map *counts;  /* key of a sum -> its count; none: 0 */
-    GArray *list; /* difference: a copy, because each number is subtracted only once */
-} differences;
-
-static void list_difference(void *context, uint64_t key, int64_t sum)
+static void subtract_or_not(void *context, uint64_t key, int64_t sum)
 {
-    differences *all = context;
-    int64_t count;
-    difference d = {(uint64_t)sum, map_get(all->counts, key, &count) ? count : 0};
-    g_array_append_val(all->list, d);
+    subtraction *s = context;
+    const possible_sum *before = map_find(&s->before, key);
+    for (unsigned times = 0; times <= !s->addition.is_certain; times++) {
+        int64_t rest = (int64_t)((uint64_t)sum - times * (uint64_t)s->addition.value);
+        int64_t open = MAX(before->open + times - s->addition.failures, 0);
+        const possible_sum *known = map_find(s->after, operation_key(rest));
+        if (open <= (known ? known->open : s->addition.open)) {
+            *(possible_sum *)map_at(s->after, operation_key(rest)) = (possible_sum){rest, open};
+        }
+    }
 }
 
-bool subset_sums_subtract(const world *w, const GArray *numbers, guint most, map *sums,
-                          guint *effort)
+bool subset_sums_subtract(const world *w, open_addition addition, map *sums, guint *effort)
 {
-    differences all = {map_new(), g_array_new(FALSE, FALSE, sizeof(difference))};
-    guint next = 0;
-    for (; next < numbers->len && may_continue(w, sums, *effort); next++) {
-        g_array_set_size(all.list, 0);
-        map_each(sums, list_difference, &all);
-        for (guint i = 0; i < all.list->len; i++) {
-            difference d = g_array_index(all.list, difference, i);
-            int64_t sum = (int64_t)(d.sum - g_array_index(numbers, uint64_t, next)), count;
-            uint64_t key = operation_key(sum);
-            bool is_better =
-                map_get(all.counts, key, &count) ? d.count + 1 < count : !map_get(sums, key, NULL);
-            if (d.count < most && is_better) {
-                map_put(sums, key, sum);
-                map_put(all.counts, key, d.count + 1);
-            }
-        }
-        *effort += 4 * all.list->len; /* about one unit for each access to a map */
+    if (!may_continue(w, sums, *effort)) {
+        return false;
     }
-    map_free(all.counts);
-    g_array_free(all.list, TRUE);
-    return next == numbers->len;
+    subtraction s = {addition, *sums, sums};
+    map_init(sums, sizeof(possible_sum));
+    map_each(&s.before, subtract_or_not, &s);
+    *effort += 4 * (guint)map_count(&s.before); /* about one unit for each access to a map */
+    map_clear(&s.before);
+    return true;
 }
