@@ -198,9 +198,9 @@ enum {
  * A module can ignore this section. It then hands data and locks directly to a process that waits.
  * A real kernel only wakes the process, so others can overtake it before it runs.
  *
- * INPUT, OUTPUT, ACCEPT and WAIT can have the flag WAKE_FIRST. If such a call has waited and could
- * now continue, the module may indicate DASIM_WAKE instead, which is no answer. When the process
- * runs, dasim sends the request DASIM_WAKE, and the module attempts the call again. If the call
+ * INPUT, OUTPUT, CONNECT, ACCEPT and WAIT can have the flag WAKE_FIRST. If such a call has waited
+ * and could now continue, the module may indicate DASIM_WAKE instead, which is no answer. When the
+ * process runs, dasim sends the request DASIM_WAKE, and the module attempts the call again. If it
  * must still wait, the `flags` of this request say whether to wake the process first again. */
 enum { DASIM_WAKE = 7 };
 enum { DASIM_CALL_WAKE_FIRST = 64, DASIM_WOKEN = 1 };

@@ -6,7 +6,8 @@
  * Idea: DASIM_OUTPUT sends one text to a node, for any of its processes or for a certain one. No
  * acknowledgement follows: the links can lose the text, and a full mailbox discards it. DASIM_INPUT
  * returns the oldest text that the process may read, or waits for one. If several processes wait,
- * the first of them receives the text. The end of a process removes the texts for it.
+ * the first of them receives the text, and no other process can overtake it, as with the message
+ * queues of Linux (mq_receive, msgrcv). The end of a process removes the texts for it.
  *
  * Cost:     1 message per text.
  * Assumes:  nothing.

@@ -319,7 +319,7 @@ static int64_t attempt_on(dasim_node *self, wait *w, socket *s, const uint8_t *t
     case DASIM_CONNECT:
         return stream ? stream_connect(self, w, s, text) : datagram_connect(self, c, s, text);
     case DASIM_OUTPUT:
-        return stream ? stream_send(self, w, s, text) : datagram_send(self, c, s, text);
+        return stream ? stream_send(self, w, s, text) : datagram_send(self, w, s, text);
     case DASIM_INPUT:
         return stream ? stream_receive(self, c, s) : datagram_receive(self, c, s);
     case DASIM_SHUTDOWN:
@@ -412,7 +412,8 @@ static void remove_call(dasim_node *self, uint32_t position)
     }
 }
 
-/* Returns true if a stored call would take data, a connection, or room in a stream. */
+/* Returns true if a stored call would take data, a connection, or room in a stream. Calls
+ * that must first look up a name use dasim_wake_first() themselves. */
 static bool would_take(dasim_node *self, const wait *w)
 {
     const socket *s = socket_described(self, &w->call);

@@ -34,8 +34,9 @@ bool process_send(const processes *self, world *w, uint32_t node, uint32_t compo
 /* Its call can wait for something that another process could take first. */
 static bool can_be_woken(const process *p)
 {
-    return p->loop.has_descriptor && (p->call == DASIM_INPUT || p->call == DASIM_OUTPUT ||
-                                      p->call == DASIM_ACCEPT || p->call == DASIM_WAIT);
+    return p->loop.has_descriptor &&
+           (p->call == DASIM_INPUT || p->call == DASIM_OUTPUT || p->call == DASIM_CONNECT ||
+            p->call == DASIM_ACCEPT || p->call == DASIM_WAIT);
 }
 
 /* Such a module could pass a call on with its flags, but not DASIM_WAKE. */

@@ -11,15 +11,16 @@ typedef struct record {
     uint32_t node, from; /* the sender's port; DASIM_SOCKET_UNIX: its id */
 } record;
 
-static bool enqueue(dasim_node *self, socket *s, record r, const void *bytes)
+static bool has_room(dasim_node *self, const socket *s, uint32_t size)
 {
-    if (s->used + sizeof r + r.size > socket_room(self)) {
-        return false;
-    }
+    return s->used + sizeof(record) + size <= socket_room(self);
+}
+
+static void enqueue(dasim_node *self, socket *s, record r, const void *bytes)
+{
     ring_put(self, s, &r, sizeof r);
     ring_put(self, s, bytes, r.size);
     s->packets++;
-    return true;
 }
 
 uint32_t datagram_first_size(dasim_node *self, const socket *s)
@@ -86,8 +87,9 @@ bool datagram_is_writable(dasim_node *self, const socket *s)
     return to == NULL || !is_full(to, s);
 }
 
-static int64_t send_to_name(dasim_node *self, const dasim_call *c, socket *s, const uint8_t *text)
+static int64_t send_to_name(dasim_node *self, wait *w, socket *s, const uint8_t *text)
 {
+    const dasim_call *c = &w->call;
     bool given = c->flags & DASIM_CALL_ADDRESS;
     uint32_t name_size = given ? lesser((uint64_t)c->value, c->size) : 0;
     uint32_t size = c->size - name_size;
@@ -116,9 +118,12 @@ static int64_t send_to_name(dasim_node *self, const dasim_call *c, socket *s, co
     if (!accepts(to, s) || (to->shut & INPUT)) {
         return accepts(to, s) ? -DASIM_EPIPE : -DASIM_EPERM;
     }
-    record r = {size, self->id, s->id};
-    bool taken = !is_full(to, s) && enqueue(self, to, r, text + name_size);
-    return taken ? size : BLOCKED;
+    if (is_full(to, s) || !has_room(self, to, size) ||
+        dasim_wake_first(self, c->process, &w->wake)) {
+        return BLOCKED;
+    }
+    enqueue(self, to, (record){size, self->id, s->id}, text + name_size);
+    return size;
 }
 
 /* ---- Internet */
@@ -126,7 +131,9 @@ static int64_t send_to_name(dasim_node *self, const dasim_call *c, socket *s, co
 /* No record shows this loss, because the message has arrived. So a note does. */
 static void store_or_lose(dasim_node *self, socket *s, record r, const void *bytes)
 {
-    if (!enqueue(self, s, r, bytes)) {
+    if (has_room(self, s, r.size)) {
+        enqueue(self, s, r, bytes);
+    } else {
         dasim_note(self, "the `buffer` of a socket is full: a datagram from node %u is lost",
                    r.node);
     }
@@ -211,10 +218,10 @@ static int64_t send_to_port(dasim_node *self, const dasim_call *c, socket *s, co
 
 /* ---- both */
 
-int64_t datagram_send(dasim_node *self, const dasim_call *c, socket *s, const uint8_t *text)
+int64_t datagram_send(dasim_node *self, wait *w, socket *s, const uint8_t *text)
 {
-    return s->domain == DASIM_SOCKET_UNIX ? send_to_name(self, c, s, text)
-                                          : send_to_port(self, c, s, text);
+    return s->domain == DASIM_SOCKET_UNIX ? send_to_name(self, w, s, text)
+                                          : send_to_port(self, &w->call, s, text);
 }
 
 int64_t datagram_connect(dasim_node *self, const dasim_call *c, socket *s, const uint8_t *text)

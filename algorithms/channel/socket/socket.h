@@ -203,7 +203,7 @@ void stream_end_session(dasim_node *self, socket *s, uint32_t error);
 /* Returns the oldest connection of a listener that is complete (or not), and the number of
  * these. */
 socket *stream_pending(dasim_node *self, const socket *l, bool complete, uint32_t *count);
-int64_t stream_connect(dasim_node *self, const wait *w, socket *s, const uint8_t *text);
+int64_t stream_connect(dasim_node *self, wait *w, socket *s, const uint8_t *text);
 int64_t stream_listen(dasim_node *self, const dasim_call *c, socket *s);
 int64_t stream_accept(dasim_node *self, const dasim_call *c, socket *s);
 /* Returns the number of bytes that can be sent now. */
@@ -223,7 +223,7 @@ void socket_close(dasim_node *self, socket *s);
 
 void on_datagram(dasim_node *self, uint32_t node, const frame *f, const void *bytes, uint32_t size);
 int64_t datagram_connect(dasim_node *self, const dasim_call *c, socket *s, const uint8_t *text);
-int64_t datagram_send(dasim_node *self, const dasim_call *c, socket *s, const uint8_t *text);
+int64_t datagram_send(dasim_node *self, wait *w, socket *s, const uint8_t *text);
 int64_t datagram_receive(dasim_node *self, const dasim_call *c, socket *s);
 /* Returns true if the connected socket has room for a datagram. */
 bool datagram_is_writable(dasim_node *self, const socket *s);

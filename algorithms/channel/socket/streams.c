@@ -193,14 +193,14 @@ void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes
     }
 }
 
-static int64_t connect_to_name(dasim_node *self, const wait *w, socket *s, const uint8_t *text)
+static int64_t connect_to_name(dasim_node *self, wait *w, socket *s, const uint8_t *text)
 {
     int64_t error;
     const socket *l = name_find(self, text, w->call.size, DASIM_SOCKET_STREAM, &error);
     if (l == NULL || l->phase != LISTENING || (l->shut & INPUT)) {
         return l ? -DASIM_ECONNREFUSED : error;
     }
-    if (is_full(self, l)) {
+    if (is_full(self, l) || dasim_wake_first(self, w->call.process, &w->wake)) {
         return BLOCKED;
     }
     if (s->phase != IDLE) {
@@ -268,7 +268,7 @@ static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
     return s->error ? socket_take_error(s) : -DASIM_ECONNABORTED;
 }
 
-int64_t stream_connect(dasim_node *self, const wait *w, socket *s, const uint8_t *text)
+int64_t stream_connect(dasim_node *self, wait *w, socket *s, const uint8_t *text)
 {
     return s->domain == DASIM_SOCKET_UNIX ? connect_to_name(self, w, s, text)
                                           : connect_to_port(self, w, s);

@@ -75,6 +75,22 @@ Test (overtaking, a_process_can_accept_before_one_that_waits) {
         "p:connect(p:socket('unix', 'stream'), 'name') assert(not p:accept(s, { timeout = 0 }))"});
 }
 
+Test (overtaking, a_process_can_connect_before_one_that_waits) {
+    expect_both_orders(
+        (program){"socket {}",
+                  "local s = p:socket('unix', 'stream') p:bind(s, 'name') p:listen(s, 0)",
+                  "for _ = 1, 2 do p:connect(p:socket('unix', 'stream'), 'name') end",
+                  "local c = p:socket('unix', 'stream') p:accept(s) "
+                  "assert(not p:connect(c, 'name', { timeout = 0 }))"});
+}
+
+Test (overtaking, a_datagram_can_take_the_room_for_which_another_one_waits) {
+    expect_both_orders(
+        (program){"socket {}", "local r, w = p:socketpair('datagram') local long = ('x'):rep(5000)",
+                  "p:write(w, long) p:write(w, long)",
+                  "p:read(r) assert(not p:write(w, long, { timeout = 0 }))"});
+}
+
 Test (overtaking, a_process_can_take_back_what_it_has_released_unless_queues_are_fifo) {
     program locks[] = {
         {"shared_memory {}", "local s = p:semaphore('s', 0)", "p:wait(s)",
