@@ -109,7 +109,7 @@ typedef struct preempt_config {
     preempt_kind kind;
     uint32_t changes; /* PRIORITIES: number of change points */
     uint64_t steps;   /* PRIORITIES: they are among so many first steps of all processes together;
-                       * ORDER: the length of `order` */
+                       * 0: each run draws both numbers. ORDER: the length of `order` */
     const preempt_turn *order; /* ORDER */
 } preempt_config;
 

@@ -141,9 +141,22 @@ void process_start(const processes *self, world *w, uint32_t id)
         after = start_delay(self, w, id);
     } else if (self->config.preempt.kind == PREEMPT_PRIORITIES) {
         p->priority = INT64_MAX / 2 + (int64_t)(choose_for(self, w, PURPOSE_PRIORITY, id) >> 2);
+        /* A change point stops a process after a step, but a bug can need that before its first
+         * call. So the start is a step. */
+        process_count_step(self, w, id, false);
         p->spins = 0;
     }
     process_wake(self, w, id, after);
+}
+
+/* The length of a program and the depth of its bugs are not known, so each run guesses them. */
+static preempt_config guess_change_points(world *w)
+{
+    enum { CHANGES_MAX = 15, STEPS_MIN = 32, DOUBLINGS_MAX = 5 };
+    return (preempt_config){.changes =
+                                (uint32_t)world_choose(w, PURPOSE_CHANGE, 2, 0, CHANGES_MAX + 1),
+                            .steps = (uint64_t)STEPS_MIN
+                                     << world_choose(w, PURPOSE_CHANGE, 2, 1, DOUBLINGS_MAX + 1)};
 }
 
 void process_count_step(const processes *self, world *w, uint32_t id, bool only_reads)
@@ -155,8 +168,9 @@ void process_count_step(const processes *self, world *w, uint32_t id, bool only_
     }
     s->steps++;
     s->processes[id].spins += only_reads ? READ_COUNTS : 1;
-    for (uint32_t i = 0; i < config->changes && s->steps <= config->steps; i++) {
-        if (world_choose(w, PURPOSE_CHANGE, 0, i, config->steps) + 1 == s->steps) {
+    const preempt_config points = config->steps > 0 ? *config : guess_change_points(w);
+    for (uint32_t i = 0; i < points.changes && s->steps <= points.steps; i++) {
+        if (world_choose(w, PURPOSE_CHANGE, 0, i, points.steps) + 1 == s->steps) {
             s->processes[id].priority = i + 1;
         }
     }

@@ -92,7 +92,7 @@ static void take_preempt(lua_State *L, const location *p, scenario *of)
     }
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
         if (strcmp(name, kinds[i].name) == 0) {
-            *out = (preempt_config){kinds[i].kind, CHANGES, STEPS, NULL};
+            *out = (preempt_config){.kind = kinds[i].kind};
             return;
         }
     }

@@ -200,14 +200,14 @@ static bool reduce_clients(search *s)
     return s->best.clients && minimise(s, offsetof(candidate, clients), 1);
 }
 
-/* Do the processes work in some order of their steps? With priorities they rarely overlap, so this
- * finds such an order even if a race shows with every seed, or if `preempt` is a list of steps. */
+/* Do the processes work in some order of their steps? With fixed priorities they rarely overlap, so
+ * this finds such an order even if a race shows with every seed, or if `preempt` is a list. */
 static bool works_in_some_order(search *s, const candidate *c)
 {
     candidate calm = candidate_copy(c);
     char *reason = g_strdup(s->trial.reason);
     bool works = strcmp(c->parts_path, "processes") == 0 &&
-                 search_set(&calm, "preempt", "\"priorities\"") && works_sometimes(s, &calm);
+                 search_set(&calm, "preempt", "{ changes = 0 }") && works_sometimes(s, &calm);
     g_free(s->trial.reason);
     s->trial.reason = reason; /* further drafts are compared with it */
     candidate_clear(&calm);

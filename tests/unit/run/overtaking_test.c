@@ -35,7 +35,7 @@ static int failures(program of, const char *preempt)
 
 static void expect_both_orders(program of)
 {
-    int random = failures(of, "true"), priorities = failures(of, "'priorities'");
+    int random = failures(of, "true"), priorities = failures(of, "{ changes = 2, steps = 1000 }");
     cr_expect(random > 0 && random < RUNS, "%s: %d", of.opens, random);
     cr_expect(priorities > 0 && priorities < RUNS, "%s: %d", of.opens, priorities);
     cr_expect_eq(failures(of, "false"), 0, "%s", of.opens);

@@ -93,6 +93,31 @@ Test (preempt, with_priorities_finds_bugs_with_the_guaranteed_probability) {
                  2, 7, 2);
 }
 
+/* The last process must make its first call after one that has already lost its priority. */
+Test (preempt, with_priorities_a_process_can_be_stopped_before_its_first_call) {
+    const char *text =
+        "local order = ''\n"
+        "local function makes(name, calls) return process(0, function(p) for _ = 1, calls do\n"
+        "  order = order .. name assert(order ~= 'abac') p:mutex('m') end end) end\n"
+        "return scenario { nodes = 1, run = channel.shared_memory {},\n"
+        "  preempt = { changes = 2, steps = 7 },\n"
+        "  processes = { makes('a', 2), makes('b', 1), makes('c', 1) } }";
+    cr_expect_gt(failures(text, 300), 0);
+}
+
+Test (preempt, the_default_of_priorities_finds_if_instead_of_while) {
+    const char *text =
+        "local items = 0\n"
+        "local function consumer(p) local m = p:monitor('m') for _ = 1, 3 do p:enter(m)\n"
+        "  if items == 0 then p:wait(m, 'c') end\n"
+        "  assert(items > 0) items = items - 1 p:leave(m) end end\n"
+        "local function producer(p) local m = p:monitor('m') for _ = 1, 6 do p:enter(m)\n"
+        "  items = items + 1 p:signal(m, 'c') p:leave(m) end end\n"
+        "return scenario { nodes = 1, run = channel.shared_memory {}, preempt = 'priorities',\n"
+        "  processes = { process(0, consumer), process(0, consumer), process(0, producer) } }";
+    cr_expect_geq(failures(text, 200), 3);
+}
+
 /* Each of four processes holds the mutex for 1 us. */
 Test (preempt, with_priorities_a_timeout_is_only_as_probable_as_the_waits_are_long) {
     const char *text = "local function body(p) local m = p:mutex('m') for i = 1, 20 do\n"
@@ -127,7 +152,7 @@ Test (preempt, with_priorities_a_loop_is_not_always_stopped_at_the_same_line) {
         "end end\n"
         "return scenario { nodes = 1, run = channel.shared_memory {}, preempt = 'priorities',\n"
         "  events = 500000, processes = { process(0, polite(0)), process(0, polite(1)) } }",
-        4, NULL);
+        2, NULL);
     cr_expect_gt(o.result->events, 10000, "both processes must have been in the loop");
     cr_expect_eq(o.result->exit_status, 0);
     outcome_clear(&o);
