@@ -1,5 +1,7 @@
 #include "check/blockers.h"
 
+#include "observe/improvised_lock.h"
+
 #include <string.h>
 
 static void take_leaving(moment_of_run *since, const map *left, uint64_t key)
@@ -205,6 +207,20 @@ void blocked_call_clear(blocked_call *call)
     g_free(call->condition);
 }
 
+static void add_uses(const descriptors *d, const caller *c, const open_end *end, blocked_call *out)
+{
+    bool user_posts = false;
+    for (guint i = 0; end->kind == DASIM_ATTACH_SEMAPHORE && i < out->processes->len && !user_posts;
+         i++) {
+        uint32_t index = g_array_index(out->processes, uint32_t, i);
+        const object_use use = use_of(find_caller(d, c->node, c->component, index), end->object);
+        user_posts = use.posts > 0;
+        out->semaphore = use.posts + use.takes > 0 ? end->object : out->semaphore;
+    }
+    out->is_internal = !is_for_requests(map_find(&d->visited, end->object) != NULL,
+                                        out->processes->len > 1, user_posts);
+}
+
 blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component, uint32_t index)
 {
     const caller *c = find_caller(d, node, component, index);
@@ -233,9 +249,10 @@ blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component
     } else {
         add_blockers(d, c, c->call.descriptor, &out);
     }
-    out.is_internal =
-        out.scope == BLOCKED_BY_ENDS ||
-        (end && out.has_object && out.processes->len > 1 && !map_find(&d->visited, end->object));
+    out.is_internal = out.scope == BLOCKED_BY_ENDS;
+    if (end && out.has_object) {
+        add_uses(d, c, end, &out);
+    }
     if (out.scope >= BLOCKED_BY_NODE) {
         take_leaving(&out.since, &d->left,
                      NODE_BIT | (out.scope == BLOCKED_BY_NODE ? node : NOBODY));

@@ -35,6 +35,7 @@ typedef struct blocked_call {
     char *condition;     /* of this monitor; NULL: none */
     bool is_of_server;   /* it waits for a client or a message, from any process */
     bool is_internal;    /* the listed processes use the object only among themselves */
+    uint64_t semaphore;  /* for which it waits, if a listed process has taken or posted it; or 0 */
     bool needs_room;     /* it writes, and waits until another process reads */
     uint64_t failures;   /* blockers_of_try(): attempts in a row */
     bool can_be_request; /* blockers_of_try(): it polls a semaphore, or only reads a word */

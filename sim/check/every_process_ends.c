@@ -8,7 +8,7 @@
  * could still give up, the property is inconclusive. It is so, too, if the holder of the lock waits
  * for a semaphore or a condition: that is a deadlock unless it waits there for a request. The same
  * is true of a server that only reads words which no other process changes, and of servers that
- * wait for each other at semaphores, conditions or pipes which no client uses.
+ * wait for each other at semaphores, conditions or pipes which are not for requests.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
@@ -63,7 +63,8 @@ static guint mark_locked_out_servers(process_graph *g)
     return count;
 }
 
-/* Returns the number of servers that no request can reach, if only servers are left. */
+/* Returns the number of servers that no request can reach, if only servers are left. Needs a
+ * reduction without requests. */
 static guint mark_unreachable_servers(process_graph *g)
 {
     for (guint i = 0; i < g->processes->len; i++) {
@@ -71,9 +72,12 @@ static guint mark_unreachable_servers(process_graph *g)
             return 0;
         }
     }
-    g->only_users = true;
+    for (guint i = 0; i < g->processes->len; i++) {
+        process_at(g, i)->needs_request = !process_at(g, i)->continues;
+    }
+    g->only_users = g->only_posters = true;
     guint count = mark_stuck_servers(g);
-    g->only_users = false;
+    g->only_users = g->only_posters = false;
     return count;
 }
 

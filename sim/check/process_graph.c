@@ -300,13 +300,23 @@ bool waits_for_idle_holder(const process_graph *g, const process *p)
                   : p->blocked.is_taken;
 }
 
-static bool some_continue(const process_graph *g, uint32_t node, const blocked_call *call)
+/* An idle server that has returned all that it took from a semaphore would only wait there, too. */
+static bool would_post(const process_graph *g, const process *user, const process *waiting)
+{
+    const caller *c =
+        find_caller(g->descriptors, user->node, waiting->body.object, user->body.index);
+    const object_use use = use_of(c, waiting->blocked.semaphore);
+    return use.posts != use.takes || (use.posts > 0 && !user->needs_request);
+}
+
+static bool some_continue(const process_graph *g, const process *p, const blocked_call *call)
 {
     bool some = false;
     for (guint i = 0; i < call->processes->len && !some; i++) {
         uint32_t index = g_array_index(call->processes, uint32_t, i);
-        const process *user = find(g->processes, &g->by_index, key_of(node, index));
-        some = user && user->continues;
+        const process *user = find(g->processes, &g->by_index, key_of(p->node, index));
+        some = user && user->continues &&
+               (!g->only_posters || call->semaphore == 0 || would_post(g, user, p));
     }
     return some;
 }
@@ -317,7 +327,7 @@ static bool has_user(const process_graph *g, const process *p)
 {
     bool is_new = g->opening > 0 || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
     return (!g->only_users && is_new && g->continuing[p->node] > 0) ||
-           some_continue(g, p->node, &p->blocked);
+           some_continue(g, p, &p->blocked);
 }
 
 /* Any process of the node, or of all nodes, can end the wait. */
@@ -378,7 +388,7 @@ static bool owners_continue(const process_graph *g, uint32_t node, const blocked
 static bool attempt_can_succeed(const process_graph *g, const process *p)
 {
     if (p->polled) {
-        return some_continue(g, p->node, &p->polling);
+        return some_continue(g, p, &p->polling);
     }
     if (tries_resource_again(p)) {
         const process *holder = find(g->processes, &g->by_number, p->body.holder);

@@ -32,6 +32,7 @@ typedef struct process {
     endless_wait request;   /* that a fault can have left without an answer; record 0: none */
     moment_of_run hopeless; /* since then */
     bool continues;         /* it can; in the last reduction */
+    bool needs_request;     /* it cannot continue without one; valid with `only_posters` */
     bool could_share;       /* it wants to read a resource, and its holder only reads, too */
     bool is_stuck, is_listed;
 } process;
@@ -51,6 +52,7 @@ typedef struct process_graph {
     uint32_t opening;      /* those of all nodes that do not only repeat the same steps: they can
                            * open any semaphore or monitor, and change any variable, later */
     bool only_users;       /* nevertheless, only those that have opened it already can signal it */
+    bool only_posters;     /* ... and of these, only those whose earlier calls suggest it */
     bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_final;         /* a node that is paused now is never resumed */

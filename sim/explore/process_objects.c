@@ -292,23 +292,25 @@ bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_
     return shares;
 }
 
-void process_note_post(process_steps *p, const position *at)
+void process_note_role(process_steps *p, const position *at)
 {
     uint32_t size;
     const process_call *c = process_steps_call(p, at->view.call, &size);
     const open_object *o = find(p, at->view.objects, c);
     if (o && c->kind == PROCESS_MAKES_CALL && c->op == DASIM_POST) {
-        *(uint64_t *)map_at(&p->posters, o->name) |= 1u << at->process;
+        ((object_roles *)map_at(&p->roles, o->name))->posters |= 1u << at->process;
+    } else if (o && c->improvised != 0 && c->op == DASIM_WAIT) {
+        ((object_roles *)map_at(&p->roles, o->name))->takers |= 1u << at->process;
     }
 }
 
-uint32_t process_steps_posters(const process_steps *p, uint32_t number)
+object_roles process_steps_roles(const process_steps *p, uint32_t number)
 {
     uint32_t size;
     const process_view *v = process_steps_view(p, number);
     const open_object *o = find(p, v->objects, process_steps_call(p, v->call, &size));
-    const uint64_t *posters = o ? map_find(&p->posters, o->name) : NULL;
-    return posters ? (uint32_t)*posters : 0;
+    const object_roles *roles = o ? map_find(&p->roles, o->name) : NULL;
+    return roles ? *roles : (object_roles){0};
 }
 
 /* Does the end of the process concern others? It can unlock something. */

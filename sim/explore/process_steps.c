@@ -249,7 +249,7 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
                                                 : NULL;
         process_find_access(p, &new.view);
         note_broken_pipe(p, process, o, before);
-        process_note_post(p, &new);
+        process_note_role(p, &new);
         new.view.readers = process_readers(p, &new);
         p->has_plain_word |= new.view.word != 0 && !new.view.is_atomic;
         refuse_hidden_races(p);
@@ -397,7 +397,7 @@ process_steps *process_steps_new(scenario *s, const char **reason)
                          .openings = g_array_new(FALSE, TRUE, sizeof(opening))};
     g_array_set_size(p->positions, 1);
     map_init(&p->after, sizeof(uint64_t));
-    map_init(&p->posters, sizeof(uint64_t));
+    map_init(&p->roles, sizeof(object_roles));
     map_init(&p->sleeps, sizeof(int64_t));
     for (uint32_t i = 0; i < p->count; i++) {
         p->nodes[i] = s->processes[i].node;
@@ -432,7 +432,7 @@ void process_steps_free(process_steps *p)
         g_array_free(p->openings, TRUE);
         g_free(p->warning);
         map_clear(&p->after);
-        map_clear(&p->posters);
+        map_clear(&p->roles);
         map_clear(&p->sleeps);
         g_free(p);
     }

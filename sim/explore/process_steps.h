@@ -121,9 +121,13 @@ bool process_steps_waits_for_room(const process_steps *p, uint32_t number);
 /* Does process `other` hold the lock that it wants, or the monitor in which the process waits? It
  * can be the same process. */
 bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32_t other);
-/* A bit for each process that posts, signals or leaves the object of its next call, in any run that
- * the search has seen so far. */
-uint32_t process_steps_posters(const process_steps *p, uint32_t number);
+/* A bit for each process that uses an object, in any run that the search has seen so far. */
+typedef struct object_roles {
+    uint32_t posters; /* they post, signal or leave it */
+    uint32_t takers;  /* it is a semaphore, and they wait for it */
+} object_roles;
+/* For the object of its next call. */
+object_roles process_steps_roles(const process_steps *p, uint32_t number);
 /* Has process `other` opened the object of its next call? */
 bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_t other);
 

@@ -57,7 +57,7 @@ struct process_steps {
     bool finds_races, has_plain_word; /* a word is accessed that is not atomic */
     uint64_t repeated; /* calls that processes have made again, to come back to a position */
     bool is_endless;
-    map posters;   /* number in `names` -> uint64_t, see process_steps_posters() */
+    map roles;     /* number in `names` -> object_roles */
     map after;     /* position and answer -> the process as a number */
     map sleeps;    /* see sleep_key() -> int64_t, ns; only if the process sleeps */
     int64_t slept; /* ns, since the latest answer that a process has received */
@@ -74,8 +74,8 @@ void process_go_to(process_steps *p, uint32_t index);
 uint32_t process_objects_after(process_steps *p, uint32_t before, uint32_t answer);
 /* The same for the resources that it holds. */
 uint32_t process_held_after(const process_steps *p, uint32_t before);
-/* For process_steps_posters(). */
-void process_note_post(process_steps *p, const position *at);
+/* For process_steps_roles(). */
+void process_note_role(process_steps *p, const position *at);
 /* See `readers` of process_view. */
 uint32_t process_readers(const process_steps *p, const position *at);
 /* Sets `word`, `writes` and `is_private` of a position, from its call and what is open. */

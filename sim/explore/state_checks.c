@@ -193,22 +193,32 @@ static uint32_t users_of_polled(const process_steps *p, node_steps *s, const uin
     return polls ? users_of(p, numbers, process) : 0;
 }
 
-/* A bit for each process that waits for a semaphore or a condition which no client uses, while all
- * others that have it open wait in the same way. A client has posted it, and has then closed it. */
-static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numbers)
+/* A bit for each process that waits for a semaphore or a condition which is not for requests, while
+ * all that would post it wait in the same way. A process that takes and posts a semaphore is no
+ * help while it waits, unless it is known to hold it. */
+static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numbers,
+                                    const uint32_t *holders)
 {
-    uint32_t users[SEARCH_PROCESSES_MAX] = {0}, count = process_steps_count(p), out = 0, before;
+    uint32_t helpers[SEARCH_PROCESSES_MAX] = {0}, count = process_steps_count(p);
+    uint32_t waiting = 0, out = 0, before;
+    for (uint32_t i = 0; i < count; i++) {
+        waiting |= (uint32_t)process_waits(numbers[i]) << i;
+    }
     for (uint32_t i = 0; i < count; i++) {
         if (numbers[i] != 0 && process_steps_waits_for_signal(p, numbers[i])) {
-            users[i] = users_of(p, numbers, i);
-            bool has_client = (process_steps_posters(p, numbers[i]) & ~users[i]) != 0;
-            out |= (uint32_t)(!has_client && (users[i] & ~(1u << i)) != 0) << i;
+            const object_roles roles = process_steps_roles(p, numbers[i]);
+            uint32_t users = users_of(p, numbers, i);
+            uint32_t posters = roles.takers != 0 ? roles.posters & users : 0;
+            bool has_client = (roles.posters & ~roles.takers & ~users) != 0;
+            out |= (uint32_t)!is_for_requests(has_client, (users & ~(1u << i)) != 0, posters != 0)
+                   << i;
+            helpers[i] = posters != 0 ? (posters & ~(roles.takers & waiting)) | holders[i] : users;
         }
     }
     do {
         before = out;
         for (uint32_t i = 0; i < count; i++) {
-            out &= ~((uint32_t)((users[i] & ~out) != 0) << i);
+            out &= ~((uint32_t)((helpers[i] & ~out) != 0) << i);
         }
     } while (out != before);
     return out;
@@ -247,7 +257,7 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
             blocked &= ~((uint32_t)has_hope << i);
         }
     } while (blocked != before);
-    return (uint16_t)((blocked | futile | unreachable_waiters(p, numbers)) & servers);
+    return (uint16_t)((blocked | futile | unreachable_waiters(p, numbers, holders)) & servers);
 }
 
 /* A node makes no request while one of its processes holds the resource. */

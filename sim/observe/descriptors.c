@@ -14,6 +14,7 @@ static void free_caller(void *data)
 {
     caller *c = data;
     g_array_free(c->ends, TRUE);
+    map_clear(&c->uses);
     g_array_free(c->failed, TRUE);
     g_free(c->text);
     g_free(c);
@@ -71,6 +72,7 @@ static caller *caller_at(descriptors *d, uint32_t node, uint32_t component, uint
                       .index = index,
                       .ends = g_array_new(FALSE, FALSE, sizeof(open_end)),
                       .failed = g_array_new(FALSE, FALSE, sizeof(call_target))};
+        map_init(&c->uses, sizeof(object_use));
         g_ptr_array_add(d->callers, c);
         *position = d->callers->len;
     }
@@ -86,6 +88,12 @@ const open_end *end_at(const caller *c, int32_t descriptor)
         }
     }
     return NULL;
+}
+
+object_use use_of(const caller *c, uint64_t object)
+{
+    const object_use *use = map_find(&c->uses, object);
+    return use ? *use : (object_use){0};
 }
 
 static guint position_of(const caller *c, const open_end *end)
@@ -196,7 +204,8 @@ static void close_end(descriptors *d, caller *c, guint position, const record *r
 {
     open_end end = g_array_index(c->ends, open_end, position);
     g_array_remove_index_fast(c->ends, position);
-    if (end.has_posted) {
+    const object_use use = use_of(c, end.object);
+    if (use.posts > use.takes) {
         *(uint64_t *)map_at(&d->visited, end.object) = 1;
     }
     if (end.kind == DASIM_ATTACH_FILE && !is_open(d, end.opened)) {
@@ -237,6 +246,7 @@ static void end_process(descriptors *d, caller *c, const record *r)
     for (guint i = 0; i < d->improvised->len; i++) {
         abandon(&g_array_index(d->improvised, improvised_lock, i).held, c, r);
     }
+    map_clear(&c->uses);
     c->op = c->failed_op = 0;
     c->looks = 0;
     note_leaving(d, NODE_BIT | c->node, r);
@@ -351,7 +361,7 @@ static void open_pair(descriptors *d, caller *c, const dasim_call *answer)
     add_end(c, (int32_t)answer->value, new_end(d, USERS_HEIRS, KIND_PIPE, WRITES, object));
 }
 
-static void on_wait(descriptors *d, const caller *c, const open_end *end, const dasim_call *answer)
+static void on_wait(descriptors *d, caller *c, const open_end *end, const dasim_call *answer)
 {
     if (answer->flags & DASIM_WAIT_UNLOCKED) {
         return;
@@ -360,6 +370,8 @@ static void on_wait(descriptors *d, const caller *c, const open_end *end, const 
     if ((answer->value >= 0 || answer->value == -DASIM_EOWNERDEAD || has_waited_for_condition) &&
         (end->kind == DASIM_ATTACH_MUTEX || end->kind == DASIM_ATTACH_FILE)) {
         lock(d, c, end);
+    } else if (answer->value >= 0) {
+        ((object_use *)map_at(&c->uses, end->object))->takes++;
     }
 }
 
@@ -429,7 +441,7 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
         break;
     case DASIM_POST:
         if (end) {
-            g_array_index(c->ends, open_end, position_of(c, end)).has_posted = true;
+            ((object_use *)map_at(&c->uses, end->object))->posts++;
         }
         if (end && c->call.size == 0) {
             unlock(d, end->object, end->kind == DASIM_ATTACH_MUTEX ? 0 : end->opened);

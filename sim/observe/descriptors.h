@@ -36,8 +36,12 @@ typedef struct open_end {
     uint32_t kind, side;
     object_users users;
     uint64_t object, opened;
-    bool has_posted; /* the semaphore; or has signalled or left the monitor */
 } open_end;
+
+/* What one process has done with a semaphore or a monitor. To signal or to leave is to post. */
+typedef struct object_use {
+    uint64_t posts, takes; /* takes: only of a semaphore */
+} object_use;
 
 typedef struct call_target {
     int32_t descriptor;
@@ -48,6 +52,7 @@ typedef struct call_target {
 typedef struct caller {
     uint32_t node, component, index;
     GArray *ends;        /* open_end */
+    map uses;            /* object -> object_use */
     uint32_t op;         /* the call in progress; 0: none */
     uint32_t failed_op;  /* the last call that was answered, if it failed or found a spin lock held;
                     * otherwise 0 */
@@ -86,7 +91,7 @@ typedef struct descriptors {
     GHashTable *named;    /* "1 0 3 y" -> number of the object, see name_of() */
     uint64_t unnamed, opened;
     map monitors; /* the objects that were opened as monitors */
-    map visited;  /* those that a process has posted and then closed, as a client does */
+    map visited; /* those that a process has posted more than taken, and closed, as a client does */
     /* Object, or node with NODE_BIT -> moment_of_run: an end was closed, or a process ended. */
     map left;
 } descriptors;
@@ -106,6 +111,7 @@ const caller *find_caller(const descriptors *d, uint32_t node, uint32_t componen
 char *descriptors_name(const descriptors *d, uint64_t object);
 /* NULL unless the semaphore (word 0) or the word is used as a lock, and is taken. */
 const held_lock *taken_as_lock(const descriptors *d, uint64_t object, uint32_t word);
+object_use use_of(const caller *c, uint64_t object);
 /* NULL: the descriptor is not open. */
 const open_end *end_at(const caller *c, int32_t descriptor);
 

@@ -53,4 +53,13 @@ static inline uint32_t improvised_lock_after(uint32_t state, uint32_t process, u
     return holds && op == DASIM_WAIT && (state & IMPROVISED_POSTED) ? IMPROVISED_NO_LOCK : state;
 }
 
+/* Do servers wait at this semaphore or monitor for requests? `has_client`: a process has
+ * posted it, not just returned what it took, and has closed it. `is_shared`: several processes have
+ * it open. `user_posts`: it is a semaphore, and one of them has posted it. Then the client has
+ * perhaps only provided the units that the servers pass to each other. */
+static inline bool is_for_requests(bool has_client, bool is_shared, bool user_posts)
+{
+    return user_posts ? has_client && !is_shared : has_client || !is_shared;
+}
+
 #endif

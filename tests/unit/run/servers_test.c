@@ -426,6 +426,35 @@ Test (servers, that_wait_only_for_each_other_are_no_success) {
                    VERDICT_HOLDS, "serving");
 }
 
+#define TAPES(count) "local t = p:semaphore('t', " #count ") "
+#define COPIES(count)                                                                              \
+    SERVES(TAPES(count) "p:wait(jobs) p:wait(t) p:sleep('5ms') p:wait(t) p:post(t) p:post(t)")
+#define CLIENT(body) ON(0, OPENS body)
+#define TWO_JOBS " p:sleep('20ms') p:post(jobs) p:post(jobs)"
+
+Test (servers, a_client_or_an_idle_server_does_not_hide_their_deadlock) {
+    static const char *const lists[] =
+        {COPIES(2) COPIES(2) CLIENT(TAPES(2) "p:wait(t) p:post(t)" TWO_JOBS),
+         COPIES(0) COPIES(0) CLIENT(TAPES(0) "p:post(t) p:post(t) p:post(jobs)" TWO_JOBS),
+         COPIES(2) COPIES(2) COPIES(2) CLIENT(TWO_JOBS),
+         COPIES(2) COPIES(2) COPIES(2) CLIENT("p:post(jobs)" TWO_JOBS),
+         /* The client starts a token, and the second server loses it. */
+         SERVES(TAPES(0) "p:wait(jobs) p:post(t)")
+             SERVES(TAPES(0) "p:wait(t) p:post(jobs) p:wait(t)") CLIENT("p:post(jobs)")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("", lists[i], VERDICT_INCONCLUSIVE, "probably a deadlock");
+    }
+}
+
+#define KEEPS_TAPE SERVES(TAPES(2) "p:wait(t) p:receive() p:post(t)")
+
+Test (servers, may_wait_for_a_semaphore_that_an_idle_server_would_post) {
+    expect_verdict("", COPIES(3) COPIES(3) CLIENT(TWO_JOBS), VERDICT_HOLDS, "serving");
+    expect_verdict("", KEEPS_TAPE KEEPS_TAPE KEEPS_TAPE, VERDICT_HOLDS, "serving");
+    expect_verdict("", COPIES(3) COPIES(3) SERVES("p:post(jobs) p:receive()") CLIENT(TWO_JOBS),
+                   VERDICT_HOLDS, "serving");
+}
+
 /* In each of these runs, node 2 waits for ever after a few milliseconds. */
 Test (servers, events_without_an_effect_do_not_prolong_a_blocked_run) {
 #define VICTIM "process(2, function(p) p:sleep('5ms') p:lock(0) end) }, "
