@@ -226,7 +226,8 @@ typedef struct dasim_param {
     bool timely;        /* the algorithm assumes that a message and its answer take less time than
                          * this: DASIM_TIMELY, or DASIM_EVENTUALLY_TIMELY if that is in `assumes`.
                          * Of a COUNT: than so many times the first parameter that it needs */
-    uint32_t tolerates; /* it no longer assumes this: DASIM_RELIABLE | ... */
+    uint32_t tolerates; /* it no longer assumes this: DASIM_RELIABLE | ... With
+                         * DASIM_JOIN_IS_RECOVERY, it tolerates late nodes in that way */
 } dasim_param;
 
 /* A published cost, which `dasim complexity` compares with measurements. The formula is a Lua

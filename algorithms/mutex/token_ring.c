@@ -20,7 +20,8 @@
  *    not answer is left out of the ring until it sends a message. A node sends ALIVE when it
  *    recovers, and when it has not received the token for the time `silence`.
  *  - regenerate: a node that has not received the token for this time creates a new one with a new
- *    epoch. Node i waits i+1 times as long, so that the lowest live node does it first.
+ *    epoch. Node i waits i+1 times as long, so that the lowest live node does it first. A node
+ *    that joins late starts like one that recovers: the others may have replaced its first token.
  *  - recall: before a new token is created, all nodes give up the old one. RECALL is repeated until
  *    every node has answered with GIVEN_UP or is suspected. This also replaces leaving out a node
  *    that may have passed the token on before it crashed.
@@ -37,7 +38,8 @@
  *           repetitions, on every clock; and a node that does not answer for acknowledge * retries
  *           must have crashed, with none of its messages in flight. A node that recovers begins to
  *           wait again, so no token may be lost around that time: else two nodes can create one
- *           together. With recall, only the condition about nodes that do not answer is needed.
+ *           together. With recall, mutual exclusion needs only the condition about nodes that do
+ *           not answer. But if `regenerate` is too short, RECALLs can cancel each other for ever.
  * Promises: mutual exclusion; every request is granted. The order of grants is not specified. If an
  *           assumption about time is wrong, there can be two tokens and two holders, even with
  *           epochs. Then only fencing protects the resource.
@@ -91,7 +93,7 @@ static const dasim_param params[] = {
                  .needs = "acknowledge"},
     [REGENERATE] = {"regenerate", DASIM_DURATION, 0, 0, HOUR,
                     "create a new token if none has arrived for this time; 0: never",
-                    .timely = true},
+                    .timely = true, .tolerates = DASIM_JOIN_IS_RECOVERY},
     [RECALLS] = {"recall", DASIM_SWITCH, 0, 0, 1,
                  "all nodes give up the old token before there is a new one",
                  .needs = "acknowledge and regenerate", .tolerates = DASIM_NO_CRASH},
@@ -584,8 +586,9 @@ DASIM_ALGORITHM(
             "detected: by timeouts and epochs (parameters acknowledge, regenerate, recall,\n"
             "fencing), or by a second token (mutex.two_tokens).\n"
             "The promises need more than the list below. `regenerate` must be longer than two\n"
-            "rounds, with their critical sections. If `retries` messages in a row are lost, a\n"
-            "live node is left out; only `silence` brings it back.",
+            "rounds, with their critical sections, and with acknowledge * retries for a node that\n"
+            "is down. If `retries` messages in a row are lost, a live node is left out; only\n"
+            "`silence` brings it back.",
         .provides = DASIM_MUTEX,
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"every_request_granted", "mutual_exclusion", NULL},

@@ -35,7 +35,8 @@ uint32_t component_assumes(const component_config *c)
     uint32_t assumes = c->algorithm->assumes;
     const dasim_param *params = c->algorithm->params;
     for (uint32_t i = 0; params && c->params && params[i].name; i++) {
-        assumes &= c->params[i] != 0 ? ~params[i].tolerates : UINT32_MAX;
+        uint32_t tolerates = c->params[i] != 0 ? params[i].tolerates : 0;
+        assumes = (assumes & ~tolerates) | (tolerates & DASIM_JOIN_IS_RECOVERY);
     }
     bool is_timely = !(assumes & DASIM_EVENTUALLY_TIMELY) && component_timeout(c) != 0;
     return assumes | (is_timely ? DASIM_TIMELY : 0);

@@ -253,7 +253,8 @@ void node_boot(world *w, uint32_t node, bool recovering)
             guard_set(stable_end_of(w, node, &w->stack[i]));
         }
         if (w->stack[i].algorithm->on_boot) {
-            bool joins = (w->stack[i].algorithm->assumes & DASIM_JOIN_IS_RECOVERY) &&
+            bool joins = w->config.late_count > 0 &&
+                         (component_assumes(&w->config.stack[i]) & DASIM_JOIN_IS_RECOVERY) &&
                          is_late(&w->config, node);
             handler_begin(w, c, node, i, ON_BOOT, NULL, 0);
             w->stack[i].algorithm->on_boot(&w->view->self, recovering || joins);

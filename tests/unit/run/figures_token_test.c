@@ -51,6 +51,25 @@ Test (figures_token, saturated_rings_that_detect_a_loss_have_the_same_waiting_ti
     }
 }
 
+static void expect_promises_with_recall(const char *params, const char *keys)
+{
+    outcome o = load("return scenario { nodes = 3, duration = '2s', %s, "
+                     "run = mutex.token_ring { acknowledge = '30ms', recall = true, %s }, "
+                     "workload = lock_clients { hold = '10ms' } }",
+                     keys, params);
+    cr_expect_eq(o.result->exit_status, 0);
+    outcome_clear(&o);
+}
+
+Test (figures_token, a_first_node_that_joins_late_brings_no_second_token) {
+    expect_promises_with_recall("first = 2, regenerate = '500ms'",
+                                "late = { 2 }, faults = { at('755ms', join(2)) }");
+}
+
+Test (figures_token, regenerate_may_be_as_short_as_two_rounds_and_the_retries) {
+    expect_promises_with_recall("regenerate = '310ms'", "faults = { at('1s', crash(2)) }");
+}
+
 /* Each entry costs one TOKEN and one TAKEN. */
 Test (figures_token, with_acknowledgements_an_entry_costs_two_messages) {
     for (int nodes = 2; nodes <= 32; nodes++) {
