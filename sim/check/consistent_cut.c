@@ -11,7 +11,9 @@
  *
  * No record shows when a node stores its state. A node can send its MARKER in a later handler than
  * that of SNAPSHOT or of the first MARKER that it receives. If it sends other messages in between,
- * the snapshot is right only if it stores its state late, too: the verdict is inconclusive.
+ * the snapshot is right only if it stores its state late, too: the verdict is inconclusive. It is
+ * so, too, if a node sends a MARKER after messages that follow its cut, for example because the
+ * first one was lost: this MARKER can begin a new snapshot, but it must not complete the old one.
  */
 #include "check/operations.h"
 #include "check/safety.h"
@@ -32,8 +34,10 @@ typedef struct snapshot {
     uint32_t complete;                 /* nodes that have sent RECORDED */
     uint32_t late_node; /* 1 + the first node that sent its MARKER after such messages; 0: none */
     int64_t late_at;    /* when it sent this MARKER */
-    bool has_marker;    /* in any snapshot of the run */
-    uint64_t cuts[];    /* [node]: number of its first SEND of a MARKER, 0: none; then, for each
+    uint32_t doubt_from, doubt_to;     /* the first channel with such a later MARKER */
+    bool has_doubt, is_doubt_recorded; /* there is one; a RECORDED has followed */
+    bool has_marker;                   /* in any snapshot of the run */
+    uint64_t cuts[]; /* [node]: number of its first SEND of a MARKER, 0: none; then, for each
                       * receiver and sender, the state of the channel; then see start_of() */
 } snapshot;
 
@@ -124,6 +128,10 @@ static bool on_receive(snapshot *self, const record *r, finding *v)
                                         " to node %" PRIu32 " that was sent after it: the message "
                                         "overtook the MARKER, which arrived at %s",
                                         r->peer, r->node, duration_format(r->at).text);
+        } else if (*state != CHANNEL_MARKED && *state > 0 && !self->has_doubt) {
+            self->has_doubt = true;
+            self->doubt_from = r->peer;
+            self->doubt_to = r->node;
         }
         *state = CHANNEL_MARKED;
         return v->reason != NULL;
@@ -163,6 +171,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     operations_find(world_config_of(w), &of_snapshots, &reader);
     operation_direction direction = operations_read(&reader, r, NULL).direction;
     self->complete += direction == DIRECTION_INDICATION;
+    self->is_doubt_recorded |= self->has_doubt && direction == DIRECTION_INDICATION;
     if (direction == DIRECTION_REQUEST && self->complete >= self->nodes) { /* the next one */
         self->complete = 0;
         memset(self->cuts, 0, arrays(w));
@@ -192,6 +201,12 @@ static void finish(void *state, const world *w, finding *result)
             "the snapshot had reached node %" PRIu32 ", but it sent other messages before its "
             "MARKER at %s; if it had already recorded its state, the snapshot is wrong",
             self->late_node - 1, duration_format(self->late_at).text);
+    } else if (self->is_doubt_recorded) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        result->reason = g_strdup_printf(
+            "after its cut, node %" PRIu32 " sent a message to node %" PRIu32 ", and only a later "
+            "MARKER arrived there; if the message counts as in flight, the snapshot is wrong",
+            self->doubt_from, self->doubt_to);
     }
 }
 
@@ -212,7 +227,8 @@ const property consistent_cut = {
     .detail = "Only the order of messages is judged, not the values that nodes record. The cut of\n"
               "a node is the first message with the name MARKER that it sends. If a node\n"
               "receives SNAPSHOT or a MARKER, and later handlers send other messages before its\n"
-              "own MARKER, its cut is not known: the verdict is inconclusive.",
+              "own MARKER, its cut is not known: the verdict is inconclusive. It is so, too, if a\n"
+              "MARKER is sent, or sent again, after messages that follow the cut.",
     .reference = "K. M. Chandy, L. Lamport, \"Distributed Snapshots: Determining Global States of "
                  "Distributed Systems\", ACM Transactions on Computer Systems 3(1), 1985",
     .operations = &of_snapshots,

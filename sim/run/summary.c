@@ -6,6 +6,7 @@
 #include "run/summary_internal.h"
 
 #include "base/plural.h"
+#include "check/operations.h"
 #include "drive/chaos.h"
 #include "observe/names.h"
 #include "observe/stack_name.h"
@@ -373,10 +374,48 @@ static void put_harmless_crashes(page *p, const run_result *r)
     }
 }
 
+/* A generic property judges one component: the highest that has its operations. */
+static bool is_unchecked(const scenario *s, const run_result *r, uint32_t component,
+                         const char *name)
+{
+    const property *promise = property_find(name);
+    operation_reader reader;
+    bool has_verdict = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        has_verdict |= g_array_index(r->verdicts, run_verdict, i).property == promise;
+    }
+    return promise && promise->operations &&
+           operations_find(&s->world, promise->operations, &reader) &&
+           (reader.component != component || !(has_verdict || world_is_heard(r->world, component)));
+}
+
+/* Without these lines, the verdicts would seem to cover every component of a stack. */
+static void put_unchecked_promises(page *p, const scenario *s, const run_result *r)
+{
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        const dasim_algorithm *a = s->world.stack[i].algorithm;
+        GString *words = g_string_new(NULL);
+        for (const char *const *name = a->promises; name && *name; name++) {
+            if (is_unchecked(s, r, i, *name)) {
+                g_string_append_printf(words, "%s%s", words->len > 0 ? ", " : "", *name);
+            }
+        }
+        if (words->len > 0) {
+            g_string_append_printf(words, " of %s, which is below another component", a->name);
+            keep_remark(p, "unchecked_promise", "not checked", words->str);
+            put_label(p, "not checked");
+            put_wrapped_as(p, YELLOW, words->str, LABEL_WIDTH + 2);
+            g_string_append_c(p->text, '\n');
+        }
+        g_string_free(words, TRUE);
+    }
+}
+
 static void put_remarks(page *p, const scenario *s, const run_result *r)
 {
     put_ignored_step(p, s, r);
     put_harmless_crashes(p, r);
+    put_unchecked_promises(p, s, r);
     put_assumptions(p, s, r);
 }
 

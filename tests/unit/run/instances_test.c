@@ -188,3 +188,37 @@ Test (instances, the_wait_for_the_final_read_does_not_use_up_settle) {
         outcome_clear(&o);
     }
 }
+
+Test (instances, a_marker_that_is_sent_again_can_complete_a_wrong_snapshot) {
+    outcome o = perform(
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'consistent_cut' }, "
+        "requests = { SNAPSHOT = {} }, indications = { RECORDED = {} }, "
+        "messages = { MARKER = {}, MONEY = {} }, on_message = { MONEY = function() end, "
+        "MARKER = function(me) me:indicate('RECORDED') end }, on_request = { SNAPSHOT = "
+        "function(me) me:broadcast('MARKER') me:broadcast('MONEY') me:broadcast('MARKER') end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { "
+        "drop('MARKER', nth(1)), at('1ms', request(0, 'SNAPSHOT'), request(1, 'SNAPSHOT')) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "consistent_cut")->finding.verdict, VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
+}
+
+Test (instances, the_summary_names_promises_of_a_lower_component_that_were_not_checked) {
+    outcome o =
+        perform("local function layer(name, uses, promises) return algorithm { name = name, "
+                "on_indication = uses and { DELIVER = function() end }, "
+                "provides = name, uses = uses, promises = promises, requests = { BROADCAST = { "
+                "value = 0 } }, "
+                "indications = { DELIVER = { value = 0 } }, on_request = { BROADCAST = function() "
+                "end } } end\n"
+                "local low = layer('low', nil, { 'no_creation', 'no_duplication' })\n"
+                "local top = layer('top', { 'low' }, { 'no_duplication' })\n"
+                "return scenario { nodes = 2, run = top { low = low {} }, duration = '1s' }",
+                1, NULL);
+    GString *text = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, text);
+    cr_expect(strstr(text->str, "no_creation, no_duplication of low"), "%s", text->str);
+    cr_expect_null(strstr(text->str, "of top"));
+    g_string_free(text, TRUE);
+    outcome_clear(&o);
+}
