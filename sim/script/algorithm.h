@@ -75,6 +75,7 @@ typedef struct lua_component {
     /* While a handler runs: */
     dasim_node *self;
     blocks current;
+    int neighbours_line;    /* where it has first read me.neighbours; 0: nowhere */
     bool keeps_stable;      /* the node can crash between two sends */
     int64_t sends_to_crash; /* with `keeps_stable`; 0 or less: the function is past the crash */
     GArray *effects;        /* effect */
@@ -104,6 +105,8 @@ typedef struct me_handle {
 
 /* Makes `me`: its fields, and the methods that a handler can call. */
 void me_open(lua_State *L, lua_component *c);
+/* After a handler that has read me.neighbours: a change is an error, because it would be lost. */
+void me_check_neighbours(lua_State *L, lua_component *c);
 extern const luaL_Reg me_methods[];
 
 /* The line of `key` in algorithm { ... }, or of the entry `name` of its table. `name` can be NULL.

@@ -60,7 +60,11 @@ static int run_functions(lua_State *L)
 static int run_and_check(lua_State *L)
 {
     const call *what = lua_touserdata(L, 1);
+    what->component->neighbours_line = 0;
     run_functions(L);
+    if (what->component->neighbours_line > 0) {
+        me_check_neighbours(L, what->component);
+    }
     const char *changed = sandbox_changed_metamethod(L);
     if (changed) {
         fail_at(L, what->component->declaration->line,

@@ -11,8 +11,13 @@
  * the stable storage; for what dasim_node contains, one of these. */
 enum { STABLE = 1 << 16, ME_ID = 1 << 20, ME_NODES, ME_RESOURCES, ME_MAJORITY, ME_NEIGHBOURS };
 
-static void push_neighbours(lua_State *L, const lua_component *c)
+/* A handler gets the same table at each read. */
+static void push_neighbours(lua_State *L, lua_component *c)
 {
+    if (c->neighbours_line > 0) {
+        lua_rawgetp(L, LUA_REGISTRYINDEX, &c->neighbours_line);
+        return;
+    }
     uint32_t count, self = c->self->id;
     const uint32_t *list = dasim_neighbours(c->self, &count);
     sandbox_charge(L, count / 4);
@@ -21,9 +26,30 @@ static void push_neighbours(lua_State *L, const lua_component *c)
         lua_pushinteger(L, list ? list[i] : i + (i >= self));
         lua_rawseti(L, -2, (lua_Integer)i + 1);
     }
+    value_mark_list(L);
+    lua_pushvalue(L, -1);
+    lua_rawsetp(L, LUA_REGISTRYINDEX, &c->neighbours_line);
+    c->neighbours_line = line_of_caller(L);
 }
 
-static void push_constant(lua_State *L, const lua_component *c, lua_Integer which)
+void me_check_neighbours(lua_State *L, lua_component *c)
+{
+    uint32_t count, self = c->self->id;
+    const uint32_t *list = dasim_neighbours(c->self, &count);
+    push_neighbours(L, c);
+    bool is_same = lua_rawlen(L, -1) == count;
+    for (uint32_t i = 0; i < count && is_same; i++, lua_pop(L, 1)) {
+        is_same = lua_rawgeti(L, -1, (lua_Integer)i + 1) == LUA_TNUMBER &&
+                  lua_tointeger(L, -1) == (list ? list[i] : i + (i >= self));
+    }
+    if (!is_same) {
+        fail_at(L, c->neighbours_line,
+                "this handler changes me.neighbours, which only describes the topology; change a "
+                "copy, me.neighbours:sub(1), or a list in state = { ... }");
+    }
+}
+
+static void push_constant(lua_State *L, lua_component *c, lua_Integer which)
 {
     if (which == ME_NEIGHBOURS) {
         refuse_in_accepts(L, &c->current, "use me.neighbours");

@@ -76,7 +76,7 @@ static void values_push(lua_State *L, const dasim_field *field, const void *bloc
         lua_rawseti(L, -2, (lua_Integer)i + base);
     }
     if (base == 0) {
-        value_mark_from_zero(L);
+        value_mark_from_zero(L, field->type == DASIM_NODE);
     } else {
         value_mark_list(L);
     }
@@ -91,7 +91,7 @@ void field_push_all(lua_State *L, const world_config *config, const dasim_field 
     uint32_t count = field_present(block, size, fields, which, nodes, resources);
     if (field->count == DASIM_PER_RESOURCE_AND_NODE) {
         lua_createtable(L, (int)resources, 0);
-        value_mark_from_zero(L);
+        value_mark_from_zero(L, false);
         for (uint32_t i = 0; i < count / nodes; i++) {
             values_push(L, field, block, offset, i * nodes, nodes, 0);
             lua_rawseti(L, -2, i);

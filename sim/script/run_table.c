@@ -6,6 +6,9 @@
  * carries as a light userdata, with the kind of the part in its lowest bits and its index in the
  * others. So reading a part needs no memory, and the same record is always the same value. The
  * pointers refer to the history and to the world of the property that is being checked.
+ *
+ * A field with several values is copied to a table. During one call, each read of the field gives
+ * the same table, so table.sort(node.log) has the effect that it has in a handler.
  */
 #include "sandbox/sandbox.h"
 #include "script/history.h"
@@ -94,6 +97,60 @@ G_GNUC_NORETURN static void fail_field(lua_State *L, const char *where, const ch
     fail_name(L, where, names);
 }
 
+/* ------------------------------------------------------------------------------------- copies */
+
+/* The copies of a long history do not fit into the sandbox. Those after this limit are not kept, so
+ * they refuse changes. The unit is the memory of a value. */
+enum { KEPT_MAX = 1 << 20, KEPT_PER_TABLE = KEPT_MAX / (SANDBOX_KEYS_MAX / 2), KEPT_PER_TIME = 6 };
+/* Each component has two lists of fields: state and stable storage. */
+enum { FIELDS_OF_OPERATION = 2 * STACK_MAX, FIELD_LISTS };
+
+static char copies_key; /* in the registry: the kept copies, by field and part */
+
+static int refuse_change_of_copy(lua_State *L)
+{
+    fail_at(L, line_of_caller(L),
+            "this function has read so many fields of `run` that further ones cannot be changed; "
+            "change a copy, for example e.log:sub(1)");
+}
+
+/* Pushes a field of the part in argument 1. `list`: the number of `fields`, below FIELD_LISTS. */
+static void push_field(lua_State *L, uint32_t list, const dasim_field *fields, uint32_t which,
+                       const void *block, size_t size)
+{
+    script *s = script_of(L);
+    const world_config *config = world_config_of(s->world);
+    if (!field_is_list(&fields[which])) {
+        field_push_all(L, config, fields, which, block, size);
+        return;
+    }
+    if (s->kept_values == 0) {
+        lua_newtable(L);
+        lua_rawsetp(L, LUA_REGISTRYINDEX, &copies_key);
+    }
+    const part p = part_at(L, 1);
+    const lua_Integer key = (lua_Integer)(((uint64_t)which * FIELD_LISTS + list) << 32 | p.index);
+    lua_rawgetp(L, LUA_REGISTRYINDEX, &copies_key);
+    if (lua_rawgeti(L, -1, key) != LUA_TNIL) {
+        return;
+    }
+    field_push_all(L, config, fields, which, block, size);
+    lua_pushvalue(L, -1);
+    uint32_t rows = fields[which].count == DASIM_PER_RESOURCE_AND_NODE ? config->resources : 0;
+    if (s->kept_values < KEPT_MAX) {
+        uint64_t values = lua_rawlen(L, -1) + (uint64_t)rows * config->nodes;
+        s->kept_values += KEPT_PER_TABLE * (1 + (uint64_t)rows) +
+                          values * (fields[which].type == DASIM_TIME ? KEPT_PER_TIME : 1);
+        lua_rawseti(L, -4, key);
+        return;
+    }
+    for (uint32_t i = 0; i < rows; i++) {
+        lua_rawgeti(L, -1, i);
+        sandbox_make_constant(L, refuse_change_of_copy);
+    }
+    sandbox_make_constant(L, refuse_change_of_copy);
+}
+
 /* -------------------------------------------------------------------------------------- parts */
 
 static int run_get(lua_State *L, const script *s)
@@ -161,8 +218,8 @@ static int record_get(lua_State *L, const script *s, const operation_entry *entr
             if (fields[i].type == DASIM_TIME) {
                 searched_reads_time(L, "a time");
             }
-            field_push_all(L, world_config_of(s->world), fields, i, history_body(s->history, entry),
-                           entry->size);
+            push_field(L, FIELDS_OF_OPERATION, fields, i, history_body(s->history, entry),
+                       entry->size);
             return 1;
         }
     }
@@ -215,8 +272,8 @@ static int state_get(lua_State *L, script *s, uint32_t node, state_field f)
         searched_reads_time(L, "a time of a node");
     }
     if (f.is_stable || world_is_up(s->world, node)) {
-        field_push_all(L, world_config_of(s->world), f.fields, f.index,
-                       state_field_block(L, s->world, node, f), SIZE_MAX);
+        push_field(L, 2 * f.component + f.is_stable, f.fields, f.index,
+                   state_field_block(L, s->world, node, f), SIZE_MAX);
     } else {
         s->nil_field = f.fields[f.index].name;
         s->down_node = node;
@@ -364,6 +421,8 @@ static int as_text(lua_State *L)
 
 void run_push(lua_State *L)
 {
+    script *s = script_of(L);
+    s->kept_values = 0;
     part_push(L, PART_RUN, 0);
 }
 
@@ -389,7 +448,7 @@ void run_open(lua_State *L)
                                        {"__tostring", as_text},
                                        {SANDBOX_CHECK_IPAIRS, check_ipairs},
                                        {NULL, NULL}};
-    run_push(L);
+    part_push(L, PART_RUN, 0);
     lua_newtable(L);
     luaL_setfuncs(L, methods, 0);
     lua_pushboolean(L, 0);

@@ -230,9 +230,10 @@ struct script {
     bool checks_during_run;                 /* a property has the option `at` */
     bool is_judging;                        /* such a function runs, or one of `reach` */
     struct script_case *asked;              /* whose function runs; NULL: none */
-    int watching_line;                      /* of the last such function that was called */
-    bool hides_states;                      /* a trace does not contain them at this record */
-    bool lacks_states;                      /* it needs states that the trace does not contain */
+    uint64_t kept_values;   /* the size of the copies of this call, see run_table.c */
+    int watching_line;      /* of the last such function that was called */
+    bool hides_states;      /* a trace does not contain them at this record */
+    bool lacks_states;      /* it needs states that the trace does not contain */
     const char *nil_field;  /* the last field that it has read of a node that is down; NULL: none */
     uint32_t down_node;     /* this node */
     int shared_data;        /* reference in Lua's registry, see shared_data.c; 0: there is none */
@@ -488,7 +489,7 @@ bool searched_is_replaying(const script *s);
 
 /* The argument `run` of the functions for property(); see run_table.c. */
 void run_open(lua_State *L);
-void run_push(lua_State *L);
+void run_push(lua_State *L); /* once for each call of such a function */
 /* The operation, if the value at `index` is one of `run`; else NULL. */
 const struct operation_entry *run_record(lua_State *L, int index);
 

@@ -210,6 +210,17 @@ static uint32_t row_index(lua_State *L, const view *v)
     return v->at * v->shape->count + (uint32_t)node;
 }
 
+bool count_has_test(lua_State *L)
+{
+    bool has_test = !lua_isnoneornil(L, 2);
+    if ((has_test && !lua_isfunction(L, 2)) || lua_gettop(L) > 2) {
+        fail_at(L, line_of_caller(L),
+                "count() takes nothing or a function, for example count(function(n) return n == 1 "
+                "end)");
+    }
+    return has_test;
+}
+
 /* row:count(), row:count(function(value) return value > 3 end) */
 static int row_count(lua_State *L)
 {
@@ -218,12 +229,7 @@ static int row_count(lua_State *L)
         fail_at(L, line_of_caller(L), "count() is a method: write me.votes:count()");
     }
     const unsigned char *bytes = view_bytes(L, v);
-    bool has_test = !lua_isnoneornil(L, 2);
-    if ((has_test && !lua_isfunction(L, 2)) || lua_gettop(L) > 2) {
-        fail_at(L, line_of_caller(L),
-                "count() takes nothing or a function, for example count(function(n) return n == 1 "
-                "end)");
-    }
+    bool has_test = count_has_test(L);
     const shape *entry = v->shape->parts;
     if (!has_test && !shape_is_leaf(entry)) {
         fail_at(L, line_of_caller(L),
@@ -367,31 +373,6 @@ static int all_entries(lua_State *L)
     return 3;
 }
 
-/* "{3, 1}", "{term = 2, value = 7}"; of a long value, only the first entries. */
-static int as_text(lua_State *L)
-{
-    enum { SHOWN_MAX = 50 };
-    const view *v = lua_touserdata(L, 1);
-    const unsigned char *bytes = view_bytes(L, v);
-    bool is_record = v->shape->kind == SHAPE_RECORD;
-    uint32_t count = shape_length(v->shape, bytes, v->at);
-    luaL_checkstack(L, 8, "nested values");
-    lua_settop(L, 1);
-    lua_pushstring(L, "{");
-    for (uint32_t i = 0; i < count && i < SHOWN_MAX; i++) {
-        const shape *part = &v->shape->parts[is_record ? i : 0];
-        lua_pushfstring(L, "%s%s%s", i > 0 ? ", " : "", is_record ? part->name : "",
-                        is_record ? " = " : "");
-        view_push_part(L, v, bytes, part, is_record ? v->at : v->at * v->shape->count + i);
-        sandbox_tostring(L, -1, NULL);
-        lua_remove(L, -2);
-        lua_concat(L, 3);
-    }
-    lua_pushstring(L, count > SHOWN_MAX ? ", ...}" : "}");
-    lua_concat(L, 2);
-    return 1;
-}
-
 /* -------------------------------------------------------------------------------- metatables */
 
 void names_push(lua_State *L, const shape *of)
@@ -467,7 +448,7 @@ void view_prepare(lua_State *L, shape *s, const blocks *current)
     lua_setfield(L, -2, "__eq");
     lua_pushcfunction(L, all_entries);
     lua_setfield(L, -2, "__pairs");
-    lua_pushcfunction(L, as_text);
+    lua_pushcfunction(L, value_as_text);
     lua_setfield(L, -2, "__tostring");
     lua_pushcfunction(L, refuse_to_join);
     lua_setfield(L, -2, "__concat");

@@ -36,9 +36,10 @@ void value_push(lua_State *L, const blocks *current, block_kind block, const sha
 void value_push_copy(lua_State *L, const shape *s, const unsigned char *bytes, uint32_t at);
 /* SANDBOX_CHECK_IPAIRS of values whose indices are nodes or resources. */
 int value_refuse_ipairs(lua_State *L);
-/* Gives this check to the table on top of the stack, and lets == compare its values. */
-void value_mark_from_zero(lua_State *L);
-/* The same without the check. */
+/* Gives the table on top of the stack this check, and the operators and methods of a copy of a row.
+ * `has_nodes`: its values are nodes or nobody. */
+void value_mark_from_zero(lua_State *L, bool has_nodes);
+/* The same for a list. */
 void value_mark_list(lua_State *L);
 /* False if the value is no view, or refers to a field that was replaced. */
 bool view_is_valid(lua_State *L, int index);

@@ -1,9 +1,11 @@
-/* Copies of values as ordinary tables, for functions that keep them. */
+/* Copies of values as ordinary tables, for functions that keep them. They have the operators of
+ * views, and those methods that only read. */
 #include "script/view_internal.h"
 
 #include "sandbox/sandbox.h"
 
 #include <lauxlib.h>
+#include <string.h>
 
 static uint64_t count_entries(lua_State *L, int table)
 {
@@ -56,10 +58,38 @@ static bool pop_equal(lua_State *L, int depth)
     return is;
 }
 
-/* __eq. Each read of a field makes a new table, so Lua would never find two of them equal. */
+/* __eq */
 static int are_equal(lua_State *L)
 {
     lua_pushboolean(L, pop_equal(L, 0));
+    return 1;
+}
+
+int value_as_text(lua_State *L)
+{
+    enum { VALUE = 1, KEYS };
+    lua_settop(L, VALUE);
+    copy_if_view(L, VALUE);
+    sandbox_open_constant(L, VALUE);
+    lua_Integer count = (lua_Integer)sandbox_keys(L, VALUE);
+    luaL_Buffer text;
+    luaL_buffinit(L, &text);
+    luaL_addchar(&text, '{');
+    for (lua_Integer i = 1; i <= count; i++) {
+        sandbox_charge(L, 20);
+        luaL_addstring(&text, i > 1 ? ", " : "");
+        if (lua_rawgeti(L, KEYS, i) == LUA_TSTRING) {
+            luaL_addvalue(&text);
+            luaL_addstring(&text, " = ");
+            lua_rawgeti(L, KEYS, i);
+        }
+        lua_rawget(L, VALUE);
+        sandbox_tostring(L, lua_gettop(L), NULL);
+        lua_remove(L, -2);
+        luaL_addvalue(&text);
+    }
+    luaL_addchar(&text, '}');
+    luaL_pushresult(&text);
     return 1;
 }
 
@@ -68,6 +98,10 @@ static void new_metatable(lua_State *L)
     lua_newtable(L);
     lua_pushcfunction(L, are_equal);
     lua_setfield(L, -2, "__eq");
+    lua_pushcfunction(L, value_as_text);
+    lua_setfield(L, -2, "__tostring");
+    lua_pushboolean(L, false); /* otherwise all nodes could share variables in it */
+    lua_setfield(L, -2, "__metatable");
 }
 
 /* __index of a record: argument 2 is the name. */
@@ -112,16 +146,81 @@ int value_refuse_ipairs(lua_State *L)
 /* __len: the number of values, as for me.votes and run.nodes. */
 static int count_from_zero(lua_State *L)
 {
+    sandbox_open_constant(L, 1);
     bool has_first = lua_rawgeti(L, 1, 0) != LUA_TNIL;
     lua_pushinteger(L, (lua_Integer)lua_rawlen(L, 1) + has_first);
     return 1;
 }
 
-/* __index. A loop from 1 to #t leaves node 0 out, and so do table.concat() and table.unpack(). */
-static int refuse_index_after_last(lua_State *L)
+/* Checks the call of a method with at most `max` arguments. Returns the last index of the copy. */
+static lua_Integer begin_method(lua_State *L, int max, const char *example)
 {
+    if (!lua_istable(L, 1) || lua_gettop(L) > 1 + max) {
+        fail_at(L, line_of_caller(L), "call this method as in %s", example);
+    }
+    lua_settop(L, 1 + max);
+    sandbox_open_constant(L, 1);
+    return (lua_Integer)lua_rawlen(L, 1);
+}
+
+/* Upvalue: whether the values are nodes, of which 0 counts, too. */
+static int count_values(lua_State *L)
+{
+    lua_Integer last = begin_method(L, 1, "node.votes:count()"), count = 0;
+    bool has_test = count_has_test(L);
+    bool has_nodes = lua_toboolean(L, lua_upvalueindex(1));
+    for (lua_Integer i = 0; i <= last; i++, lua_settop(L, 2)) {
+        sandbox_charge(L, 4);
+        lua_pushvalue(L, 2);
+        int type = lua_rawgeti(L, 1, i);
+        if (has_test) {
+            lua_call(L, 1, 1);
+            count += lua_toboolean(L, -1);
+        } else if (has_nodes) {
+            count += !is_nobody(L, -1);
+        } else if (type == LUA_TNUMBER || type == LUA_TBOOLEAN) {
+            count += type == LUA_TNUMBER ? lua_tonumber(L, -1) != 0 : lua_toboolean(L, -1);
+        } else {
+            fail_at(L, line_of_caller(L),
+                    "here, count() needs a function that tests each value, for example "
+                    "count(function(phase) return phase == \"busy\" end)");
+        }
+    }
+    lua_pushinteger(L, count);
+    return 1;
+}
+
+/* __le: at every node, as vector clocks need it. */
+static int is_at_most(lua_State *L)
+{
+    sandbox_open_constants(L);
+    if (!lua_istable(L, 1) || !lua_istable(L, 2) || lua_rawlen(L, 1) != lua_rawlen(L, 2)) {
+        fail_at(L, line_of_caller(L), "<= compares two values of per_node() with the same type");
+    }
+    bool holds = true;
+    for (lua_Integer i = 0; i <= (lua_Integer)lua_rawlen(L, 1) && holds; i++, lua_pop(L, 2)) {
+        sandbox_charge(L, 4);
+        lua_rawgeti(L, 1, i);
+        lua_rawgeti(L, 2, i);
+        holds = lua_isboolean(L, -2) && lua_isboolean(L, -1)
+                    ? lua_toboolean(L, -2) <= lua_toboolean(L, -1)
+                    : lua_compare(L, -2, -1, LUA_OPLE);
+    }
+    lua_pushboolean(L, holds);
+    return 1;
+}
+
+/* __index; upvalue: count(). A loop from 1 to #t leaves node 0 out, and so do table.concat() and table.unpack(). */
+static int get_missing_from_zero(lua_State *L)
+{
+    bool is_name = lua_type(L, 2) == LUA_TSTRING;
+    if (is_name && strcmp(lua_tostring(L, 2), "count") == 0) {
+        lua_pushvalue(L, lua_upvalueindex(1));
+        return 1;
+    }
+    sandbox_open_constant(L, 1);
     lua_Integer last = (lua_Integer)lua_rawlen(L, 1);
-    if (lua_isinteger(L, 2) && lua_tointeger(L, 2) == last + 1) {
+    if (is_name || (lua_isinteger(L, 2) && lua_tointeger(L, 2) == last + 1)) {
         fail_at(L, line_of_caller(L),
                 "this field has the indices 0 to %d, because nodes and resources are numbered from "
                 "0; use pairs(), or count from 0 to #field - 1",
@@ -130,35 +229,86 @@ static int refuse_index_after_last(lua_State *L)
     return 0;
 }
 
-void value_mark_from_zero(lua_State *L)
+void value_mark_from_zero(lua_State *L, bool has_nodes)
 {
-    static char key;
+    static const luaL_Reg functions[] = {{SANDBOX_CHECK_IPAIRS, value_refuse_ipairs},
+                                         {"__len", count_from_zero},
+                                         {"__le", is_at_most},
+                                         {NULL, NULL}};
+    static char keys[2];
     luaL_checkstack(L, 3, "value");
-    if (lua_rawgetp(L, LUA_REGISTRYINDEX, &key) != LUA_TTABLE) {
+    if (lua_rawgetp(L, LUA_REGISTRYINDEX, &keys[has_nodes]) != LUA_TTABLE) {
         lua_pop(L, 1);
         new_metatable(L);
-        lua_pushcfunction(L, value_refuse_ipairs);
-        lua_setfield(L, -2, SANDBOX_CHECK_IPAIRS);
-        lua_pushcfunction(L, count_from_zero);
-        lua_setfield(L, -2, "__len");
-        lua_pushcfunction(L, refuse_index_after_last);
+        luaL_setfuncs(L, functions, 0);
+        lua_pushboolean(L, has_nodes);
+        lua_pushcclosure(L, count_values, 1);
+        lua_pushcclosure(L, get_missing_from_zero, 1);
         lua_setfield(L, -2, "__index");
-        sandbox_protect(L);
         lua_pushvalue(L, -1);
-        lua_rawsetp(L, LUA_REGISTRYINDEX, &key);
+        lua_rawsetp(L, LUA_REGISTRYINDEX, &keys[has_nodes]);
     }
     lua_setmetatable(L, -2);
 }
 
+static int find_entry(lua_State *L)
+{
+    lua_Integer last = begin_method(L, 1, "node.log:find(3)");
+    int wanted = lua_type(L, 2);
+    if (wanted == LUA_TNIL || wanted == LUA_TFUNCTION || wanted == LUA_TTABLE || view_at(L, 2)) {
+        value_refuse(L, 2, "argument 1 of find()", "; for other searches, write a loop",
+                     "a single value here, for example 3");
+    }
+    for (lua_Integer i = 1; i <= last; i++, lua_pop(L, 1)) {
+        sandbox_charge(L, 8);
+        int type = lua_rawgeti(L, 1, i);
+        if (type != wanted && type != LUA_TUSERDATA && wanted != LUA_TUSERDATA) {
+            value_refuse(L, 2, "argument 1 of find()", "", "a %s", lua_typename(L, type));
+        }
+        lua_pushvalue(L, -1);
+        lua_pushvalue(L, 2);
+        if (pop_equal(L, 0)) {
+            lua_pushinteger(L, i);
+            return 2;
+        }
+    }
+    lua_pushnil(L);
+    return 1;
+}
+
+static int copy_entries(lua_State *L)
+{
+    uint32_t from, until;
+    list_range_of_sub(L, (uint32_t)begin_method(L, 2, "node.log:sub(1, 3)"), &from, &until);
+    sandbox_charge(L, 2 * (uint64_t)(until - from));
+    lua_newtable(L);
+    for (uint32_t i = from; i < until; i++) {
+        lua_rawgeti(L, 1, (lua_Integer)i + 1);
+        lua_rawseti(L, -2, (lua_Integer)(i - from) + 1);
+    }
+    value_mark_list(L);
+    return 1;
+}
+
+static int refuse_method(lua_State *L)
+{
+    fail_at(L, line_of_caller(L),
+            "a copy of a list has only the methods find() and sub(); use #, table.insert() or "
+            "table.remove()");
+}
+
 void value_mark_list(lua_State *L)
 {
+    static const luaL_Reg methods[] = {{"find", find_entry},     {"sub", copy_entries},
+                                       {"add", refuse_method},   {"remove", refuse_method},
+                                       {"count", refuse_method}, {NULL, NULL}};
     static char key;
     luaL_checkstack(L, 3, "value");
     if (lua_rawgetp(L, LUA_REGISTRYINDEX, &key) != LUA_TTABLE) {
         lua_pop(L, 1);
         new_metatable(L);
-        lua_pushboolean(L, false); /* otherwise all nodes could share variables in it */
-        lua_setfield(L, -2, "__metatable");
+        luaL_newlib(L, methods);
+        lua_setfield(L, -2, "__index");
         lua_pushvalue(L, -1);
         lua_rawsetp(L, LUA_REGISTRYINDEX, &key);
     }
@@ -187,6 +337,6 @@ void value_push_copy(lua_State *L, const shape *s, const unsigned char *bytes, u
     if (is_list) {
         value_mark_list(L);
     } else {
-        value_mark_from_zero(L);
+        value_mark_from_zero(L, s->parts->kind == SHAPE_NODE);
     }
 }

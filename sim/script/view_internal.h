@@ -40,7 +40,15 @@ G_GNUC_NORETURN void list_fail_full(lua_State *L, const char *name, const shape 
 /* The value at `index` for a leaf. */
 int64_t leaf_take(lua_State *L, int index, const char *name, const shape *s, uint32_t nodes);
 
+/* __tostring of views and copies: "{3, 1}", "{term = 2, value = 7}". The text is complete, because
+ * scripts compare such texts and use them as keys. */
+int value_as_text(lua_State *L);
+/* Checks the arguments of count(). */
+bool count_has_test(lua_State *L);
+
 /* Lists. */
+/* The entries, counted from 0, that the arguments of sub() select from a list with `used` entries. */
+void list_range_of_sub(lua_State *L, uint32_t used, uint32_t *from, uint32_t *until);
 uint32_t list_used(const view *v, const unsigned char *bytes);
 int list_get(lua_State *L);
 int list_set(lua_State *L);

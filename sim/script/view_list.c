@@ -96,21 +96,26 @@ int list_remove(lua_State *L)
     return 1;
 }
 
-int list_sub(lua_State *L)
+void list_range_of_sub(lua_State *L, uint32_t used, uint32_t *from, uint32_t *until)
 {
-    const view *v = list_at(L, "sub", 2);
-    const unsigned char *bytes = view_bytes(L, v);
-    uint32_t used = list_used(v, bytes), from, until;
     location p = argument_of(L, "sub", 1);
     if (take_integer(L, 2, &p, INT64_MIN, INT64_MAX) > used) {
-        push_entries(L, v, bytes, used, used);
-        return 1;
+        *from = *until = used;
+        return;
     }
     if (lua_isnoneornil(L, 3)) {
         lua_settop(L, 2);
         lua_pushinteger(L, used);
     }
-    take_range(L, "sub", used, &from, &until);
+    take_range(L, "sub", used, from, until);
+}
+
+int list_sub(lua_State *L)
+{
+    const view *v = list_at(L, "sub", 2);
+    const unsigned char *bytes = view_bytes(L, v);
+    uint32_t from, until;
+    list_range_of_sub(L, list_used(v, bytes), &from, &until);
     push_entries(L, v, bytes, from, until);
     return 1;
 }

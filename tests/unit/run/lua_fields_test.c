@@ -137,3 +137,75 @@ Test (lua_fields, copies_of_records_are_equal_to_tables_with_their_values) {
          "me.a:add { x = 1 } assert(me.a:sub(1) == { { x = 1 } } and { { x = 2 } } ~= me.a:sub(1))",
          NULL);
 }
+
+/* `body` is the function of two properties; a and b are the nodes 0 and 1, each of which has made
+ * `count` indications OUT. `expected`: as for boot(). */
+static void watch(int count, const char *body, const char *expected)
+{
+    char *text = g_strdup_printf(
+        "local function f(run) local a, b = run.nodes[0], run.nodes[1] %s end\n"
+        "property('p', 'p', f) property('q', 'q', f)\n"
+        "return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a',\n"
+        "provides = 'own', indications = { OUT = { l = list(2, 0), v = per_node(1) },\n"
+        "  OTHER = { value = 0 } }, stable = { disk = list(2, 0) },\n"
+        "state = { log = list(60, 0), n = per_node(0), who = per_node(nobody),\n"
+        "  ok = per_node(false), phase = per_node(one_of('x', 'y')) },\n"
+        "on_boot = function(me) me.log = { 1 + me.id, 2 - me.id }\n"
+        "  me.n[0], me.who[1], me.ok[0] = me.id, 0, me.id == 1\n"
+        "  for i = 1, %d do me:indicate('OUT', { l = { 2, 1 } }) end end } {} }",
+        body, count);
+    outcome o = perform(text, 1, NULL);
+    const char *found = o.result->explanation;
+    cr_expect(expected ? found && strstr(found, expected) : found == NULL, "%s: %s", body,
+              found ? found : "no error");
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (lua_fields, a_change_of_a_field_lasts_for_one_call_of_a_property) {
+    watch(1,
+          "assert(a.log ~= b.log) table.sort(b.log) assert(a.log == b['a.log'] and #b.disk == 0)",
+          NULL);
+    watch(1, "table.sort(run.OUT[1].l) assert(run.history[1].l[1] == 1 and run.OUT[2].l[1] == 2)",
+          NULL);
+    watch(1, "local s = { [a.log] = true } assert(s[a.log] and not s[b.log])", NULL);
+}
+
+Test (lua_fields, copies_that_are_too_many_to_keep_can_be_read_but_not_changed) {
+    watch(4100,
+          "local e for _, each in ipairs(run.OUT) do e = each assert(#e.l == #e.v) end "
+          "assert(e.v:count() == 2 and e.v <= e.v and e.l:find(1) and e.l:sub(1) == e.l) "
+          "assert(tostring(e.v) == '{1, 1}') table.sort(e.l)",
+          "further ones cannot be changed");
+}
+
+Test (lua_fields, different_values_have_different_texts) {
+    watch(0, "assert(tostring(b.log) .. tostring(b.who) == '{2, 1}{nobody, 0}')", NULL);
+    watch(0, "a.log[1] = a.log tostring(a.log)", "overflow");
+    boot("state = { a = list(2, { x = 0, y = false }) }",
+         "me.a:add {} assert(tostring(me.a:sub(1)) == '{{x = 0, y = false}}')", NULL);
+    boot("state = { a = list(60, 0) }",
+         "for i = 1, 60 do me.a:add(i) end assert(tostring(me.a):find('59, 60}'))", NULL);
+}
+
+Test (lua_fields, a_property_has_the_methods_that_only_read) {
+    watch(0,
+          "assert(a.n:count() == 0 and b.n:count() == 1 and a.who:count() == 1) "
+          "assert(b.ok:count() == 1 and a.phase:count(function(p) return p == 'x' end) == 2) "
+          "assert(a.n <= b.n and not (b.n <= a.n) and a.ok <= b.ok and not (b.ok <= a.ok)) "
+          "assert(select(2, b.log:find(1)) == 2 and not b.log:find(3)) "
+          "assert(a.log:sub(2) == b.log:sub(1, 1) and #a.log:sub(5) == 0)",
+          NULL);
+    watch(0, "a.phase:count()", "needs a function");
+    watch(0, "a.log:find('1')", "must be a number");
+    watch(0, "a.log.find(1)", "as in node.log:find(3)");
+    watch(0, "a.log:add(1)", "table.insert()");
+}
+
+Test (lua_fields, only_a_copy_of_the_neighbours_can_be_changed) {
+    boot("state = {}", "table.remove(me.neighbours, 1)", "changes me.neighbours");
+    boot("state = {}", "me.neighbours[1] = 2", "changes me.neighbours");
+    boot("state = { a = list(2, 0) }",
+         "table.remove(me.neighbours:sub(1)) me.a = me.neighbours me.a = me.neighbours:sub(3)",
+         NULL);
+}
