@@ -47,5 +47,7 @@ const operation_entry *history_at(const history *h, uint32_t entry);
 const unsigned char *history_body(const history *h, const operation_entry *of);
 /* The names of the fields of all operations; ends with NULL. */
 const char *const *history_fields(const history *h);
+/* Several operations can have the name of a list. Does one of them declare this field? */
+bool history_list_has_field(const history *h, uint32_t list, const char *name);
 
 #endif

@@ -97,6 +97,20 @@ G_GNUC_NORETURN static void fail_field(lua_State *L, const char *where, const ch
     fail_name(L, where, names);
 }
 
+/* Otherwise a property would compare nil with nil, and hold. */
+G_GNUC_NORETURN static void refuse_field_of_others(lua_State *L, const dasim_message *operation,
+                                                   const char *name)
+{
+    name_set known = {0};
+    char words[200];
+    for (const dasim_field *f = operation->fields; f && f->name; f++) {
+        name_set_add(&known, f->name);
+    }
+    fail_at(L, line_of_caller(L),
+            "%s has no field \"%s\"; it has %s. In code for several operations, test e.name first",
+            operation->name, name, name_set_words(&known, words));
+}
+
 /* ------------------------------------------------------------------------------------- copies */
 
 /* The copies of a long history do not fit into the sandbox. Those after this limit are not kept, so
@@ -171,6 +185,7 @@ static int run_get(lua_State *L, const script *s)
         part_push(L, PART_LIST, list);
     } else if (strcmp(name, "history") == 0) {
         searched_reads_operation(script_of(L), NULL);
+        script_of(L)->reads_history = true;
         part_push(L, PART_LIST, HISTORY_ALL);
     } else if (strcmp(name, "nodes") == 0) {
         part_push(L, PART_NODES, 0);
@@ -234,6 +249,9 @@ static int record_get(lua_State *L, const script *s, const operation_entry *entr
         searched_reads_time(L, "the number of a record");
         lua_pushinteger(L, (lua_Integer)entry->number);
     } else if (g_strv_contains(history_fields(s->history), name)) {
+        if (!s->reads_history && !history_list_has_field(s->history, entry->list, name)) {
+            refuse_field_of_others(L, entry->message, name);
+        }
         lua_pushnil(L); /* other operations have this field */
     } else {
         const char *names[NAMES_MAX + 1] = {NULL};
@@ -423,6 +441,7 @@ void run_push(lua_State *L)
 {
     script *s = script_of(L);
     s->kept_values = 0;
+    s->reads_history = false;
     part_push(L, PART_RUN, 0);
 }
 

@@ -209,3 +209,9 @@ Test (lua_fields, only_a_copy_of_the_neighbours_can_be_changed) {
          "table.remove(me.neighbours:sub(1)) me.a = me.neighbours me.a = me.neighbours:sub(3)",
          NULL);
 }
+
+Test (lua_fields, a_field_of_another_operation_is_nil_only_for_readers_of_the_history) {
+    watch(1, "assert(run.OUT[1].value == run.OUT[2].value)",
+          "OUT has no field \"value\"; it has l");
+    watch(1, "assert(run.history[1].value == nil)", NULL);
+}
