@@ -24,6 +24,7 @@ enum opcode {
     OP_SELF = 20,
     OP_MMBIN = 46, /* follows an operation, for values that are no numbers */
     OP_MMBINK = 48,
+    OP_NOT = 51,
     OP_CLOSE = 54,
     OP_JMP = 56, /* the tests follow, up to OP_TEST */
     OP_EQ = 57,

@@ -22,6 +22,7 @@ typedef enum fact_kind {
     FACT_COMPARES_RESULT, /* the same for the result of `name`, a global function or a method that
                            * is called without arguments */
     FACT_COMPARES_PARAM,  /* the same for a variable whose only value is that of param(`name`) */
+    FACT_COMPARES_NOT,    /* compares the result of `not` with a text or a number */
     FACT_CALLS_METHOD,    /* calls the method `name` of `object` */
     FACT_DISCARDS         /* calls the global function `name`, and does not use its result */
 } fact_kind;
@@ -31,6 +32,7 @@ typedef enum compared {
     COMPARED_NUMBER,
     COMPARED_NEGATIVE, /* a small negative number; there is also a fact with COMPARED_NUMBER */
     COMPARED_BOOLEAN,
+    COMPARED_NOT, /* the result of `not` */
     COMPARED_NIL,
     COMPARED_EMPTY_TABLE,
     COMPARED_TABLE,

@@ -45,7 +45,10 @@ static text constant_in(const body *b, size_t n, uint32_t value)
 static void read_compared_result(const input *in, fact f, origin call, text other)
 {
     const text none = {.size = 0}, name = flow_callee(call);
-    if (text_is(name, "param")) {
+    if (origin_instruction(call).operation == OP_NOT) {
+        f.kind = FACT_COMPARES_NOT;
+        in->report(in->context, &f);
+    } else if (text_is(name, "param")) {
         f.kind = FACT_COMPARES_PARAM;
         report_name(in, f, constant_in(call.in, call.at, origin_instruction(call).a + 1), other,
                     none);
@@ -89,9 +92,9 @@ static void read_comparison(const input *in, const body *b, size_t n, uint32_t v
     report_comparison(in, b, n, value, (fact){.with = with}, other);
 }
 
-/* Instruction n compares two registers. It counts if `other` can be shown to be a table. */
-static void read_table_comparison(const input *in, const body *b, size_t n, uint32_t value,
-                                  uint32_t other)
+/* Instruction n compares two registers. It counts if `other` can be shown to be a table, or the result of `not`. */
+static void read_comparison_with(const input *in, const body *b, size_t n, uint32_t value,
+                                 uint32_t other)
 {
     const text none = {.size = 0};
     origin from = flow_origin(b, n, other);
@@ -101,6 +104,8 @@ static void read_table_comparison(const input *in, const body *b, size_t n, uint
     if (made.operation == OP_NEWTABLE) { /* B and C are its sizes */
         bool is_empty = made.b == 0 && made.c == 0 && !flow_local(b, other, n);
         read_comparison(in, b, n, value, is_empty ? COMPARED_EMPTY_TABLE : COMPARED_TABLE, none);
+    } else if (made.operation == OP_NOT) {
+        read_comparison(in, b, n, value, COMPARED_NOT, none);
     } else if (outer.upvalue > 0) {
         report_comparison(in, b, n, value, (fact){.with = COMPARED_OUTER, .outer_path = &outer},
                           none);
@@ -230,8 +235,8 @@ void bytecode_report(const input *in, const body *code, const variable *variable
                         none, local_in(code, b, n));
             break;
         case OP_EQ:
-            read_table_comparison(in, code, n, a, b);
-            read_table_comparison(in, code, n, b, a);
+            read_comparison_with(in, code, n, a, b);
+            read_comparison_with(in, code, n, b, a);
             break;
         case OP_EQI:
             read_comparison(in, code, n, a, COMPARED_NUMBER, none);

@@ -53,6 +53,7 @@ static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil
     case COMPARED_NEGATIVE:
         return value->kind != SHAPE_NODE;
     case COMPARED_BOOLEAN:
+    case COMPARED_NOT:
         return value->kind == SHAPE_SWITCH;
     case COMPARED_EMPTY_TABLE:
     case COMPARED_TABLE:
@@ -65,6 +66,9 @@ static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil
     }
 }
 
+/* Stands for me.votes.count, which has no declaration. */
+static const shape count_method = {.kind = SHAPE_RECORD};
+
 /* Follows the path from step `first` on, which is a member of the record `value`. */
 static void judge(judgement *j, const shape *value, int first)
 {
@@ -75,6 +79,9 @@ static void judge(judgement *j, const shape *value, int first)
         if (value->kind == SHAPE_RECORD) {
             sandbox_charge(j->L, 1 + value->count);
             value = shape_member(value, path->steps[i]);
+        } else if (value->kind == SHAPE_ROW && strcmp(path->steps[i], "count") == 0 &&
+                   j->fact->with == COMPARED_NUMBER) {
+            value = &count_method;
         } else if (shape_is_leaf(value) || path->steps[i][0]) {
             value = NULL;
         } else {
@@ -145,6 +152,12 @@ G_GNUC_NORETURN static void refuse(lua_State *L, const fact *f, const shape *val
                 f->text, did_you_mean(f->text, value->values, hint));
     }
     const char *name = push_path(L, f->path), *advice = comparison_advice(value->kind, f->with);
+    if (f->with == COMPARED_NOT) {
+        fail_at(L, f->line, "%s is %s, but " NOT_COMES_FIRST, name, kinds[value->kind]);
+    }
+    if (value == &count_method) {
+        fail_at(L, f->line, "%s is a method, so it is never a number; write :count()", name);
+    }
     fail_at(L, f->line, "%s is %s, %s%s", name, kinds[value->kind], results[f->with],
             advice ? lua_pushfstring(L, "; compare it, for example %s == %s", name, advice) : "");
 }
@@ -278,7 +291,10 @@ void comparison_check_in_handler(const data_search *s, const lua_component *c, c
     if (f->with == COMPARED_SUB && source_defines(&script_of(s->L)->text, "sub")) {
         return;
     }
-    if (j.is_own) {
+    if (j.is_own && f->path->count == 1 && strcmp(f->name, "id") == 0) {
+        static const shape id = {.kind = SHAPE_NUMBER};
+        j.wrong = f->with == COMPARED_TEXT || f->with == COMPARED_NOT ? &id : NULL;
+    } else if (j.is_own) {
         judge(&j, &c->state, 0);
         judge(&j, &c->stable, 0);
     } else if (f->path->argument == 2) {

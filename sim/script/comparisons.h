@@ -12,6 +12,7 @@
 
 #define NEVER_A_TABLE                                                                              \
     "never equal to a table; compare its parts, or use sub(1) for a copy of a list"
+#define NOT_COMES_FIRST "Lua reads `not a == b` as `(not a) == b`; write a ~= b"
 
 /* `f` is a FACT_COMPARES of a function that the search has reached from a handler of `c`. */
 void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f);

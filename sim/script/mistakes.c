@@ -5,10 +5,12 @@
  *   if e.at == "21ms" then  a time is never equal to a text, or to a number
  *   if p:now() == 0 then    the same
  *   if delay == 0 then      the same, after local delay = param("delay", "5ms")
+ *   if not a == 3 then      `not a` is true or false
  *   { a = 1, a = 2 }        the first value is lost
  *   scenario(t) t.seed = 2  the change is too late
  */
 #include "script/bytecode.h"
+#include "script/comparisons.h"
 #include "script/data.h"
 #include "script/script.h"
 
@@ -98,6 +100,9 @@ static void on_fact(void *context, const fact *f)
             L, f->line,
             "%s() alone does nothing, because its result is a fault; put it into faults = { ... }",
             f->name);
+    }
+    if (f->kind == FACT_COMPARES_NOT) {
+        fail_at(L, f->line, "the result of `not` is never a text or a number: " NOT_COMES_FIRST);
     }
     if (f->kind == FACT_COMPARES_PARAM) {
         check_param_comparison(L, f);

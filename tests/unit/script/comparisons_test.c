@@ -162,3 +162,22 @@ Test (comparisons, the_search_for_their_origins_is_counted) {
     check(body->str, "", "instructions");
     g_string_free(body, TRUE);
 }
+
+Test (comparisons, the_result_of_not_is_compared_only_with_true_or_false) {
+    check("if not me.phase == 'busy' then return end", "", "write a ~= b");
+    check("if not m.n == me.n then return end", "", "write a ~= b");
+    check("if not m.from == me.id then return end", "", "write a ~= b");
+    check("", "if not #run.DONE == 1 then return 'no' end", "write a ~= b");
+    check("", "print(not run.nodes[0].log[1] == run.nodes[1].log[1])", "write a ~= b");
+    check("print(not m.ok == me.ok, not m.ok == not me.ok, not (m.n == 1), not m.ok == true) "
+          "print((m.ok and 1 or not me.ok) == 1, (not m.ok and 1) == me.n) "
+          "local x = not m.ok if x then x = 1 end print(x == 1)",
+          "", NULL);
+}
+
+Test (comparisons, an_id_is_no_text_and_a_method_is_no_number) {
+    check("if me.id == '0' then return end", "", "me.id is a number, so it is never a text");
+    check("if me.votes.count == 2 then return end", "", "write :count()");
+    check("", "if run.nodes[0].votes.count == 2 then return 'no' end", "write :count()");
+    check("print(me.id == 0, me.votes:count() == 2)", "", NULL);
+}
