@@ -124,6 +124,10 @@ static int me_get(lua_State *L)
         fail_at(L, line_of_caller(L),
                 "me:now(): a node knows only its local time; write me:clock()");
     }
+    if (type == LUA_TNIL && strcmp(name, "from") == 0) {
+        fail_at(L, line_of_caller(L),
+                "me.from: the sender is a field of the message; write m.from");
+    }
     if (type == LUA_TNIL) {
         fail_field(L, lua_upvalueindex(1), "is not a field of `me`");
     }

@@ -139,10 +139,11 @@ void pattern_take(lua_State *L, int index, const location *p, record_kind usual,
         }
     }
     char hint[96];
-    fail_value(
-        L, index, p, did_you_mean(text, words, hint),
-        "a message such as \"GRANT\", a kind of record such as \"crash\", or a table such as "
-        "{ received = \"GRANT\", to = 3 }");
+    fail_value(L, index, p, did_you_mean(text, words, hint),
+               "%s, a kind of record such as \"crash\", or a table such as "
+               "{ received = \"GRANT\", to = 3 }",
+               usual == RECORD_INDICATION ? "an operation such as \"GRANTED\""
+                                          : "a message such as \"GRANT\"");
 }
 
 void write_pattern(GString *out, const event_pattern *event, record_kind usual)

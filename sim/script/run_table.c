@@ -369,6 +369,13 @@ static int set(lua_State *L)
     fail_at(L, line_of_caller(L), "`run` cannot be changed; keep the value in a variable");
 }
 
+static int refuse_as_number(lua_State *L)
+{
+    fail_at(L, line_of_caller(L),
+            "this part of `run` is no number; use one of its fields, or # for the length of a "
+            "list, for example #run.history > 0");
+}
+
 static int length(lua_State *L)
 {
     const script *s = judging(L);
@@ -463,6 +470,10 @@ void run_open(lua_State *L)
     static const luaL_Reg methods[] = {{"__index", get},
                                        {"__newindex", set},
                                        {"__len", length},
+                                       {"__lt", refuse_as_number},
+                                       {"__le", refuse_as_number},
+                                       {"__add", refuse_as_number},
+                                       {"__sub", refuse_as_number},
                                        {"__pairs", entries},
                                        {"__tostring", as_text},
                                        {SANDBOX_CHECK_IPAIRS, check_ipairs},

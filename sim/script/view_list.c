@@ -159,14 +159,34 @@ static bool entry_matches(lua_State *L, const shape *list, const unsigned char *
     if (entry->kind != SHAPE_RECORD) {
         return shape_equal(entry, bytes, at, list->alone, wanted, 0);
     }
+    const view *given = view_at(L, 2);
     bool matches = true;
     for (uint32_t i = 0; i < entry->count && matches; i++) {
-        lua_pushstring(L, entry->parts[i].name);
-        matches = lua_rawget(L, 2) == LUA_TNIL ||
+        if (given) {
+            sandbox_charge(L, given->shape->count / 2);
+        }
+        const char *name = lua_pushstring(L, entry->parts[i].name);
+        matches = (given ? !shape_member(given->shape, name) : lua_rawget(L, 2) == LUA_TNIL) ||
                   shape_equal(&entry->parts[i], bytes, at, &list->alone->parts[i], wanted, 0);
         lua_pop(L, 1);
     }
     return matches;
+}
+
+/* list:find(m): a flooded message is the same from any sender, but a vote is not. */
+static bool is_record_to_find(lua_State *L, const shape *entry)
+{
+    const view *given = view_at(L, 2);
+    if (given == NULL || given->shape->kind != SHAPE_RECORD) {
+        return false;
+    }
+    if (shape_member(entry, "from") && !shape_member(given->shape, "from")) {
+        fail_at(
+            L, line_of_caller(L),
+            "find(m) is ambiguous, because the entries also have a sender; name the fields that "
+            "must be equal, for example find { id = m.id } or find { id = m.id, from = m.from }");
+    }
+    return true;
 }
 
 /* list:find(3), list:find { term = 3 }: the first entry that is equal or has these members, and its
@@ -179,7 +199,11 @@ int list_find(lua_State *L)
     uint32_t used = list_used(v, bytes);
     lua_settop(L, 2);
     sandbox_open_constant(L, 2);
-    if (entry->kind == SHAPE_RECORD && lua_type(L, 2) != LUA_TTABLE) {
+    if (lua_isfunction(L, 2)) {
+        value_refuse(L, 2, "argument 1 of find()", "; to test each entry, write a loop",
+                     "the value to look for");
+    }
+    if (entry->kind == SHAPE_RECORD && !lua_istable(L, 2) && !is_record_to_find(L, entry)) {
         value_refuse(L, 2, "argument 1 of find()", "",
                      "a table of fields, for example { term = 3 }");
     }

@@ -215,3 +215,16 @@ Test (lua_fields, a_field_of_another_operation_is_nil_only_for_readers_of_the_hi
           "OUT has no field \"value\"; it has l");
     watch(1, "assert(run.history[1].value == nil)", NULL);
 }
+
+Test (lua_fields, find_takes_a_record_unless_the_sender_makes_it_ambiguous) {
+    const char *state = "state = { a = list(2, { x = 0, y = 0 }), b = { x = 2, z = 0 },"
+                        "c = list(2, { x = 0, from = nobody }) }";
+    boot(state, "me.a = { { x = 1 }, { x = 2, y = 5 } } assert(me.a:find(me.b).y == 5)", NULL);
+    boot(state, "me.c:find(me.b)", "name the fields");
+}
+
+Test (lua_fields, errors_say_what_to_write_instead) {
+    boot("state = { a = list(2, 0) }", "me.a:find(print)", "write a loop");
+    boot("state = {}", "print(me.from)", "write m.from");
+    watch(0, "print(run.OUT > 0)", "#run.history > 0");
+}
