@@ -98,17 +98,17 @@ G_GNUC_NORETURN static void fail_field(lua_State *L, const char *where, const ch
 }
 
 /* Otherwise a property would compare nil with nil, and hold. */
-G_GNUC_NORETURN static void refuse_field_of_others(lua_State *L, const dasim_message *operation,
+G_GNUC_NORETURN static void refuse_field_of_others(lua_State *L, const dasim_message *declared,
                                                    const char *name)
 {
     name_set known = {0};
     char words[200];
-    for (const dasim_field *f = operation->fields; f && f->name; f++) {
+    for (const dasim_field *f = declared->fields; f && f->name; f++) {
         name_set_add(&known, f->name);
     }
     fail_at(L, line_of_caller(L),
             "%s has no field \"%s\"; it has %s. In code for several operations, test e.name first",
-            operation->name, name, name_set_words(&known, words));
+            declared->name, name, name_set_words(&known, words));
 }
 
 /* ------------------------------------------------------------------------------------- copies */

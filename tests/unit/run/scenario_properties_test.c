@@ -46,7 +46,7 @@ Test (scenario_properties, the_function_sees_all_operations_in_their_order) {
             "return tostring(run.GRANTED[13]) .. tostring(run.GRANTED[0])",
             "nilnil");
     returns("local e = run.ACQUIRE[1] return e.name .. e.node .. e.resource .. tostring(e.at) .. "
-            "tostring(e.fencing)",
+            "tostring(run.history[1].fencing)",
             "ACQUIRE000nsnil");
 }
 
