@@ -195,7 +195,7 @@ void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
             remember_metamethod(lua, table, lua_gettop(lua) - 1);
         }
     }
-    lua_newtable(lua);
+    lua_createtable(lua, 0, 8);
     lua_pushcfunction(lua, content_length);
     lua_setfield(lua, meta, "__len");
     if (!lua_getmetatable(lua, table))

@@ -70,7 +70,7 @@ static void values_push(lua_State *L, const dasim_field *field, const void *bloc
                         uint32_t first, uint32_t count, int base)
 {
     sandbox_charge(L, 2 * (uint64_t)count);
-    lua_createtable(L, (int)MIN(count, INT32_MAX), 0);
+    lua_createtable(L, (int)MIN(count, INT32_MAX), base == 0);
     for (uint32_t i = 0; i < count; i++) {
         field_push(L, field, field_value(block, field, offset, first + i));
         lua_rawseti(L, -2, (lua_Integer)i + base);
