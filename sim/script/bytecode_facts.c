@@ -92,7 +92,8 @@ static void read_comparison(const input *in, const body *b, size_t n, uint32_t v
     report_comparison(in, b, n, value, (fact){.with = with}, other);
 }
 
-/* Instruction n compares two registers. It counts if `other` can be shown to be a table, or the result of `not`. */
+/* Instruction n compares two registers. It counts if `other` can be shown to be a table, or the
+ * result of `not`. */
 static void read_comparison_with(const input *in, const body *b, size_t n, uint32_t value,
                                  uint32_t other)
 {

@@ -210,7 +210,8 @@ static int is_at_most(lua_State *L)
     return 1;
 }
 
-/* __index; upvalue: count(). A loop from 1 to #t leaves node 0 out, and so do table.concat() and table.unpack(). */
+/* __index; upvalue: count(). A loop from 1 to #t leaves node 0 out, and so do table.concat()
+ * and table.unpack(). */
 static int get_missing_from_zero(lua_State *L)
 {
     bool is_name = lua_type(L, 2) == LUA_TSTRING;

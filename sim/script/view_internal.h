@@ -47,7 +47,8 @@ int value_as_text(lua_State *L);
 bool count_has_test(lua_State *L);
 
 /* Lists. */
-/* The entries, counted from 0, that the arguments of sub() select from a list with `used` entries. */
+/* The entries, counted from 0, that the arguments of sub() select from a list with `used`
+ * entries. */
 void list_range_of_sub(lua_State *L, uint32_t used, uint32_t *from, uint32_t *until);
 uint32_t list_used(const view *v, const unsigned char *bytes);
 int list_get(lua_State *L);
