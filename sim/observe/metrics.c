@@ -75,7 +75,7 @@ void metrics_complete(metrics *m, costs *c, int64_t at, bool is_early)
     m->end = MAX(m->end, at);
     m->completed_at = at;
     m->completions++;
-    m->is_cut_short = false;
+    m->cut_short_at = 0;
     measured_work_completed(m, 0, at);
 }
 
@@ -116,8 +116,8 @@ static void on_lost(metrics *m, const record *r)
     }
     if (recent_take(&m->in_flight, r->cause, &sent_at)) {
         m->following -= sent_at >= 0;
-        if (sent_at > m->clients_end_at && m->following == 0) {
-            m->is_cut_short |= r->reason == REASON_LOSS || r->reason == REASON_CORRUPT;
+        if (m->following == 0 && (r->reason == REASON_LOSS || r->reason == REASON_CORRUPT)) {
+            m->cut_short_at = MAX(m->cut_short_at, sent_at);
         }
         remember_lost(m, r->cause, sent_at);
     }
@@ -321,8 +321,9 @@ static NOINLINE void on_other(metrics *m, const world *w, const record *r)
 {
     if (is_fault(r)) {
         m->first_fault_at = MIN(m->first_fault_at, r->at);
-        m->is_cut_short |= r->at > m->clients_end_at && m->following > 0;
+        m->cut_short_at = m->following > 0 ? r->at : m->cut_short_at;
     }
+    m->is_of_timer |= r->kind == RECORD_BOOT && r->at > 0; /* no client has caused that, either */
     switch ((record_kind)r->kind) {
     case RECORD_LOST:
         on_lost(m, r);
@@ -496,7 +497,8 @@ void metrics_end(metrics *m, int64_t worked_until)
         message_count *count = &m->messages[i];
         if (m->completions > 0 && count->completion == m->completions) {
             count->measured = count->sent - count->early - count->since;
-            count->measured += m->following == 0 && !m->is_cut_short ? count->following : 0;
+            count->measured +=
+                m->following == 0 && m->cut_short_at <= worked_until ? count->following : 0;
         }
     }
     uint32_t uncertain = early_messages_uncertain(m->early);

@@ -89,8 +89,8 @@ typedef struct metrics {
     recent in_flight;         /* number of a SEND -> its time; ~time: it follows from a timer */
     recent_entry *lost_first; /* the same for the last lost messages, which can have a copy */
     uint64_t following;       /* of them, those that follow from what clients did */
-    bool is_of_timer;         /* so do the messages that are sent now */
-    bool is_cut_short;        /* they have met a fault after the end of all clients */
+    int64_t cut_short_at;     /* when they last met a fault, since the last completion; or 0 */
+    bool is_of_timer;         /* the messages that are sent now follow from a timer or a recovery */
     uint64_t completions;     /* of entries and accesses */
     int64_t duration;         /* of the scenario */
     leadership *election;     /* NULL: none */

@@ -220,7 +220,7 @@ static void on_stop(execution *x)
 {
     int64_t progress = session_last_progress(x->session);
     /* A crash after the end of all clients stops the world, but does not prolong their work. */
-    if (!x->outlives_clients || !x->was_complete || progress > x->completed_at) {
+    if (!x->was_complete || progress > x->completed_at) {
         x->completed_at = world_now(x->session->world);
     }
     note_end_of_clients(x);

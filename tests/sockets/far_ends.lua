@@ -306,8 +306,8 @@ cases.after_shutdown = {
   end,
 }
 
--- A connection is reset before its client has asked for the result of `connect`. A new connection of
--- the socket has no bytes of the old one. After `shutdown`, there is no new one.
+-- A connection is reset before its client has asked for the result of `connect`. A new connection
+-- of the socket has no bytes of the old one. After `shutdown`, there is no new one.
 cases.reset_before_the_result_of_connect = {
   server = function(p)
     local l = listener(p, 80)

@@ -268,3 +268,16 @@ Test (measured_part, an_entry_costs_the_same_with_a_warm_up) {
         outcome_clear(&o);
     }
 }
+
+/* The client ends at 18 ms. The run goes on because node 2 is down. */
+Test (measured_part, crashes_after_the_end_of_the_clients_change_no_figure) {
+    outcome o = perform(
+        "return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '10ms', "
+        "epochs = true }, workload = lock_clients { clients = { 1 }, think = '1ms', hold = '3ms', "
+        "entries = 3 }, faults = { at('1ms', crash(2, { lasts = '1s' })), "
+        "at('800ms', crash(0, { lasts = '1ms' })), at('805ms', crash(0), crash(1)) } }",
+        1, NULL);
+    expect_metric(o.result->metrics, "entries_per_second", "166.667", "3 in 18 ms");
+    expect_metric(o.result->metrics, "messages_per_entry", "3.000", "REQUEST, GRANT, RELEASE");
+    outcome_clear(&o);
+}
