@@ -9,6 +9,7 @@ struct leadership {
     uint32_t agreed;
     uint32_t naming; /* live nodes that name a leader */
     bool is_called;  /* an election, since the last node named one */
+    bool is_idle;
     uint8_t component;
     bool *lives;      /* by node */
     uint32_t *leader; /* by node: the node that it names; NOBODY */
@@ -26,6 +27,7 @@ leadership *leadership_new(const world *w)
     l->nodes = config->nodes;
     l->component = (uint8_t)component;
     l->agreed = NOBODY;
+    l->is_idle = service_is(config->stack[component].algorithm->provides, DASIM_ELECTION);
     l->lives = g_new0(bool, l->nodes);
     l->leader = g_new(uint32_t, l->nodes);
     l->names = g_new0(uint32_t, l->nodes);
@@ -55,7 +57,7 @@ static void name(leadership *l, uint32_t node, uint32_t leader)
     if (leader != NOBODY) {
         l->names[leader]++;
         l->naming++;
-        l->is_called = false;
+        l->is_called = l->is_idle = false;
     }
     l->leader[node] = leader;
 }
@@ -102,10 +104,19 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
 
 bool leadership_begins(leadership *l, const record *r)
 {
-    bool begins = r->kind == RECORD_REQUEST && r->component == l->component &&
-                  r->type == DASIM_ELECT && l->naming == 0 && !l->is_called;
-    l->is_called |= begins;
-    return begins;
+    bool is_start =
+        r->kind == RECORD_SEND ? l->is_idle : r->kind == RECORD_REQUEST && r->type == DASIM_ELECT;
+    if (l->naming > 0 || l->is_called || r->component != l->component) {
+        return false;
+    }
+    l->is_called = is_start;
+    l->is_idle &= !is_start && r->kind != RECORD_TIMER;
+    return is_start;
+}
+
+bool leadership_is_idle(const leadership *l)
+{
+    return l->is_idle;
 }
 
 uint32_t leadership_of(const leadership *l, uint32_t node)

@@ -31,10 +31,13 @@ void leadership_free(leadership *l); /* NULL is allowed */
 /* Receives each record. Sets *named if it returns LEADER_NAMED. An invalid node is ignored. */
 leader_step leadership_record(leadership *l, const record *r, dasim_leader *named);
 
-/* Is the record the first request for an election while no live node names a leader? Then nobody
- * has waited for a leader before, unless the algorithm starts elections by itself. */
+/* Is the record the first request for an election while no live node names a leader, or the first
+ * message of an idle election? Then nobody has waited for a leader before. */
 bool leadership_begins(leadership *l, const record *r);
-/* The kinds that both of these functions need. */
+/* The election has had no request, message, timeout or leader yet. A log is never idle: it needs a
+ * leader from its start. */
+bool leadership_is_idle(const leadership *l);
+/* The kinds that leadership_record() and leadership_begins() need; all kinds while it is idle. */
 #define ELECTION_RECORDS (LEADER_RECORDS | RECORDS(RECORD_REQUEST))
 
 uint32_t leadership_of(const leadership *l, uint32_t node); /* its leader; NOBODY: none */

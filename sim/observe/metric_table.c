@@ -206,8 +206,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      .line = LINE_ALWAYS, .read = leaders_declared},
     {"time_to_agree_ns", "time to agree",
      "from the moment when the live nodes disagree about the leader until they agree again; if "
-     "none "
-     "of them names a leader, from the first request for an election",
+     "none of them names a leader, from the start of the election",
      DURATION, LESS, .read = time_to_agree},
     {"not_agreed", "lasting disagreements",
      "1 if the live nodes do not name the same live leader at the end of the run; the time to "

@@ -263,18 +263,19 @@ static void on_response(metrics *m, const record *r)
 
 static uint32_t service_records(const metrics *m)
 {
-    bool needs_all = m->follows_early || m->follows_recovery || m->accesses || m->responses;
+    bool needs_all =
+        m->follows_early || m->follows_recovery || m->accesses || m->responses || m->follows_idle;
     return needs_all ? EVERY_RECORD : m->recovery_records | (m->election ? ELECTION_RECORDS : 0);
 }
 
 /* After the record has been counted. */
-static void follow_recovery(metrics *m, const record *r)
+static void follow_recovery(metrics *m, const world *w, const record *r)
 {
     uint64_t waiting = m->has_lock    ? m->all_waiters
                        : m->accesses  ? accesses_open(m->accesses)
                        : m->responses ? responses_open(m->responses)
                                       : 0;
-    m->follows_recovery = recovery_on_record(m->recovery, r, waiting);
+    m->follows_recovery = recovery_on_record(m->recovery, w, r, waiting, m->work_ends_at);
     m->service_records = service_records(m);
 }
 
@@ -289,6 +290,10 @@ static void on_service(metrics *m, const record *r)
     }
     if (m->election) {
         on_election(m, r);
+        if (m->follows_idle && !leadership_is_idle(m->election)) {
+            m->follows_idle = false;
+            m->service_records = service_records(m);
+        }
     }
 }
 
@@ -373,7 +378,7 @@ static NOINLINE void count_with_checks(metrics *m, const world *w, const record 
     }
     count_record(m, w, r);
     if (m->follows_recovery || (RECORDS(r->kind) & m->recovery_records)) {
-        follow_recovery(m, r);
+        follow_recovery(m, w, r);
     }
 }
 
@@ -428,7 +433,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     m->accesses = accesses_new(w, m->warm_up, m->early);
     m->election = leadership_new(w);
     m->recovery_records = recovery_records(m->recovery);
-    m->has_election = m->election != NULL;
+    m->has_election = m->follows_idle = m->election != NULL;
     m->disagreed_at = -1;
     m->agreed_at = INT64_MAX;
     list_messages(m, config);

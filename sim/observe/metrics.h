@@ -94,6 +94,7 @@ typedef struct metrics {
     uint64_t completions;     /* of entries and accesses */
     int64_t duration;         /* of the scenario */
     leadership *election;     /* NULL: none */
+    bool follows_idle;        /* the election is idle, and needs every record */
     GArray *slow_messages;    /* those that were slower than all that arrived before them */
     int64_t slowest;          /* the delay of the last of them */
     int64_t disagreed_at;     /* -1: all live nodes name the same live node */

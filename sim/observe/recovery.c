@@ -11,6 +11,7 @@
 
 #include "observe/leadership.h"
 
+#include "base/map.h"
 #include "plugin/plugin.h"
 
 #include <dasim.h>
@@ -51,7 +52,11 @@ struct recovery {
     int64_t stalled_since; /* the last answer, release or first request; known only after a fault */
     int64_t needed_until;  /* the last time at which a client has waited */
     leadership *election;
-    int64_t agreed_at; /* the last time at which an agreement on a leader closed faults */
+    int64_t agreed_at;  /* the last time at which an agreement on a leader closed faults */
+    bool is_unmeasured; /* the disagreement before it began after the measured work */
+    /* Of an election: the faults that no disagreement has followed yet. */
+    map stopped; /* the nodes that they still keep down or paused */
+    bool has_link_fault;
     bool has_latent;
     fault latent;
     int64_t last_fault; /* time of the last fault; -1: none */
@@ -127,6 +132,16 @@ static bool is_fault(const record *r)
 
 static void on_fault(recovery *y, const record *r)
 {
+    if (!y->has_latent) {
+        map_clear(&y->stopped);
+        map_init(&y->stopped, sizeof(int64_t));
+        y->has_link_fault = false;
+    }
+    if (r->kind == RECORD_LINKS) {
+        y->has_link_fault = true;
+    } else {
+        map_put(&y->stopped, r->node, 0);
+    }
     if (r->at >= y->warm_up && r->at != y->last_fault) {
         y->last_fault = r->at;
         y->has_latent = true;
@@ -159,10 +174,10 @@ static void confirm_faults(recovery *y, uint32_t answers)
     guint kept = 0;
     for (guint i = 0; i < y->unconfirmed->len; i++) {
         closed_fault next = g_array_index(y->unconfirmed, closed_fault, i);
-        if (next.answers >= answers) {
-            histogram_add(y->confirmed, next.took);
-        } else {
+        if (next.answers < answers) {
             g_array_index(y->unconfirmed, closed_fault, kept++) = next;
+        } else if (!y->is_unmeasured) {
+            histogram_add(y->confirmed, next.took);
         }
     }
     g_array_set_size(y->unconfirmed, kept);
@@ -211,11 +226,35 @@ static void reopen_faults(recovery *y)
     g_array_set_size(y->unconfirmed, 0);
 }
 
+static void note_cut(void *found, uint32_t from, uint32_t to)
+{
+    (void)from, (void)to;
+    *(bool *)found = true;
+}
+
+/* A node that starts and a client that calls an election cause a disagreement of their own. It
+ * belongs to the latent faults only if one of them has lasted until then. */
+static void forget_ended_faults(recovery *y, const world *w, const record *r)
+{
+    bool is_call = r->kind == RECORD_REQUEST && r->component == y->component &&
+                   r->type == DASIM_ELECT && r->cause == 0;
+    if (r->kind == RECORD_RESUME) {
+        map_take(&y->stopped, r->node, NULL);
+    } else if ((r->kind == RECORD_BOOT || is_call) && map_count(&y->stopped) == 0) {
+        bool is_cut = world_is_split(w);
+        world_each_cut(w, note_cut, &is_cut);
+        y->has_latent = y->has_link_fault && is_cut;
+    }
+}
+
 /* An agreement counts only if it still exists after the last event of its instant, or until a new
  * fault. */
-static void on_election(recovery *y, const record *r)
+static void on_election(recovery *y, const world *w, const record *r, int64_t work_ends_at)
 {
     dasim_leader named;
+    if (y->has_latent) {
+        forget_ended_faults(y, w, r);
+    }
     if (r->at > y->agreed_at || is_fault(r)) {
         confirm_faults(y, 0);
     }
@@ -228,8 +267,9 @@ static void on_election(recovery *y, const record *r)
     }
     if (is_needed(y)) {
         reopen_faults(y);
-    } else {
+    } else if (y->open->len > 0) {
         y->agreed_at = r->at;
+        y->is_unmeasured = g_array_index(y->open, fault, 0).since > work_ends_at;
         close_faults(y, r->at, r->number);
     }
 }
@@ -238,6 +278,7 @@ static void on_election(recovery *y, const record *r)
 static void begin_log(recovery *y)
 {
     y->service = SERVICE_LOG;
+    y->is_unmeasured = false;
     y->has_latent = y->last_fault >= 0;
     g_array_set_size(y->open, 0);
     g_array_set_size(y->unconfirmed, 0);
@@ -250,7 +291,8 @@ uint32_t recovery_records(const recovery *y)
     return y->election ? faults | ELECTION_RECORDS : faults;
 }
 
-bool recovery_on_record(recovery *y, const record *r, uint64_t waiting)
+bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t waiting,
+                        int64_t work_ends_at)
 {
     if (y->service == SERVICE_NONE) {
         return false;
@@ -262,7 +304,7 @@ bool recovery_on_record(recovery *y, const record *r, uint64_t waiting)
     }
     if (y->service == SERVICE_ELECTION) {
         waiting = 0; /* such requests are those of another service */
-        on_election(y, r);
+        on_election(y, w, r, work_ends_at);
     } else if (waiting < y->waiting && is_answer(y, r)) {
         origin = waiting == 0 ? r->number : origin; /* no fault keeps a client waiting now */
         if (!is_hit(y, r)) {
@@ -287,7 +329,7 @@ bool recovery_on_record(recovery *y, const record *r, uint64_t waiting)
         g_array_append_val(y->open, y->latent);
         y->has_latent = false;
     }
-    return is_watching(y);
+    return is_watching(y) || (y->service == SERVICE_ELECTION && leadership_is_idle(y->election));
 }
 
 /* --------------------------------------------------------------------------------- new, free */
@@ -302,6 +344,7 @@ recovery *recovery_new(const world *w, int64_t warm_up)
     recovery *y = g_new0(recovery, 1);
     y->warm_up = warm_up;
     y->last_fault = -1;
+    map_init(&y->stopped, sizeof(int64_t));
     y->open = g_array_new(FALSE, FALSE, sizeof(fault));
     y->unconfirmed = g_array_new(FALSE, FALSE, sizeof(closed_fault));
     y->nodes = world_config_of(w)->nodes;
@@ -323,6 +366,7 @@ void recovery_free(recovery *y)
 {
     g_array_free(y->open, TRUE);
     g_array_free(y->unconfirmed, TRUE);
+    map_clear(&y->stopped);
     g_free(y->last_request);
     histogram_free(y->all);
     histogram_free(y->confirmed);
@@ -334,7 +378,7 @@ const histogram *recovery_time(const recovery *y)
 {
     histogram_reset(y->all);
     histogram_merge(y->all, y->confirmed);
-    for (guint i = 0; y->waiting == 0 && i < y->unconfirmed->len; i++) {
+    for (guint i = 0; y->waiting == 0 && !y->is_unmeasured && i < y->unconfirmed->len; i++) {
         histogram_add(y->all, g_array_index(y->unconfirmed, closed_fault, i).took);
     }
     return y->all;

@@ -10,7 +10,9 @@
  *    other access is in progress, and it does not count for the watch below.
  *  - Replicated log: clients need it while a request has no answer. It works again at the next one.
  *  - Election: clients need it while the live nodes do not all name the same live leader. It works
- *    again when they do.
+ *    again when they do. Faults that have ended without a disagreement have no time if a node then
+ *    starts, or a client calls an election. Nor has a disagreement that begins after the end of the
+ *    measured work (measured_work.h).
  * A grant or a completed access counts only if the message that caused it was sent after the fault,
  * or if no other client waits. A message of a node to itself is none: what caused that message
  * counts. If all waiting clients crash, the time until the next request does not count.
@@ -45,7 +47,8 @@ void recovery_free(recovery *y);
 uint32_t recovery_records(const recovery *y);
 /* After a call that returned true, it also needs the next record of any kind. `waiting`: the
  * requests for the lock or the log, or the accesses, that are not answered after this record. */
-bool recovery_on_record(recovery *y, const record *r, uint64_t waiting);
+bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t waiting,
+                        int64_t work_ends_at);
 
 const histogram *recovery_time(const recovery *y); /* ns; valid until the next call */
 uint64_t recovery_missing(const recovery *y);      /* up to now */

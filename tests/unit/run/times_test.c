@@ -74,3 +74,37 @@ Test (times, a_fault_can_hit_all_nodes) {
             "faults = { at('1s', crash(all(), { lasts = '1ms' })) } }",
             "leaders_declared", "2");
 }
+
+#define ELECTION(rest) "return scenario { nodes = 3, duration = '1s', run = election." rest " }"
+#define WATCHED " { failure_detector = failure_detector.heartbeat {} }, "
+
+Test (times, an_election_that_no_client_calls_begins_with_its_first_message) {
+    run_has(ELECTION("chang_roberts" WATCHED "late = { 0 }, faults = { at('500ms', join(0)) }"),
+            "time_to_agree_ns", "5000000");
+}
+
+#define BEFORE_RETURN(fault)                                                                       \
+    ELECTION(                                                                                      \
+        "bully {}, faults = { at('100ms', crash(2), elect(0)), at('500ms', recover(2)), " fault    \
+        " }")
+
+Test (times, a_fault_that_has_ended_is_not_charged_with_the_return_of_a_node) {
+    run_has(BEFORE_RETURN("at('300ms', pause(0, { lasts = '1ms' }))"), "time_to_recover_ns",
+            "102000000");
+    run_has(BEFORE_RETURN("at('300ms', cut(0, 1, { lasts = '1ms' }))"), "time_to_recover_ns",
+            "102000000");
+    run_has(BEFORE_RETURN("at('300ms', cut(2, 1)), at('400ms', pause(0, { lasts = '1ms' }))"),
+            "not_recovered", "1");
+}
+
+Test (times, a_disagreement_that_begins_after_the_duration_has_no_time) {
+    outcome o = perform(
+        "return scenario { nodes = 2, duration = '1s', links = { latency = '60ms' }, "
+        "run = election.bully { contest = true, announce_every = '300ms', failure_detector = "
+        "failure_detector.heartbeat { interval = '100ms', timeout = '250ms' } }, "
+        "faults = { at('856ms', partition({ 1 }, { lasts = '50ms' })) } }",
+        1, NULL);
+    cr_expect_eq(histogram_count(o.result->metrics->agreeing), 0);
+    cr_expect_eq(histogram_count(recovery_time(o.result->metrics->recovery)), 0);
+    outcome_clear(&o);
+}
