@@ -27,12 +27,9 @@ typedef struct leader_agreement {
     setbacks *setbacks;
     moment_of_run last; /* a node changed its leader, started or crashed */
     uint64_t *changed;  /* by node: the record with which it did so */
-    uint64_t crash;     /* the last one; 0: none */
-    uint32_t crashed;   /* its node */
-    bool is_noticed;    /* a client has called an election after it */
     GArray *relapses;   /* relapse, since the last fault or call of an election */
     bool has_begun;     /* an election was called, has sent messages, or named a leader */
-    record join;        /* the last late start, if no election was called after it; else number 0 */
+    record unnoticed;   /* the last start or crash; number 0: the election has been active since */
 } leader_agreement;
 
 static void *make(const property *p, const world *w)
@@ -65,22 +62,15 @@ static void on_record(void *state, const world *w, const record *r)
     setbacks_record(self->setbacks, r);
     uint32_t before = r->node < world_nodes(w) ? leadership_of(self->history, r->node) : NOBODY;
     leader_step step = leadership_record(self->history, r, &named);
-    if (step == LEADER_CRASH) {
-        self->crash = r->number;
-        self->crashed = r->node;
-        self->is_noticed = false;
-    }
-    self->has_begun |=
-        step == LEADER_NAMED || (r->kind == RECORD_SEND && is_election(w, r->component));
     bool is_call =
         r->kind == RECORD_REQUEST && r->type == DASIM_ELECT && is_election(w, r->component);
-    if (is_call) {
-        self->join.number = 0;
-    } else if (r->kind == RECORD_BOOT && r->type == 0 && r->at > 0) {
-        self->join = *r;
+    if (is_call || step == LEADER_NAMED ||
+        (r->kind == RECORD_SEND && is_election(w, r->component))) {
+        self->has_begun = true;
+        self->unnoticed.number = 0;
+    } else if (step != LEADER_OTHER) {
+        self->unnoticed = *r;
     }
-    self->is_noticed |= is_call;
-    self->has_begun |= is_call;
     if (self->relapses->len > 0 &&
         (RECORDS(r->kind) & DISTURBANCES || (is_call && r->cause == 0))) {
         g_array_set_size(self->relapses, 0);
@@ -174,19 +164,23 @@ static void judge_relapses(const leader_agreement *self, const world *w, run_end
 }
 
 /* Says so if no client has called the election that the nodes need. */
-static void append_missing_call(GString *reason, const leader_agreement *self, const world *w)
+static void append_missing_call(GString *reason, const leader_agreement *self, const world *w,
+                                uint32_t wrong)
 {
+    const record *r = &self->unnoticed;
     bool is_top = is_election(w, world_config_of(w)->stack_size - 1); /* elect() needs this */
     if (!self->has_begun) {
         g_string_append(reason, is_top ? "; nobody has called an election, for example with "
                                          "at(\"1ms\", elect(0)) in `faults`"
                                        : "; the algorithm above has not called an election");
-    } else if (is_top && self->join.number > 0 && self->join.at == self->last.at) {
-        uint32_t node = self->join.node;
+    } else if (r->number > 0 && r->kind == RECORD_CRASH &&
+               r->node == leadership_of(self->history, wrong)) {
+        g_string_append(reason, ", and no client has called an election");
+    } else if (r->number > 0 && r->kind == RECORD_BOOT && r->type == 0 && r->at > 0 && is_top) {
         g_string_append_printf(reason,
                                ", when node %" PRIu32 " joined without calling an election: "
                                "write join(%" PRIu32 "), elect(%" PRIu32 ")",
-                               node, node, node);
+                               r->node, r->node, r->node);
     }
 }
 
@@ -204,19 +198,22 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     }
     GString *reason = sentence(self->history, w, highest, end.notes);
     uint32_t wrong = next_wrong(self->history, world_nodes(w), highest, 0);
-    endless_wait wait = {wrong, NOBODY, self->last, self->changed[wrong], .is_common = true};
+    endless_wait wait = {wrong,
+                         NOBODY,
+                         self->last,
+                         self->changed[wrong],
+                         .is_common = true,
+                         .is_election = true,
+                         .leader = highest};
     closeness closest;
     setbacks_date(self->setbacks, w, &wait, &closest);
     setbacks_begin_reason(self->setbacks, end);
     moment_of_run since = setbacks_find(self->setbacks, w, &wait, reason);
     since = closest == FAULT_REMOTE ? self->last : since;
     if (since.record == self->last.record) {
-        bool is_unnoticed = since.record == self->crash && !self->is_noticed &&
-                            self->crashed == leadership_of(self->history, wrong);
-        g_string_append_printf(reason, "; this has not changed since %s%s",
-                               duration_format(since.at).text,
-                               is_unnoticed ? ", and no client has called an election" : "");
-        append_missing_call(reason, self, w);
+        g_string_append_printf(reason, "; this has not changed since %s",
+                               duration_format(since.at).text);
+        append_missing_call(reason, self, w, wrong);
     }
     *result = finding_at_end(end, since.record, since.at, reason);
 }

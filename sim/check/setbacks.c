@@ -27,6 +27,7 @@ setbacks *setbacks_new(const world *w, const char *service)
     map_init(&s->lost, sizeof(losses));
     map_init(&s->first_losses, sizeof(setback));
     map_init(&s->cuts, sizeof(uint64_t));
+    map_init(&s->link_faults, sizeof(record));
     map_init(&s->crashes, sizeof(uint64_t));
     s->stops = g_array_new(FALSE, FALSE, sizeof(record));
     s->followups = followups_new(world_nodes(w), s->components);
@@ -43,6 +44,7 @@ void setbacks_free(setbacks *s)
     map_clear(&s->lost);
     map_clear(&s->first_losses);
     map_clear(&s->cuts);
+    map_clear(&s->link_faults);
     map_clear(&s->crashes);
     g_array_free(s->stops, TRUE);
     g_free(s->is_paused);
@@ -126,6 +128,9 @@ COLD static void on_fault(setbacks *s, const record *r)
 {
     if (r->kind == RECORD_LOST && r->reason == REASON_DOWN && r->peer != NOBODY) {
         s->missed[r->peer] = r->number;
+    }
+    if (r->kind == RECORD_LINKS && map_count(&s->link_faults) < REMOTE_FAULTS_MAX) {
+        *(record *)map_at(&s->link_faults, r->number) = *r;
     }
     if (r->kind == RECORD_LINKS && r->reason == REASON_CUT) {
         map_put(&s->cuts, key_of_link(r->node, r->peer), (int64_t)r->number);

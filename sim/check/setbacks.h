@@ -30,6 +30,10 @@ typedef struct endless_wait {
     /* All nodes wait for the same result: a leader, a delivery or a decision. So `since` need not
      * be a request of this node, and `served` is the record after which it needs messages. */
     bool is_common;
+    /* Elections survive most faults, so no cause is certain, and fewer are named: no messages of
+     * the components below, and only the direct faults if there are any. */
+    bool is_election;
+    uint32_t leader; /* of an election: the one that the node should name */
 } endless_wait;
 
 typedef enum closeness {
@@ -39,7 +43,8 @@ typedef enum closeness {
     FAULT_REMOTE,
     FAULT_NEAR, /* nothing of this speaks against it */
     /* The request has led to the lost message, or the node held the resource. In a common wait: the
-     * lost message was for the node that waits, or this node is still paused. */
+     * lost message was for the node that waits, or this node is still paused, or it has left
+     * the right leader during a pause of that leader that still lasts. */
     FAULT_DIRECT
 } closeness;
 

@@ -29,6 +29,7 @@ struct setbacks {
     map first_losses;    /* fault -> setback, even if later messages have arrived */
     map lost;            /* way of a message -> losses */
     map cuts;            /* link, whose ends can be NOBODY -> the record of its last cut */
+    map link_faults;     /* number -> record LINKS, the first ones of the run */
     map crashes;         /* node -> the record of its last crash */
     GArray *stops;       /* record: crashes, and pauses that have not ended */
     bool *is_paused;     /* by node */

@@ -23,6 +23,12 @@ static void consider(search *s, const record *r)
 /* "node 3 crashed" */
 static char *words_of(const world *w, const record *r)
 {
+    if (r->kind == RECORD_LINKS) {
+        return r->reason == REASON_PARTITION ? g_strdup("the network was split")
+               : r->node == NOBODY || r->peer == NOBODY
+                   ? g_strdup("links were cut")
+                   : g_strdup_printf("the link from node %u to node %u was cut", r->node, r->peer);
+    }
     const char *name = record_type_name(w, r);
     return r->kind == RECORD_CRASH   ? g_strdup_printf("node %" PRIu32 " crashed", r->node)
            : r->kind == RECORD_PAUSE ? g_strdup_printf("node %" PRIu32 " was paused", r->node)
@@ -86,7 +92,7 @@ static void prepend(const setbacks *s, const world *w, const record *r, GString 
 
 static void blame(const setbacks *s, const record *r)
 {
-    if (s->notes && r->kind != RECORD_SEND) {
+    if (s->notes && r->kind != RECORD_SEND && r->kind != RECORD_LINKS) {
         s->notes->blamed = r->number;
     }
 }
@@ -201,6 +207,7 @@ static bool is_doubtful(const suspects *found)
 static void prepend_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                              const suspects *found, GString *text)
 {
+    bool is_uncertain = wait->is_election || is_doubtful(found);
     char held[48];
     g_snprintf(held, sizeof held, " while it held resource %" PRIu32 "; ", wait->resource);
     size_t before = text->len;
@@ -209,7 +216,7 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
         const record *r = &found->closest[i].record;
         before = i > 0 ? before : text->len;
         prepend_with(s, w, r, r->number == wait->holder_crash ? held : "; ", text);
-        g_string_prepend(text, i > 0 ? ALSO_POSSIBLE : is_doubtful(found) ? POSSIBLE_CAUSE : "");
+        g_string_prepend(text, i > 0 ? ALSO_POSSIBLE : is_uncertain ? POSSIBLE_CAUSE : "");
         reason_notes_add(s->notes, i > 0 ? PART_OTHERS : PART_CAUSE, text, text->len - before);
         /* Nearly every election follows a fault, so a remote one says little. */
         if (!wait->is_common || found->closest[i].closeness > FAULT_REMOTE) {

@@ -25,7 +25,8 @@ static closeness closeness_of_stop(const setbacks *s, const world *w, const endl
 {
     uint64_t last_message = followups_last_message(s->followups, r->node);
     bool takes_part = r->node == wait->node || last_message > wait->since.record;
-    if (wait->is_common && r->kind == RECORD_PAUSE && r->node == wait->node) {
+    bool is_deserted = wait->is_election && r->node == wait->leader && r->number < wait->served;
+    if (wait->is_common && r->kind == RECORD_PAUSE && (r->node == wait->node || is_deserted)) {
         return FAULT_DIRECT;
     }
     if (wait->is_common && last_message > wait->since.record && setback_lasts(w, r)) {
@@ -58,7 +59,8 @@ static void rank(ranking *k, const setback *candidate, closeness level)
 {
     suspects *found = &k->found;
     const record *r = &candidate->record;
-    if (r->kind == RECORD_LOST && k->wait->ignored >> r->component & 1) {
+    uint32_t ignored = k->wait->is_election ? ~k->of->components : k->wait->ignored;
+    if (r->kind == RECORD_LOST && ignored >> r->component & 1) {
         return;
     }
     suspect next = {*r, candidate->fault, level};
@@ -105,13 +107,17 @@ static void rank_stop(ranking *k, const world *w, const record *r)
     }
 }
 
-/* A crash during the wait, or of a holder, says more than a message that found the node down. */
-static void prefer_crash(const setbacks *s, const endless_wait *wait, suspect *loss)
+/* A crash during the wait, or of a holder, says more than a message that found the node down. In an
+ * election, so does every fault: it is not known which of the lost messages were needed. */
+static void prefer_fault(const setbacks *s, const endless_wait *wait, suspect *loss)
 {
-    const record *crash = setbacks_crash(s, loss->fault);
-    if (crash && loss->record.reason == REASON_DOWN &&
-        (crash->number > wait->since.record || crash->number == wait->holder_crash)) {
-        loss->record = *crash;
+    const record *fault = loss->record.reason == REASON_DOWN ? setbacks_crash(s, loss->fault)
+                          : wait->is_election && loss->closeness < FAULT_DIRECT
+                              ? map_find(&s->link_faults, loss->fault)
+                              : NULL;
+    if (fault && (wait->is_election || fault->number > wait->since.record ||
+                  fault->number == wait->holder_crash)) {
+        loss->record = *fault;
     }
 }
 
@@ -133,9 +139,14 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         found->closest[0].record.reason == REASON_DOWN) {
         return (suspects){.since = wait->since}; /* every election calls the crashed leader */
     }
+    while (wait->is_election && best == FAULT_DIRECT &&
+           found->closest[found->count - 1].closeness < best) {
+        found->count--;
+        found->has_more = false;
+    }
     for (uint32_t i = 0; i < found->count; i++) {
         suspect *each = &found->closest[i];
-        prefer_crash(s, wait, each);
+        prefer_fault(s, wait, each);
         if (each->closeness == best) {
             take_later(&found->since, (moment_of_run){each->record.number, each->record.at});
         }

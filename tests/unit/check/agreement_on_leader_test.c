@@ -22,11 +22,13 @@ Test (agreement_on_leader, is_violated_by_a_node_that_names_another_in_a_settled
          "no node names a leader, but the highest live node is 1; this has not changed since 0; "
          "nobody has called an election, for example with at(\"1ms\", elect(0)) in `faults`"},
         {"a lost message after the last change", "0B0 0B1 0B2 2S0>1 3L", VERDICT_VIOLATED, 5, 3,
-         "the ANSWER from node 0 to node 1 was lost at 3 ns; no node names a leader, but the "
+         "possible cause: the ANSWER from node 0 to node 1 was lost at 3 ns; no node names a "
+         "leader, but the "
          "highest live node is 2"},
         {"a lost message to a node that is wrong", "0B0 0B1 1N0.0 1N1.1 2S1>0 3L 4N1.0 5N1.1",
          VERDICT_VIOLATED, 8, 5,
-         "the ANSWER from node 1 to node 0 was lost at 3 ns; node 0 names node 0, but the highest "
+         "possible cause: the ANSWER from node 1 to node 0 was lost at 3 ns; node 0 names node 0, "
+         "but the highest "
          "live node is 1; this has not changed since 5 ns"},
         {"a leader that is named again", "0B0 0B1 1N1.1 5N0.0 7N1.1 8N0.0", VERDICT_VIOLATED, 4, 5,
          "node 0 names node 0, but the highest live node is 1; this has not changed since 5 ns"},

@@ -202,6 +202,24 @@ Test (explanations, a_missing_call_of_an_election_is_named) {
                  "the algorithm above has not called an election", true);
 }
 
+Test (explanations, a_node_that_has_started_an_election_is_not_asked_to_call_one) {
+    expect_words(ELECTION("bully {}", "late = { 2 }, faults = { at('1ms', elect(0)), "
+                                      "at('500ms', partition({ 2 })), at('1s', join(2)) }"),
+                 "without calling", false);
+}
+
+Test (explanations, lost_heartbeats_do_not_hide_a_paused_leader) {
+    expect_words(ELECTION("bully { failure_detector = failure_detector.heartbeat {} }",
+                          "links = { loss = '2%' }, faults = { at('500ms', pause(2)) }"),
+                 "possible cause: node 2 was paused at 500 ms; node 0 names", true);
+}
+
+Test (explanations, a_cut_is_named_instead_of_a_message_that_the_election_may_not_need) {
+    expect_words(ELECTION("bully { contest = true }",
+                          "faults = { at('1ms', cut(1, 2)), at('5ms', elect(1)) }"),
+                 "possible cause: the link from node 1 to node 2 was cut at 1.00 ms;", true);
+}
+
 Test (explanations, a_node_of_bully_that_joins_late_starts_an_election) {
     expect_words(ELECTION("bully {}", JOINS("")), "\"exit_status\":0", true);
     expect_words(ELECTION("bully { terms = true }", JOINS("")), "\"exit_status\":0", true);
