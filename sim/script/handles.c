@@ -120,7 +120,7 @@ static int64_t nearest_whole(double value)
     return fits ? (int64_t)(value < 0 ? value - 0.5 : value + 0.5) : INT64_MAX;
 }
 
-/* Multiplies by a number. With an integer, the result is exact; otherwise, it is rounded. */
+/* Multiplies by a number. With an integer, also one such as 2.0, the result is exact. */
 static int scale(lua_State *L, quantity q, int factor)
 {
     char found[128];
@@ -129,9 +129,11 @@ static int scale(lua_State *L, quantity q, int factor)
                 "a value with a unit cannot be multiplied by %s, only by a number",
                 describe(L, factor, found));
     }
-    if (lua_isinteger(L, factor)) {
+    int is_integer;
+    int64_t integer = lua_tointegerx(L, factor, &is_integer);
+    if (is_integer) {
         int64_t product;
-        bool over = __builtin_mul_overflow(q.value, (int64_t)lua_tointeger(L, factor), &product);
+        bool over = __builtin_mul_overflow(q.value, integer, &product);
         return push_checked(L, (quantity){q.dimension, over ? INT64_MAX : product});
     }
     volatile double product = (double)q.value * lua_tonumber(L, factor); /* no fused rounding */
@@ -144,11 +146,22 @@ static int multiply(lua_State *L)
     return left ? scale(L, left->quantity, 2) : scale(L, operand(L, 2), 1);
 }
 
+/* Rounds as nearest_whole() does. A double does not have enough digits. */
+static int64_t nearest_quotient(int64_t value, int64_t divisor)
+{
+    __int128 halves = 2 * (__int128)value / divisor;
+    return (int64_t)(halves / 2 + halves % 2);
+}
+
 /* quantity / number is a quantity; quantity / quantity is a number. */
 static int divide(lua_State *L)
 {
     if (lua_type(L, 2) == LUA_TNUMBER) {
         quantity a = operand(L, 1);
+        int64_t integer = lua_tointeger(L, 2); /* 0 if the number has a fraction */
+        if (integer != 0) {
+            return push_checked(L, (quantity){a.dimension, nearest_quotient(a.value, integer)});
+        }
         double quotient = lua_tonumber(L, 2) == 0 ? 1e300 : (double)a.value / lua_tonumber(L, 2);
         return push_checked(L, (quantity){a.dimension, nearest_whole(quotient)});
     }
