@@ -2,6 +2,7 @@
 #include "drive/fault_internal.h"
 
 #include "base/duration.h"
+#include "drive/load.h"
 
 bool action_is_on_links(const action *a)
 {
@@ -15,11 +16,7 @@ bool fault_has_link(const world *w, uint32_t from, uint32_t to)
     }
     uint32_t count;
     const uint32_t *neighbours = world_neighbours(w, from, &count);
-    bool is_linked = neighbours == NULL && from != to;
-    for (uint32_t i = 0; neighbours && i < count && !is_linked; i++) {
-        is_linked = neighbours[i] == to;
-    }
-    return is_linked;
+    return from != to && load_has_client(neighbours, count, to); /* the same kind of list */
 }
 
 /* Returns true if it prolongs a cut, which writes no record. */

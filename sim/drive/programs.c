@@ -8,6 +8,7 @@
 
 #include <dasim.h>
 #include <glib.h>
+#include <stdlib.h>
 
 typedef enum program_phase {
     PHASE_NEW,     /* the node has not started yet */
@@ -33,6 +34,10 @@ typedef struct programs_state {
     result results[];
 } programs_state;
 
+typedef struct step_position {
+    uint32_t program, step;
+} step_position;
+
 typedef struct programs {
     client_load load; /* first */
     programs_config config;
@@ -40,6 +45,7 @@ typedef struct programs {
     uint32_t component; /* that receives the requests; STACK_MAX: none provides a memory */
     uint32_t *first;    /* by program: index of its first result */
     uint32_t *programs; /* by node: index of its program; NOBODY: it has none */
+    GArray *reads;      /* of step_position, in the order of the outcome */
 } programs;
 
 static programs_state *state_of(const programs *self, const world *w)
@@ -156,18 +162,14 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
 static bool outcome(const client_load *load, const world *w, uint32_t i, reading *out)
 {
     const programs *self = (const programs *)load;
-    const programs_state *s = state_of(self, w);
-    for (uint32_t index = 0; index < self->config.count; index++) {
-        const program *list = &self->config.programs[index];
-        for (uint32_t step = 0; step < list->count; step++) {
-            if (list->steps[step].kind == STEP_READ && i-- == 0) {
-                const result *r = &s->results[self->first[index] + step];
-                *out = (reading){list->node, list->steps[step].object, r->value, r->done};
-                return true;
-            }
-        }
+    if (i >= self->reads->len) {
+        return false;
     }
-    return false;
+    step_position at = g_array_index(self->reads, step_position, i);
+    const program *list = &self->config.programs[at.program];
+    const result *r = &state_of(self, w)->results[self->first[at.program] + at.step];
+    *out = (reading){list->node, list->steps[at.step].object, r->value, r->done};
+    return true;
 }
 
 static bool waits(const client_load *load, const world *w, uint32_t node)
@@ -182,6 +184,7 @@ static void destroy(client_load *load)
     programs *self = (programs *)load;
     g_free(self->first);
     g_free(self->programs);
+    g_array_free(self->reads, TRUE);
     g_free(self);
 }
 
@@ -189,6 +192,7 @@ static void index_programs(programs *self, uint32_t nodes)
 {
     self->first = g_new(uint32_t, self->config.count);
     self->programs = g_new(uint32_t, nodes);
+    self->reads = g_array_new(FALSE, FALSE, sizeof(step_position));
     for (uint32_t node = 0; node < nodes; node++) {
         self->programs[node] = NOBODY;
     }
@@ -197,6 +201,11 @@ static void index_programs(programs *self, uint32_t nodes)
         self->first[i] = self->steps;
         self->steps += self->config.programs[i].count;
         self->programs[self->config.programs[i].node] = i;
+        for (step_position at = {i, 0}; at.step < self->config.programs[i].count; at.step++) {
+            if (self->config.programs[i].steps[at.step].kind == STEP_READ) {
+                g_array_append_val(self->reads, at);
+            }
+        }
     }
 }
 
@@ -223,13 +232,15 @@ client_load *programs_make(world *w, const void *config)
     return &self->load;
 }
 
+static int compare_nodes(const void *first, const void *second)
+{
+    const program *a = first, *b = second;
+    return (a->node > b->node) - (a->node < b->node);
+}
+
 bool programs_has_client(const void *config, uint32_t node)
 {
     const programs_config *c = config;
-    for (uint32_t i = 0; i < c->count; i++) {
-        if (c->programs[i].node == node) {
-            return true;
-        }
-    }
-    return false;
+    const program wanted = {.node = node};
+    return c->count > 0 && bsearch(&wanted, c->programs, c->count, sizeof wanted, compare_nodes);
 }

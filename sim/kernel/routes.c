@@ -20,7 +20,7 @@ static uint32_t *distances(const world *w, uint32_t to)
     memset(distance, 0xFF, w->node_count * sizeof *distance);
     distance[to] = 0;
     found[0] = to;
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < count && count < w->node_count; i++) {
         uint32_t node = found[i];
         for (uint32_t k = w->neighbour_first[node]; k < w->neighbour_first[node + 1]; k++) {
             uint32_t neighbour = w->neighbours[k];
@@ -77,7 +77,7 @@ static uint32_t *compute_row(const world *w, uint32_t to)
     uint32_t *distance = distances(w, to);
     uint32_t *row = kernel_allocate(w->node_count * sizeof *row);
     for (uint32_t node = 0; node < w->node_count; node++) {
-        row[node] = node == to ? to : NOBODY;
+        row[node] = distance[node] <= 1 ? to : NOBODY;
         for (uint32_t k = w->neighbour_first[node];
              k < w->neighbour_first[node + 1] && row[node] == NOBODY; k++) {
             if (distance[node] != NOBODY && distance[w->neighbours[k]] + 1 == distance[node]) {
