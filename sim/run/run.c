@@ -166,7 +166,7 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
     }
 }
 
-/* A function of the scenario has failed, or all of them have used up their instructions. */
+/* A function of the scenario has failed, or has reached a limit of the run. */
 static void end_by_scenario(execution *x, const GError *error)
 {
     bool is_limit = g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_LIMIT);

@@ -38,12 +38,17 @@ static lua_component *component_at(lua_State *L, int max, const char *example)
 
 /* ----------------------------------------------------------------------------------- effects */
 
+static void charge_stable_copy(lua_State *L, const lua_component *c)
+{
+    sandbox_charge(L, c->stable_size / 256);
+}
+
 static effect *add(lua_State *L, lua_component *c, effect_kind kind)
 {
     effect e = {.kind = kind, .stable = -1};
     sandbox_charge(L, 10);
     if (c->keeps_stable && (kind == EFFECT_SEND || kind == EFFECT_BROADCAST)) {
-        sandbox_charge(L, c->stable_size / 256); /* which limits the memory of the copies */
+        charge_stable_copy(L, c); /* which limits the memory of the copies */
         e.stable = c->bytes->len;
         g_byte_array_append(c->bytes, c->self->stable, (guint)c->stable_size);
         c->sends_to_crash -= kind == EFFECT_SEND ? 1 : c->self->nodes - 1;
@@ -336,6 +341,7 @@ static int me_agree(lua_State *L)
 static int me_sync(lua_State *L)
 {
     const lua_component *c = component_at(L, 0, "me:sync()");
+    charge_stable_copy(L, c); /* also if no fault needs the copy: faults must not move the limit */
     bool has_crashed = c->keeps_stable && c->sends_to_crash <= 0;
     lua_pushboolean(L, has_crashed || dasim_sync(c->self));
     return 1;

@@ -23,7 +23,7 @@ typedef enum scenario_error {
     SCENARIO_ERROR_BAD,        /* 2: "file:line: message" */
     SCENARIO_ERROR_CALLBACK,   /* 2: a function of the scenario failed during the run */
     SCENARIO_ERROR_ASSERTION,  /* 1: an assert() of a process failed */
-    SCENARIO_ERROR_LIMIT       /* 3: they have reached the limit of scenario_limit_instructions() */
+    SCENARIO_ERROR_LIMIT       /* 3: the limit of processor time or scenario_limit_instructions() */
 } scenario_error;
 GQuark scenario_error_quark(void);
 

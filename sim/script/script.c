@@ -398,7 +398,8 @@ bool scenario_reserves(const char *word)
 
 void script_fail(script *s, const GError *error, const char *where)
 {
-    bool is_limit = g_error_matches(error, SANDBOX_ERROR, SANDBOX_ERROR_TOTAL);
+    bool is_limit = g_error_matches(error, SANDBOX_ERROR, SANDBOX_ERROR_TOTAL) ||
+                    g_error_matches(error, SANDBOX_ERROR, SANDBOX_ERROR_CPU);
     bool is_assertion = g_error_matches(error, SANDBOX_ERROR, SANDBOX_ERROR_ASSERTION);
     g_clear_error(&s->failure);
     s->failure = g_error_new(SCENARIO_ERROR,
