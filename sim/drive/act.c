@@ -257,7 +257,7 @@ static bool is_one_group(const uint16_t *groups, uint32_t nodes)
 }
 
 /* Replaces the groups in `a` by those with the chosen members. Random ones come last, so that they
- * differ from all others. Returns false if one of them does not exist. */
+ * differ from all others. Returns false if one of them does not exist, or the world halts. */
 static bool choose_members(faults *f, world *w, action *a, const occasion *event, fault_progress *p,
                            uint64_t who)
 {
@@ -268,6 +268,9 @@ static bool choose_members(faults *f, world *w, action *a, const occasion *event
             const partition_member *m = &a->chosen[i];
             if ((m->who.kind == TARGET_RANDOM) != randoms) {
                 continue;
+            }
+            if (!world_allows_effort(w, world_nodes(w))) {
+                return false;
             }
             if (!fault_find_target(f, w, a, &m->who, event, NOBODY, p, who, &node)) {
                 p->member = i;

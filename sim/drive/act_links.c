@@ -53,6 +53,9 @@ static void cut_others(faults *f, world *w, link_set links, link_set mended, int
         cut(f, w, links.from, links.to, until);
         return;
     }
+    if (!world_allows_effort(w, world_nodes(w))) {
+        return;
+    }
     for (uint32_t node = 0; (splits_from || splits_to) && node < world_nodes(w); node++) {
         link_set part = {splits_from ? node : links.from, splits_from ? links.to : node};
         if (part.from != part.to) {

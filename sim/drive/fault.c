@@ -164,6 +164,9 @@ static void on_record(void *self, world *w, const record *r)
     if (f->in_handlers > 0) {
         fault_watch_handlers(f, w, r);
     }
+    if (first < end) {
+        world_allows_effort(w, end - first);
+    }
     for (uint32_t k = first; k < end; k++) {
         uint32_t i = f->by_kind[k];
         if (is_triggered(f, w, i, r)) {
@@ -202,6 +205,7 @@ static void change_body(const body_change *c, const record *send, interception *
 static void on_send(void *self, world *w, const record *send, interception *what)
 {
     faults *f = self;
+    world_allows_effort(w, f->config.rule_count);
     for (uint32_t i = 0; i < f->config.rule_count; i++) {
         const message_rule *rule = &f->config.rules[i];
         if (is_triggered(f, w, f->config.fault_count + i, send)) {

@@ -313,7 +313,7 @@ static void api_send(dasim_node *self, uint32_t to, uint32_t type, const void *b
 static void api_broadcast(dasim_node *self, uint32_t type, const void *body, size_t size)
 {
     handler *h = enter(self);
-    if (!can_send(self, type, body, size)) {
+    if (!can_send(self, type, body, size) || h->world->halted) {
         return;
     }
     h->in_module = false;

@@ -122,7 +122,7 @@ bool disk_sync(world *w, uint32_t node, uint32_t component)
                                                       probability_of_ppb(d->config.fails))) {
         return false;
     }
-    if (!w->keeps_unsynced) {
+    if (!w->keeps_unsynced && world_allows_effort(w, w->stack[component].stable_size / SECTOR)) {
         disk_set_copy(w, node, component, part_of(w, stable_of(w, node), component));
     }
     return true;

@@ -18,6 +18,16 @@ void world_halt(const world *observed)
     }
 }
 
+bool world_allows_effort(const world *observed, uint64_t effort)
+{
+    enum { LATE_EFFORT_MAX = 1 << 16 }; /* enough for the rest of a usual event */
+    world *w = (world *)(uintptr_t)observed;
+    if (*w->interrupt && (w->late_effort += effort) > LATE_EFFORT_MAX) {
+        world_halt(w);
+    }
+    return !w->halted;
+}
+
 void world_limit_pending(world *w, uint64_t events, uint64_t bytes)
 {
     w->events_max = (uint32_t)(events < UINT32_MAX ? events : UINT32_MAX);

@@ -482,6 +482,9 @@ static void depart(world *w, event head, const void *body)
 static NOINLINE void send_with_features(world *w, event head, const void *body, uint64_t n)
 {
     interception by_drivers = {0};
+    if (UNLIKELY(*w->interrupt)) {
+        world_allows_effort(w, w->quality_count);
+    }
     if (w->intercepted) {
         by_drivers = intercept(w, &head, body);
     }

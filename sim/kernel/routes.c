@@ -95,6 +95,7 @@ uint32_t route_next(const world *w, uint32_t from, uint32_t to)
         return to;
     }
     if (w->routes[to] == NULL) {
+        world_allows_effort(w, w->neighbour_first[w->node_count]); /* a halt ends later sends */
         w->routes[to] = compute_row(w, to);
     }
     return w->routes[to][from];

@@ -240,6 +240,10 @@ void world_set_chooser(world *w, chooser choose, void *context);
  * ends as with world_halt(). */
 void world_set_interrupt(world *w, const volatile sig_atomic_t *flag);
 bool world_is_interrupted(const world *w);
+/* Announces work that one event can repeat very often; `effort` is the number of nodes, links or
+ * rules that it visits. Much effort after an interrupt halts the world. Returns false if the world
+ * is halted: then the work can be left out. */
+bool world_allows_effort(const world *w, uint64_t effort);
 
 /* Observers that measure the work of clients can ask until when it lasted: INT64_MAX while it goes
  * on. In the replay of a trace, this is known from the beginning. */

@@ -217,12 +217,13 @@ static bool repeats_elections(const execution *x)
 }
 
 /* Each further attempt can succeed, unless a node that needs a leader is in a minority: a node with
- * a waiting client or, if no client waits, any active node. */
+ * a waiting client or, if no client waits, any active node. An interrupt ends the search for it. */
 static bool can_elect(const execution *x)
 {
     const session *s = x->session;
     bool can = !answers_are_late(x), has_clients = !session_is_idle(s);
-    for (uint32_t node = 0; can && node < world_nodes(s->world); node++) {
+    for (uint32_t node = 0; can && node < world_nodes(s->world) && !world_is_interrupted(s->world);
+         node++) {
         bool needs = has_clients ? settling_client_waits(s, node) : is_active(s->world, node);
         can = !needs || reaches_majority(s->world, node);
     }
