@@ -122,7 +122,8 @@ static void on_broadcast(broadcasts *self, const record *r, int64_t value)
 void broadcasts_add_place(broadcasts *self, uint32_t index, uint32_t node)
 {
     g_array_append_val(self->delivered[node], index);
-    delivery_of(self, index, node)->place = self->delivered[node]->len;
+    delivery *d = map_at(&self->deliveries, delivery_key(self, index, node));
+    d->place = self->delivered[node]->len;
 }
 
 static void on_crash(broadcasts *self, uint32_t node)
@@ -158,7 +159,7 @@ bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)
     }
     *index = find_message(self, r, s.value);
     g_array_index(self->messages, message, *index).is_delivered = true;
-    delivery *d = delivery_of(self, *index, r->node);
+    delivery *d = map_at(&self->deliveries, delivery_key(self, *index, r->node));
     if (d->incarnation != self->incarnation[r->node]) {
         d->incarnation = self->incarnation[r->node];
         d->times = 0;

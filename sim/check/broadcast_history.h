@@ -105,9 +105,16 @@ static inline const message *message_at(const broadcasts *self, uint32_t index)
     return &g_array_index(self->messages, message, index);
 }
 
-static inline delivery *delivery_of(broadcasts *self, uint32_t index, uint32_t node)
+static inline uint64_t delivery_key(const broadcasts *self, uint32_t index, uint32_t node)
 {
-    return map_at(&self->deliveries, (uint64_t)index * self->nodes + node);
+    return (uint64_t)index * self->nodes + node;
+}
+
+static inline const delivery *delivery_of(const broadcasts *self, uint32_t index, uint32_t node)
+{
+    static const delivery never;
+    const delivery *found = map_find(&self->deliveries, delivery_key(self, index, node));
+    return found ? found : &never;
 }
 
 static inline uint64_t *index_at(map *indices, uint32_t owner, uint64_t number)

@@ -2,6 +2,7 @@
 #include "cli/explore.h"
 
 #include "cli/late_output.h"
+#include "cli/memory_watch.h"
 #include "explore/confirm.h"
 #include "plugin/plugin.h"
 #include "run/module_watch.h"
@@ -187,12 +188,16 @@ bool explore_set_bounds(exploration *x, const arguments *a, GError **error)
     return fine;
 }
 
+/* A limit of the process also counts dasim itself, and the unused halves of arrays. */
+static uint64_t memory_for_states(void)
+{
+    uint64_t limit = confine_memory_size();
+    return (limit - MIN(memory_watch_used(), limit / 2)) / 3;
+}
+
 /* Returns false after an error was printed. */
 static bool read_options(const arguments *a, exploration *x)
 {
-    enum {
-        RESERVE = 3
-    }; /* `ulimit -v` also counts the unused halves of arrays, and dasim itself */
     GError *error = NULL;
     uint64_t entries = 0, in_flight = 0, jobs = g_get_num_processors();
     int64_t memory = (int64_t)x->options.memory;
@@ -208,8 +213,8 @@ static bool read_options(const arguments *a, exploration *x)
     x->options.in_flight = (uint32_t)in_flight;
     x->options.jobs = (uint32_t)jobs;
     x->options.memory = (uint64_t)memory;
-    if (confine_memory_is_limited() && x->options.memory > confine_memory_size() / RESERVE) {
-        x->options.memory = confine_memory_size() / RESERVE;
+    if (confine_memory_is_limited() && x->options.memory > memory_for_states()) {
+        x->options.memory = memory_for_states();
         x->has_little_memory = true;
     }
     x->options.keeps = arguments_value(a, "keep") != NULL;

@@ -39,8 +39,8 @@ static int write_all(native_trace *t, const char *file, world *w, writings *x)
         writing_begin(&x->all[i], w, *native_about(t));
     }
     int status = reading_replay(t, file, x->all, x->count);
-    if (status == EXIT_AS_EXPECTED && native_end(t)->explanation == page_is_full) {
-        complain("%s: %s", file, page_is_full);
+    if (status == EXIT_AS_EXPECTED && reading_limit(t)) {
+        complain("%s: %s", file, reading_limit(t));
         status = EXIT_INCONCLUSIVE;
     }
     for (size_t i = 0; i < x->count; i++) {

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* fopencookie */
 #include "cli/late_output.h"
 
 #include "cli/helper.h"
@@ -15,11 +16,13 @@ enum { TEXT_MAX = 1 << 30 };
  * that it has chosen. */
 typedef struct request {
     uint64_t size, variant;
+    uint64_t is_part; /* not 0: the next request continues the text, and this one has no answer */
 } request;
 
 static const arguments *given;
 static late_name *usual_name;
-static int helper = -1; /* its socket; -1: this process writes the output itself */
+static uint64_t text_size; /* bytes for the helper so far */
+static int helper = -1;    /* its socket; -1: this process writes the output itself */
 
 /* "a.lua" for 1, "a.2.lua" for 2; always that of --out if there is one. */
 static char *name_of(uint64_t variant, int number)
@@ -81,12 +84,20 @@ static int write_here(const char *text, request r, int *number)
 static void serve(int socket)
 {
     request r;
-    char *text =
-        helper_next(socket, &r, sizeof r) && r.size < TEXT_MAX ? g_try_malloc0(r.size + 1) : NULL;
-    if (text && helper_next(socket, text, r.size)) {
-        int reply[2];
-        reply[0] = write_here(text, r, &reply[1]);
-        helper_send(socket, reply, sizeof reply);
+    char *text = NULL;
+    for (size_t size = 0; helper_next(socket, &r, sizeof r) && r.size < TEXT_MAX - size;) {
+        text = g_realloc(text, size + r.size + 1);
+        if (!helper_next(socket, text + size, r.size)) {
+            break;
+        }
+        size += r.size;
+        if (!r.is_part) {
+            int reply[2];
+            text[size] = '\0';
+            reply[0] = write_here(text, (request){size, .variant = r.variant}, &reply[1]);
+            helper_send(socket, reply, sizeof reply);
+            break;
+        }
     }
     g_free(text);
 }
@@ -143,14 +154,20 @@ bool late_output_fits_data(const scenario *s)
     return fits;
 }
 
+static bool send_text(const char *text, request r)
+{
+    text_size += r.size;
+    return text_size < TEXT_MAX && helper_send(helper, &r, sizeof r) &&
+           helper_send(helper, text, r.size);
+}
+
 static int ask_helper(const char *text, request r, int *number)
 {
     int reply[2];
-    if (r.size >= TEXT_MAX || !helper_send(helper, &r, sizeof r) ||
-        !helper_send(helper, text, r.size) || !helper_next(helper, reply, sizeof reply)) {
+    if (!send_text(text, r) || !helper_next(helper, reply, sizeof reply)) {
         complain("the output cannot be written: %s",
-                 r.size >= TEXT_MAX ? "it is too large for the process that writes it"
-                                    : HELPER_ENDED_WORDS);
+                 text_size >= TEXT_MAX ? "it is too large for the process that writes it"
+                                       : HELPER_ENDED_WORDS);
         return EXIT_FILE;
     }
     *number = reply[1];
@@ -160,8 +177,34 @@ static int ask_helper(const char *text, request r, int *number)
 int late_output_write(const char *text, size_t size, uint64_t variant, char **name)
 {
     int number = 1;
-    const request r = {size, variant};
+    const request r = {size, .variant = variant};
     int status = helper < 0 ? write_here(text, r, &number) : ask_helper(text, r, &number);
     *name = status == EXIT_AS_EXPECTED ? name_of(variant, number) : NULL;
     return status;
+}
+
+static ssize_t send_part(void *unused, const char *text, size_t size)
+{
+    (void)unused;
+    return send_text(text, (request){size, .is_part = true}) ? (ssize_t)size : 0;
+}
+
+int late_output_open(output *o)
+{
+    if (helper < 0) {
+        return output_open(o, arguments_value(given, "out"));
+    }
+    *o = (output){.file = fopencookie(NULL, "w", (cookie_io_functions_t){.write = send_part})};
+    g_assert(o->file != NULL);
+    return EXIT_AS_EXPECTED;
+}
+
+int late_output_close(output *o)
+{
+    int number;
+    if (helper < 0) {
+        return output_close(o) ? EXIT_AS_EXPECTED : EXIT_FILE;
+    }
+    fclose(o->file); /* if a part could not be sent, the last request fails, too */
+    return ask_helper("", (request){0}, &number);
 }

@@ -23,4 +23,9 @@ bool late_output_fits_data(const scenario *s);
  * one. On success, *name is the name of the file, for g_free(). */
 int late_output_write(const char *text, size_t size, uint64_t variant, char **name);
 
+/* Instead of late_output_write(), for a text that this process has no memory to keep: write it to
+ * o->file between these calls. They need --out, and return the exit status. */
+int late_output_open(output *o);
+int late_output_close(output *o);
+
 #endif

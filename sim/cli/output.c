@@ -11,6 +11,7 @@
 #include "base/transfer.h"
 #include "cli/helper.h"
 #include "cli/launcher.h"
+#include "cli/memory_watch.h"
 #include "run/module_watch.h"
 
 #include <errno.h>
@@ -184,6 +185,10 @@ void cli_confine_reading(const arguments *a, unsigned access, const char *folder
     catalogue *modules = arguments_catalogue(a);
     if (catalogue_path(modules)[0] != NULL && !(access & HAS_WORKERS)) {
         module_watch_prepare();
+    }
+    if ((confine_memory_is_limited() || arguments_value(a, "untrusted")) &&
+        !(access & HAS_WORKERS)) {
+        memory_watch_prepare();
     }
     char **readable = scenario_folders((char *const *)a->words->pdata, a->words->len, modules);
     GPtrArray *writable = g_ptr_array_new_with_free_func(g_free);

@@ -1,6 +1,7 @@
 #include "cli/page.h"
 
 #include "cli/late_output.h"
+#include "cli/memory_watch.h"
 #include "export/html.h"
 #include "run/about.h"
 #include "script/source.h"
@@ -43,8 +44,9 @@ typedef struct collection {
     const window *window;
     bool without_state;
     uint64_t limit; /* bytes of memory for the run */
-    bool is_full;
-    bool has_error; /* a function of the scenario has failed; the page shows the run until then */
+    memory_watch *memory;
+    const char *cut; /* the limit that has ended the run; NULL: none */
+    bool has_error;  /* a function of the scenario has failed; the page shows the run until then */
 } collection;
 
 bool cli_is_scenario(const char *file)
@@ -72,14 +74,16 @@ static void collect(void *self, const world *w, const record *r)
 {
     collection *c = self;
     html_run_record(c->run, w, r, window_selects(c->window, w, r));
-    c->is_full = html_run_memory(c->run) >= c->limit;
+    uint64_t size = html_run_memory(c->run);
+    c->cut = size >= c->limit ? page_is_full : NULL;
+    page_reserve_time(r, size);
 }
 
 static void collect_live(void *self, const world *w, const record *r)
 {
     const collection *c = self;
     collect(self, w, r);
-    if (c->is_full) {
+    if (c->cut) {
         world_halt(w);
     }
 }
@@ -87,12 +91,12 @@ static void collect_live(void *self, const world *w, const record *r)
 static const char *reason_to_stop(const void *self)
 {
     const collection *c = self;
-    return c->is_full ? page_is_full : NULL;
+    return memory_watch_look(c->memory) ? memory_is_full : c->cut;
 }
 
 static char *why_full(void *self)
 {
-    return g_strdup(reason_to_stop(self));
+    return g_strdup(((const collection *)self)->cut);
 }
 
 static void begin(void *self, const scenario *s, const world *w, uint64_t seed)
@@ -117,9 +121,11 @@ static void end(void *self, const scenario *s, const run_result *r)
 static void run_collected(scenario *s, uint64_t seed, collection *c, int *status)
 {
     GError *error = NULL;
-    run_observer collector = {c, begin, collect_live, end, why_full};
-    run_options options = {.observers = &collector,
-                           .observer_count = 1,
+    run_observer observers[] = {{c, begin, collect_live, end, why_full},
+                                memory_watch_observer(c->memory)};
+    run_options options = {.observers = observers,
+                           .observer_count = G_N_ELEMENTS(observers),
+                           .memory = confine_memory_size(),
                            .interrupted = &cli_signal};
     run_result *r = run_scenario(s, seed, &options, &error);
     if (r == NULL) {
@@ -128,8 +134,10 @@ static void run_collected(scenario *s, uint64_t seed, collection *c, int *status
         g_error_free(error);
         return;
     }
-    *status =
-        c->is_full || cli_window_fits_end(c->window, r->ended_at) ? EXIT_AS_EXPECTED : EXIT_USAGE;
+    if (c->memory->is_full) {
+        c->cut = memory_is_full;
+    }
+    *status = c->cut || cli_window_fits_end(c->window, r->ended_at) ? EXIT_AS_EXPECTED : EXIT_USAGE;
     c->has_error = r->status == RUN_CALLBACK;
     if (c->has_error) {
         complain("%s", r->explanation);
@@ -185,7 +193,7 @@ static bool read_trace(const char *file, collection *c, int *status)
         c->run = html_run_new(w, &about);
         world_observe(w, &(observer){c, collect});
         *status = reading_replay_until(t, file, reason_to_stop, c);
-        c->is_full = native_end(t)->explanation == page_is_full; /* else nothing is missing */
+        c->cut = reading_limit(t); /* a page that is full after the last record lacks nothing */
         html_run_end(c->run, w, native_end(t));
     }
     native_close(t);
@@ -196,28 +204,12 @@ static bool read_trace(const char *file, collection *c, int *status)
 static int write_page(html_run **runs, size_t count, const GString *lessons, const char *out)
 {
     output o;
-    char *text = NULL, *name = NULL;
-    size_t size = 0;
-    int status = out ? output_open(&o, out) : EXIT_AS_EXPECTED;
+    int status = out ? output_open(&o, out) : late_output_open(&o);
     if (status != EXIT_AS_EXPECTED) {
         return status;
     }
-    FILE *file = out ? o.file : open_memstream(&text, &size);
-    g_assert(file != NULL);
-    html_write(file, runs, count, lessons);
-    if (out) {
-        return output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;
-    }
-    bool is_whole = !ferror(file);
-    if (fclose(file) == 0 && is_whole) {
-        status = late_output_write(text, size, 0, &name);
-    } else {
-        complain("the page cannot be written: there is not enough memory");
-        status = EXIT_FILE;
-    }
-    free(text);
-    g_free(name);
-    return status;
+    html_write(o.file, runs, count, lessons);
+    return out == NULL ? late_output_close(&o) : output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;
 }
 
 int cli_page(const arguments *a, const window *seen, int64_t limit, const char *out, bool *written)
@@ -241,13 +233,14 @@ int cli_page(const arguments *a, const window *seen, int64_t limit, const char *
         const char *file = a->words->pdata[i];
         collection c = {.window = seen,
                         .without_state = arguments_value(a, "no-state") != NULL,
-                        .limit = (uint64_t)limit};
+                        .limit = (uint64_t)limit,
+                        .memory = &(memory_watch){0}};
         *written = cli_runs_as_scenario(file) ? run_file(file, a, lessons, &c, &result)
                                               : read_trace(file, &c, &result);
         if (c.has_error) {
             result = EXIT_USAGE;
-        } else if (c.is_full && result == EXIT_AS_EXPECTED) {
-            complain("%s: %s", file, page_is_full);
+        } else if (c.cut && result == EXIT_AS_EXPECTED) {
+            complain("%s: %s", file, c.cut);
             result = EXIT_INCONCLUSIVE;
         }
         status = result == EXIT_AS_EXPECTED ? status : result;

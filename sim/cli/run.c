@@ -1,6 +1,7 @@
 /* dasim run: one run of a scenario. */
 #include "cli/debugger.h"
 #include "cli/launcher.h"
+#include "cli/memory_watch.h"
 #include "cli/tracing.h"
 
 #include "drive/chaos.h"
@@ -129,40 +130,10 @@ static bool write_result(const scenario *s, run_result *r, outputs *o)
     return good;
 }
 
-typedef struct memory_watch {
-    uint64_t processes; /* each one can keep a copy of an indication, for p:await() */
-    uint64_t copied;    /* at most so many bytes since the last look */
-    uint64_t copied_max;
-    bool is_scarce;
-} memory_watch;
-
-/* Ends a run while there is still memory for its results. */
-static void watch_memory(void *self, const world *w, const record *r)
-{
-    enum { LOOK_EVERY = 1 << 12, COPY_OVERHEAD = 100 /* bytes */ };
-    memory_watch *m = self;
-    m->copied += r->kind == RECORD_INDICATION ? m->processes * (r->size + COPY_OVERHEAD) : 0;
-    if (r->number % LOOK_EVERY != 0 && m->copied < m->copied_max) {
-        return;
-    }
-    m->copied = 0;
-    if (confine_memory_is_scarce()) {
-        m->is_scarce = true;
-        world_halt(w);
-    }
-}
-
-static char *why_memory_is_full(void *self)
-{
-    const char *why = "stopped because the memory that this process may have is nearly used up";
-    return ((const memory_watch *)self)->is_scarce ? g_strdup(why) : NULL;
-}
-
 static int run_with(scenario *s, uint64_t seed, outputs *o)
 {
     GError *error = NULL;
-    memory_watch watch = {s->process_count + s->child_count,
-                          .copied_max = confine_memory_size() / 16};
+    memory_watch watch = {0};
     run_observer observers[RUN_OBSERVERS_MAX + 2];
     run_options choices = {.observers = observers,
                            .observer_count = o->traces.count,
@@ -174,11 +145,7 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
         o->traces.all[i].chaos = o->chaos;
         observers[i] = writing_observer(&o->traces.all[i]);
     }
-    if (confine_memory_is_limited()) {
-        observers[choices.observer_count++] = (run_observer){.self = &watch,
-                                                             .on_record = watch_memory,
-                                                             .why_full = why_memory_is_full};
-    }
+    observers[choices.observer_count++] = memory_watch_observer(&watch);
     if (o->stop.record > 0) {
         observers[choices.observer_count++] = debugger_observer(&o->stop);
         choices.handler_ms = UINT32_MAX; /* a person steps through the handler */

@@ -3,6 +3,7 @@
 #include "cli/tracing.h"
 
 #include "base/hints.h"
+#include "cli/memory_watch.h"
 #include "run/about.h"
 
 #include <inttypes.h>
@@ -138,7 +139,10 @@ bool writing_fits(const exporter *as, const window *seen)
 
 int writing_open(writing *x, const char *file, const exporter *as, const window *seen)
 {
-    *x = (writing){.as = as, .window = seen, .limit = TRACE_LIMIT};
+    *x = (writing){.as = as,
+                   .window = seen,
+                   .limit = TRACE_LIMIT,
+                   .is_page = as == export_find("html")};
     bool is_dtrace = g_str_equal(as->extension, ".dtrace");
     int status = output_open_as(&x->out, file, is_dtrace ? OUTPUT_DTRACE : OUTPUT_OTHER);
     if (status == EXIT_AS_EXPECTED && as->is_binary && isatty(fileno(x->out.file))) {
@@ -159,9 +163,20 @@ void writing_begin(writing *x, const world *w, export_about about)
     x->self = x->as->begin(x->out.file, w, &about);
 }
 
+void page_reserve_time(const record *r, uint64_t size)
+{
+    enum { LOOK_EVERY = 1 << 12, BYTES_PER_MS = 25000 /* on a slow machine */ };
+    if (r->number % LOOK_EVERY == 0) {
+        confine_reserve_time(size / BYTES_PER_MS);
+    }
+}
+
 static NOINLINE void write_if_selected(const writing *x, const world *w, const record *r)
 {
     x->as->on_record(x->self, w, r, window_selects(x->window, w, r));
+    if (x->is_page) {
+        page_reserve_time(r, x->as->size(x->self));
+    }
 }
 
 void writing_record(void *self, const world *w, const record *r)
@@ -300,6 +315,7 @@ int reading_replay_until(native_trace *t, const char *file,
 typedef struct outputs {
     const writing *all;
     size_t count;
+    memory_watch *memory;
 } outputs;
 
 const char page_is_full[] = "the page has reached its size limit: select a part of the run, "
@@ -314,8 +330,11 @@ static const char *failed_output(const void *context)
         if (ferror(x->out.file)) {
             return "another output can no longer be written";
         }
-        if (x->as == export_find("html") && x->as->size(x->self) >= x->limit) {
+        if (x->is_page && x->as->size(x->self) >= x->limit) {
             return page_is_full;
+        }
+        if (x->is_page && memory_watch_look(o->memory)) {
+            return memory_is_full;
         }
     }
     return NULL;
@@ -323,7 +342,13 @@ static const char *failed_output(const void *context)
 
 int reading_replay(native_trace *t, const char *file, const writing *all, size_t count)
 {
-    return reading_replay_until(t, file, failed_output, &(outputs){all, count});
+    return reading_replay_until(t, file, failed_output, &(outputs){all, count, &(memory_watch){0}});
+}
+
+const char *reading_limit(const native_trace *t)
+{
+    const char *reason = native_end(t)->explanation;
+    return reason == page_is_full || reason == memory_is_full ? reason : NULL;
 }
 
 int reading_status(const native_trace *t, const char *file, GError *error)

@@ -39,6 +39,9 @@ void cli_list_exporters(GString *text);
 
 /* The explanation of a run that was cut because its page has reached the limit. */
 extern const char page_is_full[];
+/* To be called for each record of a page that has `size` bytes so far. Its compression can take
+ * longer than the run, so this ends the work early enough for `ulimit -t`. */
+void page_reserve_time(const record *r, uint64_t size);
 
 /* A file that an exporter writes. */
 typedef struct writing {
@@ -50,6 +53,7 @@ typedef struct writing {
     void *self;         /* the state of the exporter, between begin and end */
     uint64_t limit;     /* bytes; the run ends when the file has this size */
     uint64_t unchecked; /* bytes that can have been written since the size was checked */
+    bool is_page;
 } writing;
 
 /* Returns false, and reports the error, if the exporter cannot write a part of a run. */
@@ -86,6 +90,8 @@ int reading_replay(native_trace *t, const char *file, const writing *outputs, si
 /* The same, but it ends early after a signal, or when `reason` returns a text. */
 int reading_replay_until(native_trace *t, const char *file,
                          const char *(*reason)(const void *context), const void *context);
+/* After a replay: the limit of size or memory at which a page has ended it; NULL: none. */
+const char *reading_limit(const native_trace *t);
 /* Reports the error of a replay, which it frees, or else the damage of the trace. Returns the exit
  * status. */
 int reading_status(const native_trace *t, const char *file, GError *error);

@@ -8,6 +8,7 @@
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/time.h>
+#include <time.h>
 #include <unistd.h>
 #ifdef __GLIBC__
 #include <malloc.h>
@@ -75,18 +76,20 @@ bool confine_memory_is_limited(void)
     return memory_limit > 0;
 }
 
-bool confine_memory_is_scarce(void)
+bool confine_memory_has_room(uint64_t bytes)
 {
-    if (!confine_memory_is_limited()) {
-        return false;
-    }
-    size_t rest = (size_t)(memory_limit / 4);
+    size_t rest = (size_t)bytes;
     /* RLIMIT_DATA counts only memory that can be written */
     void *probe = mmap(NULL, rest, PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     if (probe != MAP_FAILED) {
         munmap(probe, rest);
     }
-    return probe == MAP_FAILED;
+    return probe != MAP_FAILED;
+}
+
+bool confine_memory_is_scarce(void)
+{
+    return confine_memory_is_limited() && !confine_memory_has_room(memory_limit / 4);
 }
 
 void confine_time(int64_t cpu_ms)
@@ -132,5 +135,14 @@ void confine_leave_time(void)
         setrlimit(RLIMIT_CPU, &time);
     } else {
         signal_within_second();
+    }
+}
+
+void confine_reserve_time(uint64_t cpu_ms)
+{
+    struct rlimit time;
+    uint64_t used_ms = (uint64_t)clock() / (CLOCKS_PER_SEC / 1000);
+    if (getrlimit(RLIMIT_CPU, &time) == 0 && (used_ms + cpu_ms) / 1000 >= time.rlim_max) {
+        raise(SIGXCPU);
     }
 }

@@ -20,6 +20,7 @@ _Noreturn void confine_end_without_memory(void);
 /* Bytes that this process may have: the limit, or the memory of the machine. */
 uint64_t confine_memory_size(void);
 bool confine_memory_is_limited(void);
+bool confine_memory_has_room(uint64_t bytes); /* could the process get so many more? */
 /* True if less than a quarter of the limit is left. */
 bool confine_memory_is_scarce(void);
 /* SIGPROF arrives after cpu_ms of processor time from now, and again after each further quarter of
@@ -30,5 +31,7 @@ void confine_time(int64_t cpu_ms);
  * when a quarter of the time is left, but at most a minute, so that the process can write its
  * results. If the limit is 1 second, half of it is left. */
 void confine_leave_time(void);
+/* For results that need more time than that: raises SIGXCPU if no more than `cpu_ms` are left. */
+void confine_reserve_time(uint64_t cpu_ms);
 
 #endif

@@ -25,6 +25,7 @@ enum { INSTANT = 1000 }; /* ns */
 /* The names are written before --trace-limit is checked. Further threads have only a number. */
 enum { NAMED_NODES = 4096 };
 enum { PART_MARKS = 1 << 17 };
+enum { MARK_SIZE = 98 }; /* bytes in the file, without the name */
 
 /* A slice of a thread. */
 typedef struct mark {
@@ -126,9 +127,22 @@ static void count(void *self, int64_t at, uint64_t messages)
 
 static void add_mark(chrome *c, mark m)
 {
-    enum { MARK_SIZE = 98 };
     c->marks_size += MARK_SIZE + strlen(m.prefix) + strlen(m.name);
     g_array_append_val(c->marks, m);
+}
+
+static bool is_drawn(const chrome *c, const interval *i)
+{
+    bool has_slice = i->kind == INTERVAL_WAITING || i->kind == INTERVAL_HOLDING ||
+                     i->kind == INTERVAL_CRASHED || i->kind == INTERVAL_PAUSED ||
+                     i->kind == INTERVAL_UNSTARTED;
+    return has_slice && window_overlaps(c->window, i->from, i->to) &&
+           window_has_node(c->window, i->node);
+}
+
+static uint64_t slice_size(const void *self, const interval *open)
+{
+    return is_drawn(self, open) ? MARK_SIZE + strlen(interval_name(open->kind)) : 0;
 }
 
 /* `lock`: the name of a lock within a node; NULL for other intervals. */
@@ -136,12 +150,9 @@ static void add_interval(void *self, const interval *ended, const char *lock)
 {
     chrome *c = self;
     bool is_lock = ended->kind == INTERVAL_WAITING || ended->kind == INTERVAL_HOLDING;
-    bool is_drawn = is_lock || ended->kind == INTERVAL_CRASHED || ended->kind == INTERVAL_PAUSED ||
-                    ended->kind == INTERVAL_UNSTARTED;
     /* Earlier parts have the beginning of the interval, if it was reported as open. */
     int64_t from = ended->kind == INTERVAL_UNSTARTED ? ended->from : MAX(ended->from, c->part_from);
-    if (is_drawn && from < ended->to && window_overlaps(c->window, ended->from, ended->to) &&
-        window_has_node(c->window, ended->node)) {
+    if (from < ended->to && is_drawn(c, ended)) {
         mark m = {.node = ended->node,
                   .resource = ended->resource,
                   .from = from,
@@ -176,6 +187,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     c->marks_max = PART_MARKS;
     c->intervals = intervals_new(w, on_interval, c);
     intervals_pair_answers(c->intervals, w);
+    intervals_count_sizes(c->intervals, slice_size);
     c->locks = local_locks_new(add_interval, c);
     c->lock_names = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     c->messages = in_flight_new(about->window, count, c);
@@ -417,7 +429,8 @@ static uint64_t size(const void *self)
 {
     enum { COUNT_SIZE = 90 };
     const chrome *c = self;
-    return lines_size(&c->out) + c->marks_size + in_flight_pending(c->messages) * COUNT_SIZE;
+    uint64_t open = c->last_at >= c->window->from ? intervals_open_size(c->intervals) : 0;
+    return lines_size(&c->out) + c->marks_size + open + in_flight_pending(c->messages) * COUNT_SIZE;
 }
 
 const exporter export_chrome = {

@@ -13,6 +13,7 @@ typedef struct table {
     const window *window;
     intervals *intervals;
     local_locks *locks;
+    int64_t last_at; /* time of the last record */
 } table;
 
 static bool is_selected(const table *t, const interval *ended)
@@ -51,6 +52,17 @@ static void on_interval(void *self, const interval *ended)
     add_row(self, ended, NULL);
 }
 
+/* The interval can end at any time, so there must be room for the longest one. */
+static uint64_t row_size(const void *self, const interval *open)
+{
+    enum { ROW_SIZE = 96 }; /* if the interval begins within 10 s */
+    uint64_t size = ROW_SIZE;
+    for (int64_t seconds = open->from / 1000000000; seconds >= 10; seconds /= 10) {
+        size += 2; /* a digit in from_ns and in from_s */
+    }
+    return is_selected(self, open) ? size : 0;
+}
+
 static void *begin(FILE *file, const world *w, const export_about *about)
 {
     table *t = g_new0(table, 1);
@@ -59,6 +71,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     t->window = about->window;
     t->intervals = intervals_new(w, on_interval, t);
     intervals_pair_answers(t->intervals, w);
+    intervals_count_sizes(t->intervals, row_size);
     t->locks = local_locks_new(add_row, t);
     return t;
 }
@@ -67,6 +80,7 @@ static void on_record(void *self, const world *w, const record *r, bool selected
 {
     (void)selected;
     table *t = self;
+    t->last_at = r->at;
     intervals_record(t->intervals, r);
     local_locks_record(t->locks, w, r);
 }
@@ -84,6 +98,13 @@ static void end(void *self, const world *w, const export_end *how)
     g_free(t);
 }
 
+static uint64_t size(const void *self)
+{
+    const table *t = self;
+    uint64_t open = t->last_at >= t->window->from ? intervals_open_size(t->intervals) : 0;
+    return lines_size(&t->csv->out) + open;
+}
+
 const exporter export_csv_intervals = {
     .name = "csv-intervals",
     .extension = ".intervals.csv",
@@ -91,4 +112,5 @@ const exporter export_csv_intervals = {
     .begin = begin,
     .on_record = on_record,
     .end = end,
+    .size = size,
 };

@@ -15,7 +15,9 @@
 
 struct intervals {
     void (*on_interval)(void *self, const interval *ended);
+    uint64_t (*size_of)(const void *self, const interval *open); /* can be NULL */
     void *self;
+    uint64_t open_size;
     uint32_t lock, memory, election; /* components; STACK_MAX: none */
     bool is_channel[STACK_MAX];      /* several can answer the calls of processes */
     uint32_t nodes, resources;
@@ -84,6 +86,7 @@ static inline bool take(intervals *x, interval like, interval *found)
     bool was_open = map_take(&x->open[like.kind], key_of(&like), found);
     if (was_open) {
         *open_count(x, found->kind, found->node) -= 1;
+        x->open_size -= x->size_of ? x->size_of(x->self, found) : 0;
     }
     return was_open;
 }
@@ -95,8 +98,10 @@ static inline void open(intervals *x, interval begun, const record *r)
     if (kept->first == 0) {
         *kept = begun;
         kept->from = r->at;
+        kept->to = INT64_MAX;
         kept->first = r->number;
         *open_count(x, begun.kind, begun.node) += 1;
+        x->open_size += x->size_of ? x->size_of(x->self, kept) : 0;
     }
 }
 
@@ -498,6 +503,17 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
 void intervals_pair_answers(intervals *x, const world *w)
 {
     x->responses = responses_new(w);
+}
+
+void intervals_count_sizes(intervals *x,
+                           uint64_t (*size_of)(const void *self, const interval *open))
+{
+    x->size_of = size_of;
+}
+
+uint64_t intervals_open_size(const intervals *x)
+{
+    return x->open_size;
 }
 
 void intervals_free(intervals *x)

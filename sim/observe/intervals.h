@@ -50,6 +50,12 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
 /* Adds the intervals of the kind ASKING. To be called once, before the first record;
  * intervals_record() then needs the records of messages, too. */
 void intervals_pair_answers(intervals *x, const world *w);
+/* For a trace that has a limit: `size_of` returns the bytes that an open interval will need, whose
+ * `to` is INT64_MAX. It must always return the same for it. Call this before the first record. */
+void intervals_count_sizes(intervals *x,
+                           uint64_t (*size_of)(const void *self, const interval *open));
+/* The sum of these sizes. INTERVAL_UNSTARTED is not among the open intervals. */
+uint64_t intervals_open_size(const intervals *x);
 void intervals_free(intervals *x); /* NULL is allowed */
 void intervals_record(intervals *x, const record *r);
 /* Does the node have an open interval of this kind? Never true for INTERVAL_UNSTARTED. */
