@@ -599,7 +599,8 @@ DASIM_ALGORITHM(
             "entry is committed when a majority has stored it. Clients can use any node; CONFIRM\n"
             "makes a read of the local state linearizable.\n"
             "Requests complete only if a majority is up. After faults, they also need `blank`,\n"
-            "and `timeout`, `spread` and `repeat_every` above 0.",
+            "`timeout`, `spread` and `repeat_every` above 0, and a `heartbeat` between 0 and\n"
+            "`timeout`.",
         .provides = "log", .also_provides = (const char *const[]){DASIM_ELECTION, NULL},
         .assumes = DASIM_EVENTUALLY_TIMELY | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"one_leader_per_term", "uniform_agreement", "validity",

@@ -618,8 +618,9 @@ DASIM_ALGORITHM(
             "them all. For a read fault, the owner sends a copy. For a write fault, the manager\n"
             "invalidates all copies, and then the owner transfers the page. The requester\n"
             "confirms before the manager serves the next fault of this page.\n"
-            "With `durable`, a crashed node must recover. `give_up_after` is wrong if so many\n"
-            "INVALIDATE messages to a live node, or their answers, are lost.\n"
+            "With `durable`, a crashed node must recover, and accesses complete after a crash\n"
+            "only with `retransmit`. `give_up_after` is wrong if so many INVALIDATE messages to a\n"
+            "live node, or their answers, are lost.\n"
             "The promises need `confirm` and `acknowledge`; switch them off to see why.",
         .provides = DASIM_MEMORY,
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,

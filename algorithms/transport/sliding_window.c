@@ -594,7 +594,8 @@ DASIM_ALGORITHM(
             "Frames are numbered; a window of them is in flight, and an acknowledgement covers\n"
             "all earlier frames. The oldest frame is repeated after the estimated round-trip\n"
             "time, which doubles with each repetition. Sessions are identified by two numbers\n"
-            "that are never used again, so that old frames are discarded.",
+            "that are never used again, so that old frames are discarded.\n"
+            "If the `pool` has no room for a frame, its session ends with ENOBUFS.",
         .provides = DASIM_TRANSPORT, .assumes = DASIM_MONOTONIC_CLOCK,
         .costs = (const dasim_cost[]){{"messages per frame", "2", "isolated"}, {0}},
         .messages = messages, .state = state_fields, .stable = stable_fields, .params = params,
