@@ -69,6 +69,7 @@ static void set_clock(world *w, uint32_t node, int64_t step, int64_t rate)
 {
     node_clock *c = &w->clocks[node];
     int64_t before = local_now(w, node);
+    bool is_exact_step = c->rate == 0 && rate == 0;
     c->local_anchor = limited(exact_local(c, w->g.now) + step);
     c->stepped = limited((__int128)c->stepped + c->local_anchor - before);
     c->anchor = w->g.now;
@@ -77,7 +78,7 @@ static void set_clock(world *w, uint32_t node, int64_t step, int64_t rate)
     w->g.end = end < w->g.end ? end : w->g.end;
     int64_t body[2] = {step, c->rate};
     emit(w, RECORD_CLOCK, 0, node, NOBODY, 0, w->cause, body, sizeof body, REASON_NONE);
-    timers_move(w, node, before);
+    timers_move(w, node, before, is_exact_step);
 }
 
 static bool has_effect(const distribution *d)

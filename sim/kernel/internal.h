@@ -225,8 +225,9 @@ bool timer_is_valid(const world *w, const event *e);
 bool event_is_stale(const world *w, int64_t at, uint32_t slot);
 void events_remove_stale(world *w);
 /* Schedules all timers of a node again, after its clock has changed. `before`: what the clock
- * showed before the change. */
-void timers_move(world *w, uint32_t node, int64_t before);
+ * showed before the change. `is_exact_step`: it has no drift, before and after; then monotonic
+ * timers keep their events, and so their order among those of the same time. */
+void timers_move(world *w, uint32_t node, int64_t before, bool is_exact_step);
 /* Frees memory of the slabs if most of it is unused. */
 void events_compact(world *w);
 

@@ -153,7 +153,7 @@ static int64_t keep_distance(int64_t deadline, int64_t before, int64_t after)
     return deadline == INT64_MAX || moved > INT64_MAX ? INT64_MAX : (int64_t)moved;
 }
 
-void timers_move(world *w, uint32_t node, int64_t before)
+void timers_move(world *w, uint32_t node, int64_t before, bool is_exact_step)
 {
     core *c = core_of(w, node);
     int64_t now = local_now(w, node);
@@ -165,6 +165,9 @@ void timers_move(world *w, uint32_t node, int64_t before)
                     slot->deadline = now;
                 } else if (has_monotonic_clock(w, i)) {
                     slot->deadline = keep_distance(slot->deadline, before, now);
+                    if (is_exact_step && slot->deadline < INT64_MAX) {
+                        continue;
+                    }
                 }
                 slot->generation++;
                 schedule(w, node, i, t, slot);

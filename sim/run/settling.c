@@ -230,6 +230,14 @@ static bool can_elect(const execution *x)
     return can;
 }
 
+/* A node that was down needs a round trip for each entry that it lacks: no timeout limits that. */
+static bool can_catch_up(const execution *x)
+{
+    const world *w = x->session->world;
+    return !x->scenario->has_settle && world_component(w, "log") < STACK_MAX &&
+           clients_wait(x->session) && world_look_ahead(w).last_message >= 0 && can_elect(x);
+}
+
 /* An algorithm of the user can count its timers or read its clock, and answer at any later time. */
 static bool can_answer_later(const execution *x)
 {
@@ -263,6 +271,10 @@ static char *why_still_at_work(const execution *x)
                    ? NULL
                    : g_strdup("elections with random timeouts still go on, and the next one can "
                               "succeed: set `settle` to the time that they may take");
+    }
+    if (can_catch_up(x)) {
+        return g_strdup("clients wait, but a node can still be catching up with the log: set "
+                        "`settle` to the time that this may take");
     }
     if (x->is_blocked && !session_is_idle(s) && settling_sees_overload(s)) {
         return progress_watch_words(&x->progress, s);

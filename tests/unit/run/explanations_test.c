@@ -171,6 +171,24 @@ Test (explanations, a_step_of_the_clock_that_moves_no_timeout_is_named) {
                  "moved no timeout", false);
 }
 
+/* The timeout comes just before the answers of the same time. */
+Test (explanations, such_a_step_keeps_the_order_of_events) {
+    expect_words(
+        "return scenario { nodes = 3, run = mutex.ricart_agrawala { request_timeout = '2ms' }, "
+        "workload = lock_clients { clients = { 1 }, entries = 1 }, "
+        "faults = { at('1500us', step_clock(1, '1s')) } }",
+        "REQUEST 4.000", true);
+}
+
+Test (explanations, a_follower_that_catches_up_is_no_violation) {
+    expect_words("return scenario { nodes = 3, run = memory.replicated { log = log.raft {} }, "
+                 "links = { latency = '10ms' }, "
+                 "workload = memory_clients { accesses = 400, writes = '100%' }, faults = { "
+                 "at('1ms', crash(1, { lasts = '20s' })), "
+                 "at('19s', crash(leader(), { lasts = '10ms' })) } }",
+                 "violated", false);
+}
+
 Test (explanations, a_slow_message_after_the_violation_is_not_named) {
     expect_words("return scenario { nodes = 3, run = election.bully { timeout = '5ms' }, "
                  "links = { latency = '10ms' }, duration = '2s', faults = { at('1ms', elect(0)), "
