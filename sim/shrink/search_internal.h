@@ -9,9 +9,11 @@
 typedef struct search {
     const shrink_options *options;
     trial trial;
-    candidate best;    /* the smallest one that fails */
-    GArray *permanent; /* its outages without an end; no other candidate may have more */
-    GPtrArray *pool;   /* memory of the plans */
+    candidate best;            /* the smallest one that fails */
+    GArray *permanent;         /* its outages without an end; no other candidate may have more */
+    uint32_t nodes;            /* of its run: the file can compute another number than `best` has */
+    expected_verdict expected; /* of the property that it violates */
+    GPtrArray *pool;           /* memory of the plans */
 } search;
 
 /* If the candidate fails, it becomes the best one. Takes it. */

@@ -119,6 +119,9 @@ bool search_try(search *s, candidate c)
     s->trial.seed = c.seed;
     bool fails = text && trial_fails(&s->trial, text, NULL);
     GArray *permanent = g_steal_pointer(&s->trial.permanent);
+    uint32_t nodes = s->trial.nodes;
+    /* A file that draws random numbers can be another scenario with another seed. */
+    fails = fails && nodes <= s->nodes && s->trial.expected == s->expected;
     fails = fails && !has_new_outage(s, &c, permanent) && has_enough_requests(s, &c) &&
             has_enough_nodes(s, &c);
     fails = fails && !is_over(s); /* a run that was left out does not show that a draft works */
@@ -126,6 +129,7 @@ bool search_try(search *s, candidate c)
     if (fails) {
         candidate before = s->best;
         s->best = c;
+        s->nodes = nodes;
         g_array_unref(s->permanent);
         s->permanent = g_steal_pointer(&permanent);
         c = before;
@@ -417,7 +421,7 @@ static char *finished_text(search *s)
     trial *t = &s->trial;
     const uint64_t needed = t->events;
     char *text = without_other_violations(t, candidate_text(&s->best));
-    text = t->is_any ? with_expectation(t, text) : text;
+    text = s->expected == EXPECT_ANY ? with_expectation(t, text) : text;
     t->runs_max += FINAL_RUNS;
     t->seed = s->best.seed;
     t->events = MAX(needed, TRIAL_EVENTS_LONG);
@@ -503,6 +507,8 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
     if (found) {
         result->before = size_of(&s);
         s.permanent = g_steal_pointer(&s.trial.permanent);
+        s.nodes = s.trial.nodes;
+        s.expected = s.trial.expected;
         shrink_all(&s);
         result->after = size_of(&s);
         result->is_minimal = !is_over(&s);

@@ -62,6 +62,8 @@ static void take(trial *t, const run_result *result, const run_verdict *v)
     t->reason = g_strdup(reason ? reason : "");
     t->at = v && v->finding.record > 0 ? v->finding.at : -1;
     t->is_long = result->status == RUN_LIMIT;
+    t->expected = v ? v->expected : EXPECT_HOLDS;
+    t->nodes = world_nodes(result->world);
     g_clear_pointer(&t->permanent, g_array_unref);
     t->permanent = faults_permanent(result->session->faults, result->status != RUN_DONE);
 }
@@ -111,7 +113,6 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     uint64_t needed = is_early ? v->finding.record : result->events;
     t->decided_at = is_early ? v->finding.at : INT64_MAX;
     t->events = EVENTS_TIMES * needed + EVENTS_MORE;
-    t->is_any = !has_failed && v->expected == EXPECT_ANY;
     t->has_race = has_race(result);
     t->has_error = result->status == RUN_CALLBACK;
     take(t, result, has_failed ? NULL : v);

@@ -23,7 +23,6 @@ typedef struct trial {
     bool is_of_process;    /* ... or an assertion of a process */
     module_failure module; /* how it fails, without a property */
     char *reason;          /* what happened, in words */
-    bool is_any;           /* the scenario does not expect that the property holds */
     bool same_words;       /* drafts must fail with the same first sentence of the reason */
     bool has_error;        /* a function of the scenario fails in the first run, too */
     bool has_race;         /* the first run has a data race */
@@ -32,7 +31,10 @@ typedef struct trial {
     int64_t decided_at; /* nothing after this time matters in the first run; INT64_MAX: all does */
     uint64_t events;    /* that a run needs at most to show it */
 
-    GArray *permanent; /* faults_permanent() of the last run that failed */
+    /* Of the last run that failed. */
+    GArray *permanent;         /* faults_permanent() */
+    expected_verdict expected; /* of the property; EXPECT_HOLDS without one */
+    uint32_t nodes;
 
     char *error; /* the last run was refused because a function of the scenario failed with this
                   * message; NULL: it was not */
