@@ -11,6 +11,12 @@
 -- "unread": the client closes the socket before it has read all data. The server gets a reset, and
 -- its next read fails with ECONNRESET.
 
+-- The text that the process receives, or the name of the error.
+local function receive(p, s)
+  local text, error_name = p:receive(s)
+  return text and "'" .. text .. "'" or error_name
+end
+
 local function server(p)
   p:signal("SIGPIPE", "ignore")
   local listener = p:socket("internet", "stream")
@@ -18,23 +24,22 @@ local function server(p)
   p:listen(listener)
 
   local s = p:accept(listener)
-  p:note("half: reads '" .. p:receive(s) .. "', then '" .. p:receive(s) .. "'")
+  p:note("half: reads " .. receive(p, s) .. ", then " .. receive(p, s))
   p:send(s, "but I have")
   p:close(s)
 
   s = p:accept(listener)
-  p:note("whole: reads '" .. p:receive(s) .. "', then '" .. p:receive(s) .. "'")
-  p:note("whole: the first write takes " .. p:send(s, "are you there?"))
+  p:note("whole: reads " .. receive(p, s) .. ", then " .. receive(p, s))
+  p:note("whole: the first write takes " .. (p:send(s, "are you there?") or 0))
   p:sleep("10ms")
   local _, error_name = p:send(s, "and now?")
-  p:note("whole: the next one says " .. error_name)
+  p:note("whole: the next one says " .. (error_name or "nothing"))
   p:close(s)
 
   s = p:accept(listener)
   p:send(s, "something that nobody reads")
   p:sleep("10ms")
-  local text, read_error = p:receive(s)
-  p:note("unread: reads " .. (text and "'" .. text .. "'" or read_error))
+  p:note("unread: reads " .. receive(p, s))
 end
 
 local function connect(p)
@@ -48,7 +53,7 @@ local function client(p)
   local s = connect(p)
   p:send(s, "nothing more from me")
   p:shutdown(s, "write")
-  p:note("half: reads '" .. p:receive(s) .. "'")
+  p:note("half: reads " .. receive(p, s))
   p:close(s)
 
   s = connect(p)
