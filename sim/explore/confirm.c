@@ -56,6 +56,18 @@ static void keep_reason(exploration *x, const char *reason)
     }
 }
 
+static bool is_interrupted(const exploration *x)
+{
+    return x->options.interrupted && *x->options.interrupted;
+}
+
+/* The first seed is tried even after `--time`: the search can have used all of it. */
+static bool may_try_more_seeds(const exploration *x)
+{
+    return !is_interrupted(x) &&
+           (x->options.end_at == 0 || g_get_monotonic_time() <= x->options.end_at);
+}
+
 /* Returns the scenario with a seed with which it fails as the search says, or NULL. If a function
  * of the scenario fails and `*error` is NULL, sets it. */
 static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, char **error)
@@ -65,6 +77,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ch
     const uint64_t seeds = draws_order || has_random_steps(x) ? most : 1;
     trial t = {.file = x->scenario->file,
                .modules = modules,
+               .interrupted = x->options.interrupted,
                .seed = 1,
                .runs_max = seeds,
                .events = REPEATED_EVENTS,
@@ -75,7 +88,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ch
     trial_begin(&t);
     char *text = counterexample_text(x, x->scenario, attempt, t.seed);
     bool same = text && trial_fails(&t, text, NULL);
-    for (t.seed = 2; text && !same && t.seed <= seeds; t.seed++) {
+    for (t.seed = 2; text && !same && t.seed <= seeds && may_try_more_seeds(x); t.seed++) {
         g_free(text);
         text = counterexample_text(x, x->scenario, attempt, t.seed);
         same = text && trial_fails(&t, text, NULL);
@@ -301,7 +314,11 @@ static bool can_lack_requests(const exploration *x, catalogue *modules)
 
 static const char *why_not_repeated(const exploration *x)
 {
-    return has_random_steps(x)
+    return is_interrupted(x) ? "dasim was interrupted while it tried to repeat this run"
+           : has_random_steps(x) && !may_try_more_seeds(x)
+               ? "it needs certain random numbers, and `--time` ended the search for a seed that "
+                 "draws them"
+           : has_random_steps(x)
                ? "it needs certain random numbers, and no seed that was tried draws them"
            : x->options.times.tick == 0 && x->result.timers->len > 0
                ? "in a run, timers keep their durations, and no run that was tried has this order "

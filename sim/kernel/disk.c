@@ -110,6 +110,18 @@ static void take_time(world *w, uint32_t node, node_disk *d)
     disk_delay_events(w, node);
 }
 
+static bool sync_fails(world *w, uint32_t node, node_disk *d)
+{
+    if (d->config.full || d->config.fails == 0) {
+        return d->config.full;
+    }
+    bool fails = choose(w, PURPOSE_DISK, node, d->draws++, 0) < probability_of_ppb(d->config.fails);
+    bool is_random = !disk_always_fails(&d->config);
+    w->g.luck.sent += is_random;
+    w->g.luck.lost += is_random && fails;
+    return fails;
+}
+
 bool disk_sync(world *w, uint32_t node, uint32_t component)
 {
     disks_need(w);
@@ -118,8 +130,7 @@ bool disk_sync(world *w, uint32_t node, uint32_t component)
     if (d->config.slow > 0) {
         take_time(w, node, d);
     }
-    if (d->config.full || (d->config.fails > 0 && choose(w, PURPOSE_DISK, node, d->draws++, 0) <
-                                                      probability_of_ppb(d->config.fails))) {
+    if (sync_fails(w, node, d)) {
         return false;
     }
     if (!w->keeps_unsynced && world_allows_effort(w, w->stack[component].stable_size / SECTOR)) {
@@ -166,6 +177,15 @@ bool disk_always_fails(const disk_config *config)
 bool disk_is_broken(const world *w, uint32_t node)
 {
     return w->disks && disk_always_fails(&disk_of(w, node)->config);
+}
+
+void disks_calm(world *w)
+{
+    for (uint32_t node = 0; w->disks && node < w->node_count; node++) {
+        if (!disk_is_broken(w, node)) {
+            disk_of(w, node)->config.fails = 0;
+        }
+    }
 }
 
 void world_disk(world *w, uint32_t node, const disk_config *config)

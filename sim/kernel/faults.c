@@ -315,6 +315,7 @@ void world_each_outage(const world *w, outage_visitor visit, void *context)
 void world_calm(world *w)
 {
     rules_without_faults(w);
+    disks_calm(w);
     for (uint32_t i = 0; i < w->node_count; i++) {
         world_cancel_crash(w, i);
     }

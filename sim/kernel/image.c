@@ -335,18 +335,22 @@ static bool belongs_to(const event *e, uint32_t components)
     return has_component ? components >> e->component & 1 : components == WHOLE_WORLD;
 }
 
-uint64_t world_hash_without_times(const world *w, uint32_t components)
+uint64_t world_hash_of_node(const world *w, uint32_t node, uint32_t components)
 {
     digest *d = digest_new();
-    for (uint32_t i = 0; i < w->node_count; i++) {
-        hash_components(w, d, i, components);
-    }
-    uint64_t sum = end_digest(d);
+    digest_add(d, &node, sizeof node);
+    hash_components(w, d, node, components);
+    return end_digest(d);
+}
+
+uint64_t world_hash_of_events(const world *w, uint32_t components)
+{
+    uint64_t sum = 0;
     queue *copy = copy_of_pending(w);
     for (queue_entry next; queue_pop(copy, INT64_MAX, &next);) {
         const event *e = event_at(w, next.item);
         if (!event_is_stale(w, next.at, next.item) && belongs_to(e, components)) {
-            d = digest_new();
+            digest *d = digest_new();
             hash_event(w, d, 0, next.item);
             sum += end_digest(d);
         }

@@ -64,6 +64,7 @@ bool block_is_near(const unsigned char *block, size_t size, const void *address)
 
 bool disk_is_broken(const world *w, uint32_t node); /* see disk_always_fails() */
 void disks_need(world *w);                          /* creates them if there are none */
+void disks_calm(world *w);                          /* see world_calm() */
 size_t disks_bytes(const world *w);
 bool disk_sync(world *w, uint32_t node, uint32_t component); /* dasim_sync() */
 void disk_crash(world *w, uint32_t node, stable_loss loss);

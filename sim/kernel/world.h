@@ -307,7 +307,8 @@ int64_t world_service_tour(const world *w);
 int64_t world_backlog(const world *w);
 /* No message passes more links on its way than this; 1 without routing. */
 uint32_t world_route_links(const world *w);
-/* Messages that could be lost or damaged by chance, and how many of them were. */
+/* Messages that could be lost or damaged by chance, and how many of them were. A sync that can fail
+ * by chance counts as a message to the disk. */
 typedef struct message_luck {
     uint64_t sent, lost;
 } message_luck;
@@ -554,9 +555,9 @@ typedef struct outage {
 /* Calls `visit` for each one that lasts now, in no particular order. */
 typedef void (*outage_visitor)(void *context, outage found);
 void world_each_outage(const world *w, outage_visitor visit, void *context);
-/* From now on, links do not lose, duplicate, reorder or damage messages by chance, and no planned
- * crash in a broadcast happens. Cuts, partitions, link_certain_faults(), pauses, slowness and
- * crashes stay. */
+/* From now on, links do not lose, duplicate, reorder or damage messages by chance, no sync fails by
+ * chance, and no planned crash in a broadcast happens. Cuts, partitions, link_certain_faults(),
+ * disks that always fail, pauses, slowness and crashes stay. */
 void world_calm(world *w);
 
 /* ---------------------------------------------------------------------------- replay (traces) */
@@ -585,11 +586,12 @@ void world_restore(world *w, const void *image, size_t size);
 
 /* Worlds with the same hash will do the same things at the same times. */
 digest_value world_hash(const world *w);
-/* A hash of the nodes and of the pending events, without their times and their order. If it is the
- * same as before, the world only repeats itself, unless a handler has looked at its clock.
- * `components`: a bit for each one whose states, messages and timers count, or WHOLE_WORLD. */
+/* Hashes that do not depend on the time: of the states and random draws of one node, and of the
+ * pending events without their order. `components`: a bit for each one whose states, messages and
+ * timers count, or WHOLE_WORLD. */
 #define WHOLE_WORLD UINT32_MAX
-uint64_t world_hash_without_times(const world *w, uint32_t components);
+uint64_t world_hash_of_node(const world *w, uint32_t node, uint32_t components);
+uint64_t world_hash_of_events(const world *w, uint32_t components);
 /* A bit for each component that has read its clock since the last call. */
 uint32_t world_take_clock_readers(world *w);
 

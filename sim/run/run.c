@@ -142,7 +142,11 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
         if (x->restore_after > 0) {
             events = MIN(events, x->restore_after - done);
         }
-        *status = world_run(x->session->world, limit, events);
+        bool is_followed = x->repetition.events_left > 0;
+        *status = world_run(x->session->world, limit, is_followed ? 1 : events);
+        if (is_followed && world_events(x->session->world) > done) {
+            repetition_follow(&x->repetition, x->session->world);
+        }
         x->result->no_events_left = *status == WORLD_IDLE;
         if (*status == WORLD_STUCK) {
             return execution_end_early(x, RUN_LIMIT, stuck_words(x->session));
@@ -470,6 +474,7 @@ static void finish(execution *x)
     const world *w = x->session->world;
     unseen_clear(&x->unseen);
     map_free(x->stages);
+    repetition_clear(&x->repetition);
     /* Servers have no events only because they were stopped. They can still do what is missing. */
     r->no_events_left &= !x->leaves_servers;
     if (x->checker) {

@@ -18,7 +18,8 @@ static bool has_election(const scenario *s)
  * that waits will do so for ever; the rest of the phase then has at most LONG_ROUNDS rounds. With
  * properties that are about more than clients, the phase lasts for `settle` if the scenario gives
  * it. Otherwise it is cut after ROUNDS_MAX, so that heartbeats do not make each run long; from
- * ROUNDS_WATCHED on, dasim finds out whether that hides anything. */
+ * ROUNDS_WATCHED on, and in the second half of `settle`, dasim finds out whether the end of the
+ * phase hides anything. */
 enum { ROUNDS_MIN = 2, ROUNDS_WATCHED = 20, ROUNDS_MAX = 30, LONG_ROUNDS = 64 };
 
 static bool is_cut(const execution *x, uint32_t rounds)
@@ -51,9 +52,10 @@ bool execution_end_round(execution *x)
 /* At the end of a round of the second phase. */
 static void look_for_repetition(execution *x, uint32_t rounds)
 {
-    if (is_idle(x, ROUNDS_MAX) && rounds >= ROUNDS_WATCHED) {
+    bool ends_soon = x->settles_until - world_now(x->session->world) <= x->scenario->settle / 2;
+    if (is_idle(x, ROUNDS_MAX) && (rounds >= ROUNDS_WATCHED || ends_soon)) {
         repetition_look(&x->repetition, x->session, WHOLE_WORLD);
-    } else if (clients_wait(x->session)) {
+    } else if (clients_wait(x->session) || (ends_soon && rounds < ROUNDS_MAX)) {
         repetition_look(&x->repetition, x->session, repetition_needed(x->session));
     }
 }
@@ -284,6 +286,29 @@ static char *why_still_at_work(const execution *x)
                                : NULL;
 }
 
+/* Properties that are about more than clients can miss something that would still come. Returns why
+ * the second phase has ended too early for them, to be freed; NULL: it has not. If timers are slow,
+ * the usual `settle` is over before ROUNDS_MAX rounds. */
+static char *why_cut_too_early(const execution *x, uint32_t rounds)
+{
+    const session *s = x->session;
+    bool is_over = world_now(s->world) >= x->settles_until;
+    uint32_t components = is_over ? repetition_needed(s) : WHOLE_WORLD;
+    bool is_cut_off = is_over ? (x->outlives_clients || has_election(x->scenario)) &&
+                                    rounds <= ROUNDS_MAX && components != 0 &&
+                                    world_look_ahead(s->world).last_step >= 0
+                              : x->outlives_clients && is_cut(x, rounds);
+    if (!is_cut_off || x->result->no_events_left ||
+        repetition_is_shown(&x->repetition, s, components)) {
+        return NULL;
+    }
+    static const char advice[] =
+        "but the nodes can still change: set `settle` to the time that they may take";
+    return is_over ? g_strdup_printf("stopped after the default `settle` of %s, %s",
+                                     duration_format(x->scenario->settle).text, advice)
+                   : g_strdup_printf("stopped after %d rounds of timers, %s", ROUNDS_MAX, advice);
+}
+
 bool execution_has_unawaited_request(const execution *x)
 {
     const session *s = x->session;
@@ -334,14 +359,9 @@ static void run_settling(execution *x)
         x->unseen.is_short = true;
         execution_end_early(x, RUN_SHORT, at_work);
     }
-    if (x->outlives_clients && is_cut(x, rounds) && !x->result->no_events_left &&
-        !repetition_is_shown(&x->repetition, x->session, WHOLE_WORLD) &&
-        world_now(x->session->world) < end && x->result->status == RUN_DONE) {
-        execution_end_early(
-            x, RUN_SHORT,
-            g_strdup_printf("stopped after %d rounds of timers, but the nodes can still "
-                            "change: set `settle` to the time that they may take",
-                            ROUNDS_MAX));
+    char *cut = takes_place && x->result->status == RUN_DONE ? why_cut_too_early(x, rounds) : NULL;
+    if (cut) {
+        execution_end_early(x, RUN_SHORT, cut);
     }
     x->result->settled = takes_place;
 }
