@@ -194,6 +194,19 @@ enum {
     DASIM_POLL_READ_HANGUP = 8192 /* the other end will send no more */
 };
 
+/* Can this call wait only for room, in a buffer or in a backlog? No request reaches a server in
+ * such a call. `text`, `size`: those of the call. */
+static inline bool dasim_needs_room(uint32_t op, const void *text, size_t size)
+{
+    bool only_writes = op == DASIM_SELECT && size > 0;
+    for (size_t at = 0; only_writes && at + sizeof(dasim_poll) <= size; at += sizeof(dasim_poll)) {
+        dasim_poll entry;
+        memcpy(&entry, (const char *)text + at, sizeof entry);
+        only_writes = entry.wanted == DASIM_POLL_WRITE;
+    }
+    return only_writes || op == DASIM_OUTPUT || op == DASIM_CONNECT;
+}
+
 /* -------------------------------------------------------------------------------------- waking
  * A module can ignore this section. It then hands data and locks directly to a process that waits.
  * A real kernel only wakes the process, so others can overtake it before it runs.

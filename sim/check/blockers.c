@@ -234,9 +234,9 @@ blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component
     bool is_object = c->op == DASIM_ATTACH || (end && end->kind < KIND_PIPE);
     out.only_takes_time = is_object && c->op != DASIM_WAIT && c->op != DASIM_SELECT;
     out.is_undecided = is_object && !c->has_stepped;
-    out.needs_room = c->op == DASIM_OUTPUT;
+    out.needs_room = dasim_needs_room(c->op, c->text, c->call.size);
     out.is_of_server =
-        c->op == DASIM_ACCEPT || c->op == DASIM_SELECT ||
+        c->op == DASIM_ACCEPT || (c->op == DASIM_SELECT && !out.needs_room) ||
         (c->op == DASIM_INPUT && (c->call.descriptor < 0 || c->call.flags & DASIM_CALL_ADDRESS));
     if (c->op == DASIM_SELECT) {
         for (uint32_t at = 0; at + sizeof(dasim_poll) <= c->call.size; at += sizeof(dasim_poll)) {

@@ -36,7 +36,7 @@ typedef struct blocked_call {
     bool is_of_server;   /* it waits for a client or a message, from any process */
     bool is_internal;    /* the listed processes use the object only among themselves */
     uint64_t semaphore;  /* for which it waits, if a listed process has taken or posted it; or 0 */
-    bool needs_room;     /* it writes, and waits until another process reads */
+    bool needs_room;     /* see dasim_needs_room() */
     uint64_t failures;   /* blockers_of_try(): attempts in a row */
     bool can_be_request; /* blockers_of_try(): it polls a semaphore, or only reads a word */
     moment_of_run since; /* it began to wait, or the last process that could have helped left */

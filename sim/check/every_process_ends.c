@@ -7,8 +7,9 @@
  * room that no reader will make. To try a lock again and again is to wait for it; if the server
  * could still give up, the property is inconclusive. It is so, too, if the holder of the lock waits
  * for a semaphore or a condition: that is a deadlock unless it waits there for a request. The same
- * is true of a server that only reads words which no other process changes, and of servers that
- * wait for each other at semaphores, conditions or pipes which are not for requests.
+ * is true of a server that only reads words which no other process changes, of servers that wait
+ * for each other at semaphores, conditions or pipes which are not for requests, and of a long wait
+ * for processes that only repeat the same steps.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
@@ -63,6 +64,18 @@ static guint mark_locked_out_servers(process_graph *g)
     return count;
 }
 
+static guint mark_servers_behind_loops(process_graph *g)
+{
+    guint count = 0;
+    bool all_repeat = all_repeat_or_need_room(g);
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        p->is_stuck = waits_for_loops(g, p, all_repeat);
+        count += p->is_stuck;
+    }
+    return count;
+}
+
 /* Returns the number of servers that no request can reach, if only servers are left. Needs a
  * reduction without requests. */
 static guint mark_unreachable_servers(process_graph *g)
@@ -96,6 +109,10 @@ static const char *mark_doubtful(process_graph *g)
     }
     if (mark_unreachable_servers(g) > 0) {
         return "; only servers that wait use this, so it is probably a deadlock";
+    }
+    if (mark_servers_behind_loops(g) > 0) {
+        return "; the processes that could end this wait only repeat the same steps, so it is "
+               "probably endless";
     }
     g->keeps_trying = true;
     if (mark_stuck_servers(g) == 0) {

@@ -300,6 +300,43 @@ bool waits_for_idle_holder(const process_graph *g, const process *p)
                   : p->blocked.is_taken;
 }
 
+/* A request can end a loop that looks for one. */
+static bool only_repeats(const process_graph *g, const process *p)
+{
+    bool listens = false;
+    for (uint32_t component = 0; component < STACK_MAX && !listens; component++) {
+        const caller *c = find_caller(g->descriptors, p->node, component, p->body.index);
+        listens = c && c->listened_at > g->reported_at / 2;
+    }
+    return p->body.cycles && !listens;
+}
+
+bool all_repeat_or_need_room(const process_graph *g)
+{
+    bool all = true;
+    for (guint i = 0; i < g->processes->len && all; i++) {
+        const process *p = process_at(g, i);
+        all = only_repeats(g, p) || (p->step == PROCESS_WAITS && p->blocked.needs_room);
+    }
+    return all;
+}
+
+bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat)
+{
+    if (!p->body.serves || p->step != PROCESS_WAITS || p->body.since > g->reported_at / 2) {
+        return false;
+    }
+    process *blocker = holder_for(g, p);
+    if (blocker || !p->blocked.needs_room) {
+        return blocker && only_repeats(g, blocker);
+    }
+    bool all = p->blocked.scope == BLOCKED_BY_ENDS;
+    for (guint i = 0; all && nth_blocker(g, p, i, &blocker); i++) {
+        all = blocker == NULL || blocker == p || only_repeats(g, blocker);
+    }
+    return all || (all_repeat && !(p->body.future & (FUTURE_FAULT | FUTURE_EVENT)));
+}
+
 /* An idle server that has returned all that it took from a semaphore would only wait there, too. */
 static bool would_post(const process_graph *g, const process *user, const process *waiting)
 {
@@ -337,12 +374,19 @@ static bool waits_for_any(const process *p)
            p->blocked.scope >= BLOCKED_BY_NODE;
 }
 
+/* For a server that looks for room again and again. Any process can be the reader. */
+static bool room_can_come(const process_graph *g, const process *p)
+{
+    return g->continuing[g->nodes] > 0 || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
+}
+
 /* Processes share the variables of Lua, so any process that does something new can end a loop. */
 static bool can_leave_loop(const process_graph *g, const process *p)
 {
     uint32_t by = p->blocked.scope == BLOCKED_BY_NODE ? p->node : g->nodes;
     return g->opening > 0 || g->loops_can_end || (p->body.future & FUTURE_FAULT) ||
-           (p->body.awaits == AWAITS_ANSWER && g->continuing[by] > 0);
+           (p->body.awaits == AWAITS_ANSWER && g->continuing[by] > 0) ||
+           (p->body.awaits == AWAITS_ROOM && room_can_come(g, p));
 }
 
 /* It waits for something that can also come without a process that continues now. */
@@ -361,15 +405,15 @@ bool tries_resource_again(const process *p)
 bool tries_again(const process *p)
 {
     return p->failures > 1 || p->polled || tries_resource_again(p) ||
-           p->body.awaits == AWAITS_CLOSED_INPUT;
+           p->body.awaits == AWAITS_CLOSED_INPUT || p->body.awaits == AWAITS_ROOM;
 }
 
-/* The endless loop of a server does nothing but try locks or make futile calls, so it sees no
- * request. */
+/* The endless loop of a server does nothing but try locks, look for room or make futile calls, so
+ * it sees no request. */
 static bool only_tries(const process *p)
 {
     enum { PERIOD_MAX = 32 }; /* calls of such a loop, see drive/process_repeat.c */
-    return p->body.awaits == AWAITS_CLOSED_INPUT ||
+    return p->body.awaits == AWAITS_CLOSED_INPUT || p->body.awaits == AWAITS_ROOM ||
            (p->blocked.scope == BLOCKED_BY_NODE && p->failures > PERIOD_MAX &&
             !p->blocked.can_be_request);
 }
@@ -387,6 +431,9 @@ static bool owners_continue(const process_graph *g, uint32_t node, const blocked
 
 static bool attempt_can_succeed(const process_graph *g, const process *p)
 {
+    if (p->body.awaits == AWAITS_ROOM) {
+        return room_can_come(g, p);
+    }
     if (p->polled) {
         return some_continue(g, p, &p->polling);
     }

@@ -78,8 +78,8 @@ static inline bool is_before_death(const process_body *body)
 /* The node of the process is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);
 
-/* It is a server whose last calls have all failed to take the same locks, were futile, or have only
- * read words. */
+/* It is a server whose last calls have all failed to take the same locks, were futile, have found no
+ * room, or have only read words. */
 bool tries_again(const process *p);
 /* The same for the resource `object`, which `holder` has. */
 bool tries_resource_again(const process *p);
@@ -110,6 +110,11 @@ const process *ended_holder(const process_graph *g, const process *p);
 bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_certain);
 /* It waits for such a lock, and the holder has ended, or waits for a semaphore or a condition. */
 bool waits_for_idle_holder(const process_graph *g, const process *p);
+/* It is a server that has waited for a lock or for room during the second half of the run, and the
+ * processes that could end the wait only repeat the same steps. `all_repeat`: the result of the
+ * second function, for a wait that any process could end. */
+bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat);
+bool all_repeat_or_need_room(const process_graph *g);
 /* The first holder of this lock; NULL: it has ended, or the process waits for something else. */
 process *holder_for(const process_graph *g, const process *p);
 

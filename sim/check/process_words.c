@@ -183,6 +183,8 @@ static void append_loop(const process_graph *g, GString *text, const process *p)
     } else if (p->body.awaits == AWAITS_CLOSED_INPUT) {
         g_string_append(text,
                         ", and only gets \"\" at the end of a stream, or an error that lasts");
+    } else if (p->body.awaits == AWAITS_ROOM) {
+        g_string_append(text, ", and never finds room");
     }
 }
 

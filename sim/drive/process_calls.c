@@ -80,6 +80,7 @@ void process_call(const processes *self, world *w, uint32_t id, const operation 
     }
     p->known |= 1u << o->object;
     p->loop.has_descriptor = o->descriptor >= 0;
+    p->loop.needs_room = dasim_needs_room(o->call, o->text, o->size);
     if (can_be_woken(p) && !uses_channel(world_config_of(w)->stack[o->object].algorithm)) {
         call.flags |= process_wake_flag(self, w, id);
     }
@@ -159,6 +160,12 @@ static bool is_final(uint32_t op, const dasim_call *reply)
     }
 }
 
+static bool finds_no_room(uint32_t op, const dasim_call *reply)
+{
+    return reply->value == -DASIM_EAGAIN || reply->value == -DASIM_ETIMEDOUT ||
+           (op == DASIM_SELECT && reply->value == 0);
+}
+
 uint64_t process_count_futile(uint64_t before, uint32_t op, const dasim_call *reply)
 {
     bool is_for_other_channel = reply->descriptor < 0 && reply->value == -DASIM_ENOSYS;
@@ -224,6 +231,8 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
         p->is_idle |= polling_take_answer(self, w, id, reply);
         p->loop.can_change &= !is_final(op, reply);
         p->loop.futile = process_count_futile(p->loop.futile, op, reply);
+        p->loop.without_room =
+            p->loop.needs_room && finds_no_room(op, reply) ? p->loop.without_room + 1 : 0;
         p->loop.orbit.unseen += enters_again(op, reply) ? 0 : taken_by(op, reply);
         p->loop.used_at = uses_up(p, op, reply) ? p->loop.steps.steps : p->loop.used_at;
         take_answer(self, w, id, reply);

@@ -223,8 +223,10 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
         out->holder = process_in_front(self, w, id, p->object);
     }
     enum { FUTILE_MIN = 64 }; /* more calls than one round of a server has */
-    if (is_active_server && p->loop.futile >= FUTILE_MIN && out->awaits != AWAITS_NOTHING) {
-        out->awaits = AWAITS_CLOSED_INPUT;
+    if (is_active_server && out->awaits != AWAITS_NOTHING) {
+        out->awaits = p->loop.futile >= FUTILE_MIN         ? AWAITS_CLOSED_INPUT
+                      : p->loop.without_room >= FUTILE_MIN ? AWAITS_ROOM
+                                                           : out->awaits;
     }
     if (out->step == PROCESS_REPEATS) {
         last_change since = process_loop_since(self, w, id);

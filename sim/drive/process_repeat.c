@@ -253,7 +253,9 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
         l->began = l->has_looked ? l->began : now;
         l->has_looked = true;
     }
-    l->futile = o->kind == OPERATION_CALL || o->kind == OPERATION_SLEEP ? l->futile : 0;
+    if (o->kind != OPERATION_CALL && o->kind != OPERATION_SLEEP) {
+        l->futile = l->without_room = 0;
+    }
     l->only_sleeps = reach == REACH_NOTHING;
     if (self->config.position == NULL) {
         return;

@@ -33,7 +33,8 @@ static void follow_call(node_doubts *d, uint32_t process, uint32_t op, const das
     }
     if (reply) {
         d->uses[process] = 0;
-        d->is_futile[process] = process_count_futile(d->is_futile[process], op, reply) > 0;
+        d->is_futile[process] = process_count_futile(d->is_futile[process], op, reply) > 0 ||
+                                (reply->value == -DASIM_EAGAIN && dasim_needs_room(op, NULL, 0));
     }
 }
 

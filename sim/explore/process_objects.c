@@ -225,12 +225,17 @@ static object_users users_of(const process_steps *p, const position *at, const p
     return USERS_ANY;
 }
 
+static bool needs_room(const process_call *c)
+{
+    return c->kind == PROCESS_MAKES_CALL && dasim_needs_room(c->op, c + 1, c->call.size);
+}
+
 /* A search has no children, so only its creator has a pipe without a name. */
 uint32_t process_readers(const process_steps *p, const position *at)
 {
     uint32_t size, readers = 0;
     const process_call *c = process_steps_call(p, at->view.call, &size);
-    if (c->kind != PROCESS_MAKES_CALL || c->op != DASIM_OUTPUT) {
+    if (!needs_room(c)) {
         return 0;
     }
     const object_users users = users_of(p, at, c);
@@ -245,7 +250,7 @@ bool process_steps_waits_for_room(const process_steps *p, uint32_t number)
     uint32_t size;
     const process_view *v = process_steps_view(p, number);
     const process_call *c = process_waits(number) ? process_steps_call(p, v->call, &size) : NULL;
-    return c && c->kind == PROCESS_MAKES_CALL && c->op == DASIM_OUTPUT;
+    return c && needs_room(c);
 }
 
 /* The monitor or file that the process has released with the call in which it waits; NULL: none. */

@@ -52,7 +52,7 @@ typedef struct process_view {
     uint32_t line;    /* of the scenario */
     uint32_t objects; /* that it has open: a number, for process_steps_describe() */
     uint32_t held;    /* a bit for each resource of a lock service that it holds */
-    uint32_t readers; /* if it writes next: a bit for each process that could make room */
+    uint32_t readers; /* if it needs room next: a bit for each process that could make room */
 } process_view;
 
 /* A call, followed by its text. */
@@ -116,7 +116,7 @@ bool process_steps_waits_for_lock(const process_steps *p, uint32_t number);
 bool process_steps_tries_lock(const process_steps *p, uint32_t number);
 /* Does it wait for the answer to such a call? */
 bool process_steps_waits_in(const process_steps *p, uint32_t number, process_call_kind kind);
-/* Does it wait in a write, until another process reads? */
+/* Does it wait for room? See dasim_needs_room(). */
 bool process_steps_waits_for_room(const process_steps *p, uint32_t number);
 /* Does process `other` hold the lock that it wants, or the monitor in which the process waits? It
  * can be the same process. */

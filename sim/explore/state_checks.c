@@ -224,6 +224,25 @@ static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numb
     return out;
 }
 
+/* A bit for each process that waits for a lock or for room, although the processes that could end
+ * the wait do not wait themselves. If this stays so, they are in a loop that never ends it. */
+static uint32_t waiters_for_loops(const process_steps *p, const uint32_t *numbers,
+                                  const uint32_t *holders)
+{
+    uint32_t count = process_steps_count(p), waiting = 0, out = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        waiting |= (uint32_t)process_waits(numbers[i]) << i;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        if (waiting >> i & 1) {
+            uint32_t helpers =
+                holders[i] | (process_steps_view(p, numbers[i])->readers & ~(1u << i));
+            out |= (uint32_t)(helpers != 0 && (helpers & waiting) == 0) << i;
+        }
+    }
+    return out;
+}
+
 uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const uint32_t *row,
                                 uint32_t n)
 {
@@ -257,7 +276,8 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
             blocked &= ~((uint32_t)has_hope << i);
         }
     } while (blocked != before);
-    return (uint16_t)((blocked | futile | unreachable_waiters(p, numbers, holders)) & servers);
+    blocked |= unreachable_waiters(p, numbers, holders) | waiters_for_loops(p, numbers, holders);
+    return (uint16_t)((blocked | futile) & servers);
 }
 
 /* A node makes no request while one of its processes holds the resource. */

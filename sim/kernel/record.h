@@ -122,7 +122,9 @@ typedef enum process_awaits {
     AWAITS_REPLY = 7,      /* the answer to its request to the component `object` */
     AWAITS_INDICATION = 8, /* an indication of the component `object` */
     /* A server that does not wait, and only makes futile calls (drive/process.h): */
-    AWAITS_CLOSED_INPUT = 9
+    AWAITS_CLOSED_INPUT = 9,
+    /* The same, but its calls find no room: */
+    AWAITS_ROOM = 10
 } process_awaits;
 
 /* Events that could still let a process continue, or end it, if the run were longer: bits. */

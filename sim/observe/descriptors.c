@@ -533,6 +533,9 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     c->has_stepped = false;
     c->call = *call;
     c->since = (moment_of_run){r->number, r->at};
+    if (r->type == DASIM_INPUT || r->type == DASIM_ACCEPT || r->type == DASIM_SELECT) {
+        c->listened_at = r->at;
+    }
     g_free(c->text);
     c->text = NULL;
     if (has_text) {

@@ -62,6 +62,7 @@ typedef struct caller {
     uint64_t first_look; /* ... and the record of the first answer to them */
     bool has_stepped;    /* the timer with its index has expired since the call */
     bool is_woken;       /* its wait for a condition has ended, but it needs the mutex again */
+    int64_t listened_at; /* its last call by which a request can arrive; 0: there was none */
     dasim_call call;
     char *text;
     moment_of_run since;

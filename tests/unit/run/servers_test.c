@@ -491,3 +491,61 @@ Test (servers, a_writer_that_only_waits_for_its_slow_node_is_not_stuck_at_a_cras
     cr_expect_eq(o.result->exit_status, 0);
     outcome_clear(&o);
 }
+
+#define FULL_PIPE "p:serve() local r, w = p:pipe() local page = ('x'):rep(4096) "
+#define READS_SLOWLY "p:fork(function(c) c:serve() while c:read(r) do c:sleep('90ms') end end) "
+
+Test (servers, each_way_to_wait_for_room_needs_a_reader) {
+    static const char *const waits[] =
+        {"while true do p:select({}, { w }) p:write(w, page) end",
+         "while true do if #select(2, p:select({}, { w }, { timeout = '1ms' })) > 0 then "
+         "p:write(w, page) end end",
+         "while true do p:write(w, page, { timeout = '1ms' }) end",
+         "p:nonblock(w, true) while true do p:write(w, page) p:sleep('1ms') end"};
+    for (size_t i = 0; i < G_N_ELEMENTS(waits); i++) {
+        char *alone = g_strdup_printf(ON(0, FULL_PIPE "%s"), waits[i]);
+        char *with_reader = g_strdup_printf(ON(0, FULL_PIPE READS_SLOWLY "%s"), waits[i]);
+        expect_verdict("duration = '2s',", alone, VERDICT_VIOLATED, "it cannot");
+        expect_verdict("duration = '2060ms',", with_reader, VERDICT_HOLDS, "serving");
+        g_free(alone);
+        g_free(with_reader);
+    }
+    expect_verdict("",
+                   ON(0, "p:serve() p:mkfifo('f') local r = p:open('f', 'r', { nonblock = true }) "
+                         "p:select({ r }, { r })"),
+                   VERDICT_HOLDS, "serving");
+}
+
+Test (servers, a_full_backlog_of_its_own_is_no_wait_for_a_request) {
+    outcome o = perform("return scenario { nodes = 1, run = channel.socket {}, processes = { " ON(
+                            0, "p:serve() local l = p:socket('unix', 'stream') p:bind(l, 'a') "
+                               "p:listen(l, 0) for _ = 1, 2 do "
+                               "p:connect(p:socket('unix', 'stream'), 'a') end") "} }",
+                        1, NULL);
+    expect_finding(&o, "connect", VERDICT_VIOLATED, "waits in p:connect");
+    outcome_clear(&o);
+}
+
+#define RECURSIVE "p:serve() local m = p:mutex('m', { type = 'recursive' }) "
+#define TAKES_TURNS "while true do p:sleep('1ms') p:lock(m) p:sleep('3ms') p:unlock(m) end"
+
+Test (servers, a_holder_or_reader_that_only_repeats_its_steps_is_no_help) {
+    static const char *const lists[] =
+        {ON(0, RECURSIVE "p:lock(m) " TAKES_TURNS) ON(0, RECURSIVE TAKES_TURNS),
+         ON(0, RECURSIVE "p:lock(m) while true" PAUSES) ON(0, RECURSIVE TAKES_TURNS),
+         ON(0, FULL_PIPE "p:fork(function(c) c:serve() while true do c:sleep('1ms') end end) "
+                         "while p:write(w, page) do end"),
+         ON(0, "p:serve() p:mkfifo('f') p:write(p:open('f', 'rw'), ('x'):rep(70000))")
+             ON(0, "p:serve() while true" PAUSES)};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("duration = '1s',", lists[i], VERDICT_INCONCLUSIVE,
+                       "only repeat the same steps, so it is probably endless");
+    }
+    expect_verdict("duration = '1s',", ON(0, RECURSIVE TAKES_TURNS) ON(0, RECURSIVE TAKES_TURNS),
+                   VERDICT_HOLDS, "serving");
+    /* As in a server with several workers, of which one at a time waits for a request. */
+    expect_verdict("duration = '1s',",
+                   ON(0, RECURSIVE "p:lock(m) while true do p:receive({ timeout = '1ms' }) end")
+                       ON(0, RECURSIVE TAKES_TURNS),
+                   VERDICT_HOLDS, "serving");
+}
