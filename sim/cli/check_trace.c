@@ -252,8 +252,10 @@ const command command_check_trace = {
     .arguments = "TRACE.dtrace",
     .summary = "check all properties again",
     .options = options,
-    .more = "Verdicts, digest and exit status are those of the recorded run. If the trace is\n"
-            "incomplete, damaged or changed, the exit status is 4. If the scenario defines\n"
-            "properties, its modules must be there, too: see --plugin-path.",
+    .more = "Verdicts, digest and exit status are those of the recorded run. But in a trace\n"
+            "with --no-state, properties that read the states of nodes are inconclusive, so\n"
+            "the exit status can be 3. If the trace is incomplete, damaged or changed, it is\n"
+            "4. If the scenario defines properties, its modules must be there, too: see\n"
+            "--plugin-path.",
     .run = run,
 };
