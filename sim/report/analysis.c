@@ -500,11 +500,12 @@ analysis *analysis_of_cells(store *s, const GArray *cells, GError **error)
 /* ------------------------------------------------------------------------------------ values */
 
 /* No metric is negative, and no share is more than 1, but the interval of a few values that differ
- * much can be. */
+ * much can be. So can the shorter side of an interval if "±" makes it as long as the other one. */
 static estimate within_bounds(const analysis_values *v, estimate e)
 {
     if (!isinf(e.high)) {
-        e.is_cut = e.low < 0 || e.high > v->max;
+        double half = estimate_half_width(e);
+        e.is_cut = half > e.value || half > v->max - e.value;
         e.low = fmax(e.low, 0);
         e.high = fmin(e.high, v->max);
     }
@@ -533,6 +534,6 @@ bool analysis_quantile(const analysis_values *v, int index, estimate *e)
     if (v->merged == NULL || !quantile_is_known(histogram_count(v->merged), ppm)) {
         return false;
     }
-    *e = v->quantiles[index];
+    *e = within_bounds(v, v->quantiles[index]);
     return true;
 }

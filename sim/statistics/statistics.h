@@ -40,7 +40,7 @@ bool observation_exists(observation run);
 typedef struct estimate {
     uint64_t runs;
     double value, low, high; /* low <= value <= high */
-    bool is_cut;             /* the interval ends at a bound of all possible values */
+    bool is_cut;             /* value ± half width would go beyond all possible values */
 } estimate;
 
 /* The distance from the value to the farther end of the interval. */
