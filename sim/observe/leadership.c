@@ -2,13 +2,16 @@
  * out after each record whether all agree. */
 #include "observe/leadership.h"
 
+#include "plugin/plugin.h"
+
 #include <glib.h>
 
 struct leadership {
     uint32_t nodes, live;
     uint32_t agreed;
-    uint32_t naming; /* live nodes that name a leader */
-    bool is_called;  /* an election, since the last node named one */
+    uint32_t naming;   /* live nodes that name a leader */
+    uint32_t campaign; /* the request CAMPAIGN; OPERATIONS_MAX: there is none */
+    bool is_called;    /* an election, since the last node named one */
     bool is_idle;
     uint8_t component;
     bool *lives;      /* by node */
@@ -28,6 +31,7 @@ leadership *leadership_new(const world *w)
     l->component = (uint8_t)component;
     l->agreed = NOBODY;
     l->is_idle = service_is(config->stack[component].algorithm->provides, DASIM_ELECTION);
+    l->campaign = operation_find(config->stack[component].algorithm, true, "CAMPAIGN");
     l->lives = g_new0(bool, l->nodes);
     l->leader = g_new(uint32_t, l->nodes);
     l->names = g_new0(uint32_t, l->nodes);
@@ -68,6 +72,7 @@ static void set_life(leadership *l, uint32_t node, bool lives)
     l->live += lives;
     l->live -= l->lives[node];
     l->lives[node] = lives;
+    l->is_called &= l->live > 0;
 }
 
 /* If all live nodes name the same leader, it is the one that any of them names. */
@@ -102,10 +107,15 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
     return LEADER_NAMED;
 }
 
+bool leadership_is_call(const leadership *l, const record *r)
+{
+    return r->kind == RECORD_REQUEST && r->component == l->component &&
+           (r->type == DASIM_ELECT || r->type == l->campaign);
+}
+
 bool leadership_begins(leadership *l, const record *r)
 {
-    bool is_start =
-        r->kind == RECORD_SEND ? l->is_idle : r->kind == RECORD_REQUEST && r->type == DASIM_ELECT;
+    bool is_start = r->kind == RECORD_SEND ? l->is_idle : leadership_is_call(l, r);
     if (l->naming > 0 || l->is_called || r->component != l->component) {
         return false;
     }

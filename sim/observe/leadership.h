@@ -31,6 +31,8 @@ void leadership_free(leadership *l); /* NULL is allowed */
 /* Receives each record. Sets *named if it returns LEADER_NAMED. An invalid node is ignored. */
 leader_step leadership_record(leadership *l, const record *r, dasim_leader *named);
 
+/* Is the record a request for an election: ELECT, or the CAMPAIGN of a log? */
+bool leadership_is_call(const leadership *l, const record *r);
 /* Is the record the first request for an election while no live node names a leader, or the first
  * message of an idle election? Then nobody has waited for a leader before. */
 bool leadership_begins(leadership *l, const record *r);

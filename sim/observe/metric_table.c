@@ -205,8 +205,10 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
     {"leaders_declared", "leaders declared", "how often a node declared itself leader", COUNT, LESS,
      .line = LINE_ALWAYS, .read = leaders_declared},
     {"time_to_agree_ns", "time to agree",
-     "from the moment when the live nodes disagree about the leader until they agree again; if "
-     "none of them names a leader, from the start of the election",
+     "from the moment when the live nodes start or disagree about the leader until they agree, "
+     "with the time in which they wait for a timeout; if none of them names a leader, from the "
+     "first ELECT or CAMPAIGN, or from the first message of an election that has only waited "
+     "since its start; if all nodes are down, it begins again when one starts",
      DURATION, LESS, .read = time_to_agree},
     {"not_agreed", "lasting disagreements",
      "1 if the live nodes do not name the same live leader at the end of the run; the time to "

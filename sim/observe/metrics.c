@@ -204,7 +204,10 @@ static void on_election(metrics *m, const record *r)
         return;
     }
     m->leaders += step == LEADER_NAMED && named.leader == r->node && r->at >= m->warm_up;
-    if (leadership_agreed(m->election) == NOBODY) {
+    if (step == LEADER_CRASH && leadership_highest(m->election) == NOBODY) {
+        m->disagreed_at = -1; /* no node is left that could disagree */
+        m->agreed_at = INT64_MAX;
+    } else if (leadership_agreed(m->election) == NOBODY) {
         m->disagreed_at = m->disagreed_at < 0 ? r->at : m->disagreed_at;
         m->agreed_at = INT64_MAX;
     } else if (m->disagreed_at >= 0) {

@@ -97,7 +97,7 @@ typedef struct metrics {
     bool follows_idle;        /* the election is idle, and needs every record */
     GArray *slow_messages;    /* those that were slower than all that arrived before them */
     int64_t slowest;          /* the delay of the last of them */
-    int64_t disagreed_at;     /* -1: all live nodes name the same live node */
+    int64_t disagreed_at;     /* -1: all live nodes name the same live node, or none is up */
     int64_t agreed_at;        /* an agreement that is not counted yet; INT64_MAX: none */
     uint32_t lock;            /* component; everything below is about it */
     uint32_t nodes, resources;

@@ -236,8 +236,7 @@ static void note_cut(void *found, uint32_t from, uint32_t to)
  * belongs to the latent faults only if one of them has lasted until then. */
 static void forget_ended_faults(recovery *y, const world *w, const record *r)
 {
-    bool is_call = r->kind == RECORD_REQUEST && r->component == y->component &&
-                   r->type == DASIM_ELECT && r->cause == 0;
+    bool is_call = leadership_is_call(y->election, r) && r->cause == 0;
     if (r->kind == RECORD_RESUME) {
         map_take(&y->stopped, r->node, NULL);
     } else if ((r->kind == RECORD_BOOT || is_call) && map_count(&y->stopped) == 0) {

@@ -83,6 +83,24 @@ Test (times, an_election_that_no_client_calls_begins_with_its_first_message) {
             "time_to_agree_ns", "5000000");
 }
 
+#define RAFT(parameters, faults)                                                                   \
+    "return scenario { nodes = 3, duration = '3s', run = log.raft { " parameters " }, "            \
+    "faults = { " faults " } }"
+
+Test (times, an_election_of_a_log_begins_with_campaign) {
+    run_has(RAFT("timeout = 0", "at('1s', request(0, 'CAMPAIGN'))"), "time_to_agree_ns", "3000000");
+}
+
+Test (times, a_fault_that_has_ended_is_not_charged_with_a_campaign) {
+    outcome o =
+        perform(RAFT("",
+                     "at('1s', pause(0, { lasts = '1ms' })), at('2500ms', request(2, 'CAMPAIGN'))"),
+                1, NULL);
+    cr_expect_eq(o.result->metrics->leaders, 2);
+    cr_expect_eq(histogram_count(recovery_time(o.result->metrics->recovery)), 0);
+    outcome_clear(&o);
+}
+
 #define BEFORE_RETURN(fault)                                                                       \
     ELECTION(                                                                                      \
         "bully {}, faults = { at('100ms', crash(2), elect(0)), at('500ms', recover(2)), " fault    \
