@@ -428,6 +428,9 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
         bool found = f->config.kill(f->config.context, w, a->process) > 0;
         fault_had_effect(p, found ? EFFECT_DONE : EFFECT_NO_TARGET);
         state->done += found;
+        if (found) {
+            fault_note_time(f, w);
+        }
         fault_log(f, world_now(w), a, who);
         return; /* the records follow */
     }
@@ -436,6 +439,9 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
     }
     state->done += world_records(w) != before; /* every change writes a record */
     fault_had_effect(p, state->done > done ? EFFECT_DONE : EFFECT_NONE);
+    if (state->done > done || a->kind == ACTION_REQUEST) {
+        fault_note_time(f, w);
+    }
     if (state->done > done || a->in_broadcast || a->kind == ACTION_REQUEST) {
         fault_log(f, world_now(w), a, who);
     }

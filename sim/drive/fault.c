@@ -27,6 +27,12 @@ fault_state *fault_state_of(const faults *f, const world *w)
     return world_driver_state((world *)(uintptr_t)w, f->driver);
 }
 
+void fault_note_time(const faults *f, const world *w)
+{
+    fault_state *s = fault_state_of(f, w);
+    s->first = s->first > 0 ? s->first : (uint64_t)world_now(w) + 1;
+}
+
 /* ------------------------------------------------------------------- faults at a given time */
 
 static int64_t period_of(const fault *t, uint64_t draw)
@@ -209,6 +215,7 @@ static void on_send(void *self, world *w, const record *send, interception *what
     for (uint32_t i = 0; i < f->config.rule_count; i++) {
         const message_rule *rule = &f->config.rules[i];
         if (is_triggered(f, w, f->config.fault_count + i, send)) {
+            fault_note_time(f, w);
             interception_add(what, &rule->what);
             change_body(&rule->change, send, what);
         }
@@ -527,6 +534,12 @@ uint64_t faults_series_hits(const faults *f)
         }
     }
     return hits;
+}
+
+int64_t faults_first(const faults *f)
+{
+    uint64_t first = fault_state_of(f, f->world)->first;
+    return first > 0 ? (int64_t)(first - 1) : -1;
 }
 
 uint64_t faults_done(const faults *f, const world *w)

@@ -222,6 +222,9 @@ const fault *faults_endless(const faults *f);
  * count. */
 uint64_t faults_done(const faults *f, const world *w);
 
+/* When an action or a message rule first had an effect, or made a request; -1: never. */
+int64_t faults_first(const faults *f);
+
 /* The most that a fault has done, from the least. */
 typedef enum fault_effect {
     EFFECT_NONE,       /* its time or its event did not come */

@@ -77,6 +77,7 @@ typedef struct fault_state {
     uint64_t done;
     uint64_t groupings;         /* n of the random draws of groups */
     uint64_t qualities;         /* number of changes of links so far that have an end */
+    uint64_t first;             /* 1 + faults_first(); 0: nothing has happened yet */
     int64_t last_end;           /* time of the last end so far */
     uint32_t last;              /* TARGET_LAST: ID + 1; 0: there was none yet */
     uint32_t stopping, stopped; /* see faults_stop() */
@@ -121,6 +122,7 @@ struct faults {
 };
 
 fault_state *fault_state_of(const faults *f, const world *w);
+void fault_note_time(const faults *f, const world *w); /* for faults_first() */
 int64_t fault_first_time(const faults *f, uint32_t i); /* can be after its `until` */
 /* Time of repetition `n` = 0, 1, ... of fault `i`, if the one before is at `from`; -1: none. */
 int64_t fault_repeats_at(const faults *f, world *w, uint32_t i, int64_t from, uint64_t n);

@@ -83,6 +83,9 @@ static void put_messages(csv *c, const world *w, const metrics *m)
 static void end(void *self, const world *w, const export_end *how)
 {
     table *t = self;
+    if (how->has_fault) {
+        metrics_note_fault(t->metrics, how->first_fault_at);
+    }
     metrics_end(t->metrics, how->worked_until);
     put(t->csv, "ended_early", NULL, export_cut(how) != NULL);
     put(t->csv, "ended_at_ns", NULL, how->ended_at);

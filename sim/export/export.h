@@ -94,6 +94,8 @@ typedef struct export_end {
     bool settled;             /* the run lasted long enough to check liveness */
     bool has_events;          /* events were pending at the end */
     int64_t worked_until;     /* ns, see metrics_end() */
+    bool has_fault;           /* before the epilogue */
+    int64_t first_fault_at;   /* ns, see metrics_note_fault() */
     moment_of_run epilogue;   /* it begins after this record, at this time; record 0: none */
     const export_verdict *verdicts;
     size_t verdict_count;

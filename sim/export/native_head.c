@@ -472,7 +472,7 @@ static void code_end(coder *c, export_end *end)
     export_verdict *verdicts =
         code_list(c, end->verdicts, &end->verdict_count, sizeof(export_verdict), code_verdict);
     end->verdicts = verdicts;
-    bool has_blamed = false, has_parts = false;
+    bool has_blamed = end->has_fault, has_parts = end->has_fault; /* they precede its time */
     for (size_t i = 0; i < end->verdict_count; i++) {
         for (size_t k = 0; k < REASON_PARTS; k++) {
             has_parts |= verdicts[i].parts[k] != NULL;
@@ -513,6 +513,10 @@ static void code_end(coder *c, export_end *end)
                 verdicts[i].parts[k] = code_text_or_null(c, verdicts[i].parts[k]);
             }
         }
+    }
+    if (c->out ? end->has_fault : c->in.at != c->in.end) {
+        end->has_fault = true;
+        end->first_fault_at = (int64_t)code_number(c, (uint64_t)end->first_fault_at, INT64_MAX);
     }
 }
 

@@ -91,15 +91,19 @@ void costs_complete(costs *c, int64_t at, bool is_early)
     c->completed += !is_early;
 }
 
-void costs_end(costs *c, bool have_finished, uint32_t uncertain, bool is_busy,
+void costs_end(costs *c, bool have_finished, bool has_faults, uint32_t uncertain, bool is_busy,
                const message_count *sent)
 {
     costs_pass(c, INT64_MAX, is_busy, sent);
+    c->is_uncertain = uncertain & c->components;
+    c->has_faults = has_faults;
+    if (has_faults) {
+        return;
+    }
     c->is_steady = !have_finished && c->begin.kind != CUT_MISSING && c->end.kind != CUT_MISSING;
     const costs_cut *from = c->is_steady ? &c->begin : &c->first;
     const costs_cut *until = c->is_steady ? &c->end : &c->last;
     bool is_typical = c->is_steady || c->ended - until->ended <= 2 * (c->others + 1);
-    c->is_uncertain = uncertain & c->components;
     if (c->is_uncertain && c->completed > 0 && is_typical && until->ended > from->ended) {
         c->from = from;
         c->until = until;
@@ -123,13 +127,13 @@ bool costs_rate_is_estimate(const costs *c)
     return c->completed > 0 && (c->is_steady || c->ended > c->completed);
 }
 
-costs_rate costs_rate_of(const costs *c, int64_t total, bool is_whole)
+costs_rate costs_rate_of(const costs *c, int64_t total)
 {
-    if (c->is_steady && !is_whole) {
+    if (c->is_steady) {
         return (costs_rate){c->end.ended - c->begin.ended, MAX(c->end.at - c->begin.at, 0)};
     }
     costs_rate whole = {c->ended, total};
-    if (is_whole || c->early_end == 0 || c->ended < 2) {
+    if (c->has_faults || c->early_end == 0 || c->ended < 2) {
         return whole;
     }
     /* Only a part of the time of the first request is after the warm-up, so `whole` is too high. */

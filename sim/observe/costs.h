@@ -21,6 +21,9 @@
  * cuts. That is right on average; with owners, the cost of about one request can be missing.
  * Without these cuts, the first request and the last one that finds as many others in progress
  * serve as cuts, if at most one round of requests follows.
+ *
+ * A run with faults has no cuts, because a fault can have its effect in the parts that cuts leave
+ * out. Its rate is for the whole time after the warm-up, and owners decide about its messages.
  */
 #ifndef DASIM_OBSERVE_COSTS_H
 #define DASIM_OBSERVE_COSTS_H
@@ -63,6 +66,7 @@ typedef struct costs {
     uint64_t completed;        /* requests that were made after the warm-up */
     uint64_t ended;            /* all completed requests since the warm-up */
     bool is_steady;            /* the rate is for the time from `begin` to `end` */
+    bool has_faults;           /* no cut is used */
     bool is_uncertain;         /* see early_messages_uncertain() */
     costs_cut begin, end;      /* in the first and in the last tenth */
     uint32_t passed;           /* how many of these two tenths have ended */
@@ -88,8 +92,9 @@ void costs_request(costs *c, int64_t at, uint64_t others, const message_count *s
  * warm-up. */
 void costs_complete(costs *c, int64_t at, bool is_early);
 /* The run ends. `have_finished`: the clients had no more requests before the duration.
+ * `has_faults`: before the end of the measured part.
  * `uncertain`: see early_messages_uncertain(). */
-void costs_end(costs *c, bool have_finished, uint32_t uncertain, bool is_busy,
+void costs_end(costs *c, bool have_finished, bool has_faults, uint32_t uncertain, bool is_busy,
                const message_count *sent);
 
 /* Completed requests, and their messages of type `message`. */
@@ -108,7 +113,7 @@ typedef struct costs_rate {
     int64_t time; /* ns */
 } costs_rate;
 
-/* `total`: from the warm-up to the end of the measured part. `is_whole`: for all this time. */
-costs_rate costs_rate_of(const costs *c, int64_t total, bool is_whole);
+/* `total`: from the warm-up to the end of the measured part. */
+costs_rate costs_rate_of(const costs *c, int64_t total);
 
 #endif

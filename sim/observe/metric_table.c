@@ -31,15 +31,13 @@ static metric_value times_of(const histogram *h)
     return (metric_value){(int64_t)sum, (int64_t)histogram_count(h), h};
 }
 
-/* Entries or accesses per second. A fault can stop the clients at any time, also near the ends that
- * costs.h leaves out. So after a fault, the rate is for the whole time. */
+/* Entries or accesses per second. */
 static metric_value rate_of(const metrics *m, const costs *c)
 {
     /* If clients hang in a run without a `duration`, the last counted request ends the time. */
     bool has_end = m->worked_until >= 0 || costs_completed(c) > 0;
     int64_t span = has_end ? metrics_span(m) : 0;
-    bool is_whole = m->warm_up > 0 && m->first_fault_at - m->warm_up < span;
-    costs_rate rate = costs_rate_of(c, span, is_whole);
+    costs_rate rate = costs_rate_of(c, span);
     unsigned __int128 billion = (unsigned __int128)rate.completed * 1000000000;
     bool fits = billion <= INT64_MAX;
     return (metric_value){fits ? (int64_t)billion : INT64_MAX, fits ? rate.time : 0, NULL};

@@ -318,6 +318,11 @@ static NOINLINE void pass_part(metrics *m, int64_t now)
     m->part_ends_at = MIN(costs_next(&m->lock_costs), costs_next(&m->memory_costs));
 }
 
+void metrics_note_fault(metrics *m, int64_t at)
+{
+    m->first_fault_at = MIN(m->first_fault_at, at);
+}
+
 static bool is_fault(const record *r)
 {
     const uint32_t kinds = RECORDS(RECORD_CRASH) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_SLOW) |
@@ -328,7 +333,7 @@ static bool is_fault(const record *r)
 static NOINLINE void on_other(metrics *m, const world *w, const record *r)
 {
     if (is_fault(r)) {
-        m->first_fault_at = MIN(m->first_fault_at, r->at);
+        metrics_note_fault(m, r->at);
         m->cut_short_at = m->following > 0 ? r->at : m->cut_short_at;
     }
     m->is_of_timer |= r->kind == RECORD_BOOT && r->at > 0; /* no client has caused that, either */
@@ -510,8 +515,9 @@ void metrics_end(metrics *m, int64_t worked_until)
         }
     }
     uint32_t uncertain = early_messages_uncertain(m->early);
-    costs_end(&m->lock_costs, have_ended, uncertain, lock_is_busy(m), m->messages);
-    costs_end(&m->memory_costs, have_ended, uncertain, memory_is_busy(m), m->messages);
+    bool has_faults = m->warm_up > 0 && m->first_fault_at - m->warm_up < metrics_span(m);
+    costs_end(&m->lock_costs, have_ended, has_faults, uncertain, lock_is_busy(m), m->messages);
+    costs_end(&m->memory_costs, have_ended, has_faults, uncertain, memory_is_busy(m), m->messages);
     measured_work_end(m, worked_until);
 }
 

@@ -73,7 +73,7 @@ typedef struct metrics {
     int64_t warm_up, last;
     int64_t end;            /* of the measured part, see costs.h; -1: nothing is completed */
     int64_t part_ends_at;   /* costs_next() */
-    int64_t first_fault_at; /* of a node or a link; INT64_MAX: there was none */
+    int64_t first_fault_at; /* INT64_MAX: there was none */
     int64_t completed_at;   /* the last entry or access; -1: none */
     int64_t worked_until;   /* of metrics_end() */
     bool has_ended;         /* metrics_end() was called */
@@ -125,6 +125,9 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration);
 void metrics_free(metrics *m);
 observer metrics_observer(metrics *m);
 
+/* A fault has happened at this time. Records do not show all faults, for example not a delay(). To
+ * be called before metrics_end(), at least for the first fault. */
+void metrics_note_fault(metrics *m, int64_t at);
 /* The clients have worked until this time (measured_work.h); -1: it is not known. To be called
  * before results are read. */
 void metrics_end(metrics *m, int64_t worked_until);

@@ -118,6 +118,8 @@ export_end run_end_of(const scenario *s, const run_result *r)
         .settled = r->settled,
         .has_events = !r->no_events_left,
         .worked_until = r->worked_until,
+        .has_fault = r->has_fault,
+        .first_fault_at = r->first_fault_at,
         .epilogue = r->epilogue,
         .verdicts = all,
         .verdict_count = r->verdicts->len,

@@ -354,7 +354,12 @@ static void run_both_phases(execution *x)
     if (can_settle) {
         execution_settle(x);
     }
+    r->first_fault_at = faults_first(x->session->faults);
+    r->has_fault = r->first_fault_at >= 0;
     if (r->metrics) {
+        if (r->has_fault) {
+            metrics_note_fault(r->metrics, r->first_fault_at);
+        }
         metrics_end(r->metrics, r->worked_until);
     }
     report_processes(x->session, &x->unseen, x->is_at_rest);

@@ -73,6 +73,8 @@ typedef struct run_result {
     uint64_t events, records, faults;
     int64_t ended_at;         /* ns */
     int64_t worked_until;     /* ns; for metrics_end() */
+    bool has_fault;           /* before the epilogue */
+    int64_t first_fault_at;   /* ns; for metrics_note_fault() */
     moment_of_run epilogue;   /* it begins after this record, at this time; record 0: none */
     uint64_t epilogue_faults; /* those of `faults` that happened in it */
     bool has_late_error;      /* a function of the scenario failed after the last record */

@@ -244,6 +244,56 @@ Test (measured_part, a_rate_contains_the_whole_time_of_a_fault) {
     }
 }
 
+/* Without a fault, the rate is for the time between two cuts, and exactly 100. */
+Test (measured_part, every_kind_of_fault_makes_a_rate_one_of_the_whole_time) {
+    static const struct {
+        const char *fault;
+        bool counts;
+    } kinds[] = {
+        {"delay('GRANT', nth(290), '50ms')", true},
+        {"duplicate('RELEASE', nth(290))", true},
+        {"at('2900ms', disk(0, { slow = '50ms' }))", true},
+        {"at('2900ms', step_clock(0, '1ms'))", true},
+        {"at('2900ms', request(0, 'ACQUIRE')), at('2950ms', request(0, 'RELEASE'))", true},
+        {"at('2900ms', call(function() act(step_clock(0, '1ms')) end))", true},
+        {"at('2900ms', call(function() end))", false},
+        {"delay('GRANT', nth(9999), '50ms')", false},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        char *text = g_strdup_printf(LOCK("", TWO_CLIENTS("hold = '8ms'"),
+                                          "warm_up = '1s', duration = '3s', faults = { %s }"),
+                                     kinds[i].fault);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(o.result->metrics->lock_costs.is_steady, !kinds[i].counts, "%s", text);
+        if (i == 0) {
+            expect_metric(o.result->metrics, "entries_per_second", "98.020", "198 in 2.02 s");
+        }
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
+
+/* An entry costs 3 messages. The election after the crash costs more. */
+Test (measured_part, messages_per_entry_contain_a_fault_near_either_end) {
+    static const char *const times[] = {"1001ms", "2900ms"};
+    for (size_t i = 0; i < G_N_ELEMENTS(times); i++) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = 4, run = mutex.coordinator { request_timeout = '10ms', "
+            "lease = '20ms', epochs = true, election = election.bully { terms = true } }, "
+            "workload = lock_clients { clients = { 0 }, think = '30ms', hold = '1ms' }, "
+            "warm_up = '1s', duration = '3s', faults = { at('%s', crash(3)) } }",
+            times[i]);
+        outcome o = perform(text, 1, NULL);
+        const metrics *m = o.result->metrics;
+        metric_value value = metric_read(metric_find("messages_per_entry"), m);
+        cr_expect_eq(value.numerator, m->sent, "%s", times[i]);
+        cr_expect_eq(value.denominator, m->entries, "%s", times[i]);
+        cr_expect_gt(m->sent, 3 * m->entries, "%s", times[i]);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
+
 /* All clients request about once in a second. The last tenth begins within such a group of
  * requests, and contains no other group. */
 Test (measured_part, does_not_end_within_a_group_of_requests) {
