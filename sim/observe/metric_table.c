@@ -31,15 +31,13 @@ static metric_value times_of(const histogram *h)
     return (metric_value){(int64_t)sum, (int64_t)histogram_count(h), h};
 }
 
-/* Entries or accesses per second. A fault can stop the clients at any time, also near the ends that
- * costs.h leaves out. So after a fault, the rate is for the whole time. */
+/* Entries or accesses per second. */
 static metric_value rate_of(const metrics *m, const costs *c)
 {
     /* If clients hang in a run without a `duration`, the last counted request ends the time. */
     bool has_end = m->worked_until >= 0 || costs_completed(c) > 0;
     int64_t span = has_end ? metrics_span(m) : 0;
-    bool is_whole = m->warm_up > 0 && m->first_fault_at - m->warm_up < span;
-    costs_rate rate = costs_rate_of(c, span, is_whole);
+    costs_rate rate = costs_rate_of(c, span);
     unsigned __int128 billion = (unsigned __int128)rate.completed * 1000000000;
     bool fits = billion <= INT64_MAX;
     return (metric_value){fits ? (int64_t)billion : INT64_MAX, fits ? rate.time : 0, NULL};
@@ -205,8 +203,10 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
     {"leaders_declared", "leaders declared", "how often a node declared itself leader", COUNT, LESS,
      .line = LINE_ALWAYS, .read = leaders_declared},
     {"time_to_agree_ns", "time to agree",
-     "from the moment when the live nodes disagree about the leader until they agree again; if "
-     "none of them names a leader, from the start of the election",
+     "from the moment when the live nodes start or disagree about the leader until they agree, "
+     "with the time in which they wait for a timeout; if none of them names a leader, from the "
+     "first ELECT or CAMPAIGN, or from the first message of an election that has only waited "
+     "since its start; if all nodes are down, it begins again when one starts",
      DURATION, LESS, .read = time_to_agree},
     {"not_agreed", "lasting disagreements",
      "1 if the live nodes do not name the same live leader at the end of the run; the time to "
