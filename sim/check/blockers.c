@@ -238,6 +238,7 @@ blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component
     out.is_of_server =
         c->op == DASIM_ACCEPT || (c->op == DASIM_SELECT && !out.needs_room) ||
         (c->op == DASIM_INPUT && (c->call.descriptor < 0 || c->call.flags & DASIM_CALL_ADDRESS));
+    out.reads_socket = c->op == DASIM_INPUT && !out.is_of_server && end == NULL;
     if (c->op == DASIM_SELECT) {
         for (uint32_t at = 0; at + sizeof(dasim_poll) <= c->call.size; at += sizeof(dasim_poll)) {
             dasim_poll entry;

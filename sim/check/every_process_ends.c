@@ -6,7 +6,7 @@
  * from outside of the scenario, but not for something that a process in a deadlock holds, nor for
  * room that no reader will make. To try a lock again and again is to wait for it; if the server
  * could still give up, the property is inconclusive. It is so, too, if the holder of the lock waits
- * for a semaphore or a condition: that is a deadlock unless it waits there for a request. The same
+ * for a semaphore, a condition or a socket: that is a deadlock unless it waits there for a request. The same
  * is true of a server that only reads words which no other process changes, of servers that wait
  * for each other at semaphores, conditions or pipes which are not for requests, and of a long wait
  * for processes that only repeat the same steps.
@@ -105,7 +105,7 @@ static const char *mark_doubtful(process_graph *g)
         return "; no process that continues has opened this";
     }
     if (mark_locked_out_servers(g) > 0) {
-        return "; this is a deadlock, unless a further client would post or signal";
+        return "; this is a deadlock, unless a further client would post, signal or send";
     }
     if (mark_unreachable_servers(g) > 0) {
         return "; only servers that wait use this, so it is probably a deadlock";

@@ -296,7 +296,8 @@ bool waits_for_idle_holder(const process_graph *g, const process *p)
         return false;
     }
     const process *holder = holder_for(g, p);
-    return holder ? holder->blocked.has_object && holder->blocked.scope == BLOCKED_BY_NODE
+    return holder ? (holder->blocked.has_object && holder->blocked.scope == BLOCKED_BY_NODE) ||
+                        holder->blocked.reads_socket
                   : p->blocked.is_taken;
 }
 
@@ -323,6 +324,10 @@ bool all_repeat_or_need_room(const process_graph *g)
 
 bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat)
 {
+    bool nobody_reads = all_repeat && !(p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
+    if (p->body.awaits == AWAITS_ROOM) {
+        return nobody_reads;
+    }
     if (!p->body.serves || p->step != PROCESS_WAITS || p->body.since > g->reported_at / 2) {
         return false;
     }
@@ -334,7 +339,7 @@ bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat)
     for (guint i = 0; all && nth_blocker(g, p, i, &blocker); i++) {
         all = blocker == NULL || blocker == p || only_repeats(g, blocker);
     }
-    return all || (all_repeat && !(p->body.future & (FUTURE_FAULT | FUTURE_EVENT)));
+    return all || nobody_reads;
 }
 
 /* An idle server that has returned all that it took from a semaphore would only wait there, too. */

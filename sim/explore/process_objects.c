@@ -231,18 +231,23 @@ static bool needs_room(const process_call *c)
 }
 
 /* A search has no children, so only its creator has a pipe without a name. */
-uint32_t process_readers(const process_steps *p, const position *at)
+void process_find_peers(const process_steps *p, position *at)
 {
-    uint32_t size, readers = 0;
-    const process_call *c = process_steps_call(p, at->view.call, &size);
-    if (!needs_room(c)) {
-        return 0;
+    uint32_t size;
+    process_view *v = &at->view;
+    const process_call *c = process_steps_call(p, v->call, &size);
+    if (c->kind != PROCESS_MAKES_CALL) {
+        return;
     }
-    const object_users users = users_of(p, at, c);
+    const open_object *o = c->op == DASIM_WAIT ? find(p, v->objects, c) : NULL;
+    v->listens = o ? kind_of(o) == DASIM_ATTACH_SEMAPHORE || v->awaits
+                   : call_listens(c->op, &c->call, c + 1);
+    v->reads_socket = c->op == DASIM_INPUT && c->call.descriptor >= 0 &&
+                      !(c->call.flags & DASIM_CALL_ADDRESS) && users_of(p, at, c) == USERS_ANY;
+    const object_users users = needs_room(c) ? users_of(p, at, c) : USERS_HEIRS;
     for (uint32_t i = 0; i < p->count && users != USERS_HEIRS; i++) {
-        readers |= (uint32_t)(users == USERS_ANY || p->nodes[i] == c->node) << i;
+        v->readers |= (uint32_t)(users == USERS_ANY || p->nodes[i] == c->node) << i;
     }
-    return readers;
 }
 
 bool process_steps_waits_for_room(const process_steps *p, uint32_t number)

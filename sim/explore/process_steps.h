@@ -41,18 +41,20 @@ enum { PROCESS_IS_KILLED = -1 };
 /* What a search must know about a position. */
 typedef struct process_view {
     process_next next;
-    uint32_t call;    /* its number, for process_steps_call() */
-    uint32_t word;    /* of a memory that it accesses next; 0: none */
-    bool is_atomic;   /* this access */
-    bool is_private;  /* no other process notices the call, */
-    bool opens;       /* if it does not matter which process opens an object first */
-    bool awaits;      /* a condition of a monitor: it always waits */
-    bool serves;      /* it is meant to wait or go on for ever */
-    bool is_mistake;  /* it fails, and not in an assert(): the scenario is invalid */
-    uint32_t line;    /* of the scenario */
-    uint32_t objects; /* that it has open: a number, for process_steps_describe() */
-    uint32_t held;    /* a bit for each resource of a lock service that it holds */
-    uint32_t readers; /* if it needs room next: a bit for each process that could make room */
+    uint32_t call;     /* its number, for process_steps_call() */
+    uint32_t word;     /* of a memory that it accesses next; 0: none */
+    bool is_atomic;    /* this access */
+    bool is_private;   /* no other process notices the call, */
+    bool opens;        /* if it does not matter which process opens an object first */
+    bool awaits;       /* a condition of a monitor: it always waits */
+    bool listens;      /* a request can reach it by the call */
+    bool reads_socket; /* the call reads from one peer */
+    bool serves;       /* it is meant to wait or go on for ever */
+    bool is_mistake;   /* it fails, and not in an assert(): the scenario is invalid */
+    uint32_t line;     /* of the scenario */
+    uint32_t objects;  /* that it has open: a number, for process_steps_describe() */
+    uint32_t held;     /* a bit for each resource of a lock service that it holds */
+    uint32_t readers;  /* if it needs room next: a bit for each process that could make room */
 } process_view;
 
 /* A call, followed by its text. */

@@ -225,19 +225,20 @@ static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numb
 }
 
 /* A bit for each process that waits for a lock or for room, although the processes that could end
- * the wait do not wait themselves. If this stays so, they are in a loop that never ends it. */
+ * the wait neither wait nor look for a request. If this stays so, they are in a loop that never ends it. */
 static uint32_t waiters_for_loops(const process_steps *p, const uint32_t *numbers,
                                   const uint32_t *holders)
 {
-    uint32_t count = process_steps_count(p), waiting = 0, out = 0;
+    uint32_t count = process_steps_count(p), idle = 0, out = 0;
     for (uint32_t i = 0; i < count; i++) {
-        waiting |= (uint32_t)process_waits(numbers[i]) << i;
+        bool listens = numbers[i] != 0 && process_steps_view(p, numbers[i])->listens;
+        idle |= (uint32_t)(process_waits(numbers[i]) || listens) << i;
     }
     for (uint32_t i = 0; i < count; i++) {
-        if (waiting >> i & 1) {
+        if (process_waits(numbers[i])) {
             uint32_t helpers =
                 holders[i] | (process_steps_view(p, numbers[i])->readers & ~(1u << i));
-            out |= (uint32_t)(helpers != 0 && (helpers & waiting) == 0) << i;
+            out |= (uint32_t)(helpers != 0 && (helpers & idle) == 0) << i;
         }
     }
     return out;
@@ -264,7 +265,8 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
         }
         if (holders[i] != 0 || users[i] != 0) {
             blocked |= 1u << i;
-        } else if (numbers[i] == 0 || process_steps_waits_for_signal(p, numbers[i])) {
+        } else if (numbers[i] == 0 || process_steps_waits_for_signal(p, numbers[i]) ||
+                   (process_waits(numbers[i]) && process_steps_view(p, numbers[i])->reads_socket)) {
             idle |= 1u << i;
         }
     }

@@ -338,6 +338,7 @@ struct world {
     bool is_large;         /* its nodes do not fit into the fastest caches of a processor */
     bool is_selective;     /* an algorithm does not accept every message at any time */
     uint8_t clock_readers; /* a bit for each component that has read its clock; see steps.h */
+    uint8_t cancellers;    /* the same for one that has stopped or replaced a pending timer */
     int64_t steps_clock;   /* what all clocks show in single steps; 0: there are none */
     bool steps_have_disks; /* see steps_add_disks() */
     bool steps_are_timed;  /* the times at which timers expire matter */

@@ -359,6 +359,13 @@ uint64_t world_hash_of_events(const world *w, uint32_t components)
     return sum;
 }
 
+uint32_t world_take_cancellers(world *w)
+{
+    uint32_t cancellers = w->cancellers;
+    w->cancellers = 0;
+    return cancellers;
+}
+
 uint32_t world_take_clock_readers(world *w)
 {
     uint32_t readers = w->clock_readers;

@@ -132,6 +132,7 @@ void timer_arm(world *w, uint32_t node, core *c, uint32_t component, uint32_t ti
     slot->armed = TIMER_ARMED;
     schedule(w, node, component, timer, slot);
     if (replaces) {
+        w->cancellers |= (uint8_t)(1u << component);
         count_stale(w);
     }
 }
@@ -142,6 +143,7 @@ void timer_disarm(world *w, core *c, uint32_t component, uint32_t timer)
     bool is_pending = slot->armed == TIMER_ARMED;
     slot->armed = TIMER_IDLE;
     if (is_pending) {
+        w->cancellers |= (uint8_t)(1u << component);
         count_stale(w);
     }
 }

@@ -594,6 +594,8 @@ uint64_t world_hash_of_node(const world *w, uint32_t node, uint32_t components);
 uint64_t world_hash_of_events(const world *w, uint32_t components);
 /* A bit for each component that has read its clock since the last call. */
 uint32_t world_take_clock_readers(world *w);
+/* The same for each one that has stopped or replaced a pending timer. */
+uint32_t world_take_cancellers(world *w);
 
 /* Bytes of memory in use. */
 size_t world_bytes(const world *w);

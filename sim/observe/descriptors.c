@@ -533,7 +533,9 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     c->has_stepped = false;
     c->call = *call;
     c->since = (moment_of_run){r->number, r->at};
-    if (r->type == DASIM_INPUT || r->type == DASIM_ACCEPT || r->type == DASIM_SELECT) {
+    const open_end *awaited = r->type == DASIM_WAIT ? end_at(c, call->descriptor) : NULL;
+    if (awaited ? awaited->kind == DASIM_ATTACH_SEMAPHORE || call->size > 0
+                : call_listens(r->type, call, has_text ? call + 1 : NULL)) {
         c->listened_at = r->at;
     }
     g_free(c->text);

@@ -29,6 +29,14 @@ typedef enum object_users {
 /* `op`, `flags`: of the call that has created the descriptor. */
 object_users object_users_of(uint32_t op, uint32_t flags);
 
+/* Can a request reach a server by this call? `text`: that of the call. A wait for a semaphore or a
+ * condition is such a call, too, but the call alone does not show that. */
+static inline bool call_listens(uint32_t op, const dasim_call *call, const void *text)
+{
+    return op == DASIM_INPUT || op == DASIM_ACCEPT || op == DASIM_OPTION ||
+           (op == DASIM_SELECT && !dasim_needs_room(op, text, text ? call->size : 0));
+}
+
 /* A descriptor of a process. Descriptors that were duplicated or inherited share `opened`, and the
  * lock of a file belongs to that. */
 typedef struct open_end {

@@ -52,7 +52,8 @@ void repetition_look(repetition *r, const session *s, uint32_t components)
     if (reads_clock || components != r->components || progress != r->progress) {
         *r = (repetition){.components = components, .progress = progress, .states = r->states};
     }
-    uint64_t hash = r->has_change ? r->times : 0;
+    bool has_cancelled = world_take_cancellers(s->world) & components;
+    uint64_t hash = r->has_change || has_cancelled ? r->times : 0;
     hash += begin_round(r, s->world) + world_hash_of_events(s->world, components) +
             (uint64_t)world_backlog(s->world);
     for (uint64_t i = 0; i < MIN(r->rounds, REPETITION_ROUNDS); i++) {

@@ -67,6 +67,22 @@ Test (repetition, random_delays_matter_only_if_a_state_changes) {
     expect_verdict(LISTENS("100ms", "false", RANDOM), "termination", VERDICT_VIOLATED);
 }
 
+/* Each PONG postpones the timeout `u`. */
+#define WATCHDOG(keys)                                                                             \
+    CONSENSUS("t = function(me) me:send(1, 'PING') me:arm('t', '10ms') end, "                      \
+              "u = function(me) " DECIDES " end",                                                  \
+              "PING = function(me) me:send(0, 'PONG') end, "                                       \
+              "PONG = function(me) me:arm('u', '20ms') end",                                       \
+              keys FAULTS)
+
+Test (repetition, a_timeout_that_was_always_postponed_can_still_expire) {
+    expect_verdict(WATCHDOG("links = { latency = exponential('1ms') }, "), "termination",
+                   VERDICT_INCONCLUSIVE);
+    expect_verdict(WATCHDOG("links = { latency = exponential('1ms') }, settle = '1h', "),
+                   "termination", VERDICT_HOLDS);
+    expect_verdict(WATCHDOG(""), "termination", VERDICT_VIOLATED);
+}
+
 Test (repetition, only_a_disk_that_always_fails_is_a_permanent_fault) {
     expect_verdict(SYNCS("99.9%"), "termination", VERDICT_HOLDS);
     expect_verdict(SYNCS("100%"), "termination", VERDICT_VIOLATED);

@@ -536,6 +536,8 @@ Test (servers, a_holder_or_reader_that_only_repeats_its_steps_is_no_help) {
          ON(0, FULL_PIPE "p:fork(function(c) c:serve() while true do c:sleep('1ms') end end) "
                          "while p:write(w, page) do end"),
          ON(0, "p:serve() p:mkfifo('f') p:write(p:open('f', 'rw'), ('x'):rep(70000))")
+             ON(0, "p:serve() while true" PAUSES),
+         ON(0, FULL_PIPE "while true do p:write(w, page, { timeout = '1ms' }) end")
              ON(0, "p:serve() while true" PAUSES)};
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
         expect_verdict("duration = '1s',", lists[i], VERDICT_INCONCLUSIVE,
@@ -543,9 +545,19 @@ Test (servers, a_holder_or_reader_that_only_repeats_its_steps_is_no_help) {
     }
     expect_verdict("duration = '1s',", ON(0, RECURSIVE TAKES_TURNS) ON(0, RECURSIVE TAKES_TURNS),
                    VERDICT_HOLDS, "serving");
-    /* As in a server with several workers, of which one at a time waits for a request. */
-    expect_verdict("duration = '1s',",
-                   ON(0, RECURSIVE "p:lock(m) while true do p:receive({ timeout = '1ms' }) end")
-                       ON(0, RECURSIVE TAKES_TURNS),
-                   VERDICT_HOLDS, "serving");
+}
+
+#define HOLDER_POLLS(call)                                                                         \
+    ON(0, RECURSIVE "p:mkfifo('f') local r, s = p:open('f', 'rw'), p:semaphore('s', 0) "           \
+                    "p:lock(m) while true do " call " p:sleep('1ms') end")                         \
+    ON(0, RECURSIVE TAKES_TURNS)
+
+/* As in a server with several workers, of which one at a time waits for a request. */
+Test (servers, a_holder_may_look_for_requests_for_ever) {
+    static const char *const lists[] = {HOLDER_POLLS("p:receive({ timeout = '1ms' })"),
+                                        HOLDER_POLLS("p:available(r)"),
+                                        HOLDER_POLLS("p:try_wait(s)")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("duration = '1s',", lists[i], VERDICT_HOLDS, "serving");
+    }
 }
