@@ -7,6 +7,7 @@
 #include "check/property.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -101,15 +102,47 @@ static const char *reason_of(const store *s, bool *is_full)
     }
 }
 
+/* Because of protect(), SQLite calls a schema malformed if a table or an index uses a function that
+ * it does not count as harmless. Returns the words for that, for g_free(), or NULL. */
+static char *refused_function(sqlite3 *db)
+{
+    char object[64], function[64];
+    if (sscanf(sqlite3_errmsg(db), "malformed database schema (%63[^)]) - unsafe use of %63[^(]",
+               object, function) != 2) {
+        return NULL;
+    }
+    return g_strdup_printf("the added table or index '%s' uses %s(); a file can come from anybody, "
+                           "so dasim runs no such function for it; remove '%s' with DROP, or use "
+                           "a view instead",
+                           object, function, object);
+}
+
 void store_set_error(store *s, GError **error)
 {
     bool is_full;
     const char *reason = reason_of(s, &is_full);
-    s->is_damaged |= sqlite3_errcode(s->db) == SQLITE_CORRUPT;
-    g_set_error(error, STORE_ERROR, STORE_ERROR_FILE, "%s: %s%s", s->file, reason,
-                is_full && s->has_new_runs
-                    ? "; finished runs are stored, run the same command again to continue"
-                    : "");
+    char *refusal = refused_function(s->db);
+    s->is_damaged |= sqlite3_errcode(s->db) == SQLITE_CORRUPT && refusal == NULL;
+    GError *new =
+        g_error_new(STORE_ERROR, STORE_ERROR_FILE, "%s: %s%s", s->file, refusal ? refusal : reason,
+                    is_full && s->has_new_runs
+                        ? "; finished runs are stored, run the same command again to continue"
+                        : "");
+    g_free(refusal);
+    if (s->in_transaction) {
+        s->failure = g_error_copy(new);
+        s->in_transaction = false;
+        sqlite3_exec(s->db, "ROLLBACK", NULL, NULL, NULL); /* SQLite can have done it already */
+    }
+    g_propagate_error(error, new);
+}
+
+static bool can_write(const store *s, GError **error)
+{
+    if (s->failure) {
+        g_propagate_error(error, g_error_copy(s->failure));
+    }
+    return s->failure == NULL;
 }
 
 /* -------------------------------------------------------------------- statements, transactions */
@@ -138,8 +171,10 @@ bool store_execute(store *s, sqlite3_stmt *statement, GError **error)
 bool store_begin(store *s, GError **error)
 {
     static const char sql[] = "BEGIN IMMEDIATE";
-    if (s->in_transaction && sqlite3_get_autocommit(s->db)) { /* rolled back: the disk is full */
-        store_set_error(s, error);
+    if (s->in_transaction && sqlite3_get_autocommit(s->db)) { /* a failed query has undone it */
+        store_set_error(s, NULL);
+    }
+    if (!can_write(s, error)) {
         return false;
     }
     if (s->in_transaction) {
@@ -162,8 +197,9 @@ bool store_freeze(store *s, GError **error)
 bool store_commit(store *s, GError **error)
 {
     static const char sql[] = "COMMIT";
-    bool fine = !s->in_transaction || store_execute(s, store_statement(s, sql), error);
-    s->in_transaction = !sqlite3_get_autocommit(s->db);
+    bool fine = can_write(s, error) &&
+                (!s->in_transaction || store_execute(s, store_statement(s, sql), error));
+    s->in_transaction = fine && !sqlite3_get_autocommit(s->db);
     return fine;
 }
 
@@ -394,6 +430,7 @@ static void free_store(store *s)
     g_hash_table_destroy(s->properties);
     g_hash_table_destroy(s->metrics);
     g_hash_table_destroy(s->keys);
+    g_clear_error(&s->failure);
     g_free(s->file);
     g_free(s);
 }

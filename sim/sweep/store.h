@@ -78,7 +78,8 @@ struct sqlite3 *store_handle(store *s);
 /* Prepares the statement only the first time. `sql` must be static. NULL is an error in every
  * function of SQLite that uses the result. Reset it after its use. */
 struct sqlite3_stmt *store_statement(store *s, const char *sql);
-/* Sets the last error of SQLite. */
+/* Sets the last error of SQLite. It undoes everything since the last commit, so that no run lacks
+ * some of its rows; all further writing then fails with the same error. */
 void store_set_error(store *s, GError **error);
 
 #endif

@@ -13,8 +13,9 @@ struct store {
     bool is_open; /* store_open() has returned */
     bool is_damaged;
     bool in_transaction;
-    bool has_new_runs;                /* a sweep has added some */
-    GHashTable *statements;           /* prepared statements, by the address of their text */
+    GError *failure;        /* has undone a transaction, so nothing more is written; NULL: none */
+    bool has_new_runs;      /* a sweep has added some */
+    GHashTable *statements; /* prepared statements, by the address of their text */
     GHashTable *properties, *metrics; /* name -> ID; empty if the database is only read */
     GHashTable *keys;                 /* ID of a cell -> digest_value, of store_cell() */
     int64_t data_version;             /* of SQLite, when these IDs were last checked */

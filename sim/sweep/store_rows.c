@@ -196,9 +196,8 @@ typedef struct run_table {
     char *sql[ROWS_MAX + 1]; /* by the number of rows; NULL: not used yet */
 } run_table;
 
-/* "INSERT OR FAIL INTO verdicts VALUES (?1, ?2, ?3, ...), (?1, ?2, ...), ...". With FAIL, a full
- * disk undoes the whole transaction, not only this statement: a run never lacks some of its rows.
- */
+/* "INSERT OR FAIL INTO verdicts VALUES (?1, ?2, ?3, ...), (?1, ?2, ...), ...". With FAIL, SQLite
+ * need not be able to undo this statement alone; store_set_error() undoes the transaction. */
 static const char *add_rows_sql(run_table *t, guint rows)
 {
     if (t->sql[rows] == NULL) {
@@ -282,7 +281,7 @@ static const char *own_unit(const result *r, const char *name)
  * ones of a result. */
 static bool has_known_units(store *s, const result *r, GError **error)
 {
-    static const char sql[] = "SELECT id FROM metrics WHERE name = ?1 AND unit <> ?2";
+    static const char sql[] = "SELECT count(*) FROM metrics WHERE name = ?1 AND unit <> ?2";
     for (guint i = r->metrics->len; i-- > 0;) {
         const char *name = g_array_index(r->metrics, result_metric, i).name;
         const metric_kind *kind = metric_find(name);
@@ -293,9 +292,11 @@ static bool has_known_units(store *s, const result *r, GError **error)
         sqlite3_stmt *find = store_statement(s, sql);
         bind_text(find, 1, name);
         bind_text(find, 2, unit);
-        bool differs = sqlite3_step(find) == SQLITE_ROW;
-        sqlite3_reset(find);
-        if (differs) {
+        int64_t others = store_find_id(s, find, error);
+        if (others < 0) {
+            return false;
+        }
+        if (others > 0) {
             g_set_error(error, STORE_ERROR, STORE_ERROR_FOREIGN,
                         "measure '%s' is a %s with seed %" G_GUINT64_FORMAT
                         ", but a %s in other runs; write 0 * ms for a duration of 0, or choose "
@@ -309,7 +310,7 @@ static bool has_known_units(store *s, const result *r, GError **error)
 }
 
 /* The first value of a metric of the scenario shows its unit. */
-static void add_own_metrics(store *s, const result *r)
+static bool add_own_metrics(store *s, const result *r, GError **error)
 {
     static const char find_sql[] = "SELECT id FROM metrics WHERE name = ?1";
     for (guint i = 0; i < r->metrics->len; i++) {
@@ -327,9 +328,13 @@ static void add_own_metrics(store *s, const result *r)
                                  .less_is_better = true};
         sqlite3_stmt *find = store_statement(s, find_sql);
         bind_text(find, 1, name);
-        int64_t id = store_add_metric(s, &row, NULL) ? store_find_id(s, find, NULL) : 0;
-        g_hash_table_insert(s->metrics, g_strdup(name), GSIZE_TO_POINTER((gsize)MAX(id, 0)));
+        int64_t id = store_add_metric(s, &row, error) ? store_find_id(s, find, error) : -1;
+        if (id < 0) {
+            return false;
+        }
+        g_hash_table_insert(s->metrics, g_strdup(name), GSIZE_TO_POINTER((gsize)id));
     }
+    return true;
 }
 
 static void bind_metric(store *s, sqlite3_stmt *add, int index, const result *r, guint row)
@@ -352,8 +357,8 @@ static bool add_details_of_run(store *s, int64_t cell, const result *r, GError *
     static run_table verdicts = {"verdicts", 7, bind_verdict, {NULL}},
                      measurements = {"measurements", 3, bind_metric, {NULL}},
                      histograms = {"histograms", 2, bind_histogram, {NULL}};
-    add_own_metrics(s, r);
-    return add_rows(s, &verdicts, cell, r, r->verdicts->len, error) &&
+    return add_own_metrics(s, r, error) &&
+           add_rows(s, &verdicts, cell, r, r->verdicts->len, error) &&
            add_rows(s, &measurements, cell, r, r->metrics->len, error) &&
            add_rows(s, &histograms, cell, r, r->histograms->len, error);
 }
