@@ -28,6 +28,7 @@ typedef struct request {
 } request;
 
 static const char *figure_folder; /* the helper works only there */
+static GSList *new_folders;       /* of gnuplot_make_folder(), the innermost one first */
 static int helper = -1;
 static pid_t main_process;
 static volatile sig_atomic_t is_interrupted; /* in the helper: Ctrl-C, which ends gnuplot, too */
@@ -314,6 +315,13 @@ static void on_interrupt(int number)
     is_interrupted = true;
 }
 
+static void remove_new_folders(void)
+{
+    for (const GSList *each = new_folders; each; each = each->next) {
+        g_rmdir(each->data);
+    }
+}
+
 static void serve(int socket)
 {
     request r;
@@ -324,7 +332,7 @@ static void serve(int socket)
     while (helper_next(socket, &r, sizeof r)) {
         int code = 0;
         if (r.name[0] == '\0') {
-            g_rmdir(figure_folder);
+            remove_new_folders();
         } else {
             char *script = g_malloc0((gsize)r.script_size + 1);
             const figure f = {figure_folder, r.name, script};
@@ -337,6 +345,33 @@ static void serve(int socket)
     output_remove_unfinished(figure_folder, main_process); /* a signal can have ended it */
 }
 
+bool gnuplot_make_folder(const char *folder)
+{
+    int code = ENOENT;
+    for (size_t size = 1; size <= strlen(folder); size++) {
+        if (folder[size] != '/' && folder[size] != '\0') {
+            continue;
+        }
+        char *part = g_strndup(folder, size);
+        code = g_mkdir(part, 0777) == 0 ? 0 : errno;
+        if (code == 0) {
+            new_folders = g_slist_prepend(new_folders, g_steal_pointer(&part));
+        } else if (g_file_test(part, G_FILE_TEST_IS_DIR)) {
+            code = 0;
+        }
+        g_free(part);
+        if (code != 0) {
+            break;
+        }
+    }
+    if (code != 0) {
+        complain("%s: cannot create this folder: %s", folder,
+                 g_strerror(code == EEXIST ? ENOTDIR : code));
+        remove_new_folders();
+    }
+    return code == 0;
+}
+
 bool gnuplot_begin(const char *folder)
 {
     figure_folder = folder;
@@ -345,7 +380,7 @@ bool gnuplot_begin(const char *folder)
     return helper >= 0;
 }
 
-void gnuplot_remove_folder(void)
+void gnuplot_remove_folders(void)
 {
     const request remove = {0};
     helper_ask(helper, &remove, sizeof remove);

@@ -16,10 +16,13 @@ typedef struct figure {
     const GString *data; /* written to NAME.tsv; NULL: the script reads GNUPLOT_TABLE */
 } figure;
 
+/* Creates the folder and those above it, if they are missing. Returns false after an error, which
+ * it has reported. */
+bool gnuplot_make_folder(const char *folder);
 /* Starts the process that will run gnuplot in this folder for this one, which can then be confined.
  * Returns false after an error, which it has reported. */
 bool gnuplot_begin(const char *folder);
-void gnuplot_remove_folder(void); /* if it is empty */
+void gnuplot_remove_folders(void); /* those that gnuplot_make_folder() has created, if empty */
 
 /* Writes script and data, then NAME.FORMAT for each of `formats`: svg, pdf, png or tex,
  * NULL-terminated. The same figure always gives the same bytes. A script that somebody has changed

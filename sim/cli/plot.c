@@ -11,6 +11,7 @@
 #include <glib/gstdio.h>
 
 #include <string.h>
+#include <unistd.h>
 
 static const option options[] = {
     {"figure", "NAME", "draw only this figure (default: all)"},
@@ -260,17 +261,16 @@ static void plot_file(plot_job *job)
     job->file = job->arguments->words->pdata[0];
     job->status = EXIT_AS_EXPECTED;
     take_folder(job);
-    bool is_new = !g_file_test(job->folder, G_FILE_TEST_EXISTS);
-    if (!arguments_value(job->arguments, "out") &&
-        g_file_test(job->folder, G_FILE_TEST_IS_SYMLINK)) {
-        complain("%s is a link; to write through it, name it with --out", job->folder);
+    if (g_access(job->file, F_OK) != 0) { /* first: the folder can have this name in its path */
+        complain("%s: %s", job->file, g_strerror(errno));
         job->status = EXIT_FILE;
-    } else if (g_mkdir_with_parents(job->folder, 0777) != 0) {
-        complain("%s: cannot create this folder: %s", job->folder, g_strerror(errno));
+    } else if (!arguments_value(job->arguments, "out") &&
+               g_file_test(job->folder, G_FILE_TEST_IS_SYMLINK)) {
+        complain("%s is a link; to write through it, name it with --out", job->folder);
         job->status = EXIT_FILE;
     } else if (!cli_reads(job->file)) { /* before gnuplot_begin(), so that its process knows it */
         job->status = EXIT_USAGE;
-    } else if (!gnuplot_begin(job->folder)) {
+    } else if (!gnuplot_make_folder(job->folder) || !gnuplot_begin(job->folder)) {
         job->status = EXIT_FILE;
     } else {
         cli_confine_reading(job->arguments, command_plot.access, job->folder);
@@ -283,9 +283,7 @@ static void plot_file(plot_job *job)
         } else {
             plot_trace(job);
         }
-        if (is_new) {
-            gnuplot_remove_folder();
-        }
+        gnuplot_remove_folders();
     }
     g_free(job->folder);
 }
