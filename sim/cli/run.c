@@ -10,6 +10,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 static const option options[] = {
     {"seed", "N", "seed of all random draws (default: that of the scenario, or 1)"},
@@ -247,8 +248,24 @@ static char *uploaded_link(const char *path, const char *upload)
     return NULL;
 }
 
-/* A stranger can upload a link to any file or folder. */
-static bool has_no_links(const arguments *a)
+/* A stranger can upload a link to any file or folder, and a pipe that nobody reads. */
+static bool is_safe_output(const char *file, const char *upload)
+{
+    struct stat status;
+    char *link = uploaded_link(file, upload);
+    bool is_pipe = lstat(file, &status) == 0 && S_ISFIFO(status.st_mode);
+    bool is_safe = link == NULL && !is_pipe;
+    if (link) {
+        complain("%s is a link; --untrusted does not write through links", link);
+    } else if (is_pipe) {
+        complain("%s is a pipe; --untrusted writes only to files, and to standard output (-)",
+                 file);
+    }
+    g_free(link);
+    return is_safe;
+}
+
+static bool has_safe_files(const arguments *a)
 {
     const char *scenario_file = a->words->pdata[0];
     if (g_file_test(scenario_file, G_FILE_TEST_IS_SYMLINK)) {
@@ -256,18 +273,13 @@ static bool has_no_links(const arguments *a)
         return false;
     }
     char *folder = g_path_get_dirname(scenario_file), *upload = realpath(folder, NULL);
-    char *link = NULL;
-    for (guint i = 0; link == NULL && i < a->names->len; i++) {
-        const char *name = a->names->pdata[i];
+    bool is_safe = true;
+    for (guint i = 0; is_safe && i < a->names->len; i++) {
+        const char *name = a->names->pdata[i], *file = a->values->pdata[i];
         if (strcmp(name, "trace") == 0 || strcmp(name, "json") == 0) {
-            link = uploaded_link(a->values->pdata[i], upload);
+            is_safe = cli_is_stdout(file) || is_safe_output(file, upload);
         }
     }
-    bool is_safe = link == NULL;
-    if (link) {
-        complain("%s is a link; --untrusted does not write through links", link);
-    }
-    g_free(link);
     free(upload);
     g_free(folder);
     return is_safe;
@@ -282,7 +294,7 @@ static int run(int count, char **words)
     if (arguments_parse(&command_run, count, words, 1, 1, &a) && !a.help &&
         arguments_seed(&a, &seed) && read_stop(&a, &in_debugger) &&
         (in_debugger.record == 0 || debugger_begin(count, words)) &&
-        (!arguments_value(&a, "untrusted") || has_no_links(&a))) {
+        (!arguments_value(&a, "untrusted") || has_safe_files(&a))) {
         cli_confine_reading(&a, command_run.access, NULL);
         cli_catch_signals();
         sandbox_self_test();

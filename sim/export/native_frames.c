@@ -9,6 +9,7 @@
 #include "base/digest.h"
 
 #include <errno.h>
+#include <stdlib.h>
 #include <inttypes.h>
 #include <zstd.h>
 
@@ -145,6 +146,9 @@ bool frames_open(frames *f, const char *file, GError **error)
 {
     *f = (frames){.all = g_array_new(FALSE, FALSE, sizeof(frame))};
     f->decompressor = ZSTD_createDCtx();
+    if (f->decompressor == NULL) {
+        abort(); /* without a text: the handler of the signal names the limit of memory */
+    }
     if (!read_file(f, file, error)) {
         return false;
     }

@@ -12,6 +12,7 @@
 #include "base/hints.h"
 #include "base/thread.h"
 
+#include <stdlib.h>
 #include <zstd.h>
 
 enum { FRAMES = 3 };
@@ -55,7 +56,9 @@ static void compress(native_writer *x, const unsigned char *bytes, size_t size, 
     blob_reserve(&x->packed, max);
     ZSTD_CCtx_setParameter(x->compressor, ZSTD_c_compressionLevel, level);
     size_t used = ZSTD_compress2(x->compressor, x->packed.bytes + x->packed.size, max, bytes, size);
-    g_assert(!ZSTD_isError(used));
+    if (ZSTD_isError(used)) { /* `packed` has enough room, so zstd had no memory */
+        abort(); /* without a text: the handler of the signal names the limit of memory */
+    }
     x->packed.size += used;
 }
 
@@ -156,7 +159,9 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     x->next = 1;
     x->file = file;
     x->compressor = ZSTD_createCCtx();
-    g_assert(x->compressor != NULL);
+    if (x->compressor == NULL) {
+        abort(); /* as in compress() */
+    }
     ZSTD_CCtx_setParameter(x->compressor, ZSTD_c_minMatch, SHORTEST_MATCH);
     x->full = g_async_queue_new();
     x->empty = g_async_queue_new();

@@ -326,7 +326,9 @@ sandbox *sandbox_new_bare(void)
     s->stream = &s->own;
     s->limit = SANDBOX_MEMORY_MAX;
     s->lua = lua_newstate(allocate, s);
-    g_assert(s->lua);
+    if (s->lua == NULL) {
+        abort(); /* without a text: the handler of the signal names the limit of memory */
+    }
     s->running = s->lua;
     lua_atpanic(s->lua, on_panic);
     lua_pushliteral(s->lua, "__eq");
