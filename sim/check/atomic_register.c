@@ -371,7 +371,8 @@ static void judge(void *state, const world *w, run_end run, finding *result)
     const finding *likely = NULL;
     for (guint i = 0; i < self->all->len; i++) {
         const finding *wrong = register_orders_judge(self->all->pdata[i], w, &is_too_large);
-        finding sure = wrong ? confirm(self, w, self->all->pdata[i]) : (finding){0};
+        bool confirms = wrong && world_allows_check(w, self->doubts->len);
+        finding sure = confirms ? confirm(self, w, self->all->pdata[i]) : (finding){0};
         likely = likely ? likely : wrong;
         if (sure.record > 0 && (result->record == 0 || sure.record < result->record)) {
             finding_clear(result);

@@ -1,6 +1,8 @@
 /* Broadcasts: which messages do the nodes deliver? */
 #include "check/broadcast_history.h"
 
+#include <string.h>
+
 /* ------------------------------------------------------------------------------------- safety */
 
 static bool step_creation(void *state, const world *w, const record *r, finding *v)
@@ -89,28 +91,38 @@ static void destroy_delivery(void *state)
     g_free(state);
 }
 
-/* The broadcast because of which all live nodes must deliver this value; NULL: they need not. If
- * they must only because a node has delivered it, *witness is this node; otherwise NOBODY. */
-static const message *find_due(broadcasts *self, uint32_t index, bool uniform, uint32_t *witness)
+/* For each message, the first node whose delivery counts, or NOBODY. For g_free(). */
+static uint32_t *find_witnesses(const broadcasts *self, bool uniform)
+{
+    uint32_t *witnesses = g_new(uint32_t, self->messages->len);
+    for (guint i = 0; i < self->messages->len; i++) {
+        witnesses[i] = NOBODY;
+    }
+    for (uint32_t node = self->nodes; node-- > 0;) {
+        const GArray *delivered = self->delivered[node];
+        for (guint i = 0; (uniform || self->up[node]) && i < delivered->len; i++) {
+            witnesses[g_array_index(delivered, uint32_t, i)] = node;
+        }
+    }
+    return witnesses;
+}
+
+/* The broadcast because of which all live nodes must deliver this value; NULL: they need not.
+ * *witness has delivered it; it becomes NOBODY if they must deliver it even without that. */
+static const message *find_due(broadcasts *self, uint32_t index, uint32_t *witness)
 {
     const message *m = message_at(self, index);
-    *witness = NOBODY;
     if (m->first != index) {
         return NULL; /* find_unequal() judges repetitions */
     }
     for (uint64_t n = 1; n <= m->times; n++) {
         const message *each = message_at(self, nth_broadcast(self, index, n));
         if (self->up[each->sender] && !each->is_abandoned) {
+            *witness = NOBODY;
             return each;
         }
     }
-    for (uint32_t node = 0; node < self->nodes; node++) {
-        if ((uniform || self->up[node]) && delivery_of(self, index, node)->place > 0) {
-            *witness = node;
-            return m;
-        }
-    }
-    return NULL;
+    return *witness == NOBODY ? NULL : m;
 }
 
 /* The node has not delivered the message. */
@@ -140,7 +152,7 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
 
 /* A value that was broadcast several times: has a live node delivered it less often than another
  * node? Deliveries that a node repeats after a crash do not count against the others. */
-static bool find_unequal(broadcasts *self, uint32_t index, run_end end, bool uniform,
+static void find_unequal(broadcasts *self, uint32_t index, run_end end, bool uniform,
                          finding *result)
 {
     const message *m = message_at(self, index);
@@ -162,30 +174,42 @@ static bool find_unequal(broadcasts *self, uint32_t index, run_end end, bool uni
                             " broadcasts of %s, but node %" PRIu32 " has delivered %" PRIu64,
                             node, total, m->times, text_of(self, m).text, ahead, most);
             *result = finding_at_end(end, m->record, m->at, text);
-            return true;
+            return;
         }
     }
-    return false;
+}
+
+/* The first live node that has not delivered the message; NOBODY: there is none. */
+static uint32_t find_lacking(const broadcasts *self, uint32_t index)
+{
+    for (uint32_t node = 0; node < self->nodes; node++) {
+        if (self->up[node] && delivery_of(self, index, node)->place == 0) {
+            return node;
+        }
+    }
+    return NOBODY;
 }
 
 static void judge_delivery(broadcasts *self, const world *w, run_end end, bool uniform,
                            finding *result)
 {
+    uint32_t *witnesses = find_witnesses(self, uniform);
+    bool has_live_node = memchr(self->up, true, self->nodes) != NULL;
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = true};
-    for (guint i = 0; i < self->messages->len; i++) {
-        uint32_t witness;
-        const message *due = find_due(self, i, uniform, &witness);
-        for (uint32_t node = 0; node < self->nodes && due; node++) {
-            result->is_empty &= !self->up[node];
-            if (self->up[node] && delivery_of(self, i, node)->place == 0) {
-                *result = missing_delivery(self, w, node, due, witness, end);
-                return;
-            }
+    for (guint i = 0; i < self->messages->len && result->verdict == VERDICT_HOLDS; i++) {
+        const message *due = has_live_node ? find_due(self, i, &witnesses[i]) : NULL;
+        if (due == NULL || !world_allows_check(w, self->nodes)) {
+            continue;
         }
-        if (find_unequal(self, i, end, uniform, result)) {
-            return;
+        uint32_t node = find_lacking(self, i);
+        result->is_empty = false;
+        if (node != NOBODY) {
+            *result = missing_delivery(self, w, node, due, witnesses[i], end);
+        } else {
+            find_unequal(self, i, end, uniform, result);
         }
     }
+    g_free(witnesses);
 }
 
 static void judge_reliable(void *state, const world *w, run_end end, finding *result)

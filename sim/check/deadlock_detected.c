@@ -97,7 +97,8 @@ static wait_evidence evidence_of_report(const detection *self, const GArray *cyc
         }
         for (guint k = 0; edge.is_behind_writer && k < self->reporters->len; k++) {
             uint32_t writer = g_array_index(self->reporters, uint32_t, k);
-            if (wait_graph_may_be_behind(self->graph, edge, writer)) {
+            if (wait_graph_may_be_behind(self->graph, edge, writer) &&
+                world_allows_check(w, wait_graph_clients(self->graph))) {
                 wait_case *cycles =
                     wait_case_of_node(self->graph, wait_graph_node(self->graph, writer));
                 wait_evidence evidence = cycles ? wait_case_evidence(cycles, w, end) : WAIT_ABSENT;
@@ -142,7 +143,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     bool is_missed = false;
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = self->reports == 0};
     for (uint32_t id = 0; id < wait_graph_clients(self->graph) && !is_missed; id++) {
-        wait_case *cycles = wait_case_of_client(self->graph, id);
+        wait_case *cycles = wait_case_at_end(self->graph, id, w);
         is_missed = cycles && judge_case(self, cycles, w, end, result);
         wait_case_free(cycles);
     }

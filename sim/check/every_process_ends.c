@@ -122,20 +122,21 @@ static bool could_serve(const process_graph *g)
 /* The records do not say whether the scenario has a duration, so the words fit both cases. */
 #define SET_DURATION "set a `duration` longer than this run"
 
-/* Has the process waited only for the smaller part of the run? Then it can be a client that has
- * received many answers, and the end of the run has stopped its server. */
-static bool waits_briefly(const process_graph *g, const process *p)
+/* A process that waits only since a later time has waited for the smaller part of the run. It can be
+ * a client that has received many answers, and the end of the run has stopped its server. */
+static int64_t middle_of_run(const process_graph *g)
 {
     int64_t last = 0;
     for (guint i = 0; i < g->processes->len; i++) {
         last = MAX(last, process_at(g, i)->body.since);
     }
-    return p->body.since > last / 2;
+    return last / 2;
 }
 
 /* How can processes that have not ended do so? */
 static const char *advice(const process_graph *g)
 {
+    const int64_t middle = middle_of_run(g);
     uint32_t future = 0;
     bool continues = false, cycles = false, waits = false, was_served = false;
     for (guint i = 0; i < g->processes->len; i++) {
@@ -145,7 +146,7 @@ static const char *advice(const process_graph *g)
         cycles |= !p->body.serves && p->body.cycles;
         bool is_client = !p->body.serves && !p->body.cycles && !is_on_paused_node(g, p);
         waits |= is_client;
-        was_served = was_served || (is_client && waits_briefly(g, p));
+        was_served |= is_client && p->body.since > middle;
         future |= p->body.future;
     }
     return continues ? "; " SET_DURATION ", or call p:serve() in processes that are meant to go on"
@@ -298,8 +299,9 @@ static void end_report(process_graph *g, const world *w)
         return;
     }
     const process *victim = waiting_victim(g);
+    g->world = w;
     finding new = victim ? judge_before_death(g, victim) : (finding){0};
-    if (severity(&new) > severity(&g->earlier)) {
+    if (world_allows_check(w, 0) && severity(&new) > severity(&g->earlier)) {
         finding_clear(&g->earlier);
         g->earlier = new;
     } else {
@@ -328,6 +330,7 @@ static void find_forgotten_calls(process_graph *g)
 static void judge_end(process_graph *g, const world *w, run_end end, finding *result)
 {
     setbacks_begin_reason(g->setbacks, end);
+    g->world = w;
     g->is_final = end.settled;
     g->keeps_trying = false;
     if (end.settled && !end.has_events) {

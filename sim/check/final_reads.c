@@ -60,6 +60,11 @@ typedef struct final_reads {
     bool names_values;
     map latest; /* a node and a value -> index + 1 of its last change */
 
+    /* While a set is judged. */
+    const world *world;
+    GHashTable *known;  /* the values of all changes */
+    GPtrArray *batches; /* the first change of each batch with an acknowledgement */
+
     /* While a counter is judged. */
     uint64_t sure;        /* the sum of the batches with an acknowledgement */
     guint unsure;         /* the number of additions without an acknowledgement */
@@ -273,13 +278,12 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
 }
 
 /* The first value that the node has read but should not have; NULL: there is none. */
-static GString *find_surplus(const final_reads *self, uint32_t node, GHashTable *known,
-                             GHashTable *seen)
+static GString *find_surplus(const final_reads *self, uint32_t node, GHashTable *seen)
 {
     const node_state *n = &self->of_node[node];
     for (guint i = 0; i < n->values->len; i++) {
         int64_t *value = &g_array_index(n->values, int64_t, i);
-        bool is_known = g_hash_table_contains(known, value);
+        bool is_known = g_hash_table_contains(self->known, value);
         if (!is_known || !g_hash_table_add(seen, value)) {
             GString *text = begin(node);
             g_string_append_printf(text, "reads %s%s", value_text_of(&self->texts, *value).text,
@@ -345,17 +349,15 @@ static GString *find_missing(const final_reads *self, uint32_t node, const chang
 
 static GString *judge_set(const final_reads *self, uint32_t node)
 {
-    GHashTable *known = g_hash_table_new(g_int64_hash, g_int64_equal);
-    GHashTable *seen = g_hash_table_new(g_int64_hash, g_int64_equal);
-    for (guint i = 0; i < self->changes->len; i++) {
-        g_hash_table_add(known, &g_array_index(self->changes, change, i).value);
+    GHashTable *seen = g_hash_table_new(operation_hash, g_int64_equal);
+    GString *text = find_surplus(self, node, seen);
+    for (guint i = 0; i < self->batches->len && text == NULL; i++) {
+        const change *first = self->batches->pdata[i];
+        if (!world_allows_check(self->world, first->count)) {
+            break;
+        }
+        text = find_missing(self, node, first, seen);
     }
-    GString *text = find_surplus(self, node, known, seen);
-    for (guint i = 0; i < self->changes->len && text == NULL; i++) {
-        const change *first = change_at(self, i + 1);
-        text = first->acknowledged > 0 ? find_missing(self, node, first, seen) : NULL;
-    }
-    g_hash_table_destroy(known);
     g_hash_table_destroy(seen);
     return text;
 }
@@ -426,8 +428,20 @@ static GString *judge_sum(const final_reads *self, uint32_t node)
 
 static void judge_sets(void *state, const world *w, run_end end, finding *result)
 {
-    (void)w;
-    judge_reads(state, end, judge_set, result);
+    final_reads *self = state;
+    self->world = w;
+    self->known = g_hash_table_new(operation_hash, g_int64_equal);
+    self->batches = g_ptr_array_new();
+    for (guint i = 1; i <= self->changes->len; i++) {
+        change *c = change_at(self, i);
+        g_hash_table_add(self->known, &c->value);
+        if (c->acknowledged > 0) {
+            g_ptr_array_add(self->batches, c);
+        }
+    }
+    judge_reads(self, end, judge_set, result);
+    g_hash_table_destroy(self->known);
+    g_ptr_array_free(self->batches, TRUE);
 }
 
 static void judge_counters(void *state, const world *w, run_end end, finding *result)

@@ -204,7 +204,7 @@ static bool has_cycle_at_end(const deadlocks *self, const world *w, finding *v)
 {
     bool has = false;
     for (uint32_t id = 0; id < wait_graph_clients(self->graph) && !has; id++) {
-        candidate last = {wait_case_of_client(self->graph, id), self->last_suspect};
+        candidate last = {wait_case_at_end(self->graph, id, w), self->last_suspect};
         has = last.cycles && judge_candidate(self, &last, w, safety_end(self), v) == WAIT_SHOWN;
         wait_case_free(last.cycles);
     }

@@ -455,12 +455,12 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
     const streams *self = state;
     uint64_t since = self->last_acknowledged.record;
     bool has_final_poll = false;
-    (void)w;
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = since == 0};
     for (uint32_t node = 0; node < self->reader.nodes && result->record == 0; node++) {
         moment_of_run answer = self->last[node].empty_answer;
         bool is_final = answer.record > 0 && self->last[node].poll_began > since;
-        GString *text = is_final ? find_unpolled(self, node) : NULL;
+        bool looks = is_final && world_allows_check(w, self->messages->len);
+        GString *text = looks ? find_unpolled(self, node) : NULL;
         has_final_poll |= is_final;
         if (text) {
             *result = finding_at_end(end, answer.record, answer.at, text);

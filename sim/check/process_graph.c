@@ -22,6 +22,7 @@ process_graph *process_graph_new(const world *w)
     g_array_set_clear_func(g->processes, clear_process);
     g->ended = g_array_new(FALSE, TRUE, sizeof(process));
     g_array_set_clear_func(g->ended, clear_process);
+    g->order = g_array_new(FALSE, FALSE, sizeof(process *));
     g->locks = wait_graph_new(w);
     g->setbacks = setbacks_new(w, NULL);
     map_init(&g->ended_by_number, sizeof(uint64_t));
@@ -50,6 +51,7 @@ void process_graph_end_report(process_graph *g, const world *w)
     }
     g->crash.number = 0;
     g_array_set_size(g->processes, 0);
+    g_array_set_size(g->order, 0);
     forget_indexes(g);
 }
 
@@ -58,6 +60,7 @@ void process_graph_free(process_graph *g)
     descriptors_free(g->descriptors);
     g_array_free(g->processes, TRUE);
     g_array_free(g->ended, TRUE);
+    g_array_free(g->order, TRUE);
     wait_graph_free(g->locks);
     setbacks_free(g->setbacks);
     map_clear(&g->ended_by_number);
@@ -278,7 +281,7 @@ bool is_on_paused_node(const process_graph *g, const process *p)
 bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_certain)
 {
     const process *next = p;
-    for (guint i = 0; i < g->processes->len && next; i++) {
+    for (guint i = 0; i < g->processes->len && next && world_allows_check(g->world, 1); i++) {
         if (is_certain ? next->continues : next->step != PROCESS_WAITS) {
             return false;
         }
@@ -440,6 +443,44 @@ static void mark(process_graph *g, process *p)
     g->opening += !p->body.cycles;
 }
 
+/* Sets `order` by a depth-first search. In this order, one pass follows a whole chain of waits. */
+static void put_blockers_first(process_graph *g)
+{
+    typedef struct visit {
+        process *process;
+        guint next; /* of its blockers */
+    } visit;
+    const guint count = g->processes->len;
+    if (g->order->len == count) {
+        return;
+    }
+    visit *path = g_new(visit, count);
+    bool *is_seen = g_new0(bool, count);
+    g_array_set_size(g->order, 0);
+    for (guint i = 0, depth = 0; i < count; i++) {
+        process *next = process_at(g, i);
+        do {
+            if (next && !is_seen[next - process_at(g, 0)]) {
+                is_seen[next - process_at(g, 0)] = true;
+                path[depth++] = (visit){next, 0};
+            }
+            if (depth > 0 &&
+                !nth_blocker(g, path[depth - 1].process, path[depth - 1].next++, &next)) {
+                g_array_append_vals(g->order, &path[--depth].process, 1);
+                next = NULL;
+            }
+        } while (depth > 0);
+    }
+    g_free(is_seen);
+    g_free(path);
+}
+
+/* May the check look at all processes and nodes once more? */
+static bool allows_pass(const process_graph *g)
+{
+    return world_allows_check(g->world, (uint64_t)g->processes->len + g->ended->len + g->nodes);
+}
+
 void process_graph_reduce(process_graph *g, bool requests_come)
 {
     memset(g->continuing, 0, (g->nodes + 1u) * sizeof *g->continuing);
@@ -458,10 +499,11 @@ void process_graph_reduce(process_graph *g, bool requests_come)
             mark(g, p);
         }
     }
-    for (bool has_changed = true; has_changed;) {
+    put_blockers_first(g);
+    for (bool has_changed = true; has_changed && allows_pass(g);) {
         has_changed = false;
-        for (guint i = 0; i < g->processes->len; i++) {
-            process *p = process_at(g, i);
+        for (guint i = 0; i < g->order->len; i++) {
+            process *p = g_array_index(g->order, process *, i);
             if (!p->continues && !is_frozen(g, p) && can_continue(g, p)) {
                 mark(g, p);
                 has_changed = true;
@@ -490,11 +532,12 @@ static void find_last(const process_graph *g, moment_of_run *last)
 void process_graph_date(process_graph *g)
 {
     moment_of_run *last = g_new(moment_of_run, g->nodes + 1u);
-    for (bool has_changed = true; has_changed;) {
+    put_blockers_first(g);
+    for (bool has_changed = true; has_changed && allows_pass(g);) {
         has_changed = false;
         find_last(g, last);
-        for (guint i = 0; i < g->processes->len; i++) {
-            process *p = process_at(g, i), *blocker;
+        for (guint i = 0; i < g->order->len; i++) {
+            process *p = g_array_index(g->order, process *, i), *blocker;
             moment_of_run since = p->hopeless;
             bool waits = !p->continues && !is_frozen(g, p);
             since = p->continues || waits ? since : g->paused[p->node];

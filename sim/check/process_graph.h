@@ -38,9 +38,11 @@ typedef struct process {
 } process;
 
 typedef struct process_graph {
+    const world *world; /* while the processes are judged: see world_allows_check() */
     descriptors *descriptors;
     GArray *processes;       /* process, in the order of their numbers; without those that ended */
     GArray *ended;           /* process */
+    GArray *order;           /* process *: each after those it waits for, except in a cycle */
     wait_graph *locks;       /* since when a resource has been free */
     setbacks *setbacks;      /* for waits that no known process can end */
     map ended_by_number;     /* -> position + 1 */

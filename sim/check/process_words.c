@@ -9,7 +9,9 @@ static void append_name(const process_graph *g, GString *text, const process *p)
 {
     bool is_unique = true, has_twin = false;
     const GArray *const lists[] = {g->processes, g->ended};
-    for (guint i = 0; i < 2 * MAX(lists[0]->len, lists[1]->len); i++) {
+    const guint count = 2 * MAX(lists[0]->len, lists[1]->len);
+    const bool is_allowed = world_allows_check(g->world, count / 8); /* a comparison is cheap */
+    for (guint i = 0; is_allowed && i < count; i++) {
         const GArray *list = lists[i % 2];
         const process *other = i / 2 < list->len ? &g_array_index(list, process, i / 2) : p;
         bool is_namesake = other != p && strcmp(other->name, p->name) == 0;

@@ -89,7 +89,8 @@ struct property {
     const safety_rule *rule; /* of a property with SAFETY_FUNCTIONS, see check/safety.h */
 
     /* One check of one run: make() before the run, on_record() as an observer of the world, judge()
-     * at the end, destroy(). */
+     * at the end, destroy(). A loop of judge() that is not linear in the size of the run must end
+     * if world_allows_check() is false; the verdict is then inconclusive, whatever judge() says. */
     void *(*make)(const property *p, const world *w);
     void (*on_record)(void *self, const world *w, const record *r);
     uint32_t records;  /* the kinds that on_record() needs, see RECORDS(); 0: every record. With a

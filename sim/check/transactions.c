@@ -81,7 +81,7 @@ typedef struct element {
 static guint element_hash(const void *e)
 {
     const element *of = e;
-    return g_int64_hash(&of->key) * 31 + g_int64_hash(&of->value);
+    return operation_hash(&of->key) * 31 + operation_hash(&of->value);
 }
 
 static gboolean element_equal(const void *a, const void *b)
@@ -136,7 +136,7 @@ static void free_list(void *l)
 /* By key. */
 static GHashTable *find_lists(const transactions *self)
 {
-    GHashTable *lists = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, free_list);
+    GHashTable *lists = g_hash_table_new_full(operation_hash, g_int64_equal, NULL, free_list);
     for (guint i = 0; i < self->history.parts->len; i++) {
         part *p = PART(self, i);
         list *l = g_hash_table_lookup(lists, &p->key);

@@ -88,6 +88,12 @@ static wait_case *case_new(const wait_graph *g)
     return c;
 }
 
+wait_case *wait_case_at_end(wait_graph *g, uint32_t id, const world *w)
+{
+    bool searches = wait_graph_holds_and_waits(g, id) && world_allows_check(w, g->clients->len);
+    return searches ? wait_case_of_client(g, id) : NULL;
+}
+
 wait_case *wait_case_of_client(wait_graph *g, uint32_t id)
 {
     if (!wait_graph_holds_and_waits(g, id) || !wait_graph_may_be_in_cycle(g, id)) {

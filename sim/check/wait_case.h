@@ -26,6 +26,8 @@ typedef struct wait_case wait_case;
 
 /* Is the client now in a cycle of holders? NULL: certainly not. */
 wait_case *wait_case_of_client(wait_graph *g, uint32_t client);
+/* The same for judge(), which asks for each client; also NULL if world_allows_check() is false. */
+wait_case *wait_case_at_end(wait_graph *g, uint32_t client, const world *w);
 /* The same for any client of the node, also as a writer for which a reader waits. */
 wait_case *wait_case_of_node(wait_graph *g, uint32_t node);
 void wait_case_free(wait_case *c); /* NULL is allowed */

@@ -28,6 +28,18 @@ bool world_allows_effort(const world *observed, uint64_t effort)
     return !w->halted;
 }
 
+bool world_allows_check(const world *observed, uint64_t effort)
+{
+    enum { LATE_CHECK_MAX = 1 << 22 }; /* a fraction of a second */
+    world *w = (world *)(uintptr_t)observed;
+    return !*w->interrupt || (w->late_check += effort) <= LATE_CHECK_MAX;
+}
+
+void world_begin_check(const world *observed)
+{
+    ((world *)(uintptr_t)observed)->late_check = 0;
+}
+
 void world_limit_pending(world *w, uint64_t events, uint64_t bytes)
 {
     w->events_max = (uint32_t)(events < UINT32_MAX ? events : UINT32_MAX);

@@ -244,6 +244,12 @@ bool world_is_interrupted(const world *w);
  * rules that it visits. Much effort after an interrupt halts the world. Returns false if the world
  * is halted: then the work can be left out. */
 bool world_allows_effort(const world *w, uint64_t effort);
+/* The same for the check of a property, whose loops can take far longer than the run. After an
+ * interrupt, each check may use a little more effort, so that cheap ones still get a verdict. Then
+ * this returns false until the next check begins, and the result of the check must not be used.
+ * With `effort` 0, it only asks. */
+bool world_allows_check(const world *w, uint64_t effort);
+void world_begin_check(const world *w);
 
 /* Observers that measure the work of clients can ask until when it lasted: INT64_MAX while it goes
  * on. In the replay of a trace, this is known from the beginning. */
