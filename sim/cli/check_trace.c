@@ -200,6 +200,9 @@ static int report(const checking *c, bool quiet)
     const GError *error = c->scenario ? scenario_callback_error(c->scenario) : NULL;
     if (error) {
         complain("%s", error->message);
+    }
+    if (error &&
+        run_status_outcome(end->status) != OUTCOME_INCONCLUSIVE) { /* else the run is cut */
         return EXIT_USAGE;
     }
     int status = verdicts_exit_status(end->status, c->verdicts);

@@ -464,6 +464,24 @@ static void name_processes(const scenario *s, GArray *verdicts)
     g_array_free(names, TRUE);
 }
 
+/* A function that is called at the end of the run has failed. If a limit or a signal has cut the
+ * run, the function can have missed something that a complete run has. */
+static void end_by_late_error(execution *x, const GError *error)
+{
+    run_result *r = x->result;
+    if (run_status_outcome(r->status) == OUTCOME_INCONCLUSIVE) {
+        execution_end_early(x, r->status,
+                            g_strconcat(r->explanation,
+                                        "; perhaps because the run is incomplete, a function of "
+                                        "the scenario then failed: ",
+                                        error->message, NULL));
+    } else {
+        r->has_late_error = true;
+        r->status_before = r->status;
+        end_by_scenario(x, error);
+    }
+}
+
 static void finish(execution *x)
 {
     run_result *r = x->result;
@@ -477,6 +495,7 @@ static void finish(execution *x)
         r->status = cuts_servers ? RUN_SHORT : r->status;
         run_end end = end_of_status(r->status);
         end.has_events = !r->no_events_left;
+        bool had_error = scenario_callback_error(x->scenario) != NULL;
         checker_finish(x->checker, w, end, r->verdicts);
         name_processes(x->scenario, r->verdicts);
         if (!x->cuts_measures) {
@@ -490,9 +509,11 @@ static void finish(execution *x)
         /* Perhaps of a property that was checked only now. If a module has failed, that is the
          * cause: for example, the nodes after it have not started and have no state. */
         if (error && r->status != RUN_CHECK && r->status != RUN_CRASH) {
-            r->has_late_error = end.settled;
-            r->status_before = r->status;
-            end_by_scenario(x, error);
+            if (had_error && !end.settled) {
+                end_by_scenario(x, error);
+            } else {
+                end_by_late_error(x, error);
+            }
         }
     }
     if (x->hits) {

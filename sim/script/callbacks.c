@@ -277,8 +277,10 @@ bool call_during_run(script *s, const world *w, GArray *actions, int arguments,
         char hint[200] = "";
         if (s->nil_field && strstr(error->message, " nil")) {
             g_snprintf(hint, sizeof hint,
-                       "; node %u is down, so its field %.60s is nil: first test run.nodes[%u].up",
-                       s->down_node, s->nil_field, s->down_node);
+                       "; node %u %s, so its field %.60s is nil: first test run.nodes[%u].up",
+                       s->down_node,
+                       world_incarnation(w, s->down_node) > 0 ? "is down" : "has not started",
+                       s->nil_field, s->down_node);
         }
         script_fail(s, error, hint);
         g_error_free(error);
