@@ -122,8 +122,8 @@ static bool could_serve(const process_graph *g)
 /* The records do not say whether the scenario has a duration, so the words fit both cases. */
 #define SET_DURATION "set a `duration` longer than this run"
 
-/* A process that waits only since a later time has waited for the smaller part of the run. It can be
- * a client that has received many answers, and the end of the run has stopped its server. */
+/* A process that waits only since a later time has waited for the smaller part of the run. It can
+ * be a client that has received many answers, and the end of the run has stopped its server. */
 static int64_t middle_of_run(const process_graph *g)
 {
     int64_t last = 0;
