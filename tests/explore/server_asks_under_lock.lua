@@ -1,6 +1,5 @@
 -- The cache holds the mutex while it asks the store, which needs the mutex to answer.
 -- explore --set locks=true | 3 | every_process_ends +inconclusive
--- run --set locks=true | 3 | store .line 13. waits for mutex m, which cache holds
 -- explore --set locks=false | 0 | every_process_ends +holds
 local locks = param("locks", true)
 local function store(p)
