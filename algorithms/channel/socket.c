@@ -171,7 +171,7 @@ static int64_t create(dasim_node *self, const dasim_call *c)
             return error;
         }
         descriptor[i] = socket_state(self)->reply.descriptor;
-        s[i]->protocol = (uint32_t)(c->value >> 16 & 255);
+        s[i]->protocol = (uint16_t)(c->value >> 16 & 255);
         s[i]->nonblocking = c->flags & DASIM_CALL_NONBLOCK;
     }
     for (int i = 0; i < 2 && pair; i++) {
@@ -263,7 +263,7 @@ static int64_t name_of(dasim_node *self, const socket *s)
 {
     dasim_call *reply = &socket_state(self)->reply;
     if (s->domain == DASIM_SOCKET_INTERNET) {
-        return (int64_t)self->id << 16 | s->port;
+        return (int64_t)self->id << 16 | (s->port ? s->port : s->former_port);
     }
     reply->flags = DASIM_CALL_ADDRESS;
     if (s->name) {
@@ -484,7 +484,6 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     }
     if (w.call.flags & DASIM_CALL_CANCEL) {
         cancel(self, process, true);
-        streams_watch(self);
         return;
     }
     if (op == DASIM_WAKE) {

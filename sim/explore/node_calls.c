@@ -148,7 +148,9 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
     for (uint32_t left = c->components; left != 0 && fine; left &= left - 1) {
         fine = request(s, (uint32_t)__builtin_ctz(left), c->op, &c->call, size);
     }
-    while (fine && (armed = armed_timers(s) & ~before) != 0) {
+    /* The timer of a connection that is still in progress is no part of its call. */
+    bool is_over = c->op == DASIM_CONNECT && s->answers->len > answers;
+    while (fine && !is_over && (armed = armed_timers(s) & ~before) != 0) {
         if (++expirations > EXPIRATIONS_MAX) {
             process_steps_refuse(s->processes, process,
                                  "makes a call after which a timer expires again and again");

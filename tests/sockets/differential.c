@@ -276,7 +276,8 @@ static void do_bind(int i)
         return; /* README.md: a port that the kernel chose for connect() */
     }
     struct sockaddr_in a = port_of(known ? port[0] : free_port(h->type), h->type);
-    int model = known ? port[1] : 0;
+    static int unused_ports; /* the module must be given a number, too */
+    int model = known ? port[1] : 1024 + unused_ports++ % 30000;
     note("bind(%d, port %d)", i, known ? port[0] : 0);
     int64_t kernel = real(bind(h->real, (struct sockaddr *)&a, sizeof a));
     same("bind", i, kernel, model_call(DASIM_BIND, h->model, model, 0));

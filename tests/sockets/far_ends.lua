@@ -194,6 +194,64 @@ cases.refused = {
   faults = { at("50ms", crash(1)) },
 }
 
+-- As in Linux, a connection that fails leaves only a port that the process has named.
+cases.bind_after_refusal = {
+  server = function() end,
+  client = function(p)
+    local unbound, any, named = stream(p), stream(p), stream(p)
+    assert(p:bind(any) and p:bind(named, 5000))
+    for _, s in ipairs { unbound, any, named } do
+      expect_error("ECONNREFUSED", p:connect(s, 0, 81))
+    end
+    assert(p:bind(unbound, 5001) and p:bind(any, 5002))
+    expect_error("EINVAL", p:bind(named, 5003))
+  end,
+}
+
+-- The window is full, and the other node restarts. The writer notices it by a probe, although none
+-- of its calls waits for as long as `probe_every`.
+local function writes_until_reset(nonblock)
+  return {
+    server = function(p) p:accept(listener(p, 80)); p:sleep("1h") end,
+    client = function(p)
+      local s = stream(p)
+      assert(p:connect(s, 1, 80))
+      p:nonblock(s, nonblock)
+      local why
+      repeat
+        p:sleep("10ms")
+        why = select(2, p:write(s, ("x"):rep(1000), { timeout = "500ms" }))
+      until why == "ECONNRESET"
+    end,
+    faults = { at("1s", crash(1, { lasts = "200ms" })) },
+  }
+end
+cases.probes_between_timeouts = writes_until_reset(false)
+cases.probes_without_waiting = writes_until_reset(true)
+
+-- The backlog stays full. Each connection fails after `connect_timeout`, however its process waits,
+-- and not earlier if the socket of another one already sends probes.
+cases.connect_timeout = {
+  server = function(p) listener(p, 80, 0); p:sleep("150s") end,
+  client = function(p)
+    assert(p:connect(stream(p), 1, 80))
+    local began = {}
+    for i = 1, 2 do
+      local s = p:socket("internet", "stream", { nonblock = true })
+      expect_error("EINPROGRESS", p:connect(s, 1, 80))
+      began[i] = { s, p:now() }
+      p:sleep("1.9s")
+    end
+    for _, attempt in ipairs(began) do
+      while #select(2, p:select({}, { attempt[1] }, { timeout = "1s" })) == 0 do end
+      expect_error("ETIMEDOUT", p:error(attempt[1]))
+      local waited = p:now() - attempt[2]
+      assert(waited >= 127000 * ms and waited <= 129000 * ms)
+    end
+  end,
+  duration = "200s",
+}
+
 -- A backlog of 1 completes two connections; the third waits until one of them is accepted.
 cases.backlog = {
   server = function(p)
@@ -350,5 +408,5 @@ return scenario {
     end),
   },
   faults = case.faults or {},
-  duration = "10s",
+  duration = case.duration or "10s",
 }

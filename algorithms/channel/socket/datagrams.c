@@ -211,7 +211,7 @@ static int64_t send_to_port(dasim_node *self, const dasim_call *c, socket *s, co
     if (s->shut & OUTPUT) {
         return -DASIM_EPIPE;
     }
-    frame f = {PACKET, port, s->port, s->type | s->protocol << 8, 0};
+    frame f = {PACKET, port, s->port, s->type | (uint32_t)s->protocol << 8, 0};
     frame_send(self, (uint32_t)node, &f, text, c->size);
     return c->size;
 }

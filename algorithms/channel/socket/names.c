@@ -148,6 +148,14 @@ void port_bind_any(dasim_node *self, socket *s)
     }
 }
 
+void port_release(socket *s)
+{
+    if (!s->keeps_port) {
+        s->former_port = (uint16_t)s->port;
+        s->port = 0;
+    }
+}
+
 static int64_t bind_to_name(dasim_node *self, socket *s, const uint8_t *text, uint32_t size)
 {
     state *my = self->state;
@@ -196,7 +204,7 @@ int64_t socket_bind(dasim_node *self, const dasim_call *c, socket *s, const uint
         }
     }
     s->port = port;
-    s->keeps_port = true;
+    s->keeps_port = port != 0;
     port_bind_any(self, s);
     return 0;
 }

@@ -46,7 +46,9 @@ typedef struct socket {
     bool reuses;     /* SO_REUSEADDR */
     uint32_t users;  /* number of descriptors */
     uint32_t parent; /* ID of the listener, until the connection is accepted */
-    uint32_t backlog, protocol;
+    uint32_t backlog;
+    uint16_t protocol;
+    uint16_t former_port;       /* see port_release() */
     uint32_t name;              /* index of the name + 1; 0: none */
     uint32_t port;              /* 0: none */
     uint32_t node, far, remote; /* the other end: its node, port and ID */
@@ -54,7 +56,7 @@ typedef struct socket {
     uint32_t first, used;       /* start and length of the ring buffer, in bytes */
     uint32_t packets;           /* number of datagrams in the ring buffer */
     uint16_t has_reported_end;  /* an INPUT has found the final end of the stream */
-    bool keeps_port;            /* its port is from BIND, and stays in use after the connection */
+    bool keeps_port;            /* BIND has named its port, which stays in use after a connection */
     bool is_disconnecting;      /* SHUTDOWN came while it was `fresh` and CLOSED: no more CONNECT */
     uint32_t rank;              /* of the sockets of a port, the one bound last has the highest */
     int64_t probed;             /* CONNECTING: ns for which it has sent probes */
@@ -180,10 +182,12 @@ int64_t name_unlink(dasim_node *self, const uint8_t *text, uint32_t size);
 socket *port_find(dasim_node *self, uint32_t type, uint32_t port, uint32_t phase);
 /* Does another socket, or a closed connection, use the port? Two sockets can share it if both have
  * SO_REUSEADDR and none listens. As in Linux, a stream whose connection has ended uses its port
- * only if it has received the port from BIND. */
+ * only if BIND has named the port. */
 bool port_is_taken(dasim_node *self, const socket *wants, uint32_t port, bool reuses);
 /* Gives the socket the next free port, if it has none. */
 void port_bind_any(dasim_node *self, socket *s);
+/* Frees the port, unless BIND has named it. As in Linux, it stays the address of the socket. */
+void port_release(socket *s);
 /* The port of the stream rests from now on. If the table is full, the oldest entry is lost. */
 void port_rest(dasim_node *self, const socket *s);
 /* A frame for the closed socket with this ID has arrived: after SHUT the port rests from now on,

@@ -230,10 +230,12 @@ static bool has_twin(dasim_node *self, const socket *s, uint32_t node, uint32_t 
     return false;
 }
 
-/* The process can then connect again. Unread bytes are lost, as in tcp_disconnect() of Linux. */
+/* The process can then connect again. Unread bytes are lost, as in tcp_disconnect() of Linux, and
+ * so is a port that the process has not chosen. */
 static void forget_connection(dasim_node *self, socket *s)
 {
     s->phase = IDLE;
+    port_release(s);
     s->shut = 0;
     s->ended = false;
     s->has_reported_end = false;
@@ -259,7 +261,8 @@ static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
         s->far = far;
         s->phase = CONNECTING;
         s->fresh = true;
-        s->probed = 0;
+        /* If the timer already runs for another stream, its next period is not a whole one. */
+        s->probed = socket_state(self)->is_probing ? -self->params[PROBE_EVERY] : 0;
         send_frame(self, s, OPEN, s->advertised);
     }
     if (!s->fresh) {
@@ -350,7 +353,7 @@ int64_t socket_shut(dasim_node *self, const dasim_call *c, socket *s)
         if (ways & INPUT) { /* ACCEPT fails from now on, also if a process waits in it */
             stop_listening(self, s);
             s->phase = IDLE;
-            s->port = s->keeps_port ? s->port : 0;
+            port_release(s);
             s->shut = 0;
         }
         return 0;
@@ -492,10 +495,11 @@ static bool is_stalled(const dasim_node *self, const socket *s)
            (s->phase == CONNECTING || (is_full && s->node != self->id));
 }
 
+/* It does not matter whether a call waits: a process can also try again and again. */
 void streams_watch(dasim_node *self)
 {
     state *my = socket_state(self);
-    bool can_probe = my->waiting > 0 && self->params[PROBE_EVERY] > 0, probes = false;
+    bool can_probe = self->params[PROBE_EVERY] > 0, probes = false;
     for (uint32_t i = 0; can_probe && !probes && i < self->params[SOCKETS]; i++) {
         probes = is_stalled(self, &my->sockets[i]);
     }
