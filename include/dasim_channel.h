@@ -117,14 +117,15 @@ static inline dasim_update dasim_update_of(const dasim_call *call)
 /* --------------------------------------------------------------------------------------- flags */
 
 /* `flags` of a request. NONBLOCK: answer EAGAIN instead of waiting; for OPEN and SOCKET, this is a
- * property of the new descriptor. ADDRESS: OUTPUT sends to the address in `value`, or to the name
- * that begins the text and has `value` bytes; INPUT appends the address of the sender to the text.
- * TRUNCATED: INPUT returns the full size of the datagram in `value`. */
+ * property of the new descriptor. ADDRESS: OUTPUT sends to the address in `value` or, with NAMED,
+ * to the name that begins the text and has `value` bytes; INPUT appends the address of the sender
+ * to the text. TRUNCATED: INPUT returns the full size of the datagram in `value`. */
 enum {
     DASIM_CALL_NONBLOCK = 1,
     DASIM_CALL_ADDRESS = 2,
     DASIM_CALL_PAIR = 4,
-    DASIM_CALL_TRUNCATED = 8
+    DASIM_CALL_TRUNCATED = 8,
+    DASIM_CALL_NAMED = 128
 };
 #define DASIM_CALL_CANCEL (UINT32_C(1) << 31)
 

@@ -219,6 +219,40 @@ static void append_process(const record *r, GString *text, const style *s)
     }
 }
 
+/* The part of the text of a system call that is the address of a datagram. */
+typedef struct address_part {
+    uint32_t begin, size;
+    bool is_name; /* otherwise a node and a port */
+} address_part;
+
+/* `size`: of the text. Only the module says what `value` of an INPUT means. */
+static address_part address_in(const record *r, const dasim_algorithm *algorithm, uint32_t size)
+{
+    const dasim_call *call = r->body;
+    bool is_request = r->kind == RECORD_REQUEST, fits = call->value >= 0 && call->value <= size;
+    uint32_t value = (uint32_t)call->value;
+    if (fits && is_request && r->type == DASIM_OUTPUT && (call->flags & DASIM_CALL_NAMED)) {
+        return (address_part){0, value, true};
+    }
+    if (fits && !is_request && r->type == DASIM_INPUT && g_str_equal(algorithm->name, "socket")) {
+        return (address_part){value, size - value, call->flags & DASIM_CALL_ADDRESS};
+    }
+    return (address_part){0};
+}
+
+/* A name, or "1:80" for port 80 of node 1. */
+static void append_address(const char *bytes, address_part part, GString *text, const style *s)
+{
+    int64_t address;
+    g_string_append_printf(text, "%s%saddress%s", s->between, s->before_name, s->after_name);
+    if (part.is_name || part.size != sizeof address) {
+        append_text(text, s, bytes + part.begin, part.size);
+    } else {
+        memcpy(&address, bytes + part.begin, sizeof address);
+        g_string_append_printf(text, "\"%" PRId64 ":%" PRId64 "\"", address >> 16, address & 65535);
+    }
+}
+
 /* Appends the flags and the text of a system call, which are not declared fields. */
 static void append_call(const world *w, const record *r, GString *text, const style *s)
 {
@@ -229,14 +263,20 @@ static void append_call(const world *w, const record *r, GString *text, const st
         return;
     }
     const dasim_call *call = r->body;
-    uint32_t size = r->size - (uint32_t)sizeof *call;
+    const char *bytes = (const char *)(call + 1);
+    uint32_t size = MIN(call->size, r->size - (uint32_t)sizeof *call);
+    const address_part address = address_in(r, algorithm, size);
     if (call->flags) {
         g_string_append_printf(text, "%s%sflags%s%" PRIu32, s->between, s->before_name,
                                s->after_name, call->flags);
     }
-    if (call->size > 0) {
+    if (call->size > address.size) {
         g_string_append_printf(text, "%s%stext%s", s->between, s->before_name, s->after_name);
-        append_text(text, s, (const char *)(call + 1), MIN(call->size, size));
+        append_text(text, s, address.begin == 0 ? bytes + address.size : bytes,
+                    size - address.size);
+    }
+    if (address.size > 0) {
+        append_address(bytes, address, text, s);
     }
 }
 

@@ -82,6 +82,7 @@ static void take_datagram(lua_State *L, call_asked *a)
     a->timeout = method_timeout(L, at + 1, "p:send_to");
     if (a->text) { /* the call contains the name, then the data */
         a->value = (int64_t)a->size;
+        a->flags |= DASIM_CALL_NAMED;
         lua_pushlstring(L, a->text, a->size);
         lua_pushlstring(L, text, size);
         lua_concat(L, 2);

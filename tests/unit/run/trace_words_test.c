@@ -40,6 +40,18 @@ Test (trace_words, a_failed_call_names_its_error_but_a_negative_word_is_none) {
     expect_in_trace(text, TRACE_TEXT, "EPERM", false);
 }
 
+Test (trace_words, the_address_of_a_datagram_is_no_part_of_its_text) {
+    static const char text[] =
+        "return scenario { nodes = 1, run = channel.socket {}, processes = { process(0, function(p)"
+        "  local a, b = p:socket('unix', 'datagram'), p:socket('internet', 'datagram')"
+        "  p:bind(a, 'log') p:send_to(a, 'log', 'hi') p:receive_from(a)"
+        "  p:bind(b, 1) p:send_to(b, 0, 1, 'ho') p:receive_from(b) end) } }";
+    expect_in_trace(text, TRACE_TEXT, "flags=130 text=\"hi\" address=\"log\"}", true);
+    expect_in_trace(text, TRACE_TEXT, "flags=2 text=\"hi\" address=\"log\"}", true);
+    expect_in_trace(text, TRACE_TEXT, "value=1 flags=2 text=\"ho\"}", true);
+    expect_in_trace(text, TRACE_JSON_LINES, "\"text\":\"ho\",\"address\":\"0:1\"}", true);
+}
+
 Test (trace_words, a_note_of_an_algorithm_continues_after_a_zero_byte) {
     expect_in_trace(
         "local a = algorithm { name = 'a', on_boot = function(me) me:note('a\\0b') end }"
