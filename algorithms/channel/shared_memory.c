@@ -335,6 +335,12 @@ static int64_t attach(dasim_node *self, process_state *t)
     all[which] = (opened){(uint32_t)index + 1, rights, 1, UNLOCKED};
     mine[descriptor] = which + 1;
     t->call.descriptor = descriptor;
+    if (kind == DASIM_ATTACH_MUTEX) { /* the answer has the options with which it was created */
+        const object *o = object_of(self, &all[which]);
+        t->call.flags &=
+            ~(uint32_t)(DASIM_ATTACH_ROBUST | DASIM_ATTACH_ERRORCHECK | DASIM_ATTACH_RECURSIVE);
+        t->call.flags |= o->type | (o->robust == STALLED ? 0 : DASIM_ATTACH_ROBUST);
+    }
     answer(self, t, descriptor);
     return 0;
 }

@@ -80,7 +80,8 @@ struct call_asked {
     uint32_t flags;
     const char *text; /* must stay on the stack of the process until the answer arrives */
     size_t size;
-    int64_t timeout; /* -1: none */
+    int64_t timeout;  /* -1: none */
+    bool has_options; /* p:mutex(): the mutex must have those in `flags` */
 };
 
 /* Checks the arguments on the stack, and stops the process until the call is answered. */

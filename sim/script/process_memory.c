@@ -106,26 +106,34 @@ static void take_start_value(lua_State *L, call_asked *a)
     a->value = take_integer(L, 3, &p, 0, INT32_MAX);
 }
 
-/* The first call that names a mutex on a node determines its options. A table in the registry has
- * the flags of these calls, and their lines. */
-static void check_same_options(lua_State *L, const call_asked *a, bool has_options)
+/* Pushes a table of the registry, and the key of the mutex with these flags in it. The value is the
+ * line of a call that has asked for such a mutex. The table outlives crashes and runs, so only the
+ * answer of the module says which options a mutex has. */
+static void push_mutex_key(lua_State *L, const call_asked *a, uint32_t flags)
 {
-    int top = lua_gettop(L), line = line_of_caller(L);
     luaL_getsubtable(L, LUA_REGISTRYINDEX, "mutexes");
-    lua_pushfstring(L, "%d %s", (int)script_of(L)->running->node, lua_tostring(L, 2));
-    lua_pushvalue(L, -1);
-    if (lua_rawget(L, top + 1) == LUA_TNIL) {
+    lua_pushfstring(L, "%d %d %s", (int)script_of(L)->running->node,
+                    (int)(flags & ~(uint32_t)DASIM_ATTACH_MONITOR), a->text);
+}
+
+/* 0: no call has asked for the mutex with these flags. */
+static int line_of_mutex(lua_State *L, const call_asked *a, uint32_t flags)
+{
+    push_mutex_key(L, a, flags);
+    lua_rawget(L, -2);
+    int line = (int)lua_tointeger(L, -1);
+    lua_pop(L, 2);
+    return line;
+}
+
+static void note_mutex(lua_State *L, call_asked *a)
+{
+    if (line_of_mutex(L, a, a->flags) == 0) {
+        push_mutex_key(L, a, a->flags);
+        lua_pushinteger(L, line_of_caller(L));
+        lua_rawset(L, -3);
         lua_pop(L, 1);
-        lua_pushinteger(L, (lua_Integer)line << 32 | a->flags);
-        lua_rawset(L, top + 1);
-    } else if (has_options && (uint32_t)lua_tointeger(L, -1) != a->flags) {
-        char name[128];
-        fail_at(L, line,
-                "the mutex %s was created with other options, in line %d; give the same options "
-                "in both calls of p:mutex()",
-                describe(L, 2, name), (int)(lua_tointeger(L, -1) >> 32));
     }
-    lua_settop(L, top);
 }
 
 static void take_mutex(lua_State *L, call_asked *a)
@@ -133,9 +141,10 @@ static void take_mutex(lua_State *L, call_asked *a)
     static const char *const options[] = {"robust", "type", NULL};
     static const char *const types[] = {"normal", "errorcheck", "recursive", NULL};
     static const uint32_t flags[] = {0, DASIM_ATTACH_ERRORCHECK, DASIM_ATTACH_RECURSIVE};
-    bool robust = false, has_options = !lua_isnoneornil(L, 3);
+    bool robust = false;
     location p;
-    if (has_options) {
+    a->has_options = !lua_isnoneornil(L, 3);
+    if (a->has_options) {
         reader r = reader_of_argument(L, 3, "p:mutex", options, false);
         read_switch(&r, "robust", &robust);
         if (reader_get(&r, "type", &p)) {
@@ -144,7 +153,7 @@ static void take_mutex(lua_State *L, call_asked *a)
         }
     }
     a->flags |= flag(robust, DASIM_ATTACH_ROBUST);
-    check_same_options(L, a, has_options);
+    note_mutex(L, a);
 }
 
 /* The position of a word. The call also contains the line in the scenario. */
@@ -224,6 +233,23 @@ static int push_attached(lua_State *L, const call_asked *asked, const dasim_call
     g_free(name);
     give_serial(script_of(L), d);
     return 1;
+}
+
+/* The first call that names a mutex on a node determines its options. */
+static int push_mutex(lua_State *L, const call_asked *asked, const dasim_call *reply,
+                      const char *text)
+{
+    bool differs = asked->has_options && reply->flags != asked->flags;
+    int line = differs ? line_of_mutex(L, asked, reply->flags) : 0;
+    if (line > 0) {
+        char name[128];
+        lua_pushlstring(L, asked->text, asked->size);
+        fail_at(L, line_of_caller(L),
+                "the mutex %s was created with other options, in line %d; give the same options "
+                "in both calls of p:mutex()",
+                describe(L, lua_gettop(L), name), line);
+    }
+    return push_attached(L, asked, reply, text);
 }
 
 /* A word can have any value, so a negative descriptor shows an error. */
@@ -350,9 +376,10 @@ const call_form memory_methods[] = {
      DASIM_WAIT, FIRST_FILE, push_got, .fails = true, .timeout = 3, .take = take_flock},
     {"p:leave", "p:leave(m)", 1, 1, DASIM_POST, FIRST_MONITOR, call_push_true},
     {"p:monitor", "p:monitor(\"buffer\")", 1, 1, DASIM_ATTACH, FIRST_OTHER, push_attached,
-     .flags = DASIM_ATTACH_MUTEX | DASIM_ATTACH_MONITOR | DASIM_ATTACH_CREATE, .text = 1},
+     .flags = DASIM_ATTACH_MUTEX | DASIM_ATTACH_MONITOR | DASIM_ATTACH_CREATE, .text = 1,
+     .take = note_mutex},
     {"p:mutex", "p:mutex(\"account\") or p:mutex(\"account\", { robust = true })", 1, 2,
-     DASIM_ATTACH, FIRST_OTHER, push_attached, .flags = DASIM_ATTACH_MUTEX | DASIM_ATTACH_CREATE,
+     DASIM_ATTACH, FIRST_OTHER, push_mutex, .flags = DASIM_ATTACH_MUTEX | DASIM_ATTACH_CREATE,
      .text = 1, .take = take_mutex},
     {"p:post", "p:post(s)", 1, 1, DASIM_POST, FIRST_SEMAPHORE, call_push_true},
     {"p:semaphore", "p:semaphore(\"free\", 3)", 2, 2, DASIM_ATTACH, FIRST_OTHER, push_attached,

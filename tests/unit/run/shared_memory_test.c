@@ -490,3 +490,13 @@ Test (shared_memory, to_enter_again_after_a_timeout_is_no_progress) {
     cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.verdict, VERDICT_VIOLATED);
     outcome_clear(&o);
 }
+
+Test (shared_memory, a_mutex_can_have_other_options_after_a_crash) {
+    outcome o = perform("return scenario { nodes = 1, run = channel.shared_memory {},\n"
+                        "  faults = { at('1ms', crash(0, { lasts = '1ms' })) },\n"
+                        "  processes = { process(0, { on_recover = true }, function(p)\n"
+                        "    p:mutex('m', { robust = p:now() > ms }) p:sleep('5ms') end) } }",
+                        1, NULL);
+    cr_expect_eq(o.result->status, RUN_DONE, "%s", o.result->explanation);
+    outcome_clear(&o);
+}
