@@ -10,7 +10,6 @@
 #include "shrink/draft.h"
 #include "shrink/trial.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 enum { RANDOM_RUNS = 32, RANDOM_EVENTS = 5000, REPEATED_EVENTS = 100000, SEEDS_MAX = 512 };
@@ -31,20 +30,14 @@ static bool has_random_steps(const exploration *x)
     return has;
 }
 
-/* The error names a line of `draft`, which the user never sees. */
+/* The error names lines of `draft`, which the user never sees. */
 static char *with_original_line(const scenario *s, const char *error, const char *draft)
 {
-    size_t size = strlen(s->file);
-    if (!g_str_has_prefix(error, s->file) || error[size] != ':' ||
-        !g_ascii_isdigit(error[size + 1])) {
-        return g_strdup(error);
-    }
     const source_file *file = &g_array_index(s->sources, source_file, 0);
-    char *rest, *original = g_strndup(file->bytes ? file->bytes : "", file->bytes ? file->size : 0);
-    int line = draft_original_line(draft, (int)strtol(error + size + 1, &rest, 10), original);
+    char *original = g_strndup(file->bytes ? file->bytes : "", file->bytes ? file->size : 0);
+    char *words = draft_original_error(draft, error, s->file, original);
     g_free(original);
-    return line > 0 ? g_strdup_printf("%s:%d%s", s->file, line, rest)
-                    : g_strconcat(s->file, rest, NULL);
+    return words;
 }
 
 /* Only the scenario knows why its own property is false. */

@@ -6,6 +6,7 @@
 #include "text/escape.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 static source source_of(const char *text)
@@ -468,6 +469,28 @@ int draft_original_line(const char *text, int line, const char *original)
     g_strfreev(new);
     g_strfreev(old);
     return found;
+}
+
+char *draft_original_error(const char *text, const char *error, const char *file,
+                           const char *original)
+{
+    size_t size = g_str_has_prefix(error, file) ? strlen(file) : 0;
+    GString *out = g_string_new_len(error, (gssize)size);
+    for (const char *at = error + size; *at;) {
+        const char *before = size > 0 && at == error + size ? ":" : ", in line ";
+        if (g_str_has_prefix(at, before) && g_ascii_isdigit(at[strlen(before)])) {
+            char *rest;
+            int line =
+                draft_original_line(text, (int)strtol(at + strlen(before), &rest, 10), original);
+            if (line > 0) {
+                g_string_append_printf(out, "%s%d", before, line);
+            }
+            at = rest;
+        } else {
+            g_string_append_c(out, *at++);
+        }
+    }
+    return g_string_free(out, FALSE);
 }
 
 char *draft_prepend(const char *text, const char *lines)

@@ -20,6 +20,10 @@ char *draft_value(const char *text, const char *path);
 int draft_line(const char *text, const char *path);
 /* The line of `original` that has become this line of the draft; 0: the line is new or changed. */
 int draft_original_line(const char *text, int line, const char *original);
+/* The same for the lines in an error of the draft: "FILE:9: ..., in line 8". The result does not
+ * name a line that is new or changed. */
+char *draft_original_error(const char *text, const char *error, const char *file,
+                           const char *original);
 /* Gives the key another value; `value` is NULL: removes the key. */
 char *draft_set(const char *text, const char *path, const char *value);
 /* The same for a number that can come from a parameter or a local variable: then it changes there,

@@ -109,3 +109,11 @@ Test (draft, nodes_have_lower_ids_if_one_is_removed) {
     cr_expect_null(draft_remove_node("request(2, \"PUT\", { value = 7 })", 2));
     cr_expect_null(draft_remove_node("mend(0, 2)", 2));
 }
+
+Test (draft, an_error_names_the_lines_of_the_original) {
+    static const char original[] = "a()\nb()\nc()\n", draft[] = "-- new\n\na()\nb()\nd()\n";
+    changes(draft_original_error(draft, "x.lua:3: it differs, in line 4; so", "x.lua", original),
+            "x.lua:1: it differs, in line 2; so");
+    changes(draft_original_error(draft, "x.lua:5: it differs, in line 5; so", "x.lua", original),
+            "x.lua: it differs; so");
+}
