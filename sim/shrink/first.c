@@ -77,54 +77,71 @@ static void add_text(GArray *plan, const char *text)
     g_array_append_val(plan, p);
 }
 
-/* The texts of the faults that an entry such as at("1s", crash(0), crash(1)) contains. NULL:
- * another entry is in the same line, or a fault is more than data. */
-static GPtrArray *parts_of(const first_run *run, const draft_entry *e)
+/* The scenario with only the first entries; NULL: it is invalid. */
+static scenario *load_first(trial *t, const first_run *run, guint count)
 {
-    const GArray *list = run->scenario->faults;
-    GPtrArray *texts = g_ptr_array_new_with_free_func(g_free);
-    bool can_split = true;
-    for (guint i = 0; i < run->entries->len; i++) {
-        const draft_entry *other = &g_array_index(run->entries, draft_entry, i);
-        can_split &=
-            other == e || other->first_line > e->last_line || other->last_line < e->first_line;
+    GString *list = g_string_new("{ ");
+    for (guint i = 0; i < count; i++) {
+        g_string_append_printf(list, "%s,\n", g_array_index(run->entries, draft_entry, i).text);
     }
-    for (guint i = 0; i < list->len && can_split; i++) {
-        const fault *f = &g_array_index(list, fault, i);
+    g_string_append_c(list, '}');
+    char *text = draft_set(run->text, "faults", list->str);
+    scenario *s = text ? trial_load(t, text, NULL) : NULL;
+    g_free(text);
+    g_string_free(list, TRUE);
+    return s;
+}
+
+/* Finds the faults of the scenario among which those of the entry are the only ones in its lines.
+ * Returns false if they are not known, or if the entry has rules, too. */
+static bool find_faults(trial *t, const first_run *run, guint index, guint *begin, guint *end)
+{
+    const draft_entry *e = &g_array_index(run->entries, draft_entry, index);
+    bool shares_line = (index > 0 && e[-1].last_line >= e->first_line) ||
+                       (index + 1 < run->entries->len && e[1].first_line <= e->last_line);
+    *begin = 0;
+    *end = run->scenario->faults->len;
+    if (!shares_line) {
+        return true;
+    }
+    scenario *without = load_first(t, run, index), *with = load_first(t, run, index + 1);
+    bool is_known =
+        without && with && with->rules->len == without->rules->len && with->faults->len <= *end;
+    *begin = is_known ? without->faults->len : 0;
+    *end = is_known ? with->faults->len : 0;
+    scenario_free(without);
+    scenario_free(with);
+    return is_known;
+}
+
+/* Several faults of one entry, as in at("1s", crash(0), crash(1)), become entries, so that each can
+ * be removed. Any other entry stays as the user has written it. */
+static void add_parts(trial *t, const first_run *run, guint index, GArray *plan)
+{
+    const draft_entry *e = &g_array_index(run->entries, draft_entry, index);
+    guint begin, end, before = plan->len;
+    bool can_split = find_faults(t, run, index, &begin, &end);
+    for (guint i = begin; i < end && can_split; i++) {
+        const fault *f = &g_array_index(run->scenario->faults, fault, i);
         if (has_line(e, f->line)) {
-            GString *text = g_string_new(NULL);
-            can_split = write_fault(text, f, &run->scenario->world);
-            g_ptr_array_add(texts, for_file(run, text));
+            GString *code = g_string_new(NULL);
+            can_split = write_fault(code, f, &run->scenario->world);
+            char *text = for_file(run, code);
+            add_text(plan, text);
+            g_free(text);
         }
     }
-    if (!can_split) {
-        g_ptr_array_free(texts, TRUE);
-    }
-    return can_split ? texts : NULL;
-}
-
-/* Several faults of one entry become entries, so that each can be removed. Any other entry stays as
- * the user has written it. */
-static void add_parts(const first_run *run, const draft_entry *e, GArray *plan)
-{
-    GPtrArray *texts = parts_of(run, e);
-    if (texts == NULL || texts->len < 2) {
+    if (!can_split || plan->len < before + 2) {
+        g_array_set_size(plan, before);
         add_text(plan, e->text);
     }
-    for (guint i = 0; texts && i < texts->len && texts->len > 1; i++) {
-        add_text(plan, texts->pdata[i]);
-    }
-    if (texts) {
-        g_ptr_array_free(texts, TRUE);
-    }
 }
 
-static void add_written(const first_run *run, GArray *plan)
+static void add_written(trial *t, const first_run *run, GArray *plan)
 {
     for (guint i = 0; i < run->entries->len; i++) {
-        const draft_entry *e = &g_array_index(run->entries, draft_entry, i);
-        if (!entry_is_random(run, e)) {
-            add_parts(run, e, plan);
+        if (!entry_is_random(run, &g_array_index(run->entries, draft_entry, i))) {
+            add_parts(t, run, i, plan);
         }
     }
 }
@@ -180,7 +197,7 @@ static bool fails_with_plan(const first_run *run, bool with_messages, trial *t, 
                             candidate *c)
 {
     g_array_set_size(c->plan, 0);
-    add_written(run, c->plan);
+    add_written(t, run, c->plan);
     add_happened(run, with_messages, t->decided_at, pool, c->plan);
     if (with_messages) {
         add_messages(run, t->decided_at, c->plan);
@@ -320,18 +337,10 @@ static bool make_entries(const shrink_options *o, first_run *run, GError **error
 /* Do the first entries give all faults and rules of the scenario? */
 static bool are_enough(trial *t, const first_run *run, guint count)
 {
-    GString *list = g_string_new("{ ");
-    for (guint i = 0; i < count; i++) {
-        g_string_append_printf(list, "%s,\n", g_array_index(run->entries, draft_entry, i).text);
-    }
-    g_string_append_c(list, '}');
-    char *text = draft_set(run->text, "faults", list->str);
-    scenario *s = text ? trial_load(t, text, NULL) : NULL;
+    scenario *s = load_first(t, run, count);
     bool are = s && s->faults->len == run->scenario->faults->len &&
                s->rules->len == run->scenario->rules->len;
     scenario_free(s);
-    g_free(text);
-    g_string_free(list, TRUE);
     return are;
 }
 
