@@ -326,7 +326,32 @@ static bool has_locks(const process_steps *p, uint32_t objects)
     return has;
 }
 
-/* Does it matter whether this process or another one opens the object first? */
+/* A parameter of a shared memory; NULL: the component is another kind of channel. */
+static const int64_t *param_of(const process_steps *p, uint32_t component, const char *name)
+{
+    const component_config *memory = &p->scenario->world.stack[component];
+    const dasim_param *params = memory->algorithm->params;
+    uint32_t i = 0;
+    while (params && params[i].name && strcmp(params[i].name, name) != 0) {
+        i++;
+    }
+    return params && params[i].name ? &memory->params[i] : NULL;
+}
+
+/* Have the processes of the node named more objects than it has room for? */
+static bool can_be_full(const process_steps *p, const process_call *c)
+{
+    const int64_t *max = param_of(p, component_of(c), "objects");
+    int64_t count = 0;
+    for (uint32_t i = 0, size; max && i < p->openings->len; i++) {
+        count += g_array_index(p->openings, opening, i).is_known &&
+                 ((const object_name *)numbers_bytes(p->names, i, &size))->node == c->node;
+    }
+    return max && count > *max;
+}
+
+/* Does it matter whether this process or another one opens an object first? In a channel of the
+ * user, it always can. */
 static void compare_openings(process_steps *p, const process_call *c, uint32_t size)
 {
     static const uint32_t all = DASIM_ATTACH_OTHERS_READ | DASIM_ATTACH_OTHERS_WRITE,
@@ -343,24 +368,14 @@ static void compare_openings(process_steps *p, const process_call *c, uint32_t s
         (kind <= DASIM_ATTACH_FILE && (flags & all) != all) ||
         (first->is_known && (first->value != now.value || first->flags != now.flags));
     *first = now;
-}
-
-/* The parameter `words` of a shared memory; NULL: the component is another kind of channel. */
-static const int64_t *words_of(const process_steps *p, uint32_t component)
-{
-    const component_config *memory = &p->scenario->world.stack[component];
-    const dasim_param *params = memory->algorithm->params;
-    uint32_t i = 0;
-    while (params && params[i].name && strcmp(params[i].name, "words") != 0) {
-        i++;
-    }
-    return params && params[i].name ? &memory->params[i] : NULL;
+    p->first_matters =
+        p->first_matters || p->scenario->stack[component_of(c)].is_of_user || can_be_full(p, c);
 }
 
 /* Does the segment or file have this word? An access to another one fails, and concerns nobody. */
 static bool has_word(const process_steps *p, const open_object *o, uint32_t word)
 {
-    const int64_t *words = words_of(p, o->component);
+    const int64_t *words = param_of(p, o->component, "words");
     return words == NULL || word < *words;
 }
 
@@ -370,7 +385,7 @@ static bool is_for_memories(const process_steps *p, const process_call *c)
 {
     bool is = true;
     for (uint32_t left = c->components; left != 0; left &= left - 1) {
-        is &= words_of(p, (uint32_t)__builtin_ctz(left)) != NULL;
+        is &= param_of(p, (uint32_t)__builtin_ctz(left), "words") != NULL;
     }
     return is;
 }
@@ -522,6 +537,18 @@ static void append_kill(const process_steps *p, const process_call *c, const pro
     g_string_append(text, has_ended ? ", which has ended" : "");
 }
 
+static void append_output(const process_call *c, GString *text)
+{
+    bool has_name = c->call.flags & DASIM_CALL_NAMED;
+    size_t name_size = has_name ? MIN((size_t)c->call.value, c->call.size) : 0;
+    if (c->call.size > name_size) {
+        append_quoted((const char *)(c + 1) + name_size, c->call.size - name_size, " with ", text);
+    }
+    if (has_name) {
+        append_quoted(c + 1, name_size, " to ", text);
+    }
+}
+
 void process_steps_describe(const process_steps *p, uint32_t number, uint32_t given, GString *text)
 {
     uint32_t size, bytes = 0;
@@ -543,14 +570,17 @@ void process_steps_describe(const process_steps *p, uint32_t number, uint32_t gi
         const open_object new = {0, 0, name_of((process_steps *)(uintptr_t)p, c, size), 0};
         g_string_append(text, "opens ");
         append_name(p, &new, text);
+        g_string_append(text, a && a->call.value < 0 ? ", which fails" : "");
     } else {
         g_string_append_printf(text, "calls %s",
                                g_array_index(p->positions, position, number / 2).words);
-        if (c->op == DASIM_OUTPUT && c->call.size > 0) {
-            append_quoted(c + 1, size - sizeof c->call, " with ", text);
+        if (c->op == DASIM_OUTPUT) {
+            append_output(c, text);
         }
         if (a && c->op == DASIM_INPUT && a->call.value >= 0) {
-            append_quoted(a + 1, bytes - sizeof *a, ": ", text);
+            size_t all = bytes - sizeof *a; /* with the address of the sender after the data */
+            bool has_address = c->call.flags & DASIM_CALL_ADDRESS;
+            append_quoted(a + 1, has_address ? MIN((size_t)a->call.value, all) : all, ": ", text);
         } else if (a && a->call.value < 0) {
             g_string_append(text, ", which fails");
         }

@@ -509,6 +509,11 @@ bool process_steps_are_private(const process_steps *p, uint32_t number)
     return v->is_private && p->killer == 0 && !(v->opens && p->first_matters);
 }
 
+bool process_steps_only_opens(const process_steps *p, uint32_t number)
+{
+    return process_steps_view(p, number)->opens && !p->first_matters;
+}
+
 void process_steps_begin(process_steps *p, bool finds_races)
 {
     if (p->killer > 0 && !p->assumed_kills) { /* the ends of processes become steps */

@@ -133,6 +133,8 @@ bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_
 
 /* Does no other process notice what this one does next? */
 bool process_steps_are_private(const process_steps *p, uint32_t number);
+/* Does it open an object next, and does it not matter which process does so first? */
+bool process_steps_only_opens(const process_steps *p, uint32_t number);
 /* A search begins. It must do so again if it has taken calls for private that are not. */
 void process_steps_begin(process_steps *p, bool finds_races);
 bool process_steps_must_begin_again(const process_steps *p);

@@ -170,11 +170,12 @@ static void append_endless(const exploration *x, const char *indent, GString *te
     }
 }
 
-/* The process only opens an object, or asks a channel that does not know the call. */
+/* The process only opens an object, and the order of such calls does not matter. Or it asks a
+ * channel that does not know the call. */
 static bool is_minor(const exploration *x, const search_step *step)
 {
     process_steps *p = x->options.processes;
-    return step->is_call && (process_steps_view(p, step->was)->opens ||
+    return step->is_call && (process_steps_only_opens(p, step->was) ||
                              process_steps_only_offers(p, step->was, step->answer));
 }
 
