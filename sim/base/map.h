@@ -63,4 +63,10 @@ void map_each(const map *m, void (*visit)(void *context, uint64_t key, int64_t v
 void map_remove_if(map *m, bool (*ends)(const void *context, uint64_t key, int64_t value),
                    const void *context);
 
+/* For a GHashTable with keys of 64 bits. The function of GLib 2.74 ignores their upper half. */
+static inline unsigned int64_hash(const void *key)
+{
+    return (unsigned)(*(const uint64_t *)key * UINT64_C(0x9E3779B97F4A7C15) >> 32);
+}
+
 #endif

@@ -349,7 +349,7 @@ static GString *find_missing(const final_reads *self, uint32_t node, const chang
 
 static GString *judge_set(const final_reads *self, uint32_t node)
 {
-    GHashTable *seen = g_hash_table_new(operation_hash, g_int64_equal);
+    GHashTable *seen = g_hash_table_new(int64_hash, g_int64_equal);
     GString *text = find_surplus(self, node, seen);
     for (guint i = 0; i < self->batches->len && text == NULL; i++) {
         const change *first = self->batches->pdata[i];
@@ -430,7 +430,7 @@ static void judge_sets(void *state, const world *w, run_end end, finding *result
 {
     final_reads *self = state;
     self->world = w;
-    self->known = g_hash_table_new(operation_hash, g_int64_equal);
+    self->known = g_hash_table_new(int64_hash, g_int64_equal);
     self->batches = g_ptr_array_new();
     for (guint i = 1; i <= self->changes->len; i++) {
         change *c = change_at(self, i);

@@ -1,5 +1,6 @@
 #include "check/operations.h"
 
+#include "base/map.h"
 #include "base/rng.h"
 #include "base/service.h"
 #include "plugin/plugin.h"
@@ -304,7 +305,7 @@ static bool has_text(const value_texts *texts, int64_t value)
 static void add_text(value_texts *texts, int64_t value, char *text)
 {
     if (texts->by_value == NULL) {
-        texts->by_value = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
+        texts->by_value = g_hash_table_new_full(int64_hash, g_int64_equal, g_free, g_free);
     }
     g_hash_table_insert(texts->by_value, g_memdup2(&value, sizeof value), text);
 }

@@ -74,11 +74,6 @@ bool operations_find_in(const world_config *config, uint32_t component,
 bool operations_are_alike(const operation_reader *a, const operation_reader *b);
 /* Why operations_find() returns false, as a sentence for g_free(). */
 char *operations_missing(const world_config *config, const operation_names *names);
-/* For a GHashTable of int64_t. g_int64_hash() of some versions of GLib ignores the upper half. */
-static inline guint operation_hash(gconstpointer value)
-{
-    return (guint)(*(const uint64_t *)value * UINT64_C(0x9E3779B97F4A7C15) >> 32);
-}
 /* The value as the key of a map, which cannot be UINT64_MAX. -1 shares a key with a random number,
  * which is as improbable as two lists with the same hash. */
 static inline uint64_t operation_key(int64_t value)

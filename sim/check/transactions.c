@@ -18,6 +18,7 @@
 #include "check/dependencies.h"
 #include "check/transaction_history.h"
 
+#include "base/map.h"
 #include "base/plural.h"
 
 #include <string.h>
@@ -81,7 +82,7 @@ typedef struct element {
 static guint element_hash(const void *e)
 {
     const element *of = e;
-    return operation_hash(&of->key) * 31 + operation_hash(&of->value);
+    return int64_hash(&of->key) * 31 + int64_hash(&of->value);
 }
 
 static gboolean element_equal(const void *a, const void *b)
@@ -136,7 +137,7 @@ static void free_list(void *l)
 /* By key. */
 static GHashTable *find_lists(const transactions *self)
 {
-    GHashTable *lists = g_hash_table_new_full(operation_hash, g_int64_equal, NULL, free_list);
+    GHashTable *lists = g_hash_table_new_full(int64_hash, g_int64_equal, NULL, free_list);
     for (guint i = 0; i < self->history.parts->len; i++) {
         part *p = PART(self, i);
         list *l = g_hash_table_lookup(lists, &p->key);

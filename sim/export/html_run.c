@@ -6,6 +6,7 @@
  */
 #include "export/html_internal.h"
 
+#include "base/map.h"
 #include "observe/changes.h"
 #include "observe/names.h"
 #include "plugin/plugin.h"
@@ -264,7 +265,7 @@ html_run *html_run_new(const world *w, const export_about *about)
     c->intervals = intervals_new(w, on_interval, c);
     intervals_pair_answers(c->intervals, w);
     c->ended = g_array_new(FALSE, FALSE, sizeof(interval));
-    c->known = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
+    c->known = g_hash_table_new_full(int64_hash, g_int64_equal, g_free, NULL);
     c->ranges = g_array_new(FALSE, FALSE, sizeof(kept_range));
     c->skew = g_new0(int64_t, world_nodes(w));
     c->text = g_string_new(NULL);

@@ -1,5 +1,6 @@
 #include "observe/pairing.h"
 
+#include "base/map.h"
 #include "base/service.h"
 #include "observe/origins.h"
 #include "plugin/plugin.h"
@@ -67,7 +68,7 @@ pairing *pairing_new(const world *w, bool skips_late)
     }
     p->skips_late = skips_late;
     p->origins = origins_new();
-    p->queues = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, free_queue);
+    p->queues = g_hash_table_new_full(int64_hash, g_int64_equal, NULL, free_queue);
     return p;
 }
 

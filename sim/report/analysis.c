@@ -1,6 +1,7 @@
 /* Reads the tables of the database in the order of cells and seeds. */
 #include "report/analysis.h"
 
+#include "base/map.h"
 #include "check/property.h"
 
 #include <math.h>
@@ -276,7 +277,7 @@ static void cell_free(void *data)
 /* Keeps only the wanted cells, in the order of `wanted`. */
 static void choose(analysis *a, const GArray *wanted)
 {
-    GHashTable *others = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, cell_free);
+    GHashTable *others = g_hash_table_new_full(int64_hash, g_int64_equal, NULL, cell_free);
     g_ptr_array_set_free_func(a->cells, NULL);
     for (guint i = 0; i < a->cells->len; i++) {
         analysis_cell *c = a->cells->pdata[i];

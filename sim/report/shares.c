@@ -2,6 +2,7 @@
 #include "report/report.h"
 #include "report/tables.h"
 
+#include "base/map.h"
 #include "base/plural.h"
 
 #include <inttypes.h>
@@ -22,7 +23,7 @@ static estimate share_of_seeds(uint64_t count, uint64_t runs, uint64_t seeds)
 /* The number of different seeds in all cells. */
 static uint64_t count_seeds(const analysis *a)
 {
-    GHashTable *seeds = g_hash_table_new(g_int64_hash, g_int64_equal);
+    GHashTable *seeds = g_hash_table_new(int64_hash, g_int64_equal);
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];
         for (guint k = 0; k < c->seeds->len; k++) {

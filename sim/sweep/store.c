@@ -2,6 +2,7 @@
  * with the first row and ends with store_commit(). */
 #include "sweep/store_internal.h"
 
+#include "base/map.h"
 #include "sweep/check.h"
 
 #include "check/property.h"
@@ -538,7 +539,7 @@ store *store_open(const char *file, store_mode mode, GError **error)
     s->statements = g_hash_table_new_full(g_direct_hash, g_direct_equal, NULL, finalize);
     s->properties = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     s->metrics = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    s->keys = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, g_free);
+    s->keys = g_hash_table_new_full(int64_hash, g_int64_equal, g_free, g_free);
     char *address = store_address(file, mode == STORE_READ);
     bool fine =
         sqlite3_open_v2(address, &s->db, flags[mode] | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_URI,

@@ -5,6 +5,8 @@
  */
 #include "sweep/store_internal.h"
 
+#include "base/map.h"
+
 /* Adds to `older` the IDs of the cells of this sweep for which a later cell has the same parameters
  * and the same --chaos. */
 static bool find_older(store *s, int64_t cell, GHashTable *older, GError **error)
@@ -55,7 +57,7 @@ static int64_t move_to_end(store *s, int64_t cell, GError **error)
 
 bool store_make_current(store *s, GArray *cells, GError **error)
 {
-    GHashTable *older = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
+    GHashTable *older = g_hash_table_new_full(int64_hash, g_int64_equal, g_free, NULL);
     int64_t *ids = (int64_t *)(void *)cells->data;
     bool fine = cells->len == 0 || (store_begin(s, error) && find_older(s, ids[0], older, error));
     for (guint i = 0; fine && i < cells->len; i++) {

@@ -314,6 +314,11 @@ static void show_table(GHashTable *t)
     g_ptr_array_free(lines, TRUE);
 }
 
+static guint upper_half(gconstpointer number)
+{
+    return (guint)(*(const guint64 *)number >> 32);
+}
+
 static gboolean is_below(void *key, void *value, void *limit)
 {
     (void)value;
@@ -353,7 +358,7 @@ static void tables(void)
     printf("%d at the end\n", freed);
 
     claim("a loop over a hash table can remove entries");
-    GHashTable *numbers = g_hash_table_new_full(g_int64_hash, g_int64_equal, g_free, NULL);
+    GHashTable *numbers = g_hash_table_new_full(upper_half, g_int64_equal, g_free, NULL);
     for (gint64 i = 0; i < 100; i++) {
         gint64 key = i << 32;
         g_hash_table_add(numbers, g_memdup2(&key, sizeof key));

@@ -280,7 +280,6 @@ typedef struct GHashTableIter {
 
 guint g_str_hash(gconstpointer text);
 gboolean g_str_equal(gconstpointer a, gconstpointer b);
-guint g_int64_hash(gconstpointer number);
 gboolean g_int64_equal(gconstpointer a, gconstpointer b);
 
 GHashTable *g_hash_table_new(GHashFunc hash, GEqualFunc equal);

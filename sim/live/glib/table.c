@@ -30,12 +30,6 @@ gboolean g_str_equal(gconstpointer a, gconstpointer b)
     return strcmp(a, b) == 0;
 }
 
-guint g_int64_hash(gconstpointer number)
-{
-    guint64 value = *(const guint64 *)number;
-    return (guint)(value >> 32) ^ (guint)value;
-}
-
 gboolean g_int64_equal(gconstpointer a, gconstpointer b)
 {
     return *(const gint64 *)a == *(const gint64 *)b;
