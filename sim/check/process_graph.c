@@ -416,12 +416,12 @@ bool tries_again(const process *p)
            p->body.awaits == AWAITS_CLOSED_INPUT || p->body.awaits == AWAITS_ROOM;
 }
 
-/* The endless loop of a server does nothing but try locks, look for room or make futile calls, so
- * it sees no request. */
+/* The endless loop of a server does nothing but try locks or make futile calls, so it sees no
+ * request. A loop that finds no room is never certain to wait: it can be meant to drop its data. */
 static bool only_tries(const process *p)
 {
     enum { PERIOD_MAX = 32 }; /* calls of such a loop, see drive/process_repeat.c */
-    return p->body.awaits == AWAITS_CLOSED_INPUT || p->body.awaits == AWAITS_ROOM ||
+    return p->body.awaits == AWAITS_CLOSED_INPUT ||
            (p->blocked.scope == BLOCKED_BY_NODE && p->failures > PERIOD_MAX &&
             !p->blocked.can_be_request);
 }

@@ -185,8 +185,6 @@ static void append_loop(const process_graph *g, GString *text, const process *p)
     } else if (p->body.awaits == AWAITS_CLOSED_INPUT) {
         g_string_append(text,
                         ", and only gets \"\" at the end of a stream, or an error that lasts");
-    } else if (p->body.awaits == AWAITS_ROOM) {
-        g_string_append(text, ", and never finds room");
     }
 }
 
@@ -215,8 +213,9 @@ static void append_wait(const process_graph *g, GString *text, const process *p)
     } else if (g->keeps_trying && p->polled) {
         g_string_append_printf(text, "keeps reading %s, which no process changes any more",
                                p->polled);
-    } else if (p->step == PROCESS_REPEATS || p->body.awaits == AWAITS_ROOM ||
-               (g->keeps_trying && tries_again(p))) {
+    } else if (p->body.awaits == AWAITS_ROOM) {
+        g_string_append(text, "tries to write or connect again and again, but never finds room");
+    } else if (p->step == PROCESS_REPEATS || (g->keeps_trying && tries_again(p))) {
         append_loop(g, text, p);
     } else if (p->body.awaits == AWAITS_RESOURCE) {
         g_string_append_printf(text, "waits for resource %" PRIu32, p->body.object);

@@ -505,7 +505,8 @@ Test (servers, each_way_to_wait_for_room_needs_a_reader) {
     for (size_t i = 0; i < G_N_ELEMENTS(waits); i++) {
         char *alone = g_strdup_printf(ON(0, FULL_PIPE "%s"), waits[i]);
         char *with_reader = g_strdup_printf(ON(0, FULL_PIPE READS_SLOWLY "%s"), waits[i]);
-        expect_verdict("duration = '2s',", alone, VERDICT_VIOLATED, "it cannot");
+        expect_verdict("duration = '2s',", alone, i == 0 ? VERDICT_VIOLATED : VERDICT_INCONCLUSIVE,
+                       i == 0 ? "it cannot continue" : "never finds room");
         expect_verdict("duration = '2060ms',", with_reader, VERDICT_HOLDS, "serving");
         g_free(alone);
         g_free(with_reader);
