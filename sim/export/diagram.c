@@ -9,7 +9,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-enum { ARROWS_MAX = 600, BARS_MAX = 5000, NODES_MAX = 100 };
+enum { ARROWS_MAX = 600, BARS_MAX = 5000, NODES_MAX = 100, ENDED_KEPT = 1 << 16 };
 
 struct diagram {
     picture picture;
@@ -23,6 +23,8 @@ struct diagram {
     map sent;       /* number of a SEND record -> index in `arrows` + 1, of the last copy */
     map earlier; /* the same -> message_arrow: it was sent before the selected time, or only its end
                   * can have a selected type */
+    uint64_t *ended; /* ring buffer: the last messages in `earlier` that arrived or were lost */
+    uint64_t end_count;
     const window *window;
     int64_t until; /* the end of the selected time, or when there was no room for a message */
     bool has_begun;
@@ -144,6 +146,7 @@ diagram *diagram_new(const world *w, const export_about *about)
     map_init(&d->lock_index, sizeof(uint64_t));
     map_init(&d->sent, sizeof(uint64_t));
     map_init(&d->earlier, sizeof(message_arrow));
+    d->ended = g_new0(uint64_t, ENDED_KEPT);
     d->picture =
         (picture){.question = g_strdup(*about->question ? about->question : about->scenario),
                   .details =
@@ -225,20 +228,36 @@ static message_arrow *arrow_of(const diagram *d, uint64_t number)
     return index ? &g_array_index(d->picture.arrows, message_arrow, *index - 1) : NULL;
 }
 
+/* Remembers a message without an arrow for its next copy, and forgets the oldest one. */
+static void keep(diagram *d, message_arrow *message)
+{
+    uint64_t *slot = &d->ended[d->end_count++ % ENDED_KEPT];
+    uint64_t oldest = *slot;
+    message->fate = MESSAGE_ARRIVED;
+    *slot = message->number;
+    if (oldest > 0) {
+        map_take(&d->earlier, oldest, NULL);
+    }
+}
+
 static void on_end_of_message(diagram *d, const record *r, bool selected)
 {
-    message_arrow early;
-    if (map_take(&d->earlier, r->cause, &early) && selected) {
-        add_arrow(d, &early, r->at);
+    message_arrow *early = map_find(&d->earlier, r->cause);
+    if (early && (selected || (early->is_selected && d->has_begun))) {
+        early->fate = MESSAGE_IN_FLIGHT;
+        add_arrow(d, early, r->at);
+        map_take(&d->earlier, r->cause, NULL);
+    } else if (early && early->fate == MESSAGE_IN_FLIGHT) {
+        keep(d, early);
     }
-    message_arrow *message = r->at <= d->until ? arrow_of(d, r->cause) : NULL;
+    message_arrow *message = arrow_of(d, r->cause);
     if (message && message->fate != MESSAGE_IN_FLIGHT) { /* this is another copy */
         message_arrow copy = *message;
         copy.fate = MESSAGE_IN_FLIGHT;
         add_arrow(d, &copy, r->at);
         message = arrow_of(d, r->cause);
     }
-    if (message && message->fate == MESSAGE_IN_FLIGHT) {
+    if (message && message->fate == MESSAGE_IN_FLIGHT && r->at <= d->until) {
         message->to = r->at;
         message->fate = r->kind == RECORD_LOST ? MESSAGE_LOST : MESSAGE_ARRIVED;
         message->is_changed = r->kind == RECORD_RECEIVE && r->reason != REASON_NONE;
@@ -253,7 +272,7 @@ static void begin(diagram *d)
     for (guint i = 0; i < numbers->len; i++) {
         uint64_t number = g_array_index(numbers, uint64_t, i);
         const message_arrow *message = map_find(&d->earlier, number);
-        if (message->is_selected) {
+        if (message->is_selected && message->fate == MESSAGE_IN_FLIGHT) {
             add_arrow(d, message, d->window->from);
             map_take(&d->earlier, number, NULL);
         }
@@ -497,6 +516,7 @@ void diagram_free(diagram *d)
     map_clear(&d->lock_index);
     map_clear(&d->sent);
     map_clear(&d->earlier);
+    g_free(d->ended);
     g_ptr_array_free(d->expected, TRUE);
     g_array_free(p->arrows, TRUE);
     g_array_free(p->intervals, TRUE);
