@@ -249,13 +249,21 @@ function otherTimingFaults(reasons, best) {
     return all[0] === best ? all.slice(1, CAUSES_MAX).map(({ text }) => `also, ${text}`).join('; ') : '';
 }
 
+/* The fault that the property names, in its own words, if the page has not found it: a part of a run can lack its records. */
+function missingCause(run, { blamed, cause }, best) {
+    const isFound = indexOfRecord(run, blamed) >= 0 && best?.weight >= WEIGHTS.named;
+    return blamed > 0 && cause && !isFound ? { text: cause.replace(/^possible cause: /, ''), number: blamed } : undefined;
+}
+
 function makeExplanation(run, violation) {
     const happened = whatHappened(run, violation), isDeadlock = violation.property === 'no_deadlock' ? happened.because : violation.cycle;
     const reasons = isDeadlock ? [] : reasonsOf(run, violation, happened);
-    const best = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = violation.lasting ?? '';
+    const found = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = violation.lasting ?? '';
+    const missing = isDeadlock ? undefined : missingCause(run, violation, found), best = missing ?? found;
     const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
     const others = best && violation.blamed && violation.others?.replaceAll('also possible: ', 'also, ');
     const before = [best?.text, others || otherTimingFaults(reasons, best), !isTold && lasting].filter(Boolean).join('; ');
-    const isLater = !isSafety(violation) && best !== undefined && timeOfReason(run, best) > run.at[violation.index];
+    const isLater = !isSafety(violation) && best !== undefined &&
+        (missing ? missing.number > run.number[violation.index] : timeOfReason(run, best) > run.at[violation.index]);
     return { violation, isLater, what: happened.text, because: happened.because ?? '', before, nodes: happened.nodes, reasons };
 }

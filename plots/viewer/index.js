@@ -335,12 +335,14 @@ function bodyOf(run, index) {
     return utf8.decode(run.text.subarray(start, run.bodyEnd[of]));
 }
 
-/* What a message says, in the words of its declaration, or ''. {time} stands for its field `time`. */
+/* What a message says, in the words of its declaration, or ''. {time} stands for its field `time`. A list of
+ * records has a field for each member: {log} stands for log_term and log_value. */
 function wordsOf(run, index) {
     const words = run.what[run.whatOf[index]].words;
     return words.replace(/\{([a-z0-9_]+)\}/g, (whole, name) => {
-        const field = new RegExp(`(?:^| )${name}=(\\[[^\\]]*\\]|[^ ]*)`).exec(bodyOf(run, index));
-        return field ? field[1] : whole;
+        const fields = [...bodyOf(run, index).matchAll(new RegExp(`(?:^| )${name}(?:_(\\w+))?=(\\[[^\\]]*\\]|[^ ]*)`, 'g'))];
+        const members = fields.filter(([, member]) => member !== 'count').map(([, member, values]) => `${member} ${values}`);
+        return fields.find(([, member]) => !member)?.[2] ?? (members.length > 0 ? `(${members.join(', ')})` : whole);
     });
 }
 

@@ -4,6 +4,8 @@
  *
  * - A message counts if it is about the nodes of the violation: one of them received it or should have done so, or
  *   it had not arrived when a node in the causal past of the violation acted without it.
+ * - A message that was only slow or still in flight, but not delayed, must also have a sender with a part in the violation,
+ *   or go to one of its nodes.
  * - A fault counts if it is in the causal past of the violation, or kept such a message away.
  * - A crash, pause or lost message that the property itself names comes first. So does the crash in which a node
  *   has forgotten the request that is granted later.
@@ -156,8 +158,11 @@ function lateLatency(run) {
     return Math.max(run.usualLatency * LATE, run.usualLatency + 4 * (run.usualLatency - latencyAt(run, 0.25)));
 }
 
-/* The latency that the scenario gives to the link of the message; in large runs, that of half of all messages. */
-const usualOnLink = (run, m) => run.about.latencies[run.node[run.messageSend[m]] * run.nodes + run.peer[run.messageSend[m]]] ?? run.usualLatency;
+/* The latency that the scenario gives to the link of the message. 0: unknown, see export_latencies() in sim/export/export.h. */
+const usualOnLink = (run, m) => run.about.latencies[run.node[run.messageSend[m]] * run.nodes + run.peer[run.messageSend[m]]] ?? 0;
+
+/* Other links say nothing about this one, so a message is never called delayed if its usual latency is unknown. */
+const isDelayed = (run, m, latency) => usualOnLink(run, m) > 0 && latency > usualOnLink(run, m) * LATE;
 
 /* The record at which the receiver became slow, if that explains why the message is late: the node has been busy since the
  * message could have arrived. -1: it does not. */
@@ -227,6 +232,8 @@ function oddMessages(run, scene) {
         const by = overtaking[m] >= 0 && run.messageEnd[overtaking[m]] <= index ? overtaking[m] : -1;
         if (by >= 0) {
             found.push({ kind: 'overtaken', m, by, index: end, weight: WEIGHTS.overtaken + 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : 0), at: run.at[end] });
+        } else if (own === 0 && scene.reach[from] < 0 && !isDelayed(run, m, latency)) {
+            continue;
         } else if (latency > late && !isPausedBetween(run, to, sent, end >= 0 ? end : index)) {
             add('late', Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20));
         } else if (!isOver && isAbsent && !(scene.isElection && serviceOf(run, sent) === 'mutex')) {
@@ -333,21 +340,23 @@ function roleInWords(run, node, index) {
 
 function messageReason(run, { kind, m, by }) {
     const { message, receiver } = messageInWords(run, m), sent = run.messageSend[m], end = run.messageEnd[m];
+    const usual = usualOnLink(run, m); /* without it, the message can have waited at the receiver, too */
     switch (kind) {
     case 'late': {
-        const to = receiver.replace(/,$/, ''), usual = usualOnLink(run, m), latency = run.at[end] - run.at[sent];
+        const to = receiver.replace(/,$/, ''), latency = run.at[end] - run.at[sent];
         const slow = slowReceiver(run, m);
-        if (slow >= 0) {
-            return `${receiver} became slow ${timeInWords(run.at[slow])}, and ${end < 0 ? `has not handled ${message}` : `handled ${message} only after ${formatDuration(latency)}`}`;
+        if (slow >= 0 || usual === 0) {
+            const became = slow >= 0 ? `became slow ${timeInWords(run.at[slow])}, and ` : '';
+            return `${receiver} ${became}${end < 0 ? `has not handled ${message}` : `handled ${message} only after ${formatDuration(latency)}`}`;
         }
         return end < 0 ? `${message} has not reached ${to}`
-            : latency > usual * LATE ? `${message} was delayed by ${formatDuration(latency - usual)} on its way to ${to}` : `${message} needed ${formatDuration(latency)} to reach ${to}`;
+            : isDelayed(run, m, latency) ? `${message} was delayed by ${formatDuration(latency - usual)} on its way to ${to}` : `${message} needed ${formatDuration(latency)} to reach ${to}`;
     }
     case 'dropped': return `${message} to ${receiver} was lost ${timeInWords(run.at[end])}`;
     case 'changed': return `${message} to ${receiver} was changed on its way`;
     case 'twice': return `${message} reached ${receiver} twice, the second time ${timeInWords(run.at[end])}`;
     case 'overtaken': return `${run.what[run.whatOf[run.messageSend[by]]].label} from node ${run.node[sent]} overtook its ${message.replace(/ from node \d+$/, '')} on the way to ${receiver.replace(/,$/, '')}`;
-    default: return `${message} had not reached ${receiver} yet`;
+    default: return usual > 0 ? `${message} had not reached ${receiver} yet` : `${receiver} had not handled ${message} yet`;
     }
 }
 

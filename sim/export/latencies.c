@@ -4,6 +4,27 @@
 
 enum { NODES_MAX = 32 };
 
+static bool has_relays(const world *w, uint32_t from, uint32_t to)
+{
+    uint32_t count;
+    const uint32_t *neighbours = world_neighbours(w, from, &count);
+    bool is_near = from == to || world_route_links(w) == 1 || neighbours == NULL;
+    for (uint32_t i = 0; i < count && !is_near; i++) {
+        is_near = neighbours[i] == to;
+    }
+    return !is_near;
+}
+
+/* Without a fault, does the latency of the link alone say when the receiver handles a message? */
+static bool is_known(const world *w, uint32_t from, uint32_t to)
+{
+    const distribution *service = &world_config_of(w)->service_time;
+    const link_quality *link = world_quality(w, from, to);
+    return service->kind == DISTRIBUTION_FIXED && service->a == 0 &&
+           link->base.kind == DISTRIBUTION_FIXED && link->bytes_per_second == 0 &&
+           link->uplink == 0 && link->downlink == 0 && !has_relays(w, from, to);
+}
+
 GArray *export_latencies(const export_about *about, const world *w)
 {
     GArray *all = g_array_new(FALSE, FALSE, sizeof(int64_t));
@@ -13,7 +34,7 @@ GArray *export_latencies(const export_about *about, const world *w)
     }
     for (uint32_t from = 0; from < nodes; from++) {
         for (uint32_t to = 0; to < nodes; to++) {
-            int64_t latency = world_usual_latency(w, from, to);
+            int64_t latency = is_known(w, from, to) ? world_usual_latency(w, from, to) : 0;
             g_array_append_val(all, latency);
         }
     }

@@ -327,6 +327,38 @@ function slowNodesAreNamed() {
     claim(/Before that, TOKEN .* was delayed by /.test(delayed), 'a node that is a little slow does not explain a long delay', delayed);
 }
 
+/* The lock grants every request, and no run has a fault unless it names one. */
+function noDelayIsInvented() {
+    const before = (clients, keys) => explanationOf(runOfText('no_delay', `local lock = algorithm { name = "lock", provides = "mutex", promises = { "mutual_exclusion" },
+        messages = { ASK = {}, GRANT = {} }, on_request = { ACQUIRE = function(me) me:send(0, "ASK") end, RELEASE = function() end },
+        on_message = { ASK = function(me, m) me:send(m.from, "GRANT") end, GRANT = function(me) me:indicate("GRANTED") end } }
+        return scenario { run = lock {}, workload = lock_clients { clients = { ${clients} }, hold = "20ms", entries = 1 }, ${keys} }`)).split('Before that, ')[1] ?? '';
+    const line = 'nodes = 8, topology = line(), routing = "shortest"';
+    equal(before('1, 3', line), 'node 0 handled ASK from node 3 only after 3.00 ms.', 'a long route is no delay');
+    claim(!before('1, 2, 7', line).includes('node 7'), 'the slow message of a node without a part in the violation is no reason', before('1, 2, 7', line));
+    equal(before('1, 3', 'nodes = 4, service_time = "3ms"'), 'node 0 handled ASK from node 3 only after 7.00 ms.', 'the time at a busy node is no delay');
+    equal(before('1, 3', 'nodes = 40, links = { link(0, 3, { latency = "9ms", both = true }) }'), 'node 0 handled ASK from node 3 only after 9.00 ms.',
+        'a slow link among many nodes is no delay');
+    equal(before('1, 3', `${line}, faults = { delay("ASK", nth(1), "15ms") }`), 'ASK from node 1 was delayed by 15.0 ms on its way to node 0.', 'a delay between neighbours is one');
+}
+
+function partsBlameTheSameFault() {
+    for (const options of [['--from', '40ms'], ['--node', '3']]) {
+        const text = explanationOf(runOfText('blamed', `return scenario { nodes = 4, run = mutex.coordinator {}, links = { latency = "2ms" },
+            workload = lock_clients { clients = { 1, 2, 3 }, think = "3ms", hold = "4ms", entries = 2 },
+            faults = { drop("GRANT", nth(4)), at("44ms", crash(2, { lasts = "3ms" })) } }`, ...options));
+        claim(text.endsWith('Before that, the GRANT from node 0 to node 1 was lost at 29.0 ms; also, node 2 crashed at 44.0 ms.'), `${options.join(' ')}: the page names the faults that the property names`, text);
+    }
+}
+
+function listsOfRecordsAreFilledIn() {
+    const told = sentencesOf(runOfText('records', `local a = algorithm { name = "a", provides = "a", requests = { GO = {} }, on_message = { M = function() end },
+            messages = { M = { "{log} and {l}", log = list(3, { term = 0 }), l = list(3, 0) } },
+            on_request = { GO = function(me) me:send(1, "M", { log = { { term = 2 }, { term = 3 } }, l = { 4, 5 } }) end } }
+        return scenario { nodes = 2, run = a {}, duration = "5ms", faults = { at("1ms", request(0, "GO")) } }`));
+    equal(told.at(-1), 'n0 → n1 (term [2 3]) and [4 5]', 'the words of a message contain its list of records');
+}
+
 function faultsWithoutEffectAreToldTruly() {
     const run = runOfText('no_effect', `return scenario { nodes = 2, run = mutex.coordinator {}, duration = "1s", faults = { at("1ms", partition({ 0, 1 })),
         at("2ms", step_clock(0, 0)), at("3ms", set_drift(0, "1%")), at("4ms", step_clock(0, 0)), at("5ms", set_drift(0, 0)) } }`);
@@ -368,7 +400,8 @@ function timesAreRoundedAsInTheSummary() {
     equal([1035, 1005000, -1035, 999500, 9995].map(viewer.formatDuration), ['1.04 µs', '1.01 ms', '-1.04 µs', '1.00 ms', '10.0 µs'], 'a half is rounded up');
 }
 
-module.exports = { timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
+module.exports = { noDelayIsInvented, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
+    timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
     childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
     violationsAreExplained, surprisesComeFirst, storyIsComplete, operationsAreToldTruly, callsAreToldTruly, processesHaveTheirNames, effectsAreToldTruly, locksAreFollowed, objectsAreFollowed, lateMessagesAreShown };
