@@ -9,7 +9,7 @@
  */
 
 const PIPE_CAPACITY = 65536;
-const CALL_PAIR = 4, POST_ALL = 1, WAIT_SHARED = 1, WAIT_UNLOCKED = 4, ATTACH_KIND = 15, ATTACH_MONITOR = 16384, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
+const CALL_ADDRESS = 2, CALL_PAIR = 4, SOCKET_UNIX = 1, POST_ALL = 1, WAIT_SHARED = 1, WAIT_UNLOCKED = 4, ATTACH_KIND = 15, ATTACH_MONITOR = 16384, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
 const ERRORS = { /* as in dasim_channel.h */
     1: 'EPERM', 2: 'ENOENT', 3: 'ESRCH', 4: 'EINTR', 5: 'EIO', 6: 'ENXIO', 7: 'E2BIG', 9: 'EBADF', 10: 'ECHILD', 11: 'EAGAIN',
     12: 'ENOMEM', 13: 'EACCES', 14: 'EFAULT', 16: 'EBUSY', 17: 'EEXIST', 19: 'ENODEV', 20: 'ENOTDIR', 21: 'EISDIR', 22: 'EINVAL',
@@ -125,12 +125,13 @@ const callOf = (run, index) => run.calls.get(index);
 
 /*
  * The objects of all nodes after a record. system.processes: "node,process" -> { node, process, files, call, condition,
- * hasEnded }; files: descriptor -> { reads, writes } or { object }; call: the index of the call in which it waits;
+ * hasEnded }; files: descriptor -> { reads, writes } or { object, isLocked }, which all copies of a descriptor share;
+ * call: the index of the call in which it waits;
  * condition: for which it waits, or null. system.objects: list of { kind, node, name, isLost, ... }, also
  * those that were lost in a crash:
- *   pipe       chunks: [{ text, size, isWhole }], bytes. isWhole: the text has all bytes
+ *   pipe       chunks: [{ text, size, isWhole }], bytes. isWhole: the text has all bytes. isRemoved: it has lost its name
  *   segment    words: number -> value
- *   file       words; owners: the processes that have locked it
+ *   file       words; owners: the processes that have a locked descriptor of it
  *   semaphore  count
  *   mutex      owners: one process or none; endedOwner: the name of the owner if it has ended. Monitors are mutexes, too
  *   condition  monitor; waiting: processes, the first one first
@@ -153,6 +154,8 @@ function advance(run, system, index) {
             (call.isRequest ? beginCall : endCall)(run, system, call, i);
         } else if (asked?.name === 'WAIT' && asked.text && asked.hasWaited) {
             waitForCondition(system, asked);
+        } else if (asked?.name === 'WAIT' && asked.isRequest) { /* the old lock of a file ends before the new one is requested */
+            lockFile(system, processIn(system, asked.node, asked.process).files.get(asked.descriptor), false);
         } else if (run.kind[i] === KIND.CRASH) {
             crashNode(system, run.node[i], run.what[run.whatOf[i]].label === 'STABLE_LOST');
         }
@@ -171,7 +174,7 @@ function crashNode(system, node, losesFiles) {
 }
 
 const findObject = (system, kind, node, name) => system.objects.find((object) =>
-    object.kind === kind && object.node === node && object.name === name && !object.isLost);
+    object.kind === kind && object.node === node && object.name === name && !object.isLost && !object.isRemoved && (kind !== 'pipe' || object.isNamed));
 
 function processIn(system, node, process) {
     const key = `${node},${process}`;
@@ -240,13 +243,13 @@ function beginCall(run, system, call, index) {
         process.hasEnded = true;
         process.call = -1;
         leaveCondition(process);
-        system.objects.filter(isShared).forEach((file) => { file.owners = file.owners.filter((owner) => owner !== process.process || file.node !== process.node); });
         mutexesOf(system, process).forEach((mutex) => { mutex.endedOwner = nameOfProcess(run, call.node, call.process, index); });
         process.files.clear();
+        findFileOwners(system);
         emptyUnusedPipes(system);
     } else if (call.name === 'FORK') {
         reuseIndex(system, processIn(system, call.node, call.value));
-    } else if (call.name === 'OUTPUT' && file?.writes) {
+    } else if (call.name === 'OUTPUT' && file?.writes && !hasName(call, file)) {
         fill(file.writes, call.text ?? '', call.size);
     } else if (isAccess(call) && file?.object && !file.object.words.has(call.word)) {
         file.object.words.set(call.word, 0);
@@ -296,7 +299,7 @@ function endCall(run, system, answer) {
     if (!request) {
         return;
     }
-    if (request.name === 'OUTPUT' && file?.writes && answer.value < request.size) {
+    if (request.name === 'OUTPUT' && file?.writes && !hasName(request, file) && answer.value < request.size) {
         unfill(file.writes, request.size - Math.max(answer.value, 0));
     }
     /* A process that has waited for a condition in vain is in the monitor again; the next owner of a robust mutex is warned. */
@@ -310,10 +313,32 @@ function endCall(run, system, answer) {
     }
 }
 
-/* Several readers can lock a file. */
-const isShared = (object) => object.kind === 'file';
+/* As in flock(2), a lock belongs to a descriptor and its copies, not to a process. */
+function findFileOwners(system) {
+    for (const object of system.objects.filter(({ kind }) => kind === 'file')) {
+        object.owners = [...system.processes.values()]
+            .filter(({ files }) => [...files.values()].some((file) => file.object === object && file.isLocked)).map(({ process }) => process);
+    }
+}
 
-const hasFileLock = (file, { process }) => file?.object !== undefined && isShared(file.object) && file.object.owners.includes(process);
+/* Returns false if the descriptor is not that of a file. */
+function lockFile(system, file, isLocked) {
+    if (file?.object?.kind !== 'file') {
+        return false;
+    }
+    file.isLocked = isLocked;
+    findFileOwners(system);
+    return true;
+}
+
+/* Does this request detach the last copy of a locked descriptor? */
+function endsFileLock(run, index) {
+    const file = fileOf(run, index);
+    return file?.isLocked === true && [...systemAt(run, index).processes.values()].flatMap(({ files }) => [...files.values()]).filter((other) => other === file).length === 1;
+}
+
+/* Does the text of this write begin with the name of the receiving socket? */
+const hasName = (request, file) => file?.isUnix === true && (request.flags & CALL_ADDRESS) !== 0;
 
 function endUpdate(system, process, request, answer, file) {
     file?.object?.words.set(request.word, answer.after);
@@ -326,10 +351,11 @@ const ENDS = {
     },
     SOCKET(system, process, request, answer) {
         const keepsTexts = ((request.value >> 8) & 255) === 2; /* datagrams */
-        process.files.set(answer.descriptor, { keepsTexts });
+        const isUnix = (request.value & 255) === SOCKET_UNIX;
+        process.files.set(answer.descriptor, { keepsTexts, isUnix });
         if (request.flags & CALL_PAIR) {
             const [there, back] = ['socket', 'socket'].map((name) => addPipe(system, process.node, name, keepsTexts));
-            process.files.set(answer.descriptor, { writes: there, reads: back }).set(answer.value, { writes: back, reads: there });
+            process.files.set(answer.descriptor, { writes: there, reads: back, isUnix }).set(answer.value, { writes: back, reads: there, isUnix });
         }
     },
     OPEN(system, process, request, answer) {
@@ -339,16 +365,19 @@ const ENDS = {
     },
     FORK(system, process, request) {
         processIn(system, process.node, request.value).files = new Map(process.files);
+        findFileOwners(system);
     },
     CLOSE(system, process, request) {
+        const named = request.module === 'pipe' && request.text && findObject(system, 'pipe', process.node, request.text);
+        if (named) {
+            named.isRemoved = true;
+        }
         process.files.delete(request.descriptor);
         emptyUnusedPipes(system);
     },
-    DETACH(system, process, request, answer, file) {
+    DETACH(system, process, request) {
         process.files.delete(request.descriptor);
-        if (hasFileLock(file, process)) {
-            file.object.owners = file.object.owners.filter((owner) => owner !== process.process);
-        }
+        findFileOwners(system);
     },
     DUP(system, process, request, answer, file) {
         process.files.set(answer.descriptor, file ?? {});
@@ -378,17 +407,17 @@ const ENDS = {
     FETCH_AND_ADD: endUpdate,
     WAIT(system, process, request, answer, file) {
         leaveCondition(process);
-        if (file?.object && !(request.flags & WAIT_UNLOCKED)) {
+        if (file?.object && !(request.flags & WAIT_UNLOCKED) && !lockFile(system, file, true)) {
             file.object.count--;
             file.object.endedOwner = null;
-            file.object.owners = isShared(file.object) ? [...new Set([...file.object.owners, process.process])] : [process.process];
+            file.object.owners = [process.process];
         }
     },
     POST(system, process, request, answer, file) {
         if (file?.object && request.text) {
             const { waiting } = conditionOf(system, file.object, request.text);
             waiting.slice(0, request.flags & POST_ALL ? waiting.length : 1).forEach(leaveCondition);
-        } else if (file?.object) {
+        } else if (file?.object && !lockFile(system, file, false)) {
             file.object.count++;
             file.object.owners = file.object.owners.filter((owner) => owner !== process.process || answer.value > 0);
         }
@@ -436,7 +465,7 @@ function isQuietCall(run, index) {
     const answer = call.isRequest ? run.calls.get(call.partner) : call, hasFailed = answer && isFailure(answer);
     switch (hasFailed ? 'failed' : call.name) {
     case 'OPTION': case 'ATTACH': case 'DUP': return true;
-    case 'DETACH': return !call.isRequest || !hasFileLock(fileOf(run, index), call);
+    case 'DETACH': return !call.isRequest || !endsFileLock(run, index);
     case 'OUTPUT': case 'EXIT': case 'CLOSE': case 'FORK': case 'BIND': case 'PIPE': case 'SOCKET': case 'LISTEN': case 'MKFIFO': case 'SHUTDOWN':
         return !call.isRequest;
     case 'LOAD': case 'STORE': case 'TEST_AND_SET': case 'COMPARE_AND_SWAP': case 'FETCH_AND_ADD': case 'POST':
@@ -448,6 +477,15 @@ function isQuietCall(run, index) {
 const endOfPipe = ({ reads, writes } = {}) => (reads && !writes ? 'its read end of ' : writes && !reads ? 'its write end of ' : '');
 
 const quoted = (call, max = 40) => `“${(call.text ?? '').slice(0, max)}${sizeOf((call.text ?? '').slice(0, max)) < call.size ? '…' : ''}”`;
+
+/* { text, size } of a write, and `receiver`: the name of the socket to which it is sent, if the call has one. */
+function dataOf(request, file) {
+    if (!hasName(request, file)) {
+        return request;
+    }
+    const [receiver, text] = splitText(request.text ?? '', request.value);
+    return { receiver: sizeOf(receiver) < request.value ? `${receiver}…` : receiver, text, size: request.size - request.value };
+}
 
 function callInWords(run, index) {
     const call = run.calls.get(index);
@@ -543,8 +581,11 @@ const CALL_WORDS = {
     FORK: (run, request, answer, object, index) => `starts ${nameOfChild(run, request.node, request.value, answer ? answer.partner : index)}`,
     EXIT: () => 'ends',
     CLOSE: (run, request, answer, object, index) => (request.text ? `removes ${object}` : `closes ${endOfPipe(fileOf(run, index))}${object}`),
-    DETACH: (run, request, answer, object, index) => `detaches ${object}${!answer && hasFileLock(fileOf(run, index), request) ? ', which unlocks it' : ''}`,
-    OUTPUT: (run, request, answer, object) => `writes ${quoted(request)} to ${object}`,
+    DETACH: (run, request, answer, object, index) => `detaches ${object}${!answer && endsFileLock(run, index) ? ', which unlocks it' : ''}`,
+    OUTPUT(run, request, answer, object, index) {
+        const data = dataOf(request, fileOf(run, answer?.partner >= 0 ? answer.partner : index));
+        return `writes ${quoted(data)} to ${data.receiver ? `the socket ${data.receiver}` : object}`;
+    },
     INPUT: (run, request, answer, object) => (!answer ? `waits for data from ${object}` : readInWords(run, request, answer, object)),
     LOAD: (run, request, answer, object) => `reads ${answer ? `${answer.value} from ` : ''}word ${request.word} of ${object}`,
     STORE: (run, request, answer, object) => `writes ${request.value} to word ${request.word} of ${object}`,

@@ -34,7 +34,7 @@ function drawGutter(chart) {
             return;
         }
         const isSelected = run.selected >= 0 && run.node[run.selected] === node;
-        const rows = lane >= 26 ? rowNames(run, node, index) : new Map();
+        const rows = lane >= 26 ? rowNames(run, node) : new Map();
         for (const [row, name] of rows) {
             write(pen, name, GUTTER - 7, rowY(chart, node, row, 'call'), colours.muted, '10px system-ui, sans-serif', 'right');
         }

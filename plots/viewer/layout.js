@@ -18,11 +18,12 @@ const view = {
     zoom: 1, /* of the whole page, for a projector */
 };
 
-/* The names of processes that have a row, shortened: node -> row -> name. */
-function rowNames(run, node, index) {
+/* The names of processes that have a row, shortened: row -> name. Children use a row one after the other. */
+function rowNames(run, node) {
     const names = new Map();
     for (const [process, row] of run.rows[node] > 1 ? run.processes.get(node) ?? [] : []) {
-        names.set(row, names.has(row) ? 'others' : shorten(nameOfProcess(run, node, process, index), NAME_MAX));
+        const all = new Set(run.processNames.get(`${node},${process}`)?.map(({ name }) => name) ?? [nameOfProcess(run, node, process)]);
+        names.set(row, names.has(row) ? 'others' : shorten([...all].join(', '), NAME_MAX));
     }
     return names;
 }

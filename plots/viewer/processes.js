@@ -81,6 +81,9 @@ function drawObjects(pen, run, area, system) {
     return boxes;
 }
 
+/* Records have only the first bytes of a long write. */
+const contentOf = (pipe) => pipe.chunks.map(({ text, isWhole }) => (isWhole ? text : `${text}…`)).map((text) => (pipe.keepsTexts ? `[${text}]` : text)).join('');
+
 function drawPipe(pen, run, area, pipe, box) {
     const { size } = area, share = Math.min(1, pipe.bytes / PIPE_CAPACITY);
     pen.fillStyle = colours.panel;
@@ -93,7 +96,7 @@ function drawPipe(pen, run, area, pipe, box) {
         pen.fillStyle = colours.access;
         const full = Math.max(box.width * share, Math.min(box.width, 0.62 * size * Math.min(pipe.bytes, 40) + size));
         pen.fillRect(box.x + box.width - full, box.y, full, box.height);
-        const all = pipe.chunks.map((chunk) => (pipe.keepsTexts ? `[${chunk.text}]` : chunk.text)).join('');
+        const all = contentOf(pipe);
         const room = Math.max(3, Math.floor((box.width - 1.8 * size) / (0.55 * size))), text = all.length > room ? `${all.slice(0, room - 1)}…` : all;
         write(pen, text, box.x + box.width - 0.9 * size, box.y + box.height / 2, '#10202c', `${0.9 * size}px ui-monospace, "DejaVu Sans Mono", monospace`, 'right');
         pen.restore();
@@ -104,7 +107,7 @@ function drawPipe(pen, run, area, pipe, box) {
     pen.roundRect(box.x, box.y, box.width, box.height, box.height / 2);
     pen.stroke();
     const state = pipe.bytes === 0 ? 'empty' : pipe.bytes >= PIPE_CAPACITY ? 'full' : countOf(pipe.bytes, 'byte');
-    writeClear(pen, `${pipe.name}: ${state}`, area.middle, box.y - 0.8 * size, colours.ink, size, '600');
+    writeClear(pen, `${pipe.name}${pipe.isRemoved ? ' (removed)' : ''}: ${state}`, area.middle, box.y - 0.8 * size, colours.ink, size, '600');
 }
 
 function drawMemory(pen, run, area, memory, box) {
@@ -179,11 +182,33 @@ function callsAgain(run, node, process, index) {
     return false;
 }
 
+/* "node,process" -> the last record that shows that the process has not ended before it. */
+function lastSignsOfLife(run) {
+    if (!run.lastSignsOfLife) {
+        run.lastSignsOfLife = new Map([...run.calls].map(([i, { node, process }]) => [`${node},${process}`, i]));
+        for (let i = run.kind.indexOf(KIND.PROCESS); i >= 0; i = run.kind.indexOf(KIND.PROCESS, i + 1)) {
+            const key = `${run.node[i]},${indexOfClient(run, run.node[i], Number(fieldOf(run, i, 'process')))}`;
+            if (run.what[run.whatOf[i]].label !== 'ENDED') {
+                run.lastSignsOfLife.set(key, Math.max(i, run.lastSignsOfLife.get(key) ?? -1));
+            }
+        }
+    }
+    return run.lastSignsOfLife;
+}
+
+/* Has a crash ended this process, which has made no call since? A child never starts again. No record says that another
+ * process does, but a whole run shows it later, unless the process has no records at all. */
+function hasEndedInCrash(run, node, process, index) {
+    const crash = run.faults.findLast((fault) => fault.what === 'down' && fault.node === node && !fault.isLate && fault.from <= index);
+    const key = `${node},${process}`, started = run.processNames.get(key)?.findLast(({ since }) => since <= run.number[index])?.since;
+    return crash !== undefined && (started > 0 ? started < run.number[crash.from] : !isPartOfRun(run) && lastSignsOfLife(run).get(key) < crash.from);
+}
+
 function drawProcess(pen, run, area, process, state, isBad, index) {
     const { x, y, radius } = area.places.get(process), { size } = area, call = state && state.call >= 0 ? run.calls.get(state.call) : null;
     const last = lastSteps(run).get(`${area.node},${nameOfProcess(run, area.node, process, index)}`);
     const step = run.at[index] >= last?.since && !callsAgain(run, area.node, process, index) ? last.step : '';
-    const isNodeDown = isDown(run, area.node, index), hasEnded = isNodeDown || state?.hasEnded || step === 'ENDED';
+    const isNodeDown = isDown(run, area.node, index), hasEnded = isNodeDown || step === 'ENDED' || (state ? state.hasEnded : hasEndedInCrash(run, area.node, process, index));
     const word = isNodeDown ? 'down' : hasEnded ? 'has ended' : (call && wordOfCall(call)) || (step === 'WAITS' ? 'waits' : '');
     pen.fillStyle = hasEnded ? colours.panel : word ? colours.wait : colours.paper;
     pen.beginPath();
@@ -282,7 +307,7 @@ function currentCalls(run, system, moment, index) {
 const updateLabel = (answer) => (answer.after === answer.value ? `finds ${answer.value}` : `${answer.value} → ${answer.after}`);
 
 const CALL_LABELS = {
-    OUTPUT: (request) => quoted(request, 16), INPUT: (request, answer, file) => (!answer ? '' : answer.value > 0 ? quoted(answer, 16) : isEnd(request, answer, file) ? 'end' : ''),
+    OUTPUT: (request, answer, file) => quoted(dataOf(request, file), 16), INPUT: (request, answer, file) => (!answer ? '' : answer.value > 0 ? quoted(answer, 16) : isEnd(request, answer, file) ? 'end' : ''),
     LOAD: (request, answer) => (answer ? `reads ${answer.value}` : 'reads'), STORE: (request) => `writes ${request.value}`,
     TEST_AND_SET: (request, answer) => (answer ? updateLabel(answer) : 'tests and sets'),
     COMPARE_AND_SWAP: (request, answer) => (answer ? updateLabel(answer) : `expects ${request.expected}`),

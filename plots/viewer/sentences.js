@@ -188,7 +188,12 @@ function processInWords(run, index) {
         return { who: name, text: `still waits for ${nameOfObject(condition)} ${when}`, tone: 'lost' };
     }
     const [, resource] = /^p:lock\((\d+)\)$/.exec(call) ?? []; /* records name p:try_lock(0) like p:lock(0) */
-    const step = fieldOf(run, index, 'line') === '0' ? 'has not started' : resource ? `still requests resource ${resource}` : call ? `still waits in ${call}` : 'has not ended';
-    return run.what[run.whatOf[index]].label === 'ENDED' ? { who: name, text: 'has ended', tone: 'quiet' }
-        : { who: name, text: `${step} ${when}`, tone: 'lost' };
+    const { label } = run.what[run.whatOf[index]], last = resource ? `a request for resource ${resource}` : call;
+    if (label === 'ENDED') {
+        return { who: name, text: 'has ended', tone: 'quiet' };
+    }
+    const text = fieldOf(run, index, 'line') === '0' ? `has not started ${when}` : !call ? `has not ended ${when}`
+        : label === 'CONTINUES' ? `has not ended ${when}; its last call is ${last}` /* that call can be over */
+        : `${resource ? `still requests resource ${resource}` : `still waits in ${call}`} ${when}`;
+    return { who: name, text, tone: 'lost' };
 }

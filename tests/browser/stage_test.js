@@ -9,7 +9,7 @@ const { claim, equal } = require('./tap');
 const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
-    'findControls', 'wordOfCall', 'callsAgain', 'markWord');
+    'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
@@ -117,6 +117,52 @@ function sharedMemoryIsToldExactly() {
         ['a0', 'b1', 'c2'], 'a note stands in the row of its process');
 }
 
+function fileLocksBelongToDescriptors() {
+    const file = 'local f = p:attach("f", "rw", { file = true })', locked = `${file} p:flock(f, "exclusive")`;
+    const ownersOf = (run) => objectsAt(run, run.at.findLastIndex((at) => at < 4e6))[0].owners;
+    const second = runOfProcesses('shared_memory', `${locked} p:detach(p:attach("f", "rw", { file = true })) p:sleep("5ms")`);
+    equal([ownersOf(second), sentencesOf(second, /unlocks/)], [[0], []], 'another descriptor of the file does not end its lock');
+    equal(ownersOf(runOfProcesses('shared_memory', `${locked} p:wait(p:fork(function(c) c:flock(f, "unlock") end)) p:sleep("5ms")`, `p:sleep("1ms") ${locked} p:sleep("5ms")`)),
+        [1], 'a child unlocks the file for its parent, too');
+    const child = runOfProcesses('shared_memory', `${locked} p:fork(function(c) c:sleep("5ms") c:detach(f) end) p:detach(f)`);
+    equal([ownersOf(child), sentencesOf(child, /unlocks/)], [[1], ['a.1 detaches file f, which unlocks it']], 'a child keeps the lock of its parent');
+    const reader = `${file} p:flock(f, "shared") p:sleep("1ms")`;
+    equal(ownersOf(runOfProcesses('shared_memory', `${reader} p:flock(f, "exclusive")`, `${reader} p:sleep("5ms")`)), [1], 'a process that waits for another kind of lock has none');
+}
+
+function pipesShowWhatIsKnown() {
+    const pipes = (body) => objectsAt(runOfProcesses('pipe', `${body} p:wait(p:fork(function(c) c:read((c:pipe())) end))`)).slice(0, -1).map(viewer.contentOf);
+    equal(pipes('for _, text in ipairs { "old", "new" } do p:mkfifo("f") p:write(p:open("f", "rw"), text) p:unlink("f") end'), ['old', 'new'],
+        'a named pipe that is created again is another pipe');
+    equal(pipes('local r, w = p:pipe() p:write(w, ("a"):rep(1000)) p:write(w, "LAST") p:read(r, 990)'), ['…LAST'], 'bytes that no record contains have a sign');
+}
+
+function namesAreNoData() {
+    const writes = (domain, address) => sentencesOf(runOfProcesses('socket',
+        `local s = p:socket("${domain}", "datagram") p:bind(s, ${address.at(-1)}) p:send_to(s, ${address}, "hello")`), /writes/);
+    equal([writes('unix', ['"server"']), writes('internet', [0, 3])], [['a writes “hello” to the socket server'], ['a writes “hello” to the socket']],
+        'the name of the receiver is no part of a datagram');
+}
+
+function endedProcessesStayEnded() {
+    const run = runOfKeys(`nodes = 1, run = channel.shared_memory {}, faults = { at("2ms", crash(0, { lasts = "1ms" })) }, processes = {
+        process(0, function(p) p:mutex("m") p:fork(function(c) c:sleep("1s") end) p:sleep("1s") end), process(0, function(p) p:mutex("m") end),
+        process(0, { on_recover = true }, function(p) p:mutex("m") p:sleep("5ms") end) }`);
+    const endedAt = (index) => [0, 1, 2, 3].map((process) => viewer.hasEndedInCrash(run, 0, process, index)), [crash] = run.faults;
+    equal([endedAt(crash.from - 1), endedAt(crash.to)], [[false, false, false, false], [true, true, false, true]], 'after a recovery, only processes with on_recover run');
+}
+
+function killersDoNotWait() {
+    const run = runOfProcesses('pipe', 'local r = p:pipe() local kid = p:fork(function(c) c:read(r) end) p:sleep("1ms") p:kill(kid)');
+    equal(sentencesOf(run, /or a kill/), ['a has not ended just before a crash or a kill; its last call is p:sleep(...)', 'a.1 still waits in p:read(pipe 3) just before a crash or a kill'],
+        'a process that continues is not said to wait');
+}
+
+function rowsNameAllChildren() {
+    const run = runOfProcesses('shared_memory', 'p:mutex("m") for _, name in ipairs { "x", "y" } do p:wait(p:fork({ name = name }, function(c) c:mutex("m") end)) end');
+    equal([...viewer.rowNames(run, 0).values()], ['a', 'x, y'], 'a row has the names of all children that use it');
+}
+
 function onlyBlockedCallsWait() {
     const run = runOfProcesses('pipe', 'local r, w = p:pipe() p:write(w, "a") p:read(r) p:read(r)');
     const requests = [...run.calls].filter(([, call]) => call.isRequest).slice(1);
@@ -141,4 +187,5 @@ function slidersFitTheScenario() {
 }
 
 module.exports = { copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
-    framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario };
+    framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario,
+    fileLocksBelongToDescriptors, pipesShowWhatIsKnown, namesAreNoData, endedProcessesStayEnded, killersDoNotWait, rowsNameAllChildren };
