@@ -80,8 +80,8 @@ static inline bool is_before_death(const process_body *body)
 /* The node of the process is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);
 
-/* It is a server whose last calls have all failed to take the same locks, were futile, have found no
- * room, or have only read words. */
+/* It is a server whose last calls have all failed to take the same locks, were futile, have found
+ * no room, or have only read words. */
 bool tries_again(const process *p);
 /* The same for the resource `object`, which `holder` has. */
 bool tries_resource_again(const process *p);

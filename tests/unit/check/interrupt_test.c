@@ -11,10 +11,11 @@ Test (interrupt, ends_the_search_for_sums) {
         g_array_append_val(numbers, number);
     }
     for (sig_atomic_t is_interrupted = 0; is_interrupted <= 1; is_interrupted++) {
-        map *sums = map_new();
+        map sums;
+        map_init(&sums, sizeof(possible_sum));
         world_set_interrupt(h.world, &is_interrupted);
-        cr_expect_eq(subset_sums(h.world, numbers, sums), !is_interrupted);
-        map_free(sums);
+        cr_expect_eq(subset_sums(h.world, numbers, &sums), !is_interrupted);
+        map_clear(&sums);
     }
     g_array_free(numbers, TRUE);
     records_end(&h);
