@@ -225,7 +225,8 @@ static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numb
 }
 
 /* A bit for each process that waits for a lock or for room, although the processes that could end
- * the wait neither wait nor look for a request. If this stays so, they are in a loop that never ends it. */
+ * the wait neither wait nor look for a request. If this stays so, they are in a loop that never
+ * ends it. */
 static uint32_t waiters_for_loops(const process_steps *p, const uint32_t *numbers,
                                   const uint32_t *holders)
 {

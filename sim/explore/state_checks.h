@@ -22,8 +22,8 @@ uint16_t state_requesting_servers(const search_options *o, const node_steps *s,
 
 /* A bit for each server that is stuck if this stays so, unless a further client helps. It makes
  * futile calls, or it needs a lock, also an improvised one, whose holder has ended, waits for a
- * semaphore, a condition or a socket, or needs such a lock. Or it reads a word that only such processes could
- * change, finds no room, or waits for processes that go on without helping it. */
+ * semaphore, a condition or a socket, or needs such a lock. Or it reads a word that only such
+ * processes could change, finds no room, or waits for processes that go on without helping it. */
 uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const uint32_t *row,
                                 uint32_t n);
 

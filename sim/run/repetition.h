@@ -4,9 +4,9 @@
  * numbers. Then something that is missing will never come.
  *
  * Within a round, a state can also change and change back, or a timer can be stopped before it
- * expires. Then the order of the events matters, and a random delay or timers with different periods
- * can change it later. So such a round is like an earlier one only if its events have the same times
- * since its beginning.
+ * expires. Then the order of the events matters, and a random delay or timers with different
+ * periods can change it later. So such a round is like an earlier one only if its events have the
+ * same times since its beginning.
  *
  * While clients wait, this is asked only of algorithms of the user, which can have any limit in
  * their code. The limits of dasim's own are their parameters, and the usual `settle` exceeds them.
