@@ -9,7 +9,7 @@
  */
 
 const PIPE_CAPACITY = 65536;
-const CALL_ADDRESS = 2, CALL_PAIR = 4, SOCKET_UNIX = 1, POST_ALL = 1, WAIT_SHARED = 1, WAIT_UNLOCKED = 4, ATTACH_KIND = 15, ATTACH_MONITOR = 16384, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
+const CALL_PAIR = 4, POST_ALL = 1, WAIT_SHARED = 1, WAIT_UNLOCKED = 4, ATTACH_KIND = 15, ATTACH_MONITOR = 16384, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
 const ERRORS = { /* as in dasim_channel.h */
     1: 'EPERM', 2: 'ENOENT', 3: 'ESRCH', 4: 'EINTR', 5: 'EIO', 6: 'ENXIO', 7: 'E2BIG', 9: 'EBADF', 10: 'ECHILD', 11: 'EAGAIN',
     12: 'ENOMEM', 13: 'EACCES', 14: 'EFAULT', 16: 'EBUSY', 17: 'EEXIST', 19: 'ENODEV', 20: 'ENOTDIR', 21: 'EISDIR', 22: 'EINVAL',
@@ -96,18 +96,22 @@ function splitText(text, size) {
     return [text, ''];
 }
 
+/* The data of a call, the number of further bytes, and the address of a datagram. */
+const CALL_TEXT = /(?=text="|address=")(?:text="((?:[^"\\]|\\.)*)"(?: and (\d+) more)? ?)?(?:address="((?:[^"\\]|\\.)*)")?/;
+
 function readCall(run, index) {
     const body = bodyOf(run, index), fields = /^process=(\d+) descriptor=(-?\d+)(?: word=(\d+))? value=(-?\d+)(?: flags=(\d+))?(?: expected=(-?\d+))?(?: after=(-?\d+))?/.exec(body);
     if (!fields) {
         return null;
     }
-    const [, escaped, more] = /text="((?:[^"\\]|\\.)*)"(?: and (\d+) more)?/.exec(body) ?? [], text = escaped === undefined ? null : readable(escaped), what = run.what[run.whatOf[index]];
+    const [, escaped, more, address] = CALL_TEXT.exec(body) ?? [], text = escaped === undefined ? null : readable(escaped), what = run.what[run.whatOf[index]];
     const exactly = (field) => (isAccess({ name: what.label }) && !Number.isSafeInteger(Number(field)) ? BigInt(field) : Number(field)); /* words have 64 bits */
     const [process, descriptor, word, value, flags, expected, after] = fields.slice(1).map((field) => exactly(field ?? 0));
     const size = text ? sizeOf(text) + Number(more ?? 0) : 0;
     const { name: module } = run.about.stack[what.component], isCut = what.label === 'INPUT' && value >= 0 && module !== 'mailbox';
     return { node: run.node[index], process, module, descriptor, word, value, flags, expected, after, name: what.label, isRequest: what.kind === 'REQUEST',
-        text: text && (isCut ? splitText(text, value)[0] : text), size: isCut ? Math.min(size, value) : size, partner: -1, hasWaited: true, isForeign: false };
+        text: text && (isCut ? splitText(text, value)[0] : text), size: isCut ? Math.min(size, value) : size,
+        address: address && readable(address), partner: -1, hasWaited: true, isForeign: false };
 }
 
 /* A call whose timeout has expired is cancelled by a second request. */
@@ -249,7 +253,7 @@ function beginCall(run, system, call, index) {
         emptyUnusedPipes(system);
     } else if (call.name === 'FORK') {
         reuseIndex(system, processIn(system, call.node, call.value));
-    } else if (call.name === 'OUTPUT' && file?.writes && !hasName(call, file)) {
+    } else if (call.name === 'OUTPUT' && file?.writes && !call.address) {
         fill(file.writes, call.text ?? '', call.size);
     } else if (isAccess(call) && file?.object && !file.object.words.has(call.word)) {
         file.object.words.set(call.word, 0);
@@ -299,7 +303,7 @@ function endCall(run, system, answer) {
     if (!request) {
         return;
     }
-    if (request.name === 'OUTPUT' && file?.writes && !hasName(request, file) && answer.value < request.size) {
+    if (request.name === 'OUTPUT' && file?.writes && !request.address && answer.value < request.size) {
         unfill(file.writes, request.size - Math.max(answer.value, 0));
     }
     /* A process that has waited for a condition in vain is in the monitor again; the next owner of a robust mutex is warned. */
@@ -337,9 +341,6 @@ function endsFileLock(run, index) {
     return file?.isLocked === true && [...systemAt(run, index).processes.values()].flatMap(({ files }) => [...files.values()]).filter((other) => other === file).length === 1;
 }
 
-/* Does the text of this write begin with the name of the receiving socket? */
-const hasName = (request, file) => file?.isUnix === true && (request.flags & CALL_ADDRESS) !== 0;
-
 function endUpdate(system, process, request, answer, file) {
     file?.object?.words.set(request.word, answer.after);
 }
@@ -351,11 +352,10 @@ const ENDS = {
     },
     SOCKET(system, process, request, answer) {
         const keepsTexts = ((request.value >> 8) & 255) === 2; /* datagrams */
-        const isUnix = (request.value & 255) === SOCKET_UNIX;
-        process.files.set(answer.descriptor, { keepsTexts, isUnix });
+        process.files.set(answer.descriptor, { keepsTexts });
         if (request.flags & CALL_PAIR) {
             const [there, back] = ['socket', 'socket'].map((name) => addPipe(system, process.node, name, keepsTexts));
-            process.files.set(answer.descriptor, { writes: there, reads: back, isUnix }).set(answer.value, { writes: back, reads: there, isUnix });
+            process.files.set(answer.descriptor, { writes: there, reads: back }).set(answer.value, { writes: back, reads: there });
         }
     },
     OPEN(system, process, request, answer) {
@@ -478,15 +478,6 @@ const endOfPipe = ({ reads, writes } = {}) => (reads && !writes ? 'its read end 
 
 const quoted = (call, max = 40) => `“${(call.text ?? '').slice(0, max)}${sizeOf((call.text ?? '').slice(0, max)) < call.size ? '…' : ''}”`;
 
-/* { text, size } of a write, and `receiver`: the name of the socket to which it is sent, if the call has one. */
-function dataOf(request, file) {
-    if (!hasName(request, file)) {
-        return request;
-    }
-    const [receiver, text] = splitText(request.text ?? '', request.value);
-    return { receiver: sizeOf(receiver) < request.value ? `${receiver}…` : receiver, text, size: request.size - request.value };
-}
-
 function callInWords(run, index) {
     const call = run.calls.get(index);
     if (!call) {
@@ -582,10 +573,7 @@ const CALL_WORDS = {
     EXIT: () => 'ends',
     CLOSE: (run, request, answer, object, index) => (request.text ? `removes ${object}` : `closes ${endOfPipe(fileOf(run, index))}${object}`),
     DETACH: (run, request, answer, object, index) => `detaches ${object}${!answer && endsFileLock(run, index) ? ', which unlocks it' : ''}`,
-    OUTPUT(run, request, answer, object, index) {
-        const data = dataOf(request, fileOf(run, answer?.partner >= 0 ? answer.partner : index));
-        return `writes ${quoted(data)} to ${data.receiver ? `the socket ${data.receiver}` : object}`;
-    },
+    OUTPUT: (run, request, answer, object) => `writes ${quoted(request)} to ${request.address ? `the socket ${request.address}` : object}`,
     INPUT: (run, request, answer, object) => (!answer ? `waits for data from ${object}` : readInWords(run, request, answer, object)),
     LOAD: (run, request, answer, object) => `reads ${answer ? `${answer.value} from ` : ''}word ${request.word} of ${object}`,
     STORE: (run, request, answer, object) => `writes ${request.value} to word ${request.word} of ${object}`,

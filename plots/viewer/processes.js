@@ -307,7 +307,7 @@ function currentCalls(run, system, moment, index) {
 const updateLabel = (answer) => (answer.after === answer.value ? `finds ${answer.value}` : `${answer.value} → ${answer.after}`);
 
 const CALL_LABELS = {
-    OUTPUT: (request, answer, file) => quoted(dataOf(request, file), 16), INPUT: (request, answer, file) => (!answer ? '' : answer.value > 0 ? quoted(answer, 16) : isEnd(request, answer, file) ? 'end' : ''),
+    OUTPUT: (request) => quoted(request, 16), INPUT: (request, answer, file) => (!answer ? '' : answer.value > 0 ? quoted(answer, 16) : isEnd(request, answer, file) ? 'end' : ''),
     LOAD: (request, answer) => (answer ? `reads ${answer.value}` : 'reads'), STORE: (request) => `writes ${request.value}`,
     TEST_AND_SET: (request, answer) => (answer ? updateLabel(answer) : 'tests and sets'),
     COMPARE_AND_SWAP: (request, answer) => (answer ? updateLabel(answer) : `expects ${request.expected}`),
