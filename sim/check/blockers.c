@@ -80,6 +80,11 @@ static void add_blockers(const descriptors *d, const caller *c, int32_t descript
 {
     const open_end *end = end_at(c, descriptor);
     blocker_scope scope = BLOCKED_BY_ANY;
+    if (out->streams && end && end->kind == KIND_STREAM && end->side > SIDE_BOUND) {
+        g_array_append_val(out->streams, *end);
+    } else {
+        g_clear_pointer(&out->streams, g_array_unref);
+    }
     if (end && end->users == USERS_HEIRS) {
         scope = BLOCKED_BY_ENDS;
         add_users(d, c, end->object, READS + WRITES - end->side, 0, out);
@@ -204,6 +209,7 @@ void blocked_call_clear(blocked_call *call)
     if (call->processes) {
         g_array_free(call->processes, TRUE);
     }
+    g_clear_pointer(&call->streams, g_array_unref);
     g_free(call->condition);
 }
 
@@ -238,7 +244,9 @@ blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component
     out.is_of_server =
         c->op == DASIM_ACCEPT || (c->op == DASIM_SELECT && !out.needs_room) ||
         (c->op == DASIM_INPUT && (c->call.descriptor < 0 || c->call.flags & DASIM_CALL_ADDRESS));
-    out.reads_socket = c->op == DASIM_INPUT && !out.is_of_server && end == NULL;
+    out.reads_socket =
+        c->op == DASIM_INPUT && !out.is_of_server && (end == NULL || end->users == USERS_ANY);
+    out.streams = c->op == DASIM_OPEN ? NULL : g_array_new(FALSE, FALSE, sizeof(open_end));
     if (c->op == DASIM_SELECT) {
         for (uint32_t at = 0; at + sizeof(dasim_poll) <= c->call.size; at += sizeof(dasim_poll)) {
             dasim_poll entry;

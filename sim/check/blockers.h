@@ -37,6 +37,7 @@ typedef struct blocked_call {
     bool is_internal;    /* the listed processes use the object only among themselves */
     uint64_t semaphore;  /* for which it waits, if a listed process has taken or posted it; or 0 */
     bool reads_socket;   /* it waits for data from one peer, perhaps for an answer */
+    GArray *streams;     /* open_end: it waits only for these connections; NULL: for more */
     bool needs_room;     /* see dasim_needs_room() */
     uint64_t failures;   /* blockers_of_try(): attempts in a row */
     bool can_be_request; /* blockers_of_try(): it polls a semaphore, or only reads a word */

@@ -8,8 +8,8 @@
  * could still give up, the property is inconclusive. It is so, too, if the holder of the lock waits
  * for a semaphore, a condition or a socket: that is a deadlock unless it waits there for a request.
  * The same is true of a server that only reads words which no other process changes, of servers
- * that wait for each other at semaphores, conditions or pipes which are not for requests, and of a
- * long wait for processes that only repeat the same steps.
+ * that wait for each other at semaphores, conditions, pipes or connections which are not for
+ * requests, and of a long wait for processes that only repeat the same steps.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they

@@ -30,6 +30,7 @@ process_graph *process_graph_new(const world *w)
     map_init(&g->by_index, sizeof(uint64_t));
     map_init(&g->children, sizeof(uint64_t));
     map_init(&g->child_counts, sizeof(uint64_t));
+    map_init(&g->sides, sizeof(uint64_t));
     g->nodes = world_nodes(w);
     g->continuing = g_new0(uint32_t, g->nodes + 1u);
     g->paused = g_new0(moment_of_run, g->nodes);
@@ -64,6 +65,7 @@ void process_graph_free(process_graph *g)
     wait_graph_free(g->locks);
     setbacks_free(g->setbacks);
     map_clear(&g->ended_by_number);
+    map_clear(&g->sides);
     forget_indexes(g);
     finding_clear(&g->earlier);
     g_free(g->continuing);
@@ -375,6 +377,43 @@ static bool has_user(const process_graph *g, const process *p)
            some_continue(g, p, &p->blocked);
 }
 
+static uint64_t side_key(const open_end *stream, uint32_t side)
+{
+    return stream->object << 2 | side;
+}
+
+static void note_sides(process_graph *g, const process *p)
+{
+    for (uint32_t component = 0; g->only_posters && component < STACK_MAX; component++) {
+        const caller *c = find_caller(g->descriptors, p->node, component, p->body.index);
+        for (guint i = 0; c && i < c->ends->len; i++) {
+            const open_end *end = &g_array_index(c->ends, open_end, i);
+            if (end->kind == KIND_STREAM && end->side != 0) {
+                *(uint64_t *)map_at(&g->sides, side_key(end, end->side)) |= p->continues;
+            }
+        }
+    }
+}
+
+/* No request from outside arrives in a connection between two processes of the scenario. Returns
+ * true if the process waits only for such connections, and none of their peers continues. Until a
+ * connection is accepted, its peer is the listener. */
+static bool waits_for_waiting_peers(const process_graph *g, const process *p)
+{
+    const GArray *streams = g->only_posters ? p->blocked.streams : NULL;
+    bool all = streams && streams->len > 0 && p->step == PROCESS_WAITS;
+    for (guint i = 0; all && i < streams->len; i++) {
+        const open_end *own = &g_array_index(streams, open_end, i);
+        uint32_t other = own->side == SIDE_ACCEPTED ? SIDE_CONNECTED : SIDE_ACCEPTED;
+        const uint64_t *continues = map_find(&g->sides, side_key(own, other));
+        if (continues == NULL && other == SIDE_ACCEPTED) {
+            continues = map_find(&g->sides, side_key(own, SIDE_BOUND));
+        }
+        all = continues && !*continues;
+    }
+    return all;
+}
+
 /* Any process of the node, or of all nodes, can end the wait. */
 static bool waits_for_any(const process *p)
 {
@@ -473,6 +512,9 @@ static bool can_continue(const process_graph *g, const process *p)
     if (has_future(p) || (p->step == PROCESS_REPEATS && can_leave_loop(g, p))) {
         return true;
     }
+    if (waits_for_waiting_peers(g, p)) {
+        return false;
+    }
     if (waits_for_any(p)) {
         return p->blocked.has_object
                    ? has_user(g, p)
@@ -493,6 +535,7 @@ static void mark(process_graph *g, process *p)
     g->continuing[p->node]++;
     g->continuing[g->nodes]++;
     g->opening += !p->body.cycles;
+    note_sides(g, p);
 }
 
 /* Sets `order` by a depth-first search. In this order, one pass follows a whole chain of waits. */
@@ -537,16 +580,20 @@ void process_graph_reduce(process_graph *g, bool requests_come)
 {
     memset(g->continuing, 0, (g->nodes + 1u) * sizeof *g->continuing);
     g->opening = 0;
+    map_clear(&g->sides);
+    for (guint i = 0; i < g->processes->len; i++) {
+        process_at(g, i)->continues = false;
+        note_sides(g, process_at(g, i));
+    }
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
         bool is_request = p->step == PROCESS_REPEATS
                               ? !only_tries(p)
                               : (p->body.awaits == AWAITS_ANSWER &&
                                  p->blocked.scope != BLOCKED_BY_OWNERS && !p->blocked.needs_room);
-        is_request &= !(g->only_users && p->blocked.is_internal);
+        is_request &= !(g->only_users && p->blocked.is_internal) && !waits_for_waiting_peers(g, p);
         bool can = p->step == PROCESS_CONTINUES || (requests_come && p->body.serves && is_request);
         can &= !(g->keeps_trying && tries_again(p));
-        p->continues = false;
         if ((can && !is_frozen(g, p)) || (p->body.future & FUTURE_END)) {
             mark(g, p);
         }

@@ -55,6 +55,8 @@ typedef struct process_graph {
                            * open any semaphore or monitor, and change any variable, later */
     bool only_users;       /* nevertheless, only those that have opened it already can signal it */
     bool only_posters;     /* ... and of these, only those whose earlier calls suggest it */
+    map sides;             /* with `only_posters`: each side of streams that a process has open
+                            * -> one of these processes continues */
     bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_final;         /* a node that is paused now is never resumed */

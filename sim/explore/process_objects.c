@@ -199,8 +199,9 @@ bool process_steps_waits_in(const process_steps *p, uint32_t number, process_cal
            process_steps_call(p, process_steps_view(p, number)->call, &size)->kind == kind;
 }
 
-/* Looks for the call that has created the descriptor of `use`. */
-static object_users users_of(const process_steps *p, const position *at, const process_call *use)
+/* The call that has created the descriptor of `use`; NULL: there is none. */
+static const process_call *creator_of(const process_steps *p, const position *at,
+                                      const process_call *use)
 {
     int32_t descriptor = use->call.descriptor;
     while (at->before != 0 && descriptor >= 0) {
@@ -208,8 +209,7 @@ static object_users users_of(const process_steps *p, const position *at, const p
         const process_answer *a = numbers_bytes(p->answers, at->answer, &size);
         at = &g_array_index(p->positions, position, at->before);
         const process_call *c = process_steps_call(p, at->view.call, &size);
-        const object_users users = object_users_of(c->op, c->call.flags);
-        bool is_pair = users == USERS_HEIRS;
+        bool is_pair = object_users_of(c->op, c->call.flags) == USERS_HEIRS;
         bool returns_it =
             a->call.descriptor == descriptor || (is_pair && a->call.value == descriptor);
         if (c->components != use->components || a->call.value < 0 || !returns_it) {
@@ -219,10 +219,15 @@ static object_users users_of(const process_steps *p, const position *at, const p
             descriptor = c->call.descriptor;
         } else if (is_pair || c->op == DASIM_OPEN || c->op == DASIM_SOCKET ||
                    c->op == DASIM_ACCEPT) {
-            return users;
+            return c;
         }
     }
-    return USERS_ANY;
+    return NULL;
+}
+
+static object_users users_of(const process_call *creator)
+{
+    return creator ? object_users_of(creator->op, creator->call.flags) : USERS_ANY;
 }
 
 static bool needs_room(const process_call *c)
@@ -242,9 +247,12 @@ void process_find_peers(const process_steps *p, position *at)
     const open_object *o = c->op == DASIM_WAIT ? find(p, v->objects, c) : NULL;
     v->listens = o ? kind_of(o) == DASIM_ATTACH_SEMAPHORE || v->awaits
                    : call_listens(c->op, &c->call, c + 1);
-    v->reads_socket = c->op == DASIM_INPUT && c->call.descriptor >= 0 &&
-                      !(c->call.flags & DASIM_CALL_ADDRESS) && users_of(p, at, c) == USERS_ANY;
-    const object_users users = needs_room(c) ? users_of(p, at, c) : USERS_HEIRS;
+    bool reads =
+        c->op == DASIM_INPUT && c->call.descriptor >= 0 && !(c->call.flags & DASIM_CALL_ADDRESS);
+    const process_call *creator = reads || needs_room(c) ? creator_of(p, at, c) : NULL;
+    v->reads_socket = reads && users_of(creator) == USERS_ANY;
+    v->reads_stream = v->reads_socket && creator && creates_stream(creator->op, &creator->call);
+    const object_users users = needs_room(c) ? users_of(creator) : USERS_HEIRS;
     for (uint32_t i = 0; i < p->count && users != USERS_HEIRS; i++) {
         v->readers |= (uint32_t)(users == USERS_ANY || p->nodes[i] == c->node) << i;
     }

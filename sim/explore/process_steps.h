@@ -49,6 +49,7 @@ typedef struct process_view {
     bool awaits;       /* a condition of a monitor: it always waits */
     bool listens;      /* a request can reach it by the call */
     bool reads_socket; /* the call reads from one peer */
+    bool reads_stream; /* ... in a connection: only another process can write into it */
     bool serves;       /* it is meant to wait or go on for ever */
     bool is_mistake;   /* it fails, and not in an assert(): the scenario is invalid */
     uint32_t line;     /* of the scenario */

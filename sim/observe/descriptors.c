@@ -9,6 +9,7 @@
 enum { KEPT_TEXT_MAX = 4096 };
 
 #define UNNAMED_BIT (UINT64_C(1) << 61)
+#define ADDRESS_BIT (UINT64_C(1) << 60)
 
 static void free_caller(void *data)
 {
@@ -297,7 +298,8 @@ char *descriptors_name(const descriptors *d, uint64_t object)
                                         [DASIM_ATTACH_SEMAPHORE] = "semaphore",
                                         [DASIM_ATTACH_MUTEX] = "mutex",
                                         [KIND_PIPE] = "pipe",
-                                        [KIND_NAMED_PIPE] = "pipe"};
+                                        [KIND_NAMED_PIPE] = "pipe",
+                                        [KIND_STREAM] = "socket"};
     GHashTableIter all;
     gpointer key, number;
     g_hash_table_iter_init(&all, d->named);
@@ -361,6 +363,19 @@ static void open_pair(descriptors *d, caller *c, const dasim_call *answer)
     add_end(c, (int32_t)answer->value, new_end(d, USERS_HEIRS, KIND_PIPE, WRITES, object));
 }
 
+/* BIND or CONNECT has given the socket its side. */
+static void set_address(descriptors *d, caller *c, const open_end *end)
+{
+    if (end == NULL || end->kind != KIND_STREAM) {
+        return;
+    }
+    open_end *stream = &g_array_index(c->ends, open_end, position_of(c, end));
+    uint64_t address = (uint64_t)c->call.value + (c->op == DASIM_BIND ? 65536ull * c->node : 0);
+    stream->side = c->op == DASIM_BIND ? SIDE_BOUND : SIDE_CONNECTED;
+    stream->object = c->call.size > 0 ? name_of(d, c, KIND_STREAM)
+                                      : UNNAMED_BIT | ADDRESS_BIT | (address & (ADDRESS_BIT - 1));
+}
+
 static void on_wait(descriptors *d, caller *c, const open_end *end, const dasim_call *answer)
 {
     if (answer->flags & DASIM_WAIT_UNLOCKED) {
@@ -415,6 +430,14 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
     case DASIM_SOCKET:
         if (users == USERS_HEIRS) {
             open_pair(d, c, answer);
+        } else if (creates_stream(r->type, &c->call)) {
+            add_end(c, answer->descriptor, new_end(d, users, KIND_STREAM, 0, 0));
+        }
+        break;
+    case DASIM_ACCEPT:
+        if (end && end->kind == KIND_STREAM) {
+            add_end(c, answer->descriptor,
+                    new_end(d, users, KIND_STREAM, SIDE_ACCEPTED, end->object));
         }
         break;
     case DASIM_OPEN:
@@ -479,6 +502,10 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
         return;
     }
     follow_improvised(d, c, end, answer);
+    if ((c->op == DASIM_BIND || c->op == DASIM_CONNECT) &&
+        (answer->value >= 0 || answer->value == -DASIM_EINPROGRESS)) {
+        set_address(d, c, end);
+    }
     const call_target target = target_of(c, c->op);
     bool only_looks = dasim_is_access(c->op) && end && !access_changes_word(c->op, answer);
     bool fails = dasim_is_access(c->op) ? only_looks && taken_as_lock(d, end->object, target.word)
@@ -523,7 +550,8 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
         return;
     }
     bool has_text = r->type == DASIM_ATTACH || r->type == DASIM_OPEN || r->type == DASIM_SELECT ||
-                    r->type == DASIM_WAIT || r->type == DASIM_POST;
+                    r->type == DASIM_WAIT || r->type == DASIM_POST || r->type == DASIM_BIND ||
+                    r->type == DASIM_CONNECT;
     uint32_t size = has_text ? MIN(call->size, KEPT_TEXT_MAX) : 0;
     if (r->type != c->failed_op) {
         c->failures = 0;

@@ -16,8 +16,13 @@ enum {
     READS = 1, /* sides of a pipe; two connected sockets have one each */
     WRITES = 2,
     KIND_PIPE = DASIM_ATTACH_MUTEX + 1, /* kinds of objects, after those of DASIM_ATTACH */
-    KIND_NAMED_PIPE
+    KIND_NAMED_PIPE,
+    KIND_STREAM /* a socket for a stream that is not one of a pair */
 };
+
+/* Sides of KIND_STREAM. Its object is the address of the listener, so all connections to one
+ * listener have the same. */
+enum { SIDE_BOUND = 1, SIDE_CONNECTED, SIDE_ACCEPTED };
 
 /* The processes that can use the object of a descriptor, now or later. */
 typedef enum object_users {
@@ -28,6 +33,13 @@ typedef enum object_users {
 
 /* `op`, `flags`: of the call that has created the descriptor. */
 object_users object_users_of(uint32_t op, uint32_t flags);
+
+/* Does this call, if it succeeds, return a socket for a stream? */
+static inline bool creates_stream(uint32_t op, const dasim_call *call)
+{
+    return op == DASIM_ACCEPT ||
+           (op == DASIM_SOCKET && (call->value >> 8 & 255) == DASIM_SOCKET_STREAM);
+}
 
 /* Can a request reach a server by this call? `text`: that of the call. A wait for a semaphore or a
  * condition is such a call, too, but the call alone does not show that. */

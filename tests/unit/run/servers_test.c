@@ -562,3 +562,54 @@ Test (servers, a_holder_may_look_for_requests_for_ever) {
         expect_verdict("duration = '1s',", lists[i], VERDICT_HOLDS, "serving");
     }
 }
+
+#define SERVES_ON(node, body) "process(" #node ", function(p) p:serve() " body " end),\n"
+#define LISTENS(domain, address)                                                                   \
+    "local l = p:socket('" domain "', 'stream') p:bind(l, " address ") p:listen(l, 8) "
+#define CONNECTS(domain, address)                                                                  \
+    "p:sleep('5ms') local s = p:socket('" domain "', 'stream') p:connect(s, " address ") "
+#define ACCEPTS LISTENS("internet", "80") "local c = p:accept(l) "
+#define CALLS CONNECTS("internet", "0, 80")
+
+static void expect_with_sockets(const char *list, verdict expected, const char *words)
+{
+    char *text = g_strdup_printf("return scenario { nodes = 2, run = channel.socket { "
+                                 "transport = transport.sliding_window {} }, processes = {\n%s} }",
+                                 list);
+    outcome o = perform(text, 1, NULL);
+    expect_finding(&o, list, expected, words);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (servers, that_wait_at_both_ends_of_a_connection_are_no_success) {
+    static const char *const lists[] =
+        {SERVES_ON(0, ACCEPTS "p:read(c)") SERVES_ON(1, CALLS "p:read(s)"),
+         SERVES_ON(0, ACCEPTS "p:select({ c })") SERVES_ON(1, CALLS "p:select({ s })"),
+         SERVES_ON(0, LISTENS("unix", "'a'") "p:read(p:accept(l))")
+             SERVES_ON(0, CONNECTS("unix", "'a'") "p:read(s)"),
+         /* The parent still waits for clients. */
+         SERVES_ON(0, ACCEPTS "p:fork(function(q) q:serve() q:read(c) end) p:close(c) p:accept(l)")
+             SERVES_ON(1, CALLS "p:read(s)"),
+         /* Each calls the other, and neither accepts. */
+         SERVES_ON(0, LISTENS("internet", "80") CONNECTS("internet", "1, 80") "p:read(s)")
+             SERVES_ON(1, LISTENS("internet", "80") CALLS "p:read(s)")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_with_sockets(lists[i], VERDICT_INCONCLUSIVE, "probably a deadlock");
+    }
+}
+
+Test (servers, may_read_from_a_peer_that_waits_for_requests) {
+    static const char *const lists[] =
+        {SERVES_ON(0, ACCEPTS "p:read(c)")
+             SERVES_ON(1, CALLS LISTENS("internet", "81") "p:accept(l)"),
+         SERVES_ON(1, CALLS LISTENS("internet", "81") "p:accept(l)")
+             SERVES_ON(0, ACCEPTS "p:read(c)"),
+         SERVES_ON(0, ACCEPTS "p:select({ l, c })") SERVES_ON(1, CALLS "p:read(s)"),
+         SERVES_ON(0, ACCEPTS "p:read(c)")
+             SERVES_ON(1,
+                       CALLS "local d = p:socket('internet', 'datagram') p:bind(d, 53) p:read(d)")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_with_sockets(lists[i], VERDICT_HOLDS, "serving");
+    }
+}
