@@ -9,11 +9,17 @@
  * own cut, but overtakes the MARKER, so the node records it as in flight; or a message that was
  * sent before the cut arrives after the MARKER. Only messages of the component itself count.
  *
- * No record shows when a node stores its state. A node can send its MARKER in a later handler than
- * that of SNAPSHOT or of the first MARKER that it receives. If it sends other messages in between,
- * the snapshot is right only if it stores its state late, too: the verdict is inconclusive. It is
- * so, too, if a node sends a MARKER after messages that follow its cut, for example because the
- * first one was lost: this MARKER can begin a new snapshot, but it must not complete the old one.
+ * No record shows when a node stores its state, or which messages it adds to it. So the verdict is
+ * inconclusive in these cases:
+ *
+ * - A node sends its MARKER in a later handler than that of SNAPSHOT or of the first MARKER that it
+ *   receives, and other messages in between.
+ * - A node sends a MARKER after messages that follow its cut, for example because the first one was
+ *   lost. This MARKER can begin a new snapshot, but it must not complete the old one.
+ * - A node receives a message from the future, and then sends its MARKER in the same handler, or
+ *   sends none. Without a MARKER, RECORDED counts as its cut.
+ * - A message that was in flight arrives after RECORDED.
+ * - Snapshots overlap, or begin without a request. Only the first cut of each node is then judged.
  */
 #include "check/operations.h"
 #include "check/safety.h"
@@ -28,23 +34,33 @@ static const operation_names of_snapshots = {requests, indications, .without_val
  * cut whose message has arrived; 0: none. */
 #define CHANNEL_MARKED UINT64_MAX
 
-/* Flat, if the configuration of the world is the same. */
+/* A node in the current snapshot. Members of the type uint64_t are records; 0: none. */
+typedef struct snapshot_node {
+    uint64_t start;          /* the first SNAPSHOT or MARKER that it has received */
+    uint64_t cut, cut_cause; /* its first MARKER or RECORDED, and the cause of that */
+    uint64_t future;         /* before its cut, it received a message from after the sender's ... */
+    int64_t future_at;
+    uint32_t future_from;
+    uint32_t missed_by;    /* 1 + a node that has received its message after RECORDED; 0: none */
+    bool sent_after_start; /* a later handler has sent another message than a MARKER */
+    bool is_complete;      /* it has sent RECORDED */
+} snapshot_node;
+
+/* Not flat, because of its reasons. */
 typedef struct snapshot {
     uint32_t nodes, component, marker; /* marker: the message type */
-    uint32_t complete;                 /* nodes that have sent RECORDED */
-    uint32_t late_node; /* 1 + the first node that sent its MARKER after such messages; 0: none */
-    int64_t late_at;    /* when it sent this MARKER */
-    uint32_t doubt_from, doubt_to;     /* the first channel with such a later MARKER */
-    bool has_doubt, is_doubt_recorded; /* there is one; a RECORDED has followed */
-    bool has_marker;                   /* in any snapshot of the run */
-    uint64_t cuts[]; /* [node]: number of its first SEND of a MARKER, 0: none; then, for each
-                      * receiver and sender, the state of the channel; then see start_of() */
+    uint32_t requests, complete;       /* of the current snapshot: SNAPSHOTs, complete nodes */
+    bool has_marker, has_later_marker; /* in it; the second: from a later handler than the cut */
+    bool had_marker;                   /* in any snapshot of the run */
+    char *doubt;                       /* why the verdict is inconclusive; NULL: it is not */
+    char *doubt_if_recorded;           /* becomes `doubt` with the next RECORDED */
+    snapshot_node at[];                /* then, for each receiver and sender, see channel() */
 } snapshot;
 
 static size_t arrays(const world *w)
 {
     size_t nodes = world_nodes(w);
-    return (2 * nodes + nodes * nodes) * sizeof(uint64_t);
+    return nodes * sizeof(snapshot_node) + nodes * nodes * sizeof(uint64_t);
 }
 
 static uint32_t find_marker(const dasim_algorithm *a)
@@ -83,73 +99,171 @@ static void start(void *state, const world *w)
     self->marker = find_marker(config->stack[reader.component].algorithm);
 }
 
-static uint64_t *channel(snapshot *self, uint32_t receiver, uint32_t sender)
+static void clear(void *state)
 {
-    return &self->cuts[self->nodes + (size_t)receiver * self->nodes + sender];
+    snapshot *self = state;
+    g_free(self->doubt);
+    g_free(self->doubt_if_recorded);
 }
 
-/* The record of the first SNAPSHOT or MARKER that the node has received; 0: none. SENT_AFTER_START:
- * a later handler has sent another message than a MARKER. */
-#define SENT_AFTER_START UINT64_MAX
-static uint64_t *start_of(snapshot *self, uint32_t node)
+static uint64_t *channel(snapshot *self, uint32_t receiver, uint32_t sender)
 {
-    return channel(self, self->nodes, node);
+    return (uint64_t *)(void *)&self->at[self->nodes] + (size_t)receiver * self->nodes + sender;
+}
+
+/* Keeps the first reason. */
+G_GNUC_PRINTF(2, 3) static void doubt(char **reason, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    *reason = *reason ? *reason : g_strdup_vprintf(format, arguments);
+    va_end(arguments);
 }
 
 static void on_start(snapshot *self, const record *r)
 {
-    uint64_t *started = start_of(self, r->node);
-    *started = *started == 0 ? r->number : *started;
+    snapshot_node *own = &self->at[r->node];
+    own->start = own->start == 0 ? r->number : own->start;
 }
 
-/* Before the cut of the sender. */
-static void on_send(snapshot *self, const record *r)
+static void doubt_missed(snapshot *self, uint32_t sender, uint32_t receiver)
 {
-    uint64_t *started = start_of(self, r->node);
-    if (r->type == self->marker) {
-        self->cuts[r->node] = r->number;
-        self->has_marker = true;
-        if (*started == SENT_AFTER_START && self->late_node == 0) {
-            self->late_node = 1 + r->node;
-            self->late_at = r->at;
-        }
-    } else if (*started != 0 && *started != r->cause && r->peer != r->node) {
-        *started = SENT_AFTER_START;
-    }
+    doubt(&self->doubt,
+          "a message that node %" PRIu32 " had sent before its cut reached node %" PRIu32
+          " after its RECORDED; if its part was complete then, the snapshot misses the message",
+          sender, receiver);
 }
 
-static bool on_receive(snapshot *self, const record *r, finding *v)
+/* `r`: the first MARKER or RECORDED of its node. */
+static bool on_cut(snapshot *self, const record *r, finding *v)
 {
-    uint64_t cut = self->cuts[r->peer], *state = channel(self, r->node, r->peer);
-    if (r->type == self->marker) {
-        on_start(self, r);
-        if (*state != CHANNEL_MARKED && *state > r->cause) {
-            v->reason = g_strdup_printf("the snapshot contains a message from node %" PRIu32
-                                        " to node %" PRIu32 " that was sent after it: the message "
-                                        "overtook the MARKER, which arrived at %s",
-                                        r->peer, r->node, duration_format(r->at).text);
-        } else if (*state != CHANNEL_MARKED && *state > 0 && !self->has_doubt) {
-            self->has_doubt = true;
-            self->doubt_from = r->peer;
-            self->doubt_to = r->node;
-        }
-        *state = CHANNEL_MARKED;
-        return v->reason != NULL;
+    snapshot_node *own = &self->at[r->node];
+    own->cut = r->number;
+    own->cut_cause = r->cause;
+    if (own->missed_by > 0) {
+        doubt_missed(self, r->node, own->missed_by - 1);
     }
-    bool is_after = cut > 0 && r->cause > cut;
-    if (is_after && self->cuts[r->node] > 0 && *state != CHANNEL_MARKED) {
-        *state = MAX(*state, r->cause); /* it has overtaken the MARKER if that still arrives */
-    } else if (is_after && self->cuts[r->node] == 0) {
-        v->reason = g_strdup_printf("before node %" PRIu32 " recorded its state, it received at %s "
-                                    "a message that node %" PRIu32 " had sent after recording its "
-                                    "own",
-                                    r->node, duration_format(r->at).text, r->peer);
-    } else if (!is_after && *state == CHANNEL_MARKED) {
+    if (own->future == 0) {
+        return false;
+    }
+    if (r->kind != RECORD_SEND || r->cause == own->future) {
+        doubt(&self->doubt,
+              "at %s, node %" PRIu32 " received a message that node %" PRIu32 " had sent after its "
+              "cut; if it had not recorded its own state yet, the snapshot is wrong",
+              duration_format(own->future_at).text, r->node, own->future_from);
+        return false;
+    }
+    v->record = own->future;
+    v->at = own->future_at;
+    v->reason = g_strdup_printf("before node %" PRIu32 " recorded its state, it received at %s a "
+                                "message that node %" PRIu32 " had sent after recording its own",
+                                r->node, duration_format(v->at).text, own->future_from);
+    return true;
+}
+
+static bool on_send(snapshot *self, const record *r, finding *v)
+{
+    snapshot_node *own = &self->at[r->node];
+    if (r->type != self->marker) {
+        own->sent_after_start |= own->start != 0 && own->start != r->cause && r->peer != r->node;
+        return false;
+    }
+    self->has_marker = self->had_marker = true;
+    if (own->cut > 0) {
+        self->has_later_marker |= r->cause != own->cut_cause;
+        return false;
+    }
+    if (own->sent_after_start) {
+        doubt(&self->doubt,
+              "the snapshot had reached node %" PRIu32 ", but it sent other messages before its "
+              "MARKER at %s; if it had already recorded its state, the snapshot is wrong",
+              r->node, duration_format(r->at).text);
+    }
+    return on_cut(self, r, v);
+}
+
+static bool on_marker(snapshot *self, const record *r, finding *v)
+{
+    uint64_t *state = channel(self, r->node, r->peer);
+    on_start(self, r);
+    if (*state != CHANNEL_MARKED && *state > r->cause) {
+        v->reason = g_strdup_printf("the snapshot contains a message from node %" PRIu32
+                                    " to node %" PRIu32 " that was sent after it: the message "
+                                    "overtook the MARKER, which arrived at %s",
+                                    r->peer, r->node, duration_format(r->at).text);
+    } else if (*state != CHANNEL_MARKED && *state > 0) {
+        doubt(&self->doubt_if_recorded,
+              "after its cut, node %" PRIu32 " sent a message to node %" PRIu32
+              ", and only a later "
+              "MARKER arrived there; if the message counts as in flight, the snapshot is wrong",
+              r->peer, r->node);
+    }
+    *state = CHANNEL_MARKED;
+    return v->reason != NULL;
+}
+
+static bool on_message(snapshot *self, const record *r, finding *v)
+{
+    snapshot_node *own = &self->at[r->node], *sender = &self->at[r->peer];
+    uint64_t *state = channel(self, r->node, r->peer);
+    if (sender->cut > 0 && r->cause > sender->cut) {
+        if (own->cut > 0 && *state != CHANNEL_MARKED) {
+            *state = MAX(*state, r->cause); /* it has overtaken the MARKER if that still arrives */
+        } else if (own->cut == 0 && own->future == 0) {
+            own->future = r->number;
+            own->future_at = r->at;
+            own->future_from = r->peer;
+        }
+    } else if (*state == CHANNEL_MARKED) {
         v->reason = g_strdup_printf("the snapshot misses a message from node %" PRIu32
                                     " to node %" PRIu32 ", which arrived at %s, after the MARKER",
                                     r->peer, r->node, duration_format(r->at).text);
+    } else if (own->is_complete && sender->cut > 0) {
+        doubt_missed(self, r->peer, r->node);
+    } else if (own->is_complete) {
+        sender->missed_by = 1 + r->node;
     }
     return v->reason != NULL;
+}
+
+static bool on_recorded(snapshot *self, const record *r, finding *v)
+{
+    snapshot_node *own = &self->at[r->node];
+    if (self->doubt == NULL) {
+        self->doubt = g_steal_pointer(&self->doubt_if_recorded);
+    }
+    if (own->is_complete) {
+        doubt(&self->doubt,
+              "node %" PRIu32 " has RECORDED again at %s; a further snapshot is judged only if its "
+              "SNAPSHOT comes after all nodes have completed the earlier ones",
+              r->node, duration_format(r->at).text);
+    }
+    self->complete += !own->is_complete;
+    own->is_complete = true;
+    return own->cut == 0 && on_cut(self, r, v);
+}
+
+static void end_snapshot(snapshot *self)
+{
+    if (self->complete > 0 && self->nodes > 1 && !self->has_marker) {
+        doubt(&self->doubt,
+              "a node has RECORDED, but no node has sent a MARKER, so the cut is not known");
+    }
+}
+
+/* Several requests can start one snapshot together. If nodes then send further MARKERs, these can
+ * belong to a second snapshot that is still in progress. */
+static void on_request(snapshot *self, const world *w, const record *r)
+{
+    bool can_overlap = self->requests > 1 && self->has_later_marker;
+    if (self->complete == self->nodes && !can_overlap) {
+        end_snapshot(self);
+        self->requests = self->complete = 0;
+        self->has_marker = self->has_later_marker = false;
+        memset(self->at, 0, arrays(w));
+    }
+    self->requests++;
+    on_start(self, r);
 }
 
 static bool step(void *state, const world *w, const record *r, finding *v)
@@ -160,54 +274,29 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         return false;
     }
     if (r->kind == RECORD_SEND) {
-        if (self->cuts[r->node] == 0) {
-            on_send(self, r);
-        }
-        return false;
+        return on_send(self, r, v);
     }
     if (r->kind == RECORD_RECEIVE) {
-        return r->node != r->peer && on_receive(self, r, v);
+        return r->node != r->peer &&
+               (r->type == self->marker ? on_marker(self, r, v) : on_message(self, r, v));
     }
     operations_find(world_config_of(w), &of_snapshots, &reader);
     operation_direction direction = operations_read(&reader, r, NULL).direction;
-    self->complete += direction == DIRECTION_INDICATION;
-    self->is_doubt_recorded |= self->has_doubt && direction == DIRECTION_INDICATION;
-    if (direction == DIRECTION_REQUEST && self->complete >= self->nodes) { /* the next one */
-        self->complete = 0;
-        memset(self->cuts, 0, arrays(w));
-    }
     if (direction == DIRECTION_REQUEST) {
-        on_start(self, r);
+        on_request(self, w, r);
     }
-    return false;
+    return direction == DIRECTION_INDICATION && on_recorded(self, r, v);
 }
 
 static void finish(void *state, const world *w, finding *result)
 {
-    const snapshot *self = state;
-    bool is_unknown = self->complete > 0 && self->nodes > 1;
     (void)w;
-    for (uint32_t node = 0; node < self->nodes; node++) {
-        is_unknown &= self->cuts[node] == 0;
-    }
-    result->is_empty = !self->has_marker;
-    if (is_unknown) {
-        result->verdict = VERDICT_INCONCLUSIVE;
-        result->reason = g_strdup("a node has RECORDED, but no node has sent a MARKER, so the cut "
-                                  "is not known");
-    } else if (self->late_node > 0) {
-        result->verdict = VERDICT_INCONCLUSIVE;
-        result->reason = g_strdup_printf(
-            "the snapshot had reached node %" PRIu32 ", but it sent other messages before its "
-            "MARKER at %s; if it had already recorded its state, the snapshot is wrong",
-            self->late_node - 1, duration_format(self->late_at).text);
-    } else if (self->is_doubt_recorded) {
-        result->verdict = VERDICT_INCONCLUSIVE;
-        result->reason = g_strdup_printf(
-            "after its cut, node %" PRIu32 " sent a message to node %" PRIu32 ", and only a later "
-            "MARKER arrived there; if the message counts as in flight, the snapshot is wrong",
-            self->doubt_from, self->doubt_to);
-    }
+    snapshot self = *(const snapshot *)state; /* a run can go on after a verdict */
+    self.doubt = g_strdup(self.doubt);
+    end_snapshot(&self);
+    result->is_empty = !self.had_marker;
+    result->verdict = self.doubt ? VERDICT_INCONCLUSIVE : VERDICT_HOLDS;
+    result->reason = self.doubt;
 }
 
 static const safety_rule rule = {
@@ -218,17 +307,21 @@ static const safety_rule rule = {
     .start = start,
     .step = step,
     .finish = finish,
+    .clear = clear,
 };
 
 const property consistent_cut = {
     .name = "consistent_cut",
     .subject = "MARKER",
     .statement = "a snapshot has all messages in flight, and none from its future",
-    .detail = "Only the order of messages is judged, not the values that nodes record. The cut of\n"
-              "a node is the first message with the name MARKER that it sends. If a node\n"
-              "receives SNAPSHOT or a MARKER, and later handlers send other messages before its\n"
-              "own MARKER, its cut is not known: the verdict is inconclusive. It is so, too, if a\n"
-              "MARKER is sent, or sent again, after messages that follow the cut.",
+    .detail =
+        "Only the order of messages is judged, not the values that nodes record. The cut of\n"
+        "a node is the first message with the name MARKER that it sends, or else its\n"
+        "RECORDED. A channel counts until its MARKER arrives, as Chandy and Lamport have it.\n"
+        "The verdict is inconclusive if the order does not show a cut: if a node delays its\n"
+        "MARKER and sends other messages meanwhile, or sends it again after messages that\n"
+        "follow the cut. It is so, too, if a message in flight arrives after RECORDED, and if\n"
+        "a snapshot begins before all nodes have completed the last one, or without SNAPSHOT.",
     .reference = "K. M. Chandy, L. Lamport, \"Distributed Snapshots: Determining Global States of "
                  "Distributed Systems\", ACM Transactions on Computer Systems 3(1), 1985",
     .operations = &of_snapshots,

@@ -1,0 +1,66 @@
+/* consistent_cut, where the order of messages alone does not show a cut. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+/* `handlers`: Lua that defines begin(me), marker(me) and money(me). PAY sends MONEY to the other
+ * node. Messages take 2 ms. */
+static void expect_cut(const char *handlers, const char *plan, verdict expected,
+                       const char *words)
+{
+    char *text = g_strdup_printf(
+        "local function cut(me) if me.n == 0 then me.n = 1 me:broadcast('MARKER') end end\n"
+        "local begin, marker, money = cut, function(me) cut(me) me:indicate('RECORDED') end, "
+        "function() end\n%s\n"
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'consistent_cut' }, "
+        "requests = { SNAPSHOT = {}, PAY = {} }, indications = { RECORDED = {} }, "
+        "messages = { MARKER = {}, MONEY = {} }, state = { n = 0 }, "
+        "on_message = { MARKER = marker, MONEY = money }, on_request = { SNAPSHOT = begin, "
+        "PAY = function(me) me:broadcast('MONEY') end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s', links = { latency = '2ms' }, "
+        "faults = { at('10ms', request(0, 'SNAPSHOT')), %s } }",
+        handlers, plan);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "consistent_cut")->finding;
+    cr_expect_eq(f->verdict, expected, "%s %s: %s", handlers, plan, f->reason);
+    cr_expect(words == NULL || (f->reason && strstr(f->reason, words)), "%s", f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+#define PAYS(time, node) "at('" time "', request(" #node ", 'PAY')), "
+#define LATE(message) "delay('" message "', nth(1), '50ms'), "
+
+Test (snapshots, a_message_from_the_future_counts_only_if_its_receiver_records) {
+    expect_cut("", PAYS("11ms", 0) LATE("MARKER"), VERDICT_VIOLATED, "received at 13.0 ms");
+    expect_cut("", PAYS("11ms", 0) "drop('MARKER', nth(1))", VERDICT_HOLDS, NULL);
+}
+
+Test (snapshots, a_node_can_record_before_it_handles_a_message_from_the_future) {
+    expect_cut("money = cut", PAYS("11ms", 0) LATE("MARKER"), VERDICT_INCONCLUSIVE,
+               "if it had not recorded");
+}
+
+Test (snapshots, the_last_node_of_a_pipeline_sends_no_marker) {
+    static const char sink[] = "marker = function(me) me:indicate('RECORDED') end";
+    expect_cut(sink, PAYS("20ms", 0), VERDICT_HOLDS, NULL);
+    expect_cut(sink, PAYS("11ms", 0) LATE("MARKER"), VERDICT_INCONCLUSIVE, "had not recorded");
+}
+
+Test (snapshots, a_message_in_flight_must_arrive_before_its_receiver_is_complete) {
+    static const char hasty[] = "begin = function(me) cut(me) me:indicate('RECORDED') end "
+                                "marker = cut";
+    expect_cut(hasty, PAYS("9ms", 1), VERDICT_INCONCLUSIVE, "misses the message");
+    expect_cut(hasty, PAYS("11ms", 1), VERDICT_INCONCLUSIVE, "misses the message");
+    expect_cut("", PAYS("9ms", 1) PAYS("11ms", 1), VERDICT_HOLDS, NULL);
+}
+
+Test (snapshots, that_overlap_do_not_hold_unjudged) {
+    static const char again[] =
+        "begin = function(me) me:broadcast('MARKER') end marker = function(me) "
+        "if me.id == 1 then me:broadcast('MARKER') end me:indicate('RECORDED') end";
+    expect_cut(again, "at('11ms', request(0, 'SNAPSHOT'))", VERDICT_INCONCLUSIVE, "RECORDED again");
+    expect_cut(again, "at('20ms', request(0, 'SNAPSHOT'))", VERDICT_HOLDS, NULL);
+    expect_cut("", "at('10ms', request(1, 'SNAPSHOT'))", VERDICT_HOLDS, NULL);
+}
