@@ -6,7 +6,7 @@
 
 return scenario {
   nodes = param("nodes", 16, "number of nodes"),
-  run = mutex[param("algorithm", "coordinator", "any lock from `dasim list`")] {},
+  run = mutex[param("algorithm", "coordinator", "a lock that needs no other module")] {},
   links = { latency = "1ms" },
   workload = lock_clients {
     think = exponential(param("think", "1ms", "mean time between two entries of a client")),

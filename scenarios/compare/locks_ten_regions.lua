@@ -7,7 +7,7 @@
 
 return scenario {
   nodes = 10,
-  run = mutex[param("algorithm", "coordinator", "any lock from `dasim list`")] {},
+  run = mutex[param("algorithm", "coordinator", "a lock that needs no other module")] {},
   links = { matrix = matrix("data/cloud_regions_rtt_ms.csv", { unit = "ms", half = true }) },
   workload = lock_clients {
     think = exponential(param("think", "10s", "mean time between two entries of a client")),

@@ -5,7 +5,7 @@
 -- algorithm=write_update, for example. More accesses are writes with --set writes=50%. Write-update
 -- also has a sequencer (--set sequencer=true).
 
-local algorithm = param("algorithm", "write_invalidate", "any memory from `dasim list`")
+local algorithm = param("algorithm", "write_invalidate", "a memory that needs no other module")
 local options = {}
 
 if algorithm == "write_update" then

@@ -1,8 +1,8 @@
 -- Can nodes detect a lost token without a clock?
 --
--- Yes, with Misra's two tokens. If PONG comes to a node twice and TOKEN has not passed in between,
--- TOKEN is lost. In the same way TOKEN detects the loss of PONG. The node then creates the missing
--- token. There is no timeout that could be too short.
+-- Yes, with Misra's two tokens, whose numbers change when they meet. If a node receives PONG twice
+-- in a row with the same number, TOKEN is lost. In the same way TOKEN detects the loss of PONG. The
+-- node then creates the missing token. There is no timeout that could be too short.
 
 return scenario {
   nodes = 4,

@@ -3,8 +3,8 @@
 -- A node creates a new token if it has not seen the old one for longer than a round can take, here
 -- 30 ms. Node 0 saw the token at 12 ms and creates a new one at 42 ms. The new token has a higher
 -- epoch, so nodes that have seen it would reject the old one if it returned. Each node has a
--- different timeout; node 1 waits twice as long, so that two nodes do not create a token at the
--- same time.
+-- different timeout; node 1 waits twice as long, so that it does not create a second token for the
+-- same loss.
 
 return scenario {
   nodes = 4,

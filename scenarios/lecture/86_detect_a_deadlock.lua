@@ -11,6 +11,7 @@
 local nodes = param("nodes", 4, "number of nodes and of resources")
 local at_once = param("at_once", false, "all nodes request and search at the same time")
 local probes, cost = 0, {}
+local delay = math.max(50, nodes + 18) * ms -- longer in a large ring: one search must end first
 
 on({ sent = "PROBE" }, function() probes = probes + 1 end)
 on({ indication = "DEADLOCK" }, function(e) cost[e.node] = probes end)
@@ -19,7 +20,7 @@ local function eater(p)
   local own, other = p.node, (p.node + 1) % nodes
   repeat
     p:lock(own)
-    p:sleep((p.node == 0 or at_once) and "10ms" or "50ms")
+    p:sleep((p.node == 0 or at_once) and "10ms" or delay)
     p:lock(other)
     p:sleep("5ms")
     p:unlock(other)
@@ -37,7 +38,7 @@ for i = 0, nodes - 1 do processes[i + 1] = process(i, eater) end
 return scenario {
   nodes = nodes, resources = nodes,
   run = mutex.chandy_misra_haas {
-    delay = "50ms", preempt = true, mutex = mutex.ricart_agrawala {},
+    delay = delay, preempt = true, mutex = mutex.ricart_agrawala {},
   },
   processes = processes,
   expect = {

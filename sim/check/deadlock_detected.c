@@ -11,7 +11,7 @@ typedef struct detection {
     GArray *reporters;   /* uint32_t: clients that have been in a cycle since their report */
     uint64_t reports;    /* of cycles that may have existed */
     uint32_t first_node; /* the first of these reports */
-    int64_t first_at;
+    int64_t first_at, last_at;
 } detection;
 
 static void *make(const property *p, const world *w)
@@ -48,6 +48,7 @@ static void on_report(detection *self, const record *r)
             g_array_append_val(self->reporters, id);
         }
     }
+    self->last_at = r->at;
     if (self->reports++ == 0) {
         self->first_node = r->node;
         self->first_at = r->at;
@@ -70,7 +71,9 @@ static void on_record(void *state, const world *w, const record *r)
     uint32_t resource;
     lock_step step = lock_step_of(self->component, self->resources, r, &resource);
     if (step == LOCK_DEADLOCK) {
-        if (wait_graph_node_may_be_in_cycle(self->graph, r->node)) {
+        /* A victim ends the cycle, which others can report at the same instant. */
+        if (wait_graph_node_may_be_in_cycle(self->graph, r->node) ||
+            (self->reports > 0 && r->at == self->last_at)) {
             on_report(self, r);
         }
     } else if (step != LOCK_OTHER || r->kind == RECORD_CLIENT) {

@@ -116,7 +116,8 @@ void complexity_append_line(const complexity *c, GString *text)
                                         : "-",
                            c->rows->len, plural_of(c->rows->len, ",  ", "s, "), points,
                            plural_s(points));
-    g_string_append_printf(text, "%u exact", counts[COST_EXACT] + counts[COST_REACHED]);
+    g_string_append_printf(text, "%u exact", counts[COST_EXACT]);
+    append_count(text, counts[COST_REACHED], "reached");
     append_count(text, counts[COST_IN_INTERVAL], "in the interval");
     append_count(text, counts[COST_NOT_REACHED], "not reached");
     append_count(text, counts[COST_WRONG], "WRONG");

@@ -200,8 +200,10 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
     {"not_recovered", "faults without recovery",
      "faults after which the service never worked again", COUNT, LESS, .line = LINE_IF_NOT_ZERO,
      .read = not_recovered},
-    {"leaders_declared", "leaders declared", "how often a node declared itself leader", COUNT, LESS,
-     .line = LINE_ALWAYS, .read = leaders_declared},
+    {"leaders_declared", "leaders declared",
+     "how often a node declared itself leader, until the clients had finished or the duration "
+     "ended",
+     COUNT, LESS, .line = LINE_ALWAYS, .read = leaders_declared},
     {"time_to_agree_ns", "time to agree",
      "from the moment when the live nodes start or disagree about the leader until they agree, "
      "with the time in which they wait for a timeout; if none of them names a leader, from the "
