@@ -399,9 +399,14 @@ int cli_flush(FILE *file)
     if (!failed) {
         return 0;
     }
-    clearerr(file); /* the reason is lost, but it usually stops another byte, too */
+    /* The reason is lost, but it usually stops another byte, too. If not, the disk has room again,
+     * for example because another output was removed. */
+    clearerr(file);
     fputc('\n', file);
-    return fflush(file) != 0 && errno ? errno : EIO;
+    if (fflush(file) != 0) {
+        return errno ? errno : EIO;
+    }
+    return ftello(file) >= 0 ? ENOSPC : EIO;
 }
 
 int cli_end(int status)

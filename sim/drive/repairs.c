@@ -3,6 +3,8 @@
  *
  * A planned repair happens at the stop. Other actions can end an outage, too, but also cause one,
  * as a function or a new partition can. They are left out, and faults_next_repair() names them.
+ * So it does actions that change the timing for good: a network that is too slow is no outage, but
+ * it can prevent progress in the same way.
  * The records that follow from an action are unknown, so it can trigger any when() or on().
  */
 #include "drive/fault_internal.h"
@@ -69,6 +71,28 @@ static bool can_end_any(const faults *f, const action *a, const GArray *outages)
     return can;
 }
 
+static bool plans_slow_disk(const faults *f)
+{
+    bool plans = false;
+    for (uint32_t i = 0; i < f->config.fault_count && !plans; i++) {
+        const action *a = &f->config.faults[i].action;
+        plans = a->kind == ACTION_DISK && a->disk.slow > 0;
+    }
+    return plans;
+}
+
+static bool changes_timing(const faults *f, const fault *t)
+{
+    const action *a = &t->action;
+    bool changes =
+        a->kind == ACTION_SLOW || (a->kind == ACTION_DISK && plans_slow_disk(f)) ||
+        ((a->kind == ACTION_STEP || a->kind == ACTION_DRIFT) && t->trigger != TRIGGER_EVERY);
+    for (uint32_t key = 0; a->kind == ACTION_QUALITY && key < LINK_KEYS; key++) {
+        changes |= (a->quality_mask & LINK_BIT(key)) && !link_keys[key].is_fault;
+    }
+    return changes && a->lasts == 0;
+}
+
 static bool is_needed(const faults *f, const action *a)
 {
     GArray *outages = outages_now(f);
@@ -101,7 +125,7 @@ const fault *faults_next_repair(const faults *f, int64_t recently)
         bool is_drawn = t->line == 0; /* by --chaos, for the first phase only */
         if (comes && !is_drawn && can_act(f, &t->action)) {
             trigger = t;
-            next = can_end_any(f, &t->action, outages) ? t : NULL;
+            next = can_end_any(f, &t->action, outages) || changes_timing(f, t) ? t : NULL;
         }
     }
     next = fault_can_react(f, outages) ? trigger : next;
@@ -147,9 +171,14 @@ static bool is_repair(const faults *f, const action *a)
            a->kind == ACTION_HEAL;
 }
 
+typedef struct stop_progress {
+    uint32_t repetitions; /* of repairs with a random target */
+    bool has_left_out;    /* an action, so the node that last() means is unknown */
+} stop_progress;
+
 /* Returns the time at which it must be repeated; -1: never. Each repetition with a random target
  * can end another outage. */
-static int64_t repair_now(faults *f, world *w, planned_end planned, uint32_t *repetitions)
+static int64_t repair_now(faults *f, world *w, planned_end planned, stop_progress *stop)
 {
     uint32_t i = f->with_number[planned.data];
     const fault *t = &f->config.faults[i];
@@ -157,8 +186,10 @@ static int64_t repair_now(faults *f, world *w, planned_end planned, uint32_t *re
     fault_progress *p = &fault_state_of(f, w)->progress[i];
     bool repeats = t->trigger == TRIGGER_EVERY &&
                    (a->who.kind == TARGET_RANDOM || a->whom.kind == TARGET_RANDOM);
-    if (!is_repair(f, a) || (repeats && ++*repetitions > RANDOM_REPAIRS_MAX)) {
-        p->is_left_out = true;
+    bool needs_last = a->who.kind == TARGET_LAST || a->whom.kind == TARGET_LAST;
+    if (!is_repair(f, a) || (needs_last && stop->has_left_out) ||
+        (repeats && ++stop->repetitions > RANDOM_REPAIRS_MAX)) {
+        p->is_left_out = stop->has_left_out = true;
         return -1;
     }
     p->count++;
@@ -180,7 +211,7 @@ void faults_stop(faults *f, world *w)
 {
     fault_state *s = fault_state_of(f, w);
     GArray *alarms = pending_alarms(f);
-    uint32_t repetitions = 0;
+    stop_progress stop = {0};
     s->stopping = true;
     for (guint i = 0; i < alarms->len && !world_is_interrupted(w);) {
         int64_t again = -1;
@@ -189,7 +220,7 @@ void faults_stop(faults *f, world *w)
             fault_end_time(f, next.at, next.data) == next.at) {
             fault_end(f, w, next.data);
         } else if (alarm_kind_of(next.data) == ALARM_FAULT) {
-            again = repair_now(f, w, next, &repetitions);
+            again = repair_now(f, w, next, &stop);
         }
         if (again >= 0) {
             postpone(alarms, i, (planned_end){again, next.data});

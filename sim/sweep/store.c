@@ -85,7 +85,7 @@ static const char *reason_of(const store *s, bool *is_full)
         if (kind == SQLITE_READONLY_DBMOVED) {
             return "the file was removed or renamed while dasim wrote to it";
         }
-        return "cannot be written: the file or its folder is read-only";
+        return "cannot be written: the file, its folder, or its file -wal or -shm is read-only";
     case SQLITE_CORRUPT: /* about a schema, SQLite quotes the damaged text, with all its lines */
         return g_str_has_prefix(sqlite3_errmsg(db), "malformed database schema")
                    ? "the file is damaged: malformed database schema"

@@ -523,6 +523,24 @@ Test (settle, last_ignores_a_fault_that_did_not_happen) {
                        VERDICT_HOLDS);
 }
 
+Test (settle, last_is_unknown_after_a_fault_that_was_left_out) {
+    expect_termination("at(0, pause(1)), at('2s', pause(2)), at('3s', resume(last()))",
+                       VERDICT_INCONCLUSIVE);
+    expect_termination("at(0, pause(1), pause(2, { lasts = '1ms' })), "
+                       "at('2s', slow(1, '1ms', { lasts = '1ms' }), resume(last()))",
+                       VERDICT_INCONCLUSIVE);
+    expect_termination("at(0, pause(1)), at('2s', resume(last()), pause(2))", VERDICT_HOLDS);
+}
+
+Test (settle, a_later_change_of_the_timing_can_be_a_repair) {
+#define FULL "at(0, set_links { uplink = '1kB/s', header = '100B', queue = '0B' }), "
+    expect_termination(FULL, VERDICT_VIOLATED);
+    expect_termination(FULL "at('2s', set_links { queue = '1MB' })", VERDICT_INCONCLUSIVE);
+    expect_termination(FULL "at('2s', set_links({ queue = '1MB' }, { lasts = '1s' }))",
+                       VERDICT_VIOLATED);
+    expect_termination(FULL "at('2s', set_links { loss = '1%' })", VERDICT_VIOLATED);
+}
+
 static void expect_early_end(const char *faults_text, const char *rest)
 {
     char *text = g_strdup_printf(

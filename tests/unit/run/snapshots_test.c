@@ -6,8 +6,7 @@
 
 /* `handlers`: Lua that defines begin(me), marker(me) and money(me). PAY sends MONEY to the other
  * node. Messages take 2 ms. */
-static void expect_cut(const char *handlers, const char *plan, verdict expected,
-                       const char *words)
+static void expect_cut(const char *handlers, const char *plan, verdict expected, const char *words)
 {
     char *text = g_strdup_printf(
         "local function cut(me) if me.n == 0 then me.n = 1 me:broadcast('MARKER') end end\n"
