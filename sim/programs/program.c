@@ -45,15 +45,17 @@ static _Noreturn void become(char **words, char **environment, const char *path,
     _exit(STATUS_UNKNOWN);
 }
 
-/* Programs of some languages do not do the same each time without these variables. */
+/* Programs of some languages do not do the same each time without these variables. The hashes of
+ * strings differ between programs, as they do between real processes. */
 static char **make_environment(uint64_t seed)
 {
     char **all = g_get_environ(), text[32];
     g_snprintf(text, sizeof text, "%" G_GUINT64_FORMAT, (guint64)seed);
     all = g_environ_setenv(all, "DASIM_SEED", text, TRUE);
-    all = g_environ_setenv(all, "PYTHONHASHSEED", "0", TRUE);
+    all = g_environ_setenv(all, "PYTHONHASHSEED", text, TRUE);
+    all = g_environ_setenv(all, "PERL_HASH_SEED", text, TRUE);
+    all = g_environ_setenv(all, "PERL_PERTURB_KEYS", "0", TRUE); /* it can depend on addresses */
     all = g_environ_setenv(all, "TZ", "UTC", TRUE);
-    all = g_environ_setenv(all, "PERL_HASH_SEED", "0", TRUE);
     return g_environ_setenv(all, "GOMAXPROCS", "1", TRUE);
 }
 

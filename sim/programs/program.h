@@ -20,7 +20,7 @@ typedef struct program program;
 #define PROGRAM_REMARK '\1' /* before each line that it writes to its standard error */
 
 /* Returns NULL and the reason in `reply` if the program cannot be started. `now`: ns on the clock
- * of its node. It runs with the first program_continue(). */
+ * of its node. `seed` is less than 2^30. It runs with the first program_continue(). */
 program *program_start(const char *folder, const char *command, uint64_t seed, int64_t now,
                        GString *reply);
 
