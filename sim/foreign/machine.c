@@ -27,10 +27,10 @@ static struct timespec to_timespec(int64_t ns)
     return (struct timespec){start + ns / NS_PER_S - (ns % NS_PER_S < 0), part};
 }
 
-/* The clock of the node, without its steps. */
+/* The clock of the node, without its steps, and from another origin in each incarnation. */
 static int64_t monotonic_clock(void)
 {
-    return (int64_t)((uint64_t)dasim_clock(node()) - (uint64_t)FOREIGN_WINDOW->stepped);
+    return (int64_t)((uint64_t)dasim_clock(node()) - FOREIGN_WINDOW->ahead);
 }
 
 int clock_gettime(clockid_t clock, struct timespec *now)

@@ -16,7 +16,7 @@ typedef struct foreign_window {
     size_t heap_size;
     size_t line_size; /* what the handler has printed since its last complete line */
     char line[FOREIGN_LINE_MAX + 1];
-    int64_t stepped; /* ns: the sum of all steps of the clock of this node */
+    uint64_t ahead; /* ns, modulo 2^64: dasim_clock() minus the monotonic clock of this node */
 } foreign_window;
 
 /* Each foreign module ends with so many bytes that nobody may use (after_variables.c). The kernel

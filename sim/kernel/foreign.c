@@ -211,6 +211,16 @@ static unsigned char *variables_of(const foreign_module *m, unsigned char *memor
     return last - ((uintptr_t)last - (uintptr_t)m->variables) % PAGE;
 }
 
+/* The monotonic clock has no steps. As on a real machine, its origin is different for each node and
+ * incarnation: libraries must not compare such times, and some seed random numbers with them. */
+static uint64_t ahead_of_monotonic(const handler *h)
+{
+    const uint64_t day = UINT64_C(86400) * 1000000000;
+    bool has_steps = running->clocks && !has_monotonic_clock(running, h->component);
+    uint64_t steps = has_steps ? (uint64_t)running->clocks[h->node].stepped : 0;
+    return steps - choose(running, PURPOSE_UPTIME, h->node, h->core->incarnation, day);
+}
+
 /* Prepares the node that runs for its module. At a start, the variables have their first values. */
 static const foreign_module *enter(dasim_node *self, bool is_start)
 {
@@ -225,8 +235,7 @@ static const foreign_module *enter(dasim_node *self, bool is_start)
     FOREIGN_WINDOW->self = self;
     FOREIGN_WINDOW->heap = memory;
     FOREIGN_WINDOW->heap_size = m->heap_size;
-    bool has_steps = running->clocks && !has_monotonic_clock(running, h->component);
-    FOREIGN_WINDOW->stepped = has_steps ? running->clocks[h->node].stepped : 0;
+    FOREIGN_WINDOW->ahead = ahead_of_monotonic(h);
     if (UNLIKELY(running->watched_write.address)) {
         heap_watch(running);
     }

@@ -101,6 +101,7 @@ typedef enum purpose_kind {
     PURPOSE_TIE = 11,
     PURPOSE_TOPOLOGY = 12,
     PURPOSE_DISK = 13,
+    PURPOSE_UPTIME = 14, /* the monotonic clock of foreign modules. n: incarnation */
     PURPOSE_DRIVER = 64 /* this and higher numbers: drivers, with world_choose() */
 } purpose_kind;
 

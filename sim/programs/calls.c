@@ -28,10 +28,8 @@
 
 static const int64_t second = 1000000000, millisecond = 1000000, microsecond = 1000;
 
-/* The clocks of a program when that of its node is 0: 2026-01-01, and 1000 s after the start of the
- * machine. */
+/* The date when the clock of the node is 0: 2026-01-01. */
 static const int64_t date_at_0 = INT64_C(1767225600) * 1000000000;
-static const int64_t uptime_at_0 = INT64_C(1000) * 1000000000;
 
 /* The first looks at the clock take no time; Python needs 2,000 to start. Then the thread sleeps
  * after each 100, so that a program which looks at it until a certain time comes to an end. */
@@ -51,7 +49,7 @@ static bool is_processor_time(uint64_t clock)
            (clockid_t)clock < 0;
 }
 
-/* The monotonic clock of Linux is always positive, however far the clock of the node is behind. */
+/* What a clock of Linux shows when `clock` of the program is 0. */
 static int64_t at_0(const thread *t, uint64_t clock)
 {
     const program *p = t->program;
@@ -61,7 +59,7 @@ static int64_t at_0(const thread *t, uint64_t clock)
     if (is_processor_time(clock)) {
         return p->busy - p->clock;
     }
-    return p->began > -uptime_at_0 ? uptime_at_0 : uptime_at_0 - p->began;
+    return p->uptime_at_0;
 }
 
 static int64_t now_of(const thread *t)

@@ -53,7 +53,7 @@ struct program {
     int in, out, notes;       /* the ends of this process; `notes`: its standard error */
     int in_there;             /* the end of the program: while it is open, write() cannot fail */
     int64_t clock;            /* the time that the program sees, in ns; it never goes back */
-    int64_t began;            /* `clock` at its start */
+    int64_t uptime_at_0;      /* its monotonic clock when `clock` is 0 */
     int64_t stepped;          /* the sum of all steps of the node's clock; dates follow them */
     uint32_t looks;           /* at the clock, since it has last waited in another way */
     uint32_t polls;           /* calls that ask whether something has happened, but do not wait */

@@ -59,6 +59,13 @@ static char **make_environment(uint64_t seed)
     return g_environ_setenv(all, "GOMAXPROCS", "1", TRUE);
 }
 
+/* The monotonic clock at the start of a program, in ns: between 1000 s and 20 hours. Some languages
+ * seed their random numbers with it, so the factor is odd: the last bits differ, too. */
+static int64_t first_uptime(uint64_t seed)
+{
+    return INT64_C(1000) * 1000000000 + (int64_t)seed * 65537;
+}
+
 static bool make_pipes(int pipes[6])
 {
     bool good = pipe2(pipes, O_CLOEXEC) == 0 && pipe2(pipes + 2, O_CLOEXEC) == 0 &&
@@ -94,7 +101,7 @@ static program *start(char **words, const char *path, uint64_t seed, int64_t now
                    .out = pipes[2],
                    .notes = pipes[4],
                    .clock = now,
-                   .began = now,
+                   .uptime_at_0 = first_uptime(seed) - now,
                    .random = seed,
                    .input = g_string_new(NULL),
                    .lines = g_string_new(NULL),

@@ -5,7 +5,7 @@
  * For this, the process that starts the program is its debugger: Linux stops a thread of the
  * program before each system call that waits or has to do with time (calls.c). Only one thread of a
  * program runs at a time, so the program does the same in each run, however fast the machine is.
- * Its random numbers depend on a seed.
+ * Its random numbers and the first value of its monotonic clock depend on a seed.
  */
 #ifndef DASIM_PROGRAMS_PROGRAM_H
 #define DASIM_PROGRAMS_PROGRAM_H
