@@ -635,3 +635,9 @@ module_context module_context_of(const dasim_node *self)
                             .crashing_send = crashing_send(h),
                             .has_crashed = h->crashes};
 }
+
+void module_sets_first_values(const dasim_node *self)
+{
+    const handler *h = handler_of(self);
+    disk_renew_copy(h->world, h->node, h->component);
+}

@@ -4,7 +4,7 @@
  * An algorithm that never calls dasim_sync() has no disk: what a handler has written survives.
  * After the first call, the world also has what is on the disk: a copy of the stable storage at the
  * last dasim_sync(). A crash can take the node back to it. A run without such crashes needs no
- * copies, see world_keep_unsynced().
+ * copies, see world_keep_unsynced(). A node that loses its stable storage gets an empty disk.
  *
  * A slow disk makes the node wait: no message that it sends after dasim_sync() leaves before the
  * sync has ended, and its next events wait, too. The handler has ended by then, so a crash during
@@ -137,6 +137,13 @@ bool disk_sync(world *w, uint32_t node, uint32_t component)
         disk_set_copy(w, node, component, part_of(w, stable_of(w, node), component));
     }
     return true;
+}
+
+void disk_renew_copy(world *w, uint32_t node, uint32_t component)
+{
+    if (w->disks && disk_copy(w, node, component)) {
+        disk_set_copy(w, node, component, part_of(w, stable_of(w, node), component));
+    }
 }
 
 bool world_has_synced(const world *w)
@@ -294,5 +301,4 @@ void disk_crash(world *w, uint32_t node, stable_loss loss)
     if (w->stable_stride > 0) {
         memcpy(all, stable_of(w, node), w->stable_stride); /* this is what the disk has now */
     }
-    d->has_copy = loss == STABLE_LOST ? 0 : d->has_copy;
 }

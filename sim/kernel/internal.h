@@ -71,6 +71,8 @@ void disk_crash(world *w, uint32_t node, stable_loss loss);
 /* What the disk has of a component; NULL: the component has never synced. */
 unsigned char *disk_copy(const world *w, uint32_t node, uint32_t component);
 void disk_set_copy(world *w, uint32_t node, uint32_t component, const void *copy);
+/* If the component has synced before, its disk now has what its stable storage has. */
+void disk_renew_copy(world *w, uint32_t node, uint32_t component);
 bool disk_has_unsynced(const world *w, uint32_t node); /* writes that a crash can lose */
 /* What the next crash of the node within a handler loses. */
 void disk_plan_loss(world *w, uint32_t node, stable_loss loss);

@@ -193,6 +193,9 @@ typedef struct module_context {
     bool has_crashed; /* at an earlier send: the rest of the handler has no effect */
 } module_context;
 module_context module_context_of(const dasim_node *self);
+/* After on_boot has given first values to new stable storage. They stand for an empty disk, so a
+ * crash does not lose them. */
+void module_sets_first_values(const dasim_node *self);
 
 /* For handlers of signals. If a function of a module is running, but no function of dasim that it
  * has called, then returns true. `step` changes whenever the kernel calls another function. */

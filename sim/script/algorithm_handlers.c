@@ -181,6 +181,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     }
     if (what.is_boot && context.stable_is_new) {
         shape_fill(&c->stable, self->stable, 0);
+        module_sets_first_values(self);
     }
     what.component = c;
     lua_checkstack(L, 8);

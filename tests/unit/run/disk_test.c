@@ -69,6 +69,19 @@ Test (disk, a_handler_does_not_sync_after_its_crash) {
     }
 }
 
+Test (disk, after_a_lost_disk_a_crash_loses_unsynced_writes_but_not_the_first_values) {
+    char *printed = notes_of(
+        "local a = algorithm { name = 'a', requests = { WRITE = {} }, stable = { n = 5 }, "
+        "on_boot = function(me, recovering) me:note(me.n) if not recovering then me:sync() end "
+        "end, on_request = { WRITE = function(me) me.n = 7 end } } "
+        "return scenario { nodes = 1, run = a {}, duration = '9ms', faults = { "
+        "at('1ms', crash(0, { stable = 'lost', lasts = '1ms' })), at('3ms', request(0, 'WRITE')), "
+        "at('4ms', crash(0, { stable = 'unsynced lost', lasts = '1ms' })) } }",
+        0, false);
+    cr_expect_str_eq(printed, "5;5;5;");
+    g_free(printed);
+}
+
 /* Node 0 needs 5 ms for each message, and 20 ms for each sync. */
 Test (disk, a_slow_node_does_nothing_else_during_a_sync) {
     static const struct {
