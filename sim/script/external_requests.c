@@ -43,10 +43,12 @@ static const dasim_message id_answers[] = {VALUE("GENERATE_OK", .answers = "GENE
 static const dasim_message broadcast_requests[] = {VALUE("BROADCAST"), {.name = "READ"}, {0}};
 static const dasim_message broadcast_answers[] = {VALUE("BROADCAST_OK", .answers = "BROADCAST"),
                                                   VALUES("READ_OK", .answers = "READ"),
+                                                  VALUE("BROADCAST_UNCERTAIN", .answers = "BROADCAST"),
                                                   {0}};
 static const dasim_message set_requests[] = {VALUE("INSERT"), {.name = "READ"}, {0}};
 static const dasim_message set_answers[] = {VALUE("INSERT_OK", .answers = "INSERT"),
                                             VALUES("READ_OK", .answers = "READ"),
+                                            VALUE("INSERT_UNCERTAIN", .answers = "INSERT"),
                                             {0}};
 static const dasim_message counter_requests[] = {VALUE("ADD"), {.name = "READ"}, {0}};
 static const dasim_message counter_answers[] = {VALUE("ADD_OK", .answers = "ADD"),
@@ -177,9 +179,9 @@ static const struct request_kind {
      NULL, 0},
     {"echo", OWN(0), OWN(0), 0, "echo", NULL, "echo", "echo", FORM_TEXT},
     {"unique_ids", OWN(0), OWN(0), 0, "generate", NULL, NULL, "id", FORM_ANY},
-    {"broadcast", OWN(0), OWN(0), 0, "broadcast", NULL, "message", NULL, 0},
+    {"broadcast", OWN(0), OWN(0), OWN(2), "broadcast", NULL, "message", NULL, 0},
     {"broadcast", OWN(1), OWN(1), 0, "read", NULL, NULL, "messages", FORM_LIST},
-    {"set", OWN(0), OWN(0), 0, "add", NULL, "element", NULL, 0},
+    {"set", OWN(0), OWN(0), OWN(2), "add", NULL, "element", NULL, 0},
     {"set", OWN(1), OWN(1), 0, "read", NULL, NULL, "value", FORM_LIST},
     {"counter", OWN(0), OWN(0), OWN(2), "add", NULL, "delta", NULL, 0},
     {"counter", OWN(1), OWN(1), 0, "read", NULL, NULL, "value", 0},
