@@ -150,6 +150,16 @@ static void complain_about_part(dasim_node *self, uint32_t writer, const char *w
     complain_about(self, writer, what, part);
 }
 
+/* The client has the resource again. If it repeated an earlier release, it would lose it. */
+static void forget_releases(state *my, const open_request *granted)
+{
+    for (open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
+        if (request_releases(r, granted)) {
+            *r = (open_request){0};
+        }
+    }
+}
+
 /* A program answers the client of this node. Answers to requests that are no longer open are
  * ignored. */
 static void answer_client(dasim_node *self, uint32_t writer, const char *body)
@@ -192,7 +202,10 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
         r->refusals++;
         r->code = reply.code;
         dasim_arm(self, TIMER_REPEAT, repeat_after);
+    } else if (reply.kind == REPLY_NEEDLESS) {
+        *r = (open_request){0};
     } else {
+        forget_releases(my, r);
         *r = (open_request){0};
         if (reply.remark[0] != '\0') {
             dasim_note(self, "%s", reply.remark);
@@ -375,6 +388,23 @@ static void check_answers(dasim_node *self)
     }
 }
 
+/* An unused entry, or else that of the oldest release that has got no error. */
+static open_request *find_room(dasim_node *self)
+{
+    state *my = self->state;
+    open_request *room = NULL;
+    for (open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
+        bool is_needed = r->number != 0 && (request_is_answered(r) || r->is_refused);
+        if (!is_needed && (room == NULL || r->number < room->number)) {
+            room = r;
+        }
+    }
+    if (room == NULL) {
+        dasim_leave(self, "its program has left 64 requests without an answer");
+    }
+    return room;
+}
+
 static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t size)
 {
     state *my = self->state;
@@ -382,29 +412,18 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     if (!request_of_client(module_context_of(self).algorithm->provides, op, arg, size, &r)) {
         dasim_leave(self, "the protocol of programs has no message for this request");
     }
-    uint32_t free = 0;
     my->at_once = 0;
     if (++my->requests_at_once > REQUESTS_AT_ONCE_MAX) {
         dasim_leave(self, "its client has sent 100,000 requests, although no time passes; set "
                           "`think` in the workload");
     }
-    if (!request_is_answered(&r)) {
-        send_request(self, &r);
-        check_answers(self);
-        return;
-    }
-    while (free < OPEN_MAX && my->open[free].number != 0) {
-        free++;
-    }
-    if (free == OPEN_MAX) {
-        dasim_leave(self, "its program has left 64 requests without an answer");
-    }
-    my->open[free] = r;
+    open_request *open = find_room(self);
+    *open = r;
     if (my->is_ready && !my->needs_topology) {
-        send_request(self, &my->open[free]);
+        send_request(self, open);
     } else { /* as in Maelstrom */
-        my->open[free].number = ++((stable *)self->stable)->requests;
-        my->open[free].is_refused = true;
+        open->number = ++((stable *)self->stable)->requests;
+        open->is_refused = true;
         dasim_note(self, "the request waits until the program has answered init");
     }
     check_answers(self);
@@ -523,7 +542,7 @@ void external_append_errors(const scenario *s, const world *w, GString *text)
             return;
         }
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
-            if (r->refusals > 0) {
+            if (r->refusals > 0 && (request_is_answered(r) || r->is_refused)) {
                 g_string_append_printf(
                     text,
                     "; the client of node %" PRIu32 " has received %" PRIu64

@@ -166,8 +166,8 @@ typedef enum value_form {
 static const struct request_kind {
     const char *service;
     uint32_t request, indication; /* indication 0: nobody waits for an answer */
-    uint32_t uncertain; /* the indication that it may have taken effect or not; 0: the client can
-                         * repeat it without harm */
+    uint32_t uncertain; /* the indication that it may have taken effect or not; 0: the client
+                         * repeats it, because that does no harm, or because it cannot give up */
     const char *type;   /* that of a good answer ends with "_ok" */
     const char *object, *argument, *result; /* names of members; NULL: none */
     value_form form;
@@ -230,6 +230,11 @@ bool request_of_client(const char *service, uint32_t op, const void *arg, size_t
 bool request_is_answered(const open_request *r)
 {
     return kinds[r->kind].indication != 0;
+}
+
+bool request_releases(const open_request *r, const open_request *other)
+{
+    return !request_is_answered(r) && r->object == other->object;
 }
 
 void request_write(const open_request *r, char *to, size_t size)
@@ -430,6 +435,8 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
         } else {
             *a = (program_reply){.kind = REPLY_WRONG, .error = "an error without a code"};
         }
+    } else if (!request_is_answered(r)) {
+        a->kind = REPLY_NEEDLESS;
     } else if (strcmp(type, wanted) != 0) {
         a->kind = REPLY_WRONG;
         a->error = "a wrong answer";

@@ -11,7 +11,8 @@
 #include <glib.h>
 #include <stddef.h>
 
-/* A request that the program has not answered yet. */
+/* A request that the program has not answered yet. A release needs no answer, but can get an error,
+ * so it is open, too. */
 typedef struct open_request {
     uint64_t number; /* its msg_id; 0: unused */
     uint32_t kind;   /* index in the table of requests */
@@ -28,6 +29,7 @@ enum { VALUES_MAX = 8000 }; /* that a client can read at the same time */
 
 typedef enum reply_kind {
     REPLY_GOOD,
+    REPLY_NEEDLESS, /* no error, and nobody waits for it */
     REPLY_REFUSED, /* the request had no effect, or can be repeated without harm */
     REPLY_WRONG
 } reply_kind;
@@ -60,6 +62,8 @@ bool request_of_client(const char *service, uint32_t op, const void *arg, size_t
                        open_request *r);
 /* Does the client wait for an answer? */
 bool request_is_answered(const open_request *r);
+/* Is `r` the release of the resource of `other`? */
+bool request_releases(const open_request *r, const open_request *other);
 /* Writes the body of the request as JSON. */
 void request_write(const open_request *r, char *text, size_t size);
 
