@@ -78,6 +78,15 @@ static const char *hint_for_foreign_name(const char *name)
     return NULL;
 }
 
+/* Also if it is refused, or not built yet. */
+static bool is_module(const script *s, const char *name)
+{
+    char *unbuilt = s->modules && name[0] ? catalogue_source(s->modules, name) : NULL;
+    bool exists = unbuilt != NULL || (s->modules && catalogue_has(s->modules, name));
+    g_free(unbuilt);
+    return exists;
+}
+
 /* __index of the globals: first calls that of the sandbox, then reports an unknown name. */
 static int find_global(lua_State *L)
 {
@@ -126,11 +135,14 @@ static int find_global(lua_State *L)
         did_you_mean_algorithm(L, name, hint)[0] == '\0') {
         did_you_mean(name, (const char *const *)script_of(L)->names->pdata, hint);
     }
-    if (hint[0] == '\0' && source_has_member(&script_of(L)->text, line_of_caller(L), name)) {
+    /* The module says more than a similar name: why it is refused, or which service it provides. */
+    bool is_called = source_calls_member(&script_of(L)->text, line_of_caller(L), name, function);
+    bool has_hint = hint[0] != '\0' && !is_module(script_of(L), function);
+    if (!has_hint && source_has_member(&script_of(L)->text, line_of_caller(L), name)) {
         if (stack_push_unknown_service(L, name)) {
             return 1;
         }
-        if (source_calls_member(&script_of(L)->text, line_of_caller(L), name)) {
+        if (is_called && hint[0] == '\0') {
             fail_at(L, line_of_caller(L), "no algorithm provides the service %s. %s",
                     quote(name, size, found), PLUGIN_PATH_HINT);
         }

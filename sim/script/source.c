@@ -135,14 +135,15 @@ static size_t start_of_line(const source *s, int line)
     return at;
 }
 
-static bool finds_member(const source *s, int line, const char *name, bool is_called)
+/* With `called`, the member must be called, and this is its name. */
+static bool finds_member(const source *s, int line, const char *name, token *called)
 {
-    token t, dot, member, open;
+    token t, dot, open;
     for (size_t at = start_of_line(s, line), end = start_of_line(s, line + 1);
          next(s, at, &t) && t.at < end; at = t.at + t.size) {
         if (t.is_name && is(s, &t, name) && next(s, t.at + t.size, &dot) && is(s, &dot, ".") &&
-            (!is_called ||
-             (next(s, dot.at + 1, &member) && next(s, member.at + member.size, &open) &&
+            (called == NULL ||
+             (next(s, dot.at + 1, called) && next(s, called->at + called->size, &open) &&
               (is(s, &open, "{") || is(s, &open, "("))))) {
             return true;
         }
@@ -164,12 +165,17 @@ bool source_ends_with_division(const source *s, int line, const char *name)
 
 bool source_has_member(const source *s, int line, const char *name)
 {
-    return finds_member(s, line, name, false);
+    return finds_member(s, line, name, NULL);
 }
 
-bool source_calls_member(const source *s, int line, const char *name)
+bool source_calls_member(const source *s, int line, const char *name, char member[64])
 {
-    return finds_member(s, line, name, true);
+    token called;
+    bool is_found = finds_member(s, line, name, &called);
+    size_t size = is_found && called.size < 64 ? called.size : 0;
+    memcpy(member, s->text + (is_found ? called.at : 0), size);
+    member[size] = '\0';
+    return is_found;
 }
 
 bool source_finds_call(const source *s, int line, const char *name, char function[64])

@@ -31,8 +31,9 @@ size_t source_table(const source *s, int line, const char *name);
 
 /* Returns true if `line` contains `name.` and something: the scenario uses a member of `name`. */
 bool source_has_member(const source *s, int line, const char *name);
-/* The same if this member is called: `name.member {` or `name.member(`. */
-bool source_calls_member(const source *s, int line, const char *name);
+/* The same if this member is called: `name.member {` or `name.member(`. `member` gets its name,
+ * or "" if there is none or if it is too long. */
+bool source_calls_member(const source *s, int line, const char *name, char member[64]);
 /* Returns true if `line` ends with `// name`. */
 bool source_ends_with_division(const source *s, int line, const char *name);
 /* Finds FUNCTION(name) in the line, and copies FUNCTION; false: the line does not contain that. */

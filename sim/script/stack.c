@@ -279,6 +279,8 @@ const char *did_you_mean_algorithm(lua_State *L, const char *name, char buffer[9
     buffer[0] = '\0';
     if (a) {
         snprintf(buffer, 96, "; did you mean %s.%.60s { ... }?", a->provides, name);
+    } else if (exists) {
+        snprintf(buffer, 96, "; the module of this name cannot be used, and dasim doc says why");
     }
     g_strfreev(names);
     return buffer;
