@@ -102,7 +102,7 @@ typedef enum purpose_kind {
     PURPOSE_TOPOLOGY = 12,
     PURPOSE_DISK = 13,
     PURPOSE_UPTIME = 14, /* the monotonic clock of foreign modules. n: incarnation */
-    PURPOSE_DRIVER = 64 /* this and higher numbers: drivers, with world_choose() */
+    PURPOSE_DRIVER = 64  /* this and higher numbers: drivers, with world_choose() */
 } purpose_kind;
 
 /* Takes the place of randomness: returns a value below `bound` (0: any value) for the n-th choice

@@ -43,7 +43,8 @@ static const dasim_message id_answers[] = {VALUE("GENERATE_OK", .answers = "GENE
 static const dasim_message broadcast_requests[] = {VALUE("BROADCAST"), {.name = "READ"}, {0}};
 static const dasim_message broadcast_answers[] = {VALUE("BROADCAST_OK", .answers = "BROADCAST"),
                                                   VALUES("READ_OK", .answers = "READ"),
-                                                  VALUE("BROADCAST_UNCERTAIN", .answers = "BROADCAST"),
+                                                  VALUE("BROADCAST_UNCERTAIN",
+                                                        .answers = "BROADCAST"),
                                                   {0}};
 static const dasim_message set_requests[] = {VALUE("INSERT"), {.name = "READ"}, {0}};
 static const dasim_message set_answers[] = {VALUE("INSERT_OK", .answers = "INSERT"),

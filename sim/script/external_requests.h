@@ -30,7 +30,7 @@ enum { VALUES_MAX = 8000 }; /* that a client can read at the same time */
 typedef enum reply_kind {
     REPLY_GOOD,
     REPLY_NEEDLESS, /* no error, and nobody waits for it */
-    REPLY_REFUSED, /* the request had no effect, or can be repeated without harm */
+    REPLY_REFUSED,  /* the request had no effect, or can be repeated without harm */
     REPLY_WRONG
 } reply_kind;
 
