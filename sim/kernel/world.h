@@ -101,7 +101,8 @@ typedef enum purpose_kind {
     PURPOSE_TIE = 11,
     PURPOSE_TOPOLOGY = 12,
     PURPOSE_DISK = 13,
-    PURPOSE_DRIVER = 64 /* this and higher numbers: drivers, with world_choose() */
+    PURPOSE_UPTIME = 14, /* the monotonic clock of foreign modules. n: incarnation */
+    PURPOSE_DRIVER = 64  /* this and higher numbers: drivers, with world_choose() */
 } purpose_kind;
 
 /* Takes the place of randomness: returns a value below `bound` (0: any value) for the n-th choice
@@ -192,6 +193,9 @@ typedef struct module_context {
     bool has_crashed; /* at an earlier send: the rest of the handler has no effect */
 } module_context;
 module_context module_context_of(const dasim_node *self);
+/* After on_boot has given first values to new stable storage. They stand for an empty disk, so a
+ * crash does not lose them. */
+void module_sets_first_values(const dasim_node *self);
 
 /* For handlers of signals. If a function of a module is running, but no function of dasim that it
  * has called, then returns true. `step` changes whenever the kernel calls another function. */

@@ -45,16 +45,25 @@ static _Noreturn void become(char **words, char **environment, const char *path,
     _exit(STATUS_UNKNOWN);
 }
 
-/* Programs of some languages do not do the same each time without these variables. */
+/* Programs of some languages do not do the same each time without these variables. The hashes of
+ * strings differ between programs, as they do between real processes. */
 static char **make_environment(uint64_t seed)
 {
     char **all = g_get_environ(), text[32];
     g_snprintf(text, sizeof text, "%" G_GUINT64_FORMAT, (guint64)seed);
     all = g_environ_setenv(all, "DASIM_SEED", text, TRUE);
-    all = g_environ_setenv(all, "PYTHONHASHSEED", "0", TRUE);
+    all = g_environ_setenv(all, "PYTHONHASHSEED", text, TRUE);
+    all = g_environ_setenv(all, "PERL_HASH_SEED", text, TRUE);
+    all = g_environ_setenv(all, "PERL_PERTURB_KEYS", "0", TRUE); /* it can depend on addresses */
     all = g_environ_setenv(all, "TZ", "UTC", TRUE);
-    all = g_environ_setenv(all, "PERL_HASH_SEED", "0", TRUE);
     return g_environ_setenv(all, "GOMAXPROCS", "1", TRUE);
+}
+
+/* The monotonic clock at the start of a program, in ns: between 1000 s and 20 hours. Some languages
+ * seed their random numbers with it, so the factor is odd: the last bits differ, too. */
+static int64_t first_uptime(uint64_t seed)
+{
+    return INT64_C(1000) * 1000000000 + (int64_t)seed * 65537;
 }
 
 static bool make_pipes(int pipes[6])
@@ -92,7 +101,7 @@ static program *start(char **words, const char *path, uint64_t seed, int64_t now
                    .out = pipes[2],
                    .notes = pipes[4],
                    .clock = now,
-                   .began = now,
+                   .uptime_at_0 = first_uptime(seed) - now,
                    .random = seed,
                    .input = g_string_new(NULL),
                    .lines = g_string_new(NULL),

@@ -5,7 +5,7 @@
  * For this, the process that starts the program is its debugger: Linux stops a thread of the
  * program before each system call that waits or has to do with time (calls.c). Only one thread of a
  * program runs at a time, so the program does the same in each run, however fast the machine is.
- * Its random numbers depend on a seed.
+ * Its random numbers and the first value of its monotonic clock depend on a seed.
  */
 #ifndef DASIM_PROGRAMS_PROGRAM_H
 #define DASIM_PROGRAMS_PROGRAM_H
@@ -20,7 +20,7 @@ typedef struct program program;
 #define PROGRAM_REMARK '\1' /* before each line that it writes to its standard error */
 
 /* Returns NULL and the reason in `reply` if the program cannot be started. `now`: ns on the clock
- * of its node. It runs with the first program_continue(). */
+ * of its node. `seed` is less than 2^30. It runs with the first program_continue(). */
 program *program_start(const char *folder, const char *command, uint64_t seed, int64_t now,
                        GString *reply);
 

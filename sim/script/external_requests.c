@@ -43,10 +43,13 @@ static const dasim_message id_answers[] = {VALUE("GENERATE_OK", .answers = "GENE
 static const dasim_message broadcast_requests[] = {VALUE("BROADCAST"), {.name = "READ"}, {0}};
 static const dasim_message broadcast_answers[] = {VALUE("BROADCAST_OK", .answers = "BROADCAST"),
                                                   VALUES("READ_OK", .answers = "READ"),
+                                                  VALUE("BROADCAST_UNCERTAIN",
+                                                        .answers = "BROADCAST"),
                                                   {0}};
 static const dasim_message set_requests[] = {VALUE("INSERT"), {.name = "READ"}, {0}};
 static const dasim_message set_answers[] = {VALUE("INSERT_OK", .answers = "INSERT"),
                                             VALUES("READ_OK", .answers = "READ"),
+                                            VALUE("INSERT_UNCERTAIN", .answers = "INSERT"),
                                             {0}};
 static const dasim_message counter_requests[] = {VALUE("ADD"), {.name = "READ"}, {0}};
 static const dasim_message counter_answers[] = {VALUE("ADD_OK", .answers = "ADD"),
@@ -164,8 +167,8 @@ typedef enum value_form {
 static const struct request_kind {
     const char *service;
     uint32_t request, indication; /* indication 0: nobody waits for an answer */
-    uint32_t uncertain; /* the indication that it may have taken effect or not; 0: the client can
-                         * repeat it without harm */
+    uint32_t uncertain; /* the indication that it may have taken effect or not; 0: the client
+                         * repeats it, because that does no harm, or because it cannot give up */
     const char *type;   /* that of a good answer ends with "_ok" */
     const char *object, *argument, *result; /* names of members; NULL: none */
     value_form form;
@@ -177,9 +180,9 @@ static const struct request_kind {
      NULL, 0},
     {"echo", OWN(0), OWN(0), 0, "echo", NULL, "echo", "echo", FORM_TEXT},
     {"unique_ids", OWN(0), OWN(0), 0, "generate", NULL, NULL, "id", FORM_ANY},
-    {"broadcast", OWN(0), OWN(0), 0, "broadcast", NULL, "message", NULL, 0},
+    {"broadcast", OWN(0), OWN(0), OWN(2), "broadcast", NULL, "message", NULL, 0},
     {"broadcast", OWN(1), OWN(1), 0, "read", NULL, NULL, "messages", FORM_LIST},
-    {"set", OWN(0), OWN(0), 0, "add", NULL, "element", NULL, 0},
+    {"set", OWN(0), OWN(0), OWN(2), "add", NULL, "element", NULL, 0},
     {"set", OWN(1), OWN(1), 0, "read", NULL, NULL, "value", FORM_LIST},
     {"counter", OWN(0), OWN(0), OWN(2), "add", NULL, "delta", NULL, 0},
     {"counter", OWN(1), OWN(1), 0, "read", NULL, NULL, "value", 0},
@@ -228,6 +231,11 @@ bool request_of_client(const char *service, uint32_t op, const void *arg, size_t
 bool request_is_answered(const open_request *r)
 {
     return kinds[r->kind].indication != 0;
+}
+
+bool request_releases(const open_request *r, const open_request *other)
+{
+    return !request_is_answered(r) && r->object == other->object;
 }
 
 void request_write(const open_request *r, char *to, size_t size)
@@ -428,6 +436,8 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
         } else {
             *a = (program_reply){.kind = REPLY_WRONG, .error = "an error without a code"};
         }
+    } else if (!request_is_answered(r)) {
+        a->kind = REPLY_NEEDLESS;
     } else if (strcmp(type, wanted) != 0) {
         a->kind = REPLY_WRONG;
         a->error = "a wrong answer";
