@@ -3,21 +3,26 @@
  * instant, and everything that the sender knew then. Before something has ended at this instant
  * there is nothing to know, so runs whose messages take time cost nothing.
  *
- * Each node keeps all that it has known in this instant, the newest first. So the record of a SEND
- * shows what its sender knew then.
+ * Each node keeps a list of the changes to what it knows in this instant. Without those after the
+ * record of a SEND, this is what the sender knew then.
  */
 #include "check/instant.h"
 
-#include <glib.h>
+#include "base/map.h"
+
+#include <string.h>
 
 typedef struct known_record {
     uint64_t record;
     uint32_t node;
 } known_record;
 
+typedef struct past_change {
+    uint64_t receive;    /* the record with which the node learned more */
+    known_record before; /* record 0: it knew nothing of that node */
+} past_change;
+
 struct instant_past {
-    uint64_t since;      /* the RECEIVE with which the node learned this */
-    instant_past *older; /* what it knew before, at the same instant. NULL: nothing */
     uint32_t references, count;
     known_record known[]; /* sorted by node */
 };
@@ -26,7 +31,9 @@ struct instant {
     int64_t at;
     uint64_t first;      /* the first record with which something ended; 0: none yet */
     instant_past **past; /* by node */
+    GArray **changes;    /* by node: past_change, the oldest first; NULL without a past */
     GArray *nodes;       /* uint32_t: those whose past is not NULL */
+    GHashTable *calls;   /* record -> instant_view, until its REQUEST follows; NULL: none yet */
 };
 
 static instant_past *past_new(uint32_t count)
@@ -43,18 +50,25 @@ void instant_past_drop(instant_past *p)
     }
 }
 
-static uint64_t last_known(const instant_past *p, uint32_t node)
+/* The index in `known`; UINT32_MAX: there is none. */
+static uint32_t find_known(const instant_past *p, uint32_t node)
 {
     uint32_t low = 0, high = p ? p->count : 0;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         if (p->known[middle].node == node) {
-            return p->known[middle].record;
+            return middle;
         }
         low = p->known[middle].node < node ? middle + 1 : low;
         high = p->known[middle].node < node ? high : middle;
     }
-    return 0;
+    return UINT32_MAX;
+}
+
+static uint64_t last_known(const instant_past *p, uint32_t node)
+{
+    uint32_t index = find_known(p, node);
+    return index == UINT32_MAX ? 0 : p->known[index].record;
 }
 
 bool instant_past_has(const instant_past *p, uint32_t node, uint64_t number)
@@ -81,32 +95,51 @@ static instant_past *joined(const instant_past *a, const instant_past *b)
 
 static void learn(instant *i, const record *r, const instant_past *news)
 {
+    static const instant_past nothing = {.count = 0};
     instant_past *old = i->past[r->node];
-    bool is_new = false;
-    for (uint32_t k = 0; k < news->count; k++) {
-        is_new |= !instant_past_has(old, news->known[k].node, news->known[k].record);
+    if (i->changes[r->node] == NULL) {
+        i->changes[r->node] = g_array_new(FALSE, FALSE, sizeof(past_change));
+        g_array_append_val(i->nodes, r->node);
     }
-    if (is_new) {
-        static const instant_past nothing = {.count = 0};
-        i->past[r->node] = joined(old ? old : &nothing, news);
-        i->past[r->node]->since = r->number;
-        i->past[r->node]->older = old;
-        if (old == NULL) {
-            g_array_append_val(i->nodes, r->node);
+    GArray *changes = i->changes[r->node];
+    guint count = changes->len;
+    for (const known_record *each = news->known; each < news->known + news->count; each++) {
+        const past_change change = {r->number, {last_known(old, each->node), each->node}};
+        if (change.before.record < each->record) {
+            g_array_append_val(changes, change);
         }
     }
+    if (changes->len > count) {
+        i->past[r->node] = joined(old ? old : &nothing, news);
+        instant_past_drop(old);
+    }
+}
+
+/* What the node knew at this record of the instant, as a copy; NULL: nothing. */
+static instant_past *past_at(const instant *i, uint32_t node, uint64_t number)
+{
+    const instant_past *now = i->past[node];
+    const GArray *changes = i->changes[node];
+    if (now == NULL || g_array_index(changes, past_change, 0).receive > number) {
+        return NULL;
+    }
+    instant_past *p = past_new(now->count);
+    memcpy(p->known, now->known, now->count * sizeof *p->known);
+    for (guint k = changes->len - 1; g_array_index(changes, past_change, k).receive > number; k--) {
+        const known_record before = g_array_index(changes, past_change, k).before;
+        p->known[find_known(p, before.node)] = before;
+    }
+    return p;
 }
 
 static void forget(instant *i)
 {
     for (guint k = 0; k < i->nodes->len; k++) {
-        instant_past **own = &i->past[g_array_index(i->nodes, uint32_t, k)];
-        while (*own) {
-            instant_past *older = (*own)->older;
-            (*own)->older = NULL; /* others may keep the newer one */
-            instant_past_drop(*own);
-            *own = older;
-        }
+        uint32_t node = g_array_index(i->nodes, uint32_t, k);
+        instant_past_drop(i->past[node]);
+        g_array_free(i->changes[node], TRUE);
+        i->past[node] = NULL;
+        i->changes[node] = NULL;
     }
     g_array_set_size(i->nodes, 0);
 }
@@ -131,12 +164,10 @@ void instant_receive(instant *i, const record *r)
     sender->known[0] = (known_record){r->cause, r->peer};
     learn(i, r, sender);
     instant_past_drop(sender);
-    const instant_past *past = i->past[r->peer];
-    while (past && past->since > r->cause) {
-        past = past->older;
-    }
+    instant_past *past = past_at(i, r->peer, r->cause);
     if (past) {
         learn(i, r, past);
+        instant_past_drop(past);
     }
 }
 
@@ -154,10 +185,77 @@ uint32_t instant_past_size(const instant_past *p)
     return p ? p->count : 0;
 }
 
+bool instant_is_before(instant_event first, const instant_view *second)
+{
+    if (first.at != second->event.at) {
+        return first.at < second->event.at;
+    }
+    return first.node == second->event.node
+               ? first.record < second->event.record
+               : instant_past_has(second->past, first.node, first.record);
+}
+
+void instant_add_last(instant *i, GArray *last, const record *r)
+{
+    const instant_event new = instant_event_of(r);
+    if (last->len > 0 && g_array_index(last, instant_event, 0).at != r->at) {
+        g_array_set_size(last, 0);
+    }
+    g_array_append_val(last, new);
+    instant_end(i, r);
+}
+
+bool instant_are_before(const GArray *last, const instant_view *later)
+{
+    for (guint k = last->len; k-- > 0;) {
+        const instant_event each = g_array_index(last, instant_event, k);
+        if (each.at < later->event.at) {
+            return true; /* and so are the others */
+        }
+        if (!instant_is_before(each, later)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void free_call(void *call)
+{
+    instant_past_drop(((instant_view *)call)->past);
+    g_free(call);
+}
+
+void instant_record(instant *i, const record *r)
+{
+    if (r->kind == RECORD_RECEIVE) {
+        instant_receive(i, r);
+    } else if (r->kind == RECORD_NOTE && r->reason == REASON_WAITS) {
+        instant_view *call = g_new(instant_view, 1);
+        *call = (instant_view){instant_event_of(r), instant_keep(i, r)};
+        if (i->calls == NULL) {
+            i->calls = g_hash_table_new_full(int64_hash, g_int64_equal, NULL, free_call);
+        }
+        g_hash_table_insert(i->calls, &call->event.record, call);
+    }
+}
+
+instant_view instant_call(instant *i, const record *request)
+{
+    instant_view *waiting = i->calls ? g_hash_table_lookup(i->calls, &request->cause) : NULL;
+    if (waiting == NULL || waiting->event.node != request->node) {
+        return (instant_view){instant_event_of(request), instant_keep(i, request)};
+    }
+    const instant_view call = *waiting;
+    waiting->past = NULL;
+    g_hash_table_remove(i->calls, &request->cause);
+    return call;
+}
+
 instant *instant_new(uint32_t nodes)
 {
     instant *i = g_new0(instant, 1);
     i->past = g_new0(instant_past *, nodes);
+    i->changes = g_new0(GArray *, nodes);
     i->nodes = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     return i;
 }
@@ -165,7 +263,11 @@ instant *instant_new(uint32_t nodes)
 void instant_free(instant *i)
 {
     forget(i);
+    if (i->calls) {
+        g_hash_table_destroy(i->calls);
+    }
     g_array_free(i->nodes, TRUE);
+    g_free(i->changes);
     g_free(i->past);
     g_free(i);
 }
