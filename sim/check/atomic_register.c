@@ -41,7 +41,7 @@ typedef struct open_request {
     uint32_t node, operation;
 } open_request;
 
-/* Requests of one kind on one node, from the first one until each has had an answer. */
+/* Requests of one kind on one node, from the first call until each has had an answer. */
 typedef struct batch {
     moment_of_run first, last; /* last: record 0 until then */
     uint32_t missing;          /* answers */
@@ -163,15 +163,18 @@ static batch **batch_of(const registers *self, uint32_t node, register_kind kind
     return &self->batches[(gsize)node * (CAS + 1) + kind];
 }
 
-static batch *join_batch(registers *self, const record *r, register_kind kind)
+static batch *join_batch(registers *self, instant_event call, register_kind kind)
 {
-    batch **last = batch_of(self, r->node, kind);
+    batch **last = batch_of(self, call.node, kind);
+    const moment_of_run called = {call.record, call.at};
     if (*last == NULL || ((*last)->missing == 0 && (*last)->doubted > 0)) {
         *last = g_new0(batch, 1);
         g_ptr_array_add(self->all_batches, *last);
     }
     if ((*last)->missing == 0) {
-        **last = (batch){.first = {r->number, r->at}};
+        **last = (batch){.first = called};
+    } else if (called.record < (*last)->first.record) {
+        (*last)->first = called;
     }
     (*last)->missing++;
     return *last;
@@ -198,7 +201,8 @@ static open_request end_request(registers *self, uint64_t number, const record *
 static void on_request(registers *self, const record *r, register_kind kind, int64_t value)
 {
     uint64_t given_up = pairing_request(self->pairing, r);
-    join_batch(self, r, kind)->has_timeout |= given_up > 0;
+    const instant_view call = instant_call(self->instant, r);
+    join_batch(self, call.event, kind)->has_timeout |= given_up > 0;
     if (given_up > 0) {
         end_request(self, given_up, r, true, 0);
     }
@@ -215,7 +219,7 @@ static void on_request(registers *self, const record *r, register_kind kind, int
     }
     int64_t from = operations_field(reader, r, "from", &self->texts);
     int64_t to = kind == CAS ? operations_field(reader, r, "to", &self->texts) : value;
-    uint32_t operation = register_orders_begin(*known, r, self->instant, kind, from, to);
+    uint32_t operation = register_orders_begin(*known, r, self->instant, call, kind, from, to);
     const open_request new = {*known, {r->number, r->at}, kind, r->node, operation};
     g_array_append_val(self->open, new);
 }
@@ -333,8 +337,8 @@ static void on_record(void *state, const world *w, const record *r)
     registers *self = state;
     pairing_record(self->pairing, r,
                    r->kind == RECORD_REQUEST && r->component == self->readers[READ].component);
-    if (r->kind == RECORD_RECEIVE) {
-        instant_receive(self->instant, r);
+    if (RECORDS(r->kind) & INSTANT_RECORDS) {
+        instant_record(self->instant, r);
     } else if (r->kind == RECORD_CRASH) {
         on_crash(self, r);
     } else if (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) {

@@ -26,7 +26,7 @@ const property linearizable = {
     .make = memory_history_make,
     .on_record = memory_history_record,
     .records = MEMORY_RECORDS,
-    .tie_records = MEMORY_MESSAGES,
+    .tie_records = INSTANT_RECORDS,
     .judge = judge,
     .destroy = memory_history_free,
 };

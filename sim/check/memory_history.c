@@ -11,7 +11,8 @@ void *memory_history_make(const property *p, const world *w)
     h->component = world_component(w, DASIM_MEMORY);
     h->objects = world_config_of(w)->resources;
     h->accesses = g_array_new(FALSE, FALSE, sizeof(memory_access));
-    h->clients = map_new();
+    h->clients = g_array_new(FALSE, TRUE, sizeof(memory_client));
+    h->by_tag = map_new();
     h->open = map_new();
     h->instant = instant_new(world_nodes(w));
     return h;
@@ -25,40 +26,70 @@ void memory_history_free(void *self)
     }
     instant_free(h->instant);
     g_array_free(h->accesses, TRUE);
-    map_free(h->clients);
+    g_array_free(h->clients, TRUE);
+    map_free(h->by_tag);
     map_free(h->open);
     g_free(h);
 }
 
+static memory_client *client_at(const memory_history *h, uint32_t id)
+{
+    return &g_array_index(h->clients, memory_client, id);
+}
+
+static uint32_t add_client(memory_history *h)
+{
+    g_array_set_size(h->clients, h->clients->len + 1);
+    return h->clients->len - 1;
+}
+
+/* The first client with this tag. */
 static uint32_t client_of(memory_history *h, uint32_t node, uint32_t tag)
 {
     uint64_t key = (uint64_t)node << 32 | tag;
     int64_t client;
-    if (!map_get(h->clients, key, &client)) {
-        client = (int64_t)map_count(h->clients);
-        map_put(h->clients, key, client);
+    if (!map_get(h->by_tag, key, &client)) {
+        client = add_client(h);
+        map_put(h->by_tag, key, client);
     }
     return (uint32_t)client;
+}
+
+/* The first client from this one on whose last access has ended before the call. */
+static uint32_t find_caller(memory_history *h, uint32_t client, uint64_t call)
+{
+    while (client_at(h, client)->done > call) {
+        if (client_at(h, client)->next == 0) {
+            uint32_t added = add_client(h);
+            client_at(h, client)->next = added;
+        }
+        client = client_at(h, client)->next;
+    }
+    return client;
 }
 
 /* If the client has a pending access, that one is given up. */
 static void on_request(memory_history *h, const record *r, const dasim_access *access)
 {
-    memory_access a = {.client = client_of(h, r->node, access->tag),
+    h->is_full |= h->accesses->len >= MEMORY_ACCESSES_MAX || h->pasts >= MEMORY_PASTS_MAX;
+    if (h->is_full) {
+        return;
+    }
+    const instant_view call = instant_call(h->instant, r);
+    uint32_t first = client_of(h, r->node, access->tag);
+    memory_access a = {.client = find_caller(h, first, call.event.record),
                        .node = r->node,
                        .object = access->object,
                        .is_write = r->type == DASIM_WRITE,
                        .value = r->type == DASIM_WRITE ? access->value : 0,
-                       .asked = r->number,
-                       .asked_at = r->at,
-                       .done = MEMORY_NEVER};
-    h->is_full |= h->accesses->len >= MEMORY_ACCESSES_MAX || h->pasts >= MEMORY_PASTS_MAX;
-    if (!h->is_full) {
-        a.past = instant_keep(h->instant, r);
-        h->pasts += instant_past_size(a.past);
-        map_put(h->open, a.client, h->accesses->len);
-        g_array_append_val(h->accesses, a);
-    }
+                       .request = r->number,
+                       .asked = call.event.record,
+                       .asked_at = call.event.at,
+                       .done = MEMORY_NEVER,
+                       .past = call.past};
+    h->pasts += instant_past_size(a.past);
+    map_put(h->open, first, h->accesses->len);
+    g_array_append_val(h->accesses, a);
 }
 
 /* An answer that does not fit the pending access of the client is ignored. */
@@ -74,7 +105,7 @@ static void on_done(memory_history *h, const record *r, const dasim_access *acce
         return;
     }
     map_take(h->open, client, NULL);
-    a->done = r->number;
+    a->done = client_at(h, a->client)->done = r->number;
     a->done_at = r->at;
     a->value = a->is_write ? a->value : access->value;
     instant_end(h->instant, r);
@@ -100,8 +131,8 @@ void memory_history_record(void *self, const world *w, const record *r)
         map_remove_if(h->open, ends_by_crash, &(crash){h, r->node});
         return;
     }
-    if (r->kind == RECORD_RECEIVE) {
-        instant_receive(h->instant, r);
+    if (RECORDS(r->kind) & INSTANT_RECORDS) {
+        instant_record(h->instant, r);
         return;
     }
     const dasim_access *access = r->body;

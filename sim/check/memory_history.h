@@ -6,6 +6,9 @@
  * next. Accesses of the same node with different tags belong to different clients and have no
  * order. The order of a client continues after a crash of its node.
  *
+ * An access begins with the call of its client, see instant.h. Calls that wait at a paused or busy
+ * node can overlap although they get the same tag. Then they belong to different clients.
+ *
  * An access is given up if its node crashes or if its client requests another access with the same
  * tag. If an access was given up or never completed, it may have taken effect at any time after its
  * request, or never: such a write is used if it helps to explain a read, and such a read means
@@ -26,9 +29,10 @@ typedef struct memory_access {
     uint32_t node, object;
     bool is_write;
     uint64_t value;       /* written, or read if the access completed */
-    uint64_t asked, done; /* records of request and end; done: MEMORY_NEVER if there is no end */
+    uint64_t request;     /* record */
+    uint64_t asked, done; /* records of call and end; done: MEMORY_NEVER if there is no end */
     int64_t asked_at, done_at;
-    instant_past *past; /* what the node knew of other nodes at the request */
+    instant_past *past; /* what the node knew of other nodes at the call */
 } memory_access;
 
 typedef enum memory_model {
@@ -41,21 +45,26 @@ typedef enum memory_model {
 
 enum { MEMORY_ACCESSES_MAX = 1 << 22, MEMORY_PASTS_MAX = 1 << 24 /* 256 MiB */ };
 
+typedef struct memory_client {
+    uint64_t done; /* record: the end of its last access; 0: none */
+    uint32_t next; /* ID of another client with the same node and tag; 0: none */
+} memory_client;
+
 typedef struct memory_history {
     uint32_t component, objects;
     GArray *accesses; /* memory_access, in the order of their requests */
-    map *clients;     /* node and tag -> ID of the client */
-    map *open;        /* ID of the client -> index of its pending access */
+    GArray *clients;  /* memory_client, by ID */
+    map *by_tag;      /* node and tag -> ID of the first client */
+    map *open;        /* this ID -> index of the pending access with the tag */
     instant *instant;
     uint32_t pasts; /* sizes of the accesses' pasts */
     bool is_full;   /* there were more accesses or pasts than the limits */
 } memory_history;
 
 /* The make, on_record and destroy functions of the properties, and the records that they need. Real
- * time also needs MEMORY_MESSAGES. */
+ * time also needs INSTANT_RECORDS; the others need the notes among them. */
 #define MEMORY_RECORDS                                                                             \
     (RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION) | RECORDS(RECORD_CRASH))
-#define MEMORY_MESSAGES RECORDS(RECORD_RECEIVE)
 void *memory_history_make(const property *p, const world *w);
 void memory_history_record(void *self, const world *w, const record *r);
 void memory_history_free(void *self);

@@ -7,8 +7,6 @@
 
 #include "check/lock_history.h"
 
-#include "base/map.h"
-
 #include <stdlib.h>
 
 enum { READS_MIN = 16, ACCESSES_NAMED_MAX = 8 };
@@ -160,7 +158,7 @@ static void append_access(GString *text, const memory_access *a, const memory_ac
     }
     g_string_append_printf(text, " %s of %" PRId64 " %s object %" PRIu32 " (record %" PRIu64 ")",
                            kind_of(a), (int64_t)a->value, a->is_write ? "to" : "from", a->object,
-                           a->is_write ? a->asked : a->done);
+                           a->is_write ? a->request : a->done);
 }
 
 /* "A must come before B, which must come before [as R shows] that write" */
@@ -285,7 +283,7 @@ static void judge_parts(judgement *j, bool by_object, uint64_t slack, memory_tie
                   .ties = ties,
                   .first = j->first,
                   .last = j->last,
-                  .clients = map_count(j->h->clients),
+                  .clients = j->h->clients->len,
                   .effort = &j->effort,
                   .world = j->world,
                   .late_effort = &j->late_effort};

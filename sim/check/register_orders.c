@@ -11,6 +11,10 @@
  *
  * If a node crashes or gives up, its write or compare-and-set can still take effect at any time.
  *
+ * A request that has waited at its node becomes known only after its call. During the run it begins
+ * with its REQUEST. An order that is found is valid; otherwise the history is judged again at the
+ * end, with each operation from its call on.
+ *
  * If there are too many states, register_search.c judges the whole history at the end.
  */
 #include "check/register_orders.h"
@@ -66,6 +70,8 @@ struct register_orders {
     const value_texts *texts;
     char *key;       /* NULL: there is only one register */
     GArray *history; /* register_operation */
+    GArray *calls;   /* instant_view, for each operation of the history */
+    bool has_waited; /* a call is earlier than its request in the history */
     int64_t zero;
 };
 
@@ -104,6 +110,7 @@ register_orders *register_orders_new(const value_texts *texts, int64_t zero, con
     self->texts = texts;
     self->key = g_strdup(key);
     self->history = g_array_new(FALSE, FALSE, sizeof(register_operation));
+    self->calls = g_array_new(FALSE, FALSE, sizeof(instant_view));
     self->zero = zero;
     self->early_at = -1;
     self->assumed = states_new();
@@ -120,6 +127,10 @@ void register_orders_free(void *orders)
     g_hash_table_destroy(self->assumed);
     g_array_free(self->completions, TRUE);
     g_array_free(self->history, TRUE);
+    for (guint i = 0; i < self->calls->len; i++) {
+        instant_past_drop(g_array_index(self->calls, instant_view, i).past);
+    }
+    g_array_free(self->calls, TRUE);
     g_free(self->key);
     g_free(self);
 }
@@ -430,18 +441,27 @@ static bool advance(register_orders *self, int64_t now)
     return self->wrong.record == 0 && !self->is_too_large;
 }
 
-uint32_t register_orders_begin(register_orders *self, const record *r, instant *now,
-                               register_kind kind, int64_t from, int64_t to)
+static uint32_t add_operation(register_orders *self, const record *r, const instant_past *past,
+                              register_kind kind, int64_t from, int64_t to)
 {
     if (advance(self, r->at)) {
-        instant_past *past = instant_keep(now, r);
         begin(self, r, past, kind, from, to);
-        instant_past_drop(past);
     }
     note_lost_orders(self, r);
     const register_operation new = {kind, r->node, from, to, .request = {r->number, r->at}};
     g_array_append_val(self->history, new);
     return self->history->len - 1;
+}
+
+uint32_t register_orders_begin(register_orders *self, const record *r, instant *now,
+                               instant_view call, register_kind kind, int64_t from, int64_t to)
+{
+    instant_past *past = instant_keep(now, r);
+    uint32_t index = add_operation(self, r, past, kind, from, to);
+    instant_past_drop(past);
+    g_array_append_val(self->calls, call);
+    self->has_waited |= call.event.record < r->number;
+    return index;
 }
 
 void register_orders_end(register_orders *self, const record *r, uint32_t operation,
@@ -468,13 +488,78 @@ static finding search_history(const register_orders *self, const world *w, const
                      &(pending_operation){o->kind, o->node, .from = o->from, .to = o->to});
 }
 
-const finding *register_orders_judge(register_orders *self, const world *w, bool *is_unknown)
+static void conclude(register_orders *self, const world *w)
 {
     advance(self, INT64_MAX);
     if (self->wrong.record == 0 && (self->is_too_large || !has_known_state(self))) {
         self->wrong = search_history(self, w, self->history);
-        *is_unknown |= self->wrong.verdict == VERDICT_INCONCLUSIVE;
     }
+}
+
+/* The call of an operation, or its answer. */
+typedef struct history_step {
+    moment_of_run moment;
+    uint32_t operation;
+} history_step;
+
+static int by_record(const void *a, const void *b)
+{
+    uint64_t first = ((const history_step *)a)->moment.record;
+    uint64_t second = ((const history_step *)b)->moment.record;
+    return (first > second) - (first < second);
+}
+
+/* Lets each operation of the history begin with its call. Returns all history_step in order. */
+static GArray *move_to_calls(register_orders *self)
+{
+    GArray *steps = g_array_new(FALSE, FALSE, sizeof(history_step));
+    for (guint i = 0; i < self->history->len; i++) {
+        register_operation *o = &g_array_index(self->history, register_operation, i);
+        const instant_event call = g_array_index(self->calls, instant_view, i).event;
+        o->request = (moment_of_run){call.record, call.at};
+        const history_step both[] = {{o->request, i}, {o->answer, i}};
+        g_array_append_vals(steps, both, o->answer.record > 0 ? 2 : 1);
+    }
+    g_array_sort(steps, by_record);
+    self->has_waited = false;
+    return steps;
+}
+
+static void judge_from_calls(register_orders *self, const world *w)
+{
+    register_orders *again = register_orders_new(self->texts, self->zero, self->key);
+    GArray *steps = move_to_calls(self);
+    uint32_t *indices = g_new(uint32_t, self->history->len); /* in the history of `again` */
+    for (guint k = 0; k < steps->len && world_allows_check(w, g_hash_table_size(again->states));
+         k++) {
+        const history_step step = g_array_index(steps, history_step, k);
+        uint32_t i = step.operation;
+        const register_operation *o = &g_array_index(self->history, register_operation, i);
+        const record r = {.at = step.moment.at, .number = step.moment.record, .node = o->node};
+        if (r.number == o->request.record) {
+            const instant_past *past = g_array_index(self->calls, instant_view, i).past;
+            indices[i] = add_operation(again, &r, past, o->kind, o->from, o->to);
+        }
+        if (r.number == o->answer.record || o->answer.record == 0) {
+            register_orders_end(again, &r, indices[i], o->answer.record == 0, o->result);
+        }
+    }
+    conclude(again, w);
+    finding_clear(&self->wrong);
+    self->wrong = again->wrong;
+    again->wrong.reason = NULL;
+    g_free(indices);
+    g_array_free(steps, TRUE);
+    register_orders_free(again);
+}
+
+const finding *register_orders_judge(register_orders *self, const world *w, bool *is_unknown)
+{
+    conclude(self, w);
+    if (self->wrong.verdict != VERDICT_HOLDS && self->has_waited) {
+        judge_from_calls(self, w);
+    }
+    *is_unknown |= self->wrong.verdict == VERDICT_INCONCLUSIVE;
     return self->wrong.record > 0 ? &self->wrong : NULL;
 }
 
@@ -494,7 +579,7 @@ finding register_orders_confirm(const register_orders *self, const world *w, con
         const doubtful_operation *doubt = &g_array_index(doubts, doubtful_operation, i);
         register_operation *o = &g_array_index(history, register_operation, doubt->operation);
         is_affected |= o->answer.at <= self->wrong.at;
-        o->request = doubt->request;
+        o->request = doubt->request.record < o->request.record ? doubt->request : o->request;
         o->answer = doubt->answer;
     }
     g_array_sort(history, by_request);

@@ -16,9 +16,10 @@ register_orders *register_orders_new(const value_texts *texts, int64_t zero, con
 void register_orders_free(void *orders);
 
 /* A request, in the order of the records. WRITE has only `to`, READ neither of the values.
+ * `call` is from instant_call(); its past now belongs to `self`.
  * Returns the index of the operation. */
 uint32_t register_orders_begin(register_orders *self, const record *r, instant *now,
-                               register_kind kind, int64_t from, int64_t to);
+                               instant_view call, register_kind kind, int64_t from, int64_t to);
 /* This operation has ended, or its client has given it up.
  * `result`: the value of a READ; 1 if a CAS has written, otherwise 0. */
 void register_orders_end(register_orders *self, const record *r, uint32_t operation,

@@ -20,6 +20,7 @@ const property sequentially_consistent = {
     .make = memory_history_make,
     .on_record = memory_history_record,
     .records = MEMORY_RECORDS,
+    .tie_records = RECORDS(RECORD_NOTE),
     .judge = judge,
     .destroy = memory_history_free,
 };

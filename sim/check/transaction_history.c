@@ -4,6 +4,7 @@ void transactions_init(transaction_history *h, const operation_names *names, con
 {
     operations_find(world_config_of(w), names, &h->reader);
     h->open = g_new0(guint, world_nodes(w));
+    h->instant = instant_new(world_nodes(w));
     h->all = g_array_new(FALSE, FALSE, sizeof(transaction));
     h->parts = g_array_new(FALSE, FALSE, sizeof(part));
     h->values = g_array_new(FALSE, FALSE, sizeof(int64_t));
@@ -16,6 +17,7 @@ void transactions_clear(transaction_history *h)
     for (size_t i = 0; i < G_N_ELEMENTS(arrays); i++) {
         g_array_free(arrays[i], TRUE);
     }
+    instant_free(h->instant);
     g_free(h->open);
 }
 
@@ -27,7 +29,8 @@ static void begin(transaction_history *h, const world *w, const record *r)
                            .count = numbers->len / 2,
                            .node = r->node,
                            .begin = r->number,
-                           .begin_at = r->at};
+                           .begin_at = r->at,
+                           .call = instant_call(h->instant, r).event};
     for (guint i = 0; i + 1 < numbers->len; i += 2) {
         const part p = {.key = g_array_index(numbers, int64_t, i),
                         .value = g_array_index(numbers, int64_t, i + 1),
@@ -69,7 +72,9 @@ static void end(transaction_history *h, const world *w, const record *r)
 void transactions_record(transaction_history *h, const world *w, const record *r)
 {
     const operation_reader *reader = &h->reader;
-    if (r->kind == RECORD_CRASH) {
+    if (r->kind == RECORD_NOTE) {
+        instant_record(h->instant, r);
+    } else if (r->kind == RECORD_CRASH) {
         h->open[r->node] = 0;
     } else if (r->component == reader->component && r->kind == RECORD_REQUEST &&
                r->type == reader->request_op) {

@@ -5,6 +5,7 @@
 #ifndef DASIM_CHECK_TRANSACTION_HISTORY_H
 #define DASIM_CHECK_TRANSACTION_HISTORY_H
 
+#include "check/instant.h"
 #include "check/operations.h"
 
 typedef struct transaction {
@@ -14,7 +15,8 @@ typedef struct transaction {
     bool is_given_up;    /* it has an answer other than TXN_OK */
     uint64_t begin, end; /* records; end 0: there is no answer */
     int64_t begin_at, end_at;
-    guint surplus; /* numbers in the answer after the result of the last read */
+    instant_event call; /* of its client; earlier than `begin` if the request has waited */
+    guint surplus;      /* numbers in the answer after the result of the last read */
 } transaction;
 
 /* An operation of a transaction. */
@@ -30,12 +32,13 @@ typedef struct transaction_history {
     GArray *all, *parts, *values;
     GArray *ended; /* guint: indices of transactions, in the order of their ends */
     operation_reader reader;
-    record overlap; /* see operations_doubt() */
+    instant *instant; /* only finds the calls */
+    record overlap;   /* see operations_doubt() */
 } transaction_history;
 
 void transactions_init(transaction_history *h, const operation_names *names, const world *w);
 void transactions_clear(transaction_history *h);
-/* Needs the records of requests, of indications and of crashes. */
+/* Needs the records of requests, of indications and of crashes; for the calls, also notes. */
 void transactions_record(transaction_history *h, const world *w, const record *r);
 
 static inline transaction *transaction_at(const transaction_history *h, guint index)

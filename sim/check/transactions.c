@@ -314,29 +314,55 @@ static void depend_on_list(transactions *self, GHashTable *writers, const list *
     depend_on_unread(self, l, true);
 }
 
-/* From each transaction that has ended before this one begins. The order of what happens at one
- * instant is known only for the same node. */
-static void depend_on_time(transactions *self)
+static int by_call(const void *a, const void *b)
+{
+    uint64_t first = (*(const transaction *const *)a)->call.record;
+    uint64_t second = (*(const transaction *const *)b)->call.record;
+    return (first > second) - (first < second);
+}
+
+/* The transaction with this position in the order of the ends; NULL: there is none. */
+static const transaction *nth_ended(const transactions *self, guint position)
 {
     const GArray *ended = self->history.ended;
-    /* index + 1 of the last transaction with an answer */
-    guint *last_of_node = g_new0(guint, self->history.reader.nodes);
-    guint count = 0, earlier = EMPTY_GROUP;
-    for (guint to = 0; to < self->history.all->len; to++) {
-        const transaction *t = TRANSACTION(self, to);
-        while (count < ended->len &&
-               TRANSACTION(self, g_array_index(ended, guint, count))->end_at < t->begin_at) {
-            guint from = g_array_index(ended, guint, count++);
-            earlier = dependencies_group(&self->dependencies, earlier, from, RT, 0);
-        }
-        dependencies_add(&self->dependencies, earlier, to, RT, 0);
-        guint last = last_of_node[t->node];
-        if (last > 0 && TRANSACTION(self, last - 1)->end_at == t->begin_at) {
-            dependencies_add(&self->dependencies, last - 1, to, RT, 0);
-        }
-        last_of_node[t->node] = t->end > 0 ? to + 1 : last;
+    return position < ended->len ? TRANSACTION(self, g_array_index(ended, guint, position)) : NULL;
+}
+
+static guint index_of(const transactions *self, const transaction *t)
+{
+    return (guint)(t - TRANSACTION(self, 0));
+}
+
+/* From each transaction that has ended before the client calls this one. The order of what happens
+ * at one instant is known only for the same node. */
+static void depend_on_time(transactions *self)
+{
+    dependencies *d = &self->dependencies;
+    GPtrArray *calls = g_ptr_array_new();
+    for (guint i = 0; i < self->history.all->len; i++) {
+        g_ptr_array_add(calls, TRANSACTION(self, i));
     }
-    g_free(last_of_node);
+    g_ptr_array_sort(calls, by_call);
+    /* Groups: the first `count` ends, and by node those of the first `tied` that met a call. */
+    guint earlier = EMPTY_GROUP, *of_node = g_new(guint, self->history.reader.nodes);
+    for (uint32_t node = 0; node < self->history.reader.nodes; node++) {
+        of_node[node] = EMPTY_GROUP;
+    }
+    for (guint i = 0, count = 0, tied = 0; i < calls->len; i++) {
+        const transaction *t = calls->pdata[i], *from;
+        for (; (from = nth_ended(self, count)) && from->end_at < t->call.at; count++) {
+            earlier = dependencies_group(d, earlier, index_of(self, from), RT, 0);
+        }
+        tied = MAX(tied, count);
+        for (; (from = nth_ended(self, tied)) && from->end < t->call.record; tied++) {
+            guint *group = &of_node[from->node];
+            *group = dependencies_group(d, *group, index_of(self, from), RT, 0);
+        }
+        dependencies_add(d, earlier, index_of(self, t), RT, 0);
+        dependencies_add(d, of_node[t->node], index_of(self, t), RT, 0);
+    }
+    g_free(of_node);
+    g_ptr_array_free(calls, TRUE);
 }
 
 /* -------------------------------------------------------------------------------------- words */
@@ -480,7 +506,7 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
         .detail = its_detail, .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999", \
         .operations = &of_transactions, .make = make, .on_record = on_record,                      \
         .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),   \
-        .judge = its_judge, .destroy = destroy                                                     \
+        .tie_records = RECORDS(RECORD_NOTE), .judge = its_judge, .destroy = destroy                \
     }
 
 #define NO_REAL_TIME "The order need not be that of real time; strictly_serializable checks this."

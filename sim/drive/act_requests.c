@@ -3,6 +3,8 @@
 
 #include "base/service.h"
 
+#include <string.h>
+
 /* An answer names its access by the tag, so no two pending accesses of a node may have the same. */
 static uint32_t free_tag(const faults *f, node_mark *mark)
 {
@@ -70,11 +72,22 @@ void faults_continue(faults *f, const faults *before)
     }
 }
 
-/* Does a metric measure the time until its answer? */
+/* Properties take NAME_OK as the answer to NAME, even if `answers` does not declare it. */
+static bool has_answer(const dasim_algorithm *a, uint32_t op)
+{
+    bool has = operation_answers(a, op) > 0;
+    for (const dasim_message *o = a->indications; !has && op >= DASIM_OWN && o && o->name; o++) {
+        const char *name = a->requests[op - DASIM_OWN].name;
+        has = g_str_has_prefix(o->name, name) && strcmp(o->name + strlen(name), "_OK") == 0;
+    }
+    return has;
+}
+
+/* Does a metric or a property need the time of its call? */
 static bool is_timed(const world *w, const client_request *r)
 {
     const dasim_algorithm *asked = world_config_of(w)->stack[r->component].algorithm;
-    return operation_answers(asked, r->op) > 0 || is_access(w, r->component, r->op, r->size) ||
+    return has_answer(asked, r->op) || is_access(w, r->component, r->op, r->size) ||
            (algorithm_provides(asked, DASIM_MUTEX) && r->op < DASIM_OWN && r->op != DASIM_RELEASE);
 }
 
