@@ -8,6 +8,7 @@
  *
  * The state is not flat: there can be any number of values.
  */
+#include "check/instant.h"
 #include "check/operations.h"
 #include "check/subset_sums.h"
 
@@ -42,8 +43,10 @@ typedef struct node_state {
     uint32_t changes_open, reads_open; /* number of missing answers */
     uint64_t read_since, last_read;    /* records: of READ without an answer, of the last READ_OK */
     int64_t read_since_at, last_read_at;
-    uint64_t last_began; /* record of the READ that the last READ_OK has answered */
-    GArray *values;      /* int64_t: of the last READ_OK */
+    /* `read_since` of the open reads and of the last READ_OK, but 0 if one of these reads was not
+     * after all earlier acknowledgements. */
+    uint64_t began, last_began;
+    GArray *values; /* int64_t: of the last READ_OK */
 } node_state;
 
 typedef struct final_reads {
@@ -51,8 +54,10 @@ typedef struct final_reads {
     value_texts texts;
     uint32_t read; /* number of the operation */
     const dasim_algorithm *algorithm;
-    GArray *changes;    /* change, in the order of the requests */
-    uint64_t last_done; /* record of the last acknowledgement */
+    GArray *changes; /* change, in the order of the requests */
+    instant *instant;
+    GArray *last_answers; /* the last acknowledgements, see instant_add_last() */
+    uint64_t last_done;   /* record of the very last one */
     int64_t last_done_at;
     node_state *of_node; /* [node] */
 
@@ -80,6 +85,8 @@ static void *make(const property *p, const world *w)
     self->algorithm = world_config_of(w)->stack[self->reader.component].algorithm;
     self->read = operation_find(self->algorithm, true, "READ");
     self->changes = g_array_new(FALSE, FALSE, sizeof(change));
+    self->instant = instant_new(self->reader.nodes);
+    self->last_answers = g_array_new(FALSE, FALSE, sizeof(instant_event));
     self->names_values = operations_has_field(self->reader.request, "value");
     map_init(&self->latest, sizeof(uint64_t));
     self->of_node = g_new0(node_state, self->reader.nodes);
@@ -97,6 +104,8 @@ static void destroy(void *state)
     }
     value_texts_clear(&self->texts);
     map_clear(&self->latest);
+    instant_free(self->instant);
+    g_array_free(self->last_answers, TRUE);
     g_free(self->of_node);
     g_array_free(self->changes, TRUE);
     g_free(self);
@@ -117,12 +126,25 @@ static uint64_t *latest_of(final_reads *self, const operation_reader *reader, co
     return map_at(&self->latest, operation_key((int64_t)digest_of(pair, sizeof pair).low));
 }
 
+/* An answer can belong to any read of its node that overlaps with others, so all of them must begin
+ * after the last acknowledgement. */
+static void begin_read(final_reads *self, const record *r)
+{
+    node_state *n = &self->of_node[r->node];
+    const instant_view call = instant_call(self->instant, r);
+    if (n->reads_open++ == 0) {
+        n->began = n->read_since = r->number;
+        n->read_since_at = r->at;
+    }
+    n->began = instant_are_before(self->last_answers, &call) ? n->began : 0;
+    instant_past_drop(call.past);
+}
+
 static void on_request(final_reads *self, const record *r)
 {
     node_state *n = &self->of_node[r->node];
-    if (r->type == self->read && n->reads_open++ == 0) {
-        n->read_since = r->number;
-        n->read_since_at = r->at;
+    if (r->type == self->read) {
+        begin_read(self, r);
     } else if (r->type == self->reader.request_op) {
         GArray *value = g_array_new(FALSE, TRUE, sizeof(int64_t));
         operations_values(&self->reader, r, &self->texts, value);
@@ -170,8 +192,11 @@ static bool mark_named(final_reads *self, const record *r)
 static void end_change(final_reads *self, const record *r, bool is_acknowledged)
 {
     node_state *n = &self->of_node[r->node];
-    self->last_done = is_acknowledged ? r->number : self->last_done;
-    self->last_done_at = is_acknowledged ? r->at : self->last_done_at;
+    if (is_acknowledged) {
+        instant_add_last(self->instant, self->last_answers, r);
+        self->last_done = r->number;
+        self->last_done_at = r->at;
+    }
     change_at(self, n->change)->acknowledged += is_acknowledged;
     change_at(self, n->last_change)->successes += is_acknowledged;
     change_at(self, n->last_change)->failures += !is_acknowledged;
@@ -183,7 +208,7 @@ static void on_indication(final_reads *self, const record *r)
 {
     node_state *n = &self->of_node[r->node];
     if (r->type == self->reader.indication_op && n->read_since > 0) {
-        n->last_began = n->read_since;
+        n->last_began = n->began;
         n->read_since = --n->reads_open > 0 ? n->read_since : 0;
         n->last_read = r->number;
         n->last_read_at = r->at;
@@ -203,8 +228,10 @@ static void on_record(void *state, const world *w, const record *r)
 {
     (void)w;
     final_reads *self = state;
-    node_state *n = &self->of_node[r->node];
-    if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
+    if (RECORDS(r->kind) & INSTANT_RECORDS) {
+        instant_record(self->instant, r);
+    } else if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
+        node_state *n = &self->of_node[r->node];
         *n = (node_state){.up = r->kind == RECORD_BOOT, .values = n->values};
     } else if (r->component == self->reader.component && r->kind == RECORD_REQUEST) {
         on_request(self, r);
@@ -544,6 +571,7 @@ const property every_value_read = {
     .make = make,
     .on_record = on_record,
     .records = RECORDS_OF_READS,
+    .tie_records = INSTANT_RECORDS,
     .judge = judge_sets,
     .destroy = destroy,
 };
@@ -562,6 +590,7 @@ const property exact_sum = {
     .make = make,
     .on_record = on_record,
     .records = RECORDS_OF_READS,
+    .tie_records = INSTANT_RECORDS,
     .judge = judge_counters,
     .destroy = destroy,
 };

@@ -8,7 +8,11 @@
  *
  * No later message shows that the last ones of a stream are lost. They could still come, so this is
  * a liveness property of its own: polls_catch_up.
+ *
+ * An answer may show a SEND or a COMMIT that another node gets at the same instant, as a read may
+ * return the value of a concurrent write.
  */
+#include "check/instant.h"
 #include "check/operations.h"
 
 #include "base/plural.h"
@@ -39,9 +43,16 @@ typedef struct last_requests {
     guint send;                  /* index + 1 in `sent`; 0: none */
     GArray *from;                /* int64_t: the argument of POLL */
     bool send_waits, poll_waits; /* for an answer */
-    uint64_t poll_began;         /* record of the POLL */
+    uint64_t poll_began;         /* record of the POLL; 0: an earlier SEND_OK is not before it */
     moment_of_run empty_answer;  /* to this POLL; record 0: none, or the node has crashed since */
 } last_requests;
+
+/* An offset in a COMMITTED_OK. */
+typedef struct claimed_offset {
+    instant_event answer;
+    guint stream;
+    int64_t offset;
+} claimed_offset;
 
 typedef struct streams {
     operation_reader reader;
@@ -49,9 +60,12 @@ typedef struct streams {
     last_requests *last;                      /* by node */
     record overlap;                           /* see operations_doubt() */
     GArray *messages, *polls;
-    GArray *sent;    /* message: the stream and the value of each SEND */
-    GArray *highest; /* int64_t, by stream: the highest offset that a client has committed */
+    GArray *sent;        /* message: the stream and the value of each SEND */
+    GArray *highest;     /* int64_t, by stream: the highest offset that a client has committed */
+    GArray *uncommitted; /* claimed_offset: those that no COMMIT explains so far */
     moment_of_run last_acknowledged; /* the last SEND_OK */
+    GArray *last_answers;            /* all of that instant, see instant_add_last() */
+    instant *instant;
     finding wrong;
     bool has_polled; /* a poll has returned a message */
 } streams;
@@ -77,6 +91,9 @@ static void *make(const property *p, const world *w)
     self->polls = g_array_new(FALSE, FALSE, sizeof(poll));
     g_array_set_clear_func(self->polls, clear_poll);
     self->highest = g_array_new(FALSE, TRUE, sizeof(int64_t));
+    self->uncommitted = g_array_new(FALSE, FALSE, sizeof(claimed_offset));
+    self->last_answers = g_array_new(FALSE, FALSE, sizeof(instant_event));
+    self->instant = instant_new(self->reader.nodes);
     self->last = g_new0(last_requests, self->reader.nodes);
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
         self->last[node].from = g_array_new(FALSE, FALSE, sizeof(int64_t));
@@ -95,6 +112,9 @@ static void destroy(void *state)
     g_array_free(self->sent, TRUE);
     g_array_free(self->polls, TRUE);
     g_array_free(self->highest, TRUE);
+    g_array_free(self->uncommitted, TRUE);
+    g_array_free(self->last_answers, TRUE);
+    instant_free(self->instant);
     finding_clear(&self->wrong);
     g_free(self);
 }
@@ -144,8 +164,18 @@ static void add_poll(streams *self, const record *r, const GArray *list)
     g_array_append_val(self->polls, p);
 }
 
-static void add_commit(streams *self, const GArray *offsets)
+static void add_commit(streams *self, const record *r, const GArray *offsets)
 {
+    for (guint i = self->uncommitted->len; i-- > 0;) {
+        const claimed_offset *c = &g_array_index(self->uncommitted, claimed_offset, i);
+        if (c->answer.at < r->at) {
+            break;
+        }
+        if (c->answer.node != r->node && c->stream < offsets->len &&
+            c->offset <= number_at(offsets, c->stream)) {
+            g_array_remove_index(self->uncommitted, i);
+        }
+    }
     for (guint i = 0; i < offsets->len; i++) {
         if (i >= self->highest->len) {
             const int64_t none = -1;
@@ -156,17 +186,13 @@ static void add_commit(streams *self, const GArray *offsets)
     }
 }
 
-/* A client that begins after an offset that nobody has committed would omit messages. */
-static void check_committed(streams *self, const record *r, const GArray *offsets)
+static void add_committed(streams *self, const record *r, const GArray *offsets)
 {
     for (guint i = 0; i < offsets->len; i++) {
         int64_t highest = i < self->highest->len ? number_at(self->highest, i) : -1;
         if (number_at(offsets, i) > highest) {
-            const message at = {.at = r->at, .record = r->number};
-            report(self, &at,
-                   g_strdup_printf("node %" PRIu32 " says that offset %" PRId64
-                                   " of stream %u was committed, but no client has done so",
-                                   r->node, number_at(offsets, i), i));
+            const claimed_offset new = {instant_event_of(r), i, number_at(offsets, i)};
+            g_array_append_val(self->uncommitted, new);
         }
     }
 }
@@ -190,7 +216,9 @@ static void on_request(streams *self, const record *r, const GArray *list)
     if (r->type == self->reader.request_op) {
         const message m = {.stream = operations_field(&self->reader, r, "stream", NULL),
                            .value = operations_read(&self->reader, r, NULL).value,
-                           .record = r->number};
+                           .at = r->at,
+                           .record = r->number,
+                           .node = r->node};
         g_array_append_val(self->sent, m);
         last->send = self->sent->len;
         self->overlap = last->send_waits ? *r : self->overlap;
@@ -200,10 +228,12 @@ static void on_request(streams *self, const record *r, const GArray *list)
         g_array_append_vals(last->from, list->data, list->len);
         self->overlap = last->poll_waits ? *r : self->overlap;
         last->poll_waits = true;
-        last->poll_began = r->number;
+        const instant_view call = instant_call(self->instant, r);
+        last->poll_began = instant_are_before(self->last_answers, &call) ? r->number : 0;
+        instant_past_drop(call.past);
         last->empty_answer.record = 0;
     } else if (r->type == self->commit) {
-        add_commit(self, list);
+        add_commit(self, r, list);
     }
 }
 
@@ -217,11 +247,12 @@ static void on_indication(streams *self, const world *w, const record *r, const 
         add_message(self, r, sent->stream, offset, sent->value);
         last->send_waits = false;
         self->last_acknowledged = (moment_of_run){r->number, r->at};
+        instant_add_last(self->instant, self->last_answers, r);
     } else if (r->type == self->polled) {
         add_poll(self, r, list);
         last->poll_waits = false;
     } else if (r->type == self->committed) {
-        check_committed(self, r, list);
+        add_committed(self, r, list);
     } else {
         last->send_waits &= !operations_can_end(w, r, self->reader.request_op);
         last->poll_waits &= !operations_can_end(w, r, self->poll);
@@ -231,7 +262,9 @@ static void on_indication(streams *self, const world *w, const record *r, const 
 static void on_record(void *state, const world *w, const record *r)
 {
     streams *self = state;
-    if (r->kind == RECORD_CRASH) {
+    if (RECORDS(r->kind) & INSTANT_RECORDS) {
+        instant_record(self->instant, r);
+    } else if (r->kind == RECORD_CRASH) {
         self->last[r->node].send_waits = self->last[r->node].poll_waits = false;
         self->last[r->node].empty_answer.record = 0;
     } else if (r->component == self->reader.component) {
@@ -288,6 +321,19 @@ static const message *find_send(const GArray *sent, const message *m, guint time
     guint index = count_up_to(sent, &wanted, by_value) + times;
     const message *found = index < sent->len ? &g_array_index(sent, message, index) : NULL;
     return found && found->stream == m->stream && found->value == m->value ? found : NULL;
+}
+
+/* A client that begins after an offset that nobody has committed would omit messages. */
+static void check_committed(streams *self)
+{
+    if (self->uncommitted->len > 0) {
+        const claimed_offset *c = &g_array_index(self->uncommitted, claimed_offset, 0);
+        const message at = {.at = c->answer.at, .record = c->answer.record};
+        report(self, &at,
+               g_strdup_printf("node %" PRIu32 " says that offset %" PRId64
+                               " of stream %u was committed, but no client has done so",
+                               c->answer.node, c->offset, c->stream));
+    }
 }
 
 /* A value has at most one offset for each of its SENDs. */
@@ -394,12 +440,24 @@ static char *words_on_unsent(const GArray *sent, const message *m)
                            m->node, m->value, m->stream);
 }
 
-/* Each message was sent to its stream before. `sent` is sorted by_value(). */
+/* `sent` is sorted by_value(). */
+static bool was_sent(const GArray *sent, const message *m)
+{
+    const message *send = find_send(sent, m, 0);
+    for (guint i = 1; send && send->at <= m->at; send = find_send(sent, m, i++)) {
+        if (send->record < m->record || send->node != m->node) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Each message was sent to its stream before. */
 static void check_origins(streams *self)
 {
     for (guint i = 0; i < self->messages->len && self->wrong.record == 0; i++) {
-        const message *m = MESSAGE(self, i), *first = find_send(self->sent, m, 0);
-        if (first == NULL || first->record > m->record) {
+        const message *m = MESSAGE(self, i);
+        if (!was_sent(self->sent, m)) {
             report(self, m, words_on_unsent(self->sent, m));
         }
     }
@@ -411,6 +469,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     (void)w, (void)end;
     GArray *all = g_array_new(FALSE, FALSE, sizeof(message));
     g_array_append_vals(all, self->messages->data, self->messages->len);
+    check_committed(self);
     check_duplicates(self, all);
     check_offsets(self, all);
     for (guint i = 0; i < self->polls->len && self->wrong.record == 0; i++) {
@@ -527,6 +586,7 @@ const property polls_catch_up = {
     .make = make,
     .on_record = on_record,
     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
+    .tie_records = INSTANT_RECORDS,
     .judge = judge_final_polls,
     .destroy = destroy,
 };
