@@ -71,6 +71,7 @@ void broadcasts_clear(void *state)
     g_free(self->checked);
     g_free(self->latest);
     g_free(self->previous);
+    precedents_free(self->requests);
 }
 
 /* Returns its index. */
@@ -103,6 +104,9 @@ static void on_broadcast(broadcasts *self, const record *r, int64_t value)
     uint32_t first = find_message(self, r, value), index = first;
     message *m = &g_array_index(self->messages, message, first);
     uint64_t times = ++m->times;
+    if (self->requests) {
+        precedents_add(self->requests, first, r);
+    }
     if (times > 1) {
         m->is_shared |= m->sender != r->node;
         index = add_message(self, r, value, first);
@@ -126,14 +130,16 @@ void broadcasts_add_place(broadcasts *self, uint32_t index, uint32_t node)
     d->place = self->delivered[node]->len;
 }
 
-static void on_crash(broadcasts *self, uint32_t node)
+static void on_crash(broadcasts *self, uint32_t node, int64_t at)
 {
     for (uint32_t number = self->sent[node]; number > 0; number--) {
         message *m = sent_by(self, node, number);
         if (m->incarnation != self->incarnation[node]) {
             break;
         }
-        m->is_abandoned = !message_at(self, m->first)->is_delivered;
+        const message *first = message_at(self, m->first);
+        m->is_abandoned = !(first->is_delivered && first->delivered_at < at) &&
+                          delivery_of(self, m->first, node)->total == 0;
     }
     if (self->counts) {
         memset(&self->previous[(gsize)node * self->nodes], 0, self->nodes * sizeof(uint32_t));
@@ -142,8 +148,12 @@ static void on_crash(broadcasts *self, uint32_t node)
 
 bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)
 {
+    if (r->kind == RECORD_RECEIVE && self->requests) {
+        precedents_receive(self->requests, r);
+        return false;
+    }
     if (r->kind == RECORD_CRASH) {
-        on_crash(self, r->node);
+        on_crash(self, r->node, r->at);
     }
     if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
         self->up[r->node] = r->kind == RECORD_BOOT;
@@ -158,7 +168,9 @@ bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)
         return false;
     }
     *index = find_message(self, r, s.value);
-    g_array_index(self->messages, message, *index).is_delivered = true;
+    message *m = &g_array_index(self->messages, message, *index);
+    m->delivered_at = m->is_delivered ? m->delivered_at : r->at;
+    m->is_delivered = true;
     delivery *d = map_at(&self->deliveries, delivery_key(self, *index, r->node));
     if (d->incarnation != self->incarnation[r->node]) {
         d->incarnation = self->incarnation[r->node];

@@ -11,7 +11,8 @@
  * A crash ends the requests of its node: a broadcast that no node has delivered until then is
  * abandoned. It need not be delivered, and the broadcasts of later incarnations need not wait for
  * it; but a node that has delivered one of those must not deliver it any more. After a crash, a
- * node may deliver messages again, but not in another order.
+ * node may deliver messages again, but not in another order. A delivery on another node at the
+ * instant of the crash does not count as earlier.
  *
  * The state is not flat: there can be any number of messages.
  */
@@ -19,6 +20,7 @@
 #define DASIM_CHECK_BROADCAST_HISTORY_H
 
 #include "check/operations.h"
+#include "check/precedents.h"
 #include "check/safety.h"
 #include "check/setbacks.h"
 
@@ -42,9 +44,10 @@ typedef struct message {
     bool is_abandoned;
 
     /* Only of the first message with a value. */
-    bool is_delivered; /* by any node */
-    bool is_shared;    /* several nodes have broadcast it */
-    uint64_t times;    /* that it was broadcast; 0: it was only delivered */
+    bool is_delivered;    /* by any node */
+    bool is_shared;       /* several nodes have broadcast it */
+    int64_t delivered_at; /* for the first time */
+    uint64_t times;       /* that it was broadcast; 0: it was only delivered */
 } message;
 
 /* How often a node has delivered a value. A repetition has only a place. */
@@ -76,7 +79,8 @@ typedef struct broadcasts {
     uint32_t *latest;  /* [a][b]: of the messages that both have delivered, the latest place at b */
     uint32_t *previous; /* [node][sender]: index + 1 of the last delivery in this incarnation */
 
-    setbacks *setbacks; /* of a liveness property */
+    setbacks *setbacks;   /* of a liveness property */
+    precedents *requests; /* of no_creation and no_duplication: by the index of the first message */
 } broadcasts;
 
 void broadcasts_start(void *state, const world *w);
@@ -92,8 +96,9 @@ void broadcasts_add_place(broadcasts *self, uint32_t index, uint32_t node);
 char *delivery_sentence(const broadcasts *self, const record *r, uint32_t index, const char *format,
                         ...) G_GNUC_PRINTF(4, 5);
 
-#define BROADCAST_RULE(rule_name, its_start, function)                                             \
+#define BROADCAST_RULE(rule_name, its_start, function, ties)                                       \
     static const safety_rule rule_name = {.records = RECORDS_OF_BROADCASTS,                        \
+                                          .tie_records = ties,                                     \
                                           .size = sizeof(broadcasts),                              \
                                           .start = its_start,                                      \
                                           .step = function,                                        \

@@ -217,9 +217,9 @@ static bool applies(const world_config *config)
     return too_many_nodes(config) == NULL;
 }
 
-BROADCAST_RULE(fifo_rule, broadcasts_start_orders, step_fifo);
-BROADCAST_RULE(causal_rule, broadcasts_start_orders, step_causal);
-BROADCAST_RULE(total_rule, broadcasts_start_orders, step_total);
+BROADCAST_RULE(fifo_rule, broadcasts_start_orders, step_fifo, 0);
+BROADCAST_RULE(causal_rule, broadcasts_start_orders, step_causal, 0);
+BROADCAST_RULE(total_rule, broadcasts_start_orders, step_total, 0);
 
 const property fifo_order = {
     .name = "fifo_order",

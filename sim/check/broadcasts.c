@@ -5,16 +5,24 @@
 
 /* ------------------------------------------------------------------------------------- safety */
 
+static void start_safety(void *state, const world *w)
+{
+    broadcasts *self = state;
+    broadcasts_start(self, w);
+    self->requests = precedents_new(self->nodes);
+}
+
 static bool step_creation(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
     broadcasts *self = state;
     uint32_t index;
-    if (!broadcasts_take(self, r, &index) || message_at(self, index)->times > 0) {
+    if (!broadcasts_take(self, r, &index) || precedents_count(self->requests, index, r, 1) > 0) {
         return false;
     }
-    v->reason = delivery_sentence(self, r, index, "but no node has requested %s of it before",
-                                  self->reader.request->name);
+    v->reason =
+        delivery_sentence(self, r, index, "but no node has requested %s of it before%s",
+                          self->reader.request->name, precedents_remark(self->requests, index, 0));
     return true;
 }
 
@@ -27,20 +35,23 @@ static bool step_duplication(void *state, const world *w, const record *r, findi
         return false;
     }
     uint64_t times = delivery_of(self, index, r->node)->times;
-    uint64_t allowed = MAX(message_at(self, index)->times, 1);
+    uint64_t requested = times > 1 ? precedents_count(self->requests, index, r, times) : 1;
+    uint64_t allowed = MAX(requested, 1);
     if (times > allowed) {
-        v->reason = allowed == 1
-                        ? delivery_sentence(self, r, index, "for the second time since its start")
-                        : delivery_sentence(self, r, index,
-                                            "%" PRIu64 " times since its start, but %s of it was "
-                                            "requested only %" PRIu64 " times",
-                                            times, self->reader.request->name, allowed);
+        const char *remark = precedents_remark(self->requests, index, allowed);
+        v->reason =
+            allowed == 1
+                ? delivery_sentence(self, r, index, "for the second time since its start%s", remark)
+                : delivery_sentence(self, r, index,
+                                    "%" PRIu64 " times since its start, but %s of it was "
+                                    "requested only %" PRIu64 " times%s",
+                                    times, self->reader.request->name, allowed, remark);
     }
     return times > allowed;
 }
 
-BROADCAST_RULE(creation_rule, broadcasts_start, step_creation);
-BROADCAST_RULE(duplication_rule, broadcasts_start, step_duplication);
+BROADCAST_RULE(creation_rule, start_safety, step_creation, RECORDS(RECORD_RECEIVE));
+BROADCAST_RULE(duplication_rule, start_safety, step_duplication, RECORDS(RECORD_RECEIVE));
 
 const property no_creation = {
     .name = "no_creation",

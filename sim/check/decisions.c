@@ -8,6 +8,7 @@
  * The state is not flat: a log can have any number of decisions.
  */
 #include "check/operations.h"
+#include "check/precedents.h"
 #include "check/safety.h"
 #include "check/setbacks.h"
 
@@ -35,10 +36,10 @@ typedef struct decision {
 typedef struct decisions {
     operation_reader reader;
     value_texts texts;
-    map first;    /* index -> the first decision */
-    map proposed; /* value, or a hash of index and value -> 1 */
-    GArray *all;  /* decision */
-    bool *up;     /* by node */
+    map first;            /* index -> the first decision */
+    precedents *proposed; /* for `validity`: by value, or by a hash of index and value */
+    GArray *all;          /* decision */
+    bool *up;             /* by node */
     bool has_decision;
 } decisions;
 
@@ -53,7 +54,6 @@ static void start(decisions *self, const world *w, const operation_names *names)
 {
     operations_find(world_config_of(w), names, &self->reader);
     map_init(&self->first, sizeof(decision));
-    map_init(&self->proposed, sizeof(uint64_t));
     self->all = g_array_new(FALSE, FALSE, sizeof(decision));
     self->up = g_new0(bool, world_nodes(w));
 }
@@ -63,7 +63,7 @@ static void clear(void *state)
     decisions *self = state;
     value_texts_clear(&self->texts);
     map_clear(&self->first);
-    map_clear(&self->proposed);
+    precedents_free(self->proposed);
     g_array_free(self->all, TRUE);
     g_free(self->up);
 }
@@ -205,31 +205,39 @@ const property agreement = {
 
 static void start_validity(void *state, const world *w)
 {
-    start(state, w, &of_validity);
+    decisions *self = state;
+    start(self, w, &of_validity);
+    self->proposed = precedents_new(world_nodes(w));
 }
 
 static bool step_validity(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
     decisions *self = state;
+    if (r->kind == RECORD_RECEIVE) {
+        precedents_receive(self->proposed, r);
+        return false;
+    }
     operation_step s = operations_read(&self->reader, r, &self->texts);
     self->has_decision |= s.direction == DIRECTION_INDICATION;
     bool is_instance = has_instances(&self->reader);
     const int64_t pair[] = {(int64_t)s.index, s.value};
     uint64_t key = operation_key(is_instance ? (int64_t)digest_of(pair, sizeof pair).low : s.value);
     if (s.direction == DIRECTION_REQUEST) {
-        *(uint64_t *)map_at(&self->proposed, key) = 1;
-    } else if (s.direction == DIRECTION_INDICATION && map_find(&self->proposed, key) == NULL) {
+        precedents_add(self->proposed, key, r);
+    } else if (s.direction == DIRECTION_INDICATION &&
+               precedents_count(self->proposed, key, r, 1) == 0) {
         shown_value value = value_text_of(&self->texts, s.value);
         char instance[48] = "";
         if (is_instance) {
             g_snprintf(instance, sizeof instance, " for index %" PRId64, pair[0]);
         }
-        v->reason = g_strdup_printf("node %" PRIu32
-                                    " has %s %s at %s, but no node has requested %s %s%s before",
-                                    r->node, self->reader.indication->name, value.text,
-                                    duration_format(r->at).text, self->reader.request->name,
-                                    value.text, instance);
+        v->reason =
+            g_strdup_printf("node %" PRIu32
+                            " has %s %s at %s, but no node has requested %s %s%s before%s",
+                            r->node, self->reader.indication->name, value.text,
+                            duration_format(r->at).text, self->reader.request->name, value.text,
+                            instance, precedents_remark(self->proposed, key, 0));
         return true;
     }
     return false;
@@ -237,6 +245,7 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
 
 static const safety_rule validity_rule = {
     .records = RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
+    .tie_records = RECORDS(RECORD_RECEIVE),
     .size = sizeof(decisions),
     .start = start_validity,
     .step = step_validity,
