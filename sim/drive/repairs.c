@@ -71,22 +71,29 @@ static bool can_end_any(const faults *f, const action *a, const GArray *outages)
     return can;
 }
 
-static bool plans_slow_disk(const faults *f)
+static int64_t slowness_of(const action *a)
 {
-    bool plans = false;
-    for (uint32_t i = 0; i < f->config.fault_count && !plans; i++) {
-        const action *a = &f->config.faults[i].action;
-        plans = a->kind == ACTION_DISK && a->disk.slow > 0;
+    return a->kind == ACTION_SLOW ? a->amount : a->kind == ACTION_DISK ? a->disk.slow : 0;
+}
+
+/* Does another fault make a node or a disk slower than this action does? */
+static bool can_speed_up(const faults *f, const action *a)
+{
+    bool can = false;
+    for (uint32_t i = 0; i < f->config.fault_count && !can; i++) {
+        const action *other = &f->config.faults[i].action;
+        can = other->kind == a->kind && slowness_of(other) > slowness_of(a);
     }
-    return plans;
+    return can;
 }
 
 static bool changes_timing(const faults *f, const fault *t)
 {
     const action *a = &t->action;
     bool changes =
-        a->kind == ACTION_SLOW || (a->kind == ACTION_DISK && plans_slow_disk(f)) ||
-        ((a->kind == ACTION_STEP || a->kind == ACTION_DRIFT) && t->trigger != TRIGGER_EVERY);
+        a->kind == ACTION_SLOW || a->kind == ACTION_DISK
+            ? can_speed_up(f, a)
+            : (a->kind == ACTION_STEP || a->kind == ACTION_DRIFT) && t->trigger != TRIGGER_EVERY;
     for (uint32_t key = 0; a->kind == ACTION_QUALITY && key < LINK_KEYS; key++) {
         changes |= (a->quality_mask & LINK_BIT(key)) && !link_keys[key].is_fault;
     }
