@@ -90,18 +90,39 @@ int64_t load_busy_until(const client_load *self, const world *w)
     return s.last;
 }
 
+static int64_t longest_duration(const component_config *c)
+{
+    int64_t longest = 0;
+    const dasim_param *all = c->algorithm->params;
+    for (uint32_t k = 0; all && all[k].name; k++) {
+        int64_t duration = param_duration(c, k);
+        longest = duration > longest ? duration : longest;
+    }
+    return longest;
+}
+
 int64_t load_patience(const world_config *config)
 {
     int64_t longest = 0;
     for (uint32_t i = 0; i < config->stack_size; i++) {
-        const component_config *c = &config->stack[i];
-        const dasim_param *all = c->algorithm->params;
-        for (uint32_t k = 0; all && all[k].name; k++) {
-            int64_t duration = param_duration(c, k);
-            longest = duration > longest ? duration : longest;
-        }
+        int64_t duration = longest_duration(&config->stack[i]);
+        longest = duration > longest ? duration : longest;
     }
     return duration_after(longest, longest); /* clocks can be slow */
+}
+
+int64_t load_timeouts_in_a_row(const world *w)
+{
+    const world_config *config = world_config_of(w);
+    int64_t once = 0, patience = load_patience(config);
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        once = duration_after(once, longest_duration(&config->stack[i]));
+    }
+    int64_t all = once;
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        all = duration_after(all, world_is_up(w, node) && !world_is_paused(w, node) ? 0 : once);
+    }
+    return all > patience ? all : patience;
 }
 
 bool load_has_client(const uint32_t *clients, uint32_t count, uint32_t node)

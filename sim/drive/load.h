@@ -111,6 +111,9 @@ uint32_t load_choose(world *w, load_pick pick, uint32_t purpose, uint32_t node, 
  * component can read its clock, which nobody sees, to find out whether a lease has expired. The
  * durations are among its parameters; this is twice the longest of them. */
 int64_t load_patience(const world_config *config);
+/* At least as much, because timeouts can follow each other: the longest one of each component, and
+ * all of them once more for each node that is down or paused now. */
+int64_t load_timeouts_in_a_row(const world *w);
 
 /* When the last client that now waits or holds something will act by itself; -1: none will. */
 int64_t load_busy_until(const client_load *self, const world *w);

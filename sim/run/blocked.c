@@ -165,11 +165,16 @@ int64_t settling_last_change(const session *s)
     return world_luck(s->world).lost > 0 || faults_series_hits(s->faults) > 0 ? now : last;
 }
 
+int64_t settling_time(const session *s)
+{
+    bool can_grow = !s->scenario->has_settle && !session_is_idle(s);
+    return MAX(s->scenario->settle, can_grow ? load_timeouts_in_a_row(s->world) : 0);
+}
+
 bool settling_misses_timeout(const session *s, int64_t last_change)
 {
     int64_t waited = world_now(s->world) - MAX(last_change, session_last_progress(s));
-    return s->scenario->has_settle && !session_is_idle(s) &&
-           waited < load_patience(&s->scenario->world) && world_look_ahead(s->world).has_timers;
+    return waited < load_timeouts_in_a_row(s->world) && world_look_ahead(s->world).has_timers;
 }
 
 bool settling_sees_overload(const session *s)
@@ -233,7 +238,7 @@ void progress_watch_stopped(progress_watch *p, const session *s)
  * or until the clients have waited twice as long. */
 static bool must_wait(progress_watch *p, const session *s)
 {
-    int64_t now = world_now(s->world), settle = s->scenario->settle;
+    int64_t now = world_now(s->world), settle = settling_time(s);
     bool repeats = s->processes && processes_repeat(s->processes, s->world);
     uint64_t events = world_events(s->world) - p->events;
     p->has_waited = now - p->since >= settle;

@@ -103,8 +103,10 @@ bool settling_client_waits(const session *s, uint32_t node);
 bool settling_awaits_client(const session *s);
 /* The time of the last progress or disturbance, if faults stop now. */
 int64_t settling_last_change(const session *s);
-/* Clients wait, and a component can still wait for a time that follows from its parameters, such as
- * the end of a lease. Only a `settle` of the scenario can be so short. `last_change`: see above. */
+/* `settle`. While clients wait, its default is long enough for load_timeouts_in_a_row(). */
+int64_t settling_time(const session *s);
+/* A component can still wait for a time that follows from its parameters, such as the end of a
+ * lease. `last_change`: see above. */
 bool settling_misses_timeout(const session *s, int64_t last_change);
 /* So many events wait at a node that a few more messages take longer than the clients have waited.
  * If it receives more events than it can handle, this remains so, however long the run is. */

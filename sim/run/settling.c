@@ -130,7 +130,8 @@ static int64_t end_of_settling(const execution *x)
     bool is_certain = x->is_blocked && x->progress.has_waited &&
                       !progress_watch_is_guess(&x->progress, s) && !progress_watch_sees_loop(s) &&
                       !(s->processes && processes_repeat(s->processes, s->world));
-    return duration_after(world_now(s->world), is_certain ? 0 : longest_settling(x->scenario));
+    int64_t length = MAX(longest_settling(x->scenario), settling_time(s));
+    return duration_after(world_now(s->world), is_certain ? 0 : length);
 }
 
 static bool has_busy_node(const execution *x)
@@ -320,14 +321,13 @@ bool execution_has_unawaited_request(const execution *x)
 static void run_settling(execution *x)
 {
     uint32_t rounds = 0, quiet = 0;
-    const session *s = x->session;
     x->outlives_clients |= execution_has_unawaited_request(x);
     /* Processes on paused nodes count as idle, but some of these pauses end now. */
     bool takes_place = !is_idle(x, rounds) || x->unseen.paused->len > 0;
     if (takes_place && !x->result->settled) { /* otherwise the epilogue continues this phase */
         x->settles_until = end_of_settling(x);
     }
-    int64_t end = x->settles_until, last_change = settling_last_change(s);
+    int64_t end = x->settles_until, last_change = settling_last_change(x->session);
     if (takes_place) {
         bool was_quiet = settling_has_been_quiet(x->session);
         faults_stop(x->session->faults, x->session->world);
@@ -347,7 +347,9 @@ static void run_settling(execution *x)
         x->is_blocked && (!x->progress.budget.is_used_up || session_is_idle(x->session));
     bool is_short = (quiet < quiet_rounds_needed(x) || settling_awaits_client(x->session)) &&
                     !has_had_rounds && !is_idle(x, rounds);
-    if ((is_short || settling_misses_timeout(x->session, last_change)) &&
+    bool needs_timeouts =
+        session_is_idle(x->session) ? has_election(x->scenario) : x->scenario->has_settle;
+    if ((is_short || (needs_timeouts && settling_misses_timeout(x->session, last_change))) &&
         x->result->status == RUN_DONE) {
         x->unseen.is_short = true;
         execution_end_early(x, RUN_SHORT,

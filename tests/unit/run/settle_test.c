@@ -572,3 +572,31 @@ Test (settle, an_end_that_is_no_longer_needed_does_not_prolong_a_run) {
     expect_early_end("at('30s', crash(1))", "drop('GRANT', nth(1)) }, duration = '1s'");
     expect_early_end("at(0, pause(1, long))", "drop('GRANT', nth(1)) }, duration = '1s'");
 }
+
+Test (settle, timeouts_can_follow_each_other) {
+#define TWO_LEASES(more)                                                                           \
+    "return scenario { nodes = 4, duration = '1s', run = mutex.coordinator { request_timeout = "   \
+    "'1s', lease = '30s', epochs = true }, workload = lock_clients { clients = { 1, 2, 3 }, "      \
+    "hold = '10ms' }, faults = { at('5ms', crash(1), crash(2)) }" more " }"
+    static const struct {
+        const char *text, *property;
+        verdict expected;
+    } cases[] = {
+        {TWO_LEASES(""), "every_request_granted", VERDICT_HOLDS},
+        {TWO_LEASES(", settle = '61s'"), "every_request_granted", VERDICT_INCONCLUSIVE},
+        {"return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '1s', lease = "
+         "'30s', epochs = true, election = election.bully { timeout = '30s', terms = true } }, "
+         "workload = lock_clients { hold = '10ms', entries = 100 }, "
+         "faults = { at('900ms', crash(2)) } }",
+         "every_request_granted", VERDICT_HOLDS},
+        {"return scenario { nodes = 3, duration = '1s', settle = '220ms', run = election.bully { "
+         "failure_detector = failure_detector.heartbeat {} }, faults = { at('999ms', crash(2)) } }",
+         "agreement_on_leader", VERDICT_INCONCLUSIVE},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, cases[i].property)->finding.verdict, cases[i].expected, "%s",
+                     cases[i].text);
+        outcome_clear(&o);
+    }
+}
