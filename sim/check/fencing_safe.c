@@ -158,7 +158,7 @@ static void leave(fencing *self, const record *r, uint32_t resource)
             departures_add(self->left, r, (lock_user){r->node, resource, h->token, h->reads});
         }
         *link = h->next;
-        *h = (holder){0};
+        *h = (holder){.reads = h->reads}; /* a grant without a request is like the last one */
         self->held--;
     }
 }
@@ -237,7 +237,8 @@ static const safety_rule rule = {
 const property fencing_safe = {
     .name = "fencing_safe",
     .subject = "grant",
-    .statement = "a resource never accepts two holders with the same fencing token",
+    .statement =
+        "a resource never accepts two holders with the same fencing token at the same time",
     .reference = "M. Burrows, \"The Chubby Lock Service for Loosely-Coupled Distributed Systems\", "
                  "OSDI 2006, section 2.4",
     .service = DASIM_MUTEX,

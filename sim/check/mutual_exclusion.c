@@ -7,9 +7,9 @@
  * L. Lamport, "The Mutual Exclusion Problem: Part I", JACM 33(2), 1986, demands that of any two
  * critical sections one precedes the other. At the same instant, a RELEASE precedes a GRANTED only
  * if the node can know of it; the order of the records means nothing. A client that receives
- * GRANTED is a holder even if it did not request the resource. Only the first violation is
- * reported, so the state needs only one writer for each resource. It is not flat, because the
- * number of departures at an instant has no limit.
+ * GRANTED is a holder even if it did not request the resource; it reads if its last request did.
+ * Only the first violation is reported, so the state needs only one writer for each resource. It is
+ * not flat, because the number of departures at an instant has no limit.
  */
 #include "check/departures.h"
 #include "check/lock_history.h"
@@ -20,6 +20,7 @@ typedef struct holders {
     uint32_t readers;
 } holders;
 
+/* WANTS_TO_READ: the last request of the node was to read, even if that has ended. */
 typedef enum reader_phase { NO_READER, WANTS_TO_READ, READS } reader_phase;
 
 typedef struct exclusion {
@@ -69,10 +70,10 @@ static void release(exclusion *self, const record *r, uint32_t resource)
     }
     if (*phase == READS) {
         h->readers--;
+        *phase = WANTS_TO_READ;
     } else if (h->writer == r->node) {
         h->writer = NOBODY;
     }
-    *phase = NO_READER;
 }
 
 /* Returns a client that may not hold the resource together with this one; NOBODY: there is none. */

@@ -126,3 +126,16 @@ Test (unusual_uses, broadcast_manager_refuses_pages_that_no_message_can_carry) {
     cr_expect_eq(o.result->status, RUN_CRASH);
     outcome_clear(&o);
 }
+
+Test (unusual_uses, a_reader_that_restarts_while_it_waits_is_granted_as_a_reader) {
+    outcome o = perform(
+        "local function reads(p) p:sleep(2 * p.node * ms) p:lock(0, { shared = true }) "
+        "p:sleep('50ms') p:unlock(0) end\n"
+        "return scenario { nodes = 4, run = mutex.read_write {}, preempt = false, processes = { "
+        "process(3, function(p) p:lock(0) p:sleep('20ms') p:unlock(0) end), process(1, reads), "
+        "process(2, reads) }, faults = { at('4.5ms', crash(2, { lasts = '1ms' })) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "mutual_exclusion")->finding.verdict, VERDICT_HOLDS);
+    cr_expect_eq(verdict_of(&o, "fencing_safe")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
