@@ -9,7 +9,7 @@
  * entry or access, and with the messages that follow from it: those that were in flight then, and
  * those that nodes sent because of them, but not because of a timer. Messages that follow from each
  * other without end, such as a token that circulates, do not count, even if a later fault or
- * a random loss ends them.
+ * a random loss ends them. Messages that are sent while clients still work always count.
  *
  * With a warm-up, the entries and accesses count that are requested after it, and the messages that
  * belong to them (early_messages.h).

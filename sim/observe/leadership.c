@@ -11,7 +11,7 @@ struct leadership {
     uint32_t agreed;
     uint32_t naming;   /* live nodes that name a leader */
     uint32_t campaign; /* the request CAMPAIGN; OPERATIONS_MAX: there is none */
-    bool is_called;    /* an election, since the last node named one */
+    bool is_called;    /* an election, since the nodes last agreed */
     bool is_idle;
     uint8_t component;
     bool *lives;      /* by node */
@@ -61,7 +61,7 @@ static void name(leadership *l, uint32_t node, uint32_t leader)
     if (leader != NOBODY) {
         l->names[leader]++;
         l->naming++;
-        l->is_called = l->is_idle = false;
+        l->is_idle = false;
     }
     l->leader[node] = leader;
 }
@@ -92,6 +92,7 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
         bool lives = r->kind == RECORD_BOOT;
         set_life(l, r->node, lives);
         l->agreed = find_agreed(l, 0);
+        l->is_called &= l->agreed == NOBODY;
         return lives ? LEADER_BOOT : LEADER_CRASH;
     }
     if (r->kind != RECORD_INDICATION || r->component != l->component || r->type != DASIM_LEADER ||
@@ -104,6 +105,7 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
     }
     name(l, r->node, named->leader);
     l->agreed = find_agreed(l, r->node);
+    l->is_called &= l->agreed == NOBODY;
     return LEADER_NAMED;
 }
 

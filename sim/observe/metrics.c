@@ -519,6 +519,11 @@ void metrics_end(metrics *m, int64_t worked_until)
     costs_end(&m->lock_costs, have_ended, has_faults, uncertain, lock_is_busy(m), m->messages);
     costs_end(&m->memory_costs, have_ended, has_faults, uncertain, memory_is_busy(m), m->messages);
     measured_work_end(m, worked_until);
+    /* Clients can have gone on after their last entry, with requests that timed out. */
+    for (uint32_t i = 0; have_ended && worked_until > m->completed_at && i < m->message_total;
+         i++) {
+        m->messages[i].measured = m->messages[i].sent - m->messages[i].early;
+    }
 }
 
 int64_t metrics_span(const metrics *m)

@@ -114,7 +114,7 @@ typedef struct metrics {
     bool *freed_by_reader; /* by resource: that release was of a shared lock */
     int64_t handed_over_from, handed_over_at; /* from `freed` to the last grant, until it counts in
                                                * `synchronisation`; from -1: it does, or is none */
-    struct fence *fences;                     /* by resource */
+    uint64_t *fences; /* by resource: the highest fencing token that it has seen */
 
     GArray *timed_requests; /* NULL, or an array of the caller that receives each timed_request */
 } metrics;

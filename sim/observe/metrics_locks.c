@@ -12,6 +12,7 @@ typedef struct node_requests {
     uint32_t open, held; /* requested, and those of them that are granted */
     int64_t since;       /* the first of them was requested */
     int64_t granted_at;  /* the last of them was granted */
+    bool is_counted;     /* their entry, as completed or as lost */
 } node_requests;
 
 /* What a node does with a resource, from its request to its release. */
@@ -19,14 +20,9 @@ typedef struct lock_use {
     int64_t requested_at;
     int64_t granted_at;   /* -1: it waits */
     int64_t waiting_from; /* of the process that holds it, if that is known; otherwise -1 */
+    uint64_t token;       /* for fencing */
     bool is_shared;
 } lock_use;
-
-/* The highest fencing token that a resource has seen. */
-typedef struct fence {
-    uint64_t token;
-    uint32_t node; /* that has it; NOBODY: none, or several */
-} fence;
 
 static uint64_t client_of(const metrics *m, uint32_t node, uint32_t resource)
 {
@@ -55,8 +51,9 @@ static void on_acquire(metrics *m, const record *r, uint32_t resource, int64_t m
         }
         if (m->requests_of[r->node].open++ == 0) {
             m->requests_of[r->node].since = made_at;
+            m->requests_of[r->node].is_counted = false;
         }
-        *use = (lock_use){made_at, -1, -1, r->type == DASIM_ACQUIRE_SHARED};
+        *use = (lock_use){made_at, -1, -1, 0, r->type == DASIM_ACQUIRE_SHARED};
         early_messages_request(m->early, r, resource, entry_requested_at(m, r->node, use));
         m->waiters[resource]++;
         m->all_waiters++;
@@ -95,15 +92,6 @@ static void count_queued(metrics *m, uint32_t node, const client_body *body, int
     }
 }
 
-static void raise_fence(fence *f, uint32_t node, uint64_t token)
-{
-    if (token > f->token) {
-        *f = (fence){token, node};
-    } else if (token == f->token) {
-        f->node = NOBODY;
-    }
-}
-
 /* The node refuses a grant immediately or not at all, so the next grant and the end are late enough
  * to count the delay. */
 static void count_handover(metrics *m)
@@ -123,7 +111,8 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
     use->granted_at = r->at;
     m->requests_of[r->node].held++;
     m->requests_of[r->node].granted_at = r->at;
-    raise_fence(&m->fences[resource], r->node, ((const dasim_lock *)r->body)->fencing);
+    use->token = ((const dasim_lock *)r->body)->fencing;
+    m->fences[resource] = MAX(m->fences[resource], use->token);
     take_wait(m, use, only_client_of(r->node));
     m->waiters[resource]--;
     m->all_waiters--;
@@ -170,15 +159,13 @@ static void cancel(metrics *m, uint32_t node, uint32_t resource)
 static void on_entry_lost(metrics *m, uint32_t node, uint32_t resource)
 {
     const lock_use *use = map_find(&m->uses, client_of(m, node, resource));
-    m->entries_lost += count_waiting(m, node, use) >= 0;
+    node_requests *of_node = &m->requests_of[node];
+    if (use && use->granted_at >= 0 && (m->together == 1 || !of_node->is_counted)) {
+        m->entries_lost += entry_requested_at(m, node, use) >= m->warm_up;
+        of_node->is_counted = true;
+    }
+    count_waiting(m, node, use);
     cancel(m, node, resource);
-}
-
-/* Another client has a higher fencing token. So the lease of this one has expired without its
- * knowledge, for example during a pause, and the resource rejects its access. */
-static bool is_rejected(const metrics *m, uint32_t node, uint32_t resource)
-{
-    return m->fences[resource].node != NOBODY && m->fences[resource].node != node;
 }
 
 static void on_release(metrics *m, const record *r, uint32_t resource)
@@ -189,7 +176,8 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
         return;
     }
     early_messages_release(m->early, r, resource);
-    if (is_rejected(m, r->node, resource)) {
+    /* For example, the lease has expired during a pause, and the resource rejects the access. */
+    if (open->token < m->fences[resource]) {
         on_entry_lost(m, r->node, resource);
         return;
     }
@@ -201,6 +189,7 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     node_requests *of_node = &m->requests_of[r->node];
     if (r->at >= m->warm_up && (m->together == 1 || of_node->held == m->together)) {
         bool is_early = entry_requested_at(m, r->node, &use) < m->warm_up;
+        of_node->is_counted = true;
         metrics_complete(m, &m->lock_costs, r->at, is_early);
         if (!is_early) {
             m->entries++;
@@ -329,10 +318,9 @@ void metrics_lock_begin(metrics *m, const world *w, uint32_t component)
     m->handed_over_from = -1;
     m->freed = g_new(int64_t, m->resources);
     m->freed_by_reader = g_new0(bool, m->resources);
-    m->fences = g_new0(fence, m->resources);
+    m->fences = g_new0(uint64_t, m->resources);
     for (uint32_t i = 0; i < m->resources; i++) {
         m->freed[i] = -1;
-        m->fences[i].node = NOBODY;
     }
     map_init(&m->uses, sizeof(lock_use));
     m->waits = map_new();

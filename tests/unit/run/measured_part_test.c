@@ -331,3 +331,45 @@ Test (measured_part, crashes_after_the_end_of_the_clients_change_no_figure) {
     expect_metric(o.result->metrics, "messages_per_entry", "3.000", "REQUEST, GRANT, RELEASE");
     outcome_clear(&o);
 }
+
+Test (measured_part, requests_that_time_out_after_the_last_entry_count) {
+    outcome o =
+        perform("return scenario { nodes = 3, run = mutex.coordinator {}, processes = {\n"
+                "process(1, function(p) p:lock(0) p:unlock(0) end), process(2, function(p) "
+                "for i = 1, 20 do p:sleep('10ms') p:lock(0, { timeout = '1ms' }) end end) } }",
+                1, NULL);
+    expect_metric(o.result->metrics, "messages_per_entry", "62.000",
+                  "21 requests; the last RELEASE is late");
+    outcome_clear(&o);
+}
+
+Test (measured_part, an_entry_is_lost_before_it_has_all_its_resources) {
+    outcome o = perform(
+        "return scenario { nodes = 3, resources = 2, run = mutex.coordinator { request_timeout = "
+        "'10ms', lease = '50ms' }, workload = lock_clients { clients = { 1, 2 }, think = '10ms', "
+        "hold = '30ms', entries = 5, together = 2, pick = 'random' } }",
+        1, NULL);
+    expect_metric(o.result->metrics, "entries_lost", "2", "both leases end a deadlock");
+    outcome_clear(&o);
+}
+
+Test (measured_part, an_entry_is_lost_if_its_own_node_had_a_higher_token) {
+    outcome o = perform(
+        "return scenario { nodes = 3, run = mutex.coordinator { fencing = true, request_timeout = "
+        "'20ms' }, workload = lock_clients { clients = { 1 }, think = '5ms', hold = '5ms', "
+        "entries = 8 }, faults = { at('50ms', crash(0, { lasts = '1ms' })) } }",
+        1, NULL);
+    expect_metric(o.result->metrics, "entries_lost", "3", "tokens 1, 2 and 3 come after 4");
+    outcome_clear(&o);
+}
+
+Test (measured_part, a_second_call_does_not_restart_an_election_that_has_not_ended) {
+    outcome o = perform(
+        "return scenario { nodes = 3, duration = '1s', run = election.chang_roberts { patience = "
+        "'100ms', failure_detector = failure_detector.heartbeat { interval = '10ms', timeout = "
+        "'30ms' } }, faults = { at(0, elect(0)), drop('ELECTED', nth(1)), at('10ms', crash(2)), "
+        "at('90ms', elect(1)) } }",
+        1, NULL);
+    cr_expect_eq(histogram_max(o.result->metrics->agreeing), 107000000);
+    outcome_clear(&o);
+}
