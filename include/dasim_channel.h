@@ -119,7 +119,8 @@ static inline dasim_update dasim_update_of(const dasim_call *call)
 /* `flags` of a request. NONBLOCK: answer EAGAIN instead of waiting; for OPEN and SOCKET, this is a
  * property of the new descriptor. ADDRESS: OUTPUT sends to the address in `value` or, with NAMED,
  * to the name that begins the text and has `value` bytes; INPUT appends the address of the sender
- * to the text. TRUNCATED: INPUT returns the full size of the datagram in `value`. */
+ * to the text. TRUNCATED: INPUT returns the full size of the datagram in `value`. BIND and
+ * CONNECT have NAMED only if the name is empty. */
 enum {
     DASIM_CALL_NONBLOCK = 1,
     DASIM_CALL_ADDRESS = 2,

@@ -566,6 +566,9 @@ static int64_t on_file(dasim_node *self, uint32_t op, const dasim_call *call, in
     if (f == NULL || (f->mode & mode) != mode) {
         return call->descriptor < 0 ? -DASIM_ENOSYS : -DASIM_EBADF;
     }
+    if (mode && (call->flags & DASIM_CALL_ADDRESS)) {
+        return -DASIM_ENOTSOCK;
+    }
     if (op == DASIM_DUP) {
         *other = refer(self, call->process, (uint32_t)(f - MY->files));
         return MIN(*other, 0);

@@ -298,6 +298,16 @@ static int64_t option(dasim_node *self, const dasim_call *c, socket *s)
     }
 }
 
+/* Returns true if the call has a name for an Internet socket, or a port for a UNIX socket. */
+static bool has_wrong_address(const wait *w, const socket *s)
+{
+    const dasim_call *c = &w->call;
+    bool is_only_address = w->op == DASIM_BIND || w->op == DASIM_CONNECT;
+    bool has_address = is_only_address || (w->op == DASIM_OUTPUT && c->flags & DASIM_CALL_ADDRESS);
+    bool is_name = c->flags & DASIM_CALL_NAMED || (is_only_address && c->size > 0);
+    return has_address && is_name != (s->domain == DASIM_SOCKET_UNIX);
+}
+
 static int64_t attempt_on(dasim_node *self, wait *w, socket *s, const uint8_t *text)
 {
     const dasim_call *c = &w->call;
@@ -353,6 +363,9 @@ static int64_t attempt(dasim_node *self, wait *w, const uint8_t *text)
     socket *s = socket_described(self, c);
     if (s == NULL) {
         return c->descriptor < 0 ? -DASIM_ENOSYS : -DASIM_EBADF;
+    }
+    if (has_wrong_address(w, s)) {
+        return -DASIM_EAFNOSUPPORT; /* as in POSIX; Linux has EINVAL in the domain UNIX */
     }
     int64_t value = attempt_on(self, w, s, text);
     return value == BLOCKED && !socket_waits(s, c) ? -DASIM_EAGAIN : value;

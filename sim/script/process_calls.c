@@ -208,7 +208,8 @@ static bool is_usual(int64_t value)
 }
 
 /* Errors of a call that is wrong, whatever the other processes do: a descriptor that is closed or
- * only for reading, a lock that the process does not hold, or a socket that does not listen. */
+ * only for reading, a lock that the process does not hold, a socket that does not listen, or an
+ * address that does not fit the descriptor. */
 static bool is_wrong_call(uint32_t call, int64_t error)
 {
     if (error == -DASIM_EACCES) {
@@ -217,7 +218,8 @@ static bool is_wrong_call(uint32_t call, int64_t error)
     if (error == -DASIM_EINVAL) {
         return call == DASIM_ACCEPT;
     }
-    return error == -DASIM_EPERM || error == -DASIM_EBADF || error == -DASIM_EFAULT;
+    return error == -DASIM_EPERM || error == -DASIM_EBADF || error == -DASIM_EFAULT ||
+           error == -DASIM_EAFNOSUPPORT || error == -DASIM_ENOTSOCK;
 }
 
 /* A table or the memory of the module is full. A real system has far more room. */
@@ -239,6 +241,9 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
     }
     if (a->form->call == DASIM_ACCEPT && error == -DASIM_EINVAL) {
         return ": it needs p:listen() first";
+    }
+    if (a->descriptor && error == -DASIM_EAFNOSUPPORT) {
+        return ": a \"unix\" socket needs a name in quotes, an \"internet\" socket needs numbers";
     }
     if (error == -DASIM_EMFILE) {
         return a->form->call == DASIM_ATTACH

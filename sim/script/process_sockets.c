@@ -35,6 +35,13 @@ static void take_type(lua_State *L, call_asked *a)
     a->value = DASIM_SOCKET_UNIX | (int64_t)(take_choice(L, 2, &type, types) + 1) << 8;
 }
 
+/* Reads the name at index 3. Without the flag, an empty name would look like port 0. */
+static void take_socket_name(lua_State *L, call_asked *a)
+{
+    a->text = take_bytes(L, 3, a->form->method, &a->size);
+    a->flags |= a->size == 0 ? DASIM_CALL_NAMED : 0;
+}
+
 /* Reads an address, which is a name, or a node and a port, at index 3. Returns the next index. */
 static int take_address(lua_State *L, call_asked *a)
 {
@@ -42,7 +49,7 @@ static int take_address(lua_State *L, call_asked *a)
     const char *method = a->form->method;
     location node = method_argument(method, 2), port = method_argument(method, 3);
     if (lua_type(L, 3) == LUA_TSTRING) {
-        a->text = take_bytes(L, 3, method, &a->size);
+        take_socket_name(L, a);
         return 4;
     }
     if (lua_type(L, 3) != LUA_TNUMBER) {
@@ -57,7 +64,7 @@ static void take_own_address(lua_State *L, call_asked *a)
 {
     location p = method_argument("p:bind", 2);
     if (lua_type(L, 3) == LUA_TSTRING) {
-        a->text = take_bytes(L, 3, "p:bind", &a->size);
+        take_socket_name(L, a);
     } else if (!lua_isnone(L, 3)) {
         a->value = take_integer(L, 3, &p, 0, PORT_MAX);
     }

@@ -424,7 +424,7 @@ static void do_send_to(int i)
         real(sendto(h->real, out + at, size, 0, to,
                     domain == DASIM_SOCKET_UNIX ? name_size(&name) : (socklen_t)sizeof a));
     model_ask(DASIM_OUTPUT, 0, h->model, domain == DASIM_SOCKET_UNIX ? (int64_t)length : port[1],
-              DASIM_CALL_ADDRESS, text, length + size);
+              DASIM_CALL_ADDRESS | (length > 0 ? DASIM_CALL_NAMED : 0), text, length + size);
     sent(i, size, kernel, before);
 }
 

@@ -112,6 +112,41 @@ Test (process_reasons, a_datagram_to_an_unbound_port_leaves_a_note) {
                  "no socket receives at port 80: a datagram from node 0 is lost;");
 }
 
+static void expect_mistake(const char *calls, const char *expected)
+{
+    char *text =
+        g_strdup_printf(SCENARIO("run = { channel.socket {}, channel.pipe {} }", ON(0, "%s")),
+                        calls);
+    outcome o = perform(text, 1, NULL);
+    const char *words = scenario_process_failure(o.scenario, 0, true);
+    cr_expect(words && strstr(words, expected), "%s: %s", calls, words ? words : "no mistake");
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (process_reasons, an_address_of_the_other_domain_is_a_mistake) {
+    static const char *const calls[] = {
+        "p:bind(p:socket('internet', 'stream'), '80')",
+        "p:bind(p:socket('internet', 'stream'), '')",
+        "p:bind(p:socket('unix', 'stream'), 80)",
+        "p:connect(p:socket('internet', 'stream'), 'server')",
+        "p:connect(p:socket('internet', 'datagram'), 'server')",
+        "p:connect(p:socket('internet', 'datagram'), '')",
+        "p:connect(p:socket('unix', 'stream'), 0, 80)",
+        "p:send_to(p:socket('internet', 'datagram'), 'server', 'hello')",
+        "p:send_to(p:socket('internet', 'stream'), 'server', 'hello')",
+        "p:send_to(p:socket('unix', 'datagram'), 0, 3, 'hello')",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(calls); i++) {
+        expect_mistake(calls[i], "failed with EAFNOSUPPORT: a \"unix\" socket needs a name");
+    }
+}
+
+Test (process_reasons, a_pipe_has_no_addresses) {
+    expect_mistake("local _, w = p:pipe() p:send_to(w, 'name', 'text')", "failed with ENOTSOCK");
+    expect_mistake("local r, w = p:pipe() p:write(w, 'x') p:receive_from(r)", "with ENOTSOCK");
+}
+
 Test (process_reasons, a_monitor_without_conditions_is_no_mutex) {
     expect_reason(
         SCENARIO(
