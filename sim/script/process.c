@@ -150,6 +150,7 @@ static void forget_thread(script *s, process_handle *h)
     g_free(h->held);
     h->held = NULL;
     h->held_count = h->held_room = 0;
+    h->last_outcome = LOCK_NO_REASON;
     process_forget_call(h);
 }
 

@@ -95,16 +95,24 @@ static int push_token(lua_State *L, uint64_t token)
 
 /* ------------------------------------------------------------------------- stop and continue */
 
-/* Index 2 of the stack has the resource of a p:lock, and this bit if it is only for reading. */
-#define READS (INT64_C(1) << 32)
+/* Index 2 of the stack has the resource of a p:lock, and these bits. */
+#define READS (INT64_C(1) << 32) /* it is only for reading */
+#define TRIES (INT64_C(1) << 33) /* the call is p:try_lock */
 
 /* Pushes the results of the method. */
 static int push_answer(lua_State *L, script *s, operation_kind kind)
 {
     uint64_t value = s->answer.value;
     lua_Integer resource = lua_tointeger(L, 2);
-    if (s->answer.kind == ANSWER_TIMED_OUT) {
-        s->running->timed_out = kind == OPERATION_LOCK ? (uint32_t)resource + 1 : 0;
+    bool has_timed_out = s->answer.kind == ANSWER_TIMED_OUT;
+    if (kind == OPERATION_LOCK || kind == OPERATION_UNLOCK) {
+        s->running->last_resource = (uint32_t)resource;
+        s->running->last_outcome = kind == OPERATION_UNLOCK ? LOCK_UNLOCKED
+                                   : !has_timed_out         ? LOCK_NO_REASON
+                                   : resource & TRIES       ? LOCK_TRY_FAILED
+                                                            : LOCK_TIMED_OUT;
+    }
+    if (has_timed_out) {
         lua_pushboolean(L, false);
         return 1;
     }
@@ -160,7 +168,7 @@ static int ask_sleep(lua_State *L)
 
 typedef struct lock_options {
     int64_t timeout;
-    bool shared, reentrant;
+    bool shared, reentrant, tries;
 } lock_options;
 
 /* A lock that uses another lock detects deadlocks. It sees each node as one client, so it cannot
@@ -229,7 +237,7 @@ static int lock(lua_State *L, const char *method, lock_options options)
     if (options.shared) {
         check_shared(L, line_of_caller(L), "p:lock", s->out);
     }
-    lua_pushinteger(L, o.object | (options.shared ? READS : 0));
+    lua_pushinteger(L, o.object | (options.shared ? READS : 0) | (options.tries ? TRIES : 0));
     lua_replace(L, 2);
     return stop(L, method, o);
 }
@@ -279,7 +287,31 @@ static int ask_try_lock(lua_State *L)
     }
     method_check_count(L, 1, 1, "p:try_lock(0)");
     return is_memory(L, 2, "p:try_lock") ? call_ask(L, &memory_forms[MEMORY_TRY_LOCK])
-                                         : lock(L, "p:try_lock", (lock_options){0});
+                                         : lock(L, "p:try_lock", (lock_options){.tries = true});
+}
+
+G_GNUC_NORETURN static void fail_not_held(lua_State *L, const process_handle *h, uint32_t resource)
+{
+    switch (h->last_resource == resource ? h->last_outcome : LOCK_NO_REASON) {
+    case LOCK_TIMED_OUT:
+        fail_at(L, line_of_caller(L),
+                "the process does not hold resource %u, because p:lock(%u) timed out and returned "
+                "false; test its result",
+                resource, resource);
+    case LOCK_TRY_FAILED:
+        fail_at(L, line_of_caller(L),
+                "the process does not hold resource %u, because p:try_lock(%u) returned false; "
+                "test its result",
+                resource, resource);
+    case LOCK_UNLOCKED:
+        fail_at(L, line_of_caller(L),
+                "the process does not hold resource %u, because it has already called p:unlock(%u)",
+                resource, resource);
+    default:
+        fail_at(L, line_of_caller(L),
+                "the process does not hold resource %u; call p:lock(%u) before p:unlock(%u)",
+                resource, resource, resource);
+    }
 }
 
 static int ask_unlock(lua_State *L)
@@ -291,16 +323,8 @@ static int ask_unlock(lua_State *L)
     method_check_count(L, 1, 1, "p:unlock(0)");
     operation o = {OPERATION_UNLOCK, .object = take_object(L, "p:unlock"), .timeout = -1};
     held_resource *held = held_at(s->running, o.object);
-    if (held == NULL && s->running->timed_out == o.object + 1) {
-        fail_at(L, line_of_caller(L),
-                "the process does not hold resource %u, because p:lock(%u) timed out and returned "
-                "false; test its result",
-                o.object, o.object);
-    }
     if (held == NULL) {
-        fail_at(L, line_of_caller(L),
-                "the process does not hold resource %u; call p:lock(%u) before p:unlock(%u)",
-                o.object, o.object, o.object);
+        fail_not_held(L, s->running, o.object);
     }
     bool is_valid = held->times-- > held->expired;
     bool releases = held->times == 0 || held->times == held->expired;

@@ -133,6 +133,14 @@ const char *descriptor_words(const script *s, const descriptor_handle *h, char b
 /* A system call and its answer; see script/process_calls.h. */
 typedef struct call_state call_state;
 
+/* Why a process does not hold a resource. */
+typedef enum lock_outcome {
+    LOCK_NO_REASON,
+    LOCK_TIMED_OUT,
+    LOCK_TRY_FAILED,
+    LOCK_UNLOCKED
+} lock_outcome;
+
 /* A process, and the argument `p` of its function. */
 typedef struct process_handle {
     handle head;
@@ -144,7 +152,8 @@ typedef struct process_handle {
     int function, self; /* references in Lua's registry */
     sandbox_thread thread;
     struct held_resource *held; /* resources that it holds: see process_operations.c */
-    uint32_t timed_out;         /* the resource of the last p:lock that timed out, + 1; 0: none */
+    lock_outcome last_outcome;  /* of its last p:lock, p:try_lock or p:unlock of a resource */
+    uint32_t last_resource;     /* of that call */
     bool locks;                 /* it has called p:lock */
     uint32_t held_count, held_room;
     call_state *call;     /* NULL: no call yet */
