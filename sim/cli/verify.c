@@ -39,7 +39,7 @@ static void append_ways(const verify_result *v, GString *text)
         return;
     }
     if (v->same) {
-        g_string_append(text, "all digests are equal\n");
+        g_string_append(text, "all digests are equal (four runs in one process)\n");
         return;
     }
     if (v->first == NULL && v->other == NULL) {
@@ -146,6 +146,7 @@ const command command_verify = {
         "The four ways: as `dasim run` does it; once more; without metrics and properties; saved\n"
         "in the middle and continued in another world. Exit status: 0 if all digests of each\n"
         "scenario are equal, 1 if not, or if a module or a function of the\n"
-        "scenario fails.",
+        "scenario fails. If a module uses the address of a function or a constant, only the\n"
+        "digests of separate processes differ: compare those of two `dasim run`.",
     .run = run,
 };

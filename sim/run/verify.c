@@ -3,6 +3,7 @@
 #include "run/verify.h"
 
 #include "observe/text_trace.h"
+#include "script/external.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -20,6 +21,21 @@ static run_options options_of(int way, uint64_t events, const volatile sig_atomi
     };
 }
 
+/* A run whose memory is still in use. */
+typedef struct finished_run {
+    scenario *scenario; /* NULL: none */
+    run_result *result;
+} finished_run;
+
+static void finished_run_clear(finished_run *run)
+{
+    run_result_free(run->result);
+    if (run->scenario) {
+        scenario_free(run->scenario);
+    }
+    *run = (finished_run){0};
+}
+
 typedef struct verification {
     module_failure write; /* of a foreign module to a wrong address; address 0: none */
     scenario *(*load)(void *context);
@@ -27,6 +43,9 @@ typedef struct verification {
     uint64_t seed;
     const volatile sig_atomic_t *interrupted;
     verify_result *result;
+    /* The plain run stays until the next run has ended. Otherwise, that run would get the same
+     * memory, and so the same addresses of states, messages and requests. */
+    finished_run plain;
 } verification;
 
 static bool has_failed(const run_result *r)
@@ -109,9 +128,12 @@ static bool run_here(verification *v, int way, FILE *trace, GError **error)
         text_trace_close(lines, NULL);
     }
     bool ran = r != NULL;
-    run_result_free(r);
-    if (s) {
-        scenario_free(s);
+    finished_run run = {s, r};
+    finished_run_clear(&v->plain);
+    if (ran && way == 0 && !external_is_used(s)) { /* programs must end before others start */
+        v->plain = run;
+    } else {
+        finished_run_clear(&run);
     }
     return ran;
 }
@@ -157,6 +179,7 @@ static void find_difference(verification *v)
         result->first = line_at(first + line);
         result->other = line_at(other + line);
     }
+    finished_run_clear(&v->plain);
     free(first);
     free(other);
 }
@@ -165,13 +188,14 @@ bool verify_scenario(scenario *(*load)(void *context), void *context, uint64_t s
                      const volatile sig_atomic_t *interrupted, verify_result *result,
                      GError **error)
 {
-    verification v = {{0}, load, context, seed, interrupted, result};
+    verification v = {{0}, load, context, seed, interrupted, result, {0}};
     *result = (verify_result){.differing = -1};
     for (int way = 0; way < VERIFY_WAYS; way++) {
         if (!run_way(&v, way, NULL, error)) {
             return false;
         }
         if (result->interrupted) {
+            finished_run_clear(&v.plain);
             return true;
         }
         if (v.write.address && !run_way(&v, way, NULL, error)) { /* again, with single steps */
