@@ -150,6 +150,8 @@ bool summary_text(const sweep *s, const sweep_options *options, GString *text, G
             s->store, a,
             "\nFaults that did not happen. The verdicts of these runs say nothing about them.\n",
             report_append_missed_faults, TEXT_TABLE_PLAIN, text, error) &&
+        report_append_part(s->store, a, "\nRemarks of the runs. Similar ones are one row.\n",
+                           report_append_remarks, TEXT_TABLE_PLAIN, text, error) &&
         report_append_part(s->store, a, "\n", report_append_cases, TEXT_TABLE_PLAIN, text, error);
     append_imprecise(a, options, text);
     append_comparisons(a, options, text);
@@ -232,6 +234,8 @@ static bool append_cell(store *s, const analysis *a, guint cell, GString *out, G
     }
     g_string_append(out, "},\"missed_faults\":");
     bool fine = report_append_missed_faults_json(s, c->id, out, error);
+    g_string_append(out, ",\"remarks\":");
+    fine = fine && report_append_remarks_json(s, c->id, out, error);
     g_string_append(out, ",\"never_tested\":");
     fine = fine && report_append_untested_json(s, c->id, out, error);
     g_string_append(out, ",\"replaced_properties\":");

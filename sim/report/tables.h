@@ -88,6 +88,11 @@ bool report_append_missed_faults(store *s, const analysis *a, text_table_style s
                                  GError **error);
 /* The same for one cell, as JSON: [{"line":7,"runs":3,"seed":17}]. */
 bool report_append_missed_faults_json(store *s, int64_t cell, GString *out, GError **error);
+/* How many runs have a remark in their summary? Appends nothing if there is none. */
+bool report_append_remarks(store *s, const analysis *a, text_table_style style, GString *out,
+                           GError **error);
+/* The same for one cell, as JSON: [{"kind":"no_requests","label":...,"runs":3,"seed":1,...}]. */
+bool report_append_remarks_json(store *s, int64_t cell, GString *out, GError **error);
 /* Appends the text that a query returns. ?1 is the cell. */
 bool report_append_cell_query(store *s, const char *sql, int64_t cell, GString *out,
                               GError **error);

@@ -3,7 +3,6 @@
 
 #include "run/run_fields.h"
 #include "run/session.h"
-#include "run/summary_internal.h"
 
 #include "drive/chaos.h"
 #include "observe/metric_table.h"
@@ -137,22 +136,6 @@ static void append_verdicts(GString *out, const run_result *r)
     g_string_append_c(out, '}');
 }
 
-static void append_remarks(GString *out, const scenario *s, const run_result *r)
-{
-    GArray *all = summary_remarks(s, r);
-    begin_list(out, "remarks");
-    for (guint i = 0; i < all->len; i++) {
-        const remark *each = &g_array_index(all, remark, i);
-        begin_entry(out);
-        append_pair(out, "kind", each->kind);
-        append_pair(out, "label", each->label);
-        append_pair(out, "text", each->text);
-        g_string_append_c(out, '}');
-    }
-    g_string_append_c(out, ']');
-    g_array_free(all, TRUE);
-}
-
 static void append_notes(GString *out, const run_result *r)
 {
     uint32_t kept = 0;
@@ -268,7 +251,6 @@ void result_append_json(const scenario *s, const run_result *r, GString *out)
         append_pair(out, "chaos", words);
         g_free(words);
     }
-    append_remarks(out, s, r);
     append_verdicts(out, r);
     append_notes(out, r);
     append_values_read(out, r);

@@ -6,6 +6,7 @@
 #include "run/execution.h"
 #include "run/missed_faults.h"
 #include "run/reasons.h"
+#include "run/summary.h"
 
 #include "base/plural.h"
 #include "base/duration.h"
@@ -541,6 +542,7 @@ static void finish(execution *x)
     r->session = x->session;
     r->world = x->session->world;
     r->missed_faults = missed_faults_json(r);
+    r->remarks = x->options->without_results ? NULL : summary_remarks_json(x->scenario, r);
 }
 
 run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options, GError **error)
@@ -594,5 +596,6 @@ void run_result_free(run_result *r)
     g_free(r->suffered);
     g_free(r->reached);
     g_free(r->missed_faults);
+    g_free(r->remarks);
     g_free(r);
 }

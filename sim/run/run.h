@@ -87,6 +87,8 @@ typedef struct run_result {
     char *reached;  /* {"two candidates":{"record":29,"at_ns":32000000},"three":null}, see reach.h;
                      * NULL if the scenario has no `reach` */
     char *missed_faults; /* [{"line":7,"text":"did not happen: the node was not paused"}] */
+    char *remarks; /* of the summary: [{"kind":"no_requests","label":"no requests","text":"..."}];
+                    * NULL if the options exclude results */
 
     uint32_t chaos;     /* as in the options */
     bool is_untrusted;  /* set by the caller: the command that repeats the run has --untrusted */

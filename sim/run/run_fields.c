@@ -22,6 +22,7 @@ static const run_field fields[] = {
     FIELD("reached", reached, FIELD_JSON, "cases of `reach`, where each was seen first, or null"),
     FIELD("missed_faults", missed_faults, FIELD_JSON,
           "of the scenario: line, and why it did not happen"),
+    FIELD("remarks", remarks, FIELD_JSON, "of the summary: kind, label and text of each"),
     {0},
 };
 

@@ -197,6 +197,16 @@ static void put_notes(page *p, const run_result *r)
     g_string_append(p->text, total > 0 ? "\n" : "");
 }
 
+/* For example, the error of a thread. */
+static void put_standard_error(page *p, const scenario *s, const run_result *r)
+{
+    static const char words[] = "a program has written to its standard error: --trace - prints it";
+    if (r->world && external_has_remarks(s, r->world)) {
+        keep_remark(p, "standard_error", "", words);
+        g_string_append_printf(p->text, "  %s\n\n", words);
+    }
+}
+
 /* What a process has probably done by mistake: a call that fails in any run, a global variable. If
  * a process does not end, every failed call can be the reason. */
 static void put_mistakes(page *p, const scenario *s, const run_result *r)
@@ -214,6 +224,7 @@ static void put_mistakes(page *p, const scenario *s, const run_result *r)
                             : all > 1 ? scenario_process_global(s, i - all)
                                       : NULL;
         if (words && count++ < FAILED_MAX) {
+            keep_remark(p, i < all ? "process_error" : "global_variable", "", words);
             char *text = visible_text(words);
             g_string_append(p->text, "  ");
             put_wrapped(p, text, 6);
@@ -419,20 +430,14 @@ static void put_remarks(page *p, const scenario *s, const run_result *r)
     put_assumptions(p, s, r);
 }
 
-static void clear_remark(void *data)
+char *summary_remarks_json(const scenario *s, const run_result *r)
 {
-    remark *each = data;
-    g_free(each->label);
-    g_free(each->text);
-}
-
-GArray *summary_remarks(const scenario *s, const run_result *r)
-{
-    page p = {.text = g_string_new(NULL), .remarks = g_array_new(FALSE, FALSE, sizeof(remark))};
-    g_array_set_clear_func(p.remarks, clear_remark);
+    page p = {.text = g_string_new(NULL), .remarks = g_string_new("[")};
+    put_standard_error(&p, s, r);
+    put_mistakes(&p, s, r);
     put_remarks(&p, s, r);
     g_string_free(p.text, TRUE);
-    return p.remarks;
+    return g_string_free(g_string_append_c(p.remarks, ']'), FALSE);
 }
 
 /* The record for --stop-at; 0: there is none. No record starts `accepts`, so gdb can stop in it
@@ -527,10 +532,7 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
     if (r->notes) {
         put_notes(&p, r);
     }
-    if (r->world && external_has_remarks(s, r->world)) { /* such as the error of a thread */
-        g_string_append(text,
-                        "  a program has written to its standard error: --trace - prints it\n\n");
-    }
+    put_standard_error(&p, s, r);
     from = text->len;
     put_mistakes(&p, s, r);
     mark_false_verdicts(text, from);

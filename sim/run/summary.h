@@ -18,6 +18,9 @@ void summary_append_verdicts(const GArray *verdicts, run_status status, const ch
  * shell. */
 void summary_append_command(const scenario *s, uint64_t seed, bool is_untrusted, GString *text);
 
+/* The value of run_result.remarks. To be freed. */
+char *summary_remarks_json(const scenario *s, const run_result *r);
+
 /* Appends the JSON object and a line end. Times are integers in ns. */
 void result_append_json(const scenario *s, const run_result *r, GString *text);
 

@@ -13,18 +13,11 @@ typedef enum style { PLAIN, BOLD, DIM, GREEN, RED, YELLOW } style;
 typedef struct page {
     GString *text;
     bool colour;
-    GArray *remarks; /* receives a copy of each remark; may be NULL */
+    GString *remarks; /* a JSON list that receives each remark; may be NULL */
 } page;
 
-/* A line of the summary that helps to understand a verdict. */
-typedef struct remark {
-    const char *kind; /* for programs: "broken_assumption" */
-    char *label, *text;
-} remark;
-
-/* All remarks of the summary. To be freed with g_array_free(). */
-GArray *summary_remarks(const scenario *s, const run_result *r);
-/* Adds a copy to `remarks` of the page. */
+/* A remark is a line of the summary that helps to understand a verdict. Adds it to `remarks` of the
+ * page. `kind` is for programs: "broken_assumption". */
 void keep_remark(page *p, const char *kind, const char *label, const char *words);
 
 void put(page *p, style how, const char *words);

@@ -1,0 +1,60 @@
+/* The remarks that `dasim run` prints beside its verdicts, such as a call that has failed. Without
+ * them, runs that have tested nothing would look like runs that have passed a test. */
+#include "report/report.h"
+#include "report/tables.h"
+
+#include <inttypes.h>
+#include <sqlite3.h>
+
+enum { FIRST_CELL, RUNS, SEED, LABEL, TEXT }; /* columns of the query */
+
+static const char *text_at(sqlite3_stmt *row, int column)
+{
+    const char *text = (const char *)sqlite3_column_text(row, column);
+    return text ? text : "";
+}
+
+static void add_remark(text_table *t, const analysis *a, sqlite3_stmt *row)
+{
+    const analysis_cell *first = a->cells->pdata[sqlite3_column_int64(row, FIRST_CELL)];
+    const char *label = text_at(row, LABEL);
+    uint64_t all = 0;
+    for (guint i = 0; i < a->cells->len; i++) {
+        all += ((const analysis_cell *)a->cells->pdata[i])->seeds->len;
+    }
+    text_table_take(t, g_strdup_printf("%" PRIu64 " of %" PRIu64,
+                                       (uint64_t)sqlite3_column_int64(row, RUNS), all));
+    bool has_cells = a->cells->len > 1;
+    text_table_take(t, g_strdup_printf("%s%sseed %" PRIu64,
+                                       has_cells ? report_cell_name(first->label) : "",
+                                       has_cells ? ", " : "",
+                                       (uint64_t)sqlite3_column_int64(row, SEED)));
+    text_table_take(t, g_strconcat(label, *label ? ": " : "", text_at(row, TEXT), NULL));
+}
+
+/* Other tables have the replaced properties, and the runs with a violation, which three kinds of
+ * remarks only explain. */
+bool report_append_remarks(store *s, const analysis *a, text_table_style style, GString *out,
+                           GError **error)
+{
+    static const query_table table = {
+        "SELECT min(l.key), sum(m.runs), m.seed, m.remark_label, m.text "
+        "FROM json_each(?1) l JOIN remarks m ON m.cell = l.value WHERE m.kind NOT IN "
+        "('replaced_property', 'broken_assumption', 'wrong_suspicion', 'lost_storage') "
+        "GROUP BY m.kind, m.remark_label ORDER BY m.kind, m.remark_label",
+        "rll",
+        {"runs", "first of them", "its remark", NULL},
+        add_remark,
+    };
+    return report_append_query(s, a, &table, style, out, error);
+}
+
+bool report_append_remarks_json(store *s, int64_t cell, GString *out, GError **error)
+{
+    return report_append_cell_query(
+        s,
+        "SELECT json_group_array(json_object('kind', kind, 'label', remark_label, 'runs', runs, "
+        "                                    'seed', seed, 'text', text)) "
+        "FROM (SELECT * FROM remarks WHERE cell = ?1 ORDER BY kind, remark_label)",
+        cell, out, error);
+}
