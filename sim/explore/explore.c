@@ -203,7 +203,7 @@ bool explore_prepare(exploration *x, scenario *s, GError **error)
         return refuse_at(s, error, 0, "the functions of property() or reach use too much data");
     }
     x->config = s->world;
-    x->options.times.compared = scenario_compared_durations(s);
+    x->options.times.watch = scenario_time_watch(s);
     const char *reason = set_links(x);
     if (reason) {
         return refuse(s, error, "links", reason);
@@ -335,6 +335,9 @@ static bool adapt_times(exploration *x, GError **error)
     case STEP_COMPARES:
         times_add(&x->times, r->need, "compared durations that differ by");
         break;
+    case STEP_DIVIDES_AGE:
+        times_add(&x->times, r->need, "a division by");
+        break;
     case STEP_NEEDS_MEMORY:
         x->options.times.memory *= 2;
         break;
@@ -346,6 +349,11 @@ static bool adapt_times(exploration *x, GError **error)
                    "of 0 means never, test that first",
                    duration_format(r->need).text);
         return refuse(x->scenario, error, "run", text);
+    case STEP_DIVIDES_TIME:
+        return refuse(
+            x->scenario, error, "run",
+            "a node uses /, // or % on a time of its clock, so what it does can depend on the time "
+            "since the start of the run; subtract another time first, or use dasim sweep");
     case STEP_LOSES:
         return refuse(x->scenario, error, "processes",
                       "a process can lose a resource that it holds, and what it does depends on "

@@ -414,7 +414,12 @@ bool node_steps_accepts(node_steps *s, uint32_t node, uint32_t message)
     uint64_t *answer = map_at(&s->accepted, (uint64_t)node << 32 | message);
     if (*answer == 0) {
         node_steps_load(s, node);
+        node_steps_watch_times(s, true);
         *answer = node_steps_step_message(s, message, true) ? 2 : 1;
+        const time_watch seen = node_steps_watch_times(s, false);
+        if (*answer == 1 && (seen.needs_age || seen.orders > 0 || seen.is_lost)) {
+            node_steps_omit(s, OMITS_AGES); /* there is no step that could be checked */
+        }
     }
     return *answer == 2;
 }
@@ -463,12 +468,12 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
         node_steps_load(s, node);
         s->with_times = steps_with_times(s->world, s->client.id);
         s->lowest = STACK_MAX;
-        node_steps_watch_comparisons(s, s->times.tick);
+        node_steps_watch_times(s, true);
         bool fine = node_steps_run(s, input);
         bool has_read = steps_read_clock(s->world) || s->has_read_clock;
         if (!fine) {
             s->fails_at_random |= s->choices.drawn > 0;
-            node_steps_note_failure(s, node, has_read);
+            node_steps_note_failure(s, node, input, has_read);
             return 0;
         }
         r.has_own = s->has_own;

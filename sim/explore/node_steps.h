@@ -28,7 +28,7 @@ typedef struct step_times {
     bool delays_own;    /* in a run, time can pass before such a message arrives */
     int64_t memory;     /* ns: times that were stored longer ago are all the same */
     interval pause;     /* how long a node pauses, in ticks */
-    struct compared_durations *compared; /* by handlers in Lua, see units.h */
+    struct time_watch *watch; /* of handlers in Lua; NULL: none */
 } step_times;
 
 /* Have the waiting messages of a node to itself begun to arrive? Nothing comes before those of its
@@ -270,9 +270,11 @@ typedef enum step_problem {
     STEP_NEEDS_TIME,   /* `tick` is 0, but it matters how much time has passed */
     STEP_NEEDS_TICK,   /* a timer expires between two ticks: `need` is its time, ns */
     STEP_COMPARES,     /* a handler compares durations that differ by `need` ns: no whole ticks */
+    STEP_DIVIDES_AGE,  /* a handler divides an age by `need` ns: no whole ticks */
     STEP_NEEDS_MEMORY, /* it matters how long ago a time is that is older than `memory` */
     STEP_NEEDS_START,  /* it matters when the run has begun: the clock modulo a period */
     STEP_NEEDS_FIXED,  /* a handler compares its clock with `need`, a time since the start */
+    STEP_DIVIDES_TIME, /* a handler divides a time since the start */
     STEP_ENDLESS,      /* the node sends messages to itself without end */
     STEP_LOSES,        /* a process loses a resource, and would react to that */
     STEP_READS_TOKEN,  /* a process receives a fencing token, and would use it */

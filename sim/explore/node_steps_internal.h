@@ -8,7 +8,7 @@
 #include "explore/judge.h"
 #include "explore/node_desk.h"
 #include "explore/node_steps.h"
-#include "script/units.h"
+#include "script/time_watch.h"
 #include "explore/numbers.h"
 #include "explore/process_steps.h"
 
@@ -105,6 +105,8 @@ static inline size_t node_steps_head(const node_steps *s)
     return sizeof(client) + s->desks_size;
 }
 void node_steps_take_message(void *self, const sent_message *m);
+/* The number of times in a message that are not later than `latest`. */
+int64_t node_steps_message_times(node_steps *s, uint32_t message, int64_t latest);
 /* Does the node accept the message? If so, it handles it, unless `only_asks`. */
 bool node_steps_step_message(node_steps *s, uint32_t message, bool only_asks);
 
@@ -139,15 +141,15 @@ bool node_steps_run(node_steps *s, uint32_t input);
 /* node_views.c: what the present node is. Refuses timers that the search cannot have. */
 node_view node_steps_look(node_steps *s);
 
-/* time_checks.c: returns what handlers have compared since the last call, and notes it anew for
- * this tick; 0: notes nothing. */
-compared_durations node_steps_watch_comparisons(node_steps *s, int64_t tick);
+/* time_checks.c: returns what handlers in Lua have done with times since the last call. `is_on`: it
+ * notes this for the next ones. */
+time_watch node_steps_watch_times(node_steps *s, bool is_on);
 /* Is the result `r` of a step right at any other time, too? If not, says why. */
 bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                             bool has_read_clock);
 /* A handler of the node has failed. If it could measure a duration that the search does not know,
  * the problem is this duration, and not the failure. */
-void node_steps_note_failure(node_steps *s, uint32_t node, bool has_read_clock);
+void node_steps_note_failure(node_steps *s, uint32_t node, uint32_t input, bool has_read_clock);
 /* Notes whether the result would be another one with other large random numbers. Returns false if
  * the module then fails. */
 bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, const node_result *r);

@@ -35,6 +35,8 @@ typedef enum omission {
     OMITS_WEAK_SIGNAL = 1 << 18,
     /* In a run that never ends, others overtake a process that waits in a call again and again. */
     OMITS_OVERTAKING_CYCLE = 1 << 19,
+    /* A handler in Lua calculates with old times, and only some of their ages were tried. */
+    OMITS_AGES = 1 << 20,
 } omission;
 
 #endif

@@ -1,6 +1,9 @@
 /*
  * Does a handler always do the same? It runs once more at other times: all times that matter must
  * be declared as DASIM_TIME. And it runs with other random numbers if it draws large ones.
+ *
+ * Such trials can miss a condition. A handler in Lua also shows what it does with times (see
+ * script/time_watch.h), so the search knows whether its result is right for all of them.
  */
 #include "explore/node_steps_internal.h"
 
@@ -16,7 +19,7 @@ static const int64_t odd_times[] = {INT64_C(2711383844008), INT64_C(110864244503
 /* A handler can compare the age of a time with any duration, or with two of them. So it is tried
  * with ages from a microsecond to four days, each a quarter longer than the one before. Only the
  * first steps of a search try all of them; each later step tries one, and the longest. */
-enum { AGES = 120, THOROUGH_STEPS = 256, COMPARED_AGES = 256 };
+enum { AGES = 120, THOROUGH_STEPS = 256 };
 
 enum { MESSAGE_TIMES = 64 }; /* room for the times in a message */
 
@@ -83,15 +86,25 @@ static int64_t times_until(node_steps *s, uint32_t node, int64_t latest)
         .floor;
 }
 
-/* The number of stored times whose age the search does not know. */
-static int64_t old_times(node_steps *s, uint32_t node)
+static int64_t message_times(node_steps *s, uint32_t input, int64_t latest)
+{
+    return input < INPUT_BOOT ? node_steps_message_times(s, input, latest) : 0;
+}
+
+/* The search does not know the age of stored times up to this one. */
+static int64_t latest_old_time(const node_steps *s)
+{
+    return s->times.tick > 0 ? STEPS_NOW - s->times.memory : INT64_MAX;
+}
+
+/* The number of such times in the node and in the message that it handles. */
+static int64_t old_times(node_steps *s, uint32_t node, uint32_t input)
 {
     uint64_t *known = map_at(&s->old_times, node);
     if (*known == 0) {
-        const int64_t latest = s->times.tick > 0 ? STEPS_NOW - s->times.memory : INT64_MAX;
-        *known = 1 + (uint64_t)times_until(s, node, latest);
+        *known = 1 + (uint64_t)times_until(s, node, latest_old_time(s));
     }
-    return (int64_t)*known - 1;
+    return (int64_t)*known - 1 + message_times(s, input, latest_old_time(s));
 }
 
 /* Makes all declared times of the present node the same. */
@@ -142,7 +155,7 @@ static time_shift scattered(int64_t oldest, int64_t count, int64_t by)
 static bool is_same_apart(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                           int64_t by)
 {
-    const int64_t count = old_times(s, node), step = MIN(by, STEPS_NOW / 4 / count);
+    const int64_t count = old_times(s, node, input), step = MIN(by, STEPS_NOW / 4 / count);
     const time_shift ascending = {0, INT64_MAX, STEPS_NOW - count * step, step, 0};
     const time_shift descending = {0, INT64_MAX, STEPS_NOW - step, -step, 0};
     return ignores_times(s, node, input, r, STEPS_NOW, ascending) &&
@@ -151,12 +164,13 @@ static bool is_same_apart(node_steps *s, uint32_t node, uint32_t input, const no
              ignores_times(s, node, input, r, STEPS_NOW, scattered(INT64_MAX, count, by))));
 }
 
-compared_durations node_steps_watch_comparisons(node_steps *s, int64_t tick)
+time_watch node_steps_watch_times(node_steps *s, bool is_on)
 {
-    compared_durations before = {0};
-    if (s->times.compared) {
-        before = *s->times.compared;
-        *s->times.compared = (compared_durations){.tick = tick};
+    time_watch before = {0};
+    if (s->times.watch) {
+        before = *s->times.watch;
+        *s->times.watch =
+            (time_watch){.is_on = is_on, .tick = s->times.tick, .oldest = latest_old_time(s)};
     }
     return before;
 }
@@ -173,15 +187,6 @@ static bool is_same_at_all_ages(node_steps *s, uint32_t node, uint32_t input, co
         same = is_same(s, node, input, r, age_at(i));
     }
     s->aged_steps++;
-    /* A handler in Lua shows what it compares. The age grows by the smallest difference each time,
-     * so it passes no value at which a comparison changes its result. */
-    int64_t by = 0, gap = s->times.compared != NULL;
-    for (uint32_t i = 0; i < COMPARED_AGES && same && gap > 0 && gap < STEPS_NOW / 4 - by; i++) {
-        by += gap;
-        node_steps_watch_comparisons(s, 1);
-        same = is_same(s, node, input, r, by);
-        gap = node_steps_watch_comparisons(s, 0).smallest;
-    }
     return same;
 }
 
@@ -260,7 +265,7 @@ static bool is_same_scattered(node_steps *s, uint32_t node, uint32_t input, cons
                               int64_t by)
 {
     const time_shift usual = s->after;
-    const time_shift older = scattered(usual.oldest, old_times(s, node) + MESSAGE_TIMES, by);
+    const time_shift older = scattered(usual.oldest, old_times(s, node, input) + MESSAGE_TIMES, by);
     uint32_t then;
     return acts_the_same(s, node, input, r, STEPS_NOW, &older, &usual, &then) && then == r->node;
 }
@@ -270,7 +275,7 @@ static bool is_same_scattered(node_steps *s, uint32_t node, uint32_t input, cons
 static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                             bool has_read_clock)
 {
-    const int64_t a_day = 24 * an_hour, count = old_times(s, node);
+    const int64_t a_day = 24 * an_hour, count = old_times(s, node, input);
     const int64_t step = a_day / (count + MESSAGE_TIMES);
     bool same = is_same_older(s, node, input, r, a_day, step) &&
                 is_same_older(s, node, input, r, a_day, -step);
@@ -287,12 +292,60 @@ static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const 
     return same;
 }
 
-/* Can a comparison change its result only at a whole tick? A difference as large as the clock is
- * one between a time and 0, which stands for "never". */
-static bool has_short_ticks(node_steps *s, int64_t uneven)
+/* Old times are all equal in a state. If a handler in Lua compares them, it runs in ascending and
+ * descending order, too, and `seen` gets what it does then. Is the result the same? */
+static bool is_same_in_orders(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                              time_watch *seen)
 {
-    if (uneven > 0 && uneven < STEPS_NOW / 4) {
-        s->need = uneven;
+    if (seen->orders == 0) {
+        return true;
+    }
+    const int64_t count = old_times(s, node, input);
+    *s->times.watch = *seen;
+    const bool same =
+        is_same_older(s, node, input, r, count, 1) && is_same_older(s, node, input, r, 0, -1);
+    *seen = node_steps_watch_times(s, false);
+    /* The three runs have all orders of two times, and all results of a single comparison. */
+    seen->is_lost |= count > 2 && seen->orders > 3;
+    if (!same) {
+        s->problem = STEP_NEEDS_MEMORY; /* and not a tick for the nanoseconds of this trial */
+    }
+    return same;
+}
+
+/* Is what a handler in Lua has done right for all ages of old times? If no memory is long enough to
+ * decide this, the search goes on, but is no proof. */
+static bool knows_ages(node_steps *s, const time_watch *seen)
+{
+    if (seen->needs_age) {
+        node_steps_refuse(s, s->times.tick > 0 ? STEP_NEEDS_MEMORY : STEP_NEEDS_TIME);
+    } else if (seen->is_lost) {
+        node_steps_omit(s, OMITS_AGES);
+    }
+    return s->problem == STEP_FINE;
+}
+
+/* The clocks of a search are always later than a fixed time. */
+static bool has_no_fixed_time(node_steps *s, const time_watch *seen)
+{
+    if (seen->fixed > 0) {
+        s->need = seen->fixed;
+        s->problem = STEP_NEEDS_FIXED;
+    }
+    return seen->fixed == 0;
+}
+
+/* Can a comparison or a division change its result only at a whole tick? A difference as large as
+ * the clock is one with a duration that stands for "never". */
+static bool has_short_ticks(node_steps *s, const time_watch *seen)
+{
+    if (seen->divides_time) { /* no tick is right */
+        node_steps_refuse(s, STEP_DIVIDES_TIME);
+    } else if (seen->divisor > 0) {
+        s->need = seen->divisor;
+        node_steps_refuse(s, STEP_DIVIDES_AGE);
+    } else if (seen->uneven > 0 && seen->uneven < STEPS_NOW / 4) {
+        s->need = seen->uneven;
         node_steps_refuse(s, STEP_COMPARES);
     }
     return s->problem == STEP_FINE;
@@ -301,11 +354,9 @@ static bool has_short_ticks(node_steps *s, int64_t uneven)
 bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                             bool has_read_clock)
 {
-    const compared_durations compared = node_steps_watch_comparisons(s, 0);
-    const int64_t need = s->need, uneven = compared.uneven;
-    if (compared.fixed > 0) { /* the clocks of a search are always later */
-        s->need = compared.fixed;
-        s->problem = STEP_NEEDS_FIXED;
+    time_watch seen = node_steps_watch_times(s, false);
+    const int64_t need = s->need;
+    if (!has_no_fixed_time(s, &seen)) {
         return false;
     }
     if (s->problem == STEP_NEEDS_TICK) { /* a better reason is that no tick is right */
@@ -321,22 +372,27 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
             node_steps_omit(s, OMITS_OFF_TICK);
         }
         return has_declared_times(s, node, input, r, has_read_clock) &&
-               has_short_ticks(s, uneven) && has_long_memory(s, node, input, r, has_read_clock);
+               is_same_in_orders(s, node, input, r, &seen) && has_no_fixed_time(s, &seen) &&
+               has_short_ticks(s, &seen) && knows_ages(s, &seen) &&
+               has_long_memory(s, node, input, r, has_read_clock);
     }
-    const bool sees_times = s->with_times >> s->lowest != 0; /* a component sees only its own */
-    if ((has_read_clock && !is_timeless(s, node, input, r)) ||
-        (sees_times && old_times(s, node) > 0 &&
+    /* A component sees only its own times, and those of its message. */
+    const bool sees_times =
+        s->with_times >> s->lowest != 0 || message_times(s, input, INT64_MAX) > 0;
+    if (seen.divides_time || (has_read_clock && !is_timeless(s, node, input, r)) ||
+        (sees_times && old_times(s, node, input) > 0 &&
          !is_same_at_all_ages(s, node, input, r, is_same_apart))) {
         node_steps_refuse(s, STEP_NEEDS_TIME);
     }
-    return s->problem == STEP_FINE;
+    return s->problem == STEP_FINE && knows_ages(s, &seen);
 }
 
-void node_steps_note_failure(node_steps *s, uint32_t node, bool has_read_clock)
+void node_steps_note_failure(node_steps *s, uint32_t node, uint32_t input, bool has_read_clock)
 {
     const bool can_have_times = !s->times.is_free && s->processes == NULL;
     const bool can_measure =
-        old_times(s, node) > 0 && times_until(s, node, INT64_MAX) + has_read_clock >= 2;
+        old_times(s, node, input) > 0 &&
+        times_until(s, node, INT64_MAX) + message_times(s, input, INT64_MAX) + has_read_clock >= 2;
     if (can_have_times && can_measure && world_failure(s->world)->error == MODULE_CHECK) {
         node_steps_refuse(s, s->times.tick > 0 ? STEP_NEEDS_MEMORY : STEP_NEEDS_TIME);
     }

@@ -347,11 +347,6 @@ bool steps_read_clock(const world *w)
     return w->clock_readers != 0;
 }
 
-static bool is_time(int64_t value)
-{
-    return value >= STEPS_NOW / 2 && value < STEPS_NOW * 2;
-}
-
 static int64_t shifted(int64_t time, time_shift *shift)
 {
     time -= shift->by;
@@ -374,7 +369,7 @@ static inline void shift_field(const world *w, const time_field *f, void *block,
     for (size_t at = f->offset; count > 0; count--, at += f->stride) {
         int64_t value;
         memcpy(&value, (char *)block + at, sizeof value);
-        if (is_time(value)) {
+        if (steps_is_time(value)) {
             value = shifted(value, shift);
             memcpy((char *)block + at, &value, sizeof value);
         }
@@ -393,7 +388,7 @@ uint32_t steps_with_times(const world *w, uint32_t node)
     for (const time_field *f = w->time_fields; f->fields; f++) {
         for (uint32_t i = 0; i < f->count; i++) {
             int64_t value = field_value(block_of(w, node, f), &f->fields[f->index], f->offset, i);
-            components |= (uint32_t)is_time(value) << f->component;
+            components |= (uint32_t)steps_is_time(value) << f->component;
         }
     }
     return components;
@@ -415,8 +410,8 @@ time_shift steps_shift_node(world *w, uint32_t node, time_shift shift)
     return shift;
 }
 
-void steps_shift_message(const world *w, uint32_t component, uint32_t type, void *body,
-                         uint32_t size, time_shift shift)
+time_shift steps_shift_message(const world *w, uint32_t component, uint32_t type, void *body,
+                               uint32_t size, time_shift shift)
 {
     const dasim_field *fields = w->stack[component].algorithm->messages[type].fields;
     for (uint32_t i = 0; fields && fields[i].name; i++) {
@@ -425,6 +420,7 @@ void steps_shift_message(const world *w, uint32_t component, uint32_t type, void
             shift_field(w, &f, body, size, &shift);
         }
     }
+    return shift;
 }
 
 void steps_forget_times(const world *w, const dasim_field *fields, void *body, uint32_t size)

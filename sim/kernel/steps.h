@@ -70,10 +70,15 @@ int64_t steps_timer_duration(const world *w, uint32_t node, uint32_t timer);
 void steps_set_clock(world *w, int64_t now);
 bool steps_read_clock(const world *w); /* a handler of the last step has read it */
 
+/* Does a field of the type DASIM_TIME with this value contain a time? Other values, such as 0, have
+ * a meaning of their own. */
+static inline bool steps_is_time(int64_t value)
+{
+    return value >= STEPS_NOW / 2 && value < STEPS_NOW * 2;
+}
+
 /* How times change: all become earlier by `by` (ns; it can be negative). Those that are then
- * `oldest` or earlier become `floor`, and each further one `step` later than the one before. A
- * field of the type DASIM_TIME contains a time if its value is between STEPS_NOW / 2 and
- * STEPS_NOW * 2; other values, such as 0, have a meaning of their own. */
+ * `oldest` or earlier become `floor`, and each further one `step` later than the one before. */
 typedef struct time_shift {
     int64_t by, oldest, floor, step;
     uint32_t scatter; /* not 0: a seed; each old time is earlier by a further 0 to 15 `step`s */
@@ -82,8 +87,8 @@ typedef struct time_shift {
 /* The times in the declared fields of a node, and its timers. Returns the shift for further times:
  * its `floor` is later by `step` for each old time of the node. */
 time_shift steps_shift_node(world *w, uint32_t node, time_shift shift);
-void steps_shift_message(const world *w, uint32_t component, uint32_t type, void *body,
-                         uint32_t size, time_shift shift);
+time_shift steps_shift_message(const world *w, uint32_t component, uint32_t type, void *body,
+                               uint32_t size, time_shift shift);
 /* A bit for each component of the node that has stored a time. */
 uint32_t steps_with_times(const world *w, uint32_t node);
 /* Sets the times in the fields to 0. */

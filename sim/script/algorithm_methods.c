@@ -391,7 +391,7 @@ static int me_check(lua_State *L)
 static int me_clock(lua_State *L)
 {
     const lua_component *c = component_at(L, 0, "me:clock()");
-    quantity_push(L, (quantity){DIMENSION_DURATION, dasim_clock(c->self)});
+    time_push(L, dasim_clock(c->self), false);
     return 1;
 }
 

@@ -47,6 +47,51 @@ void quantity_push(lua_State *L, quantity q)
     lua_setmetatable(L, -2);
 }
 
+/* ------------------------------------------------------------------------ times in a search */
+
+/* A duration that depends on times, see time_watch.h. Only a search has them. */
+typedef struct watched_handle {
+    quantity_handle plain;
+    time_terms terms;
+} watched_handle;
+
+time_watch *scenario_time_watch(scenario *s)
+{
+    return &s->script->time_watch;
+}
+
+static void push_watched(lua_State *L, int64_t value, time_terms terms)
+{
+    watched_handle *h = lua_newuserdatauv(L, sizeof *h, 0);
+    *h = (watched_handle){{{.kind = HANDLE_QUANTITY}, {DIMENSION_DURATION, value}}, terms};
+    lua_rawgetp(L, LUA_REGISTRYINDEX, &keys[HANDLE_QUANTITY]);
+    lua_setmetatable(L, -2);
+}
+
+void time_push(lua_State *L, int64_t value, bool is_stored)
+{
+    const time_watch *w = &script_of(L)->time_watch;
+    if (w->is_on && steps_is_time(value)) {
+        push_watched(L, value, time_watch_read(w, value, is_stored));
+    } else {
+        quantity_push(L, (quantity){DIMENSION_DURATION, value});
+    }
+}
+
+/* Only for a valid operand. */
+static bool is_watched(lua_State *L, int index)
+{
+    return script_of(L)->time_watch.is_on && lua_type(L, index) == LUA_TUSERDATA &&
+           lua_rawlen(L, index) == sizeof(watched_handle);
+}
+
+/* `q`: the value of the operand. */
+static time_terms terms_of(lua_State *L, int index, quantity q)
+{
+    return is_watched(L, index) ? ((const watched_handle *)lua_touserdata(L, index))->terms
+                                : (time_terms){.constant = (double)q.value};
+}
+
 /* ------------------------------------------------------------------------------- arithmetic */
 
 /* The operand as a quantity: a handle or a string with a unit; else an error. */
@@ -83,34 +128,58 @@ static dimension operands(lua_State *L, quantity *a, quantity *b)
     return d;
 }
 
-static int push_checked(lua_State *L, quantity q)
+/* `terms`: NULL if the result does not depend on times. */
+static int push_checked(lua_State *L, quantity q, const time_terms *terms)
 {
     if (!quantity_fits(q)) {
         fail_at(L, line_of_caller(L), "the result is too large for %s",
                 dimension_expected(q.dimension));
     }
-    quantity_push(L, q);
+    if (terms) {
+        push_watched(L, q.value, *terms);
+    } else {
+        quantity_push(L, q);
+    }
     return 1;
+}
+
+/* The first operand plus `sign` times the second one. */
+static int push_sum(lua_State *L, int sign)
+{
+    quantity a, b;
+    const dimension d = operands(L, &a, &b);
+    const quantity sum = {d, a.value + sign * b.value};
+    if (!is_watched(L, 1) && !is_watched(L, 2)) {
+        return push_checked(L, sum, NULL);
+    }
+    const time_terms terms = time_terms_add(terms_of(L, 1, a), sign, terms_of(L, 2, b));
+    return push_checked(L, sum, &terms);
+}
+
+/* `value` is `factor` times `q`, the operand at `index`. */
+static int push_multiple(lua_State *L, int index, quantity q, double factor, int64_t value)
+{
+    if (!is_watched(L, index)) {
+        return push_checked(L, (quantity){q.dimension, value}, NULL);
+    }
+    const time_terms terms = time_terms_add((time_terms){0}, factor, terms_of(L, index, q));
+    return push_checked(L, (quantity){q.dimension, value}, &terms);
 }
 
 static int add(lua_State *L)
 {
-    quantity a, b;
-    dimension d = operands(L, &a, &b);
-    return push_checked(L, (quantity){d, a.value + b.value});
+    return push_sum(L, 1);
 }
 
 static int subtract(lua_State *L)
 {
-    quantity a, b;
-    dimension d = operands(L, &a, &b);
-    return push_checked(L, (quantity){d, a.value - b.value});
+    return push_sum(L, -1);
 }
 
 static int negate(lua_State *L)
 {
     quantity a = operand(L, 1);
-    return push_checked(L, (quantity){a.dimension, -a.value});
+    return push_multiple(L, 1, a, -1, -a.value);
 }
 
 /* The nearest integer; INT64_MAX if the value is too large or not a number. */
@@ -129,15 +198,16 @@ static int scale(lua_State *L, quantity q, int factor)
                 "a value with a unit cannot be multiplied by %s, only by a number",
                 describe(L, factor, found));
     }
+    const int other = 3 - factor;
     int is_integer;
     int64_t integer = lua_tointegerx(L, factor, &is_integer);
     if (is_integer) {
         int64_t product;
         bool over = __builtin_mul_overflow(q.value, integer, &product);
-        return push_checked(L, (quantity){q.dimension, over ? INT64_MAX : product});
+        return push_multiple(L, other, q, (double)integer, over ? INT64_MAX : product);
     }
     volatile double product = (double)q.value * lua_tonumber(L, factor); /* no fused rounding */
-    return push_checked(L, (quantity){q.dimension, nearest_whole(product)});
+    return push_multiple(L, other, q, lua_tonumber(L, factor), nearest_whole(product));
 }
 
 static int multiply(lua_State *L)
@@ -153,6 +223,22 @@ static int64_t nearest_quotient(int64_t value, int64_t divisor)
     return (int64_t)(halves / 2 + halves % 2);
 }
 
+/* The operands of /, // or %. */
+static dimension division_operands(lua_State *L, quantity *a, quantity *b)
+{
+    const dimension d = operands(L, a, b);
+    if (b->value == 0) {
+        fail_at(L, line_of_caller(L), "division by 0");
+    }
+    for (int i = 1; i <= 2; i++) {
+        if (is_watched(L, i)) {
+            time_watch_divide(&script_of(L)->time_watch, terms_of(L, i, i == 1 ? *a : *b),
+                              b->value);
+        }
+    }
+    return d;
+}
+
 /* quantity / number is a quantity; quantity / quantity is a number. */
 static int divide(lua_State *L)
 {
@@ -160,10 +246,11 @@ static int divide(lua_State *L)
         quantity a = operand(L, 1);
         int64_t integer = lua_tointeger(L, 2); /* 0 if the number has a fraction */
         if (integer != 0) {
-            return push_checked(L, (quantity){a.dimension, nearest_quotient(a.value, integer)});
+            return push_multiple(L, 1, a, 1 / (double)integer, nearest_quotient(a.value, integer));
         }
         double quotient = lua_tonumber(L, 2) == 0 ? 1e300 : (double)a.value / lua_tonumber(L, 2);
-        return push_checked(L, (quantity){a.dimension, nearest_whole(quotient)});
+        double factor = lua_tonumber(L, 2) == 0 ? 0 : 1 / lua_tonumber(L, 2);
+        return push_multiple(L, 1, a, factor, nearest_whole(quotient));
     }
     if (lua_type(L, 1) == LUA_TNUMBER && lua_tonumber(L, 1) != 0) {
         fail_at(L, line_of_caller(L),
@@ -171,20 +258,14 @@ static int divide(lua_State *L)
                 "count / (time / s)");
     }
     quantity a, b;
-    operands(L, &a, &b);
-    if (b.value == 0) {
-        fail_at(L, line_of_caller(L), "division by 0");
-    }
+    division_operands(L, &a, &b);
     lua_pushnumber(L, (double)a.value / (double)b.value);
     return 1;
 }
 
 /* The largest integer that is not above a / b. */
-static int64_t floored(lua_State *L, int64_t a, int64_t b)
+static int64_t floored(int64_t a, int64_t b)
 {
-    if (b == 0) {
-        fail_at(L, line_of_caller(L), "division by 0");
-    }
     return a / b - (a % b != 0 && (a < 0) != (b < 0));
 }
 
@@ -192,59 +273,49 @@ static int64_t floored(lua_State *L, int64_t a, int64_t b)
 static int divide_whole(lua_State *L)
 {
     quantity a, b;
-    operands(L, &a, &b);
-    lua_pushinteger(L, floored(L, a.value, b.value));
+    division_operands(L, &a, &b);
+    lua_pushinteger(L, floored(a.value, b.value));
     return 1;
 }
 
 static int remainder_of(lua_State *L)
 {
     quantity a, b;
-    dimension d = operands(L, &a, &b);
-    return push_checked(L, (quantity){d, a.value - floored(L, a.value, b.value) * b.value});
-}
-
-compared_durations *scenario_compared_durations(scenario *s)
-{
-    return &s->script->compared;
+    dimension d = division_operands(L, &a, &b);
+    return push_checked(L, (quantity){d, a.value - floored(a.value, b.value) * b.value}, NULL);
 }
 
 /* -1, 0 or 1: the first operand is less than the second one, equal, or greater. */
-static int compare(lua_State *L)
+static int compare(lua_State *L, time_relation relation)
 {
     quantity a, b;
-    compared_durations *c = &script_of(L)->compared;
-    bool are_durations = operands(L, &a, &b) == DIMENSION_DURATION;
-    int64_t low = MIN(a.value, b.value), high = MAX(a.value, b.value);
-    if (are_durations && high >= STEPS_NOW / 2 && high <= STEPS_NOW * 2 && low > 0 &&
-        low < STEPS_NOW / 4) {
-        c->fixed = low;
-    }
-    if (are_durations && c->tick > 0) {
-        int64_t gap = (int64_t)MIN((uint64_t)high - (uint64_t)low, INT64_MAX);
-        c->smallest = MAX(c->smallest > 0 ? MIN(c->smallest, gap) : gap, 1);
-        if (gap % c->tick != 0) {
-            c->uneven = c->uneven > 0 ? MIN(c->uneven, gap) : gap;
+    time_watch *w = &script_of(L)->time_watch;
+    if (operands(L, &a, &b) == DIMENSION_DURATION && w->is_on) {
+        int64_t difference; /* a field can contain any value */
+        if (__builtin_sub_overflow(a.value, b.value, &difference) || difference == INT64_MIN) {
+            difference = a.value > b.value ? INT64_MAX : -INT64_MAX;
         }
+        time_watch_compare(w, relation, difference,
+                           time_terms_add(terms_of(L, 1, a), -1, terms_of(L, 2, b)));
     }
     return (a.value > b.value) - (a.value < b.value);
 }
 
 static int is_equal(lua_State *L)
 {
-    lua_pushboolean(L, compare(L) == 0);
+    lua_pushboolean(L, compare(L, TIME_EQUAL) == 0);
     return 1;
 }
 
 static int is_less(lua_State *L)
 {
-    lua_pushboolean(L, compare(L) < 0);
+    lua_pushboolean(L, compare(L, TIME_LESS) < 0);
     return 1;
 }
 
 static int is_at_most(lua_State *L)
 {
-    lua_pushboolean(L, compare(L) <= 0);
+    lua_pushboolean(L, compare(L, TIME_AT_MOST) <= 0);
     return 1;
 }
 

@@ -166,8 +166,8 @@ GError *scenario_take_error(scenario *s);
 /* Are the nodes now as the case says? False if its function failed: scenario_callback_error(). */
 bool scenario_reaches(scenario *s, const world *w, const scenario_case *c);
 
-/* What its functions have compared, see units.h. The caller can reset it. */
-struct compared_durations *scenario_compared_durations(scenario *s);
+/* What its functions have done with times, see time_watch.h. The caller can reset it. */
+struct time_watch *scenario_time_watch(scenario *s);
 
 /* For a search through all runs (sim/explore). After scenario_begin_search(), the functions of
  * property() can read no times, and say what they have read. */

@@ -12,6 +12,7 @@
 #include "sandbox/sandbox.h"
 #include "script/scenario.h"
 #include "script/source.h"
+#include "script/time_watch.h"
 #include "script/values.h"
 
 enum { NAME_SIZE = PROCESS_NAME_SIZE };
@@ -20,6 +21,9 @@ struct property;
 typedef struct script script;
 
 script *script_of(lua_State *L);
+
+/* Pushes a duration that a handler reads: from a field if `is_stored`, otherwise from its clock. */
+void time_push(lua_State *L, int64_t value, bool is_stored);
 
 /* Allocates zeroed bytes that live as long as the scenario. Raises an error if the scenario needs
  * more than 512 MiB in total. */
@@ -244,7 +248,7 @@ struct script {
     bool outer_is_watched;  /* its tables report assignments; otherwise each call is checked */
     bool outer_is_assigned; /* since the last check */
     uint64_t last_serial;   /* of a descriptor */
-    compared_durations compared;
+    time_watch time_watch;
     struct searched *searched; /* NULL: this is no search through all runs */
     const struct shape
         *shapes[STACK_MAX][2][OPERATIONS_MAX]; /* of arguments; see argument_shape() */

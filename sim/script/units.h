@@ -23,15 +23,6 @@ typedef struct quantity {
     int64_t value;
 } quantity;
 
-/* How much the durations differ that the functions of a scenario compare, in ns. A search learns
- * from it at which moments an algorithm in Lua can decide differently. */
-typedef struct compared_durations {
-    int64_t tick;     /* 0: nothing is noted */
-    int64_t smallest; /* the smallest difference, but at least 1; 0: there was no comparison */
-    int64_t uneven;   /* the smallest one that is not a multiple of `tick`; 0: none */
-    int64_t fixed; /* a time since the start with which a clock was compared, whatever `tick` is */
-} compared_durations;
-
 typedef enum units_error {
     UNITS_FINE,
     UNITS_NO_NUMBER, /* "fast" */

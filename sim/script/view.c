@@ -100,7 +100,7 @@ void leaf_push(lua_State *L, const shape *s, int64_t value)
         lua_pushboolean(L, value != 0);
         break;
     case SHAPE_TIME:
-        quantity_push(L, (quantity){DIMENSION_DURATION, value});
+        time_push(L, value, true);
         break;
     case SHAPE_CHOICE:
         if (name) {
