@@ -7,7 +7,8 @@
 
 enum {
     DECIMALS_MAX = 12,
-    DECIMALS_USUAL = 6 /* more only for a value that would have less than two digits */
+    DECIMALS_USUAL = 6, /* more only for a value that would have less than two digits */
+    ASYMMETRY_MAX = 2   /* of an interval that "±" can describe: longer side / shorter side */
 };
 
 number_unit number_unit_for(const char *unit, double largest)
@@ -96,16 +97,16 @@ char *number_with_interval(estimate e, number_unit unit)
     if (isinf(half) || half == 0) {
         return value;
     }
-    const int decimals = decimals_for(e.value, half, unit);
-    char *below = fixed((e.value - e.low) / unit.divisor, decimals);
-    char *above = fixed((e.high - e.value) / unit.divisor, decimals);
-    char *interval = number_interval(e, unit);
-    char *text = !e.is_cut && strcmp(below, above) == 0
-                     ? g_strdup_printf("%s ± %s", value, above)
-                     : g_strdup_printf("%s (%s)", value, interval);
-    g_free(interval);
-    g_free(above);
-    g_free(below);
+    if (e.is_cut || half > ASYMMETRY_MAX * fmin(e.value - e.low, e.high - e.value)) {
+        char *interval = number_interval(e, unit);
+        char *text = g_strdup_printf("%s (%s)", value, interval);
+        g_free(interval);
+        g_free(value);
+        return text;
+    }
+    char *width = fixed(half / unit.divisor, decimals_for(e.value, half, unit));
+    char *text = g_strdup_printf("%s ± %s", value, width);
+    g_free(width);
     g_free(value);
     return text;
 }

@@ -18,8 +18,7 @@ number_unit number_unit_for(const char *unit, double largest);
 char *number_text(double value, double half_width, number_unit unit);
 /* "11.9 .. 12.3"; "all equal" if all runs have the same value; "-" if there is no interval. */
 char *number_interval(estimate e, number_unit unit);
-/* "12.1 ± 0.2" if both sides of the interval are equal as printed, and it was not cut; otherwise
- * "7.3 (4.9 .. 14.3)". */
+/* "12.1 ± 0.2"; "7.3 (4.9 .. 14.3)" if the interval is not symmetric, or was cut. */
 char *number_with_interval(estimate e, number_unit unit);
 /* The same for a quantile. A histogram knows a value from 2048 only to one part in 1024. So a
  * narrower interval is not shown, and a value without an interval has three digits. */

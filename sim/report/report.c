@@ -137,11 +137,14 @@ static void append_comparisons(const analysis *a, const analysis_comparison *c,
 
 static void append_metrics(const analysis *a, const char *const *names, GString *out)
 {
-    g_string_append(out, "\n## Metrics\n\n"
-                         "A mean is the ratio of the sums over all runs. Its 95 % interval is "
-                         "Student's t over the runs,\ncorrected for skewness. Percentiles are of "
-                         "all values of all runs; `-`: fewer than 10 values are\nlarger. "
-                         "`runs` counts those that have a value of the metric.\n");
+    g_string_append(
+        out,
+        "\n## Metrics\n\n"
+        "A mean is the ratio of the sums over all runs. Its 95 % interval is "
+        "Student's t over the runs,\ncorrected for skewness. Percentiles are of "
+        "all values of all runs; `-`: fewer than 10 values are\nlarger. "
+        "`runs` counts those that have a value of the metric. In other tables, ± is the\nlonger "
+        "side of the interval; if that is more than twice the other one, they show both ends.\n");
     for (guint i = 0; i < a->metrics->len; i++) {
         const analysis_metric *m = a->metrics->pdata[i];
         if (is_wanted(m, names)) {
