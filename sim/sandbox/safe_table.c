@@ -89,6 +89,8 @@ static int remove_at(lua_State *lua)
                       2, "position out of bounds");
     if (!push_copy(lua, position))
         lua_geti(lua, 1, position);
+    if (position > size && lua_isuserdata(lua, 1)) /* to assign nil there would append it */
+        return 1;
     pay_range(lua, position, size, 4);
     for (; position < size; position++) {
         sandbox_charge(lua, 0);
