@@ -62,6 +62,10 @@ static quantity operand(lua_State *L, int index)
         quantity_parse(lua_tostring(L, index), &q, NULL) == UNITS_FINE) {
         return q;
     }
+    if (lua_isnil(L, index)) {
+        fail_at(L, line_of_caller(L), "attempt to calculate or compare with %s and a nil value",
+                describe(L, 3 - index, found));
+    }
     if (!(lua_type(L, index) == LUA_TNUMBER && lua_tonumber(L, index) == 0)) {
         fail_at(L, line_of_caller(L), "%s has no unit; write for example 5 * ms",
                 describe(L, index, found));

@@ -315,6 +315,7 @@ bool external_push_maker(lua_State *L, const char *service);
 void external_choose_service(lua_State *L, int line, const dasim_algorithm *a, const char *service);
 /* Pushes the table of a service that dasim does not know, if there is a module that provides it. */
 bool stack_push_service(lua_State *L, const char *name);
+#define SERVICE_NAME_KEY "__service" /* in the metatable of such a table */
 /* Pushes the table of any service, if the user has folders with modules. A module that cannot be
  * loaded provides nothing, so only the name of the algorithm leads to the reason. */
 bool stack_push_unknown_service(lua_State *L, const char *name);

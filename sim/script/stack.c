@@ -333,6 +333,8 @@ static void push_service(lua_State *L, const char *service)
     lua_pushstring(L, service);
     lua_pushcclosure(L, refuse_change, 1);
     lua_setfield(L, -2, "__newindex");
+    lua_pushstring(L, service);
+    lua_setfield(L, -2, SERVICE_NAME_KEY);
     sandbox_protect(L);
     lua_setmetatable(L, -2);
 }

@@ -145,6 +145,13 @@ bool table_inherits_values(lua_State *L, int index, const char *const *keys)
 
 void table_refuse_inherited(lua_State *L, int index, int line, const char *name)
 {
+    if (luaL_getmetafield(L, index, SERVICE_NAME_KEY) != LUA_TNIL) {
+        const char *service = luaL_tolstring(L, -1, NULL);
+        fail_at(L, line,
+                "%.60s is %.60s, the table of all algorithms of this service; write \"%.60s\" with "
+                "quotation marks for the service, or %.60s.NAME { } for an algorithm",
+                name, service, service, service);
+    }
     if (luaL_getmetafield(L, index, "__index") != LUA_TNIL) {
         fail_at(L, line,
                 "the table for %.60s inherits values through __index, which dasim does not read; "
