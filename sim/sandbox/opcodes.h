@@ -9,6 +9,7 @@
 
 enum opcode {
     OP_MOVE = 0,
+    OP_LOADI = 1,
     OP_LOADK = 3,
     OP_LOADNIL = 8,
     OP_GETUPVAL = 9,
@@ -22,9 +23,11 @@ enum opcode {
     OP_SETFIELD = 18,
     OP_NEWTABLE = 19,
     OP_SELF = 20,
+    OP_ADDI = 21,  /* the operators for two numbers follow, up to OP_MMBIN */
     OP_MMBIN = 46, /* follows an operation, for values that are no numbers */
     OP_MMBINK = 48,
     OP_NOT = 51,
+    OP_CONCAT = 53,
     OP_CLOSE = 54,
     OP_JMP = 56, /* the tests follow, up to OP_TEST */
     OP_EQ = 57,

@@ -23,8 +23,12 @@ typedef enum fact_kind {
                            * is called without arguments */
     FACT_COMPARES_PARAM,  /* the same for a variable whose only value is that of param(`name`) */
     FACT_COMPARES_NOT,    /* compares the result of `not` with a text or a number */
-    FACT_CALLS_METHOD,    /* calls the method `name` of `object` */
-    FACT_DISCARDS         /* calls the global function `name`, and does not use its result */
+    /* Compares the global variable `name` itself, or uses it as a condition. `upvalue` is _ENV. */
+    FACT_COMPARES_GLOBAL,
+    FACT_ASSERTS_CONSTANT, /* the condition of assert() is a text or a number, as it is written */
+    FACT_ASSERTS_RESULT,   /* it is the result of an operator such as -, # or .. */
+    FACT_CALLS_METHOD,     /* calls the method `name` of `object` */
+    FACT_DISCARDS          /* calls the global function `name`, and does not use its result */
 } fact_kind;
 
 typedef enum compared {
@@ -36,8 +40,9 @@ typedef enum compared {
     COMPARED_NIL,
     COMPARED_EMPTY_TABLE,
     COMPARED_TABLE,
-    COMPARED_SUB,   /* the result of a method sub(): a table or a text */
-    COMPARED_OUTER, /* a variable outside of the function, or a part of it: `outer_path` */
+    COMPARED_SUB,       /* the result of a method sub(): a table or a text */
+    COMPARED_OUTER,     /* a variable outside of the function, or a part of it: `outer_path` */
+    COMPARED_PARAMETER, /* a parameter, or a part of it: `outer_path` */
     COMPARED_AS_CONDITION
 } compared;
 

@@ -58,8 +58,14 @@ static void read_compared_result(const input *in, fact f, origin call, text othe
     }
 }
 
+/* Is the value in this register at instruction n made there, and not taken from a variable? */
+static bool is_written_out(const body *b, size_t n, uint32_t value, origin from)
+{
+    return from.in == b && origin_instruction(from).a == value && !flow_local(b, value, n);
+}
+
 /* Instruction number n uses the register `value` as a condition or compares it. It counts if the
- * value is a field, an entry of a field, or the result of a call. */
+ * value is a field, an entry of a field, a global variable, or the result of a call. */
 static void report_comparison(const input *in, const body *b, size_t n, uint32_t value, fact f,
                               text other)
 {
@@ -74,13 +80,18 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
     for (int i = 0; i < path.count; i++) {
         name = path.steps[i][0] ? path.steps[i] : name;
     }
+    if (path.count == 0 && path.global[0] && is_written_out(b, n, value, from)) {
+        f.kind = FACT_COMPARES_GLOBAL;
+        f.upvalue = path.upvalue;
+        name = path.global;
+    }
     if (name == NULL && (with == COMPARED_NUMBER || with == COMPARED_TEXT)) {
         read_compared_result(in, f, from, other);
     }
     if (name == NULL || (with == COMPARED_AS_CONDITION && flow_chooses_value(b, n))) {
         return;
     }
-    if (with == COMPARED_NIL || with == COMPARED_AS_CONDITION) {
+    if (f.kind == FACT_COMPARES && (with == COMPARED_NIL || with == COMPARED_AS_CONDITION)) {
         f.purpose = flow_purpose(b, n);
     }
     report_name(in, f, (text){name, strlen(name)}, other, (text){.size = 0});
@@ -92,8 +103,8 @@ static void read_comparison(const input *in, const body *b, size_t n, uint32_t v
     report_comparison(in, b, n, value, (fact){.with = with}, other);
 }
 
-/* Instruction n compares two registers. It counts if `other` can be shown to be a table, or the
- * result of `not`. */
+/* Instruction n compares two registers. It counts if `other` can be shown to be a table, the
+ * result of `not`, or a part of a variable. */
 static void read_comparison_with(const input *in, const body *b, size_t n, uint32_t value,
                                  uint32_t other)
 {
@@ -107,11 +118,24 @@ static void read_comparison_with(const input *in, const body *b, size_t n, uint3
         read_comparison(in, b, n, value, is_empty ? COMPARED_EMPTY_TABLE : COMPARED_TABLE, none);
     } else if (made.operation == OP_NOT) {
         read_comparison(in, b, n, value, COMPARED_NOT, none);
-    } else if (outer.upvalue > 0) {
-        report_comparison(in, b, n, value, (fact){.with = COMPARED_OUTER, .outer_path = &outer},
-                          none);
+    } else if (outer.upvalue > 0 || outer.argument > 0) {
+        compared with = outer.upvalue > 0 ? COMPARED_OUTER : COMPARED_PARAMETER;
+        report_comparison(in, b, n, value, (fact){.with = with, .outer_path = &outer}, none);
     } else if (text_is(flow_callee(from), "sub")) {
         read_comparison(in, b, n, value, COMPARED_SUB, none);
+    }
+}
+
+/* Instruction n calls assert(), whose first argument is in this register. */
+static void read_assertion(const input *in, const body *b, size_t n, uint32_t condition)
+{
+    origin from = flow_origin(b, n, condition);
+    uint32_t made = origin_instruction(from).operation;
+    bool is_constant = made >= OP_LOADI && made <= OP_LOADK;
+    bool is_result = made >= OP_ADDI && made <= OP_CONCAT && made != OP_NOT;
+    if ((is_constant || is_result) && is_written_out(b, n, condition, from)) {
+        fact_kind kind = is_constant ? FACT_ASSERTS_CONSTANT : FACT_ASSERTS_RESULT;
+        in->report(in->context, &(fact){.kind = kind, .line = b->lines[n]});
     }
 }
 
@@ -186,7 +210,9 @@ void bytecode_report(const input *in, const body *code, const variable *variable
         uint32_t a = i >> 7 & 0xFF, b = i >> 16 & 0xFF, c = i >> 24;
         fact f = {.line = code->lines[n]};
         text before = called[a];
-        called[a] = none;
+        if ((i & 0x7F) != OP_JMP && (i & 0x7F) != OP_EXTRAARG) { /* these have no register */
+            called[a] = none;
+        }
         switch (i & 0x7F) {
         case OP_SETUPVAL:
             f.kind = FACT_SETS_UPVALUE;
@@ -216,6 +242,9 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             if (c == 1) { /* 1 + the number of results */
                 f.kind = FACT_DISCARDS;
                 report_name(in, f, before, none, none);
+            }
+            if (c == 1 && b != 1 && text_is(before, "assert")) { /* B: 1 + that of arguments */
+                read_assertion(in, code, n, a + 1);
             }
             break;
         case OP_EQK:

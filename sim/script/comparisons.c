@@ -3,8 +3,10 @@
 #include "script/comparisons.h"
 
 #include "sandbox/sandbox.h"
+#include "text/nearest.h"
 
 #include <string.h>
+#include <strings.h>
 
 /* What the declarations so far say about a comparison. */
 typedef struct judgement {
@@ -61,6 +63,8 @@ static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil
     case COMPARED_SUB:
     case COMPARED_OUTER:
         return j->is_copy || shape_is_leaf(value);
+    case COMPARED_PARAMETER: /* in a handler, this is `me` itself */
+        return j->is_copy;
     default:
         return j->is_copy || can_be_nil || can_test_presence(j, value->kind);
     }
@@ -96,11 +100,26 @@ static void judge(judgement *j, const shape *value, int first)
     }
 }
 
+/* A field that dasim provides, such as me.id. A test of its presence is always accepted. */
+static void judge_built_in(judgement *j, shape_kind kind)
+{
+    static const shape of_kind[] =
+        {[SHAPE_NUMBER] = {.kind = SHAPE_NUMBER}, [SHAPE_SWITCH] = {.kind = SHAPE_SWITCH}};
+    if (can_be_right(j, &of_kind[kind], true)) {
+        j->can_be_right = true;
+    } else {
+        j->wrong = &of_kind[kind];
+    }
+}
+
 /* ------------------------------------------------------------------------------------ messages */
 
 /* What to write instead of a comparison that always has the same result. */
 static const char *comparison_advice(shape_kind kind, compared with)
 {
+    if (with == COMPARED_PARAMETER) {
+        return NULL;
+    }
     switch (kind) {
     case SHAPE_NODE:
         return with == COMPARED_TEXT || with == COMPARED_NUMBER ? NULL : "nobody";
@@ -145,6 +164,7 @@ G_GNUC_NORETURN static void refuse(lua_State *L, const fact *f, const shape *val
          [COMPARED_TABLE] = "but " NEVER_A_TABLE,
          [COMPARED_SUB] = "but never equal to a result of sub(); use sub() on both sides",
          [COMPARED_OUTER] = "but " NEVER_A_TABLE,
+         [COMPARED_PARAMETER] = "so it is never equal to `me`; the ID of this node is me.id",
          [COMPARED_AS_CONDITION] = "so it always counts as true"};
     char hint[96];
     if (value->kind == SHAPE_CHOICE && f->with == COMPARED_TEXT) {
@@ -157,6 +177,10 @@ G_GNUC_NORETURN static void refuse(lua_State *L, const fact *f, const shape *val
     }
     if (value == &count_method) {
         fail_at(L, f->line, "%s is a method, so it is never a number; write :count()", name);
+    }
+    if (value->kind == SHAPE_ROW && f->with == COMPARED_NUMBER) {
+        fail_at(L, f->line, "%s is %s, %s; to count, write %s:count()", name, kinds[value->kind],
+                results[f->with], name);
     }
     fail_at(L, f->line, "%s is %s, %s%s", name, kinds[value->kind], results[f->with],
             advice ? lua_pushfstring(L, "; compare it, for example %s == %s", name, advice) : "");
@@ -202,6 +226,9 @@ static void judge_inputs(judgement *j, const lua_component *c)
     }
     for (uint32_t i = 0; i < c->declaration->request_count; i++) {
         judge(j, &c->own_requests[i], 0);
+    }
+    if (j->fact->path->count == 1 && strcmp(j->fact->name, "from") == 0) {
+        judge_built_in(j, SHAPE_NUMBER);
     }
 }
 
@@ -284,16 +311,22 @@ static bool declares(lua_State *L, const lua_component *c, const char *name)
     return is;
 }
 
-void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f)
+static bool is_number_of_me(const value_path *path)
+{
+    static const char *const names[] = {"id", "nodes", "resources", "majority", NULL};
+    return strcmp(path->root, "me") == 0 && path->count == 1 &&
+           g_strv_contains(names, path->steps[0]);
+}
+
+static void check_field(const data_search *s, const lua_component *c, const fact *f)
 {
     judgement j = {s->L, f, .is_own = strcmp(f->path->root, "me") == 0};
     luaL_checkstack(s->L, 4, "functions of the scenario");
     if (f->with == COMPARED_SUB && source_defines(&script_of(s->L)->text, "sub")) {
         return;
     }
-    if (j.is_own && f->path->count == 1 && strcmp(f->name, "id") == 0) {
-        static const shape id = {.kind = SHAPE_NUMBER};
-        j.wrong = f->with == COMPARED_TEXT || f->with == COMPARED_NOT ? &id : NULL;
+    if (is_number_of_me(f->path)) {
+        judge_built_in(&j, SHAPE_NUMBER);
     } else if (j.is_own) {
         judge(&j, &c->state, 0);
         judge(&j, &c->stable, 0);
@@ -304,7 +337,9 @@ void comparison_check_in_handler(const data_search *s, const lua_component *c, c
     if (is_mistake(&j) && (j.is_own || has_declared_input(s, c)) &&
         (f->with != COMPARED_OUTER || is_outer_table(s, f->outer_path)) &&
         (!can_be_of_variant(&j) || declares(s->L, c, f->text)) &&
-        !source_passes_other(&script_of(s->L)->text, f->line, f->path->root)) {
+        !source_passes_other(&script_of(s->L)->text, f->line, f->path->root) &&
+        (f->outer_path == NULL || f->with == COMPARED_OUTER ||
+         variable_is_me(s->L, f->outer_path->root, f->line))) {
         refuse(s->L, f, j.wrong);
     }
     if (!j.can_be_right) {
@@ -312,25 +347,90 @@ void comparison_check_in_handler(const data_search *s, const lua_component *c, c
     }
 }
 
+void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f)
+{
+    const value_path *other = f->outer_path;
+    if (f->with != COMPARED_PARAMETER || (other->count == 0 && strcmp(other->root, "me") == 0)) {
+        check_field(s, c, f);
+    } else if (is_number_of_me(other)) {
+        fact with_number = *f;
+        with_number.with = COMPARED_NUMBER;
+        check_field(s, c, &with_number);
+    }
+}
+
+/* Is the global variable a function of the language? A function can have an _ENV of its own. */
+static bool is_function_of_language(const data_search *s, const fact *f)
+{
+    lua_State *L = s->L;
+    const GPtrArray *names = script_of(L)->names;
+    int top = lua_gettop(L);
+    luaL_checkstack(L, 4, "functions of the scenario");
+    sandbox_charge(L, names->len / 4);
+    lua_pushglobaltable(L);
+    bool is = g_strv_contains((const char *const *)names->pdata, f->name) &&
+              lua_getupvalue(L, s->object, f->upvalue) && lua_rawequal(L, -1, -2) &&
+              lua_getglobal(L, f->name) == LUA_TFUNCTION;
+    lua_settop(L, top);
+    return is;
+}
+
+/* Generic code can compare a value with a function, and can test whether Lua has a function. */
+static bool is_other_side_no_function(const data_search *s, const lua_component *c, const fact *f)
+{
+    const value_path *other = f->outer_path;
+    switch (f->with) {
+    case COMPARED_NIL:
+    case COMPARED_AS_CONDITION:
+        return field_of_node(c, f->name) != NULL;
+    case COMPARED_OUTER:
+        return strcmp(other->global, "nobody") == 0;
+    case COMPARED_PARAMETER:
+        return (other->argument == 2 && other->count > 0 && has_declared_input(s, c) &&
+                !source_passes_other(&script_of(s->L)->text, f->line, other->root)) ||
+               variable_is_me(s->L, other->root, f->line);
+    default:
+        return true;
+    }
+}
+
+void comparison_check_global(const data_search *s, const lua_component *c, const fact *f)
+{
+    if (is_function_of_language(s, f) && is_other_side_no_function(s, c, f)) {
+        fail_at(s->L, f->line,
+                "%s is a function of the language, so this test always has the same result; %s",
+                f->name,
+                field_of_node(c, f->name) ? lua_pushfstring(s->L, "did you mean me.%s?", f->name)
+                                          : "write a field, such as me.id or m.from");
+    }
+}
+
 /* ---------------------------------------------------------------------------------- properties */
 
-/* The operation of the stack that has this name in any case of its letters; NULL: there is none. */
-static const char *operation_like(const script *of, const char *name)
+/* The operation of the stack that has this name, or else the most similar one; NULL: none. */
+static const char *operation_like(lua_State *L, const char *name)
 {
-    char capitals[128] = "";
-    for (size_t i = 0; name[i] && i + 1 < sizeof capitals; i++) {
-        capitals[i] = name[i] >= 'a' && name[i] <= 'z' ? (char)(name[i] - 'a' + 'A') : name[i];
-    }
-    const world_config *config = &of->out->world;
+    const char *names[2 * STACK_MAX * OPERATIONS_MAX];
+    size_t count = 0;
+    const world_config *config = &script_of(L)->out->world;
     for (uint32_t i = 0; i < 2 * config->stack_size; i++) {
         for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
             const dasim_message *o = operation_of(config->stack[i / 2].algorithm, i % 2, op);
-            if (o && strcmp(o->name, capitals) == 0) {
+            if (o && strcmp(o->name, name) == 0) {
                 return o->name;
+            }
+            if (o) {
+                names[count++] = o->name;
             }
         }
     }
-    return NULL;
+    sandbox_charge(L, count * strlen(name));
+    return nearest_name(name, names, count);
+}
+
+static bool is_operation(lua_State *L, const char *name)
+{
+    return g_strcmp0(operation_like(L, name), name) == 0;
 }
 
 static bool is_message(const script *of, const char *name)
@@ -345,16 +445,25 @@ static bool is_message(const script *of, const char *name)
     return is;
 }
 
-/* e.name == "done" */
+/* e.name == "done", e.name == "DONNE". A property can serve several algorithms. So a name is right
+ * if the file declares it, or compares values with both spellings. */
 static void check_operation_name(lua_State *L, const fact *f, bool is_of_run)
 {
     const script *of = script_of(L);
-    const char *similar = operation_like(of, f->text);
-    if (similar && strcmp(similar, f->text) != 0 && !source_makes_text(&of->text, f->text)) {
+    const char *similar = operation_like(L, f->text);
+    if (g_strcmp0(similar, f->text) == 0) {
+        return;
+    }
+    bool has_same_letters = similar && strcasecmp(similar, f->text) == 0;
+    bool is_misspelt =
+        has_same_letters || (similar && is_of_run && !source_mentions(&of->text, f->text) &&
+                             !source_compares_text(&of->text, similar));
+    if (is_misspelt && !source_makes_text(&of->text, f->text)) {
         fail_at(L, f->line, "no operation has the name \"%.60s\"; did you mean '%s'?", f->text,
                 similar);
     }
-    if (is_of_run && !similar && is_message(of, f->text) && of->record_callbacks->len == 0) {
+    if (is_of_run && !has_same_letters && is_message(of, f->text) &&
+        of->record_callbacks->len == 0) {
         fail_at(L, f->line,
                 "%s is a message, but `run` contains only requests and indications; to see the "
                 "nodes when it arrives, give property() the option { at = { received = \"%s\" } }",
@@ -383,6 +492,14 @@ static void check_list(lua_State *L, const fact *f)
 static void judge_operations(judgement *j, const char *list)
 {
     const world_config *config = &script_of(j->L)->out->world;
+    const char *field = j->fact->path->steps[2];
+    if (strcmp(field, "name") == 0 || strcmp(field, "at") == 0) {
+        return; /* see check_operation_name() and mistakes.c */
+    }
+    if (j->fact->path->count == 3 && (strcmp(field, "node") == 0 || strcmp(field, "record") == 0) &&
+        (strcmp(list, "history") == 0 || is_operation(j->L, list))) {
+        judge_built_in(j, SHAPE_NUMBER);
+    }
     for (uint32_t i = 0; i < 2 * config->stack_size; i++) {
         for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
             const dasim_message *o = operation_of(config->stack[i / 2].algorithm, i % 2, op);
@@ -397,6 +514,9 @@ static void judge_operations(judgement *j, const char *list)
 static void judge_nodes(judgement *j)
 {
     const GPtrArray *components = script_of(j->L)->components;
+    if (j->fact->path->count == 3 && strcmp(j->fact->path->steps[2], "up") == 0) {
+        judge_built_in(j, SHAPE_SWITCH);
+    }
     for (guint i = 0; i < components->len; i++) {
         const lua_component *c = components->pdata[i];
         judge(j, &c->state, 2);
@@ -406,7 +526,6 @@ static void judge_nodes(judgement *j)
 
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f)
 {
-    static const char *const built_in[] = {"name", "node", "at", "record", NULL};
     lua_State *L = s->L;
     const script *of = script_of(L);
     const value_path *path = f->path;
@@ -414,11 +533,11 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
     luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
     sandbox_charge(L, 2 * OPERATIONS_MAX * of->out->world.stack_size);
     bool is_run = strcmp(path->root, "run") == 0 || (path->argument == 1 && is_current(s, watcher));
-    if (is_run && path->count == 1 && g_strcmp0(operation_like(of, f->name), f->name) == 0) {
+    if (is_run && path->count == 1 && is_operation(L, f->name)) {
         check_list(L, f);
     } else if (is_run && path->count > 2 && strcmp(path->steps[0], "nodes") == 0) {
         judge_nodes(&j);
-    } else if (is_run && path->count > 2 && !g_strv_contains(built_in, path->steps[2])) {
+    } else if (is_run && path->count > 2) {
         judge_operations(&j, path->steps[0]);
     }
     if (is_mistake(&j) && !can_be_of_variant(&j)) {

@@ -16,7 +16,10 @@
 
 /* `f` is a FACT_COMPARES of a function that the search has reached from a handler of `c`. */
 void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f);
-/* The same from a function of property(), measure() or reach, whose reference is `watcher`. */
+/* The same for a FACT_COMPARES_GLOBAL: `leader` instead of me.leader is a function of dasim. */
+void comparison_check_global(const data_search *s, const lua_component *c, const fact *f);
+/* A FACT_COMPARES of a function for property(), measure() or reach, whose reference is
+ * `watcher`. */
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f);
 
 /* A field of the state or of the stable storage; NULL: there is none. */

@@ -11,7 +11,7 @@
 
 enum { SEED_USUAL = 1 };
 
-static const char *const keys[] = {
+const char *const scenario_keys[] = {
     "nodes",        "resources",    "objects",  "run",       "links",    "clocks",
     "topology",     "routing",      "workload", "processes", "children", "preempt",
     "faults",       "expect",       "reach",    "duration",  "settle",   "warm_up",
@@ -157,7 +157,7 @@ static int make_scenario(lua_State *L)
                 s->scenario_line);
     }
     s->scenario_line = out->line = line;
-    reader r = reader_of_argument(L, 1, "scenario", keys, false);
+    reader r = reader_of_argument(L, 1, "scenario", scenario_keys, false);
     sizes_read(&r, out);
     stack_read(&r, out);
     topology_read(&r, out);

@@ -6,12 +6,15 @@
  *   if p:now() == 0 then    the same
  *   if delay == 0 then      the same, after local delay = param("delay", "5ms")
  *   if not a == 3 then      `not a` is true or false
+ *   assert("text", ok)      a text or a number is always true
+ *   faults = { ... }        outside of scenario { ... }, it is a variable that nothing reads
  *   { a = 1, a = 2 }        the first value is lost
  *   scenario(t) t.seed = 2  the change is too late
  */
 #include "script/bytecode.h"
 #include "script/comparisons.h"
 #include "script/data.h"
+#include "script/data_search.h"
 #include "script/script.h"
 
 #include <string.h>
@@ -85,21 +88,95 @@ static void check_param_comparison(lua_State *L, const fact *f)
     }
 }
 
-static void on_fact(void *context, const fact *f)
+/* The functions whose result belongs to a key of scenario { ... }, apart from actions. */
+static void check_discarded(lua_State *L, const fact *f)
 {
-    lua_State *L = context;
-    if (f->kind == FACT_DISCARDS && action_is_name(f->name)) {
+    static const char *const places[][2] = {
+        {"process", "processes = { ... }"},    {"link", "links = { ... }"},
+        {"lock_clients", "workload = ..."},    {"memory_clients", "workload = ..."},
+        {"request_clients", "workload = ..."}, {"programs", "workload = ..."},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(places); i++) {
+        if (strcmp(f->name, places[i][0]) == 0) {
+            fail_at(L, f->line, "%s() alone does nothing; put it into scenario { %s }", f->name,
+                    places[i][1]);
+        }
+    }
+    if (action_is_name(f->name)) {
         fail_at(L, f->line,
                 "%s() alone does nothing, because its result is an action; in a process or in a "
                 "function for on() or call() write act(%s(...)), otherwise put it into faults = { "
                 "at(\"1s\", %s(...)) }",
                 f->name, f->name, f->name);
     }
-    if (f->kind == FACT_DISCARDS && is_in(fault_functions, f->name)) {
+    if (is_in(fault_functions, f->name)) {
         fail_at(
             L, f->line,
             "%s() alone does nothing, because its result is a fault; put it into faults = { ... }",
             f->name);
+    }
+}
+
+/* A <const> variable looks like a constant, and with a metatable an operator can return false. */
+static bool asserts_nothing(const source *text, const fact *f)
+{
+    return (f->kind == FACT_ASSERTS_CONSTANT && !source_mentions(text, "const")) ||
+           (f->kind == FACT_ASSERTS_RESULT && !source_mentions(text, "setmetatable"));
+}
+
+/* What the file does with the global variables that have the names of scenario_keys. */
+typedef struct key_variables {
+    lua_State *L;
+    struct key_use {
+        int line; /* of an assignment; 0: there is none */
+        bool is_read;
+    } * uses;
+} key_variables;
+
+static void note_key_variable(key_variables *v, const fact *f)
+{
+    for (size_t i = 0; scenario_keys[i]; i++) {
+        bool is_named = strcmp(f->name, scenario_keys[i]) == 0;
+        if (f->kind == FACT_READS_GLOBAL) {
+            v->uses[i].is_read |= is_named || fact_uses_all_globals(f);
+        } else if (is_named) {
+            v->uses[i].line = f->line;
+        }
+    }
+}
+
+static void refuse_key_outside(const key_variables *v)
+{
+    lua_State *L = v->L;
+    const script *s = script_of(L);
+    for (size_t i = 0; scenario_keys[i] && s->argument != 0; i++) {
+        const char *key = scenario_keys[i];
+        lua_rawgeti(L, LUA_REGISTRYINDEX, s->argument);
+        lua_pushstring(L, key);
+        bool is_missing = lua_istable(L, -2) && lua_rawget(L, -2) == LUA_TNIL;
+        global_push(L, key);
+        if (is_missing && v->uses[i].line > 0 && !v->uses[i].is_read && !lua_isnil(L, -1)) {
+            fail_at(L, v->uses[i].line,
+                    "%s = ... outside of scenario { ... } does nothing; put it between the braces",
+                    key);
+        }
+        lua_pop(L, 3);
+    }
+}
+
+static void on_fact(void *context, const fact *f)
+{
+    lua_State *L = ((key_variables *)context)->L;
+    if (f->kind == FACT_DISCARDS) {
+        check_discarded(L, f);
+    }
+    if (f->kind == FACT_SETS_GLOBAL || f->kind == FACT_READS_GLOBAL) {
+        note_key_variable(context, f);
+    }
+    if (asserts_nothing(&script_of(L)->text, f)) {
+        fail_at(L, f->line,
+                "argument 1 of assert() is a text or a number, which is always true, even 0; write "
+                "a condition first: assert(count == 0, \"text\")");
     }
     if (f->kind == FACT_COMPARES_NOT) {
         fail_at(L, f->line, "the result of `not` is never a text or a number: " NOT_COMES_FIRST);
@@ -142,6 +219,9 @@ int find_mistakes(lua_State *L)
     data_check_closed(L);
     refuse_late_change(L);
     refuse_repeated_key(L);
-    bytecode_read(L, on_fact, L);
+    size_t size = g_strv_length((char **)(uintptr_t)scenario_keys) * sizeof(struct key_use);
+    key_variables variables = {L, script_allocate(L, size)};
+    bytecode_read(L, on_fact, &variables);
+    refuse_key_outside(&variables);
     return 0;
 }

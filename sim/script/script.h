@@ -346,6 +346,7 @@ void process_forget_indications(process_handle *h);
 /* The key `seed` of scenario{}, before the file runs: math.random needs it. 1 if there is no such
  * key, or if its value is no plain integer. */
 uint64_t seed_in_text(const source *file);
+extern const char *const scenario_keys[]; /* of scenario { ... }; ends with NULL */
 
 /* ---------------------------------------------------------------- parts of scenario{}, in order */
 

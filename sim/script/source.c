@@ -339,15 +339,37 @@ bool source_counts_to(const source *s, unsigned number)
     return false;
 }
 
-bool source_makes_text(const source *s, const char *text)
+static bool has_text(const source *s, const char *text, bool is_compared)
 {
     token t, last = {0};
     for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
         if (t.is_string && t.size == strlen(text) + 2 &&
-            memcmp(s->text + t.at + 1, text, t.size - 2) == 0 && !is_comparison(s, &last)) {
+            memcmp(s->text + t.at + 1, text, t.size - 2) == 0 &&
+            is_comparison(s, &last) == is_compared) {
             return true;
         }
         last = t;
+    }
+    return is_spent(s);
+}
+
+bool source_makes_text(const source *s, const char *text)
+{
+    return has_text(s, text, false);
+}
+
+bool source_compares_text(const source *s, const char *text)
+{
+    return has_text(s, text, true);
+}
+
+bool source_mentions(const source *s, const char *name)
+{
+    token t;
+    for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
+        if (is(s, &t, name)) {
+            return true;
+        }
     }
     return is_spent(s);
 }

@@ -65,6 +65,10 @@ bool source_assigns_quantity(const source *s, const char *name);
 bool source_counts_to(const source *s, unsigned number);
 /* Returns true if this string is in the source at another place than after == or ~=. */
 bool source_makes_text(const source *s, const char *text);
+/* The same if it is after == or ~=. */
+bool source_compares_text(const source *s, const char *text);
+/* Returns true if this name is in the source, outside of strings and comments. */
+bool source_mentions(const source *s, const char *name);
 /* Returns true if it contains `name = function`, `function name(` or `function object:name(`. */
 bool source_defines(const source *s, const char *name);
 /* Returns true if a local variable or a parameter of this name is visible at `offset`. */

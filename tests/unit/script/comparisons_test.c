@@ -175,6 +175,69 @@ Test (comparisons, the_result_of_not_is_compared_only_with_true_or_false) {
           "", NULL);
 }
 
+Test (comparisons, a_field_without_me_is_no_value) {
+    check("print(m.from == sender)", "", "sender is a function of the language");
+    check("print(self ~= me.id)", "", "self is a function of the language");
+    check("print(leader == nobody)", "", "leader is a function of the language");
+    check("print(state == 'busy')", "", "state is a function of the language");
+    check("print(next == 0)", "", "next is a function of the language");
+    check("local leader = m.who print(leader == me.id) "
+          "local f = m.ok and print or next print(f == next, OUTER.f == next) "
+          "local g = next print(g == me.id) if type then print(next ~= nil) end "
+          "pcall(function(x) return x == next end, next) "
+          "local _ENV = { leader = 1 } return leader == me.id",
+          "", NULL);
+}
+
+Test (comparisons, me_and_its_numbers_have_a_type) {
+    check("print(me.who ~= me)", "", "the ID of this node is me.id");
+    check("print(me == m.from)", "", "the ID of this node is me.id");
+    check("print(me.votes ~= me.nodes)", "", "write me.votes:count()");
+    check("print(me.majority == me.votes.count)", "", "write :count()");
+    check("print(me.nodes == '3')", "", "me.nodes is a number");
+    check("print(m.from == '0')", "", "m.from is a number");
+    check(
+        "print(me.who == me.id, m.from == me.id, me.log[1] == me.nodes, me.n == m.n, me.id == -1, "
+        "me.id ~= nil, m.from == nil, m.from == nobody, OUTER.owner == me, me.log == me.queue) "
+        "if m.from then print(me.n == m) end "
+        "pcall(function(me) return m.from == me end, 1)",
+        "", NULL);
+}
+
+Test (comparisons, the_fields_that_dasim_provides_to_properties_have_a_type) {
+    check("", "print(run.nodes[0].up == 1)", "run.nodes[...].up is true or false");
+    check("", "print(run.nodes[0].up == 'true')", "run.nodes[...].up is true or false");
+    check("", "print(run.DONE[1].node == '0')", "run.DONE[...].node is a number");
+    check(
+        "",
+        "local n, e = run.nodes[0], run.DONE[1] "
+        "print(n.up == true, not n.up, n.up == nil, e.node == 0, e.node == nobody, e.record == 1)",
+        NULL);
+}
+
+Test (comparisons, the_name_of_an_operation_must_be_spelt_right) {
+    check("", "print(run.history[1].name == 'DONNE')", "did you mean 'DONE'?");
+    check("", "local e = run.history[1] print(e.name == 'DONE' or e.name == 'DONNE')", NULL);
+    check("", "local other = { DONNE = {} } print(run.history[1].name == 'DONNE')", NULL);
+    check("", "print(run.history[1].name == 'GRANTED', OUTER.name == 'DONNE')", NULL);
+}
+
+Test (comparisons, an_assertion_must_be_able_to_fail) {
+    static const char *const bodies[] = {
+        "assert('text', m.ok)", "assert('n is ' .. m.n, m.ok)", "assert(0)",
+        "assert(1 - m.n)",      "assert(#me.log, 'empty')",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        check(bodies[i], "", "argument 1 of assert() is a text or a number");
+    }
+    check("assert(tostring(1)) assert(m.ok and 1) assert(m.ok or 'x', 'a' .. m.n) assert(false) "
+          "assert(m.n - 1 == 0, 'x') assert(not m.ok) assert(THREE, 'x') assert(me.log[m.n + 1]) "
+          "local n = 1 assert(n) n = assert(n + 1) OUTER:assert('text') assert()",
+          "", NULL);
+    check("local N <const> = 3 assert(N, 'N is missing')", "", NULL);
+    check("assert(setmetatable({}, { __sub = rawequal }) - 1)", "", NULL);
+}
+
 Test (comparisons, an_id_is_no_text_and_a_method_is_no_number) {
     check("if me.id == '0' then return end", "", "me.id is a number, so it is never a text");
     check("if me.votes.count == 2 then return end", "", "write :count()");
