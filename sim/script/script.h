@@ -328,6 +328,7 @@ bool external_push_maker(lua_State *L, const char *service);
 void external_choose_service(lua_State *L, int line, const dasim_algorithm *a, const char *service);
 /* Pushes the table of a service that dasim does not know, if there is a module that provides it. */
 bool stack_push_service(lua_State *L, const char *name);
+#define SERVICE_NAME_KEY "__service" /* in the metatable of such a table */
 /* Pushes the table of any service, if the user has folders with modules. A module that cannot be
  * loaded provides nothing, so only the name of the algorithm leads to the reason. */
 bool stack_push_unknown_service(lua_State *L, const char *name);
@@ -358,6 +359,7 @@ void process_forget_indications(process_handle *h);
 /* The key `seed` of scenario{}, before the file runs: math.random needs it. 1 if there is no such
  * key, or if its value is no plain integer. */
 uint64_t seed_in_text(const source *file);
+extern const char *const scenario_keys[]; /* of scenario { ... }; ends with NULL */
 
 /* ---------------------------------------------------------------- parts of scenario{}, in order */
 
