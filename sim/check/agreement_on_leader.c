@@ -135,15 +135,17 @@ static GString *sentence(const leadership *l, const world *w, uint32_t highest, 
 }
 
 /* Judges the node with the last relapse, from the end of the workload on, when faults stop. It has
- * come to rest if it has kept its leader for more than twice as long as between any two of them. */
+ * come to rest if it has kept its leader for more than twice as long as between any two of them. If
+ * the workload has never ended, the second half of the run counts. */
 static void judge_relapses(const leader_agreement *self, const world *w, run_end end,
                            finding *result)
 {
     const relapse *all = (const relapse *)(const void *)self->relapses->data;
     const relapse *last = &all[self->relapses->len - 1], *first = last;
+    int64_t from = world_worked_until(w) < INT64_MAX ? world_worked_until(w) : world_now(w) / 2;
     int64_t longest = 0;
     uint32_t count = 0;
-    for (guint i = self->relapses->len; i-- > 0 && all[i].moment.at > world_worked_until(w);) {
+    for (guint i = self->relapses->len; i-- > 0 && all[i].moment.at > from;) {
         if (all[i].node == last->node) {
             longest = MAX(longest, first->moment.at - all[i].moment.at);
             first = &all[i];
@@ -160,6 +162,27 @@ static void judge_relapses(const leader_agreement *self, const world *w, run_end
                         duration_format(first->moment.at).text,
                         duration_format(last->moment.at).text);
         *result = finding_at_end(end, first->moment.record, first->moment.at, reason);
+    }
+}
+
+static void note_separation(void *leader, outage found)
+{
+    uint32_t *id = leader;
+    bool is_its = found.kind != OUTAGE_DOWN && found.kind != OUTAGE_DISK &&
+                  (found.node == *id || found.node == NOBODY);
+    *id = is_its || found.kind == OUTAGE_SPLIT ? NOBODY : *id;
+}
+
+/* The run has ended before a pending timeout, which can show a node that it has lost its leader. */
+static void judge_unnoticed(const world *w, uint32_t leader, finding *result)
+{
+    uint32_t reachable = leader;
+    world_each_outage(w, note_separation, &reachable);
+    if (reachable == NOBODY && result->verdict == VERDICT_HOLDS) {
+        *result = (finding){.verdict = VERDICT_INCONCLUSIVE, .at = world_now(w)};
+        result->reason = g_strdup_printf("all live nodes name node %" PRIu32 ", but they can still "
+                                         "notice a pause or a fault of the network that lasts",
+                                         leader);
     }
 }
 
@@ -193,6 +216,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     if (highest == NOBODY || leadership_agreed(self->history) == highest) {
         if (end.has_events && self->relapses->len > 0) {
             judge_relapses(self, w, end, result);
+        }
+        if (end.is_short && highest != NOBODY) {
+            judge_unnoticed(w, highest, result);
         }
         return;
     }

@@ -167,8 +167,12 @@ int64_t settling_last_change(const session *s)
 
 int64_t settling_time(const session *s)
 {
-    bool can_grow = !s->scenario->has_settle && !session_is_idle(s);
-    return MAX(s->scenario->settle, can_grow ? load_timeouts_in_a_row(s->world) : 0);
+    enum { TRIES = 4 }; /* a module can repeat a request before it does something else */
+    if (s->scenario->has_settle || session_is_idle(s)) {
+        return s->scenario->settle;
+    }
+    return MAX(s->scenario->settle,
+               MIN(load_timeouts_in_a_row(s->world), INT64_MAX / TRIES) * TRIES);
 }
 
 bool settling_misses_timeout(const session *s, int64_t last_change)

@@ -103,7 +103,7 @@ bool settling_client_waits(const session *s, uint32_t node);
 bool settling_awaits_client(const session *s);
 /* The time of the last progress or disturbance, if faults stop now. */
 int64_t settling_last_change(const session *s);
-/* `settle`. While clients wait, its default is long enough for load_timeouts_in_a_row(). */
+/* `settle`. While clients wait, its default is several times load_timeouts_in_a_row(). */
 int64_t settling_time(const session *s);
 /* A component can still wait for a time that follows from its parameters, such as the end of a
  * lease. `last_change`: see above. */

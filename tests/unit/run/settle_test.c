@@ -592,6 +592,15 @@ Test (settle, timeouts_can_follow_each_other) {
         {"return scenario { nodes = 3, duration = '1s', settle = '220ms', run = election.bully { "
          "failure_detector = failure_detector.heartbeat {} }, faults = { at('999ms', crash(2)) } }",
          "agreement_on_leader", VERDICT_INCONCLUSIVE},
+        /* The election is called only after the fourth timeout of a request. */
+        {"return scenario { nodes = 3, duration = '5s', run = mutex.coordinator { request_timeout "
+         "= "
+         "'5s', election = election.chang_roberts {} }, workload = lock_clients { entries = 2 } }",
+         "every_request_granted", VERDICT_HOLDS},
+        {"return scenario { nodes = 3, duration = '5s', settle = '20s', run = election.bully { "
+         "failure_detector = failure_detector.heartbeat { interval = '1s', timeout = '30s' } }, "
+         "faults = { at('1ms', elect(0)), at('2s', partition { 2 })} }",
+         "agreement_on_leader", VERDICT_INCONCLUSIVE},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         outcome o = perform(cases[i].text, 1, NULL);
@@ -599,4 +608,16 @@ Test (settle, timeouts_can_follow_each_other) {
                      cases[i].text);
         outcome_clear(&o);
     }
+}
+
+Test (settle, a_leader_must_last_although_the_workload_never_ends) {
+    outcome o = perform(
+        "return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '100ms', epochs "
+        "= true, election = election.bully { timeout = '30ms' } }, links = { link(0, any(), { "
+        "latency = '50ms' }) }, workload = lock_clients { clients = { 0 }, think = '10ms', "
+        "entries = 2 }, faults = { drop('REQUEST', each()) } }",
+        1, NULL);
+    const finding *f = &verdict_of(&o, "agreement_on_leader")->finding;
+    cr_expect(f->reason && strstr(f->reason, "the leader does not last"), "%s", f->reason);
+    outcome_clear(&o);
 }

@@ -699,3 +699,10 @@ Test (summary, counts_notes_that_are_left_out_and_explains_lost_copies) {
     expect_part(text, "each lost copy counts as lost");
     g_string_free(text, TRUE);
 }
+
+Test (summary, says_that_verdicts_of_dasim_do_not_cover_the_epilogue) {
+    summary_has("property('quiet', 'nothing', function() end)\n"
+                "return scenario { nodes = 3, run = mutex.token_ring {}, duration = '50ms', "
+                "workload = lock_clients { entries = 1 } }",
+                "only property() and measure() see the run after ");
+}
