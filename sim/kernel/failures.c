@@ -129,9 +129,15 @@ void module_check_processor(world *w)
     module_fail(w, MODULE_MISUSE, text, 0, NOBODY);
 }
 
+/* The guards count the handlers anyway: each one lowers `unchecked`, or raises `fully_checked`. */
+static uint64_t handler_id(const world *w)
+{
+    return HAS_GUARDS ? (uint64_t)w->g.fully_checked << 32 | w->g.unchecked : w->g.records;
+}
+
 bool module_is_running(uint64_t *step)
 {
-    *step = running ? running->g.records : 0;
+    *step = running ? handler_id(running) : 0;
     return running && running->handler.in_module;
 }
 

@@ -198,7 +198,7 @@ module_context module_context_of(const dasim_node *self);
 void module_sets_first_values(const dasim_node *self);
 
 /* For handlers of signals. If a function of a module is running, but no function of dasim that it
- * has called, then returns true. `step` changes whenever the kernel calls another function. */
+ * has called, then returns true. `step` changes only when the kernel calls the next handler. */
 bool module_is_running(uint64_t *step);
 const world *modules_world(void); /* to which that function belongs */
 /* For other threads: a number that changes each time the kernel begins to run modules, for some

@@ -7,10 +7,10 @@
  *
  * SIGSYS is one of these signals: confine/ lets a system call of a module raise it.
  *
- * An endless loop that calls functions of dasim.h is found by counting them, in the kernel. Any
- * other is found by its processor time: SIGVTALRM arrives ten times within the limit, and every
- * time the same handler is running. Such a loop leaves no records, so the digest does not depend
- * on the time.
+ * The kernel finds an endless loop by counting its calls of functions of dasim.h. A loop with few
+ * calls, or with none, is found by its processor time: SIGVTALRM arrives ten times within the
+ * limit, and every time the same handler is running. The time of the kernel and of observers does
+ * not count. If such a loop writes records, their number and the digest depend on the time.
  */
 #ifndef DASIM_RUN_CRASHES_H
 #define DASIM_RUN_CRASHES_H

@@ -6,12 +6,17 @@
 #include <signal.h>
 
 static int ticks, returns;
+static bool writes_notes;
+static uint32_t nodes = 1;
 
 static void on_boot(dasim_node *self, bool recovering)
 {
     (void)self, (void)recovering;
     for (int i = 0; i < ticks; i++) {
         raise(SIGVTALRM);
+        if (writes_notes) {
+            dasim_note(self, "round %d", i);
+        }
     }
     returns++;
 }
@@ -21,7 +26,7 @@ static void run_with_ticks(int count)
     static const dasim_algorithm slow =
         STUB(.name = "slow", .provides = DASIM_APPLICATION, .on_boot = on_boot);
     crashes_catch(NULL, 0);
-    record_script h = records_of_stack(1, 1, NULL, &slow);
+    record_script h = records_of_stack(nodes, 1, NULL, &slow);
     ticks = count;
     world_start(h.world);
     world_run(h.world, 1, 10);
@@ -35,4 +40,16 @@ Test (crashes, the_times_of_a_handler_in_several_runs_do_not_add_up) {
     cr_expect_eq(returns, 30);
     run_with_ticks(30);
     cr_expect_eq(returns, 30);
+}
+
+Test (crashes, the_times_of_several_handlers_in_a_run_do_not_add_up) {
+    nodes = 60; /* more than the handlers with a full check */
+    run_with_ticks(5);
+    cr_expect_eq(returns, 60);
+}
+
+Test (crashes, a_handler_that_writes_records_has_the_same_limit) {
+    writes_notes = true;
+    run_with_ticks(30);
+    cr_expect_eq(returns, 0);
 }
