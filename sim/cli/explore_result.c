@@ -178,8 +178,8 @@ static void append_unchecked(const exploration *x, GString *text)
 static void append_mistakes(const scenario *s, GString *text)
 {
     for (uint32_t i = 0; i < s->process_count + s->child_count; i++) {
-        const char *words = scenario_process_failure(s, i, true);
-        if (words) {
+        const char *words;
+        for (uint32_t k = 0; (words = scenario_process_failure(s, i, true, k)); k++) {
             char *visible = visible_text(words);
             gsize from = text->len;
             g_string_append_printf(text, "  %s\n", visible);

@@ -207,24 +207,27 @@ static void put_standard_error(page *p, const scenario *s, const run_result *r)
     }
 }
 
-/* What a process has probably done by mistake: a call that fails in any run, a global variable. If
- * a process does not end, every failed call can be the reason. */
-static void put_mistakes(page *p, const scenario *s, const run_result *r)
+/* Returns false if the set has these words already, perhaps with other numbers. Else adds them. */
+static bool is_new_mistake(GHashTable *seen, const char *words)
 {
-    bool all_end = true;
-    int count = 0;
-    for (guint i = 0; i < r->verdicts->len; i++) {
-        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        all_end &= strcmp(v->property->name, "every_process_ends") != 0 ||
-                   v->finding.verdict == VERDICT_HOLDS;
+    GString *letters = g_string_new(NULL);
+    for (; *words; words++) {
+        g_string_append_len(letters, words, !g_ascii_isdigit(*words));
     }
-    uint32_t all = s->process_count + s->child_count;
-    for (uint32_t i = 0; i < 2 * all; i++) {
-        const char *words = i < all   ? scenario_process_failure(s, i, all_end)
-                            : all > 1 ? scenario_process_global(s, i - all)
-                                      : NULL;
-        if (words && count++ < FAILED_MAX) {
-            keep_remark(p, i < all ? "process_error" : "global_variable", "", words);
+    return g_hash_table_add(seen, g_string_free(letters, FALSE));
+}
+
+/* The first `failures` of the list are calls, the others global variables. The text shows only the
+ * first mistakes. The remarks also have each different one, because a sweep counts them. */
+static void put_mistake_list(page *p, const GPtrArray *list, guint failures)
+{
+    GHashTable *seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint i = 0; i < list->len; i++) {
+        const char *words = list->pdata[i];
+        if (is_new_mistake(seen, words) || i < FAILED_MAX) {
+            keep_remark(p, i < failures ? "process_error" : "global_variable", "", words);
+        }
+        if (i < FAILED_MAX) {
             char *text = visible_text(words);
             g_string_append(p->text, "  ");
             put_wrapped(p, text, 6);
@@ -232,11 +235,42 @@ static void put_mistakes(page *p, const scenario *s, const run_result *r)
             g_free(text);
         }
     }
-    if (count > FAILED_MAX) {
-        g_string_append_printf(p->text, "  and %d more mistake%s\n", count - FAILED_MAX,
-                               plural_s((uint64_t)(count - FAILED_MAX)));
+    if (list->len > FAILED_MAX) {
+        g_string_append_printf(p->text, "  and %u more mistake%s\n", list->len - FAILED_MAX,
+                               plural_s(list->len - FAILED_MAX));
     }
-    g_string_append(p->text, count > 0 ? "\n" : "");
+    g_string_append_c(p->text, '\n');
+    g_hash_table_destroy(seen);
+}
+
+/* What a process has probably done by mistake: a call that fails in any run, a global variable. If
+ * a process does not end, every failed call can be the reason. */
+static void put_mistakes(page *p, const scenario *s, const run_result *r)
+{
+    bool all_end = true;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        all_end &= strcmp(v->property->name, "every_process_ends") != 0 ||
+                   v->finding.verdict == VERDICT_HOLDS;
+    }
+    uint32_t all = s->process_count + s->child_count;
+    GPtrArray *list = g_ptr_array_new_with_free_func(g_free);
+    for (uint32_t i = 0; i < all; i++) {
+        const char *words;
+        for (uint32_t k = 0; (words = scenario_process_failure(s, i, all_end, k)); k++) {
+            g_ptr_array_add(list, g_strdup(words));
+        }
+    }
+    guint failures = list->len;
+    for (uint32_t i = 0; all > 1 && i < all; i++) {
+        if (scenario_process_global(s, i)) {
+            g_ptr_array_add(list, g_strdup(scenario_process_global(s, i)));
+        }
+    }
+    if (list->len > 0) {
+        put_mistake_list(p, list, failures);
+    }
+    g_ptr_array_free(list, TRUE);
 }
 
 /* The values that the programs of a scenario read, one line for each node. */

@@ -195,11 +195,12 @@ static void note_returned_status(const script *s, process_handle *h)
 {
     lua_State *L = h->thread.lua;
     lua_Integer result = lua_gettop(L) == 1 && lua_isinteger(L, 1) ? lua_tointeger(L, 1) : 0;
-    if (result != 0 && h->number >= s->out->process_count && !h->is_mistake) {
-        g_free(h->failure);
-        h->failure = g_strdup_printf(
+    if (result != 0 && h->number >= s->out->process_count) {
+        char *words = g_strdup_printf(
             "%s returned a number, but its status is 0; only p:exit() sets a status", h->name);
-        h->is_mistake = true;
+        process_add_failure(h, (process_failure){.call = "return",
+                                                 .is_mistake = true,
+                                                 .words = words});
     }
 }
 
@@ -267,11 +268,12 @@ void scenario_forked(scenario *of, uint32_t parent, uint32_t child, uint64_t sin
 {
     script *s = of->script;
     process_handle *from = s->processes[parent];
+    GArray *failures = NULL;
     if (s->processes[child]) {
         luaL_unref(s->L, LUA_REGISTRYINDEX, s->processes[child]->function);
         luaL_unref(s->L, LUA_REGISTRYINDEX, s->processes[child]->self);
         process_forget_serials(s->processes[child]);
-        g_clear_pointer(&s->processes[child]->failure, g_free);
+        failures = g_steal_pointer(&s->processes[child]->failures);
         g_clear_pointer(&s->processes[child]->global, g_free);
     }
     lua_checkstack(s->L, 2);
@@ -280,6 +282,7 @@ void scenario_forked(scenario *of, uint32_t parent, uint32_t child, uint64_t sin
     lua_pop(s->L, 1);
     h->self = from->child;
     h->number = child;
+    h->failures = failures;
     from->child = LUA_NOREF;
     process_inherit_serials(h, from);
     s->processes[child] = h;
@@ -334,7 +337,7 @@ void processes_clear(script *s)
             process_forget_call(s->processes[i]);
             process_forget_serials(s->processes[i]);
             process_forget_indications(s->processes[i]);
-            g_clear_pointer(&s->processes[i]->failure, g_free);
+            g_clear_pointer(&s->processes[i]->failures, g_array_unref);
             g_clear_pointer(&s->processes[i]->global, g_free);
         }
     }

@@ -261,22 +261,45 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
                           : "";
 }
 
+static void clear_failure(void *failure)
+{
+    g_free(((process_failure *)failure)->words);
+}
+
+void process_add_failure(process_handle *h, process_failure failure)
+{
+    if (h->failures == NULL) {
+        h->failures = g_array_new(FALSE, FALSE, sizeof failure);
+        g_array_set_clear_func(h->failures, clear_failure);
+    }
+    for (guint i = 0; i < h->failures->len; i++) {
+        process_failure *known = &g_array_index(h->failures, process_failure, i);
+        if (known->line == failure.line && known->error == failure.error &&
+            strcmp(known->call, failure.call) == 0) {
+            clear_failure(known);
+            *known = failure;
+            return;
+        }
+    }
+    g_array_append_val(h->failures, failure);
+}
+
 /* EPIPE often follows from a call that failed before. */
 static void remember_failure(lua_State *L, process_handle *h)
 {
-    const script *s = script_of(L);
-    bool is_mistake = is_wrong_call(h->call->asked.form->call, h->call->answer.value) ||
-                      is_full(h->call->answer.value);
-    if ((h->call->answer.value == -DASIM_EPIPE && h->failure) || (h->is_mistake && !is_mistake)) {
+    const call_asked *asked = &h->call->asked;
+    const int64_t error = h->call->answer.value;
+    if (error == -DASIM_EPIPE && h->failures) {
         return;
     }
-    h->is_mistake = is_mistake;
-    const int64_t error = h->call->answer.value;
-    char unknown[32], reason[64], *call = scenario_process_call(s->out, h->number);
-    g_free(h->failure);
-    h->failure =
-        g_strdup_printf("%s (line %d): %s failed with %s%s", h->name, line_of_caller(L), call,
-                        name_of_error(error, unknown), words_on(&h->call->asked, error, reason));
+    char unknown[32], reason[64], *call = scenario_process_call(script_of(L)->out, h->number);
+    process_failure f = {.line = line_of_caller(L),
+                         .call = asked->form->method,
+                         .error = error,
+                         .is_mistake = is_wrong_call(asked->form->call, error) || is_full(error)};
+    f.words = g_strdup_printf("%s (line %d): %s failed with %s%s", h->name, f.line, call,
+                              name_of_error(error, unknown), words_on(asked, error, reason));
+    process_add_failure(h, f);
     g_free(call);
 }
 
@@ -552,10 +575,17 @@ void process_forget_call(process_handle *h)
     }
 }
 
-const char *scenario_process_failure(const scenario *of, uint32_t process, bool only_mistakes)
+const char *scenario_process_failure(const scenario *of, uint32_t process, bool only_mistakes,
+                                     uint32_t index)
 {
     const process_handle *h = of->script->processes[process];
-    return h && h->failure && (h->is_mistake || !only_mistakes) ? h->failure : NULL;
+    for (guint i = 0; h && h->failures && i < h->failures->len; i++) {
+        const process_failure *f = &g_array_index(h->failures, process_failure, i);
+        if ((f->is_mistake || !only_mistakes) && index-- == 0) {
+            return f->words;
+        }
+    }
+    return NULL;
 }
 
 const char *scenario_process_global(const scenario *of, uint32_t process)

@@ -27,11 +27,14 @@ static int forked(lua_State *L, int status, lua_KContext unused)
     }
     if ((int64_t)value == -DASIM_EAGAIN) {
         process_handle *h = s->running;
-        g_free(h->failure);
-        h->failure = g_strdup_printf("%s (line %d): p:fork() failed with EAGAIN: the node has too "
-                                     "many processes; set `processes` of each channel",
-                                     h->name, line_of_caller(L));
-        h->is_mistake = true;
+        process_failure f = {.line = line_of_caller(L),
+                             .call = "p:fork",
+                             .error = -DASIM_EAGAIN,
+                             .is_mistake = true};
+        f.words = g_strdup_printf("%s (line %d): p:fork() failed with EAGAIN: the node has too "
+                                  "many processes; set `processes` of each channel",
+                                  h->name, f.line);
+        process_add_failure(h, f);
     }
     if ((int64_t)value < 0) {
         return call_push_error(L, (int64_t)value);

@@ -212,9 +212,11 @@ uint32_t scenario_process_node(const scenario *s, uint32_t process);
 GArray *scenario_names(const scenario *s);
 /* The pending system call, for example "p:read(pipe 3)"; the caller frees it. */
 char *scenario_process_call(const scenario *s, uint32_t process);
-/* "client (line 4): p:connect(socket 3) failed with ECONNREFUSED": the last one; NULL: none.
- * `only_mistakes`: if a correct program would not have made the call. */
-const char *scenario_process_failure(const scenario *s, uint32_t process, bool only_mistakes);
+/* "client (line 4): p:connect(socket 3) failed with ECONNREFUSED": one for each line, call and
+ * error; NULL after the last index. `only_mistakes`: if a correct program would not have made the
+ * call. */
+const char *scenario_process_failure(const scenario *s, uint32_t process, bool only_mistakes,
+                                     uint32_t index);
 /* "bob (line 5): all processes share `answer`; write `local answer`": a global variable that the
  * process has created, probably by mistake. NULL: none. */
 const char *scenario_process_global(const scenario *s, uint32_t process);

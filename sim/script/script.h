@@ -145,6 +145,15 @@ typedef enum lock_outcome {
     LOCK_UNLOCKED
 } lock_outcome;
 
+/* A system call that has failed. Failures with the same line, call and error are one. */
+typedef struct process_failure {
+    int line;
+    const char *call; /* a constant */
+    int64_t error;
+    bool is_mistake; /* the call was wrong, or has reached a limit of a module */
+    char *words;     /* about the latest of them */
+} process_failure;
+
 /* A process, and the argument `p` of its function. */
 typedef struct process_handle {
     handle head;
@@ -172,9 +181,8 @@ typedef struct process_handle {
     int surprise_line;    /* of the first call that has asked for one; 0: none, or not known */
     int child;            /* during p:fork(): reference of the handle of the child */
     char name[NAME_SIZE];
-    char *failure;   /* its last system call that failed, in words; NULL: none */
-    bool is_mistake; /* the call was wrong, or has reached a limit of a module */
-    char *global;    /* the first global variable that it has created; NULL: none */
+    GArray *failures; /* process_failure, also of earlier children with its index; NULL: none */
+    char *global;     /* the first global variable that it has created; NULL: none */
 } process_handle;
 
 /* ------------------------------------------------------------------------------- the script */
@@ -351,6 +359,7 @@ void process_forget_call(process_handle *h);
 bool descriptor_is_stale(const process_handle *h, const descriptor_handle *d);
 void process_inherit_serials(process_handle *child, const process_handle *parent);
 void process_forget_serials(process_handle *h);
+void process_add_failure(process_handle *h, process_failure failure); /* takes its words */
 /* The process makes a call whose answer does not depend on other processes. */
 void process_note_surprise(lua_State *L, process_handle *h);
 /* Frees the argument of its last request, and the indications that it has not awaited. */

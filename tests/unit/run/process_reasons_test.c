@@ -101,7 +101,7 @@ Test (process_reasons, a_child_that_returns_a_number_is_reported) {
     outcome o = perform(SCENARIO("run = channel.pipe {}",
                                  ON(0, "p:fork(function() return 1 end) p:wait()")),
                         1, NULL);
-    const char *words = scenario_process_failure(o.scenario, 1, true);
+    const char *words = scenario_process_failure(o.scenario, 1, true, 0);
     cr_expect(words && strstr(words, "p1.1 returned a number, but its status is 0"));
     outcome_clear(&o);
 }
@@ -118,7 +118,7 @@ static void expect_mistake(const char *calls, const char *expected)
         g_strdup_printf(SCENARIO("run = { channel.socket {}, channel.pipe {} }", ON(0, "%s")),
                         calls);
     outcome o = perform(text, 1, NULL);
-    const char *words = scenario_process_failure(o.scenario, 0, true);
+    const char *words = scenario_process_failure(o.scenario, 0, true, 0);
     cr_expect(words && strstr(words, expected), "%s: %s", calls, words ? words : "no mistake");
     outcome_clear(&o);
     g_free(text);

@@ -204,7 +204,7 @@ Test (shared_memory, a_full_table_is_reported_with_its_parameter) {
     outcome o = perform("return scenario { nodes = 1, run = channel.shared_memory { objects = 1 }, "
                         "processes = { process(0, function(p) p:mutex('a') p:mutex('b') end) } }",
                         1, NULL);
-    cr_expect_str_eq(scenario_process_failure(o.scenario, 0, false),
+    cr_expect_str_eq(scenario_process_failure(o.scenario, 0, false, 0),
                      "p1 (line 1): p:mutex(\"b\") failed with ENOSPC: the node has too many "
                      "objects; set `objects` of channel.shared_memory");
     outcome_clear(&o);

@@ -660,6 +660,23 @@ Test (summary, names_what_processes_have_probably_done_by_mistake) {
     }
 }
 
+Test (summary, a_failed_call_does_not_hide_an_earlier_one) {
+    summary_has(
+        PROCESSES("1", "channel.shared_memory {}",
+                  "for _ = 1, 2 do p:unlock(p:mutex('m')) p:write(p:attach('s', 'r'), 0, 1) end",
+                  ""),
+        "  ann (line 2): p:unlock(mutex m) failed with EPERM\n"
+        "  ann (line 2): p:write(segment s) failed with EACCES\n\n");
+}
+
+Test (summary, a_child_does_not_hide_the_failed_call_of_an_earlier_child) {
+    summary_has(PROCESSES("1", "channel.shared_memory {}, children = 1",
+                          "p:fork(function(c) c:unlock(c:mutex('m')) end) p:wait() "
+                          "p:fork(function(c) end) p:wait()",
+                          ""),
+                "p:unlock(mutex m) failed with EPERM\n");
+}
+
 Test (summary, the_response_time_of_a_service_is_measured) {
     summary_has(SERVER
                 "return scenario { nodes = 2, run = s {}, links = { latency = '3ms' },\n"
