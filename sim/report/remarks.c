@@ -41,7 +41,7 @@ bool report_append_remarks(store *s, const analysis *a, text_table_style style, 
         "SELECT min(l.key), sum(m.runs), m.seed, m.remark_label, m.text "
         "FROM json_each(?1) l JOIN remarks m ON m.cell = l.value WHERE m.kind NOT IN "
         "('replaced_property', 'broken_assumption', 'wrong_suspicion', 'lost_storage') "
-        "GROUP BY m.kind, m.remark_label ORDER BY m.kind, m.remark_label",
+        "GROUP BY m.kind, m.remark_label, m.signature ORDER BY m.kind, m.remark_label, m.signature",
         "rll",
         {"runs", "first of them", "its remark", NULL},
         add_remark,
@@ -55,6 +55,6 @@ bool report_append_remarks_json(store *s, int64_t cell, GString *out, GError **e
         s,
         "SELECT json_group_array(json_object('kind', kind, 'label', remark_label, 'runs', runs, "
         "                                    'seed', seed, 'text', text)) "
-        "FROM (SELECT * FROM remarks WHERE cell = ?1 ORDER BY kind, remark_label)",
+        "FROM (SELECT * FROM remarks WHERE cell = ?1 ORDER BY kind, remark_label, signature)",
         cell, out, error);
 }
