@@ -167,6 +167,7 @@ static int shrink_file(const arguments *a, uint64_t seed, uint64_t runs)
         char *text = g_strndup(source->bytes ? source->bytes : "", source->size);
         shrink_options o = {.file = file,
                             .text = text,
+                            .digest = s->digest,
                             .settings = (const scenario_setting *)(const void *)a->settings->data,
                             .setting_count = a->settings->len,
                             .seed = seed,

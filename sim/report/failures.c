@@ -8,7 +8,6 @@
 #include <inttypes.h>
 #include <sqlite3.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #define MODULE_FAILED "a module failed"
 #define PROCESS_FAILED "a process failed"
@@ -121,8 +120,9 @@ static bool has_options_in(char **words, char **others)
     return has;
 }
 
-/* The first comment of a small scenario ends with the options of its run, and a full stop. */
-static bool is_of_cell(const char *text, const analysis_cell *c)
+/* The first comment of a small scenario ends with the digest of its origin, the options of its run,
+ * and a full stop. */
+static bool is_of_cell(const char *text, const analysis *a, const analysis_cell *c)
 {
     char **own = NULL, **wanted = NULL, *command = g_strconcat("dasim", c->settings, NULL);
     GString *joined = g_string_new(text);
@@ -130,37 +130,30 @@ static bool is_of_cell(const char *text, const analysis_cell *c)
     const char *origin = strstr(joined->str, " dasim shrink has made this of ");
     const char *seed = origin ? strstr(origin, ", --seed ") : NULL;
     char *options = seed ? g_strndup(seed, strcspn(seed, "\r\n") - 1) : NULL;
-    bool is = options && g_shell_parse_argv(options, NULL, &own, NULL) &&
+    char *version = g_strdup_printf("digest %.8s", a->digest);
+    bool is = options && g_strstr_len(origin, seed - origin, version) &&
+              g_shell_parse_argv(options, NULL, &own, NULL) &&
               g_shell_parse_argv(command, NULL, &wanted, NULL) && has_options_in(own, wanted) &&
               has_options_in(wanted, own);
     g_strfreev(own);
     g_strfreev(wanted);
+    g_free(version);
     g_free(options);
     g_free(command);
     g_string_free(joined, TRUE);
     return is;
 }
 
-/* In ns; 0 if there is no such file. */
-static double changed_at(const char *file)
-{
-    struct stat status;
-    return stat(file, &status) == 0
-               ? (double)status.st_mtim.tv_sec * 1e9 + (double)status.st_mtim.tv_nsec
-               : 0;
-}
-
-/* The text of the file if `dasim shrink` has written it for this failure, and the scenario has not
- * changed since then; else NULL. Its first comment begins with the failure. */
+/* The text of the file if `dasim shrink` has written it for this failure, from the version of the
+ * scenario that the sweep ran; else NULL. Its first comment begins with the failure. */
 static char *read_small_file(const char *file, const analysis *a, const analysis_cell *c,
                              const char *violated)
 {
     char *text = NULL;
     char *begin = violated ? g_strdup_printf("-- %s is violated: ", violated)
                            : g_strdup("-- The run ends early: ");
-    if (changed_at(file) >= changed_at(a->scenario) &&
-        g_file_get_contents(file, &text, NULL, NULL) &&
-        !(g_str_has_prefix(text, begin) && is_of_cell(text, c))) {
+    if (g_file_get_contents(file, &text, NULL, NULL) &&
+        !(g_str_has_prefix(text, begin) && is_of_cell(text, a, c))) {
         g_clear_pointer(&text, g_free);
     }
     g_free(begin);

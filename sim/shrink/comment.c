@@ -4,6 +4,7 @@
 #include "text/escape.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 /* Appends the words as lines of a comment. */
 static void append_comment(GString *out, const char *words)
@@ -25,12 +26,27 @@ static void append_comment(GString *out, const char *words)
     g_free(visible);
 }
 
-/* report/failures.c reads these options, to know of which run the scenario was made. */
+/* A database of results has the digest of the text alone if its cells read different data files. */
+static void append_digests(GString *words, const shrink_options *o)
+{
+    char whole[33], text[33];
+    digest_text(o->digest, whole);
+    digest_text(digest_of(o->text, strlen(o->text)), text);
+    g_string_append_printf(words, " (digest %.8s", whole);
+    if (strcmp(whole, text) != 0) {
+        g_string_append_printf(words, ", without data files digest %.8s", text);
+    }
+    g_string_append_c(words, ')');
+}
+
+/* report/failures.c reads the digests and options, to know of which run the scenario was made. */
 static char *origin_of(const shrink_options *o)
 {
     GString *words = g_string_new(NULL);
     char *file = g_path_get_basename(o->file);
-    g_string_printf(words, "dasim shrink has made this of %s, --seed %" PRIu64, file, o->seed);
+    g_string_printf(words, "dasim shrink has made this of %s", file);
+    append_digests(words, o);
+    g_string_append_printf(words, ", --seed %" PRIu64, o->seed);
     for (size_t i = 0; i < o->setting_count; i++) {
         append_shell_setting(words, o->settings[i].name, o->settings[i].value);
     }

@@ -21,8 +21,9 @@ typedef enum shrink_error {
 GQuark shrink_error_quark(void);
 
 typedef struct shrink_options {
-    const char *file; /* of the scenario */
-    const char *text; /* its content */
+    const char *file;    /* of the scenario */
+    const char *text;    /* its content */
+    digest_value digest; /* of the text and of its data files */
     const scenario_setting *settings;
     size_t setting_count;
     uint64_t seed;
