@@ -82,8 +82,18 @@ int64_t diagram_most_rows(const drawing *d)
     return most;
 }
 
-/* A bar that goes on after the end of the diagram, or began before it, reaches the end of the line
- * of its node. */
+/* An interval that began before the diagram, or goes on after it, reaches the ends of the lines of
+ * the nodes. */
+static int64_t left_of(const drawing *d, const interval *i)
+{
+    return i->from < d->first ? d->left : diagram_x(d, i->from);
+}
+
+static int64_t right_of(const drawing *d, const interval *i)
+{
+    return i->to > d->last || i->last == 0 ? d->right : diagram_x(d, i->to);
+}
+
 GArray *diagram_plan_bars(drawing *d)
 {
     int64_t *rows = g_new0(int64_t, d->picture->nodes);
@@ -93,8 +103,7 @@ GArray *diagram_plan_bars(drawing *d)
         bar *b = &g_array_index(bars, bar, k);
         const interval *i = &b->interval;
         int64_t count = rows[i->node], height = MIN(room, BAR_HEIGHT * count) / count;
-        int64_t left = i->from < d->first ? d->left : diagram_x(d, i->from);
-        int64_t right = i->to > d->last || i->last == 0 ? d->right : diagram_x(d, i->to);
+        int64_t left = left_of(d, i), right = right_of(d, i);
         int64_t top = diagram_y(d, i->node) - height * count / 2 + height * b->row;
         int64_t least = d->sheet->has_messages ? BAR_WIDTH : 1;
         b->place = (box){left, top, MAX(right, left + least), top + height};
@@ -267,7 +276,7 @@ void diagram_draw_partitions(drawing *d)
         const interval *i = &g_array_index(p->intervals, interval, k);
         if (i->kind == INTERVAL_PARTITIONED && i->from <= d->last && i->to >= d->first) {
             int64_t y = diagram_y(d, i->node) - d->step / 2;
-            box place = {diagram_x(d, i->from), MAX(y, d->top), diagram_x(d, i->to),
+            box place = {left_of(d, i), MAX(y, d->top), right_of(d, i),
                          MIN(y + d->step, d->bottom)};
             char *group = i->resource == NOBODY ? g_strdup("group ?")
                                                 : g_strdup_printf("group %" PRIu32, i->resource);
@@ -290,8 +299,8 @@ static void draw_cut(drawing *d, const interval *cut, uint32_t node, const char 
 {
     int64_t y = diagram_y(d, node);
     bool is_above = other == NOBODY ? d->lane_of[node] > 0 : other < node;
-    box place, strip = {diagram_x(d, cut->from), is_above ? MAX(y - d->step / 2, d->top) : y,
-                        diagram_x(d, cut->to), is_above ? y : MIN(y + d->step / 2, d->bottom)};
+    box place, strip = {left_of(d, cut), is_above ? MAX(y - d->step / 2, d->top) : y,
+                        right_of(d, cut), is_above ? y : MIN(y + d->step / 2, d->bottom)};
     strip.right = MAX(strip.right, strip.left + BAR_WIDTH);
     diagram_rectangle(d, DIAGRAM_PARTITIONED, &strip);
     char *text = other == NOBODY ? g_strdup_printf("no link %s any node", direction)
@@ -342,8 +351,8 @@ GArray *diagram_find_conflicts(const drawing *d)
         const interval *holder = holders[i->resource];
         bool both_read = holder && holder->reads && i->reads;
         if (holder && holder->to > i->from && holder->node != i->node && !both_read) {
-            box area = {diagram_x(d, i->from), diagram_y(d, MIN(holder->node, i->node)),
-                        diagram_x(d, MIN(holder->to, i->to)),
+            box area = {left_of(d, i), diagram_y(d, MIN(holder->node, i->node)),
+                        MIN(right_of(d, holder), right_of(d, i)),
                         diagram_y(d, MAX(holder->node, i->node))};
             g_array_append_val(areas, area);
         }

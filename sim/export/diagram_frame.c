@@ -154,6 +154,7 @@ static GArray *draw_marks(drawing *d)
         g_array_append_val(marks, next);
         g_ptr_array_free(lines, TRUE);
     }
+    d->unmarked = violations->len - marks->len;
     return marks;
 }
 
@@ -407,6 +408,7 @@ static int64_t draw_legend(drawing *d)
             break;
         }
     }
+    add_count(&l, d->unmarked, "violation", "left out");
     if (d->sheet->has_messages) {
         add_count(&l, d->unnamed, "message", "not named");
         add_count(&l, d->picture->left_out, "message", "left out");

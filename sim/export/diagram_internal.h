@@ -92,6 +92,7 @@ typedef struct drawing {
     int64_t top, step, bottom;
     int64_t usual_delay;  /* the median of the messages that arrived */
     uint64_t unnamed;     /* messages for whose names there was no room */
+    uint64_t unmarked;    /* violations that have no box */
     const char *types[4]; /* of messages, if colours show them; the last one can mean all others */
     bool needs_legend[DIAGRAM_STYLES]; /* no text in the diagram says what these mean */
     bool has_numbers;                  /* some bars contain only the number of their resource */
