@@ -15,6 +15,16 @@ static bool has_relays(const world *w, uint32_t from, uint32_t to)
     return !is_near;
 }
 
+/* A message that `accepts` refuses has arrived, but no record says when. */
+static bool can_refuse(const world_config *config)
+{
+    bool can = false;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        can |= config->stack[i].algorithm->accepts != NULL;
+    }
+    return can;
+}
+
 /* Without a fault, does the latency of the link alone say when the receiver handles a message? */
 static bool is_known(const world *w, uint32_t from, uint32_t to)
 {
@@ -22,7 +32,8 @@ static bool is_known(const world *w, uint32_t from, uint32_t to)
     const link_quality *link = world_quality(w, from, to);
     return service->kind == DISTRIBUTION_FIXED && service->a == 0 &&
            link->base.kind == DISTRIBUTION_FIXED && link->bytes_per_second == 0 &&
-           link->uplink == 0 && link->downlink == 0 && !has_relays(w, from, to);
+           link->uplink == 0 && link->downlink == 0 && !has_relays(w, from, to) &&
+           !can_refuse(world_config_of(w));
 }
 
 GArray *export_latencies(const export_about *about, const world *w)
