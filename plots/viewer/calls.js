@@ -454,6 +454,15 @@ function readInWords(run, request, answer, object) {
     return isEnd(request, answer, file) ? `reads the end of ${object}` : `reads ${quoted(answer)} from ${object}`;
 }
 
+/* A write that waits has two sentences. In a part of a run, a write without an answer need not have waited. */
+function writeInWords(run, request, answer) {
+    if (!answer && request.hasWaited) {
+        return `${request.partner < 0 && isPartOfRun(run) ? 'begins' : 'waits'} to write ${quoted(request)}`;
+    }
+    const { value } = answer ?? run.calls.get(request.partner);
+    return `${answer ? 'has written' : 'writes'} ${value >= 0 && value < request.size ? `${countOf(value, 'byte')} of ` : ''}${quoted(request)}`;
+}
+
 function isQuietCall(run, index) {
     const call = run.calls.get(index);
     if (!call) {
@@ -466,7 +475,8 @@ function isQuietCall(run, index) {
     switch (hasFailed ? 'failed' : call.name) {
     case 'OPTION': case 'ATTACH': case 'DUP': return true;
     case 'DETACH': return !call.isRequest || !endsFileLock(run, index);
-    case 'OUTPUT': case 'EXIT': case 'CLOSE': case 'FORK': case 'BIND': case 'PIPE': case 'SOCKET': case 'LISTEN': case 'MKFIFO': case 'SHUTDOWN':
+    case 'OUTPUT': return !call.isRequest && (call.module === 'mailbox' || call.partner < 0 || !call.hasWaited);
+    case 'EXIT': case 'CLOSE': case 'FORK': case 'BIND': case 'PIPE': case 'SOCKET': case 'LISTEN': case 'MKFIFO': case 'SHUTDOWN':
         return !call.isRequest;
     case 'LOAD': case 'STORE': case 'TEST_AND_SET': case 'COMPARE_AND_SWAP': case 'FETCH_AND_ADD': case 'POST':
         return call.isRequest; /* it has its effect at its end */
@@ -534,7 +544,7 @@ const withS = (verb) => (verb.endsWith('s') ? `${verb}es` : `${verb}s`);
 const FAILED_CALLS = {
     INPUT: 'read from {object}', OUTPUT: 'write to {object}', BIND: 'bind the port',
     OPEN: 'open {object}', ATTACH: 'open {object}', CLOSE: 'close {object}', MKFIFO: 'create the named pipe {object}', FORK: 'start a process',
-    ACCEPT: 'accept a connection', LISTEN: 'listen for connections', SHUTDOWN: 'end its side of the connection',
+    ACCEPT: 'accept a connection', LISTEN: 'listen for connections', SHUTDOWN: 'shut down {object}',
     PIPE: 'create a pipe', SOCKET: 'create a socket', DUP: 'duplicate a descriptor', DETACH: 'detach {object}',
     TEST_AND_SET: 'test and set a word of {object}', COMPARE_AND_SWAP: 'compare and swap a word of {object}', FETCH_AND_ADD: 'add to a word of {object}',
     LOAD: 'read from {object}', STORE: 'write to {object}', SELECT: 'wait until it can read or write',
@@ -573,7 +583,7 @@ const CALL_WORDS = {
     EXIT: () => 'ends',
     CLOSE: (run, request, answer, object, index) => (request.text ? `removes ${object}` : `closes ${endOfPipe(fileOf(run, index))}${object}`),
     DETACH: (run, request, answer, object, index) => `detaches ${object}${!answer && endsFileLock(run, index) ? ', which unlocks it' : ''}`,
-    OUTPUT: (run, request, answer, object) => `writes ${quoted(request)} to ${request.address ? `the socket ${request.address}` : object}`,
+    OUTPUT: (run, request, answer, object) => `${writeInWords(run, request, answer)} to ${request.address ? `the socket ${request.address}` : object}`,
     INPUT: (run, request, answer, object) => (!answer ? `waits for data from ${object}` : readInWords(run, request, answer, object)),
     LOAD: (run, request, answer, object) => `reads ${answer ? `${answer.value} from ` : ''}word ${request.word} of ${object}`,
     STORE: (run, request, answer, object) => `writes ${request.value} to word ${request.word} of ${object}`,
@@ -593,6 +603,6 @@ const CALL_WORDS = {
     LISTEN: () => 'listens for connections',
     CONNECT: (run, request, answer) => (answer ? 'is connected' : `connects to ${request.text ?? `port ${request.value % 65536} of n${Math.floor(request.value / 65536)}`}`),
     ACCEPT: (run, request, answer) => (answer ? 'accepts a connection' : 'waits for a connection'),
-    SHUTDOWN: () => 'ends its side of the connection',
+    SHUTDOWN: (run, request, answer, object) => `shuts down ${object} for ${['reading', 'writing'][request.value] ?? 'reading and writing'}`,
     SELECT: (run, request, answer) => (!answer ? 'waits until it can read or write' : answer.value > 0 ? 'can read or write now' : 'cannot read or write before the timeout'),
 };

@@ -1,5 +1,5 @@
 /*
- * Explains a violation in one sentence: what happened, and what was unusual before. reasons.js finds the latter.
+ * Explains a violation: what happened, and what was unusual before. reasons.js finds the latter.
  */
 
 const REASONS_MAX = 6;
@@ -68,6 +68,12 @@ function spansAt(run, kind, index) {
 
 /* In a part of a run, a wait can end after the last record. */
 const endlessWaits = (run) => spansAt(run, 'waits', run.count - 1).filter(({ lasts }) => lasts);
+
+/* Does the client of this span get a resource after the record? */
+function isServedAfter(run, { node, client }, index) {
+    const { spans } = run, holds = run.about.spanKinds.indexOf('holds');
+    return spans.from.some((from, i) => from > index && spans.kind[i] === holds && spans.node[i] === node && spans.client[i] === client);
+}
 
 /* The edges { client, holder } of the wait-for graph that belong to a cycle; both are spans. */
 function deadlockAt(run, index) {
@@ -162,12 +168,13 @@ const nodesOfProcess = (run, name) => [...run.processNames].filter(([, names]) =
 
 const beginsWithProcess = (run, reason) => [...run.processNames.values()].some((names) => names.some(({ name }) => reason.startsWith(`${name} `)));
 
-/* The reason that the property gives, without the time and the name of the property. */
+/* The reason that the property gives, without the name of the property and the time that the story shows beside it. */
 function reasonInWords(run, violation) {
     const property = /^"(.*?)" is false/.exec(violation.reason ?? '');
+    const withoutOwnTime = (words, time) => (time.replace('us', 'µs') === formatDuration(run.at[violation.index]) ? '' : words);
     const reason = ownReason(violation)
         .replace(/^".*?" is false (?:at the end of the run|at [^:]*)(?:: |$)/, '')
-        .replace(/^at \d[\d.]* [nµum]?s /, '').replace(/(?<! last) at \d[\d.]* [nµum]?s$/, '')
+        .replace(/^at (\d[\d.]* [nµum]?s) /, withoutOwnTime).replace(/(?<! last) at (\d[\d.]* [nµum]?s)$/, withoutOwnTime)
         .replace(/; from \d[\d.]*(?: [nµum]?s)? on, (?:none of them|it) can(?:not)? continue(?=;|$)/g, '');
     if (property && / (?:does|do) not$/.test(reason)) {
         return `${capitalised(property[1])}, but ${reason}`;
@@ -213,7 +220,7 @@ function whatHappened(run, violation) {
             return { ...of(`${clientsInWords(run, spans)} wait for each other${isForever ? ' forever' : ''}`, spans), because: deadlockInWords(run, edges) };
         }
     } else if (property === 'every_request_granted') {
-        const spans = endlessWaits(run);
+        const spans = endlessWaits(run).filter((span) => span.since <= index || !isServedAfter(run, span, index));
         if (spans.length > 0) {
             const resources = [...new Set(spans.map((span) => span.resource))], areMany = resources.length > 1;
             const what = run.about.resources > 1 ? `resource${areMany ? 's' : ''} ${listWords(resources)}` : 'the resource';
@@ -232,9 +239,10 @@ function whatHappened(run, violation) {
     return { text, nodes: nodes.length > 0 ? nodes : run.node[index] >= 0 ? [run.node[index]] : [], anchors: [index] };
 }
 
-/* { what, because, before, isLater, nodes, reasons }: clauses without a full stop. because: what the violation
- * consists of, such as the waits of a deadlock, or ''. before: the most unusual event before it, the other possible causes, and the
- * faults that still last, or ''. isLater: that event came only after an endless wait had begun. reasons: all of these events, the most unusual first. */
+/* { what, because, before, isLater, others, lasting, nodes, reasons }: clauses without a full stop. because: what the violation
+ * consists of, such as the waits of a deadlock, or ''. before: the most unusual event before it, or ''. isLater: that event came only
+ * after an endless wait had begun. others: a list of the other possible causes. lasting: the faults that last until the end, or ''.
+ * reasons: all of these events, the most unusual first. */
 function explain(run, violation) {
     run.explanations ??= new Map();
     if (!run.explanations.has(violation)) {
@@ -246,7 +254,7 @@ function explain(run, violation) {
 /* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named. */
 function otherTimingFaults(reasons, best) {
     const clock = reasons.find(({ kind }) => kind === 'clock'), all = reasons.filter((reason) => reason.kind === 'pause' || reason === clock);
-    return all[0] === best ? all.slice(1, CAUSES_MAX).map(({ text }) => `also, ${text}`).join('; ') : '';
+    return all[0] === best ? all.slice(1, CAUSES_MAX).map(({ text }) => text) : [];
 }
 
 /* The fault that the property names, in its own words, if the page has not found it: a part of a run can lack its records. */
@@ -261,9 +269,8 @@ function makeExplanation(run, violation) {
     const found = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = violation.lasting ?? '';
     const missing = isDeadlock ? undefined : missingCause(run, violation, found), best = missing ?? found;
     const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
-    const others = best && violation.blamed && violation.others?.replaceAll('also possible: ', 'also, ');
-    const before = [best?.text, others || otherTimingFaults(reasons, best), !isTold && lasting].filter(Boolean).join('; ');
+    const others = best && violation.blamed && violation.others ? violation.others.split(/(?:^|; )also possible: /).filter(Boolean) : otherTimingFaults(reasons, best);
     const isLater = !isSafety(violation) && best !== undefined &&
         (missing ? missing.number > run.number[violation.index] : timeOfReason(run, best) > run.at[violation.index]);
-    return { violation, isLater, what: happened.text, because: happened.because ?? '', before, nodes: happened.nodes, reasons };
+    return { violation, isLater, what: happened.text, because: happened.because ?? '', before: best?.text ?? '', others, lasting: isTold ? '' : lasting, nodes: happened.nodes, reasons };
 }

@@ -24,8 +24,8 @@ function indexRun(run) {
     indexSpans(run);
     indexNames(run);
     indexNotes(run);
-    indexTimers(run);
     indexSystemCalls(run);
+    indexRowsOfSteps(run);
     indexPositions(run);
     indexMoments(run);
     run.violations = run.about.verdicts
@@ -197,6 +197,7 @@ function lateNodes(run) {
 /* The periods in which nodes were down or paused, links cut, or the network partitioned. */
 function indexFaults(run) {
     const open = new Map(), faults = [];
+    run.linkChanges = new Map(); /* "from,to" -> the first record of set_links(); an end of -1 stands for any node */
     const begin = (key, i, fault) => {
         end(key, i);
         open.set(key, { from: i, fromAt: run.at[i], ...fault });
@@ -237,6 +238,8 @@ function indexLinks(run, i, begin, end, open) {
         begin('partition', i, { what: 'partition', node: -1, groups: JSON.parse(bodyOf(run, i)).group });
     } else if (reason === 'cut') {
         begin(cut, i, { what: 'cut', node: from, peer: to });
+    } else if (reason === 'quality' && !run.linkChanges.has(`${from},${to}`)) {
+        run.linkChanges.set(`${from},${to}`, i);
     } else if (reason === 'join') {
         end('partition', i);
     } else if (reason === 'mend' || (reason === 'heal' && (from >= 0 || to >= 0))) {
@@ -284,7 +287,7 @@ function rowsOfCallers(run) {
 }
 
 /* The rows of processes that make calls: node -> process -> row. eventRow: index -> row, for the
- * records that belong to a process. */
+ * records that belong to a process. callEnds: the records at which the bar of a call begins or ends. */
 function indexCalls(run) {
     const spans = run.spans, processes = rowsOfCallers(run);
     run.eventRow = new Map();
@@ -299,6 +302,7 @@ function indexCalls(run) {
             }
         }
     }
+    run.callEnds = new Set(run.eventRow.keys());
     return processes;
 }
 
@@ -314,11 +318,16 @@ function indexNotes(run) {
     }
 }
 
-/* The timer with which a component completes a call stands in the row of that call. */
-function indexTimers(run) {
-    for (let i = run.kind.indexOf(KIND.TIMER); i >= 0 && run.eventRow.size > 0; i = run.kind.indexOf(KIND.TIMER, i + 1)) {
-        if (run.eventRow.has(run.cause[i]) && run.what[run.whatOf[i]].label === 'step') {
-            run.eventRow.set(i, run.eventRow.get(run.cause[i]));
+/* Each record of a channel stands in the row of its process, also if it is no end of a bar: WAKE, EXIT. The timer with which
+ * a component completes a call, and the last record of a process, stand in the row of their cause. */
+function indexRowsOfSteps(run) {
+    for (let i = 0; i < run.count && run.callEnds.size > 0; i++) {
+        const { kind, label } = run.what[run.whatOf[i]];
+        const isCall = (kind === 'REQUEST' || kind === 'INDICATION') && serviceOf(run, i) === 'channel';
+        const row = isCall ? run.processes.get(run.node[i])?.get(run.calls.get(i)?.process ?? Number(fieldOf(run, i, 'process')))
+            : kind === 'PROCESS' || (kind === 'TIMER' && label === 'step') ? run.eventRow.get(run.cause[i]) : undefined;
+        if (row !== undefined) {
+            run.eventRow.set(i, row);
         }
     }
 }

@@ -73,7 +73,7 @@ function nameEvents(chart) {
     for (let i = from; i < to; i++) {
         const kind = run.kind[i], node = run.node[i], what = run.what[run.whatOf[i]];
         if (![KIND.REQUEST, KIND.INDICATION, KIND.TIMER, KIND.CRASH, KIND.NOTE, KIND.PAUSE, KIND.CLOCK].includes(kind) ||
-            node < 0 || chart.laneOf[node] < 0 || run.show[run.whatOf[i]] === 0 || (run.eventRow.has(i) && kind !== KIND.NOTE && kind !== KIND.TIMER)) {
+            node < 0 || chart.laneOf[node] < 0 || run.show[run.whatOf[i]] === 0 || run.callEnds.has(i)) {
             continue;
         }
         const text = kind === KIND.NOTE ? bodyOf(run, i).slice(0, 40) : what.label || what.kind.toLowerCase();

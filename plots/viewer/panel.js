@@ -34,7 +34,7 @@ function eventBlock(run, index) {
 function reasonsBlock(run, violations) {
     const { reasons } = explainAll(run, violations);
     return h('div.reasons', violationsInWords(run, violations).map((text) => h('p.warn', `✕ ${text}`)),
-        reasons.length > 0 && h('h2', 'What was unusual before'),
+        reasons.length > 0 && h('h2', 'What was unusual'),
         reasons.length > 0 && h('ol', reasons.map((reason) => h('li', recordLink(run, reason.index, capitalised(reason.text))))));
 }
 

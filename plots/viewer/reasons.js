@@ -158,8 +158,13 @@ function lateLatency(run) {
     return Math.max(run.usualLatency * LATE, run.usualLatency + 4 * (run.usualLatency - latencyAt(run, 0.25)));
 }
 
-/* The latency that the scenario gives to the link of the message. 0: unknown, see export_latencies() in sim/export/export.h. */
-const usualOnLink = (run, m) => run.about.latencies[run.node[run.messageSend[m]] * run.nodes + run.peer[run.messageSend[m]]] ?? 0;
+/* The latency that the scenario gives to the link of the message. 0: unknown, see export_latencies() in sim/export/export.h.
+ * The record of set_links() does not say what changes, and a part of a run can lack it. */
+function usualOnLink(run, m) {
+    const sent = run.messageSend[m], from = run.node[sent], to = run.peer[sent], lacksRecords = run.number[sent] > sent + 1;
+    const hasChanged = run.linkChanges.size > 0 && [from, -1].some((node) => [to, -1].some((peer) => run.linkChanges.get(`${node},${peer}`) < sent));
+    return lacksRecords || hasChanged ? 0 : run.about.latencies[from * run.nodes + to] ?? 0;
+}
 
 /* Other links say nothing about this one, so a message is never called delayed if its usual latency is unknown. */
 const isDelayed = (run, m, latency) => usualOnLink(run, m) > 0 && latency > usualOnLink(run, m) * LATE;
@@ -211,8 +216,9 @@ function oddMessages(run, scene) {
             continue;
         }
         const isOver = end >= 0 && end <= index, what = end >= 0 ? run.what[run.whatOf[end]] : null;
+        const latency = run.at[end >= 0 ? end : index] - run.at[sent];
         const own = 2 * [from, to].filter((node) => scene.nodes.includes(node)).length + (scene.operations.includes(run.cause[sent]) ? 6 : 0);
-        const add = (kind, weight = 0) => found.push({ kind, m, index: sent, weight: WEIGHTS[kind] + own + weight + (isForgotten(run, scene, m) ? FORGOTTEN : 0), at: run.at[sent] });
+        const add = (kind, weight = 0) => found.push({ kind, m, latency, index: sent, weight: WEIGHTS[kind] + own + weight + (isForgotten(run, scene, m) ? FORGOTTEN : 0), at: run.at[sent] });
         if (end >= 0 && run.kind[end] === KIND.LOST) {
             if (['dropped', 'loss', 'queue full', 'corrupt', 'relay down', 'no link'].includes(what.reason) && isOver) {
                 add('dropped', end === named ? WEIGHTS.named : isReplaced(run, scene, m) ? FORGOTTEN : 0);
@@ -228,7 +234,7 @@ function oddMessages(run, scene) {
             }
             continue;
         }
-        const latency = (end >= 0 ? run.at[end] : run.at[index]) - run.at[sent], isAbsent = isMissing(run, scene, m);
+        const isAbsent = isMissing(run, scene, m);
         const by = overtaking[m] >= 0 && run.messageEnd[overtaking[m]] <= index ? overtaking[m] : -1;
         if (by >= 0) {
             found.push({ kind: 'overtaken', m, by, index: end, weight: WEIGHTS.overtaken + 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : 0), at: run.at[end] });
@@ -317,7 +323,7 @@ function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened);
     return [...oddMessages(run, scene), ...oddFaults(run, violation, scene)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index).slice(0, 8 * REASONS_MAX)
-        .map((reason) => ({ ...reason, text: reasonText(run, reason, violation) }))
+        .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i).slice(0, REASONS_MAX);
 }
 
@@ -338,13 +344,17 @@ function roleInWords(run, node, index) {
     return role ? `, the ${role},` : '';
 }
 
-function messageReason(run, { kind, m, by }) {
+/* The word after the name of the message on the stage, or ''. It says no more than the sentence. */
+function markOfReason(run, { kind, m, latency }) {
+    return kind === 'changed' || (kind === 'late' && isDelayed(run, m, latency) && slowReceiver(run, m) < 0) ? kind : '';
+}
+
+function messageReason(run, { kind, m, by, latency }) {
     const { message, receiver } = messageInWords(run, m), sent = run.messageSend[m], end = run.messageEnd[m];
     const usual = usualOnLink(run, m); /* without it, the message can have waited at the receiver, too */
     switch (kind) {
     case 'late': {
-        const to = receiver.replace(/,$/, ''), latency = run.at[end] - run.at[sent];
-        const slow = slowReceiver(run, m);
+        const to = receiver.replace(/,$/, ''), slow = slowReceiver(run, m);
         if (slow >= 0 || usual === 0) {
             const became = slow >= 0 ? `became slow ${timeInWords(run.at[slow])}, and ` : '';
             return `${receiver} ${became}${end < 0 ? `has not handled ${message}` : `handled ${message} only after ${formatDuration(latency)}`}`;
@@ -362,6 +372,15 @@ function messageReason(run, { kind, m, by }) {
 
 const timeInWords = (at) => (at === 0 ? 'at the start' : `at ${formatDuration(at)}`);
 
+/* A crash keeps the stable storage, unless its record says otherwise. Without fields, the page does not know what is lost. */
+function lostStateInWords(run, { from, to }) {
+    const has = (fields) => run.about.stack.some((component) => component[fields].length > 0);
+    if ([from, to].some((index) => run.what[run.whatOf[index]].label === 'STABLE_LOST')) {
+        return ' without its state';
+    }
+    return has('state') ? ` without its ${has('stable') ? 'volatile ' : ''}state` : '';
+}
+
 function reasonText(run, reason, violation) {
     const { fault } = reason, at = timeInWords(reason.at);
     switch (reason.kind) {
@@ -370,7 +389,7 @@ function reasonText(run, reason, violation) {
             return `node ${fault.node} ${fault.lasts ? 'had not started' : `was down until it started ${timeInWords(fault.toAt)}`}`;
         }
         const isBack = !fault.lasts && fault.to <= violation.index;
-        return `node ${fault.node}${roleInWords(run, fault.node, fault.from - 1)} crashed ${at}${isBack ? ` and recovered ${timeInWords(fault.toAt)} without its state` : ''}`;
+        return `node ${fault.node}${roleInWords(run, fault.node, fault.from - 1)} crashed ${at}${isBack ? ` and recovered ${timeInWords(fault.toAt)}${lostStateInWords(run, fault)}` : ''}`;
     }
     case 'pause': return `node ${fault.node} was paused ${fault.lasts ? `from ${formatDuration(fault.fromAt)} on` : `from ${formatDuration(fault.fromAt)} to ${formatDuration(fault.toAt)}`}`;
     case 'partition': return `the network was split ${at} into ${listWords(groupsInWords(run, fault.groups))}`;

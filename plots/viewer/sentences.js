@@ -74,6 +74,9 @@ function linksInWords(run, index) {
         return { who: 'The cut of all links', text: 'ends, but other faults of the network remain', tone: 'good' };
     }
     const isNetwork = from < 0 && to < 0, isMany = !isNetwork && (from < 0 || to < 0);
+    if (reason === 'heal' && !isNetwork) { /* a partition or another cut can still block the link */
+        return { who: `The cut of ${linkInWords(from, to, nameOfNode)}`, text: 'ends', tone: 'good' };
+    }
     const text = agree(reason === 'heal' ? 'works again' : reason === 'cut' ? 'is cut' : 'changes', isMany);
     return { who: isNetwork ? 'The network' : capitalised(linkInWords(from, to, nameOfNode)), text, tone: reason === 'heal' ? 'good' : 'lost' };
 }

@@ -231,7 +231,7 @@ function drawDot(pen, run, layout, sent, p) {
 /* The name of a message in a box, next to its place if something is there. Returns null if there is no room. */
 function drawMessage(pen, run, layout, flight, p, reason) {
     const { size } = layout, isToken = run.what[run.whatOf[flight.sent]].token, label = flightLabel(run, flight.sent);
-    const text = flight.isGone ? `✕ ${label} lost` : reason?.kind === 'late' || reason?.kind === 'changed' ? `${label}: ${reason.kind}` : label;
+    const text = flight.isGone ? `✕ ${label} lost` : reason?.mark ? `${label}: ${reason.mark}` : label;
     pen.font = font(0.95 * size, '650');
     const width = pen.measureText(text).width + 1.3 * size, height = 1.65 * size;
     const x = Math.max(width / 2 + 2, Math.min(p.x, layout.width - width / 2 - 2));

@@ -99,8 +99,12 @@ function storyEntryAt(run, index) {
     return from - 1;
 }
 
-function explanationInWords({ what, because, before, isLater }) {
-    return `${what}${because ? `, because ${because}` : ''}.${before ? ` ${isLater ? 'During the wait' : 'Before that'}, ${before}.` : ''}`;
+/* Only the time of the first reason is compared with that of the violation, so the others have sentences of their own. */
+function explanationInWords({ what, because, before, isLater, others, lasting }) {
+    return [`${what}${because ? `, because ${because}` : ''}`,
+        before && `${isLater ? 'During the wait' : 'Before that'}, ${before}`,
+        others.length > 0 && `${others.length > 1 ? 'Other possible causes' : 'Another possible cause'}: ${others.join('; ')}`,
+        lasting && `At the end of the run, ${lasting}`].filter(Boolean).map((sentence) => `${sentence}.`).join(' ');
 }
 
 /* The explanation of the most important of these violations. */

@@ -13,6 +13,11 @@ const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !viola
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
 const explanationOf = (run) => viewer.explain(run, viewer.mainViolation(run));
 
+function causesOf(run) {
+    const { before, others, lasting } = explanationOf(run);
+    return [before, ...others, lasting].filter(Boolean).join('; ');
+}
+
 function storyKeepsOrder() {
     const steps = runOfText('order', `local a = algorithm { name = "a", provides = "a", requests = { ON = {}, OFF = {} },
             on_request = { ON = function() end, OFF = function() end } }
@@ -63,17 +68,17 @@ function firstDriftEnds() {
 }
 
 function clocksAreNamedIfTheyMatter() {
-    const election = (clocks, fault) => explanationOf(runOfText('stepped', `return scenario { nodes = 3, run = election.bully { timeout = "2ms" }, duration = "40ms",
-        links = { latency = "3ms" }, clocks = { ${clocks} }, faults = { at("5ms", elect(0)), ${fault} } }`)).before;
+    const election = (clocks, fault) => causesOf(runOfText('stepped', `return scenario { nodes = 3, run = election.bully { timeout = "2ms" }, duration = "40ms",
+        links = { latency = "3ms" }, clocks = { ${clocks} }, faults = { at("5ms", elect(0)), ${fault} } }`));
     const step = 'at("6ms", step_clock(0, "1s"))', jumped = 'the clock of node 0 jumped forward by 1.00 s at 6.00 ms';
     equal([election('', step), election('monotonic = false', step)], ['', jumped], 'a step is no reason if the clock is monotonic');
     equal(election('monotonic = false, offset = "-1s", sync = { every = "6ms", step = "128ms" }', ''), jumped, 'a step to the right time can end a timeout');
-    const both = explanationOf(runOfText('drift_and_pause', `return scenario { nodes = 3, run = election.bully { timeout = "9ms" }, duration = "90ms",
-        faults = { at("4ms", set_drift(1, "20%")), at("29ms", pause(2, { lasts = "30ms" })), at("30ms", elect(1)) } }`)).before;
+    const both = causesOf(runOfText('drift_and_pause', `return scenario { nodes = 3, run = election.bully { timeout = "9ms" }, duration = "90ms",
+        faults = { at("4ms", set_drift(1, "20%")), at("29ms", pause(2, { lasts = "30ms" })), at("30ms", elect(1)) } }`));
     equal(both.includes('node 2 was paused from 29.0 ms to 59.0 ms'), true, 'a harmless drift does not hide a pause');
-    const lease = (fault) => explanationOf(runOfText('long_lease', `return scenario { nodes = 3, run = mutex.coordinator { lease = "100ms", request_timeout = "10ms" },
+    const lease = (fault) => causesOf(runOfText('long_lease', `return scenario { nodes = 3, run = mutex.coordinator { lease = "100ms", request_timeout = "10ms" },
         workload = lock_clients { clients = { 1, 2 }, hold = "1s" }, duration = "200ms", settle = "1ms", clocks = { monotonic = false },
-        faults = { at("10ms", cut(1, 0, { both = true })), ${fault} } }`)).before;
+        faults = { at("10ms", cut(1, 0, { both = true })), ${fault} } }`));
     equal(['at(0, set_drift(1, "-20%"))', 'at("20ms", step_clock(1, "-50ms"))'].map(lease),
         ['the clock of node 1 has run 20 % too slow since the start', 'the clock of node 1 jumped back by 50.0 ms at 20.0 ms'], 'the clock that makes a lease too long is named');
 }
@@ -154,5 +159,74 @@ function slidersChangeTheirValue() {
     equal(options[chosen].words, 'n150', 'a choice of nodes contains the present one');
 }
 
-module.exports = { clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
+function laterEventsAreNotToldAsEarlier() {
+    const run = runOfText('later_wait', `return scenario { nodes = 3, run = mutex.coordinator {}, links = { latency = "2ms" },
+        workload = lock_clients { clients = { 1, 2 }, think = "1ms", hold = "5ms", entries = 10 },
+        faults = { drop("REQUEST", nth(1), { from = 2 }), drop("REQUEST", nth(6), { from = 1 }) } }`);
+    const explanation = explanationOf(run), text = viewer.explanationInWords(explanation);
+    equal(explanation.what, 'Node 2 waits for the resource and never gets it', 'a node that still gets the resource does not wait in vain yet');
+    claim(text.endsWith('lost at 1.00 ms. Another possible cause: the REQUEST from node 1 to node 0 was lost at 51.0 ms.'), 'a later cause is not told as an earlier one', text);
+}
+
+/* Node 1 reads at 50 ms, and has not handled the message that node 0 has sent at 1 ms. */
+const staleRead = (fields, keys, ...options) => explanationOf(runOfText('stale_read', `local a = algorithm { name = "a", provides = "a", ${fields},
+        requests = { GO = {}, READ = {} }, indications = { OLD = {} }, messages = { M = {} }, on_message = { M = function() end },
+        on_request = { GO = function(me) me:send({ 1, 2, 3 }, "M") end, READ = function(me) me:indicate("OLD") end } }
+    property("fresh", "no read is old", function(run) return "node 1 reads an old value", run.OLD[1] end)
+    local function with(...) return { at("1ms", request(0, "GO")), at("50ms", request(1, "READ")), ... } end
+    return scenario { nodes = 4, run = a {}, duration = "1s", ${keys} }`, ...options));
+
+function delaysAreThoseOfTheLink() {
+    const told = (...all) => staleRead(...all).reasons.slice(0, 1).flatMap(({ text, mark }) => [text, mark]);
+    const plain = 'state = { x = 0 }', delay = 'delay("M", nth(1), "79ms", { to = 1 })', handled = ['node 1 handled M from node 0 only after 80.0 ms', ''];
+    equal(told(plain, `faults = with(${delay})`), ['M from node 0 was delayed by 79.0 ms on its way to node 1', 'late'], 'a delayed message is late on the stage');
+    equal(told(plain, 'faults = with(), links = { link(0, 1, { latency = "80ms" }) }'), ['M from node 0 needed 80.0 ms to reach node 1', ''], 'a message on a long link is not');
+    equal(told(`state = { open = false }, accepts = { M = function(me) return me.id ~= 1 or me.open end },
+        on_boot = function(me) me:arm("t", "81ms") end, on_timer = { t = function(me) me.open = true end }`, 'faults = with()'), handled,
+        'a message that its receiver does not accept is not delayed');
+    const changed = (link) => `faults = with(at(0, set_links({ latency = "80ms" }, { ${link} })))`;
+    equal(told(plain, changed('from = 0, to = 1')), handled, 'nor is one on a link that has become slow');
+    equal(told(plain, changed('to = 1'), '--from', '1ms'), handled, '... before the part of the run');
+    equal(told(plain, `faults = with(${delay}, at(0, set_links({ latency = "2ms" }, { from = 1 })))`)[1], 'late', 'the change of another link hides no delay');
+}
+
+function crashesLoseOnlyVolatileState() {
+    const loss = (fields, keys = '') => staleRead(fields, `faults = with(at("1500us", crash(1, { lasts = "5ms", ${keys} })))`).before.split('recovered at 6.50 ms')[1];
+    const stable = 'stable = { x = 0 }';
+    equal([loss(stable), loss(`${stable}, state = { y = 0 }`), loss('state = { y = 0 }'), loss(stable, 'stable = "lost"')],
+        ['', ' without its volatile state', ' without its state', ' without its state'], 'a node that keeps its stable storage does not recover without its state');
+}
+
+function reasonsKeepOtherTimes() {
+    const what = (time) => explanationOf(runOfText('own_time', `property("p", "a", function(run) return "node 0 has no grant at ${time}", run.GRANTED[1] end)
+        return scenario { nodes = 2, run = mutex.coordinator {}, workload = lock_clients { clients = { 1 }, think = "3ms", entries = 1 } }`)).what;
+    equal(['4.00 ms', '5.00 ms'].map(what), ['Node 0 has no grant at 4.00 ms', 'Node 0 has no grant'], 'a reason loses only the time that stands beside it');
+}
+
+function endsOfCutsPromiseNothing() {
+    const run = runOfText('cut_ends', `return scenario { nodes = 2, run = mutex.coordinator {}, duration = "1s",
+        faults = { at("5ms", partition({ 0 }, { 1 })), at("10ms", cut(0, 1, { lasts = "10ms" })) } }`);
+    equal(storyOf(run).at(-1), 'The cut of the link from n0 to n1 ends', 'a link in a partition does not work again after its cut');
+}
+
+function writesSayWhatTheyDo() {
+    const writes = (calls) => storyOf(withCalls('pipe', calls)).filter((text) => / to the pipe$/.test(text)).map((text) => text.replace(/x+…/, 'x'));
+    const full = 'local r, w = p:pipe() p:write(w, string.rep("x", 65536))';
+    equal(writes(`${full} p:write(w, "y")`), ['a writes “x” to the pipe', 'a waits to write “y” to the pipe'], 'a write to a full pipe waits');
+    equal(writes(`${full} p:fork(function(c) c:sleep("1ms") c:read(r, 65536) end) p:write(w, "y")`).slice(1),
+        ['a waits to write “y” to the pipe', 'a has written “y” to the pipe'], '... until there is room');
+    equal(writes('local r, w = p:pipe() p:nonblock(w, true) p:write(w, string.rep("x", 70000))'), ['a writes 65,536 bytes of “x” to the pipe'], 'a short write has its size');
+    equal(storyOf(withCalls('socket', 'local a = p:socketpair("stream") p:shutdown(a, "read") p:shutdown(a, "write") p:shutdown(a, "both")')).slice(1, 4),
+        ['reading', 'writing', 'reading and writing'].map((side) => `a shuts down the socket for ${side}`), 'a shutdown has its direction');
+}
+
+function recordsStandInTheRowOfTheirProcess() {
+    const run = withCalls('pipe', 'local r, w = p:pipe() p:fork(function(c) c:sleep("2ms") c:write(w, "x") end) p:fork(function(c) c:read(r, 1) end)');
+    const rowsOf = (label) => [...Array(run.count).keys()].filter((i) => run.what[run.whatOf[i]].label === label).map((i) => run.eventRow.get(i));
+    equal([rowsOf('WAKE'), rowsOf('EXIT')], [[2, 2], [0, 1, 2]], 'a process wakes and ends in its own row');
+}
+
+module.exports = { laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
+    writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
+    clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };

@@ -60,8 +60,8 @@ const CAUSES = {
     forgetful_sender: /^Node 0 has 0\. Before that, node 0 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
     forgotten_value: /^Node 1 reads 0\. Before that, node 1 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
     loss_after_crash: /^Node 1 reads 0\. Before that, COPY .* from node 0 to node 1 was lost at 15\.0 ms\.$/,
-    lost_broadcast: /^Node 2 has never delivered 2, which node 0 broadcast\. Before that, DATA .* from node 0 to node 2 was lost at 20\.0 ms; also, node 3 crashed at 6\.00 ms\.$/,
-    lost_decision: /^Node 3 has not decided since the first PROPOSE\. Before that, VALUE .* from node 0 to node 3 was lost at 10\.0 ms; also, node 1 crashed at 5\.00 ms\.$/,
+    lost_broadcast: /^Node 2 has never delivered 2, which node 0 broadcast\. Before that, DATA .* from node 0 to node 2 was lost at 20\.0 ms\. Another possible cause: node 3 crashed at 6\.00 ms\.$/,
+    lost_decision: /^Node 3 has not decided since the first PROPOSE\. Before that, VALUE .* from node 0 to node 3 was lost at 10\.0 ms\. Another possible cause: node 1 crashed at 5\.00 ms\.$/,
     old_value: /^Node 1 read 0 from object 0, although node 0 had already written 1\. Before that, UPDATE .* from node 0 has not reached node 1\.$/,
     overtaken: /never get it\. Before that, VOTE from node 2 overtook its FAILED .* on the way to node 0\.$/,
     paused_holder: /^Node 4 waited 34\.\d+ms\. Before that, node 1 was paused from 10\.0 ms to 40\.0 ms\.$/,
@@ -125,7 +125,7 @@ function callsAreToldTruly() {
         'parent starts first', 'first ends', 'parent sees that first has ended', 'parent starts second', 'second ends', 'parent sees that second has ended',
         'parent creates two connected sockets', 'parent waits until it can read or write', 'parent cannot read or write before the timeout',
         'parent writes “” to the socket', 'parent reads “” from the socket', 'parent writes “line↵” to the socket', 'parent reads “line↵” from the socket',
-        'parent cannot bind the port: EINVAL', 'parent cannot remove x: ENOENT', 'parent ends',
+        'parent cannot bind the port: EAFNOSUPPORT', 'parent cannot remove x: ENOENT', 'parent ends',
     ], 'the story of a process says what its calls did');
     equal(storyOf('../tests/browser/mailbox'), [
         'bob waits for a message', 'ann locks mutex m', 'ann unlocks mutex m', 'ann sends “hello” to bob', 'n0 → n1 a text for a process', 'ann ends',
@@ -310,13 +310,13 @@ const lockWith = (name, algorithm, faults) => runOfText(name, `return scenario {
 function lastingFaultsAreNamed() {
     const repeating = (faults) => lockWith('lasting', 'ricart_agrawala { request_timeout = "100ms", stable_clock = true }', faults);
     const paused = repeating('at("1ms", pause(2)), at("6ms", crash(1, { lasts = "1ms" }))');
-    claim(/Before that, node 2 was paused from 1\.00 ms on; also, node 1 crashed at 6\.00 ms\.$/.test(explanationOf(paused)), 'a fault that lasts is named, and so is one that is over', explanationOf(paused));
+    claim(/Before that, node 2 was paused from 1\.00 ms on\. Another possible cause: node 1 crashed at 6\.00 ms\.$/.test(explanationOf(paused)), 'a fault that lasts is named, and so is one that is over', explanationOf(paused));
     const listed = viewer.explain(paused, viewer.mainViolation(paused)).reasons.map(({ text }) => text);
     claim(listed.includes('node 2 was paused from 1.00 ms on'), '... and is in the list of what was unusual', listed);
     const cut = explanationOf(repeating('at("1ms", cut(0, 1)), at("2ms", partition({ 0 }, { lasts = "10ms" }))'));
-    claim(cut.endsWith('; the link from node 0 to node 1 is still cut.'), 'so is a cut', cut);
+    claim(cut.endsWith('. At the end of the run, the link from node 0 to node 1 is still cut.'), 'so is a cut', cut);
     const loss = explanationOf(repeating('at("1ms", set_links({ loss = "100%" }, { from = 0, to = 1 }))'));
-    claim(/; the link from node 0 to node 1 has lost every REQUEST since 5\.00 ms/.test(loss), 'and a link that loses everything', loss);
+    claim(/\. At the end of the run, the link from node 0 to node 1 has lost every REQUEST since 5\.00 ms/.test(loss), 'and a link that loses everything', loss);
 }
 
 function slowNodesAreNamed() {
@@ -347,7 +347,7 @@ function partsBlameTheSameFault() {
         const text = explanationOf(runOfText('blamed', `return scenario { nodes = 4, run = mutex.coordinator {}, links = { latency = "2ms" },
             workload = lock_clients { clients = { 1, 2, 3 }, think = "3ms", hold = "4ms", entries = 2 },
             faults = { drop("GRANT", nth(4)), at("44ms", crash(2, { lasts = "3ms" })) } }`, ...options));
-        claim(text.endsWith('Before that, the GRANT from node 0 to node 1 was lost at 29.0 ms; also, node 2 crashed at 44.0 ms.'), `${options.join(' ')}: the page names the faults that the property names`, text);
+        claim(text.endsWith('Before that, the GRANT from node 0 to node 1 was lost at 29.0 ms. Another possible cause: node 2 crashed at 44.0 ms.'), `${options.join(' ')}: the page names the faults that the property names`, text);
     }
 }
 
