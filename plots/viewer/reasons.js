@@ -349,12 +349,15 @@ function markOfReason(run, { kind, m, latency }) {
     return kind === 'changed' || (kind === 'late' && isDelayed(run, m, latency) && slowReceiver(run, m) < 0) ? kind : '';
 }
 
-function messageReason(run, { kind, m, by, latency }) {
+function messageReason(run, { kind, m, by, latency }, violation) {
     const { message, receiver } = messageInWords(run, m), sent = run.messageSend[m], end = run.messageEnd[m];
     const usual = usualOnLink(run, m); /* without it, the message can have waited at the receiver, too */
     switch (kind) {
     case 'late': {
         const to = receiver.replace(/,$/, ''), slow = slowReceiver(run, m);
+        if (slow < 0 && usual === 0 && sent <= violation.index && end > violation.index) {
+            return `${receiver} had not handled ${message} yet; it did so ${timeInWords(run.at[end])}`;
+        }
         if (slow >= 0 || usual === 0) {
             const became = slow >= 0 ? `became slow ${timeInWords(run.at[slow])}, and ` : '';
             return `${receiver} ${became}${end < 0 ? `has not handled ${message}` : `handled ${message} only after ${formatDuration(latency)}`}`;
@@ -403,7 +406,7 @@ function reasonText(run, reason, violation) {
         const since = before.includes(' since ') ? '' : ` since ${formatDuration(reason.at)}`;
         return `${before.charAt(0).toLowerCase()}${before.slice(1).replace(' are ', ' have ').replace('have both leaders', 'have both been leaders').replace(' at the same time', '')}${since}`;
     }
-    default: return messageReason(run, reason);
+    default: return messageReason(run, reason, violation);
     }
 }
 

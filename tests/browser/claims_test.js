@@ -178,7 +178,7 @@ const staleRead = (fields, keys, ...options) => explanationOf(runOfText('stale_r
 
 function delaysAreThoseOfTheLink() {
     const told = (...all) => staleRead(...all).reasons.slice(0, 1).flatMap(({ text, mark }) => [text, mark]);
-    const plain = 'state = { x = 0 }', delay = 'delay("M", nth(1), "79ms", { to = 1 })', handled = ['node 1 handled M from node 0 only after 80.0 ms', ''];
+    const plain = 'state = { x = 0 }', delay = 'delay("M", nth(1), "79ms", { to = 1 })', handled = ['node 1 had not handled M from node 0 yet; it did so at 81.0 ms', ''];
     equal(told(plain, `faults = with(${delay})`), ['M from node 0 was delayed by 79.0 ms on its way to node 1', 'late'], 'a delayed message is late on the stage');
     equal(told(plain, 'faults = with(), links = { link(0, 1, { latency = "80ms" }) }'), ['M from node 0 needed 80.0 ms to reach node 1', ''], 'a message on a long link is not');
     equal(told(`state = { open = false }, accepts = { M = function(me) return me.id ~= 1 or me.open end },
