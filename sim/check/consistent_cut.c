@@ -51,10 +51,13 @@ typedef struct snapshot {
     uint32_t nodes, component, marker; /* marker: the message type */
     uint32_t requests, complete;       /* of the current snapshot: SNAPSHOTs, complete nodes */
     bool has_marker, has_later_marker; /* in it; the second: from a later handler than the cut */
-    bool had_marker;                   /* in any snapshot of the run */
-    char *doubt;                       /* why the verdict is inconclusive; NULL: it is not */
-    char *doubt_if_recorded;           /* becomes `doubt` with the next RECORDED */
-    snapshot_node at[];                /* then, for each receiver and sender, see channel() */
+    bool was_collected; /* the last snapshot has ended with the RECORDED of its initiator alone */
+    uint32_t initiator; /* the node of the last SNAPSHOT */
+    uint64_t markers;   /* in flight */
+    bool had_marker;    /* in any snapshot of the run */
+    char *doubt;        /* why the verdict is inconclusive; NULL: it is not */
+    char *doubt_if_recorded; /* becomes `doubt` with the next RECORDED */
+    snapshot_node at[];      /* then, for each receiver and sender, see channel() */
 } snapshot;
 
 static size_t arrays(const world *w)
@@ -169,6 +172,7 @@ static bool on_send(snapshot *self, const record *r, finding *v)
         return false;
     }
     self->has_marker = self->had_marker = true;
+    self->markers += r->peer != r->node;
     if (own->cut > 0) {
         self->has_later_marker |= r->cause != own->cut_cause;
         return false;
@@ -186,6 +190,7 @@ static bool on_marker(snapshot *self, const record *r, finding *v)
 {
     uint64_t *state = channel(self, r->node, r->peer);
     on_start(self, r);
+    self->markers -= self->markers > 0;
     if (*state != CHANNEL_MARKED && *state > r->cause) {
         v->reason = g_strdup_printf("the snapshot contains a message from node %" PRIu32
                                     " to node %" PRIu32 " that was sent after it: the message "
@@ -232,13 +237,15 @@ static bool on_recorded(snapshot *self, const record *r, finding *v)
     if (self->doubt == NULL) {
         self->doubt = g_steal_pointer(&self->doubt_if_recorded);
     }
-    if (own->is_complete) {
+    if (own->is_complete || (self->was_collected && own->cut == 0)) {
         doubt(&self->doubt,
-              "node %" PRIu32 " has RECORDED again at %s; a further snapshot is judged only if its "
+              "node %" PRIu32
+              " has RECORDED again, or late, at %s; a further snapshot is judged only if its "
               "SNAPSHOT comes after all nodes have completed the earlier ones",
               r->node, duration_format(r->at).text);
+        return false;
     }
-    self->complete += !own->is_complete;
+    self->complete++;
     own->is_complete = true;
     return own->cut == 0 && on_cut(self, r, v);
 }
@@ -252,17 +259,22 @@ static void end_snapshot(snapshot *self)
 }
 
 /* Several requests can start one snapshot together. If nodes then send further MARKERs, these can
- * belong to a second snapshot that is still in progress. */
+ * belong to a second snapshot that is still in progress. An initiator can also collect all parts,
+ * and be the only node that sends RECORDED. */
 static void on_request(snapshot *self, const world *w, const record *r)
 {
     bool can_overlap = self->requests > 1 && self->has_later_marker;
-    if (self->complete == self->nodes && !can_overlap) {
+    bool is_collected =
+        self->complete == 1 && self->at[self->initiator].is_complete && self->markers == 0;
+    if ((self->complete == self->nodes || is_collected) && !can_overlap) {
         end_snapshot(self);
+        self->was_collected = self->complete < self->nodes;
         self->requests = self->complete = 0;
         self->has_marker = self->has_later_marker = false;
         memset(self->at, 0, arrays(w));
     }
     self->requests++;
+    self->initiator = r->node;
     on_start(self, r);
 }
 
@@ -321,7 +333,8 @@ const property consistent_cut = {
         "The verdict is inconclusive if the order does not show a cut: if a node delays its\n"
         "MARKER and sends other messages meanwhile, or sends it again after messages that\n"
         "follow the cut. It is so, too, if a message in flight arrives after RECORDED, and if\n"
-        "a snapshot begins before all nodes have completed the last one, or without SNAPSHOT.",
+        "a snapshot begins without SNAPSHOT, or before the last one is complete: on all nodes,\n"
+        "or on its initiator if that collects the parts.",
     .reference = "K. M. Chandy, L. Lamport, \"Distributed Snapshots: Determining Global States of "
                  "Distributed Systems\", ACM Transactions on Computer Systems 3(1), 1985",
     .operations = &of_snapshots,

@@ -456,8 +456,9 @@ static void check_operation_name(lua_State *L, const fact *f, bool is_of_run)
     }
     bool has_same_letters = similar && strcasecmp(similar, f->text) == 0;
     bool is_misspelt =
-        has_same_letters || (similar && is_of_run && !source_mentions(&of->text, f->text) &&
-                             !source_compares_text(&of->text, similar));
+        has_same_letters ||
+        (similar && is_of_run && strncmp(similar, f->text, 2) == 0 && /* not GET and PUT */
+         !source_mentions(&of->text, f->text) && !source_compares_text(&of->text, similar));
     if (is_misspelt && !source_makes_text(&of->text, f->text)) {
         fail_at(L, f->line, "no operation has the name \"%.60s\"; did you mean '%s'?", f->text,
                 similar);

@@ -235,7 +235,7 @@ static dimension division_operands(lua_State *L, quantity *a, quantity *b)
         fail_at(L, line_of_caller(L), "division by 0");
     }
     for (int i = 1; i <= 2; i++) {
-        if (is_watched(L, i)) {
+        if (is_watched(L, i) && !result_becomes_text(L)) {
             time_watch_divide(&script_of(L)->time_watch, terms_of(L, i, i == 1 ? *a : *b),
                               b->value);
         }

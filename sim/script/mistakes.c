@@ -155,7 +155,8 @@ static void refuse_key_outside(const key_variables *v)
         lua_pushstring(L, key);
         bool is_missing = lua_istable(L, -2) && lua_rawget(L, -2) == LUA_TNIL;
         global_push(L, key);
-        if (is_missing && v->uses[i].line > 0 && !v->uses[i].is_read && !lua_isnil(L, -1)) {
+        if (is_missing && v->uses[i].line > 0 && !v->uses[i].is_read && !lua_isnil(L, -1) &&
+            !lua_isfunction(L, -1)) { /* no key has a function */
             fail_at(L, v->uses[i].line,
                     "%s = ... outside of scenario { ... } does nothing; put it between the braces",
                     key);

@@ -9,6 +9,7 @@
 #include "script/process_calls.h"
 
 #include "base/rng.h"
+#include "sandbox/opcodes.h"
 #include "sandbox/sandbox.h"
 
 #include <lauxlib.h>
@@ -185,6 +186,30 @@ enum {
 static uintptr_t word_of(const void *structure, int word)
 {
     return (uintptr_t)((const void *const *)structure)[word];
+}
+
+/* The operands of `..` stand in consecutive registers, which only this operator reads. The
+ * instructions before it compute the further operands, in higher registers. */
+bool result_becomes_text(lua_State *L)
+{
+    lua_Debug caller;
+    if (!lua_getstack(L, 1, &caller) || !lua_getinfo(L, "l", &caller) || caller.currentline < 0) {
+        return false;
+    }
+    const uint32_t *next = (const uint32_t *)word_of(caller.i_ci, INSTRUCTION_OF_CALL);
+    if (instruction_decode(next[-1]).operation != OP_MMBIN) {
+        return false;
+    }
+    for (const uint32_t result = instruction_decode(next[-2]).a;; next++) {
+        const decoded i = instruction_decode(*next);
+        bool is_metamethod = i.operation >= OP_MMBIN && i.operation <= OP_MMBINK;
+        bool computes = (i.operation <= OP_GETFIELD && i.operation != OP_SETUPVAL) ||
+                        (i.operation >= OP_SELF && i.operation <= OP_CONCAT) ||
+                        i.operation == OP_CALL;
+        if (!is_metamethod && !(computes && i.a > result)) {
+            return i.operation == OP_CONCAT;
+        }
+    }
 }
 
 /* Other closures can have the same variable, and so can a call that the process is in. */

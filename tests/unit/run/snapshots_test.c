@@ -63,3 +63,13 @@ Test (snapshots, that_overlap_do_not_hold_unjudged) {
     expect_cut(again, "at('20ms', request(0, 'SNAPSHOT'))", VERDICT_HOLDS, NULL);
     expect_cut("", "at('10ms', request(1, 'SNAPSHOT'))", VERDICT_HOLDS, NULL);
 }
+
+Test (snapshots, that_their_initiator_collects_are_judged_one_by_one) {
+    static const char collects[] =
+        "begin = function(me) me:broadcast('MARKER') end marker = function(me) "
+        "if me.id == 1 then me:broadcast('MARKER') else me:indicate('RECORDED') end end";
+#define AGAIN "at('20ms', request(0, 'SNAPSHOT')), "
+    expect_cut(collects, AGAIN, VERDICT_HOLDS, NULL);
+    expect_cut(collects, AGAIN PAYS("21ms", 0) "delay('MARKER', nth(3), '50ms')", VERDICT_VIOLATED,
+               "received at 23.0 ms");
+}

@@ -219,6 +219,7 @@ Test (comparisons, the_name_of_an_operation_must_be_spelt_right) {
     check("", "print(run.history[1].name == 'DONNE')", "did you mean 'DONE'?");
     check("", "local e = run.history[1] print(e.name == 'DONE' or e.name == 'DONNE')", NULL);
     check("", "local other = { DONNE = {} } print(run.history[1].name == 'DONNE')", NULL);
+    check("", "print(run.history[1].name == 'GONE')", NULL);
     check("", "print(run.history[1].name == 'GRANTED', OUTER.name == 'DONNE')", NULL);
 }
 
