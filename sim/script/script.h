@@ -22,7 +22,7 @@ typedef struct script script;
 
 script *script_of(lua_State *L);
 
-/* For the metamethod of an operator: is its result only an operand of `..`, as in t / ms .. " ms"? */
+/* For the metamethod of an operator: is its result only an operand of `..`? */
 bool result_becomes_text(lua_State *L);
 
 /* Pushes a duration that a handler reads: from a field if `is_stored`, otherwise from its clock. */

@@ -20,4 +20,6 @@ local lock = algorithm {
   },
 }
 
-return scenario { nodes = 2, run = lock {}, workload = lock_clients { clients = { 1 }, entries = 1 } }
+return scenario {
+  nodes = 2, run = lock {}, workload = lock_clients { clients = { 1 }, entries = 1 },
+}
