@@ -86,9 +86,29 @@ static bool reaches_act(data_search *search, int function)
     return reaches;
 }
 
+/* A function for call() could pass the data on to a process. */
+static bool shares_with_processes(lua_State *L)
+{
+    const script *s = script_of(L);
+    const guint processes = s->out->process_count, calls = s->functions->len;
+    int *on = script_allocate(L, (s->record_callbacks->len + 1) * sizeof *on);
+    int *others = script_allocate(L, (processes + calls + 1) * sizeof *others);
+    for (guint i = 0; i < s->record_callbacks->len; i++) {
+        on[i] = g_array_index(s->record_callbacks, record_callback, i).function;
+    }
+    for (guint i = 0; i < processes + calls; i++) {
+        others[i] = i < processes
+                        ? s->processes[i]->function
+                        : g_array_index(s->functions, planned_call, i - processes).function;
+    }
+    on[s->record_callbacks->len] = others[processes + calls] = LUA_NOREF;
+    return processes > 0 && shared_data_exists(L, on, others);
+}
+
 int callbacks_find_acting(lua_State *L)
 {
     GArray *all = script_of(L)->record_callbacks;
+    script_of(L)->on_steers_processes = shares_with_processes(L);
     lua_getglobal(L, "act");
     data_search search = {L, look_for_act, .follows_fields = true, .goal = lua_topointer(L, -1)};
     data_search_begin(&search);
@@ -96,6 +116,7 @@ int callbacks_find_acting(lua_State *L)
         record_callback *callback = &g_array_index(all, record_callback, i);
         sandbox_works_for(L, callback->plan.line);
         callback->can_act = reaches_act(&search, callback->function);
+        script_of(L)->on_steers_processes |= callback->can_act;
     }
     GArray *calls = script_of(L)->functions;
     for (guint i = 0; i < calls->len; i++) {

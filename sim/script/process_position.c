@@ -395,8 +395,7 @@ static uint64_t position_of(const scenario *of, uint32_t process, position_kind 
 {
     const script *s = of->script;
     const process_handle *h = s->processes[process];
-    /* A function for on() can do anything after any record. */
-    if (s->record_callbacks->len > 0 || h->thread.lua == NULL || !lua_checkstack(s->L, 8) ||
+    if (s->on_steers_processes || h->thread.lua == NULL || !lua_checkstack(s->L, 8) ||
         !lua_checkstack(h->thread.lua, 2)) {
         return 0;
     }

@@ -237,6 +237,7 @@ struct script {
     bool loaded;              /* the file has run; now only its functions run */
     GPtrArray *partitions;    /* uint16_t[nodes], all different, in the pool */
     GArray *record_callbacks; /* record_callback */
+    bool on_steers_processes; /* one of them can reach act(), or data that a process depends on */
     GArray *functions;        /* planned_call */
     GPtrArray *algorithms;    /* algorithm_declaration *, in the pool */
     GPtrArray *components;    /* lua_component *: those of them that are in the stack */
@@ -463,7 +464,7 @@ void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
 /* Returns the name of a request or an indication of any algorithm. */
 const char *operation_resolve(lua_State *L, int line, const char *wanted);
 void callbacks_resolve(lua_State *L);
-int callbacks_find_acting(lua_State *L); /* sets `can_act`, after the file has run */
+int callbacks_find_acting(lua_State *L); /* sets `can_act` and `on_steers_processes` */
 /* Reads the result of the function of measure(), which is in this line. */
 void measured_take(lua_State *L, int index, const char *name, int line, measured_value *value);
 void properties_resolve(lua_State *L);
@@ -487,6 +488,8 @@ int check_read_only(lua_State *L);
 /* Finds the data that both kinds of functions can reach (shared_data.c). The lists have references
  * in Lua's registry, and end with LUA_NOREF. */
 void shared_data_find(lua_State *L, const int *watching, const int *acting);
+/* Can functions of both lists reach the same variable or table? */
+bool shared_data_exists(lua_State *L, const int *first, const int *second);
 /* As lua_call() for a watching function with one argument, but fails at `line` if it changes such
  * data. Other values can stay on the stack below the results. */
 void shared_data_call(lua_State *L, int results, int line);

@@ -36,6 +36,7 @@ typedef struct search {
     data_search data;
     int watched, shared;
     GHashTable *watched_tables; /* NULL: the watching functions are searched */
+    bool uses_all_globals;      /* a function does, so the list can be incomplete */
 } search;
 
 static void append(lua_State *L, int list)
@@ -74,6 +75,7 @@ static void meet(const search *s, const char *name, int number)
 static void on_fact(data_search *data, const fact *f)
 {
     lua_State *L = data->L;
+    ((search *)data)->uses_all_globals |= fact_uses_all_globals(f);
     if ((f->kind != FACT_READS_GLOBAL && f->kind != FACT_SETS_GLOBAL) ||
         g_strv_contains(lua_library_names, f->name)) {
         return;
@@ -112,10 +114,10 @@ static void visit_all(search *s, const int *references)
     }
 }
 
-/* Returns the reference of the list; 0: nothing is shared. */
-static int find_parts(lua_State *L, const int *watching, const int *acting)
+/* Leaves its tables on the stack. */
+static search compare_reach(lua_State *L, const int *watching, const int *acting)
 {
-    int top = lua_gettop(L), reference = 0;
+    int top = lua_gettop(L);
     search s = {{L, on_fact, on_variable, on_table}, .watched = top + 1, .shared = top + 2};
     lua_newtable(L);
     lua_newtable(L);
@@ -125,6 +127,23 @@ static int find_parts(lua_State *L, const int *watching, const int *acting)
         s.watched_tables = s.data.seen;
         visit_all(&s, acting);
     }
+    return s;
+}
+
+bool shared_data_exists(lua_State *L, const int *first, const int *second)
+{
+    int top = lua_gettop(L);
+    search s = compare_reach(L, first, second);
+    bool exists = s.uses_all_globals || lua_rawlen(L, s.shared) > 0;
+    lua_settop(L, top);
+    return exists;
+}
+
+/* Returns the reference of the list; 0: nothing is shared. */
+static int find_parts(lua_State *L, const int *watching, const int *acting)
+{
+    int top = lua_gettop(L), reference = 0;
+    search s = compare_reach(L, watching, acting);
     if (lua_rawlen(L, s.shared) > 0) {
         lua_pushvalue(L, s.shared);
         reference = luaL_ref(L, LUA_REGISTRYINDEX);

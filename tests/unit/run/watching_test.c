@@ -107,3 +107,30 @@ Test (watching, a_limit_that_only_a_measure_reaches_does_not_change_the_exit_sta
     cr_expect(g_str_has_prefix(o.result->explanation, "measure() has no value"));
     outcome_clear(&o);
 }
+
+/* The server forgets to answer, unless `answers` is set. */
+static verdict verdict_of_silent_server(const char *watcher)
+{
+    g_autofree char *text = g_strdup_printf(
+        "local answers, seen, box = false, 0, {} %s\n"
+        "return scenario { nodes = 2, run = channel.mailbox {}, events = 20000, processes = {\n"
+        "  process(0, function(p) p:serve() while true do p:receive({ timeout = '1s' })\n"
+        "    if answers or box.answers or _answers then p:send(1, 'yes') return end end end),\n"
+        "  process(1, function(p) p:send(0, 'hello') p:receive() end) } }",
+        watcher);
+    outcome o = perform(text, 1, NULL);
+    verdict found = verdict_of(&o, "every_process_ends")->finding.verdict;
+    outcome_clear(&o);
+    return found;
+}
+
+#define AT_RECORD_5000(body)                                                                       \
+    "_answers = false on('any', function() seen = seen + 1 if seen == 5000 then " body " end end)"
+
+Test (watching, a_function_for_on_hides_an_endless_loop_only_if_it_can_end_the_loop) {
+    cr_expect_eq(verdict_of_silent_server(AT_RECORD_5000("")), VERDICT_VIOLATED);
+    cr_expect_eq(verdict_of_silent_server(AT_RECORD_5000("answers = true")), VERDICT_HOLDS);
+    cr_expect_eq(verdict_of_silent_server(AT_RECORD_5000("box.answers = true")), VERDICT_HOLDS);
+    cr_expect_eq(verdict_of_silent_server(AT_RECORD_5000("_answers = true")), VERDICT_HOLDS);
+    cr_expect_eq(verdict_of_silent_server(AT_RECORD_5000("_G._answers = true")), VERDICT_HOLDS);
+}
