@@ -6,6 +6,7 @@
  * which of the other requests had happened before. The crash of a node ends its requests. A request
  * whose clients have given up cannot be overtaken, unless another client begins to wait for it. Two
  * clients that only read can hold the resource together, so neither overtakes the other.
+ * Nor does one of two grants at the same instant, unless it happened before the other.
  *
  * The state is not flat: its size depends on the messages in flight.
  */
@@ -33,14 +34,27 @@ typedef struct request_list {
     uint32_t count, capacity;
 } request_list;
 
+/* A grant of the current instant, while an earlier request of `node` waits. */
+typedef struct overtaking {
+    uint32_t node, resource;
+    uint32_t grant; /* see causality_open() */
+    finding violation;
+} overtaking;
+
 typedef struct ordering {
     uint32_t component, resources;
     causality *past;
     request_list *requests; /* by resource */
     uint64_t waiting;       /* requests for all resources */
+    GArray *overtakings;    /* overtaking */
     bool has_grant;
     waiting_clients clients;
 } ordering;
+
+static void overtaking_clear(void *o)
+{
+    finding_clear(&((overtaking *)o)->violation);
+}
 
 static void start(void *state, const world *w)
 {
@@ -49,6 +63,8 @@ static void start(void *state, const world *w)
     self->resources = world_config_of(w)->resources;
     self->requests = g_new0(request_list, self->resources);
     self->past = causality_new(world_nodes(w), self->component, memory_max);
+    self->overtakings = g_array_new(FALSE, FALSE, sizeof(overtaking));
+    g_array_set_clear_func(self->overtakings, overtaking_clear);
     waiting_clients_init(&self->clients);
 }
 
@@ -58,6 +74,7 @@ static void clear(void *state)
     for (uint32_t i = 0; i < self->resources; i++) {
         g_free(self->requests[i].all);
     }
+    g_array_unref(self->overtakings);
     causality_free(self->past);
     waiting_clients_clear(&self->clients);
     g_free(self->requests);
@@ -140,6 +157,34 @@ static char *sentence(const record *r, uint32_t resource, const request *earlier
                            later->record);
 }
 
+static bool report(const ordering *self, guint index, finding *v)
+{
+    *v = g_array_index(self->overtakings, overtaking, index).violation;
+    v->reason = g_strdup(v->reason);
+    return true;
+}
+
+/* The node that was overtaken is granted, too. Returns true if that is after the other grant. */
+static bool is_too_late(ordering *self, const record *r, uint32_t resource, finding *v)
+{
+    for (guint i = 0; i < self->overtakings->len;) {
+        const overtaking *o = &g_array_index(self->overtakings, overtaking, i);
+        if (o->node != r->node || o->resource != resource) {
+            i++;
+            continue;
+        }
+        uint32_t known = causality_keep(self->past, r->node);
+        bool is_after = causality_knows(self->past, known, o->grant);
+        causality_drop(self->past, known);
+        if (is_after) {
+            return report(self, i, v);
+        }
+        causality_close(self->past, o->grant);
+        g_array_remove_index(self->overtakings, i);
+    }
+    return false;
+}
+
 static bool on_granted(ordering *self, const record *r, uint32_t resource, finding *v)
 {
     const request_list *list = &self->requests[resource];
@@ -151,12 +196,13 @@ static bool on_granted(ordering *self, const record *r, uint32_t resource, findi
     for (const request *other = list->all; other < granted; other++) {
         if (!other->is_abandoned && !(other->reads && granted->reads) &&
             causality_knows(self->past, granted->known, other->event)) {
-            v->reason = sentence(r, resource, other, granted);
-            return true;
+            overtaking o = {other->node, resource, causality_open(self->past, r->node), *v};
+            o.violation.reason = sentence(r, resource, other, granted);
+            g_array_append_val(self->overtakings, o);
         }
     }
     end_request(self, granted, resource);
-    return false;
+    return is_too_late(self, r, resource, v);
 }
 
 static bool on_client(ordering *self, const record *r, finding *v)
@@ -195,6 +241,10 @@ static bool step(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
     const ordering *self = state;
+    if (self->overtakings->len > 0 &&
+        g_array_index(self->overtakings, overtaking, 0).violation.at < r->at) {
+        return report(self, 0, v);
+    }
     if (RECORDS(r->kind) & MESSAGE_RECORDS) {
         causality_record(self->past, r);
         return false;
@@ -211,6 +261,8 @@ static void finish(void *state, const world *w, finding *result)
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason =
             g_strdup_printf("following happened-before needs more than %zu MiB", memory_max >> 20);
+    } else if (self->overtakings->len > 0) {
+        report(self, 0, result);
     }
 }
 

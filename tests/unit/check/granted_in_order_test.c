@@ -82,3 +82,13 @@ Test (granted_in_order, uses_only_the_messages_of_the_lock) {
         records_end(&h);
     }
 }
+
+Test (granted_in_order, the_order_of_the_records_of_one_instant_does_not_matter) {
+    static const judged_case cases[] = {
+        HOLDS("the earlier request is the first record", "1A0 2M0>1 3A1 4G0 4G1"),
+        HOLDS("the earlier request is the second record", "1A0 2M0>1 3A1 4G1 4G0"),
+        {"a message without delay orders the grants", "1A0 2M0>1 3A1 4G1 4R1 4M1>0 4G0",
+         VERDICT_VIOLATED, 5, 4, REASON("1", "4 ns", "4", "0", "1", "1 ns")},
+    };
+    JUDGE_ALL(&granted_in_order, cases, true);
+}
