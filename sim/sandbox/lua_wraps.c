@@ -9,8 +9,6 @@
  *
  * New keys of tables and the operands of == are checked here, too. That may raise an error, as Lua
  * does for the key nil.
- *
- * The structures repeat lobject.h and lstate.h of Lua 5.4.
  */
 #include "sandbox/lua_wraps.h"
 #include "base/hints.h"
@@ -30,22 +28,6 @@
 #define CHAIN_UNITS 2
 #define NUMERAL_USUAL 200 /* bytes */
 #define CHAIN_MAX 64      /* colliding keys in a row; by chance there are fewer than 10 */
-
-typedef struct lua_value {
-    union {
-        double number;
-        lua_Integer integer;
-        void *pointer;
-    } as;
-    unsigned char type;
-} lua_value;
-
-#define TYPE_INTEGER LUA_TNUMBER
-#define TYPE_FLOAT (LUA_TNUMBER | 1 << 4)
-#define TYPE_USERDATA (LUA_TUSERDATA | 1 << 6)
-#define EVENT_MODE 3  /* TM_MODE in ltm.h */
-#define EVENT_EQUAL 5 /* TM_EQ */
-#define EVENT_CALL 23 /* TM_CALL */
 
 static void spend(uint64_t units)
 {
@@ -155,23 +137,6 @@ void __wrap_luaT_getvarargs(lua_State *lua, struct lua_call *call, struct lua_va
         spend((uint64_t)lua_gettop(lua) / 2);
 }
 
-/* An entry in the hash part of a table. Entries whose keys collide form a chain. */
-typedef struct table_node {
-    double value;
-    unsigned char type, key_type;
-    int next; /* distance to the next entry of the chain; 0: this is the last one */
-    uint64_t key;
-} table_node;
-
-/* A table. `limit` is the length of the sequence; its allocated size can be twice as large. */
-typedef struct lua_table {
-    void *next;
-    unsigned char type, marked, flags, log_size;
-    unsigned limit;
-    void *sequence;
-    table_node *nodes;
-} lua_table;
-
 static size_t room_of(const lua_table *table)
 {
     return ((size_t)1 << table->log_size) + 2 * (size_t)table->limit;
@@ -239,14 +204,6 @@ static void count_colliding_keys(struct lua_table *table, const table_node *befo
     sandbox_running->colliding_keys += crowded;
 }
 
-typedef struct lua_userdata {
-    void *next;
-    unsigned char type, marked;
-    unsigned short value_count;
-    size_t size;
-    struct lua_table *metatable;
-} lua_userdata;
-
 static bool is_userdata_with_equal(const lua_value *value)
 {
     if (value->type != TYPE_USERDATA || !sandbox_running)
@@ -283,35 +240,6 @@ void __wrap_luaH_set(lua_State *lua, struct lua_table *table, const struct lua_v
 }
 
 /* ------------------------------------------------------------------------------------ equality */
-
-/* The beginnings of CallInfo, lua_State, Proto and LClosure. */
-typedef struct lua_call {
-    lua_value *function; /* its registers follow it */
-    lua_value *top;
-} lua_frame;
-
-typedef struct lua_thread {
-    void *next;
-    unsigned char type, marked, status, allows_hook;
-    unsigned short frame_count;
-    lua_value *top;
-    void *shared;
-    lua_frame *frame;
-} lua_thread;
-
-typedef struct lua_code {
-    void *next;
-    unsigned char type, marked, parameter_count, has_varargs, register_count;
-    int sizes[7], first_line, last_line;
-    const lua_value *constants;
-} lua_code;
-
-typedef struct lua_closure {
-    void *next;
-    unsigned char type, marked, upvalue_count;
-    void *gray;
-    const lua_code *code;
-} lua_closure;
 
 void sandbox_check_equality(sandbox *s, lua_CFunction check)
 {

@@ -4,13 +4,10 @@
 #ifndef DASIM_SANDBOX_LUA_WRAPS_H
 #define DASIM_SANDBOX_LUA_WRAPS_H
 
+#include "sandbox/lua_layout.h"
 #include "sandbox/sandbox_internal.h"
 
-/* Lua's TValue, Table, TString and CallInfo. */
-struct lua_value;
-struct lua_table;
-struct lua_string;
-struct lua_call;
+struct lua_string; /* TString */
 
 unsigned __wrap_luaS_hash(const char *text, size_t size, unsigned seed);
 unsigned luaS_hash(const char *text, size_t size, unsigned seed);

@@ -90,19 +90,19 @@ static bool reaches_act(data_search *search, int function)
 static bool shares_with_processes(lua_State *L)
 {
     const script *s = script_of(L);
-    const guint processes = s->out->process_count, calls = s->functions->len;
+    const guint first_call = s->out->process_count, calls = s->functions->len;
     int *on = script_allocate(L, (s->record_callbacks->len + 1) * sizeof *on);
-    int *others = script_allocate(L, (processes + calls + 1) * sizeof *others);
+    int *others = script_allocate(L, (first_call + calls + 1) * sizeof *others);
     for (guint i = 0; i < s->record_callbacks->len; i++) {
         on[i] = g_array_index(s->record_callbacks, record_callback, i).function;
     }
-    for (guint i = 0; i < processes + calls; i++) {
-        others[i] = i < processes
+    for (guint i = 0; i < first_call + calls; i++) {
+        others[i] = i < first_call
                         ? s->processes[i]->function
-                        : g_array_index(s->functions, planned_call, i - processes).function;
+                        : g_array_index(s->functions, planned_call, i - first_call).function;
     }
-    on[s->record_callbacks->len] = others[processes + calls] = LUA_NOREF;
-    return processes > 0 && shared_data_exists(L, on, others);
+    on[s->record_callbacks->len] = others[first_call + calls] = LUA_NOREF;
+    return s->out->process_count > 0 && shared_data_exists(L, on, others);
 }
 
 int callbacks_find_acting(lua_State *L)

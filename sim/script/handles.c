@@ -5,6 +5,8 @@
 #include "script/script.h"
 
 #include "kernel/steps.h"
+#include "sandbox/lua_layout.h"
+#include "sandbox/opcodes.h"
 #include "sandbox/sandbox.h"
 
 #include <lauxlib.h>
@@ -225,6 +227,31 @@ static int64_t nearest_quotient(int64_t value, int64_t divisor)
 {
     __int128 halves = 2 * (__int128)value / divisor;
     return (int64_t)(halves / 2 + halves % 2);
+}
+
+/* For the metamethod of an operator: is its result only an operand of `..`? These operands stand in
+ * consecutive registers, which only `..` reads. The instructions before it compute the further
+ * operands, in higher registers. */
+static bool result_becomes_text(lua_State *L)
+{
+    lua_Debug caller;
+    if (!lua_getstack(L, 1, &caller) || !lua_getinfo(L, "l", &caller) || caller.currentline < 0) {
+        return false;
+    }
+    const uint32_t *next = ((const lua_frame *)(const void *)caller.i_ci)->next_instruction;
+    if (instruction_decode(next[-1]).operation != OP_MMBIN) {
+        return false;
+    }
+    for (const uint32_t result = instruction_decode(next[-2]).a;; next++) {
+        const decoded i = instruction_decode(*next);
+        bool is_metamethod = i.operation >= OP_MMBIN && i.operation <= OP_MMBINK;
+        bool computes = (i.operation <= OP_GETFIELD && i.operation != OP_SETUPVAL) ||
+                        (i.operation >= OP_SELF && i.operation <= OP_CONCAT) ||
+                        i.operation == OP_CALL;
+        if (!is_metamethod && !(computes && i.a > result)) {
+            return i.operation == OP_CONCAT;
+        }
+    }
 }
 
 /* The operands of /, // or %. */

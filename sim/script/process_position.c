@@ -9,7 +9,7 @@
 #include "script/process_calls.h"
 
 #include "base/rng.h"
-#include "sandbox/opcodes.h"
+#include "sandbox/lua_layout.h"
 #include "sandbox/sandbox.h"
 
 #include <lauxlib.h>
@@ -174,49 +174,11 @@ static uint64_t sum_at(tour *t, int index)
 
 /* ----------------------------------------------------------------------- the content of objects */
 
-/* No function of Lua returns these words of its structures, but they have the same place in all
- * versions of Lua 5.4 (lobject.h and lstate.h). */
-enum {
-    CODE_OF_CLOSURE = 3,     /* LClosure.p */
-    VALUE_OF_VARIABLE = 2,   /* UpVal.v */
-    FRAME_OF_CALL = 0,       /* CallInfo.func */
-    INSTRUCTION_OF_CALL = 4, /* CallInfo.u.l.savedpc */
-};
-
-static uintptr_t word_of(const void *structure, int word)
-{
-    return (uintptr_t)((const void *const *)structure)[word];
-}
-
-/* The operands of `..` stand in consecutive registers, which only this operator reads. The
- * instructions before it compute the further operands, in higher registers. */
-bool result_becomes_text(lua_State *L)
-{
-    lua_Debug caller;
-    if (!lua_getstack(L, 1, &caller) || !lua_getinfo(L, "l", &caller) || caller.currentline < 0) {
-        return false;
-    }
-    const uint32_t *next = (const uint32_t *)word_of(caller.i_ci, INSTRUCTION_OF_CALL);
-    if (instruction_decode(next[-1]).operation != OP_MMBIN) {
-        return false;
-    }
-    for (const uint32_t result = instruction_decode(next[-2]).a;; next++) {
-        const decoded i = instruction_decode(*next);
-        bool is_metamethod = i.operation >= OP_MMBIN && i.operation <= OP_MMBINK;
-        bool computes = (i.operation <= OP_GETFIELD && i.operation != OP_SETUPVAL) ||
-                        (i.operation >= OP_SELF && i.operation <= OP_CONCAT) ||
-                        i.operation == OP_CALL;
-        if (!is_metamethod && !(computes && i.a > result)) {
-            return i.operation == OP_CONCAT;
-        }
-    }
-}
-
 /* Other closures can have the same variable, and so can a call that the process is in. */
-static uint64_t sum_variable(tour *t, const void *variable)
+static uint64_t sum_variable(tour *t, const lua_variable *variable)
 {
     uint64_t number = known_number(t, variable);
-    uintptr_t at = word_of(variable, VALUE_OF_VARIABLE);
+    uintptr_t at = (uintptr_t)variable->value;
     return mix(number ? number : new_number(t, variable),
                at > t->frames[0] && at < t->frames[1] ? at - t->frames[0] : 0);
 }
@@ -231,7 +193,8 @@ static uint64_t sum_function(tour *t, int function)
     lua_getinfo(t->L, ">S", &info);
     sum = mix(sum, (uint64_t)info.linedefined);
     if (t->is_exact && is_lua) { /* a line can have several functions */
-        sum = mix(sum, word_of(lua_topointer(t->L, function), CODE_OF_CLOSURE));
+        const lua_closure *closure = lua_topointer(t->L, function);
+        sum = mix(sum, (uintptr_t)closure->code);
     }
     for (int i = 1; t->left >= 0 && lua_getupvalue(t->L, function, i); i++) {
         sum = mix(sum, take_value(t));
@@ -360,10 +323,11 @@ static uint64_t sum_calls(tour *t, lua_State *thread)
         t->left = -1;
     }
     for (int level = 0; t->left >= 0 && find_call(thread, level, &call); level++) {
+        const lua_frame *frame = (const void *)call.i_ci;
         lua_getinfo(thread, "lf", &call);
         sum = mix(mix(sum, (uint64_t)call.currentline), take_from(t, thread));
-        sum = t->is_exact ? mix(sum, word_of(call.i_ci, INSTRUCTION_OF_CALL)) : sum;
-        t->frames[0] = word_of(call.i_ci, FRAME_OF_CALL);
+        sum = t->is_exact ? mix(sum, (uintptr_t)frame->next_instruction) : sum;
+        t->frames[0] = (uintptr_t)frame->function;
         t->frames[1] = level == 0 ? t->frames[0] : t->frames[1];
         for (int i = 1; lua_getlocal(thread, &call, i); i++) {
             sum = mix(sum, take_from(t, thread));

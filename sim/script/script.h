@@ -22,9 +22,6 @@ typedef struct script script;
 
 script *script_of(lua_State *L);
 
-/* For the metamethod of an operator: is its result only an operand of `..`? */
-bool result_becomes_text(lua_State *L);
-
 /* Pushes a duration that a handler reads: from a field if `is_stored`, otherwise from its clock. */
 void time_push(lua_State *L, int64_t value, bool is_stored);
 
