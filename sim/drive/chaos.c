@@ -30,7 +30,7 @@ static const uint32_t handler_odds[] = {0, 0, 0, 0, 2, 5, 20, 200};
 /* The random draws of a kind. They are made even if the kind is omitted, so that the faults of one
  * kind do not depend on the others. */
 typedef struct drawn {
-    bool is_on, tests_disk;
+    bool is_on, tests_disk, is_counted;
     uint32_t in_handlers;
     int64_t every, lasts, ratio, amount;
 } drawn;
@@ -40,8 +40,9 @@ static uint64_t draw(uint64_t seed, uint32_t kind, uint64_t n, uint64_t bound)
     return rng_below(rng_draw(rng_key_of(seed, PURPOSE_CHAOS, kind), n), bound);
 }
 
-static drawn draw_kind(uint64_t seed, uint32_t kind)
+static drawn draw_kind(uint32_t kinds, uint64_t seed, uint32_t kind)
 {
+    const bool is_counted = kind == CHAOS_CRASH && (kinds & CHAOS_FEW_CRASHES);
     return (drawn){
         .is_on = draw(seed, kind, 0, 2) == 1,
         .every = periods[draw(seed, kind, 1, G_N_ELEMENTS(periods))],
@@ -49,8 +50,10 @@ static drawn draw_kind(uint64_t seed, uint32_t kind)
         .ratio = ratios[draw(seed, kind, 3, G_N_ELEMENTS(ratios))],
         .amount = lengths[draw(seed, kind, 4, G_N_ELEMENTS(lengths))],
         .tests_disk = kind == CHAOS_CRASH && draw(seed, kind, 5, 2) == 1,
-        .in_handlers =
-            kind == CHAOS_CRASH ? handler_odds[draw(seed, kind, 6, G_N_ELEMENTS(handler_odds))] : 0,
+        .is_counted = is_counted,
+        .in_handlers = kind == CHAOS_CRASH && !is_counted
+                           ? handler_odds[draw(seed, kind, 6, G_N_ELEMENTS(handler_odds))]
+                           : 0,
     };
 }
 
@@ -93,6 +96,18 @@ static bool needs_same_leader(const component_config *c)
     return false;
 }
 
+/* The number of crashes that all components survive. */
+static uint32_t crashes_survived(const world_config *config)
+{
+    uint32_t crashes = UINT32_MAX;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        if (component_assumes(&config->stack[i]) & DASIM_NO_CRASH) {
+            crashes = MIN(crashes, config->stack[i].algorithm->crashes_max);
+        }
+    }
+    return crashes;
+}
+
 uint32_t chaos_allowed(const world_config *config)
 {
     uint32_t assumes = 0, allowed = CHAOS_ALL;
@@ -105,7 +120,7 @@ uint32_t chaos_allowed(const world_config *config)
             allowed &= ~(1u << CHAOS_CUT | 1u << CHAOS_PARTITION | 1u << CHAOS_LOSS);
         }
     }
-    /* A number of losses or crashes excludes them, too: these faults repeat. */
+    /* A number of losses excludes them, too: these faults lose any number of messages. */
     if (assumes & DASIM_RELIABLE) { /* messages to a crashed node are lost, too */
         allowed &=
             ~(1u << CHAOS_CRASH | 1u << CHAOS_CUT | 1u << CHAOS_PARTITION | 1u << CHAOS_LOSS);
@@ -113,8 +128,10 @@ uint32_t chaos_allowed(const world_config *config)
     if (assumes & DASIM_EVENTUALLY_TIMELY) { /* only delays do not end */
         allowed &= ~(1u << CHAOS_DELAY);
     }
-    if (assumes & DASIM_NO_CRASH) {
+    if (crashes_survived(config) == 0) {
         allowed &= ~(1u << CHAOS_CRASH);
+    } else if ((assumes & DASIM_NO_CRASH) && (allowed & 1u << CHAOS_CRASH)) {
+        allowed |= CHAOS_FEW_CRASHES;
     }
     if (assumes & DASIM_NO_DUPLICATES) {
         allowed &= ~(1u << CHAOS_DUPLICATE);
@@ -161,14 +178,26 @@ static const action_kind actions[] = {
     [CHAOS_CUT] = ACTION_CUT,     [CHAOS_PARTITION] = ACTION_PARTITION,
 };
 
+/* The crashes that the components survive besides those that the scenario plans. */
+static uint64_t crashes_left(const world_config *config, const GArray *planned)
+{
+    uint64_t left = crashes_survived(config);
+    for (guint i = 0; i < planned->len; i++) {
+        const fault *f = &g_array_index(planned, fault, i);
+        uint64_t times = f->trigger == TRIGGER_WHEN ? f->event.times : f->times;
+        left -= f->action.kind == ACTION_CRASH ? MIN(left, times) : 0;
+    }
+    return left;
+}
+
 /* A fault that repeats, each time with a random node or link. */
-static void add_repeated(uint32_t kind, drawn d, int64_t end, GArray *out)
+static void add_repeated(uint32_t kind, drawn d, int64_t end, uint64_t times, GArray *out)
 {
     fault f = {.trigger = TRIGGER_EVERY,
                .until = end,
                .draw_first = true,
                .in_handlers = d.in_handlers,
-               .times = UINT64_MAX,
+               .times = times,
                .every = {DISTRIBUTION_EXPONENTIAL, d.every, 0, 1, INT64_MAX, NULL}};
     f.action = (action){.kind = actions[kind],
                         .who.kind = TARGET_RANDOM,
@@ -313,8 +342,9 @@ static void add_drifts(uint64_t seed, int64_t end, GArray *out)
 uint32_t chaos_on(uint32_t kinds, uint64_t seed)
 {
     uint32_t on = 0;
+    kinds &= CHAOS_ALL;
     for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
-        on |= (kinds >> kind & draw_kind(seed, kind).is_on) << kind;
+        on |= (kinds >> kind & draw_kind(kinds, seed, kind).is_on) << kind;
     }
     if (on == 0 && kinds != 0) { /* one of the kinds, each with the same probability */
         uint64_t skipped = draw(seed, CHAOS_KINDS, 1, (uint64_t)__builtin_popcount(kinds));
@@ -326,7 +356,7 @@ uint32_t chaos_on(uint32_t kinds, uint64_t seed)
     return on;
 }
 
-void chaos_draw(uint32_t kinds, uint64_t seed, const network_config *network, GArray *out)
+void chaos_draw(uint32_t kinds, uint64_t seed, const world_config *config, GArray *out)
 {
     static const link_key_id keys[] = {[CHAOS_LOSS] = LINK_LOSS,
                                        [CHAOS_DUPLICATE] = LINK_DUPLICATE,
@@ -334,18 +364,18 @@ void chaos_draw(uint32_t kinds, uint64_t seed, const network_config *network, GA
     int64_t end = draw_end(seed);
     uint32_t on = chaos_on(kinds, seed);
     for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
-        drawn d = draw_kind(seed, kind);
+        drawn d = draw_kind(kinds, seed, kind);
         if (!(on >> kind & 1)) {
             continue;
         }
         if (kind < CHAOS_LOSS) {
-            add_repeated(kind, d, end, out);
+            add_repeated(kind, d, end, d.is_counted ? crashes_left(config, out) : UINT64_MAX, out);
         } else if (kind == CHAOS_DRIFT) {
             add_drifts(seed, end, out);
         } else if (kind == CHAOS_DELAY) {
-            add_delays(d, network, out);
+            add_delays(d, &config->network, out);
         } else {
-            add_chance(keys[kind], d, end, network, out);
+            add_chance(keys[kind], d, end, &config->network, out);
         }
     }
 }
@@ -359,6 +389,7 @@ static void append_kind(GString *text, uint32_t kind, drawn d)
         g_string_append_printf(text, " every %s for %s", duration_format(d.every).text,
                                duration_format(d.lasts).text);
         g_string_append(text, d.in_handlers > 0 ? ", and within handlers" : "");
+        g_string_append(text, d.is_counted ? ", only as often as the algorithm allows" : "");
     } else if (kind < CHAOS_DELAY) {
         g_string_append_printf(text, " %" PRId64 ".%" PRId64 " %%", d.ratio / PERCENT,
                                d.ratio * 10 / PERCENT % 10);
@@ -373,7 +404,7 @@ char *chaos_words(uint32_t kinds, uint64_t seed)
     uint32_t on = chaos_on(kinds, seed);
     for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
         if (on >> kind & 1) {
-            append_kind(text, kind, draw_kind(seed, kind));
+            append_kind(text, kind, draw_kind(kinds, seed, kind));
         } else {
             g_string_append_printf(left_out, "%s%s", left_out->len > 0 ? ", " : "", names[kind]);
         }

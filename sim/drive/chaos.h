@@ -31,6 +31,8 @@ typedef enum chaos_kind {
 } chaos_kind;
 
 #define CHAOS_ALL ((1u << CHAOS_KINDS) - 1)
+/* A further bit of chaos_allowed(): the run has no more crashes than `crashes_max` allows. */
+#define CHAOS_FEW_CRASHES (1u << CHAOS_KINDS)
 
 const char *chaos_name(chaos_kind kind); /* "crash" */
 
@@ -43,7 +45,7 @@ uint32_t chaos_allowed(const world_config *config);
 uint32_t chaos_kinds(const char *list, const world_config *config);
 
 /* Appends the faults of a run to `out`, a GArray of fault that has those of the scenario. */
-void chaos_draw(uint32_t kinds, uint64_t seed, const network_config *network, GArray *out);
+void chaos_draw(uint32_t kinds, uint64_t seed, const world_config *config, GArray *out);
 
 /* Those of `kinds` that occur in the run with this seed, as bits. */
 uint32_t chaos_on(uint32_t kinds, uint64_t seed);

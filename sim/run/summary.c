@@ -323,6 +323,10 @@ void summary_append_command(const scenario *s, uint64_t seed, bool is_untrusted,
 static void append_command(const scenario *s, const run_result *r, GString *text)
 {
     summary_append_command(s, r->seed, r->is_untrusted, text);
+    if (r->chaos & CHAOS_FEW_CRASHES) { /* no list of kinds says this */
+        g_string_append(text, " --chaos allowed");
+        return;
+    }
     bool is_first = true;
     for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
         if (r->chaos >> kind & 1) {

@@ -95,7 +95,7 @@ Test (chaos, each_seed_has_at_least_one_of_the_named_kinds) {
 static GArray *drawn(uint32_t kinds, uint64_t seed)
 {
     GArray *out = g_array_new(FALSE, FALSE, sizeof(fault));
-    chaos_draw(kinds, seed, &(network_config){0}, out);
+    chaos_draw(kinds, seed, &(world_config){0}, out);
     return out;
 }
 
@@ -137,4 +137,22 @@ Test (chaos, the_text_names_the_kinds_that_occur_and_those_that_do_not) {
     cr_expect_eq(strncmp(words, "loss ", 5), 0, "%s", words);
     cr_expect_not_null(strstr(words, "not: crash, pause, slow, cut, partition, "));
     g_free(words);
+}
+
+Test (chaos, a_run_has_as_many_crashes_as_the_algorithm_survives) {
+    dasim_algorithm a = {.assumes = DASIM_NO_CRASH, .crashes_max = 3};
+    world_config config = {.stack = {{.algorithm = &a}}, .stack_size = 1};
+    cr_expect_eq(chaos_allowed(&config), CHAOS_ALL | CHAOS_FEW_CRASHES);
+    for (uint64_t seed = 1; seed <= 50; seed++) {
+        GArray *out = g_array_new(FALSE, FALSE, sizeof(fault));
+        fault planned = {.trigger = TRIGGER_AT, .times = 1, .action.kind = ACTION_CRASH};
+        g_array_append_val(out, planned);
+        chaos_draw(1u << CHAOS_CRASH | CHAOS_FEW_CRASHES, seed, &config, out);
+        cr_assert_eq(out->len, 2);
+        cr_expect_eq(g_array_index(out, fault, 1).times, 2);
+        cr_expect_eq(g_array_index(out, fault, 1).in_handlers, 0);
+        g_array_free(out, TRUE);
+    }
+    a.assumes |= DASIM_RELIABLE; /* a crash loses messages */
+    cr_expect_eq(chaos_allowed(&config), allowed(DASIM_RELIABLE, false));
 }
