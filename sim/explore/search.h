@@ -138,7 +138,7 @@ typedef struct search_step {
     bool is_duplicated;  /* the message has not arrived, but now there is another copy of it */
     bool loses_unsynced; /* the node crashes, and loses such writes */
     bool is_random;      /* what happens depends on random numbers */
-    bool is_ignored;     /* the message arrives at a node that has crashed */
+    bool is_ignored;     /* the message or the request finds its node down */
     bool crashes;        /* the node crashes within the step */
     search_crash crash;
     bool has_own;     /* messages of the node to itself wait afterwards */

@@ -110,6 +110,7 @@ static void append_step(const exploration *x, const search_step *step, bool has_
         append_message(x, step, text);
     } else if (is_action) {
         append_action(x, action_of(x, step), step->node, text);
+        g_string_append(text, step->is_ignored ? ", but the node is down" : "");
     } else if (step->input == INPUT_CRASH) {
         g_string_append_printf(text, "node %" PRIu32 " crashes", step->node);
     } else if (step->input == INPUT_BOOT) {

@@ -232,7 +232,7 @@ static void tell_step(story *s, const origin *o)
         take_message(s, step.input, o->fate);
     }
     const bool is_up = before->is_up;
-    step.is_ignored = step.is_message && !is_up;
+    step.is_ignored = !is_up && (step.is_message || input_action(o->input) != UINT32_MAX);
     if (o->input >= INPUT_CALL) {
         begin_call(s, o->node, o->input - INPUT_CALL, &step);
     }

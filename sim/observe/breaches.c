@@ -14,8 +14,10 @@ enum { LINKS_MAX = 1 << 20 };
 typedef struct component_breaches {
     uint64_t losses, crashes;
     record loss, crash, overtaken; /* number 0: there is none */
+    uint64_t first_timer;          /* number of the record; 0: no timer has expired */
     bool needs_order, is_detector, is_channel, has_request;
     bool needs_receiver; /* its parameters let it survive crashes, but not their lost messages */
+    bool hides_timeouts; /* it has timers and assumes timely messages, but declares no timeout */
     map links;           /* from and to -> record of the last SEND that has arrived */
     map calls;           /* of a channel: node and process -> its call in progress, or 0 */
 } component_breaches;
@@ -68,6 +70,10 @@ breaches *breaches_new(const world *w)
         b->components[i].is_detector = algorithm_provides(b->algorithms[i], DASIM_DETECTOR);
         b->components[i].needs_receiver =
             b->algorithms[i]->assumes & ~component_assumes(&config->stack[i]) & DASIM_NO_CRASH;
+        b->components[i].hides_timeouts =
+            b->algorithms[i]->assumes & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY) &&
+            b->algorithms[i]->timers && b->algorithms[i]->timers[0] &&
+            component_timeout(&config->stack[i]) == 0;
         b->components[i].is_channel =
             algorithm_provides(b->algorithms[i], DASIM_CHANNEL) && world_is_heard(w, i);
         map_init(&b->components[i].links, sizeof(uint64_t));
@@ -213,6 +219,11 @@ const disturbances *breaches_disturbances(const breaches *b)
 static void on_record(void *self, const world *w, const record *r)
 {
     breaches *b = self;
+    if (r->kind == RECORD_TIMER) {
+        uint64_t *first = &b->components[r->component].first_timer;
+        *first = *first ? *first : r->number;
+        return;
+    }
     if (!(RECORDS(r->kind) & MESSAGE_RECORDS)) {
         find_disturbance(b, w, r);
     }
@@ -241,6 +252,7 @@ observer breaches_observer(breaches *b)
                        RECORDS(RECORD_REQUEST);
     for (uint32_t i = 0; i < b->count; i++) {
         records |= b->components[i].needs_order ? RECORDS(RECORD_RECEIVE) : 0;
+        records |= b->components[i].hides_timeouts ? RECORDS(RECORD_TIMER) : 0;
         records |= b->components[i].is_detector || b->components[i].is_channel
                        ? RECORDS(RECORD_INDICATION)
                        : 0;
@@ -251,6 +263,26 @@ observer breaches_observer(breaches *b)
 bool breaches_has_request(const breaches *b, uint32_t component)
 {
     return b->components[component].has_request;
+}
+
+bool breaches_had_no_timeout(const breaches *b, uint32_t component, uint64_t until)
+{
+    const component_breaches *c = &b->components[component];
+    return c->hides_timeouts && (c->first_timer == 0 || c->first_timer > until);
+}
+
+uint32_t breaches_broken(const breaches *b, const world *w)
+{
+    uint32_t broken = 0;
+    for (uint32_t i = 0; i < b->count; i++) {
+        const component_breaches *c = &b->components[i];
+        const uint32_t happened = (c->crash.number ? DASIM_NO_CRASH : 0) |
+                                  (c->loss.number ? DASIM_RELIABLE : 0) |
+                                  (c->overtaken.number ? DASIM_FIFO : 0) |
+                                  (world_first_duplicate(w, i)->number ? DASIM_NO_DUPLICATES : 0);
+        broken |= happened & component_assumes(&world_config_of(w)->stack[i]);
+    }
+    return broken;
 }
 
 bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record *first)

@@ -21,6 +21,13 @@ observer breaches_observer(breaches *b);
  * a CRASH, or the RECEIVE of a message that another one has overtaken. */
 bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record *first);
 
+/* Those of these flags and of DASIM_NO_DUPLICATES that a component assumes and the run has broken. */
+uint32_t breaches_broken(const breaches *b, const world *w);
+
+/* For a component whose parameters show no timeout: returns true if it has timers, but none of them
+ * has expired up to the record `until`. */
+bool breaches_had_no_timeout(const breaches *b, uint32_t component, uint64_t until);
+
 /* Returns true if the component has received a request, from a client or from another component. */
 bool breaches_has_request(const breaches *b, uint32_t component);
 

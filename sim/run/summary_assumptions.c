@@ -78,12 +78,12 @@ static char *order_words(const world *w, const record *r)
 }
 
 /* How the run has broken the assumption. NULL: it has not. To be freed. */
-static char *breach_words(const scenario *s, const run_result *r, uint32_t component, uint32_t flag,
+static char *breach_words(const run_result *r, uint32_t component, uint32_t flag,
                           moment_of_run until)
 {
     record first;
     if (flag & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY)) {
-        return timing_words(&s->world.stack[component], r, until);
+        return timing_words(component, r, until);
     }
     if (flag == DASIM_NO_DUPLICATES) {
         const record *copied = world_first_duplicate(r->world, component);
@@ -115,7 +115,7 @@ static char *relevant_breach(const scenario *s, const run_result *r, uint32_t co
     moment_of_run until = has_failed(r) && !is_vague
                               ? whole_run
                               : last_violation(&s->world, component, r->verdicts, !is_vague);
-    return flag && until.record > 0 ? breach_words(s, r, component, flag, until) : NULL;
+    return flag && until.record > 0 ? breach_words(r, component, flag, until) : NULL;
 }
 
 char *likely_cause(const scenario *s, const run_result *r)

@@ -41,6 +41,6 @@ void put_metrics(page *p, const scenario *s, const run_result *r);
 
 /* What can have made a timeout of the component wrong until this moment. NULL: nothing. To be
  * freed. */
-char *timing_words(const component_config *c, const run_result *r, moment_of_run until);
+char *timing_words(uint32_t component, const run_result *r, moment_of_run until);
 
 #endif

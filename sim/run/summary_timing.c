@@ -126,8 +126,9 @@ static int64_t append_faults(GString *text, const timing *t, const breaches *b, 
     return longest;
 }
 
-char *timing_words(const component_config *c, const run_result *r, moment_of_run until)
+char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
 {
+    const component_config *c = &world_config_of(r->world)->stack[component];
     const timing t = timing_of(c, r, until.at);
     const disturbances *d = breaches_disturbances(r->breaches);
     GString *text = g_string_new(NULL);
@@ -135,6 +136,7 @@ char *timing_words(const component_config *c, const run_result *r, moment_of_run
     bool was_in_time = t.timeout > 0 ? delay < t.timeout / 2
                                      : algorithm_provides(c->algorithm, DASIM_DETECTOR) &&
                                            d->suspicion.number == 0;
+    was_in_time |= breaches_had_no_timeout(r->breaches, component, until.record);
     if (delay > 0 && !was_in_time) {
         bool is_alone = text->len == 0;
         g_string_append_printf(text, "%sthe slowest message took %s",

@@ -402,6 +402,12 @@ const char *operation_resolve(lua_State *L, int line, const char *wanted)
     collect_names(script_of(L)->out, NAMED_REQUEST, &all);
     collect_names(script_of(L)->out, NAMED_INDICATION, &all);
     const char *found = all.found;
+    name_set messages = {.wanted = wanted};
+    collect_names(script_of(L)->out, NAMED_MESSAGE, &messages);
+    if (found == NULL && messages.found) {
+        fail_at(L, line, "%s is a message, not an operation; write at = { received = \"%s\" }",
+                messages.found, messages.found);
+    }
     if (found == NULL) {
         fail_at(L, line, "no algorithm has an operation %.40s; the names are %s%s", wanted,
                 name_set_words(&all, words), did_you_mean(wanted, all.list, hint));

@@ -188,8 +188,11 @@ static void take_message(lua_State *L, shape *list, const shape *messages, uint3
     for (uint32_t m = 0; m < message->count; m++) {
         shape_copy(L, &message->parts[m], &entry->parts[m]);
     }
-    entry->parts[message->count] =
-        (shape){.name = "from", .kind = SHAPE_NODE, .type = DASIM_NODE, .initial = DASIM_NO_NODE};
+    entry->parts[message->count] = (shape){.name = "from",
+                                           .kind = SHAPE_NODE,
+                                           .type = DASIM_NODE,
+                                           .initial = DASIM_NO_NODE,
+                                           .is_sender = true};
     list->parts = entry;
     list->message = NULL;
 }

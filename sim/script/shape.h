@@ -36,6 +36,7 @@ struct shape {
     uint32_t offset, stride;   /* of a leaf: its value number `at` is at offset + at * stride */
     int64_t initial;           /* of a leaf */
     bool by_node;              /* of a leaf: it has one value for each node */
+    bool is_sender;            /* of a leaf: `from`, which a list of messages adds to its entries */
     const char *const *values; /* the names of a choice; ends with NULL */
     uint32_t count;            /* of members, or of entries */
     shape *parts;

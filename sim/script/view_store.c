@@ -218,6 +218,9 @@ static void refuse_unrelated(lua_State *L, const char *name, const shape *s, con
     const char *lacking = NULL;
     for (uint32_t i = 0; i < s->count; i++) {
         const char *member = s->parts[i].name;
+        if (s->parts[i].is_sender) {
+            continue;
+        }
         if (shape_member(v->shape, member) || takes_sender(&s->parts[i], v)) {
             return;
         }

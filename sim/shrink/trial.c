@@ -1,5 +1,6 @@
 #include "shrink/trial.h"
 
+#include "observe/breaches.h"
 #include "run/session.h"
 
 #include <inttypes.h>
@@ -114,6 +115,7 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->decided_at = is_early ? v->finding.at : INT64_MAX;
     t->events = EVENTS_TIMES * needed + EVENTS_MORE;
     t->has_race = has_race(result);
+    t->kept = ~breaches_broken(result->breaches, result->world);
     t->has_error = result->status == RUN_CALLBACK;
     take(t, result, has_failed ? NULL : v);
     return true;
@@ -140,6 +142,9 @@ static bool fails_again(trial *t, const run_result *result)
         return true;
     }
     if (result->status == RUN_CALLBACK && !t->has_error) { /* it can name a node that was removed */
+        return false;
+    }
+    if (t->kept & breaches_broken(result->breaches, result->world)) {
         return false;
     }
     if (t->property == NULL) {

@@ -1,7 +1,8 @@
 /*
  * Runs drafts of a scenario, and says whether they still fail in the same way as the first run: the
  * same property is violated, or a module or an assertion of a process fails in the same way. If the
- * first run has a data race, this is probably the reason, so drafts must have one, too.
+ * first run has a data race, this is probably the reason, so drafts must have one, too. And
+ * a draft must not break an assumption of an algorithm that the first run has kept.
  */
 #ifndef DASIM_SHRINK_TRIAL_H
 #define DASIM_SHRINK_TRIAL_H
@@ -26,6 +27,7 @@ typedef struct trial {
     bool same_words;       /* drafts must fail with the same first sentence of the reason */
     bool has_error;        /* a function of the scenario fails in the first run, too */
     bool has_race;         /* the first run has a data race */
+    uint32_t kept;         /* assumptions that it has not broken, see breaches_broken() */
     int64_t at;            /* simulated time of the violation; -1: it has none */
     bool is_long;          /* the run goes on for more than `events` after the violation */
     int64_t decided_at; /* nothing after this time matters in the first run; INT64_MAX: all does */

@@ -301,3 +301,19 @@ Test (explanations, a_full_log_is_no_crash) {
 Test (explanations, heartbeats_after_the_duration_are_named_as_not_counted) {
     expect_words(MEMORY(RAFT, ""), "messages after the end of `duration`", true);
 }
+
+/* Each node decides its own value: at the answer, or at its timeout if that is earlier. */
+#define SELFISH(timeout)                                                                           \
+    "local function decide(me) me:disarm('t') me:indicate('DECIDE', { value = me.id }) end "       \
+    "local a = algorithm { name = 'a', provides = 'consensus', promises = { 'agreement' }, "       \
+    "assumes = { 'timely' }, requests = { PROPOSE = { value = 0 } }, "                             \
+    "indications = { DECIDE = { value = 0 } }, messages = { M = {} }, on_timer = { t = decide }, " \
+    "on_boot = function(me) me:broadcast('M') me:arm('t', '" timeout "') end, "                    \
+    "on_request = { PROPOSE = function() end }, on_message = { M = decide } } "                    \
+    "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { delay('M', '5ms', "      \
+    "{ from = 0 }) } }"
+
+Test (explanations, a_slow_message_is_blamed_only_if_a_timer_has_expired) {
+    expect_words(SELFISH("10s"), "the slowest message", false);
+    expect_words(SELFISH("3ms"), "the slowest message", true);
+}
