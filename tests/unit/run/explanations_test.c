@@ -310,8 +310,8 @@ Test (explanations, heartbeats_after_the_duration_are_named_as_not_counted) {
     "indications = { DECIDE = { value = 0 } }, messages = { M = {} }, on_timer = { t = decide }, " \
     "on_boot = function(me) me:broadcast('M') me:arm('t', '" timeout "') end, "                    \
     "on_request = { PROPOSE = function() end }, on_message = { M = decide } } "                    \
-    "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { delay('M', '5ms', "      \
-    "{ from = 0 }) } }"
+    "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { delay('M', each(), "     \
+    "'5ms', { from = 0 }) } }"
 
 Test (explanations, a_slow_message_is_blamed_only_if_a_timer_has_expired) {
     expect_words(SELFISH("10s"), "the slowest message", false);
