@@ -76,10 +76,11 @@ static bool needs_links(const component_config *c)
     return (c->algorithm->assumes & DASIM_RELIABLE) && (component_assumes(c) & DASIM_TIMELY);
 }
 
-/* A failure detector with a timeout suspects a live node if some of its messages are lost. */
+/* A failure detector with a timeout suspects a live node if some of its messages are lost. So does
+ * an algorithm that gives up after some tries. */
 static bool needs_messages(const component_config *c)
 {
-    return g_strcmp0(c->algorithm->provides, DASIM_DETECTOR) == 0 &&
+    return (g_strcmp0(c->algorithm->provides, DASIM_DETECTOR) == 0 || component_counts_tries(c)) &&
            (component_assumes(c) & DASIM_TIMELY);
 }
 
@@ -394,7 +395,8 @@ static void append_kind(GString *text, uint32_t kind, drawn d)
         g_string_append_printf(text, " %" PRId64 ".%" PRId64 " %%", d.ratio / PERCENT,
                                d.ratio * 10 / PERCENT % 10);
     } else if (kind == CHAOS_DELAY) {
-        g_string_append_printf(text, " %s for ever", duration_format(d.amount / 10).text);
+        g_string_append_printf(text, " %s for ever, except on slower links",
+                               duration_format(d.amount / 10).text);
     }
 }
 

@@ -30,6 +30,17 @@ int64_t component_timeout(const component_config *c)
     return shortest;
 }
 
+bool component_counts_tries(const component_config *c)
+{
+    const dasim_param *params = c->algorithm->params;
+    for (uint32_t i = 0; params && c->params && params[i].name; i++) {
+        if (params[i].timely && params[i].unit == DASIM_COUNT && c->params[i] != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 uint32_t component_assumes(const component_config *c)
 {
     uint32_t assumes = c->algorithm->assumes;

@@ -171,6 +171,8 @@ typedef struct component_config {
 /* The shortest timeout among its parameters that must be longer than a message and its answer, in
  * ns; 0: there is none. */
 int64_t component_timeout(const component_config *c);
+/* Is one of its timeouts a number of tries? Then lost messages can make it wrong, too. */
+bool component_counts_tries(const component_config *c);
 /* The time for which a parameter stands. A count that needs a duration, such as a number of
  * repetitions, stands for so many of these durations. 0: it is no time. */
 int64_t param_duration(const component_config *c, uint32_t param);

@@ -162,7 +162,7 @@ int64_t disk_busy_until(const world *w, uint32_t node)
     return w->disks ? disk_of(w, node)->busy_until : 0;
 }
 
-int64_t disk_sync_time(const world *w, uint32_t node)
+int64_t world_sync_time(const world *w, uint32_t node)
 {
     return w->disks ? disk_of(w, node)->config.slow : 0;
 }
@@ -181,7 +181,7 @@ bool disk_always_fails(const disk_config *config)
     return config->full || config->fails >= ALL;
 }
 
-bool disk_is_broken(const world *w, uint32_t node)
+bool world_disk_is_broken(const world *w, uint32_t node)
 {
     return w->disks && disk_always_fails(&disk_of(w, node)->config);
 }
@@ -189,7 +189,7 @@ bool disk_is_broken(const world *w, uint32_t node)
 void disks_calm(world *w)
 {
     for (uint32_t node = 0; w->disks && node < w->node_count; node++) {
-        if (!disk_is_broken(w, node)) {
+        if (!world_disk_is_broken(w, node)) {
             disk_of(w, node)->config.fails = 0;
         }
     }
@@ -300,5 +300,20 @@ void disk_crash(world *w, uint32_t node, stable_loss loss)
     }
     if (w->stable_stride > 0) {
         memcpy(all, stable_of(w, node), w->stable_stride); /* this is what the disk has now */
+    }
+}
+
+void disk_follow(world *w, const record *note)
+{
+    char text[128] = "";
+    if (note->type != NOBODY || note->size == 0 || note->size >= sizeof text) {
+        return;
+    }
+    memcpy(text, note->body, note->size);
+    bool is_full = strcmp(text, "the disk is full") == 0;
+    if (is_full || strcmp(text, "the disk works again") == 0 ||
+        strstr(text, "the disk has a fault") == text) {
+        disks_need(w);
+        disk_of(w, note->node)->config.full = is_full || strstr(text, " 100 % of all syncs fail");
     }
 }

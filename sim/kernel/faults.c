@@ -294,7 +294,7 @@ void world_each_outage(const world *w, outage_visitor visit, void *context)
     for (uint32_t node = 0; node < w->node_count; node++) {
         const bool has[] = {[OUTAGE_DOWN] = !world_is_up(w, node),
                             [OUTAGE_PAUSE] = world_is_paused(w, node),
-                            [OUTAGE_DISK] = disk_is_broken(w, node),
+                            [OUTAGE_DISK] = world_disk_is_broken(w, node),
                             [OUTAGE_SPLIT] = core_of(w, node)->group != core_of(w, 0)->group};
         for (outage_kind kind = 0; kind <= OUTAGE_SPLIT; kind++) {
             if (has[kind]) {

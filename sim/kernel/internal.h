@@ -62,9 +62,10 @@ bool block_is_near(const unsigned char *block, size_t size, const void *address)
 
 /* ------------------------------------------------------------------------------ disks */
 
-bool disk_is_broken(const world *w, uint32_t node); /* see disk_always_fails() */
-void disks_need(world *w);                          /* creates them if there are none */
-void disks_calm(world *w);                          /* see world_calm() */
+void disks_need(world *w); /* creates them if there are none */
+void disks_calm(world *w); /* see world_calm() */
+/* In a replay: learns from a NOTE of world_disk() whether the disk is broken. */
+void disk_follow(world *w, const record *note);
 size_t disks_bytes(const world *w);
 bool disk_sync(world *w, uint32_t node, uint32_t component); /* dasim_sync() */
 void disk_crash(world *w, uint32_t node, stable_loss loss);
@@ -78,7 +79,6 @@ bool disk_has_unsynced(const world *w, uint32_t node); /* writes that a crash ca
 void disk_plan_loss(world *w, uint32_t node, stable_loss loss);
 stable_loss disk_planned_loss(const world *w, uint32_t node);
 int64_t disk_busy_until(const world *w, uint32_t node);
-int64_t disk_sync_time(const world *w, uint32_t node);
 /* Lets events wait until a sync has ended. At a slow node they wait anyway: see node_wake(). */
 void disk_delay_events(world *w, uint32_t node);
 

@@ -587,8 +587,10 @@ bool world_has_working_route(const world *w, uint32_t from, uint32_t to)
 {
     bool works = world_is_reachable(w, from, to);
     while (works && from != to) {
-        from = hop_after(w, from, to);
-        works = from == to || world_is_up(w, from);
+        uint32_t next = hop_after(w, from, to);
+        works = !link_certain_faults(world_quality(w, from, next)) &&
+                (next == to || world_is_up(w, next));
+        from = next;
     }
     return works;
 }

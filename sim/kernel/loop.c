@@ -183,7 +183,7 @@ static ALWAYS_INLINE bool is_usual_arrival(const world *w, const event *e)
 COLD static void note_waiting_request(world *w, const core *c, uint32_t slot)
 {
     const event e = *event_at(w, slot);
-    if (!(c->flags & (CORE_PAUSED | CORE_SLOW)) && disk_sync_time(w, e.node) == 0 &&
+    if (!(c->flags & (CORE_PAUSED | CORE_SLOW)) && world_sync_time(w, e.node) == 0 &&
         disk_busy_until(w, e.node) <= w->g.now) {
         return;
     }

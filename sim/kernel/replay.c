@@ -91,6 +91,8 @@ static void follow_node(world *w, const record *r)
         c->flags |= CORE_PAUSED;
     } else if (r->kind == RECORD_RESUME) {
         c->flags &= (uint8_t)~CORE_PAUSED;
+    } else if (r->kind == RECORD_NOTE) {
+        disk_follow(w, r);
     }
 }
 

@@ -56,7 +56,7 @@ static int64_t time_per_event(const world *w, uint32_t node, int64_t configured)
     if ((c->flags & (CORE_UP | CORE_PAUSED)) != CORE_UP) {
         return 0;
     }
-    return duration_after(c->service > 0 ? c->service : configured, disk_sync_time(w, node));
+    return duration_after(c->service > 0 ? c->service : configured, world_sync_time(w, node));
 }
 
 static int64_t configured_service(const world *w)

@@ -336,6 +336,8 @@ const record *world_last_damaged(const world *w);
 uint32_t world_kept_unsynced(const world *w);
 /* Has a dasim_sync() of this node succeeded, so that a crash can lose later writes? */
 bool world_has_disk(const world *w, uint32_t node);
+bool world_disk_is_broken(const world *w, uint32_t node); /* see disk_always_fails() */
+int64_t world_sync_time(const world *w, uint32_t node);   /* ns; 0: the disk is not slow */
 /* The last node that crashed while its slow disk was busy; NOBODY: none. */
 uint32_t world_crashed_in_sync(const world *w);
 bool world_has_synced(const world *w);  /* has an algorithm called dasim_sync()? */
@@ -366,7 +368,8 @@ const void *world_stable(const world *w, uint32_t node, uint32_t component);
 /* True if there is a link that is neither cut nor between two groups of a partition. If nodes
  * forward messages: if this is true for each link on the way. */
 bool world_is_reachable(const world *w, uint32_t from, uint32_t to);
-/* The same, and every node that must forward a message between the two is up. */
+/* The same, no link on the way has link_certain_faults(), and every node that must forward a
+ * message between the two is up. */
 bool world_has_working_route(const world *w, uint32_t from, uint32_t to);
 /* True if a partition lasts that has more than one group. */
 bool world_is_split(const world *w);
@@ -573,7 +576,7 @@ void world_calm(world *w);
 /* ---------------------------------------------------------------------------- replay (traces) */
 
 /* A world without algorithms that follows the records of a trace, so that observers see the same as
- * during the run. It knows cuts and partitions, but no other quality of links. Between two records
+ * during the run. It knows cuts, partitions and broken disks, but no other quality of links. Between two records
  * of a node, its local time is computed from the last known rate. States start as zeros, and stay
  * zero if `with_states` is false. Returns NULL as world_new() does. These functions also work:
  * world_free(), world_observe(), world_set_digest(), and all that read. */

@@ -27,7 +27,7 @@ struct breaches {
     component_breaches components[STACK_MAX];
     uint32_t count, nodes;
     GArray *timing; /* timing_fault */
-    map pauses;     /* node -> index in `timing` of the pause that lasts */
+    map lasting;    /* kind and node -> index in `timing` of the fault that has not ended */
     map drifts;     /* node and direction -> size of the largest drift */
     disturbances others;
 };
@@ -59,7 +59,7 @@ breaches *breaches_new(const world *w)
     b->count = config->stack_size;
     b->nodes = world_nodes(w);
     b->timing = g_array_new(FALSE, FALSE, sizeof(timing_fault));
-    map_init(&b->pauses, sizeof(int64_t));
+    map_init(&b->lasting, sizeof(int64_t));
     map_init(&b->drifts, sizeof(int64_t));
     for (uint32_t node = 0; node < b->nodes; node++) {
         add_drift(b, w, node, (moment_of_run){0});
@@ -90,7 +90,7 @@ void breaches_free(breaches *b)
     }
     if (b) {
         g_array_free(b->timing, TRUE);
-        map_clear(&b->pauses);
+        map_clear(&b->lasting);
         map_clear(&b->drifts);
     }
     g_free(b);
@@ -159,13 +159,34 @@ static void on_operation(breaches *b, const record *r)
     }
 }
 
+/* Ends the fault of this kind at the node of the record, and returns it; NULL: there is none. */
+static timing_fault *end_lasting(breaches *b, timing_kind kind, const record *r)
+{
+    int64_t index;
+    if (!map_take(&b->lasting, (uint64_t)kind << 32 | r->node, &index)) {
+        return NULL;
+    }
+    timing_fault *ended = &g_array_index(b->timing, timing_fault, index);
+    ended->amount = r->at - ended->since.at;
+    return ended;
+}
+
+static void set_lasting(breaches *b, timing_kind kind, const record *r, bool lasts)
+{
+    const uint64_t key = (uint64_t)kind << 32 | r->node;
+    if (!lasts) {
+        end_lasting(b, kind, r);
+    } else if (!map_find(&b->lasting, key) &&
+               add_timing(b, (timing_fault){kind, r->node, {r->number, r->at}, INT64_MAX})) {
+        map_put(&b->lasting, key, b->timing->len - 1);
+    }
+}
+
 /* A crash ends a pause, too. */
 static void end_pause(breaches *b, const world *w, const record *r)
 {
-    int64_t index;
-    if (map_take(&b->pauses, r->node, &index)) {
-        timing_fault *pause = &g_array_index(b->timing, timing_fault, index);
-        pause->amount = r->at - pause->since.at;
+    timing_fault *pause = end_lasting(b, TIMING_PAUSE, r);
+    if (pause) {
         pause->was_idle = r->kind == RECORD_RESUME && !world_has_waiting_events(w, r->node);
     }
 }
@@ -195,8 +216,10 @@ static void find_disturbance(breaches *b, const world *w, const record *r)
     if ((r->kind == RECORD_SLOW || r->kind == RECORD_CLOCK) && r->size >= sizeof value) {
         memcpy(&value, r->body, sizeof value);
     }
-    if (r->kind == RECORD_SLOW && value > 0) {
-        keep(&d->slow, r);
+    if (r->kind == RECORD_SLOW) {
+        set_lasting(b, TIMING_SLOW_NODE, r, value > 0);
+    } else if (r->kind == RECORD_NOTE && r->type == NOBODY && r->node != NOBODY) {
+        set_lasting(b, TIMING_SLOW_DISK, r, world_sync_time(w, r->node) > 0);
     } else if (r->kind == RECORD_CLOCK) {
         on_clock(b, w, r, value);
     } else if (r->kind == RECORD_CRASH && r->type == STABLE_LOST) {
@@ -228,9 +251,7 @@ static void on_record(void *self, const world *w, const record *r)
         find_disturbance(b, w, r);
     }
     if (r->kind == RECORD_PAUSE) {
-        if (add_timing(b, (timing_fault){TIMING_PAUSE, r->node, {r->number, r->at}, INT64_MAX})) {
-            map_put(&b->pauses, r->node, b->timing->len - 1);
-        }
+        set_lasting(b, TIMING_PAUSE, r, true);
     } else if (r->kind == RECORD_RESUME || r->kind == RECORD_CRASH) {
         end_pause(b, w, r);
     }
@@ -249,7 +270,7 @@ observer breaches_observer(breaches *b)
 {
     uint32_t records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) |
                        RECORDS(RECORD_RESUME) | RECORDS(RECORD_SLOW) | RECORDS(RECORD_CLOCK) |
-                       RECORDS(RECORD_REQUEST);
+                       RECORDS(RECORD_REQUEST) | RECORDS(RECORD_NOTE);
     for (uint32_t i = 0; i < b->count; i++) {
         records |= b->components[i].needs_order ? RECORDS(RECORD_RECEIVE) : 0;
         records |= b->components[i].hides_timeouts ? RECORDS(RECORD_TIMER) : 0;

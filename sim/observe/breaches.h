@@ -31,15 +31,22 @@ bool breaches_had_no_timeout(const breaches *b, uint32_t component, uint64_t unt
 /* Returns true if the component has received a request, from a client or from another component. */
 bool breaches_has_request(const breaches *b, uint32_t component);
 
-typedef enum timing_kind { TIMING_PAUSE, TIMING_STEP, TIMING_DRIFT } timing_kind;
+typedef enum timing_kind {
+    TIMING_PAUSE,
+    TIMING_SLOW_NODE,
+    TIMING_SLOW_DISK,
+    TIMING_STEP,
+    TIMING_DRIFT
+} timing_kind;
 
 /* A fault that can make a timeout wrong. */
 typedef struct timing_fault {
     timing_kind kind;
     uint32_t node;
     moment_of_run since;
-    int64_t amount; /* of a drift in ppb, else in ns. INT64_MAX: the pause has not ended */
-    bool was_idle;  /* no event waited for the end of the pause; a step: see world_is_involved() */
+    int64_t
+        amount; /* of a drift in ppb, else its size or length in ns. INT64_MAX: it has not ended */
+    bool was_idle; /* no event waited for the end of the pause; a step: see world_is_involved() */
 } timing_fault;
 
 enum { TIMING_FAULTS_MAX = 1 << 16 }; /* later ones are not kept */
@@ -50,7 +57,6 @@ const timing_fault *breaches_timing_faults(const breaches *b, uint32_t *count);
 
 /* Events that no flag of `assumes` describes. Records with the number 0: there is no such event. */
 typedef struct disturbances {
-    record slow;        /* the first SLOW that makes a node slow */
     bool has_step;      /* a clock has jumped */
     record lost_stable; /* the first CRASH that loses the stable storage */
     record suspicion;   /* the first SUSPECT of a node that is up and not paused */

@@ -126,10 +126,6 @@ static void on_lost(metrics *m, const record *r)
     count_of(m, r)->lost++;
 }
 
-typedef struct slow_message {
-    int64_t sent_at, delay;
-} slow_message;
-
 /* If queues grow, each message is slower than all before it. Then only the last entry changes. */
 static NOINLINE void add_slowest(metrics *m, int64_t sent_at, int64_t delay)
 {
@@ -140,12 +136,12 @@ static NOINLINE void add_slowest(metrics *m, int64_t sent_at, int64_t delay)
     g_array_append_val(m->slow_messages, message);
 }
 
-int64_t metrics_slowest_until(const metrics *m, int64_t until)
+slow_message metrics_slowest_until(const metrics *m, int64_t until)
 {
-    int64_t slowest = 0;
+    slow_message slowest = {0};
     for (guint i = 0; i < m->slow_messages->len; i++) {
         const slow_message *each = &g_array_index(m->slow_messages, slow_message, i);
-        slowest = each->sent_at <= until ? each->delay : slowest;
+        slowest = each->sent_at <= until ? *each : slowest;
     }
     return slowest;
 }

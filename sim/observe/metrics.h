@@ -137,8 +137,11 @@ void metrics_end(metrics *m, int64_t worked_until);
 int64_t metrics_span(const metrics *m);
 /* For each component and type of message, in that order, including unused types. */
 const message_count *metrics_messages(const metrics *m, uint32_t *count);
-/* The longest delay of the messages that were sent until this time and have arrived. */
-int64_t metrics_slowest_until(const metrics *m, int64_t until);
+typedef struct slow_message {
+    int64_t sent_at, delay;
+} slow_message;
+/* The slowest of the messages that were sent until this time and have arrived. */
+slow_message metrics_slowest_until(const metrics *m, int64_t until);
 /* Completed entries of a node. */
 uint64_t metrics_entries_of(const metrics *m, uint32_t node);
 /* Jain's fairness index of the entries per node, in millionths: 10^6 means that all nodes that

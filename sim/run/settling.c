@@ -187,11 +187,17 @@ static bool is_active(const world *w, uint32_t node)
     return world_is_up(w, node) && !world_is_paused(w, node);
 }
 
+/* An algorithm that uses a disk stores its vote first. */
+static bool can_vote(const world *w, uint32_t node)
+{
+    return is_active(w, node) && !(world_has_synced(w) && world_disk_is_broken(w, node));
+}
+
 static bool reaches_majority(const world *w, uint32_t node)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; is_active(w, node) && i < world_nodes(w); i++) {
-        count += i == node || (is_active(w, i) && world_has_working_route(w, node, i) &&
+    for (uint32_t i = 0; can_vote(w, node) && i < world_nodes(w); i++) {
+        count += i == node || (can_vote(w, i) && world_has_working_route(w, node, i) &&
                                world_has_working_route(w, i, node));
     }
     return count > world_nodes(w) / 2;
@@ -272,8 +278,8 @@ static char *why_still_at_work(const execution *x)
     if (repeats_elections(x)) {
         return x->scenario->has_settle || !can_elect(x)
                    ? NULL
-                   : g_strdup("elections with random timeouts still go on, and the next one can "
-                              "succeed: set `settle` to the time that they may take");
+                   : g_strdup("elections with random timeouts still go on, and a majority is "
+                              "connected: set `settle` to the time that they may take");
     }
     if (can_catch_up(x)) {
         return g_strdup("clients wait, but a node can still be catching up with the log: set "

@@ -83,7 +83,11 @@ static char *breach_words(const run_result *r, uint32_t component, uint32_t flag
 {
     record first;
     if (flag & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY)) {
-        return timing_words(component, r, until);
+        char *words = timing_words(component, r, until);
+        if (words || !component_counts_tries(&world_config_of(r->world)->stack[component])) {
+            return words;
+        }
+        flag = DASIM_RELIABLE;
     }
     if (flag == DASIM_NO_DUPLICATES) {
         const record *copied = world_first_duplicate(r->world, component);

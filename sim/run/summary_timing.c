@@ -36,7 +36,8 @@ static bool has_lease(const component_config *c)
 static timing timing_of(const component_config *c, const run_result *r, int64_t until)
 {
     timing t = {.timeout = component_timeout(c)};
-    t.slowest = MIN(histogram_max(r->metrics->delay), metrics_slowest_until(r->metrics, until));
+    t.slowest =
+        MIN(histogram_max(r->metrics->delay), metrics_slowest_until(r->metrics, until).delay);
     int64_t half = t.timeout / 2, fastest = histogram_min(r->metrics->delay);
     int64_t delay = t.slowest < half ? t.slowest : fastest; /* a pause can have delayed it */
     /* At most half of the timeout, because it can be meant for more than two messages. */
@@ -59,6 +60,9 @@ static bool is_possible(const timing *t, const timing_fault *f)
 {
     if (f->kind == TIMING_PAUSE) {
         return !f->was_idle && f->amount >= t->slack;
+    }
+    if (f->kind == TIMING_SLOW_NODE || f->kind == TIMING_SLOW_DISK) { /* see append_slow() */
+        return false;
     }
     if (f->kind == TIMING_STEP && (!t->sees_steps || (f->was_idle && t->is_monotonic))) {
         return false;
@@ -126,6 +130,27 @@ static int64_t append_faults(GString *text, const timing *t, const breaches *b, 
     return longest;
 }
 
+/* Names the last node or disk that became slow, of those that were so while the message was on its
+ * way. Returns false if there is none. */
+static bool append_slow(GString *text, const run_result *r, slow_message message)
+{
+    uint32_t count;
+    const timing_fault *all = breaches_timing_faults(r->breaches, &count);
+    for (uint32_t i = count; i-- > 0;) {
+        const timing_fault *f = &all[i];
+        bool is_disk = f->kind == TIMING_SLOW_DISK && world_has_synced(r->world);
+        if ((is_disk || f->kind == TIMING_SLOW_NODE) &&
+            f->since.at < message.sent_at + message.delay &&
+            f->amount > message.sent_at - f->since.at) {
+            g_string_append_printf(text, "; %snode %" PRIu32 " became slow at %s",
+                                   is_disk ? "the disk of " : "", f->node,
+                                   duration_format(f->since.at).text);
+            return true;
+        }
+    }
+    return false;
+}
+
 char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
 {
     const component_config *c = &world_config_of(r->world)->stack[component];
@@ -142,11 +167,9 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
         g_string_append_printf(text, "%sthe slowest message took %s",
                                is_alone ? "" : "; " ALSO_POSSIBLE, duration_format(t.slowest).text);
         append_timeout(text, is_alone ? t.timeout : 0);
-        if (d->slow.number > 0 && d->slow.at <= until.at) {
-            g_string_append_printf(text, "; node %" PRIu32 " became slow at %s", d->slow.node,
-                                   duration_format(d->slow.at).text);
-        } else if (is_alone && t.timeout > 0) {
-            g_string_append(text, ": choose a longer one, or shorter delays in `links`");
+        if (!append_slow(text, r, metrics_slowest_until(r->metrics, until.at)) && is_alone &&
+            t.timeout > 0) {
+            g_string_append(text, ": choose a longer one, or shorter delays");
         }
     }
     return g_string_free(text, text->len == 0);

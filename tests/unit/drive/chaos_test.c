@@ -156,3 +156,16 @@ Test (chaos, a_run_has_as_many_crashes_as_the_algorithm_survives) {
     a.assumes |= DASIM_RELIABLE; /* a crash loses messages */
     cr_expect_eq(chaos_allowed(&config), allowed(DASIM_RELIABLE, false));
 }
+
+Test (chaos, an_algorithm_that_counts_its_tries_gets_no_losses) {
+    static const dasim_param params[] = {{"interval", DASIM_DURATION, .tolerates = DASIM_RELIABLE},
+                                         {"tries", DASIM_COUNT, .needs = "interval",
+                                          .timely = true},
+                                         {0}};
+    int64_t values[] = {1000, 0};
+    dasim_algorithm a = {.assumes = DASIM_RELIABLE, .params = params};
+    world_config config = {.stack = {{.algorithm = &a, .params = values}}, .stack_size = 1};
+    cr_expect(chaos_allowed(&config) & 1u << CHAOS_LOSS);
+    values[1] = 3;
+    cr_expect_not(chaos_allowed(&config) & 1u << CHAOS_LOSS);
+}

@@ -317,3 +317,36 @@ Test (explanations, a_slow_message_is_blamed_only_if_a_timer_has_expired) {
     expect_words(SELFISH("10s"), "the slowest message", false);
     expect_words(SELFISH("3ms"), "the slowest message", true);
 }
+
+#define ON_RAFT(clients, fault)                                                                    \
+    "return scenario { nodes = 3, run = memory." RAFT ", faults = { " fault " }, "                 \
+    "workload = memory_clients { accesses = 30, think = '10ms', clients = " clients " } }"
+
+Test (explanations, a_disk_that_always_fails_is_named) {
+    expect_words(ON_RAFT("{ 2 }", "at('400ms', disk(2, { full = true }))"),
+                 "; at the end, node 2 still cannot write to its disk", true);
+    expect_words(ON_RAFT("{ 2 }", "at('400ms', disk(2, { fails = '100%' }))"),
+                 "; at the end, node 2 still cannot write to its disk", true);
+}
+
+Test (explanations, elections_cannot_succeed_without_disks_or_messages) {
+    expect_words(ON_RAFT("{ 2 }", "at(0, disk(all(), { full = true }))"), "inconclusive", false);
+    expect_words(ON_RAFT("{ 2 }", "at(0, set_links({ loss = '100%' }))"), "inconclusive", false);
+    expect_words(ON_RAFT("{ 2 }", "at(0, set_links({ corrupt = '100%' }))"), "inconclusive", false);
+}
+
+Test (explanations, only_what_was_slow_during_the_slowest_message_is_named) {
+    expect_words(ON_RAFT("{ 2 }", "at(0, disk(all(), { slow = '1s' }))"),
+                 "; the disk of node 2 became slow at 0", true);
+    expect_words(ELECTION("bully {}",
+                          "links = { latency = '200ms' }, "
+                          "expect = { one_leader_per_term = 'holds' }, faults = { "
+                          "at(0, slow(1, '1us', { lasts = '1ms' })), at('500ms', elect(0)) }"),
+                 "a timeout is 100 ms: choose a longer one", true);
+}
+
+Test (explanations, lost_messages_break_a_timeout_that_counts_tries) {
+    expect_words(MEMORY("write_invalidate { retransmit = '20ms', give_up_after = 2 }",
+                        "drop('INVALIDATE', each())"),
+                 "less time than the timeouts; INVALIDATE from node ", true);
+}
