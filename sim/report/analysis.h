@@ -104,7 +104,8 @@ bool analysis_quantile(const analysis_values *v, int index, estimate *e);
 
 /* ------------------------------------------------------------------------------- comparison
  * Cells that differ in only one parameter form a group. The values of this parameter are compared.
- * Runs with the same seed are pairs, so only seeds that all cells of the group have are used. */
+ * Runs with the same seed are pairs, so only those seeds are used with which all cells of the
+ * group have a value. */
 
 /* Appends a paragraph if two cells differ only as "1s" and "1000ms" do. */
 void analysis_explain_equal_cells(const analysis *a, GString *out);
@@ -127,8 +128,8 @@ typedef struct analysis_comparison {
 analysis_comparison *analysis_compare(const analysis *a, const char *parameter);
 void analysis_comparison_free(analysis_comparison *c); /* NULL is allowed */
 
-/* Returns true if two cells of a group take part, but have different seeds. */
-bool analysis_seeds_differ(const analysis *a, const analysis_comparison *c);
+/* Returns true if the cell with this index has values and is not excluded; false for G_MAXUINT. */
+bool analysis_takes_part(const analysis *a, const analysis_metric *m, guint cell);
 
 /* One effect for each group; free it with g_free(). */
 effect *analysis_effects(const analysis *a, const analysis_comparison *c, const analysis_metric *m);

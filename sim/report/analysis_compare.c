@@ -123,51 +123,40 @@ const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
                                : NULL;
 }
 
-/* The seeds of the cell with this index; NULL if there is no such cell, or it takes no part. */
-static const GArray *compared_seeds(const analysis *a, const analysis_metric *m, guint cell)
+bool analysis_takes_part(const analysis *a, const analysis_metric *m, guint cell)
 {
-    const analysis_cell *c = cell == G_MAXUINT ? NULL : a->cells->pdata[cell];
-    return c && c->seeds->len > 0 && !analysis_excluded(c, m) ? c->seeds : NULL;
+    return cell != G_MAXUINT && analysis_has_values(&m->cells[cell]) &&
+           !analysis_excluded(a->cells->pdata[cell], m);
 }
 
-bool analysis_seeds_differ(const analysis *a, const analysis_comparison *c)
-{
-    const GArray *first = NULL;
-    for (guint i = 0; i < c->cells->len; i++) {
-        const GArray *seeds = compared_seeds(a, NULL, g_array_index(c->cells, guint, i));
-        first = first && i % c->values->len > 0 ? first : seeds;
-        if (seeds && (seeds->len != first->len ||
-                      memcmp(seeds->data, first->data, seeds->len * sizeof(uint64_t)) != 0)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* The runs of each cell of a group, for the seeds that all these cells have. `cells`: the indexes
- * of `count` cells; excluded cells, and those without any run, are ignored. */
+/* The runs of each cell of a group, for the seeds with which all these cells have a value. `cells`:
+ * the indexes of `count` cells; those that take no part are ignored. */
 static void pair_runs(const analysis *a, const analysis_metric *m, const guint *cells, guint count,
                       contender *out)
 {
     const GArray **seeds = g_new0(const GArray *, count), *first = NULL;
     GArray **runs = g_new0(GArray *, count);
-    guint *from = g_new0(guint, count), *found = g_new0(guint, count);
+    guint *from = g_new0(guint, count);
+    observation *found = g_new0(observation, count);
     for (guint i = 0; i < count; i++) {
         runs[i] = g_array_new(FALSE, FALSE, sizeof(observation));
-        seeds[i] = compared_seeds(a, m, cells[i]);
+        if (analysis_takes_part(a, m, cells[i])) {
+            seeds[i] = ((const analysis_cell *)a->cells->pdata[cells[i]])->seeds;
+        }
         first = first ? first : seeds[i];
     }
     for (guint k = 0; first && k < first->len; k++) {
         uint64_t seed = g_array_index(first, uint64_t, k);
         bool all_have_it = true;
         for (guint i = 0; i < count; i++) {
-            found[i] = seeds[i] ? find_seed(seeds[i], seed, &from[i]) : 0;
-            all_have_it &= found[i] != G_MAXUINT;
+            guint run = seeds[i] ? find_seed(seeds[i], seed, &from[i]) : G_MAXUINT;
+            found[i] = run == G_MAXUINT ? (observation){0, 0}
+                                        : g_array_index(m->cells[cells[i]].runs, observation, run);
+            all_have_it &= seeds[i] == NULL || observation_exists(found[i]);
         }
         for (guint i = 0; all_have_it && i < count; i++) {
-            const GArray *values = seeds[i] ? m->cells[cells[i]].runs : NULL;
-            if (values) {
-                g_array_append_val(runs[i], g_array_index(values, observation, found[i]));
+            if (seeds[i]) {
+                g_array_append_val(runs[i], found[i]);
             }
         }
     }

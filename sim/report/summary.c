@@ -117,15 +117,19 @@ static void append_comparisons(const analysis *a, const sweep_options *o, GStrin
                                 "at the same time can look fast.\n"
                               : "");
     if (c) {
-        report_explain_missing(a, c, text);
+        report_explain_missing(a, text);
     }
+    bool lacks_runs = false;
     for (guint i = 0; c && i < chosen->len; i++) {
         const analysis_metric *m = chosen->pdata[i];
         char *title = report_title(a, m);
         g_string_append_printf(text, "\n%s, %s is better; * marks the best %s\n", title,
                                m->kind->less_is_better ? "less" : "more", o->compare);
-        report_append_comparison(a, c, m, TEXT_TABLE_PLAIN, text);
+        lacks_runs |= report_append_comparison(a, c, m, TEXT_TABLE_PLAIN, text);
         g_free(title);
+    }
+    if (lacks_runs) {
+        report_explain_pairs(text);
     }
     g_ptr_array_free(chosen, TRUE);
     analysis_comparison_free(c);

@@ -91,15 +91,15 @@ static uint64_t unfinished_runs(const analysis *a, const analysis_metric *m, gui
     return c->stalled == 0 ? analysis_unfinished(c, m) : 0;
 }
 
-/* "20.4 ± 3.5", or "20.4 ± 3.5 from 8 runs" if the other runs have no value. */
-static char *mean_text(const analysis *a, const analysis_metric *m, guint cell, number_unit unit)
+/* "20.4 ± 3.5", or "20.4 ± 3.5 from 8 runs" if the other runs have no value. `e`: the mean. */
+static char *mean_text(const analysis *a, const analysis_metric *m, guint cell, estimate e,
+                       number_unit unit)
 {
     uint64_t unfinished = unfinished_runs(a, m, cell);
     if (!analysis_has_values(&m->cells[cell])) {
         return unfinished > 0 ? g_strdup_printf("%" PRIu64 " unfinished", unfinished)
                               : g_strdup("-");
     }
-    estimate e = analysis_mean(&m->cells[cell]);
     GString *text = g_string_new(NULL);
     char *mean = number_with_interval(e, unit);
     g_string_append(text, mean);
@@ -376,7 +376,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
         for (guint k = 0; k < columns->len; k++) {
             const cell_column *column = &g_array_index(columns, cell_column, k);
             const analysis_values *v = &column->metric->cells[i];
-            text_table_take(t, mean_text(a, column->metric, i, column->unit));
+            text_table_take(t, mean_text(a, column->metric, i, analysis_mean(v), column->unit));
             has_unanswered |= unanswered_share(a, column->metric, i) > 0;
             has_unfinished |= unfinished_runs(a, column->metric, i) > 0;
             has_partial |= is_partial(a, column->metric, i);
@@ -396,7 +396,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
     if (has_partial) {
         g_string_append(out,
                         "\nfrom N runs: measure() has returned nothing in the other runs. Means "
-                        "and comparisons leave these\nout, so a cell can look good because its "
+                        "leave these out,\nso a cell can look good because its "
                         "worst runs have no value.\n");
     }
     if (has_unanswered) {
@@ -459,13 +459,17 @@ bool report_has_excluded(const analysis *a, const char *reason)
     return false;
 }
 
-void report_explain_missing(const analysis *a, const analysis_comparison *c, GString *out)
+void report_explain_pairs(GString *out)
 {
-    if (analysis_seeds_differ(a, c)) {
-        g_string_append(out, "\nSome cells of a row have different seeds. Each mean is of all runs "
-                             "of its cell, but the best value,\nthe difference and p are only of "
-                             "the seeds that all cells of the row have.\n");
-    }
+    g_string_append(
+        out, "\nfrom N pairs: Some cells of a row have different seeds, or runs without a value. "
+             "Each mean is of all\nruns of its cell. The best value, the difference and p are only "
+             "of the N seeds with which all\ncompared cells have a value, so they can disagree with "
+             "the means.\n");
+}
+
+void report_explain_missing(const analysis *a, GString *out)
+{
     if (report_has_excluded(a, "failed")) {
         g_string_append(out,
                         "\nfailed: cells with failed runs take no part in comparisons, because "
@@ -489,13 +493,13 @@ void report_explain_missing(const analysis *a, const analysis_comparison *c, GSt
 
 /* `cell`: its index, or G_MAXUINT if there is none. */
 static void add_compared_value(text_table *t, const analysis *a, const analysis_metric *m,
-                               guint cell, bool is_best, number_unit unit)
+                               guint cell, estimate mean, bool is_best, number_unit unit)
 {
     if (cell == G_MAXUINT || !analysis_has_values(&m->cells[cell])) {
         text_table_add(t, "-");
         return;
     }
-    char *value = mean_text(a, m, cell, unit);
+    char *value = mean_text(a, m, cell, mean, unit);
     const char *excluded = analysis_excluded(a->cells->pdata[cell], m);
     if (excluded && g_str_has_suffix(value, excluded)) { /* "7.6, 19 % unanswered" */
         excluded = NULL;
@@ -511,20 +515,61 @@ static bool has_best(const effect *e)
     return e->winner != SIZE_MAX && (e->second == SIZE_MAX || e->lead.by.value != 0);
 }
 
-static void add_effect(text_table *t, const analysis_comparison *c, const effect *e,
-                       number_unit unit)
+/* "±" makes the shorter side of an interval longer. If it would then contain `other`, both ends
+ * must be printed. */
+static void keep_apart(estimate *e, double other)
 {
-    if (e->winner == SIZE_MAX || e->second == SIZE_MAX) {
-        for (int i = 0; i < 5; i++) {
-            text_table_add(t, "-");
+    bool is_outside = other < e->low || other > e->high;
+    e->is_cut |= is_outside && fabs(other - e->value) <= estimate_half_width(*e);
+}
+
+/* `lacks_runs`: the pairs are fewer than the runs of a mean. */
+static void add_effect(text_table *t, const analysis_comparison *c, const effect *e,
+                       bool lacks_runs, number_unit unit)
+{
+    bool has_lead = e->second != SIZE_MAX, has_order = has_lead && has_best(e);
+    estimate lead = e->lead.by;
+    keep_apart(&lead, 0);
+    char *text = has_lead ? number_with_interval(lead, unit) : g_strdup("-");
+    text_table_add(t, has_order ? c->values->pdata[e->winner] : has_lead ? "equal" : "-");
+    text_table_add(t, has_order ? c->values->pdata[e->second] : "-");
+    text_table_take(t, lacks_runs ? g_strdup_printf("%s from %" PRIu64 " pair%s", text, lead.runs,
+                                                    plural_s(lead.runs))
+                                  : g_strdup(text));
+    text_table_take(t, has_lead ? number_p(e->lead.p) : g_strdup("-"));
+    text_table_add(t, !has_lead ? "-" : e->significant ? "yes" : "no");
+    g_free(text);
+}
+
+/* Adds the row of a group. Returns true if its comparison leaves out runs. */
+static bool add_group(text_table *t, const analysis *a, const analysis_comparison *c,
+                      const analysis_metric *m, guint group, const effect *e, number_unit unit)
+{
+    guint count = c->values->len, compared = 0;
+    const guint *cells = &g_array_index(c->cells, guint, group * count);
+    estimate *means = g_new0(estimate, count);
+    bool lacks_runs = false;
+    for (guint i = 0; i < count; i++) {
+        if (cells[i] != G_MAXUINT) {
+            means[i] = analysis_mean(&m->cells[cells[i]]);
         }
-        return;
+        if (analysis_takes_part(a, m, cells[i])) {
+            compared++;
+            lacks_runs |= means[i].runs > e->lead.by.runs;
+        }
     }
-    text_table_add(t, has_best(e) ? c->values->pdata[e->winner] : "equal");
-    text_table_add(t, has_best(e) ? c->values->pdata[e->second] : "-");
-    text_table_take(t, number_with_interval(e->lead.by, unit));
-    text_table_take(t, number_p(e->lead.p));
-    text_table_add(t, e->significant ? "yes" : "no");
+    lacks_runs &= compared > 1;
+    if (e->significant) {
+        keep_apart(&means[e->winner], means[e->second].value);
+        keep_apart(&means[e->second], means[e->winner].value);
+    }
+    text_table_add(t, report_cell_name(c->labels->pdata[group]));
+    for (guint i = 0; i < count; i++) {
+        add_compared_value(t, a, m, cells[i], means[i], has_best(e) && e->winner == i, unit);
+    }
+    add_effect(t, c, e, lacks_runs, unit);
+    g_free(means);
+    return lacks_runs;
 }
 
 static text_table *comparison_table(const analysis_comparison *c)
@@ -545,22 +590,18 @@ static text_table *comparison_table(const analysis_comparison *c)
     return t;
 }
 
-void report_append_comparison(const analysis *a, const analysis_comparison *c,
+bool report_append_comparison(const analysis *a, const analysis_comparison *c,
                               const analysis_metric *m, text_table_style style, GString *out)
 {
     number_unit unit = report_unit(a, m);
     effect *effects = analysis_effects(a, c, m);
     text_table *t = comparison_table(c);
+    bool lacks_runs = false;
     for (guint group = 0; group < c->labels->len; group++) {
-        text_table_add(t, report_cell_name(c->labels->pdata[group]));
-        for (guint i = 0; i < c->values->len; i++) {
-            guint cell = g_array_index(c->cells, guint, group * c->values->len + i);
-            add_compared_value(t, a, m, cell,
-                               has_best(&effects[group]) && effects[group].winner == i, unit);
-        }
-        add_effect(t, c, &effects[group], unit);
+        lacks_runs |= add_group(t, a, c, m, group, &effects[group], unit);
     }
     text_table_append(t, style, out);
     text_table_free(t);
     g_free(effects);
+    return lacks_runs;
 }

@@ -49,15 +49,15 @@ void report_append_metric(const analysis *a, const analysis_metric *m, text_tabl
                           GString *out);
 
 /* One row for each group of cells: the compared values, which is best, and whether the difference
- * is significant. */
-void report_append_comparison(const analysis *a, const analysis_comparison *c,
+ * is significant. Returns true if a row leaves out runs; report_explain_pairs() explains that. */
+bool report_append_comparison(const analysis *a, const analysis_comparison *c,
                               const analysis_metric *m, text_table_style style, GString *out);
+void report_explain_pairs(GString *out);
 
 /* Returns true if analysis_excluded() gives this reason for a cell. */
 bool report_has_excluded(const analysis *a, const char *reason);
-/* Explains the marks "failed", "incomplete" and "unanswered" of a comparison, if a cell has them,
- * and says if cells have different seeds. */
-void report_explain_missing(const analysis *a, const analysis_comparison *c, GString *out);
+/* Explains the marks "failed", "incomplete" and "unanswered" of a comparison, if a cell has them. */
+void report_explain_missing(const analysis *a, GString *out);
 
 /* The verdicts that are not as expected, and the runs that failed. Similar ones are one row: their
  * number, and the shortest run with the command that repeats it. Appends nothing if there are none.

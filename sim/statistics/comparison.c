@@ -1,29 +1,38 @@
 /* Differences of runs with the same seed, and tables of many comparisons. */
 #include "statistics/statistics.h"
 
+#include "statistics/skew.h"
+
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 static const double level = 1 - STATISTICS_CONFIDENCE;
 
-/* Sums over the runs of one algorithm. */
+/* Sums over the runs of one algorithm that are in a pair. */
 typedef struct side {
     wide x, y;
-    size_t runs;  /* that have a value */
+    size_t runs;
     double scale; /* makes residual() relative to the mean denominator */
 } side;
 
-static side side_of(const observation *all, size_t count)
+static bool is_pair(observation first, observation second)
+{
+    return observation_exists(first) && observation_exists(second);
+}
+
+static side side_of(const observation *own, const observation *other, size_t count)
 {
     side s = {0};
     for (size_t i = 0; i < count; i++) {
-        s.x = wide_add(s.x, wide_of(all[i].numerator));
-        s.y = wide_add(s.y, wide_of(all[i].denominator));
-        s.runs += observation_exists(all[i]);
+        if (is_pair(own[i], other[i])) {
+            s.x = wide_add(s.x, wide_of(own[i].numerator));
+            s.y = wide_add(s.y, wide_of(own[i].denominator));
+            s.runs++;
+        }
     }
     double y = wide_to_double(s.y);
-    s.scale = (double)count / y / y;
+    s.scale = (double)s.runs / y / y;
     return s;
 }
 
@@ -42,33 +51,46 @@ static double subtract_ratios(const side *a, const side *b)
     return wide_to_double(numerator) / wide_to_double(a->y) / wide_to_double(b->y);
 }
 
+/* Sets the interval and p, from the sums of the squares and of the cubes of the residuals. */
+static void test_difference(difference *d, double squares, double cubes)
+{
+    uint64_t degrees = d->by.runs - 1;
+    double n = (double)d->by.runs, value = d->by.value;
+    double error = sqrt(squares / (n - 1) / n), a = skew_of(n, squares, cubes);
+    double t = student_quantile(STATISTICS_CONFIDENCE, degrees);
+    d->by.low = value - fmax(t, skew_apply(t, a)) * error;
+    d->by.high = value + fmax(t, -skew_apply(-t, a)) * error;
+    if (value == 0) {
+        d->p = 1;
+    } else if (error == 0) { /* There is no t. The sign test remains: all runs agree by chance. */
+        d->p = degrees >= 64 ? 0 : 1 / (double)(UINT64_C(1) << degrees);
+    } else {
+        d->p = student_tail(fmin(fabs(value / error), fabs(skew_remove(value / error, a))), degrees);
+    }
+}
+
 difference paired_difference(const observation *first, size_t first_count,
                              const observation *second, size_t second_count)
 {
     size_t count = first_count < second_count ? first_count : second_count;
-    difference d = {.by = {.runs = count, .low = -INFINITY, .high = INFINITY}, .p = 1};
-    side a = side_of(first, count), b = side_of(second, count);
+    side a = side_of(first, second, count), b = side_of(second, first, count);
+    difference d = {.by = {.runs = a.runs, .low = -INFINITY, .high = INFINITY}, .p = 1};
     if (wide_is_zero(a.y) || wide_is_zero(b.y)) {
         return d;
     }
     d.by.value = subtract_ratios(&a, &b);
-    size_t runs = a.runs < b.runs ? a.runs : b.runs; /* the side with fewer values sets the limit */
-    if (runs < 2) {
+    if (a.runs < 2) {
         return d;
     }
-    double squares = 0, n = (double)count, size = d.by.value < 0 ? -d.by.value : d.by.value;
+    double squares = 0, cubes = 0;
     for (size_t i = 0; i < count; i++) {
-        double deviation = residual(&a, first[i]) - residual(&b, second[i]);
-        squares += deviation * deviation;
+        if (is_pair(first[i], second[i])) {
+            double deviation = residual(&a, first[i]) - residual(&b, second[i]);
+            squares += deviation * deviation;
+            cubes += deviation * deviation * deviation;
+        }
     }
-    double share = (double)runs / n; /* 1 if all runs have values */
-    double error = sqrt(squares * share / (double)(runs - 1) / n);
-    double half = student_quantile(STATISTICS_CONFIDENCE, runs - 1) * error;
-    d.by.low = d.by.value - half;
-    d.by.high = d.by.value + half;
-    /* Without variance there is no t. The sign test remains: all runs agree by chance. */
-    double same_signs = runs > 64 ? 0 : 1 / (double)(UINT64_C(1) << (runs - 1));
-    d.p = size == 0 ? 1 : error == 0 ? same_signs : student_tail(size / error, runs - 1);
+    test_difference(&d, squares, cubes);
     return d;
 }
 

@@ -5,32 +5,10 @@
  */
 #include "statistics/statistics.h"
 
+#include "statistics/skew.h"
+
 #include <assert.h>
 #include <math.h>
-
-/* Newton's method, because the results of cbrt() differ between C libraries. */
-static double cube_root(double value)
-{
-    double size = value < 0 ? -value : value, root = size > 1 ? size : 1;
-    if (size == 0) {
-        return 0;
-    }
-    for (int i = 0; i < 500; i++) {
-        double next = (2 * root + size / (root * root)) / 3;
-        if (next >= root) {
-            break;
-        }
-        root = next;
-    }
-    return value < 0 ? -root : root;
-}
-
-/* Willink's G: the point of a distribution with skewness 6 a that corresponds to point t of a
- * symmetric one. */
-static double skewed(double t, double a)
-{
-    return a > -0.001 && a < 0.001 ? t : (cube_root(1 + 6 * a * (t - a)) - 1) / (2 * a);
-}
 
 bool observation_exists(observation run)
 {
@@ -89,15 +67,10 @@ estimate moments_interval(const moments *m, double confidence)
         return e;
     }
     double deviation = sqrt(square / (n - 1)); /* of Y e, not of e */
-    double error = deviation * sqrt(n) / (y * y), a = 0;
+    double error = deviation * sqrt(n) / (y * y), a = skew_of(n, square, cubes(m));
     double t = student_quantile(confidence, m->count - 1);
-    if (m->count > 2 && square > 0) {
-        double size = deviation * deviation * deviation;
-        double skewness = n / ((n - 1) * (n - 2)) * (cubes(m) / size);
-        a = skewness / (6 * sqrt(n));
-    }
-    e.low = e.value - skewed(t, a) * error;
-    e.high = e.value - skewed(-t, a) * error;
+    e.low = e.value - skew_apply(t, a) * error;
+    e.high = e.value - skew_apply(-t, a) * error;
     return e;
 }
 

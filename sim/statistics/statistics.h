@@ -113,8 +113,13 @@ bool quantile_is_known(uint64_t count, uint32_t ppm);
 /*
  * The difference of two algorithms. Run i of both must have the same seed: it then has the same
  * workload and the same random delays (common random numbers), so the runs are compared in pairs
- * (Law, 10.2.1 and 11.2). For ratios, the residuals of both are compared. Additional runs of one
- * side are ignored.
+ * (Law, 10.2.1 and 11.2). For ratios, the residuals of both are compared. A run is ignored if the other
+ * side lacks it, or has no value in it; `by.runs` is the number of pairs.
+ *
+ * Each end of the interval is the farther one of two: that of Student's t, and that with the
+ * correction for skewness of moments_interval(). p is the larger one of the two tests. So a mean
+ * never differs significantly from a constant within its interval. The correction alone would give
+ * too many very small p if there are few runs, and holm_adjust() depends on these.
  */
 typedef struct difference {
     estimate by; /* first minus second */
@@ -145,7 +150,8 @@ typedef struct effect {
  * Compares the contenders cells[cell * contenders + i] of each cell. Holm's correction is over all
  * pairs of contenders in all cells, so that the winner can be chosen before it is tested, and all
  * cells can be read together. Contenders without values are ignored. If two are equal, the first
- * one is the winner, and the result is not significant.
+ * one is the winner, and the result is not significant. The other contenders of a cell must have
+ * values in the same runs, so that their order agrees with their differences.
  */
 void effect_table(const contender *cells, size_t cell_count, size_t contenders, bool less_is_better,
                   effect *effects);

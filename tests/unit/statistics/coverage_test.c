@@ -135,6 +135,35 @@ Test (coverage, of_paired_differences) {
     }
 }
 
+/* One side is constant. The other has the same mean, and is the sum of two exponential delays. */
+Test (coverage, of_differences_of_skewed_values) {
+    enum { TESTS = 10000 };
+    static const size_t runs[] = {5, 10, 20, 100};
+    static observation random[RUNS_MAX], constant[RUNS_MAX];
+    const population *delay = &populations()[2];
+    for (size_t r = 0; r < 4; r++) {
+        int alarms = 0, contradictions = 0;
+        for (uint64_t i = 0; i < TESTS; i++) {
+            rng_key key = rng_key_of(14, (uint32_t)r, i);
+            for (size_t n = 0; n < runs[r]; n++) {
+                random[n] = (observation){draw(delay, key, n) + draw(delay, key, n + 1000), 1};
+                constant[n] = (observation){2 * unit, 1};
+            }
+            difference d = paired_difference(random, runs[r], constant, runs[r]);
+            bool is_alarm = d.p < 0.05;
+            alarms += is_alarm;
+            contradictions +=
+                is_alarm == contains(d.by, 0) ||
+                (is_alarm && contains(observations_estimate(random, runs[r]), 2 * (double)unit));
+        }
+        fprintf(stderr, "coverage: %-32s n = %3zu  %.1f %%\n", "difference of skewed values",
+                runs[r], 100 - alarms * 100.0 / TESTS);
+        /* 5 %, and three standard deviations */
+        cr_expect(alarms > 300 && alarms <= 565, "%zu runs: %d false alarms", runs[r], alarms);
+        cr_expect_eq(contradictions, 0, "%zu runs: %d contradictions", runs[r], contradictions);
+    }
+}
+
 typedef struct quantile_case {
     const char *name;
     uint32_t ppm;
