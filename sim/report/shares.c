@@ -2,14 +2,15 @@
 #include "report/report.h"
 #include "report/tables.h"
 
-#include "base/map.h"
 #include "base/plural.h"
 
 #include <inttypes.h>
 #include <sqlite3.h>
+#include <stdlib.h>
 
 /* Runs with the same seed are not independent: in two cells they can even be equal. So the
- * interval is that of one run for each seed, with the same share, rounded outwards. */
+ * interval is that of one run for each seed, with the same share, rounded outwards. `seeds` are
+ * those of the smallest cell, so that "at most" and "at least" are true for each cell. */
 static estimate share_of_seeds(uint64_t count, uint64_t runs, uint64_t seeds)
 {
     estimate e = share_estimate(count, runs);
@@ -20,55 +21,50 @@ static estimate share_of_seeds(uint64_t count, uint64_t runs, uint64_t seeds)
     return e;
 }
 
-/* The number of different seeds in all cells. */
-static uint64_t count_seeds(const analysis *a)
+/* Runs of one cell, or of several. */
+typedef struct tally {
+    uint64_t count, runs; /* `count` of the `runs` have the violation, or reach the case */
+    uint64_t undecided;   /* further runs without a verdict */
+    uint64_t untested;    /* those of `runs` that had nothing to check */
+} tally;
+
+/* A violation is often found early, so the runs without a verdict are no random sample: the upper
+ * end allows any verdict for them. */
+static double upper_end(tally n, uint64_t seeds)
 {
-    GHashTable *seeds = g_hash_table_new(int64_hash, g_int64_equal);
-    for (guint i = 0; i < a->cells->len; i++) {
-        const analysis_cell *c = a->cells->pdata[i];
-        for (guint k = 0; k < c->seeds->len; k++) {
-            g_hash_table_add(seeds, &g_array_index(c->seeds, uint64_t, k));
-        }
-    }
-    uint64_t count = g_hash_table_size(seeds);
-    g_hash_table_destroy(seeds);
-    return count;
+    return share_of_seeds(n.count + n.undecided, n.runs + n.undecided, seeds).high;
 }
 
-/* "323 of 1000" and "32.3 % (29.4 .. 35.3 %)"; "0 of 1000" and "at most 0.37 %". `undecided` more
- * runs have no verdict. A violation is often found early, so these are no random sample: the
- * interval allows any verdict for them. `untested` of the runs had nothing to check. */
-static void add_share(text_table *t, uint64_t count, uint64_t runs, uint64_t undecided,
-                      uint64_t untested, uint64_t seeds)
+/* "323 of 1000" and "32.3 % (29.4 .. 35.3 %)"; "0 of 1000" and "at most 0.37 %". */
+static void add_share(text_table *t, tally n, uint64_t seeds, double upper)
 {
-    uint64_t all = runs + undecided;
-    estimate e = share_of_seeds(count, all, seeds);
+    uint64_t all = n.runs + n.undecided;
+    estimate e = share_of_seeds(n.count, all, seeds);
     double width = estimate_half_width(e);
-    e.high = share_of_seeds(count + undecided, all, seeds).high;
-    text_table_take(t, g_strdup_printf("%" PRIu64 " of %" PRIu64, count, runs));
+    text_table_take(t, g_strdup_printf("%" PRIu64 " of %" PRIu64, n.count, n.runs));
     char *share = number_percent(e.value, width), *low = number_percent(e.low, width),
-         *high = number_percent(e.high, width);
+         *high = number_percent(upper, width);
     GString *text = g_string_new(NULL);
-    if (runs == 0) {
+    if (n.runs == 0) {
         g_string_append_c(text, '-');
-    } else if (untested == runs) { /* an interval would look like evidence */
-        g_string_printf(text, "never tested in %" PRIu64 " run%s", runs, plural_s(runs));
-    } else if (count == 0) {
+    } else if (n.untested == n.runs) { /* an interval would look like evidence */
+        g_string_printf(text, "never tested in %" PRIu64 " run%s", n.runs, plural_s(n.runs));
+    } else if (n.count == 0) {
         g_string_printf(text, "at most %s %%", high);
-    } else if (count == runs) {
+    } else if (n.count == n.runs) {
         g_string_printf(text, "at least %s %%", low);
-    } else if (undecided > 0) {
+    } else if (n.undecided > 0) {
         g_string_printf(text, "%s .. %s %%", low, high);
     } else {
         g_string_printf(text, "%s %% (%s .. %s %%)", share, low, high);
     }
-    if (undecided > 0) {
-        g_string_append_printf(text, ", with %" PRIu64 " inconclusive run%s", undecided,
-                               plural_s(undecided));
+    if (n.undecided > 0) {
+        g_string_append_printf(text, ", with %" PRIu64 " inconclusive run%s", n.undecided,
+                               plural_s(n.undecided));
     }
-    if (untested > 0 && untested < runs) {
-        g_string_append_printf(text, ", never tested in %" PRIu64 " run%s", untested,
-                               plural_s(untested));
+    if (n.untested > 0 && n.untested < n.runs) {
+        g_string_append_printf(text, ", never tested in %" PRIu64 " run%s", n.untested,
+                               plural_s(n.untested));
     }
     if (seeds < all) {
         g_string_append_printf(text, ", from %" PRIu64 " seed%s", seeds, plural_s(seeds));
@@ -84,6 +80,28 @@ static const analysis_cell *cell_at(const analysis *a, sqlite3_stmt *row, int co
     return a->cells->pdata[sqlite3_column_int(row, column)];
 }
 
+/* The highest upper end of the cells of a row, and the seeds of that cell. `cells` has the runs with
+ * and without a verdict of each: "40 0,38 2". All have `count` violations. */
+static double weakest_bound(const char *cells, uint64_t count, uint64_t *seeds)
+{
+    double highest = 0;
+    for (char *end; *cells; cells = end + (*end == ',')) {
+        tally n = {.count = count, .runs = strtoull(cells, &end, 10)};
+        n.undecided = strtoull(end, &end, 10);
+        double upper = upper_end(n, n.runs + n.undecided);
+        if (upper > highest) {
+            highest = upper;
+            *seeds = n.runs + n.undecided;
+        }
+    }
+    return highest;
+}
+
+static uint64_t count_at(sqlite3_stmt *row, int column)
+{
+    return (uint64_t)sqlite3_column_int64(row, column);
+}
+
 static void add_property(text_table *t, const analysis *a, sqlite3_stmt *row)
 {
     bool is_one_cell = a->cells->len == 1 || sqlite3_column_type(row, 3) != SQLITE_NULL;
@@ -96,18 +114,19 @@ static void add_property(text_table *t, const analysis *a, sqlite3_stmt *row)
     } else {
         text_table_take(t, g_strdup_printf("%u of %u cells", cells, a->cells->len));
     }
-    uint64_t runs = (uint64_t)sqlite3_column_int64(row, 2);
-    uint64_t undecided = (uint64_t)sqlite3_column_int64(row, 5);
-    add_share(t, (uint64_t)sqlite3_column_int64(row, 1), runs, undecided,
-              (uint64_t)sqlite3_column_int64(row, 7),
-              is_one_cell ? runs + undecided : (uint64_t)sqlite3_column_int64(row, 6));
+    tally n = {count_at(row, 1), count_at(row, 2), count_at(row, 5), count_at(row, 7)};
+    const char *sizes = (const char *)sqlite3_column_text(row, 6);
+    uint64_t seeds = 0;
+    double upper = weakest_bound(sizes ? sizes : "", n.count, &seeds);
+    add_share(t, n, seeds, upper);
 }
 
 static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
 {
     text_table_add(t, (const char *)sqlite3_column_text(row, 0));
-    add_share(t, (uint64_t)sqlite3_column_int64(row, 1), (uint64_t)sqlite3_column_int64(row, 2), 0,
-              0, count_seeds(a));
+    tally n = {.count = count_at(row, 1), .runs = count_at(row, 2)};
+    uint64_t seeds = count_at(row, 5);
+    add_share(t, n, seeds, upper_end(n, seeds));
     if (sqlite3_column_type(row, 3) == SQLITE_NULL) {
         text_table_add(t, "-");
         return;
@@ -121,14 +140,15 @@ static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
 #define IS_REPLACED "instr(' ' || c.replaced, ' ' || p.name || ' ')"
 
 /* Also properties that can have any verdict: a scenario names them to count violations. A cell
- * without any verdict says nothing. If no cell has a violation, all cells are one row. */
+ * without any verdict says nothing. If no cell has a violation, all cells are one row. Its
+ * bound is true for each of them. */
 bool report_append_violations(store *s, const analysis *a, text_table_style style, GString *out,
                               GError **error)
 {
     static const query_table table = {
         "WITH counts AS ("
         "  SELECT p.name || iif(" IS_REPLACED ", ' (of the scenario)', '') AS name, "
-        "p.id AS property, l.value AS id, l.key AS cell, "
+        "l.key AS cell, "
         "sum(v.verdict = 1) AS violated, sum(v.verdict <> 2) AS "
         "runs, sum(v.verdict = 2) AS undecided, "
         "sum(v.verdict = 0 AND v.reason <> '') AS untested "
@@ -139,9 +159,8 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
         "  SELECT name, violated, runs, untested, iif(runs > 0, undecided, 0) AS undecided, "
         "         iif(sum(violated) OVER (PARTITION BY name) > 0, cell, NULL) AS cell FROM counts) "
         "SELECT name, sum(violated), sum(runs), cell, sum(runs > 0), sum(undecided), "
-        "       iif(cell IS NULL, (SELECT count(DISTINCT v.seed) FROM counts c "
-        "           CROSS JOIN verdicts v ON v.cell = c.id AND v.property = c.property "
-        "           WHERE c.name = parts.name AND c.runs > 0), 0), sum(untested) FROM parts "
+        "       group_concat(DISTINCT iif(runs > 0, runs || ' ' || undecided, NULL)), "
+        "       sum(untested) FROM parts "
         "GROUP BY name, cell ORDER BY name, cell",
         "llrl",
         {"property", "cell", "violated in runs", "share (95 % interval)", NULL},
@@ -173,9 +192,10 @@ bool report_append_cases(store *s, const analysis *a, text_table_style style, GS
 {
     static const query_table table = {
         "WITH parts AS ("
-        "  SELECT k.name, k.reached, k.runs, k.seed, iif(k.reached > 0, l.key, NULL) AS cell "
+        "  SELECT k.name, k.reached, k.runs, k.seed, iif(k.reached > 0, l.key, NULL) AS cell, "
+        "         min(k.runs) OVER (PARTITION BY k.name) AS seeds "
         "  FROM json_each(?1) l JOIN cases k ON k.cell = l.value) "
-        "SELECT name, sum(reached), sum(runs), min(cell), seed FROM parts GROUP BY name "
+        "SELECT name, sum(reached), sum(runs), min(cell), seed, seeds FROM parts GROUP BY name "
         "ORDER BY name",
         "lrll",
         {"case", "reached in runs", "share (95 % interval)", "first run", NULL},
