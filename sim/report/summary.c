@@ -43,6 +43,8 @@ static void append_imprecise(const analysis *a, const sweep_options *o, GString 
                                worst->kind->title);
         if (is_zero || !isfinite(width)) {
             g_string_append(text, is_zero ? "is still 0" : "unknown");
+        } else if (estimate_half_width(analysis_mean(&worst->cells[worst_cell])) == 0) {
+            g_string_append(text, "has only equal values");
         } else { /* two digits, or enough to differ from the wanted precision */
             char *percent = number_percent(width, fmin(width, 10 * (width - wanted)));
             g_string_append_printf(text, "%s %%", percent);
@@ -52,6 +54,32 @@ static void append_imprecise(const analysis *a, const sweep_options *o, GString 
                                plural_s(c->seeds->len), *c->label ? " of " : "", c->label,
                                is_zero ? "0 has no relative precision" : "more --seeds are needed");
     }
+}
+
+/* No interval shows an event that has not happened yet. Names the cell with the fewest runs. */
+static void append_early_end(const sweep *s, const analysis *a, const sweep_options *o,
+                             GString *text)
+{
+    const analysis_cell *smallest = NULL;
+    for (guint i = 0; o->precision_ppm > 0 && i < a->cells->len; i++) {
+        const analysis_cell *c = a->cells->pdata[i];
+        if (c->seeds->len + c->failed < o->grid->seed_count &&
+            (smallest == NULL || c->seeds->len < smallest->seeds->len)) {
+            smallest = c;
+        }
+    }
+    if (smallest == NULL || smallest->seeds->len == 0 || s->interrupted || s->status != 0) {
+        return;
+    }
+    double share = share_estimate(0, smallest->seeds->len).high;
+    char *percent = number_percent(share, share);
+    g_string_append_printf(text,
+                           "\n--precision has ended %s after %u runs. They can lack an event that "
+                           "happens in up to\n%s %% of all runs, such as a rare loss. No interval "
+                           "shows how much it would change a mean.\n",
+                           *smallest->label ? smallest->label : "the sweep", smallest->seeds->len,
+                           percent);
+    g_free(percent);
 }
 
 /* The tables have all runs of the cells, also those whose seeds this sweep does not have. */
@@ -158,6 +186,7 @@ bool summary_text(const sweep *s, const sweep_options *options, GString *text, G
                            report_append_remarks, TEXT_TABLE_PLAIN, text, error) &&
         report_append_part(s->store, a, "\n", report_append_cases, TEXT_TABLE_PLAIN, text, error);
     append_imprecise(a, options, text);
+    append_early_end(s, a, options, text);
     append_comparisons(a, options, text);
     fine =
         fine &&

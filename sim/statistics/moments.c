@@ -97,10 +97,7 @@ double estimate_half_width(estimate e)
 double estimate_precision(estimate e)
 {
     double half = estimate_half_width(e), size = fabs(e.value);
-    if (!(half < size)) {
-        return INFINITY;
-    }
-    return half > 0 ? half / (size - half) : 3 / (double)e.runs;
+    return size == 0 ? INFINITY : half > 0 ? half / size : 3 / (double)e.runs;
 }
 
 size_t precision_next(size_t count)
@@ -109,20 +106,7 @@ size_t precision_next(size_t count)
     return count < PRECISION_RUNS_MIN ? PRECISION_RUNS_MIN : count + (more ? more : 1);
 }
 
-size_t precision_runs(const observation *all, size_t count, uint32_t relative_ppm)
+bool precision_is_reached(estimate e, uint32_t relative_ppm)
 {
-    double wanted = (double)relative_ppm / 1000000;
-    moments m = {0};
-    size_t look = precision_next(0);
-    for (size_t i = 0; i < count; i++) {
-        moments_add(&m, all[i]);
-        if (i + 1 == look) {
-            estimate e = moments_estimate(&m);
-            if (e.runs >= PRECISION_RUNS_MIN && estimate_precision(e) <= wanted) {
-                return look;
-            }
-            look = precision_next(look);
-        }
-    }
-    return 0;
+    return e.runs >= PRECISION_RUNS_MIN && estimate_precision(e) <= (double)relative_ppm / 1000000;
 }

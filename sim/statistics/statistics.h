@@ -162,18 +162,16 @@ void effect_table(const contender *cells, size_t cell_count, size_t contenders, 
 #define PRECISION_RUNS_MIN 10
 
 /*
- * The number of runs that are enough for a relative error of g = relative_ppm / 10^6: the smallest
- * n >= PRECISION_RUNS_MIN for which half_width / |value| <= g / (1 + g); 0 if `count` runs are not
- * enough (sequential procedure: Law, 9.4.1). The interval is looked at after 10, 11, 12, ... 16,
- * 18, 20, ... runs, see precision_next(). The runs are taken in the order of their seeds; the order
- * in which they finish would favour short runs and depend on the machine. At least
- * PRECISION_RUNS_MIN of the runs must have a value.
+ * Returns true if at least PRECISION_RUNS_MIN runs have a value, and estimate_precision() is at most
+ * relative_ppm / 10^6 (sequential procedure: Law, 9.4.1). Call it after 10, 11, 12, ... 16, 18,
+ * 20, ... runs, see precision_next(). Take the runs in the order of their seeds; the order in which
+ * they finish would favour short runs and depend on the machine.
  *
  * Stopping early costs some coverage. A. Law, W. D. Kelton, L. Koenig (Comm. in Statistics B 10,
  * 1981) found it close to nominal for g <= 15 % and n >= 10; README.md has our measurements.
  */
-size_t precision_runs(const observation *all, size_t count, uint32_t relative_ppm);
-/* The smallest such g that the estimate has. Infinite for a mean of 0: a rare event may not have
+bool precision_is_reached(estimate e, uint32_t relative_ppm);
+/* The half width, relative to the value. Infinite for a mean of 0: a rare event may not have
  * happened yet. 3 / n for n equal values: this share of runs can still differ (rule of three). */
 double estimate_precision(estimate e);
 

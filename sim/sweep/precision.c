@@ -45,9 +45,8 @@ bool precision_is_enough(void *context, uint32_t cell, uint64_t count)
         g_array_set_size(values, 0);
         read_values(p, cell, count, *name, values);
         has_values |= values->len > 0;
-        enough = values->len == 0 ? !is_own(*name)
-                                  : precision_runs((const observation *)(const void *)values->data,
-                                                   values->len, p->ppm) > 0;
+        estimate mean = observations_estimate((const void *)values->data, values->len);
+        enough = values->len == 0 ? !is_own(*name) : precision_is_reached(mean, p->ppm);
     }
     g_array_free(values, TRUE);
     p->has_values |= has_values;

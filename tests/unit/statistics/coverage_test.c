@@ -216,6 +216,21 @@ Test (coverage, of_quantiles_of_dependent_values) {
     }
 }
 
+/* 0: `count` runs are not enough. */
+static size_t runs_for_precision(const observation *all, size_t count, uint32_t ppm)
+{
+    moments m = {0};
+    for (size_t look = precision_next(0); look <= count; look = precision_next(look)) {
+        while (m.count < look) {
+            moments_add(&m, all[m.count]);
+        }
+        if (precision_is_reached(moments_estimate(&m), ppm)) {
+            return look;
+        }
+    }
+    return 0;
+}
+
 /* Runs are added until the interval is within 10 %; the printed n is the mean number of runs. */
 Test (coverage, of_runs_that_go_on_until_the_interval_is_narrow) {
     static const int from[] = {0, 1, 2, 3};
@@ -229,7 +244,7 @@ Test (coverage, of_runs_that_go_on_until_the_interval_is_narrow) {
             for (size_t n = 0; n < max; n++) {
                 all[n] = (observation){draw(p, key, n), 1};
             }
-            size_t stop = precision_runs(all, max, 100000);
+            size_t stop = runs_for_precision(all, max, 100000);
             cr_assert_gt(stop, 0);
             estimate e = observations_estimate(all, stop);
             cr_expect_leq(estimate_half_width(e), 0.1 * e.value);

@@ -219,7 +219,14 @@ Test (moments, runs_without_values_do_not_narrow_the_interval) {
 
 Test (precision, needs_ten_runs_with_values) {
     observation runs[20] = {{7, 1}, {7, 1}};
-    cr_expect_eq(precision_runs(runs, 20, 10000), 0);
+    cr_expect_not(precision_is_reached(observations_estimate(runs, 20), 10000));
+    cr_expect_not(precision_is_reached((estimate){9, 100, 99, 101, false}, 20000));
+    cr_expect(precision_is_reached((estimate){10, 100, 99, 101, false}, 20000));
+}
+
+Test (precision, is_the_longer_side_of_the_interval_relative_to_the_mean) {
+    cr_expect_eq(estimate_precision((estimate){10, 8, 7, 10, false}), 0.25);
+    cr_expect_eq(estimate_precision((estimate){10, 8, 7, 20, false}), 1.5);
 }
 
 /* ------------------------------------------------------------------------------------ quantiles */
