@@ -134,6 +134,10 @@ bool writing_fits(const exporter *as, const window *seen)
                  as->extension);
         return false;
     }
+    if (as->lacks_types && seen->types->len > 0) {
+        complain("%s has no types of records; omit --type", as->extension);
+        return false;
+    }
     return true;
 }
 

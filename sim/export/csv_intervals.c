@@ -1,7 +1,7 @@
 /*
  * The table of intervals: waiting for a resource or a lock within a node, and holding it; late,
  * crashed, paused and partitioned nodes; links that are cut. An interval is selected if it overlaps
- * the selected time and its node is selected. Selected types of records do not matter.
+ * the selected time and its node is selected.
  */
 #include "observe/intervals.h"
 #include "export/csv.h"
@@ -109,6 +109,7 @@ const exporter export_csv_intervals = {
     .name = "csv-intervals",
     .extension = ".intervals.csv",
     .title = "table: when clients wait and hold, when nodes and links have failed",
+    .lacks_types = true,
     .begin = begin,
     .on_record = on_record,
     .end = end,
