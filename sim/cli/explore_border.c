@@ -171,8 +171,10 @@ static int64_t start_of(border_run *r, const scenario *s)
         if (quantity_parse(p->value, &q, NULL) == UNITS_FINE && q.dimension == DIMENSION_DURATION) {
             r->dimension = DIMENSION_DURATION;
             number = q.value;
-        } else if (!g_ascii_string_to_signed(p->value, 10, 1, INT32_MAX, &number, NULL)) {
-            number = 0;
+        } else {
+            char *end;
+            number = g_ascii_strtoll(p->value, &end, 10);
+            number = number <= INT32_MAX && (*end == '\0' || g_str_equal(end, ".0")) ? number : 0;
         }
         if (number <= 0) {
             complain("--for %s: its value %s is neither a number above 0 nor a duration; set one "

@@ -3,6 +3,9 @@
 #include "script/script.h"
 
 #include <lauxlib.h>
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum { PARAMS_MAX = 1000, VALUE_MAX = 1000 };
@@ -111,12 +114,27 @@ static const char *expected_words(kind wanted, dimension d)
     }
 }
 
-/* A value as in --set. */
+/* Has all digits that are needed to read the same float again, and never looks like an integer. */
+static char *text_of_float(double value)
+{
+    char text[32];
+    int digits = 14;
+    do {
+        snprintf(text, sizeof text, "%.*g", digits++, value);
+    } while (digits <= 17 && strtod(text, NULL) != value);
+    return g_strdup_printf("%s%s", text, is_number(text, true) ? ".0" : "");
+}
+
+/* A value as in --set. Different values have different texts: a sweep finds its cells by them. */
 static char *text_of(lua_State *L, int index)
 {
     char words[128];
     if (lua_type(L, index) == LUA_TSTRING) {
         return g_strdup(lua_tostring(L, index));
+    }
+    if (lua_type(L, index) == LUA_TNUMBER && !lua_isinteger(L, index) &&
+        isfinite(lua_tonumber(L, index))) {
+        return text_of_float(lua_tonumber(L, index));
     }
     return g_strdup(describe(L, index, words));
 }
