@@ -462,10 +462,11 @@ bool report_has_excluded(const analysis *a, const char *reason)
 void report_explain_pairs(GString *out)
 {
     g_string_append(
-        out, "\nfrom N pairs: Some cells of a row have different seeds, or runs without a value. "
-             "Each mean is of all\nruns of its cell. The best value, the difference and p are only "
-             "of the N seeds with which all\ncompared cells have a value, so they can disagree with "
-             "the means.\n");
+        out,
+        "\nfrom N pairs: Some cells of a row have different seeds, or runs without a value. "
+        "Each mean is of all\nruns of its cell. The best value, the difference and p are only "
+        "of the N seeds with which all\ncompared cells have a value, so they can disagree with "
+        "the means.\n");
 }
 
 void report_explain_missing(const analysis *a, GString *out)

@@ -65,7 +65,8 @@ static void test_difference(difference *d, double squares, double cubes)
     } else if (error == 0) { /* There is no t. The sign test remains: all runs agree by chance. */
         d->p = degrees >= 64 ? 0 : 1 / (double)(UINT64_C(1) << degrees);
     } else {
-        d->p = student_tail(fmin(fabs(value / error), fabs(skew_remove(value / error, a))), degrees);
+        d->p =
+            student_tail(fmin(fabs(value / error), fabs(skew_remove(value / error, a))), degrees);
     }
 }
 

@@ -231,15 +231,16 @@ static size_t runs_for_precision(const observation *all, size_t count, uint32_t 
     return 0;
 }
 
-/* Runs are added until the interval is within 10 %; the printed n is the mean number of runs. */
+/* Runs are added until the interval is within 10 %; the printed n is the mean number of runs. The
+ * coverage of the last population is near the limit, so chance must move it less. */
 Test (coverage, of_runs_that_go_on_until_the_interval_is_narrow) {
-    static const int from[] = {0, 1, 2, 3};
+    static const size_t rounds[] = {1, 1, 1, 5};
     static observation all[RUNS_MAX];
     for (size_t k = 0; k < 4; k++) {
-        const population *p = &populations()[from[k]];
+        const population *p = &populations()[k];
         int count = 0;
         size_t sum = 0, max = RUNS_MAX;
-        for (uint64_t i = 0; i < EXPERIMENTS; i++) {
+        for (uint64_t i = 0; i < rounds[k] * EXPERIMENTS; i++) {
             rng_key key = rng_key_of(13, (uint32_t)k, i);
             for (size_t n = 0; n < max; n++) {
                 all[n] = (observation){draw(p, key, n), 1};
@@ -252,7 +253,7 @@ Test (coverage, of_runs_that_go_on_until_the_interval_is_narrow) {
             sum += stop;
         }
         char *label = g_strdup_printf("until 10 %%: %s", p->name);
-        expect_coverage(count, label, sum / EXPERIMENTS);
+        expect_coverage(count / (int)rounds[k], label, sum / rounds[k] / EXPERIMENTS);
         g_free(label);
     }
 }

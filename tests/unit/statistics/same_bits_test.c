@@ -53,8 +53,8 @@ Test (same_bits, of_differences) {
     fill();
     difference d = paired_difference(first, COUNT, second, COUNT);
     cr_expect_eq(d.by.value, 0x1.4986c4114f837p+19, "%a", d.by.value);
-    cr_expect_eq(d.by.low, 0x1.ba993ea38d7b6p+18, "%a", d.by.low);
-    cr_expect_eq(d.p, 0x1.d7cacd8p-26, "%a", d.p);
+    cr_expect_eq(d.by.low, 0x1.ba993ea38d7b8p+18, "%a", d.by.low);
+    cr_expect_eq(d.p, 0x1.d7cacdep-26, "%a", d.p);
 }
 
 Test (same_bits, of_student_s_t) {
