@@ -80,8 +80,8 @@ static const analysis_cell *cell_at(const analysis *a, sqlite3_stmt *row, int co
     return a->cells->pdata[sqlite3_column_int(row, column)];
 }
 
-/* The highest upper end of the cells of a row, and the seeds of that cell. `cells` has the runs with
- * and without a verdict of each: "40 0,38 2". All have `count` violations. */
+/* The highest upper end of the cells of a row, and the seeds of that cell. `cells` has the runs
+ * with and without a verdict of each: "40 0,38 2". All have `count` violations. */
 static double weakest_bound(const char *cells, uint64_t count, uint64_t *seeds)
 {
     double highest = 0;

@@ -56,7 +56,7 @@ void report_explain_pairs(GString *out);
 
 /* Returns true if analysis_excluded() gives this reason for a cell. */
 bool report_has_excluded(const analysis *a, const char *reason);
-/* Explains the marks "failed", "incomplete" and "unanswered" of a comparison, if a cell has them. */
+/* Explains the marks "failed", "incomplete" and "unanswered" of a comparison, if it has them. */
 void report_explain_missing(const analysis *a, GString *out);
 
 /* The verdicts that are not as expected, and the runs that failed. Similar ones are one row: their

@@ -1,4 +1,4 @@
-/* Student's t for a mean of skewed values (Willink, see statistics.h). Private to sim/statistics. */
+/* Student's t for skewed values (Willink, see statistics.h). Private to sim/statistics. */
 #ifndef DASIM_STATISTICS_SKEW_H
 #define DASIM_STATISTICS_SKEW_H
 

@@ -113,8 +113,8 @@ bool quantile_is_known(uint64_t count, uint32_t ppm);
 /*
  * The difference of two algorithms. Run i of both must have the same seed: it then has the same
  * workload and the same random delays (common random numbers), so the runs are compared in pairs
- * (Law, 10.2.1 and 11.2). For ratios, the residuals of both are compared. A run is ignored if the other
- * side lacks it, or has no value in it; `by.runs` is the number of pairs.
+ * (Law, 10.2.1 and 11.2). For ratios, the residuals of both are compared. A run is ignored if
+ * the other side lacks it, or has no value in it; `by.runs` is the number of pairs.
  *
  * Each end of the interval is the farther one of two: that of Student's t, and that with the
  * correction for skewness of moments_interval(). p is the larger one of the two tests. So a mean
@@ -162,10 +162,10 @@ void effect_table(const contender *cells, size_t cell_count, size_t contenders, 
 #define PRECISION_RUNS_MIN 10
 
 /*
- * Returns true if at least PRECISION_RUNS_MIN runs have a value, and estimate_precision() is at most
- * relative_ppm / 10^6 (sequential procedure: Law, 9.4.1). Call it after 10, 11, 12, ... 16, 18,
- * 20, ... runs, see precision_next(). Take the runs in the order of their seeds; the order in which
- * they finish would favour short runs and depend on the machine.
+ * Returns true if at least PRECISION_RUNS_MIN runs have a value, and estimate_precision() is at
+ * most relative_ppm / 10^6 (sequential procedure: Law, 9.4.1). Call it after 10, 11, 12, ... 16,
+ * 18, 20, ... runs, see precision_next(). Take the runs in the order of their seeds; the order in
+ * which they finish would favour short runs and depend on the machine.
  *
  * Stopping early costs some coverage. A. Law, W. D. Kelton, L. Koenig (Comm. in Statistics B 10,
  * 1981) found it close to nominal for g <= 15 % and n >= 10; README.md has our measurements.
