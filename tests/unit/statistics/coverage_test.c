@@ -135,6 +135,35 @@ Test (coverage, of_paired_differences) {
     }
 }
 
+/* One side is constant. The other has the same mean, and is the sum of two exponential delays. */
+Test (coverage, of_differences_of_skewed_values) {
+    enum { TESTS = 10000 };
+    static const size_t runs[] = {5, 10, 20, 100};
+    static observation random[RUNS_MAX], constant[RUNS_MAX];
+    const population *delay = &populations()[2];
+    for (size_t r = 0; r < 4; r++) {
+        int alarms = 0, contradictions = 0;
+        for (uint64_t i = 0; i < TESTS; i++) {
+            rng_key key = rng_key_of(14, (uint32_t)r, i);
+            for (size_t n = 0; n < runs[r]; n++) {
+                random[n] = (observation){draw(delay, key, n) + draw(delay, key, n + 1000), 1};
+                constant[n] = (observation){2 * unit, 1};
+            }
+            difference d = paired_difference(random, runs[r], constant, runs[r]);
+            bool is_alarm = d.p < 0.05;
+            alarms += is_alarm;
+            contradictions +=
+                is_alarm == contains(d.by, 0) ||
+                (is_alarm && contains(observations_estimate(random, runs[r]), 2 * (double)unit));
+        }
+        fprintf(stderr, "coverage: %-32s n = %3zu  %.1f %%\n", "difference of skewed values",
+                runs[r], 100 - alarms * 100.0 / TESTS);
+        /* 5 %, and three standard deviations */
+        cr_expect(alarms > 300 && alarms <= 565, "%zu runs: %d false alarms", runs[r], alarms);
+        cr_expect_eq(contradictions, 0, "%zu runs: %d contradictions", runs[r], contradictions);
+    }
+}
+
 typedef struct quantile_case {
     const char *name;
     uint32_t ppm;
@@ -187,20 +216,36 @@ Test (coverage, of_quantiles_of_dependent_values) {
     }
 }
 
-/* Runs are added until the interval is within 10 %; the printed n is the mean number of runs. */
+/* 0: `count` runs are not enough. */
+static size_t runs_for_precision(const observation *all, size_t count, uint32_t ppm)
+{
+    moments m = {0};
+    for (size_t look = precision_next(0); look <= count; look = precision_next(look)) {
+        while (m.count < look) {
+            moments_add(&m, all[m.count]);
+        }
+        if (precision_is_reached(moments_estimate(&m), ppm)) {
+            return look;
+        }
+    }
+    return 0;
+}
+
+/* Runs are added until the interval is within 10 %; the printed n is the mean number of runs. The
+ * coverage of the last population is near the limit, so chance must move it less. */
 Test (coverage, of_runs_that_go_on_until_the_interval_is_narrow) {
-    static const int from[] = {0, 1, 2, 3};
+    static const size_t rounds[] = {1, 1, 1, 5};
     static observation all[RUNS_MAX];
     for (size_t k = 0; k < 4; k++) {
-        const population *p = &populations()[from[k]];
+        const population *p = &populations()[k];
         int count = 0;
         size_t sum = 0, max = RUNS_MAX;
-        for (uint64_t i = 0; i < EXPERIMENTS; i++) {
+        for (uint64_t i = 0; i < rounds[k] * EXPERIMENTS; i++) {
             rng_key key = rng_key_of(13, (uint32_t)k, i);
             for (size_t n = 0; n < max; n++) {
                 all[n] = (observation){draw(p, key, n), 1};
             }
-            size_t stop = precision_runs(all, max, 100000);
+            size_t stop = runs_for_precision(all, max, 100000);
             cr_assert_gt(stop, 0);
             estimate e = observations_estimate(all, stop);
             cr_expect_leq(estimate_half_width(e), 0.1 * e.value);
@@ -208,7 +253,7 @@ Test (coverage, of_runs_that_go_on_until_the_interval_is_narrow) {
             sum += stop;
         }
         char *label = g_strdup_printf("until 10 %%: %s", p->name);
-        expect_coverage(count, label, sum / EXPERIMENTS);
+        expect_coverage(count / (int)rounds[k], label, sum / rounds[k] / EXPERIMENTS);
         g_free(label);
     }
 }
