@@ -38,7 +38,7 @@ Test (chaos, a_timeout_that_is_set_excludes_delays) {
     cr_expect_eq(chaos_allowed(&config), allowed(DASIM_TIMELY, false));
 }
 
-Test (chaos, repeated_messages_do_not_replace_a_link_that_is_cut_for_long) {
+Test (chaos, a_number_of_tries_does_not_survive_cuts_or_losses) {
     static const dasim_param params[] = {
         {.name = "repeat", .unit = DASIM_DURATION, .help = "", .tolerates = DASIM_RELIABLE},
         {.name = "tries", .unit = DASIM_COUNT, .help = "", .needs = "repeat", .timely = true},
@@ -51,7 +51,8 @@ Test (chaos, repeated_messages_do_not_replace_a_link_that_is_cut_for_long) {
     cr_expect_eq(chaos_allowed(&config), CHAOS_ALL);
     values[1] = 3;
     cr_expect_eq(component_timeout(&config.stack[0]), 60);
-    cr_expect_eq(chaos_allowed(&config), allowed(DASIM_TIMELY, false) & ~cuts);
+    cr_expect_eq(chaos_allowed(&config),
+                 allowed(DASIM_TIMELY, false) & ~cuts & ~(1u << CHAOS_LOSS));
 }
 
 Test (chaos, delays_that_do_not_end_break_an_assumption_about_the_end) {
@@ -155,17 +156,4 @@ Test (chaos, a_run_has_as_many_crashes_as_the_algorithm_survives) {
     }
     a.assumes |= DASIM_RELIABLE; /* a crash loses messages */
     cr_expect_eq(chaos_allowed(&config), allowed(DASIM_RELIABLE, false));
-}
-
-Test (chaos, an_algorithm_that_counts_its_tries_gets_no_losses) {
-    static const dasim_param params[] = {{"interval", DASIM_DURATION, .tolerates = DASIM_RELIABLE},
-                                         {"tries", DASIM_COUNT, .needs = "interval",
-                                          .timely = true},
-                                         {0}};
-    int64_t values[] = {1000, 0};
-    dasim_algorithm a = {.assumes = DASIM_RELIABLE, .params = params};
-    world_config config = {.stack = {{.algorithm = &a, .params = values}}, .stack_size = 1};
-    cr_expect(chaos_allowed(&config) & 1u << CHAOS_LOSS);
-    values[1] = 3;
-    cr_expect_not(chaos_allowed(&config) & 1u << CHAOS_LOSS);
 }
