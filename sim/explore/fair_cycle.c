@@ -57,9 +57,24 @@ static bool has_step(const cycle_search *x, uint32_t state, uint32_t action, boo
     return false;
 }
 
+/* For a state of a region, which has at least one edge. */
+static bool steps_alone(const state_graph *g, uint32_t state)
+{
+    return g->edges[g->first[state]].action == ACTION_ALONE;
+}
+
+/* Does the state end the neglect of the action, because the action is not possible there? */
+static bool prevents(const cycle_search *x, uint32_t state, uint32_t action)
+{
+    return !steps_alone(x->graph, state) && !has_step(x, state, action, false);
+}
+
 static void neglect_all(cycle_search *x, uint32_t state)
 {
     const state_graph *g = x->graph;
+    while (steps_alone(g, state)) {
+        state = g->edges[g->first[state]].to;
+    }
     g_array_set_size(x->neglected, 0);
     for (uint64_t e = g->first[state]; e < g->first[state + 1]; e++) {
         if (g->edges[e].action != ACTION_OPTIONAL) {
@@ -74,7 +89,7 @@ static bool is_fair(cycle_search *x, const uint32_t *states, uint32_t size)
     for (uint32_t i = 0; i < size && x->neglected->len > 0; i++) {
         for (uint32_t k = x->neglected->len; k-- > 0;) {
             uint32_t action = g_array_index(x->neglected, uint32_t, k);
-            if (!has_step(x, states[i], action, false) || has_step(x, states[i], action, true)) {
+            if (prevents(x, states[i], action) || has_step(x, states[i], action, true)) {
                 g_array_remove_index_fast(x->neglected, k);
             }
         }
@@ -199,7 +214,7 @@ static void search_regions(cycle_search *x, uint32_t node)
 
 static bool ends_neglect(const cycle_search *x, const graph_edge *edge, uint32_t action)
 {
-    return edge->action == action || !has_step(x, edge->to, action, false);
+    return edge->action == action || prevents(x, edge->to, action);
 }
 
 /* A cycle needs steps that end the neglect of each action, and then one that closes it. */

@@ -15,6 +15,10 @@
 /* The action of all steps that a run may leave out for ever, such as faults. Such a step can be
  * part of a cycle, but a cycle without it can be fair, too. */
 enum { ACTION_OPTIONAL = 0 };
+/* The action of a step that no other action notices, and that a search therefore takes first. It
+ * is the only edge of its state, but the other actions are as possible there as before and after
+ * it. No cycle consists only of such steps. */
+#define ACTION_ALONE UINT32_MAX
 
 typedef struct graph_edge {
     uint32_t to;     /* the state after the step; 0: it is beyond a bound of the search */

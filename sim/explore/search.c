@@ -266,6 +266,7 @@ static void explore_block(search *x, step_block *b)
         row_load(&x->steps.row, found_states_row(&x->found, b->first + i));
         x->steps.position = i;
         b->repeated[i] = 0;
+        b->is_alone[i] = false;
         b->waiting[i] = state_waiting(x->options, x->steps.nodes, x->steps.row.numbers, x->n);
         if (x->started < x->n) {
             successors_start_node(&x->steps, state, x->started);

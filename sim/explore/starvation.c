@@ -75,12 +75,13 @@ static uint32_t number_step(starvation *s, const origin *step)
     return (uint32_t)*number - 1;
 }
 
-void starvation_note_step(starvation *s, const origin *step, uint32_t to)
+void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool is_alone)
 {
     if (g_array_index(s->waiting, uint16_t, s->waiting->len - 1) != 0) {
         uint32_t number = number_step(s, step);
         bool is_optional = step->is_optional && !origin_can_stop(step);
         graph_edge e = {to, is_optional                  ? ACTION_OPTIONAL
+                            : is_alone                   ? ACTION_ALONE
                             : input_is_time(step->input) ? ACTION_TIME
                                                          : ACTION_FIRST + number};
         ARRAY_NEXT(s->edges, graph_edge) = e;

@@ -23,7 +23,8 @@ enum { WAITING_PROPERTY = 15 };
 void starvation_begin_state(starvation *s, uint16_t waiting);
 /* Changes the bit WAITING_PROPERTY. It may be set only if the state began with it. */
 void starvation_set_property(starvation *s, uint32_t state, bool is_false);
-void starvation_note_step(starvation *s, const origin *step, uint32_t to);
+/* `is_alone`: see ACTION_ALONE in fair_cycle.h. */
+void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool is_alone);
 
 /* Bytes that it needs after so many more steps from so many more states, also to find the answer.
  * `s` can be NULL. */

@@ -28,6 +28,7 @@ typedef struct step_block {
     uint32_t step_count, steps_max, change_count, changes_max;
     uint16_t waiting[BLOCK_STATES];  /* by state: see starvation_begin_state() */
     uint32_t repeated[BLOCK_STATES]; /* by state: steps that are left out, see recent_steps.h */
+    bool is_alone[BLOCK_STATES];     /* by state: see starvation_note_step() */
     search_end end;                  /* SEARCH_COMPLETE: the search goes on after this block */
     uint32_t violating;              /* the state in which the search ends; */
     bool is_within;                  /* within this step, which leads to no other state: */

@@ -437,6 +437,7 @@ static bool step_alone(successors *s)
         process++;
     }
     if (process < count) {
+        s->block->is_alone[s->position] = true;
         step_process(s, process);
     }
     return process < count;

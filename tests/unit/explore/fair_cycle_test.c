@@ -24,7 +24,9 @@ static void finish(small_graph *g, uint32_t states)
 
 static uint32_t action_of(char letter)
 {
-    return letter == '-' ? ACTION_OPTIONAL : (uint32_t)(letter - 'a' + 1);
+    return letter == '-'   ? ACTION_OPTIONAL
+           : letter == '!' ? ACTION_ALONE
+                           : (uint32_t)(letter - 'a' + 1);
 }
 
 static void read_steps(small_graph *g, const char *steps)
@@ -57,7 +59,9 @@ static char *text_of(const small_graph *g, const fair_cycle *cycle)
     g_string_append_printf(text, "%u:", cycle->node);
     for (uint32_t i = 0, state = cycle->state; i < cycle->edges->len; i++) {
         const graph_edge *e = &g->edges[g_array_index(cycle->edges, uint64_t, i)];
-        char action = e->action == ACTION_OPTIONAL ? '-' : (char)('a' + e->action - 1);
+        char action = e->action == ACTION_OPTIONAL ? '-'
+                      : e->action == ACTION_ALONE  ? '!'
+                                                   : (char)('a' + e->action - 1);
         g_string_append_printf(text, " %u%c%u", state, action, e->to);
         state = e->to;
     }
@@ -94,6 +98,14 @@ Test (fair_cycle, is_not_one_that_neglects_an_action) {
 Test (fair_cycle, can_leave_out_an_optional_action) {
     expect_cycle("1a2 1-3 2b1 2-3", "12", "0: 1a2 2b1");
     expect_cycle("1-1", "1", "0: 1-1");
+}
+
+/* "!": ACTION_ALONE. */
+Test (fair_cycle, takes_other_actions_for_possible_during_a_step_alone) {
+    expect_cycle("1a2 1c3 2!1", "12", "");
+    expect_cycle("1!2 2a1 2c3", "12", "");
+    expect_cycle("1!2 2a1", "12", "0: 1!2 2a1");
+    expect_cycle("1!2 2a3 2c4 3b1", "123", "0: 1!2 2a3 3b1"); /* c is not possible in state 3 */
 }
 
 /* Such a step is possible, but no part of a cycle, and it hides no other steps. */
