@@ -199,28 +199,46 @@ bool process_steps_waits_in(const process_steps *p, uint32_t number, process_cal
            process_steps_call(p, process_steps_view(p, number)->call, &size)->kind == kind;
 }
 
+static bool creates_pair(const process_call *c)
+{
+    return object_users_of(c->op, c->call.flags) == USERS_HEIRS;
+}
+
+/* See `opened` of a position. `at` is the last one in `positions`. */
+static uint32_t latest_opened(const process_steps *p, const position *at)
+{
+    if (at->before == 0) {
+        return 0;
+    }
+    uint32_t size;
+    const position *before = &g_array_index(p->positions, position, at->before);
+    const process_call *c = process_steps_call(p, before->view.call, &size);
+    bool opens = creates_pair(c) || c->op == DASIM_OPEN || c->op == DASIM_SOCKET ||
+                 c->op == DASIM_ACCEPT || c->op == DASIM_DUP;
+    return opens && process_steps_result(p, at->answer) >= 0 ? p->positions->len - 1
+                                                             : before->opened;
+}
+
 /* The call that has created the descriptor of `use`; NULL: there is none. */
 static const process_call *creator_of(const process_steps *p, const position *at,
                                       const process_call *use)
 {
     int32_t descriptor = use->call.descriptor;
-    while (at->before != 0 && descriptor >= 0) {
+    while (at->opened != 0 && descriptor >= 0) {
         uint32_t size;
+        at = &g_array_index(p->positions, position, at->opened);
         const process_answer *a = numbers_bytes(p->answers, at->answer, &size);
         at = &g_array_index(p->positions, position, at->before);
         const process_call *c = process_steps_call(p, at->view.call, &size);
-        bool is_pair = object_users_of(c->op, c->call.flags) == USERS_HEIRS;
         bool returns_it =
-            a->call.descriptor == descriptor || (is_pair && a->call.value == descriptor);
-        if (c->components != use->components || a->call.value < 0 || !returns_it) {
+            a->call.descriptor == descriptor || (creates_pair(c) && a->call.value == descriptor);
+        if (c->components != use->components || !returns_it) {
             continue;
         }
-        if (c->op == DASIM_DUP) {
-            descriptor = c->call.descriptor;
-        } else if (is_pair || c->op == DASIM_OPEN || c->op == DASIM_SOCKET ||
-                   c->op == DASIM_ACCEPT) {
+        if (c->op != DASIM_DUP) {
             return c;
         }
+        descriptor = c->call.descriptor;
     }
     return NULL;
 }
@@ -241,6 +259,7 @@ void process_find_peers(const process_steps *p, position *at)
     uint32_t size;
     process_view *v = &at->view;
     const process_call *c = process_steps_call(p, v->call, &size);
+    at->opened = latest_opened(p, at);
     if (c->kind != PROCESS_MAKES_CALL) {
         return;
     }

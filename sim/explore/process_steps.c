@@ -250,10 +250,10 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
         process_find_access(p, &new.view);
         note_broken_pipe(p, process, o, before);
         process_note_role(p, &new);
-        process_find_peers(p, &new);
         p->has_plain_word |= new.view.word != 0 && !new.view.is_atomic;
         refuse_hidden_races(p);
         g_array_append_val(p->positions, new);
+        process_find_peers(p, position_at(p, number));
     }
     g_clear_error(&error);
     p->live[process] = o->kind < OPERATION_END ? number : 0;

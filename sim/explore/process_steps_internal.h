@@ -12,6 +12,7 @@
 typedef struct position {
     uint32_t process;
     uint32_t before, answer; /* the position and the answer that first led here; 0: the start */
+    uint32_t opened;         /* on this way, the latest position after a new descriptor; 0: none */
     uint32_t known;          /* a bit for each component that the process has called */
     process_view view;
     char *words; /* "p:open("fifo")"; PROCESS_FAILS: the error; else NULL */
@@ -76,7 +77,7 @@ uint32_t process_objects_after(process_steps *p, uint32_t before, uint32_t answe
 uint32_t process_held_after(const process_steps *p, uint32_t before);
 /* For process_steps_roles(). */
 void process_note_role(process_steps *p, const position *at);
-/* Sets `readers`, `listens` and `reads_socket` of its view. */
+/* For the last position: sets `opened`, and `readers`, `listens` and `reads_socket` of its view. */
 void process_find_peers(const process_steps *p, position *at);
 /* Sets `word`, `writes` and `is_private` of a position, from its call and what is open. */
 void process_find_access(process_steps *p, process_view *v);
