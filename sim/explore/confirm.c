@@ -358,7 +358,10 @@ static void look_for_gaps(exploration *x, catalogue *modules)
     x->case_seeds = g_new0(uint64_t, x->scenario->cases->len);
     char *detail = NULL, *words = violating_run(x, modules, NULL, false, &detail);
     const char *gap = gap_of(x);
-    if (words) {
+    if (words && gap) { /* the search can contain this run, and be unable to judge it */
+        g_snprintf(x->doubt, sizeof x->doubt, "%s%s%s; %s", words, detail ? ": " : "",
+                   detail ? detail : "", gap);
+    } else if (words) {
         g_snprintf(x->doubt, sizeof x->doubt, "%s, which this search does not contain%s%s", words,
                    detail ? ": " : "", detail ? detail : "");
     } else if (gap) {
