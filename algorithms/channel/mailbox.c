@@ -49,7 +49,7 @@ static const dasim_message messages[] = {
 
 /* A stored text. The bytes follow this structure. */
 typedef struct mail {
-    uint64_t arrival; /* 1, 2, ...; 0: the place is free */
+    uint64_t arrival; /* 1 for the oldest stored text, 2, ...; 0: the place is free */
     uint32_t to, from, size, reserved;
 } mail;
 
@@ -57,7 +57,7 @@ typedef struct mail {
 typedef struct state {
     uint32_t mails;   /* number of stored texts */
     uint32_t lost;    /* number of texts for which there was no room */
-    uint64_t numbers; /* the latest number of an arrival or of a waiting process */
+    uint64_t waiters; /* number of waiting processes */
 } state;
 
 static const dasim_field state_fields[] = {
@@ -91,7 +91,7 @@ static size_t state_size(const dasim_config *config)
            (size_t)config->params[MAILS] * slot_size(config->params);
 }
 
-/* For each process: the number that gives its position in the queue; 0: it does not wait. */
+/* For each process: its position in the queue, from 1; 0: it does not wait. */
 static uint64_t *waiting(dasim_node *self)
 {
     return (uint64_t *)((state *)self->state + 1);
@@ -101,6 +101,32 @@ static mail *mail_at(dasim_node *self, int64_t i)
 {
     unsigned char *first = (unsigned char *)(waiting(self) + self->params[PROCESSES]);
     return (mail *)(void *)(first + (size_t)i * slot_size(self->params));
+}
+
+/* The later ones move up, so that a search finds the same state again after a loop. */
+static void leave_queue(dasim_node *self, uint32_t process)
+{
+    state *my = self->state;
+    uint64_t *positions = waiting(self), position = positions[process];
+    positions[process] = 0;
+    my->waiters -= position > 0;
+    for (uint64_t i = 0, moved = 0; position > 0 && position + moved <= my->waiters; i++) {
+        moved += positions[i] > position;
+        positions[i] -= positions[i] > position;
+    }
+}
+
+/* The same for a stored text. */
+static void remove_mail(dasim_node *self, mail *m)
+{
+    state *my = self->state;
+    for (int64_t i = 0, later = my->mails - (int64_t)m->arrival; later > 0; i++) {
+        mail *other = mail_at(self, i);
+        later -= other->arrival > m->arrival;
+        other->arrival -= other->arrival > m->arrival;
+    }
+    __builtin_memset(m, 0, sizeof *m + m->size);
+    my->mails--;
 }
 
 static void answer(dasim_node *self, uint32_t op, uint32_t process, int64_t value)
@@ -119,7 +145,7 @@ static void deliver(dasim_node *self, uint32_t process, uint32_t from_node, cons
     } reply = {{.process = process, .descriptor = -1, .value = from_node, .size = size}, {0}};
     __builtin_memcpy(reply.text, text, size);
     dasim_indicate(self, DASIM_INPUT, &reply, sizeof reply.call + size);
-    waiting(self)[process] = 0;
+    leave_queue(self, process);
 }
 
 /* ------------------------------------------------------------------------------------ sending */
@@ -160,18 +186,17 @@ static void get(dasim_node *self, uint32_t process)
     state *my = self->state;
     mail *m = my->mails > 0 ? find(self, process) : NULL;
     if (m == NULL) {
-        waiting(self)[process] = ++my->numbers;
+        waiting(self)[process] = ++my->waiters;
         return;
     }
     deliver(self, process, m->from, m + 1, m->size);
-    m->arrival = 0;
-    my->mails--;
+    remove_mail(self, m);
 }
 
 static void cancel(dasim_node *self, uint32_t process)
 {
     if (waiting(self)[process] > 0) {
-        waiting(self)[process] = 0;
+        leave_queue(self, process);
         answer(self, DASIM_INPUT, process, -DASIM_ETIMEDOUT);
     }
 }
@@ -203,9 +228,8 @@ static void keep(dasim_node *self, const mail_body *body, uint32_t from, uint32_
         i++;
     }
     mail *m = mail_at(self, i);
-    *m = (mail){.arrival = ++my->numbers, .to = body->to, .from = from, .size = size};
+    *m = (mail){.arrival = ++my->mails, .to = body->to, .from = from, .size = size};
     __builtin_memcpy(m + 1, body->text, size);
-    my->mails++;
 }
 
 static void on_message(dasim_node *self, const dasim_envelope *message)
@@ -223,13 +247,11 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
 /* A process has ended: the texts that only it could read are removed. */
 static void forget(dasim_node *self, uint32_t process)
 {
-    state *my = self->state;
-    waiting(self)[process] = 0;
+    leave_queue(self, process);
     for (int64_t i = 0; i < self->params[MAILS]; i++) {
         mail *m = mail_at(self, i);
         if (m->arrival > 0 && m->to == process + 1) {
-            m->arrival = 0;
-            my->mails--;
+            remove_mail(self, m);
         }
     }
 }

@@ -92,9 +92,20 @@ static void block(dasim_node *self, uint32_t process, process_state next)
 {
     process_state *its = &MY->processes[process];
     __builtin_memcpy(next.files, its->files, sizeof next.files);
-    next.since = ++MY->turns;
+    next.turn = ++MY->blocked;
     *its = next;
-    MY->blocked++;
+}
+
+/* Makes it the last of the waiting processes. */
+static void move_to_end(dasim_node *self, process_state *its)
+{
+    for (uint32_t i = 0, later = MY->blocked - its->turn; later > 0; i++) {
+        if (MY->processes[i].turn > its->turn) {
+            MY->processes[i].turn--;
+            later--;
+        }
+    }
+    its->turn = MY->blocked;
 }
 
 static void unblock(dasim_node *self, uint32_t process)
@@ -103,10 +114,9 @@ static void unblock(dasim_node *self, uint32_t process)
     while (its->page > 0) {
         its->page = page_free(self, its->page);
     }
-    its->blocked = NOT_BLOCKED;
-    if (--MY->blocked == 0) {
-        MY->turns = 0; /* so that a search finds the same state again */
-    }
+    move_to_end(self, its);
+    MY->blocked--;
+    __builtin_memset(its, 0, offsetof(process_state, files));
 }
 
 /* Returns the process that has waited longest for the pipe and is not woken, or DASIM_NO_NODE. */
@@ -116,7 +126,7 @@ static uint32_t first_in(dasim_node *self, uint32_t next, const pipe *p)
     for (uint32_t i = 0; MY->blocked > 0 && i < self->params[PROCESSES]; i++) {
         const process_state *its = &MY->processes[i];
         if (its->blocked == next && &MY->pipes[its->pipe] == p && its->wake != DASIM_WOKEN &&
-            (first == DASIM_NO_NODE || its->since < MY->processes[first].since)) {
+            (first == DASIM_NO_NODE || its->turn < MY->processes[first].turn)) {
             first = i;
         }
     }
@@ -186,7 +196,7 @@ static bool continue_write(dasim_node *self, pipe *p)
     }
     uint32_t now = p->readers > 0 ? write_rest(self, p, its) : 0, done = its->size - its->left;
     if (p->readers > 0 && its->left > 0) {
-        its->since = ++MY->turns;
+        move_to_end(self, its);
         return now > 0;
     }
     dasim_call call = {process, -1, done > 0 ? (int64_t)done : -DASIM_EPIPE, 0, 0};
@@ -220,8 +230,8 @@ static bool continue_read(dasim_node *self, pipe *p)
         done += piece;
         if (s->size == 0) {
             page_free(self, s->page);
-            p->first = (p->first + 1) % SLOTS;
-            p->count--;
+            *s = (slot){0};
+            p->first = --p->count > 0 ? (p->first + 1) % SLOTS : 0;
         }
     }
     p->bytes -= done;
@@ -247,7 +257,7 @@ static uint16_t find(dasim_node *self, const file *f, uint16_t wanted)
         return DASIM_POLL_INVALID;
     }
     const pipe *p = &MY->pipes[f->pipe];
-    int ended = p->writers == 0 && f->seen != p->write_opens + 1;
+    int ended = p->writers == 0 && !f->awaits_writer;
     int reads = (p->count > 0 ? DASIM_POLL_READ : 0) | (ended ? DASIM_POLL_HANGUP : 0);
     int writes =
         (p->count < SLOTS ? DASIM_POLL_WRITE : 0) | (p->readers == 0 ? DASIM_POLL_ERROR : 0);
@@ -286,7 +296,7 @@ static void continue_all(dasim_node *self, pipe *p)
     for (uint32_t i = 0; MY->blocked > 0 && i < self->params[PROCESSES]; i++) {
         const process_state *its = &MY->processes[i];
         if (its->blocked == IN_OPEN && &MY->pipes[its->pipe] == p &&
-            its->seen != (its->reads ? p->write_opens : p->read_opens)) {
+            (its->reads ? p->writers : p->readers) > 0) {
             answer(self, DASIM_OPEN, i, its->descriptor, 0);
             unblock(self, i);
         } else if (its->blocked == IN_SELECT) {
@@ -330,9 +340,7 @@ static int32_t open_file(dasim_node *self, uint32_t process, pipe *p, uint32_t m
         MY->files[i] = (file){.references = 1, .pipe = (uint32_t)(p - MY->pipes), .mode = mode};
         p->is_used = 1;
         p->readers += mode & READS;
-        p->read_opens += mode & READS;
         p->writers += mode >> 1;
-        p->write_opens += mode >> 1;
     }
     return descriptor;
 }
@@ -347,12 +355,14 @@ static void close_descriptor(dasim_node *self, uint32_t process, int32_t descrip
     pipe *p = &MY->pipes[f->pipe];
     p->readers -= f->mode & READS;
     p->writers -= f->mode >> 1;
+    *f = (file){0};
     continue_all(self, p);
     if (p->readers + p->writers == 0) { /* its content is lost */
         while (p->count > 0) {
             page_free(self, SLOT_AT(p, --p->count)->page);
         }
-        p->bytes = 0;
+        __builtin_memset(p->slots, 0, sizeof p->slots);
+        p->first = p->bytes = 0;
         p->is_used = p->name_size > 0;
     }
 }
@@ -378,12 +388,13 @@ static bool keep(dasim_node *self, process_state *its, const uint8_t *bytes)
 static int64_t attempt(dasim_node *self, const dasim_call *call)
 {
     process_state *its = &MY->processes[call->process];
+    pipe *p = &MY->pipes[its->pipe];
     bool is_woken_writer = its->blocked == IN_WRITE && its->wake == DASIM_WOKEN;
     its->wake = 0;
     if (is_woken_writer) { /* with posix, continue_all() would leave it to the timer */
-        continue_write(self, &MY->pipes[its->pipe]);
+        continue_write(self, p);
     }
-    continue_all(self, &MY->pipes[its->pipe]);
+    continue_all(self, p);
     its->wake = call->flags & DASIM_CALL_WAKE_FIRST;
     return LATER;
 }
@@ -490,10 +501,12 @@ static int64_t call_open(dasim_node *self, const dasim_call *call, int32_t *open
     }
     file *f = file_of(self, call->process, *opened);
     f->nonblock = nonblock;
-    f->seen = alone && nonblock ? p->write_opens + 1 : 0;
+    f->awaits_writer = alone && nonblock;
+    for (uint32_t i = 0; (mode & WRITES) && i < FILES; i++) {
+        MY->files[i].awaits_writer &= MY->files[i].pipe != f->pipe;
+    }
     if (alone && !nonblock) {
         process_state its = {IN_OPEN, f->pipe, .reads = mode == READS, .descriptor = *opened};
-        its.seen = its.reads ? p->write_opens : p->read_opens;
         block(self, call->process, its);
     }
     continue_all(self, p);

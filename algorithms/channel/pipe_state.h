@@ -1,4 +1,5 @@
-/* The state of pipe.c: pages, pipes, open files and processes. */
+/* The state of pipe.c: pages, pipes, open files and processes. Nothing here counts what has
+ * happened, so that a search finds the same state again after a loop. */
 #ifndef DASIM_CHANNEL_PIPE_STATE_H
 #define DASIM_CHANNEL_PIPE_STATE_H
 
@@ -18,24 +19,23 @@ typedef struct slot {
     uint16_t offset, size; /* of the bytes that are not read yet */
 } slot;
 typedef struct pipe {
-    uint32_t is_used, name_size;      /* name_size > 0: a named pipe */
-    uint32_t readers, writers;        /* files */
-    uint32_t read_opens, write_opens; /* number of opens so far */
-    uint32_t first, count, bytes;     /* ring of used slots; number of bytes in them */
-    uint32_t has_reported_end;        /* without a name, it cannot get another writer */
+    uint32_t is_used, name_size;  /* name_size > 0: a named pipe */
+    uint32_t readers, writers;    /* files */
+    uint32_t first, count, bytes; /* ring of used slots; number of bytes in them */
+    uint32_t has_reported_end;    /* without a name, it cannot get another writer */
     uint8_t name[NAME_SIZE];
     slot slots[SLOTS];
 } pipe;
 typedef struct file {
     uint32_t references, pipe, mode, nonblock;
-    uint32_t seen; /* no end is reported before the next writer; write_opens + 1 of the open */
+    uint32_t awaits_writer; /* SELECT reports no end before the next writer has opened the pipe */
 } file;
 typedef struct process_state {
     uint32_t blocked, pipe;
-    uint64_t since;        /* order of the waiting processes */
+    uint32_t turn;         /* its position among the waiting processes, from 1 */
     uint32_t page, offset; /* first page and offset of the bytes to write, or of the dasim_polls */
     uint32_t left, size;   /* IN_READ: bytes to read. Else: bytes left, of so many */
-    uint32_t seen, reads;  /* IN_OPEN: opens of the other direction so far; opens for reading */
+    uint32_t reads;        /* IN_OPEN: it opens for reading */
     int32_t descriptor;    /* IN_OPEN: the new descriptor */
     uint32_t has_more;     /* IN_WRITE: the call has more than `size` bytes */
     uint32_t wake, unused; /* IN_READ, IN_WRITE: see dasim_wake_first() */
@@ -44,7 +44,6 @@ typedef struct process_state {
 typedef struct state {
     uint32_t blocked;                      /* number of waiting processes */
     uint32_t pages, pages_used, free_page; /* pages in use; pages ever used; list of free pages */
-    uint64_t turns;                        /* the latest `since` */
     file files[FILES];
     pipe pipes[PIPES];
     process_state processes[]; /* followed by the pages */

@@ -63,12 +63,40 @@ socket *socket_find(dasim_node *self, uint32_t id)
     return NULL;
 }
 
+/* Does a socket, a name or a datagram still refer to the closed socket with this ID? */
+static bool is_remembered(dasim_node *self, uint32_t id)
+{
+    state *my = self->state;
+    bool is = false;
+    for (uint32_t i = 0; i < self->params[SOCKETS] && !is; i++) {
+        socket *s = &my->sockets[i];
+        is = s->remote == id || my->named[i].socket == id ||
+             (s->packets > 0 && datagram_is_from(self, s, id));
+    }
+    return is;
+}
+
+/* The ID of an INTERNET stream can be in a frame in flight, so it is never used twice before a
+ * crash. Other IDs stay in the node, and are used again: then a search finds the same state after
+ * a process has closed a socket and created another one. */
+static uint32_t new_id(dasim_node *self, uint32_t index, uint32_t domain, uint32_t type)
+{
+    if (domain == DASIM_SOCKET_INTERNET && type == DASIM_SOCKET_STREAM) {
+        return ++socket_state(self)->ids;
+    }
+    uint32_t id = UINT32_C(1) << 31 | index;
+    while (is_remembered(self, id)) {
+        id += SOCKETS_MAX;
+    }
+    return id;
+}
+
 socket *socket_make(dasim_node *self, uint32_t domain, uint32_t type)
 {
     for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
         socket *s = &socket_state(self)->sockets[i];
         if (s->id == 0) {
-            *s = (socket){++socket_state(self)->ids, (uint8_t)domain, (uint8_t)type, IDLE};
+            *s = (socket){new_id(self, i, domain, type), (uint8_t)domain, (uint8_t)type, IDLE};
             s->node = self->id;
             s->advertised = socket_room(self);
             return s;
@@ -122,8 +150,8 @@ void ring_get(dasim_node *self, socket *s, void *to, uint32_t size)
     if (to) {
         ring_look(self, s, to, size);
     }
-    s->first = (s->first + size) % socket_room(self);
     s->used -= size;
+    s->first = s->used > 0 ? (s->first + size) % socket_room(self) : 0;
 }
 
 int64_t socket_take_error(socket *s)
@@ -418,11 +446,12 @@ static void store_call(dasim_node *self, wait w, const uint8_t *text)
 static void remove_call(dasim_node *self, uint32_t position)
 {
     state *my = self->state;
-    my->waits[my->order[position]].op = 0;
+    my->waits[my->order[position]] = (wait){0};
     my->waiting--;
     for (uint32_t i = position; i < my->waiting; i++) {
         my->order[i] = my->order[i + 1];
     }
+    my->order[my->waiting] = 0;
 }
 
 /* Returns true if a stored call would take data, a connection, or room in a stream. Calls

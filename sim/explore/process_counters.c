@@ -1,5 +1,6 @@
 /* Why a search does not end: a variable of a process has ever more values, for example because it
- * counts the tries of a loop. Then the process is never where it was before. */
+ * counts the tries of a loop. Then the process is never where it was before. Or it comes back, but
+ * its node does not, because the loop takes another port each time. */
 #include "explore/process_steps_internal.h"
 #include "text/escape.h"
 
@@ -80,11 +81,77 @@ static uint32_t append_changed(const GArray *variables, GString *text)
     return count;
 }
 
+/* `next`: GArray of uint32_t for each position, or NULL. `key`, `number`: see `after`. */
+static void note_next(void *next, uint64_t key, int64_t number)
+{
+    GArray **list = (GArray **)next + (key >> 32);
+    const uint32_t index = (uint32_t)number / 2;
+    *list = *list ? *list : g_array_new(FALSE, FALSE, sizeof index);
+    if (!process_waits((uint32_t)number)) {
+        g_array_append_val(*list, index);
+    }
+}
+
+static bool is_in_loop(GArray *const *next, uint32_t count, uint32_t index)
+{
+    bool *is_reached = g_new0(bool, count);
+    uint32_t *stack = g_new(uint32_t, count + 1), size = 0;
+    for (stack[size++] = index; size > 0;) {
+        const GArray *list = next[stack[--size]];
+        for (guint i = 0; list && i < list->len; i++) {
+            uint32_t to = g_array_index(list, uint32_t, i);
+            if (!is_reached[to]) {
+                is_reached[to] = true;
+                stack[size++] = to;
+            }
+        }
+    }
+    bool is = is_reached[index];
+    g_free(is_reached);
+    g_free(stack);
+    return is;
+}
+
+static bool can_take_port(const process_steps *p, const position *at)
+{
+    uint32_t size;
+    const process_call *c = process_steps_call(p, at->view.call, &size);
+    return c->op == DASIM_SOCKET ? (c->call.value & 255) == DASIM_SOCKET_INTERNET
+                                 : c->op == DASIM_CONNECT && c->call.size == 0;
+}
+
+/* NULL: no process creates or connects an Internet socket in a loop. */
+static char *loop_with_ports(const process_steps *p)
+{
+    const uint32_t count = p->positions->len;
+    GArray **next = g_new0(GArray *, count);
+    char *words = NULL;
+    map_each(&p->after, note_next, next);
+    for (uint32_t i = 1, tries = 0; i < count && tries < VALUES_MIN && words == NULL; i++) {
+        const position *at = &g_array_index(p->positions, position, i);
+        tries += can_take_port(p, at);
+        if (can_take_port(p, at) && is_in_loop(next, count, i)) {
+            char *name = visible_text(scenario_process_name(p->scenario, at->process));
+            words = g_strdup_printf(
+                "process %s creates or connects an Internet socket in a loop (line %" PRIu32
+                "), and each new stream or port makes the states different; limit the loop, or "
+                "use the domain \"unix\"",
+                name, at->view.line);
+            g_free(name);
+        }
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        g_clear_pointer(&next[i], g_array_unref);
+    }
+    g_free(next);
+    return words;
+}
+
 char *process_steps_counter(process_steps *p)
 {
     const same_call most = most_frequent(p);
     if (most.count < VALUES_MIN) {
-        return NULL;
+        return loop_with_ports(p);
     }
     GArray *variables = g_array_new(FALSE, FALSE, sizeof(variable));
     GString *text = g_string_new(NULL);

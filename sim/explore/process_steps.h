@@ -148,8 +148,8 @@ void process_steps_refuse(process_steps *p, uint32_t process, const char *reason
 const char *process_steps_error(const process_steps *p);
 /* Does the search make too little progress, because a process never comes back to a position? */
 bool process_steps_are_endless(process_steps *p);
-/* "`tries` of process a has had 981 values in line 3": why a process has so many positions. For
- * g_free(). NULL: it has few. */
+/* "`tries` of process a has had 981 values in line 3": why a process has so many positions; or
+ * a loop that takes new ports. For g_free(). NULL: neither is known. */
 char *process_steps_counter(process_steps *p);
 /* The first probable mistake that violates nothing: "'x' has no word 64 (line 3)"; or NULL. */
 const char *process_steps_warning(const process_steps *p);

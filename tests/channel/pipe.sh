@@ -13,7 +13,7 @@ mutant pipe_random pipe divides_small_writes \
     's/piece = MIN(size - done, PAGE);/piece = MIN(size - done, PAGE - 1);/'
 mutant pipe_random pipe breaks_empty_writes 's/if (size == 0 || p->readers == 0) {/if (p->readers == 0) {/'
 mutant pipe_random pipe has_another_slot 's/SLOTS = 16/SLOTS = 17/'
-mutant pipe_random pipe reports_the_end_before_the_first_writer 's/ \&\& f->seen != p->write_opens + 1//'
+mutant pipe_random pipe reports_the_end_before_the_first_writer 's/ \&\& !f->awaits_writer//'
 
 compare pipe_blocking pipe "pipe: the outcomes of calls that wait are those of the module" \
     "${operations:-200000}" "$seed"

@@ -32,6 +32,18 @@ uint32_t datagram_first_size(dasim_node *self, const socket *s)
     return r.size;
 }
 
+bool datagram_is_from(dasim_node *self, socket *s, uint32_t id)
+{
+    const uint32_t first = s->first;
+    record r = {0};
+    for (uint32_t i = 0; s->domain == DASIM_SOCKET_UNIX && i < s->packets && r.from != id; i++) {
+        ring_look(self, s, &r, sizeof r);
+        s->first = (s->first + (uint32_t)sizeof r + r.size) % socket_room(self);
+    }
+    s->first = first;
+    return r.from == id;
+}
+
 /* Writes the address of the sender and returns its size. The name is the present one. */
 static uint32_t address_of(dasim_node *self, const socket *s, const record *r, uint8_t *to)
 {

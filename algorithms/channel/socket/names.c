@@ -156,6 +156,14 @@ void port_release(socket *s)
     }
 }
 
+void port_leave(dasim_node *self, const socket *s)
+{
+    for (uint32_t i = 0; s->port && i < self->params[SOCKETS]; i++) {
+        socket *other = &socket_state(self)->sockets[i];
+        other->rank -= socket_has_port(other, s->type, s->port) && other->rank > s->rank;
+    }
+}
+
 static int64_t bind_to_name(dasim_node *self, socket *s, const uint8_t *text, uint32_t size)
 {
     state *my = self->state;

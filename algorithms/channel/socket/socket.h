@@ -37,7 +37,7 @@ typedef struct frame {
 } frame;
 
 typedef struct socket {
-    uint32_t id; /* never used twice before a crash; 0: no socket */
+    uint32_t id; /* see new_id() in ../socket.c; 0: no socket */
     uint8_t domain, type, phase;
     uint8_t shut; /* closed directions */
     bool ended;   /* the other end of an INTERNET stream has sent SHUT */
@@ -46,6 +46,8 @@ typedef struct socket {
     bool reuses;     /* SO_REUSEADDR */
     uint32_t users;  /* number of descriptors */
     uint32_t parent; /* ID of the listener, until the connection is accepted */
+    uint32_t turn;   /* until then: the oldest connection of a listener has the lowest value */
+    uint32_t unused; /* no padding */
     uint32_t backlog;
     uint16_t protocol;
     uint16_t former_port;       /* see port_release() */
@@ -60,6 +62,7 @@ typedef struct socket {
     bool is_disconnecting;      /* SHUTDOWN came while it was `fresh` and CLOSED: no more CONNECT */
     uint32_t rank;              /* of the sockets of a port, the one bound last has the highest */
     int64_t probed;             /* CONNECTING: ns for which it has sent probes */
+    /* Within a node, bytes that are read no longer count here, so that states repeat. */
     uint64_t sent, limit;       /* bytes sent so far, and allowed so far */
     uint64_t taken, advertised; /* bytes read so far, and allowed to the other end */
 } socket;
@@ -193,6 +196,8 @@ void port_rest(dasim_node *self, const socket *s);
 /* A frame for the closed socket with this ID has arrived: after SHUT the port rests from now on,
  * after another frame the connection is reset, and its port is free. */
 void port_frame(dasim_node *self, uint32_t id, bool is_shut);
+/* The socket is closed: those that were bound to its port later get a lower `rank`. */
+void port_leave(dasim_node *self, const socket *s);
 int64_t socket_bind(dasim_node *self, const dasim_call *c, socket *s, const uint8_t *text);
 
 /* ---- streams.c */
@@ -233,5 +238,7 @@ int64_t datagram_receive(dasim_node *self, const dasim_call *c, socket *s);
 /* Returns true if the connected socket has room for a datagram. */
 bool datagram_is_writable(dasim_node *self, const socket *s);
 uint32_t datagram_first_size(dasim_node *self, const socket *s);
+/* Has the UNIX socket with this ID sent one of the datagrams that `s` has stored? */
+bool datagram_is_from(dasim_node *self, socket *s, uint32_t id);
 
 #endif

@@ -61,7 +61,7 @@ socket *stream_pending(dasim_node *self, const socket *l, bool complete, uint32_
     for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
         socket *s = &socket_state(self)->sockets[i];
         if (s->id && s->parent == l->id && (s->phase != WAITING) == complete) {
-            oldest = oldest == NULL || s->id < oldest->id ? s : oldest;
+            oldest = oldest == NULL || s->turn < oldest->turn ? s : oldest;
             ++*count;
         }
     }
@@ -84,6 +84,10 @@ static socket *admit(dasim_node *self, const socket *l, uint32_t node, uint32_t 
     socket *s = socket_make(self, l->domain, DASIM_SOCKET_STREAM);
     if (s) {
         s->phase = full ? WAITING : CONNECTED;
+        for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
+            const socket *other = &socket_state(self)->sockets[i];
+            s->turn = other->parent == l->id && other->turn >= s->turn ? other->turn + 1 : s->turn;
+        }
         s->parent = l->id;
         s->name = l->name;
         s->port = l->port;
@@ -172,7 +176,11 @@ void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes
         on_data(self, s, bytes, size);
         break;
     case WINDOW:
-        s->limit = f->value;
+        if (node == self->id) { /* the bytes that were read no longer count */
+            s->sent -= f->value - s->limit;
+        } else {
+            s->limit = f->value;
+        }
         break;
     case SHUT:
         s->shut |= (uint8_t)f->value;
@@ -319,7 +327,11 @@ int64_t stream_accept(dasim_node *self, const dasim_call *c, socket *s)
     if (error) {
         return error;
     }
-    its->parent = 0;
+    for (uint32_t i = 0; i < self->params[SOCKETS]; i++) {
+        socket *other = &socket_state(self)->sockets[i];
+        other->turn -= other->parent == s->id && other->turn > its->turn;
+    }
+    its->parent = its->turn = 0;
     socket *next = stream_pending(self, s, false, &count);
     if (next && !is_full(self, s)) {
         next->phase = CONNECTED;
@@ -383,6 +395,9 @@ void socket_close(dasim_node *self, socket *s)
     }
     if (s->phase == LISTENING) {
         stop_listening(self, s);
+    }
+    if (s->type == DASIM_SOCKET_DATAGRAM) {
+        port_leave(self, s);
     }
     if (s->type == DASIM_SOCKET_STREAM && s->phase == CONNECTED) {
         if (s->used) {
@@ -477,7 +492,8 @@ int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s)
     uint64_t now = s->taken + socket_room(self);
     bool local = s->node == self->id;
     if (s->remote && !s->ended && (local || now - s->advertised >= socket_room(self) / 2)) {
-        s->advertised = now;
+        s->taken = local ? 0 : s->taken;
+        s->advertised = s->taken + socket_room(self);
         send_frame(self, s, WINDOW, now);
     }
     return size;
