@@ -1,5 +1,5 @@
--- A search opens a segment before all other steps. The writer can continue then, too: a run in which
--- only the reader makes steps is not fair.
+-- A search opens a segment before all other steps. The writer can continue then, too: a run in
+-- which only the reader makes steps is not fair.
 -- explore | 0 | every_process_ends +holds in all runs
 -- explore --set serve=true | 0 | every_process_ends +holds in all runs
 local serve = param("serve", false)

@@ -2,7 +2,7 @@
 -- bytes of a stream are read. An Internet socket takes another port each time: the result says so.
 -- explore --states 20000 | 0 | every_process_ends +holds in all runs
 -- explore --states 20000 --set reconnect=false | 0 | every_process_ends +holds in all runs
--- explore --states 300 --set unix=false | 3 | process client creates or connects an Internet socket in a loop
+-- explore --states 300 --set unix=false | 3 | client creates or connects an Internet socket
 local unix, reconnect = param("unix", true), param("reconnect", true)
 local domain = unix and "unix" or "internet"
 

@@ -1,4 +1,4 @@
--- A random run has the deadlock. The search contains this run, too, but cannot judge it, and says why.
+-- A random run has the deadlock. The search has this run, too, but cannot judge it, and says why.
 -- explore | 3 | violates every_process_ends; servers can end up
 local function philosopher(first, second)
   return process(0, function(p)
