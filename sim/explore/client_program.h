@@ -21,8 +21,14 @@ typedef struct client_action {
     time_bounds time; /* from the end of the action before, or the start of the node, to this one */
     time_bounds gap;  /* it can be later than `time.max` by `min`, but never by more than `max` */
     const char *name; /* of this time in the scenario */
+    const void *given; /* the argument of a request() of the scenario; NULL: it is `argument` */
     unsigned char argument[CLIENT_ARGUMENT_MAX];
 } client_action;
+
+static inline const void *client_action_argument(const client_action *a)
+{
+    return a->given ? a->given : a->argument;
+}
 
 static inline bool client_action_is_immediate(const client_action *a)
 {

@@ -225,8 +225,7 @@ static bool is_request(const fault *f)
 {
     const target *who = &f->action.who;
     return f->trigger == TRIGGER_AT && f->action.kind == ACTION_REQUEST &&
-           (who->kind == TARGET_NODE || who->kind == TARGET_ANY) &&
-           f->action.request.size <= CLIENT_ARGUMENT_MAX;
+           (who->kind == TARGET_NODE || who->kind == TARGET_ANY);
 }
 
 bool client_programs_take(const scenario *s, const fault *f)
@@ -251,14 +250,13 @@ static int by_time(const void *a, const void *b)
 static client_action request_action(const fault *f, int64_t before)
 {
     const client_request *r = &f->action.request;
-    client_action a = {.component = r->component,
-                       .op = r->op,
-                       .size = r->size,
-                       .time = {f->at - before, f->at - before},
-                       .wait = any_time,
-                       .name = "at"};
-    memcpy(a.argument, r->argument, r->size);
-    return a;
+    return (client_action){.component = r->component,
+                           .op = r->op,
+                           .size = r->size,
+                           .time = {f->at - before, f->at - before},
+                           .wait = any_time,
+                           .name = "at",
+                           .given = r->argument};
 }
 
 /* The requests that the scenario makes at given times, in this order. */

@@ -177,12 +177,12 @@ static void append_request(const exploration *x, const schedule *t, guint i, GSt
 {
     const client_action *a = action_at(x, step_at(x, i));
     if (a && !a->acquires && !a->releases) {
-        const fault f = {.at = t->at[i],
-                         .action = {.kind = ACTION_REQUEST,
-                                    .who = {.kind = TARGET_NODE, .number = step_at(x, i)->node},
-                                    .request = {a->component, a->op, a->size, a->argument,
-                                                scenario_request_shape(x->scenario, a->component,
-                                                                       a->op)}}};
+        const fault f =
+            {.at = t->at[i],
+             .action = {.kind = ACTION_REQUEST,
+                        .who = {.kind = TARGET_NODE, .number = step_at(x, i)->node},
+                        .request = {a->component, a->op, a->size, client_action_argument(a),
+                                    scenario_request_shape(x->scenario, a->component, a->op)}}};
         append_fault(x, &f, out);
     }
 }

@@ -309,8 +309,8 @@ static bool step_client(node_steps *s, uint32_t index)
         request_order_add(&s->client.order, s->client.id, a.resource);
     }
     return !client_act(&s->client, node_steps_program(s), index) ||
-           steps_request(s->world, s->client.id, a.component, a.op, a.argument, a.size,
-                         node_steps_take_message, s);
+           steps_request(s->world, s->client.id, a.component, a.op, client_action_argument(&a),
+                         a.size, node_steps_take_message, s);
 }
 
 /* The clients and processes of a node end when it crashes. */

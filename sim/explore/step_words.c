@@ -55,7 +55,7 @@ static void append_action(const exploration *x, const client_action *a, uint32_t
                       .component = (uint8_t)a->component,
                       .type = a->op,
                       .size = a->size,
-                      .body = a->argument};
+                      .body = client_action_argument(a)};
     g_string_append(text, record_type_name(x->world, &r));
     if (a->size > 0) {
         g_string_append_c(text, ' ');

@@ -444,7 +444,8 @@ static void step_client(plain *p, const plain_state *from, uint32_t node)
         } else {
             go_on(p, n);
         }
-        steps_request(p->world, node, a->component, a->op, a->argument, a->size, take, p);
+        steps_request(p->world, node, a->component, a->op, client_action_argument(a), a->size, take,
+                      p);
         end(p);
     } while (++next < program->count && program->actions[next].is_other);
 }
