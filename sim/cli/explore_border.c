@@ -21,6 +21,7 @@ typedef struct border_run {
     bool has_unknown; /* a search was inconclusive */
     uint64_t states;  /* of the longest search */
     uint64_t searches;
+    GString *assumption; /* of the first safe value that has one */
     bool has_other_size; /* the searches differ in their number of states */
 } border_run;
 
@@ -58,6 +59,9 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
         explore_append_bounds(x, text);
         g_string_append_printf(text, "\n\n  %s\n", r->name);
         r->has_begun = true;
+    }
+    if (verdict_of(x) == BORDER_SAFE && r->assumption->len == 0) {
+        explore_append_assumption(x, r->assumption);
     }
     g_snprintf(words, sizeof words, "%s%s",
                violated                       ? violated
@@ -223,7 +227,8 @@ static void append_command(const border_run *r, const char *value, GString *text
 static void print_border(border_run *r, const border *found, bool is_found, border_verdict first)
 {
     char safe[32], violated[32];
-    GString *text = g_string_new("\n");
+    GString *text = g_string_new(r->assumption->str);
+    g_string_append(text, text->len > 0 ? "\n\n" : "\n");
     if (is_found) {
         value_text(r, found->safe, safe);
         value_text(r, found->violated, violated);
@@ -276,10 +281,12 @@ int explore_border(const exploration *options, const arguments *a, catalogue *mo
         return status;
     }
     border found;
+    r.assumption = g_string_new(NULL);
     border_verdict first = judge(&r, start);
     if (r.error) {
         complain("%s", r.error->message);
         g_error_free(r.error);
+        g_string_free(r.assumption, TRUE);
         return EXIT_USAGE;
     }
     bool is_time = r.dimension == DIMENSION_DURATION;
@@ -288,5 +295,6 @@ int explore_border(const exploration *options, const arguments *a, catalogue *mo
     bool is_found = border_find(&search, start, first, &found);
     g_clear_error(&r.error);
     print_border(&r, &found, is_found, first);
+    g_string_free(r.assumption, TRUE);
     return !r.is_written ? EXIT_FILE : is_found ? EXIT_AS_EXPECTED : EXIT_INCONCLUSIVE;
 }

@@ -264,6 +264,9 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
         g_string_append_printf(text, "\n  time passes in ticks of %s, because of %s",
                                duration_format(x->times.tick).text, x->times.reason);
     }
+    if (!r->steps) { /* a violation is repeated as a run, so it needs no assumption */
+        explore_append_assumption(x, text);
+    }
     g_string_append(text, "\n\n");
     append_verdicts(x, text);
     append_unchecked(x, text);

@@ -204,6 +204,7 @@ bool explore_prepare(exploration *x, scenario *s, GError **error)
     }
     x->config = s->world;
     x->options.times.watch = scenario_time_watch(s);
+    x->options.times.in_c = ~scenario_components_in_lua(s);
     const char *reason = set_links(x);
     if (reason) {
         return refuse(s, error, "links", reason);
@@ -348,6 +349,12 @@ static bool adapt_times(exploration *x, GError **error)
                    "a node compares its clock with %s after the start of the run; if a stored time "
                    "of 0 means never, test that first",
                    duration_format(r->need).text);
+        return refuse(x->scenario, error, "run", text);
+    case STEP_NEEDS_EARLY:
+        g_snprintf(text, sizeof text,
+                   "%s: it does something else if its clock shows %s; if a stored time of 0 means "
+                   "never, test that first",
+                   depends_on_start, duration_format(r->need).text);
         return refuse(x->scenario, error, "run", text);
     case STEP_DIVIDES_TIME:
         return refuse(

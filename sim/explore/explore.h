@@ -110,6 +110,9 @@ bool explore_violation(const exploration *x, violation *v);
 const char *explore_violated(const exploration *x);
 /* "in any order of messages, with at most 2 lost messages": what the search covers. */
 void explore_append_bounds(const exploration *x, GString *text);
+/* "\n  assumed: ...": the line for what a search cannot know about modules in C; nothing if none of
+ * them has read its clock. */
+void explore_append_assumption(const exploration *x, GString *text);
 /* "VOTE granted=true": a message of this run, with what tells it apart from others. */
 void explore_append_message(const exploration *x, const search_message *m, GString *text);
 /* The steps of the run that violates the property, a line each, after `indent`. `has_lines`: they

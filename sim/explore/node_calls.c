@@ -122,7 +122,7 @@ static bool request(node_steps *s, uint32_t component, uint32_t op, const void *
 {
     bool fine =
         steps_request(s->world, s->client.id, component, op, arg, size, node_steps_take_message, s);
-    s->has_read_clock |= steps_read_clock(s->world);
+    s->clock_readers |= steps_clock_readers(s->world);
     return fine && node_steps_handle_own(s, false, 0);
 }
 

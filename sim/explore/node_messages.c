@@ -85,15 +85,14 @@ const void *node_steps_message(const node_steps *s, uint32_t message, uint32_t *
     return bytes + sizeof head;
 }
 
-int64_t node_steps_message_times(node_steps *s, uint32_t message, int64_t latest)
+time_shift node_steps_scan_message(node_steps *s, uint32_t message, time_shift shift)
 {
     uint32_t component, type, size;
     const void *stored = node_steps_message(s, message, &component, &type, &size);
     void *body = g_memdup2(stored, size);
-    const time_shift counter = {.oldest = latest, .step = 1};
-    const int64_t count = steps_shift_message(s->world, component, type, body, size, counter).floor;
+    shift = steps_shift_message(s->world, component, type, body, size, shift);
     g_free(body);
-    return count;
+    return shift;
 }
 
 uint32_t node_steps_token(const node_steps *s, uint32_t message)

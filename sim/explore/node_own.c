@@ -92,7 +92,7 @@ bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before)
             node_steps_omit(s, has_booted ? OMITS_OWN_REQUEST : OMITS_OWN_CLIENT);
         }
         note_omissions(s, i, has_booted, due_before);
-        s->has_read_clock |= steps_read_clock(s->world);
+        s->clock_readers |= steps_clock_readers(s->world);
         node_steps_begin_event(s);
         const guint facts = s->facts->len;
         fine = node_steps_step_message(s, g_array_index(s->own, uint32_t, i), false);

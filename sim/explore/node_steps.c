@@ -198,7 +198,7 @@ node_steps *node_steps_new(world *w, uint32_t component, const client_program *c
                       .packed = g_byte_array_new(),
                       .times = *times};
     int64_t oldest = STEPS_NOW - times->memory;
-    s->after = (time_shift){0, oldest, oldest, 0, 0};
+    s->after = (time_shift){.oldest = oldest, .floor = oldest};
     g_array_set_size(s->views, 1);
     g_array_set_size(s->results, 1);
     g_array_set_size(s->crashes, 1);
@@ -368,7 +368,8 @@ bool node_steps_run(node_steps *s, uint32_t input)
 {
     const uint32_t id = s->client.id;
     const bool waits = s->client.lets_wait, boots = input == INPUT_BOOT || input == INPUT_RESTART;
-    s->has_read_clock = s->has_led = s->crashes_between = s->loses_unsynced = false;
+    s->clock_readers = 0;
+    s->has_led = s->crashes_between = s->loses_unsynced = false;
     g_byte_array_set_size(s->triggers, 0);
     if (input == INPUT_LET_WAIT) {
         s->client.lets_wait = 1;
@@ -416,6 +417,7 @@ bool node_steps_accepts(node_steps *s, uint32_t node, uint32_t message)
         node_steps_load(s, node);
         node_steps_watch_times(s, true);
         *answer = node_steps_step_message(s, message, true) ? 2 : 1;
+        s->readers_in_c |= steps_clock_readers(s->world) & s->times.in_c;
         const time_watch seen = node_steps_watch_times(s, false);
         if (*answer == 1 && (seen.needs_age || seen.orders > 0 || seen.is_lost)) {
             node_steps_omit(s, OMITS_AGES); /* there is no step that could be checked */
@@ -470,7 +472,9 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
         s->lowest = STACK_MAX;
         node_steps_watch_times(s, true);
         bool fine = node_steps_run(s, input);
-        bool has_read = steps_read_clock(s->world) || s->has_read_clock;
+        const uint32_t readers = steps_clock_readers(s->world) | s->clock_readers;
+        const bool has_read = readers != 0;
+        s->readers_in_c |= has_handler ? readers & s->times.in_c : 0;
         if (!fine) {
             s->fails_at_random |= s->choices.drawn > 0;
             node_steps_note_failure(s, node, input, has_read);
@@ -576,6 +580,11 @@ uint32_t node_steps_omissions(const node_steps *s)
 uint32_t node_steps_used(const node_steps *s)
 {
     return s->used;
+}
+
+uint32_t node_steps_readers_in_c(const node_steps *s)
+{
+    return s->readers_in_c;
 }
 
 bool node_steps_have_extra_grants(const node_steps *s)

@@ -29,6 +29,7 @@ typedef struct step_times {
     int64_t memory;     /* ns: times that were stored longer ago are all the same */
     interval pause;     /* how long a node pauses, in ticks */
     struct time_watch *watch; /* of handlers in Lua; NULL: none */
+    uint32_t in_c; /* a bit for each other component: only trials show what it does with times */
 } step_times;
 
 /* Have the waiting messages of a node to itself begun to arrive? Nothing comes before those of its
@@ -274,6 +275,7 @@ typedef enum step_problem {
     STEP_NEEDS_MEMORY, /* it matters how long ago a time is that is older than `memory` */
     STEP_NEEDS_START,  /* it matters when the run has begun: the clock modulo a period */
     STEP_NEEDS_FIXED,  /* a handler compares its clock with `need`, a time since the start */
+    STEP_NEEDS_EARLY,  /* a handler does something else if its clock shows `need` ns */
     STEP_DIVIDES_TIME, /* a handler divides a time since the start */
     STEP_ENDLESS,      /* the node sends messages to itself without end */
     STEP_LOSES,        /* a process loses a resource, and would react to that */
@@ -286,6 +288,9 @@ step_problem node_steps_problem(const node_steps *s, int64_t *need, const char *
 
 /* A bit for each component that has handled or indicated something in the steps until now. */
 uint32_t node_steps_used(const node_steps *s);
+
+/* The same for each component in C that has read its clock. */
+uint32_t node_steps_readers_in_c(const node_steps *s);
 
 /* Can a client get more grants than it has entries? It has begun an entry again after it lost a
  * resource, or has got a grant without a request. */

@@ -54,7 +54,10 @@ struct node_steps {
     uint64_t tried_numbers;   /* how often handlers have run with other large random numbers */
     uint64_t aged_steps;      /* that were tried with other ages of their times */
     uint64_t scattered_steps; /* the same with irregular distances of their times */
-    bool has_read_clock;      /* a handler of the step, before the last one */
+    uint64_t early_steps;     /* the same with clocks at the start of a run */
+    int64_t max_age;          /* of the times that such a step sees */
+    uint32_t clock_readers;   /* a bit for each component, in the handlers of the step so far */
+    uint32_t readers_in_c;    /* see node_steps_readers_in_c() */
     uint32_t with_times;      /* before the present step, see steps_with_times() */
     uint32_t lowest;          /* no component below this one has a record in it, so none has run */
     uint32_t used;            /* see node_steps_used() */
@@ -105,8 +108,8 @@ static inline size_t node_steps_head(const node_steps *s)
     return sizeof(client) + s->desks_size;
 }
 void node_steps_take_message(void *self, const sent_message *m);
-/* The number of times in a message that are not later than `latest`. */
-int64_t node_steps_message_times(node_steps *s, uint32_t message, int64_t latest);
+/* What steps_shift_message() returns for a copy of the message. */
+time_shift node_steps_scan_message(node_steps *s, uint32_t message, time_shift shift);
 /* Does the node accept the message? If so, it handles it, unless `only_asks`. */
 bool node_steps_step_message(node_steps *s, uint32_t message, bool only_asks);
 

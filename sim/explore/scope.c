@@ -246,3 +246,17 @@ void explore_append_bounds(const exploration *x, GString *text)
         links_append_faults(x->links.left_out, text);
     }
 }
+
+void explore_append_assumption(const exploration *x, GString *text)
+{
+    const char *separator = "\n  assumed: the C code of ";
+    for (uint32_t i = 0; i < x->config.stack_size; i++) {
+        if (x->result.readers_in_c >> i & 1) {
+            g_string_append_printf(text, "%s%s", separator, x->config.stack[i].algorithm->name);
+            separator = " and ";
+        }
+    }
+    if (x->result.readers_in_c != 0) {
+        g_string_append(text, " does nothing else at times and ages that were not tried");
+    }
+}

@@ -512,6 +512,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
     result->cases = x->cases;
     result->omissions = omissions_of(x);
     result->used = node_steps_used(nodes);
+    result->readers_in_c = node_steps_readers_in_c(nodes);
     result->is_sampled = node_steps_are_sampled(nodes);
     result->is_partial = node_steps_are_partial(nodes);
 }

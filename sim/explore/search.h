@@ -164,9 +164,10 @@ typedef struct search_result {
     char text[160];
     bool may_repeat; /* some runs may never end: SEARCH_COMPLETE does not say who waits in them */
     bool is_bounded; /* states beyond a bound were left out */
-    bool is_sampled; /* only a few values of some random numbers were tried */
-    bool is_partial; /* so were values of random numbers: see node_steps_are_partial() */
-    bool has_extra_grants;        /* see node_steps_have_extra_grants() */
+    uint32_t readers_in_c; /* see node_steps_readers_in_c() */
+    bool is_sampled;       /* only a few values of some random numbers were tried */
+    bool is_partial;       /* so were values of random numbers: see node_steps_are_partial() */
+    bool has_extra_grants; /* see node_steps_have_extra_grants() */
     uint64_t states, transitions; /* since all nodes have started */
     uint64_t starts;              /* those of the states in which they have just started */
     uint64_t depth;               /* states in the shortest run to the last state, with both ends */

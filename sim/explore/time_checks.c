@@ -3,7 +3,8 @@
  * be declared as DASIM_TIME. And it runs with other random numbers if it draws large ones.
  *
  * Such trials can miss a condition. A handler in Lua also shows what it does with times (see
- * script/time_watch.h), so the search knows whether its result is right for all of them.
+ * script/time_watch.h), so the search knows whether its result is right for all of them. A handler
+ * in C does not. So it gets more trials, and the result says that it relies on them.
  */
 #include "explore/node_steps_internal.h"
 
@@ -20,6 +21,10 @@ static const int64_t odd_times[] = {INT64_C(2711383844008), INT64_C(110864244503
  * with ages from a microsecond to four days, each a quarter longer than the one before. Only the
  * first steps of a search try all of them; each later step tries one, and the longest. */
 enum { AGES = 120, THOROUGH_STEPS = 256 };
+
+/* In C, it is also tried with so many multiples of the tick, or of a millisecond without times:
+ * they find short windows among the times that most runs have. */
+enum { TICK_AGES = 256 };
 
 enum { MESSAGE_TIMES = 64 }; /* room for the times in a message */
 
@@ -88,7 +93,8 @@ static int64_t times_until(node_steps *s, uint32_t node, int64_t latest)
 
 static int64_t message_times(node_steps *s, uint32_t input, int64_t latest)
 {
-    return input < INPUT_BOOT ? node_steps_message_times(s, input, latest) : 0;
+    const time_shift counter = {.oldest = latest, .step = 1};
+    return input < INPUT_BOOT ? node_steps_scan_message(s, input, counter).floor : 0;
 }
 
 /* The search does not know the age of stored times up to this one. */
@@ -148,7 +154,10 @@ static bool is_same_later(node_steps *s, uint32_t node, uint32_t input, const no
 static time_shift scattered(int64_t oldest, int64_t count, int64_t by)
 {
     const int64_t step = MIN(by, STEPS_NOW / 128 / count);
-    return (time_shift){0, oldest, MIN(oldest, STEPS_NOW) - count * step, step, (uint32_t)by | 1};
+    return (time_shift){.oldest = oldest,
+                        .floor = MIN(oldest, STEPS_NOW) - count * step,
+                        .step = step,
+                        .scatter = (uint32_t)by | 1};
 }
 
 /* The same if the stored times were `by` apart, in ascending, descending or irregular order. */
@@ -156,8 +165,10 @@ static bool is_same_apart(node_steps *s, uint32_t node, uint32_t input, const no
                           int64_t by)
 {
     const int64_t count = old_times(s, node, input), step = MIN(by, STEPS_NOW / 4 / count);
-    const time_shift ascending = {0, INT64_MAX, STEPS_NOW - count * step, step, 0};
-    const time_shift descending = {0, INT64_MAX, STEPS_NOW - step, -step, 0};
+    const time_shift ascending = {.oldest = INT64_MAX,
+                                  .floor = STEPS_NOW - count * step,
+                                  .step = step};
+    const time_shift descending = {.oldest = INT64_MAX, .floor = STEPS_NOW - step, .step = -step};
     return ignores_times(s, node, input, r, STEPS_NOW, ascending) &&
            (count == 1 ||
             (ignores_times(s, node, input, r, STEPS_NOW, descending) &&
@@ -179,14 +190,21 @@ time_watch node_steps_watch_times(node_steps *s, bool is_on)
 typedef bool age_check(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                        int64_t by);
 
+/* `steps`: counts the steps that were tried in this way. */
 static bool is_same_at_all_ages(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
-                                age_check *is_same)
+                                age_check *is_same, uint64_t *steps)
 {
+    const uint64_t step = (*steps)++;
+    const int64_t tick = s->times.tick > 0 ? s->times.tick : DASIM_MS;
+    const int64_t first = step < THOROUGH_STEPS ? 1 : 1 + (int64_t)(step % TICK_AGES);
+    const int64_t last = MIN(step < THOROUGH_STEPS ? TICK_AGES : first, age_at(AGES - 1) / tick);
     bool same = true;
-    for (uint32_t i = 0; same && (i = next_age(s->aged_steps, i)) < AGES; i++) {
+    for (int64_t ticks = first; same && s->readers_in_c != 0 && ticks <= last; ticks++) {
+        same = is_same(s, node, input, r, ticks * tick);
+    }
+    for (uint32_t i = 0; same && (i = next_age(step, i)) < AGES; i++) {
         same = is_same(s, node, input, r, age_at(i));
     }
-    s->aged_steps++;
     return same;
 }
 
@@ -197,7 +215,7 @@ static bool is_timeless(node_steps *s, uint32_t node, uint32_t input, const node
     for (size_t i = 0; i < G_N_ELEMENTS(odd_times) && same; i++) {
         same = is_same_later(s, node, input, r, odd_times[i]);
     }
-    return same && is_same_at_all_ages(s, node, input, r, is_same_later);
+    return same && is_same_at_all_ages(s, node, input, r, is_same_later, &s->aged_steps);
 }
 
 /* Says in which byte two nodes differ. If they are equal, the difference is in a message. */
@@ -222,7 +240,8 @@ static bool moves_along(node_steps *s, uint32_t node, uint32_t input, const node
                         int64_t by, uint32_t *then)
 {
     const int64_t oldest = STEPS_NOW - s->times.memory;
-    const time_shift later = {-by, INT64_MIN, INT64_MIN, 0, 0}, back = {by, oldest, oldest, 0, 0};
+    const time_shift later = {.by = -by, .oldest = INT64_MIN};
+    const time_shift back = {.by = by, .oldest = oldest, .floor = oldest};
     return acts_the_same(s, node, input, r, STEPS_NOW + by, &later, &back, then) &&
            *then == r->node;
 }
@@ -245,12 +264,59 @@ static bool has_declared_times(node_steps *s, uint32_t node, uint32_t input, con
     return true;
 }
 
+/* The clock of a search is late, but that of a run begins at 0. So the clock and all declared times
+ * become earlier, until the oldest time is `start` after the start of a run: is the result the
+ * same, but earlier? Other values stay, so a field that is still 0 means the start. */
+static bool moves_to_start(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                           int64_t start)
+{
+    const int64_t clock = MIN(s->max_age + start, STEPS_NOW / 4) / 1000 * 1000 + STEPS_MARK;
+    const time_shift earlier = {.by = STEPS_NOW - clock, .oldest = INT64_MIN};
+    time_shift back = s->after;
+    back.by = -earlier.by;
+    back.is_early = true;
+    s->need = clock;
+    const bool same = acts_the_same(s, node, input, r, clock, &earlier, &back, NULL);
+    steps_shift_node(s->world, s->client.id,
+                     (time_shift){.by = back.by, .oldest = INT64_MIN, .is_early = true});
+    return same && node_steps_is(s, r->node);
+}
+
+/* The age of the oldest time that the step can see. */
+static int64_t max_age(node_steps *s, uint32_t node, uint32_t input)
+{
+    time_shift scan = {.oldest = INT64_MIN};
+    scan.max_age = node_steps_view(s, node)->has_own ? s->times.memory : 0;
+    scan = input < INPUT_BOOT ? node_steps_scan_message(s, input, scan) : scan;
+    node_steps_load(s, node);
+    return steps_shift_node(s->world, s->client.id, scan).max_age;
+}
+
+/* Does a handler in C do the same at the times of a run? The earliest one finds a comparison with
+ * any fixed time. The others find windows between two of them. */
+static bool ignores_start(node_steps *s, uint32_t node, uint32_t input, const node_result *r)
+{
+    s->max_age = max_age(s, node, input);
+    if (moves_to_start(s, node, input, r, 0) &&
+        is_same_at_all_ages(s, node, input, r, moves_to_start, &s->early_steps)) {
+        return true;
+    }
+    /* If a late start fails, too, the step has times without the mark, and the trial is no use. */
+    const int64_t clock = s->need;
+    if (world_failure(s->world) || moves_to_start(s, node, input, r, STEPS_NOW / 4)) {
+        s->need = clock;
+        s->problem = STEP_NEEDS_EARLY;
+    }
+    return s->problem == STEP_FINE;
+}
+
 /* Is the result the same if the oldest times are earlier by `by`, and `step` apart? */
 static bool is_same_older(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                           int64_t by, int64_t step)
 {
     const int64_t oldest = STEPS_NOW - s->times.memory;
-    const time_shift usual = {0, oldest, oldest, 0, 0}, older = {0, oldest, oldest - by, step, 0};
+    const time_shift usual = {.oldest = oldest, .floor = oldest};
+    const time_shift older = {.oldest = oldest, .floor = oldest - by, .step = step};
     uint32_t then;
     return acts_the_same(s, node, input, r, STEPS_NOW, &older, &usual, &then) && then == r->node;
 }
@@ -280,7 +346,7 @@ static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const 
     bool same = is_same_older(s, node, input, r, a_day, step) &&
                 is_same_older(s, node, input, r, a_day, -step);
     if (same && has_read_clock && count > 0) {
-        same = is_same_at_all_ages(s, node, input, r, is_same_older_by);
+        same = is_same_at_all_ages(s, node, input, r, is_same_older_by, &s->aged_steps);
     }
     for (uint32_t i = 0; same && count > 1 && (i = next_age(s->scattered_steps, i)) < AGES; i++) {
         same = is_same_scattered(s, node, input, r, age_at(i));
@@ -367,6 +433,10 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
     if (s->problem != STEP_FINE) {
         return false;
     }
+    /* A component sees only its own times, and those of its message. */
+    const bool sees_times =
+        s->with_times >> s->lowest != 0 || message_times(s, input, INT64_MAX) > 0;
+    const bool can_see_start = s->readers_in_c != 0 && (has_read_clock || sees_times);
     if (s->times.tick > 0) {
         if (has_read_clock) {
             node_steps_omit(s, OMITS_OFF_TICK);
@@ -374,17 +444,16 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
         return has_declared_times(s, node, input, r, has_read_clock) &&
                is_same_in_orders(s, node, input, r, &seen) && has_no_fixed_time(s, &seen) &&
                has_short_ticks(s, &seen) && knows_ages(s, &seen) &&
-               has_long_memory(s, node, input, r, has_read_clock);
+               has_long_memory(s, node, input, r, has_read_clock) &&
+               (!can_see_start || ignores_start(s, node, input, r));
     }
-    /* A component sees only its own times, and those of its message. */
-    const bool sees_times =
-        s->with_times >> s->lowest != 0 || message_times(s, input, INT64_MAX) > 0;
     if (seen.divides_time || (has_read_clock && !is_timeless(s, node, input, r)) ||
         (sees_times && old_times(s, node, input) > 0 &&
-         !is_same_at_all_ages(s, node, input, r, is_same_apart))) {
+         !is_same_at_all_ages(s, node, input, r, is_same_apart, &s->aged_steps))) {
         node_steps_refuse(s, STEP_NEEDS_TIME);
     }
-    return s->problem == STEP_FINE && knows_ages(s, &seen);
+    return s->problem == STEP_FINE && knows_ages(s, &seen) &&
+           (!can_see_start || ignores_start(s, node, input, r));
 }
 
 void node_steps_note_failure(node_steps *s, uint32_t node, uint32_t input, bool has_read_clock)

@@ -342,13 +342,14 @@ void steps_set_clock(world *w, int64_t now)
     w->steps_clock = now;
 }
 
-bool steps_read_clock(const world *w)
+uint32_t steps_clock_readers(const world *w)
 {
-    return w->clock_readers != 0;
+    return w->clock_readers;
 }
 
 static int64_t shifted(int64_t time, time_shift *shift)
 {
+    shift->max_age = STEPS_NOW - time > shift->max_age ? STEPS_NOW - time : shift->max_age;
     time -= shift->by;
     if (time <= shift->oldest) {
         shift->scatter *= UINT32_C(2891336453); /* a multiplicative random generator */
@@ -369,7 +370,7 @@ static inline void shift_field(const world *w, const time_field *f, void *block,
     for (size_t at = f->offset; count > 0; count--, at += f->stride) {
         int64_t value;
         memcpy(&value, (char *)block + at, sizeof value);
-        if (steps_is_time(value)) {
+        if (shift->is_early ? steps_is_early_time(value) : steps_is_time(value)) {
             value = shifted(value, shift);
             memcpy((char *)block + at, &value, sizeof value);
         }

@@ -68,7 +68,8 @@ int64_t steps_timer_duration(const world *w, uint32_t node, uint32_t timer);
 
 /* The time that the handlers of the next steps read; STEPS_NOW if never called. */
 void steps_set_clock(world *w, int64_t now);
-bool steps_read_clock(const world *w); /* a handler of the last step has read it */
+/* A bit for each component that has read it in the last step. */
+uint32_t steps_clock_readers(const world *w);
 
 /* Does a field of the type DASIM_TIME with this value contain a time? Other values, such as 0, have
  * a meaning of their own. */
@@ -77,11 +78,22 @@ static inline bool steps_is_time(int64_t value)
     return value >= STEPS_NOW / 2 && value < STEPS_NOW * 2;
 }
 
+/* Early in a run, times are as small as the durations that such fields can contain, too. So a trial
+ * with an early clock marks them: they are STEPS_MARK ns after a whole microsecond. */
+enum { STEPS_MARK = 377 };
+
+static inline bool steps_is_early_time(int64_t value)
+{
+    return value > -STEPS_NOW && value < STEPS_NOW && (value - STEPS_MARK) % 1000 == 0;
+}
+
 /* How times change: all become earlier by `by` (ns; it can be negative). Those that are then
  * `oldest` or earlier become `floor`, and each further one `step` later than the one before. */
 typedef struct time_shift {
     int64_t by, oldest, floor, step;
     uint32_t scatter; /* not 0: a seed; each old time is earlier by a further 0 to 15 `step`s */
+    bool is_early;    /* the times are those of steps_is_early_time() */
+    int64_t max_age;  /* a result: STEPS_NOW minus the earliest time so far, or 0 */
 } time_shift;
 
 /* The times in the declared fields of a node, and its timers. Returns the shift for further times:

@@ -348,6 +348,16 @@ const lua_component *component_in_lua(const script *s, const dasim_algorithm *a)
     return NULL;
 }
 
+uint32_t scenario_components_in_lua(const scenario *s)
+{
+    uint32_t components = 0;
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        components |= (uint32_t)(component_in_lua(s->script, s->world.stack[i].algorithm) != NULL)
+                      << i;
+    }
+    return components;
+}
+
 static const shape *shape_in_c(lua_State *L, const dasim_message *m)
 {
     const world_config *w = &script_of(L)->out->world;

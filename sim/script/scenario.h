@@ -168,6 +168,8 @@ bool scenario_reaches(scenario *s, const world *w, const scenario_case *c);
 
 /* What its functions have done with times, see time_watch.h. The caller can reset it. */
 struct time_watch *scenario_time_watch(scenario *s);
+/* A bit for each component of the stack whose handlers are written in Lua. */
+uint32_t scenario_components_in_lua(const scenario *s);
 
 /* For a search through all runs (sim/explore). After scenario_begin_search(), the functions of
  * property() can read no times, and say what they have read. */

@@ -281,7 +281,9 @@ static GBytes *form_of(const plain *p, const plain_state *from, uint32_t tick)
 {
     plain_state *s = g_memdup2(from, p->size);
     const int64_t oldest = STEPS_NOW - p->options->times.memory;
-    const time_shift shift = {tick * p->options->times.tick, oldest, oldest, 0, 0};
+    const time_shift shift = {.by = tick * p->options->times.tick,
+                              .oldest = oldest,
+                              .floor = oldest};
     steps_set_clock(p->world, STEPS_NOW);
     for (uint32_t i = 0; is_timed(p) && i < p->n; i++) {
         steps_load_node(p->world, i, s->bytes + offset_of(p, i));
