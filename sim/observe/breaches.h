@@ -21,7 +21,7 @@ observer breaches_observer(breaches *b);
  * a CRASH, or the RECEIVE of a message that another one has overtaken. */
 bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record *first);
 
-/* Those of these flags and of DASIM_NO_DUPLICATES that a component assumes and the run has broken. */
+/* Those of these flags, and DASIM_NO_DUPLICATES, that are assumed and that the run has broken. */
 uint32_t breaches_broken(const breaches *b, const world *w);
 
 /* For a component whose parameters show no timeout: returns true if it has timers, but none of them
