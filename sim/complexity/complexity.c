@@ -221,6 +221,13 @@ static bool is_published_for(const dasim_cost *cost, uint32_t n)
     return strstr(cost->formula, "n^0.5") == NULL || root * root == n;
 }
 
+/* The coordinator of a lock is an additional node, see locks.c. */
+static bool has_room_for(const dasim_algorithm *a, uint32_t n)
+{
+    bool has_coordinator = algorithm_provides(a, DASIM_MUTEX) && cost_has_param(a, "coordinator");
+    return a->nodes_max == 0 || n + has_coordinator <= a->nodes_max;
+}
+
 static progress measure_row(const experiment *e, const cost_method *m, cost_row *row,
                             const uint32_t *nodes, size_t count, GError **error)
 {
@@ -228,7 +235,8 @@ static progress measure_row(const experiment *e, const cost_method *m, cost_row 
     progress state = f ? CONTINUE : STOP;
     for (size_t i = 0; state == CONTINUE && i < count; i++) {
         double value;
-        if (nodes[i] < m->min_nodes || !is_published_for(e->cost, nodes[i])) {
+        if (nodes[i] < m->min_nodes || !has_room_for(e->algorithm, nodes[i]) ||
+            !is_published_for(e->cost, nodes[i])) {
             continue;
         }
         if (!formula_value(f, nodes[i], COST_DELAY, COST_HOLD, &value, error)) {
@@ -253,8 +261,9 @@ static cost_row *row_new(const dasim_algorithm *a, const dasim_cost *cost, const
     if (m) {
         row->is_time = m->is_time;
         row->load = !m->depends_on_load ? NULL : is_saturated ? "saturated" : "idle";
-        if (!is_saturated && g_str_equal(cost->metric, "synchronisation delay")) {
-            row->load = "saturated"; /* the only experiment; with few clients it can be longer */
+        if (!is_saturated && g_str_equal(cost->metric, "synchronisation delay") &&
+            !cost_is_of_each(cost)) {
+            row->load = "saturated"; /* a mean needs a load; with few clients it can be longer */
         }
     } else {
         row->error = unknown_metric(a, cost->metric);

@@ -51,6 +51,8 @@ void cost_sample_add(cost_sample *s, int64_t value);
 /* For `count` operations of which only the sum is known: min and max are the rounded mean. */
 cost_sample cost_sample_of(int64_t sum, int64_t count);
 
+/* Is the formula about each single operation ("always", "best", "worst"), and not about a mean? */
+bool cost_is_of_each(const dasim_cost *cost);
 bool cost_has_param(const dasim_algorithm *a, const char *name);
 /* "mutex.raymond { PARAMS }", for a scenario. */
 char *cost_component(const experiment *e, const char *params);

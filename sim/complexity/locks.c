@@ -13,6 +13,8 @@ enum {
     IDLE_ENTRIES = 400    /* that are measured in a run */
 };
 
+enum { ALL_CLIENTS = 0 };
+
 /* A saturated run has fixed delays and no think time, so one run is enough. */
 static uint64_t runs_of(const experiment *e, uint32_t n)
 {
@@ -20,15 +22,20 @@ static uint64_t runs_of(const experiment *e, uint32_t n)
     return e->is_saturated ? 1 : 0;
 }
 
-/* The start of a scenario, up to the options of its clients. */
-static char *scenario_start(const experiment *e, uint32_t n)
+/* The start of a scenario, up to the options of its clients. `partner`: only the first client and
+ * the one with this index make requests; ALL_CLIENTS: all do. */
+static char *scenario_start(const experiment *e, uint32_t n, uint32_t partner)
 {
     bool has_coordinator = cost_has_param(e->algorithm, "coordinator");
     GString *clients = g_string_new(NULL);
-    for (uint32_t i = 1; has_coordinator && i <= n; i++) {
-        g_string_append_printf(clients, "%s%u", i > 1 ? ", " : "clients = { ", i);
+    bool has_list = has_coordinator || partner != ALL_CLIENTS;
+    for (uint32_t i = 0; has_list && i < n; i++) {
+        if (i == 0 || i == partner || partner == ALL_CLIENTS) {
+            g_string_append_printf(clients, "%s%u", i > 0 ? ", " : "clients = { ",
+                                   i + has_coordinator);
+        }
     }
-    g_string_append(clients, has_coordinator ? " }," : "");
+    g_string_append(clients, has_list ? " }," : "");
     char *component = cost_component(e, has_coordinator ? "coordinator = 0" : "");
     char *text = g_strdup_printf("return scenario { nodes = %u, run = %s, "
                                  "links = { latency = '1ms', fifo = true }, "
@@ -50,11 +57,11 @@ typedef struct totals {
 } totals;
 
 /* Does a run with `entries` entries of each client. */
-static bool run_saturated(const experiment *e, uint32_t n, uint32_t entries, totals *t,
-                          char **error)
+static bool run_saturated(const experiment *e, uint32_t n, uint32_t partner, uint32_t entries,
+                          totals *t, char **error)
 {
     measured_run run;
-    char *start = scenario_start(e, n);
+    char *start = scenario_start(e, n, partner);
     char *text = g_strdup_printf("%s think = 0, entries = %u } }", start, entries);
     const totals *known = g_hash_table_lookup(e->cache, text);
     bool fine = known || measured_run_start(e, text, 1, NULL, &run, error);
@@ -81,11 +88,12 @@ static bool run_saturated(const experiment *e, uint32_t n, uint32_t entries, tot
 }
 
 /* The difference between a run and one of twice the length, so that start and end cancel out. */
-static bool measure_saturated(const experiment *e, uint32_t n, totals *t, char **error)
+static bool measure_saturated(const experiment *e, uint32_t n, uint32_t partner, totals *t,
+                              char **error)
 {
     totals half, whole;
-    if (!run_saturated(e, n, ROUNDS, &half, error) ||
-        !run_saturated(e, n, 2 * ROUNDS, &whole, error)) {
+    if (!run_saturated(e, n, partner, ROUNDS, &half, error) ||
+        !run_saturated(e, n, partner, 2 * ROUNDS, &whole, error)) {
         return false;
     }
     *t = (totals){whole.entries - half.entries,
@@ -142,7 +150,7 @@ static bool measure_idle(const experiment *e, uint32_t n, uint64_t seed, idle_co
     observer watch = {c, on_record};
     uint32_t pause = 50 + n;
     *c = (idle_costs){.skipped = (uint64_t)WARM_UP_ENTRIES * n};
-    char *start = scenario_start(e, n);
+    char *start = scenario_start(e, n, ALL_CLIENTS);
     char *text =
         g_strdup_printf("%s think = uniform('%ums', '%u.999999ms'), isolated = true, "
                         "entries = %u } }",
@@ -170,7 +178,7 @@ static bool measure_messages(const experiment *e, uint32_t n, uint64_t run, cost
 {
     totals t = {0};
     idle_costs c = {0};
-    bool fine = e->is_saturated ? measure_saturated(e, n, &t, error)
+    bool fine = e->is_saturated ? measure_saturated(e, n, ALL_CLIENTS, &t, error)
                                 : measure_idle(e, n, run + 1, &c, error);
     *s = e->is_saturated ? cost_sample_of(t.messages, t.entries) : c.messages;
     return fine;
@@ -181,19 +189,25 @@ static bool measure_waiting(const experiment *e, uint32_t n, uint64_t run, cost_
 {
     totals t = {0};
     idle_costs c = {0};
-    bool fine = e->is_saturated ? measure_saturated(e, n, &t, error)
+    bool fine = e->is_saturated ? measure_saturated(e, n, ALL_CLIENTS, &t, error)
                                 : measure_idle(e, n, run + 1, &c, error);
     *s = e->is_saturated ? cost_sample_of(t.waited, t.entries) : c.waiting;
     return fine;
 }
 
-/* Always saturated, because a client must already wait at the release. */
+/* With few clients, the delay can be longer: a token passes the nodes between them. */
+static uint64_t synchronisation_runs(const experiment *e, uint32_t n)
+{
+    return cost_is_of_each(e->cost) ? n : 1;
+}
+
+/* Clients always request again immediately, because one must already wait at the release. Run 0 has
+ * all clients, the others have two. */
 static bool measure_synchronisation(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
                                     char **error)
 {
     totals t;
-    (void)run;
-    bool fine = measure_saturated(e, n, &t, error);
+    bool fine = measure_saturated(e, n, (uint32_t)run, &t, error);
     if (fine) {
         *s = cost_sample_of(t.delay, t.handovers);
         s->min = t.delay_min;
@@ -205,7 +219,8 @@ static bool measure_synchronisation(const experiment *e, uint32_t n, uint64_t ru
 const cost_method cost_methods_of_locks[] = {
     {DASIM_MUTEX, "messages per entry", false, true, 2, runs_of, measure_messages},
     {DASIM_MUTEX, "waiting time", true, true, 2, runs_of, measure_waiting},
-    {DASIM_MUTEX, "synchronisation delay", true, false, 2, NULL, measure_synchronisation},
+    {DASIM_MUTEX, "synchronisation delay", true, false, 2, synchronisation_runs,
+     measure_synchronisation},
     {DASIM_MUTEX, "synchronisation delay if saturated", true, false, 2, NULL,
      measure_synchronisation}, /* for "worst" */
     {0},

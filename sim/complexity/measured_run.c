@@ -33,6 +33,11 @@ cost_sample cost_sample_of(int64_t sum, int64_t count)
     return s;
 }
 
+bool cost_is_of_each(const dasim_cost *cost)
+{
+    return g_strv_contains((const char *const[]){"always", "best", "worst", NULL}, cost->when);
+}
+
 bool cost_has_param(const dasim_algorithm *a, const char *name)
 {
     for (const dasim_param *p = a->params; p && p->name; p++) {
