@@ -359,6 +359,13 @@ static bool is_known_call_valid(const dasim_algorithm *a, const operation *o, co
     const dasim_field *fields = o->message.fields;
     bool has_text = fields == call_fields || fields == word_fields || fields == update_fields ||
                     fields == swap_fields || fields == updated_fields;
+    if (o == &lock_requests[DASIM_ACQUIRE_SHARED] && !(a->assumes & DASIM_SHARES)) {
+        snprintf(error, error_size,
+                 "it sent ACQUIRE_SHARED, but %s does not declare that readers can hold a resource "
+                 "together",
+                 a->name);
+        return false;
+    }
     if (o->type == NULL && size > 0) {
         snprintf(error, error_size, "%s carries no argument, but it passed %zu byte%s",
                  o->message.name, size, plural_s(size));

@@ -211,14 +211,17 @@ uint32_t operation_take(lua_State *L, int line, const char *method, bool is_requ
     return component;
 }
 
-/* Modules use the IDs in the requests of dasim.h as indices, without a check. */
-static void check_id(lua_State *L, int line, const client_request *r)
+/* Modules trust the requests of dasim.h. For example, they use the IDs in them as indices. */
+static void check_request(lua_State *L, int line, const client_request *r)
 {
     const world_config *w = &script_of(L)->out->world;
     const dasim_algorithm *a = w->stack[r->component].algorithm;
     const dasim_message *o = operation_of(a, true, r->op);
     const dasim_config config = {.nodes = w->nodes, .resources = w->resources};
     char error[160];
+    if (r->op == DASIM_ACQUIRE_SHARED && algorithm_provides(a, DASIM_MUTEX)) {
+        check_shared(L, line, "request()", script_of(L)->out);
+    }
     if (o->size > 0 &&
         !operation_has_valid_id(o, r->argument, &config, "request() sends", error, sizeof error)) {
         fail_at(L, line, "%s", error);
@@ -268,7 +271,7 @@ void request_resolve(lua_State *L, const action_plan *plan, int table, client_re
     if (is_frame) {
         check_receiver(L, plan->line, out);
     } else if (op < DASIM_OWN) {
-        check_id(L, plan->line, out);
+        check_request(L, plan->line, out);
     }
 }
 
