@@ -178,7 +178,8 @@ typedef struct dasim_field {
  * not insert padding into the body: declare a member for each gap, and set it to 0.
  *
  * A request or an indication of the module's own is described in the same way. Its number is
- * DASIM_OWN + its index in `requests` or `indications`. */
+ * DASIM_OWN + its index in `requests` or `indications`. Its argument must contain all fields; only
+ * a list can be shorter than declared. */
 typedef struct dasim_message {
     const char *name;          /* [A-Z][A-Z0-9_]* */
     uint32_t size;             /* size of the longest body in bytes, 0 .. 65536 */

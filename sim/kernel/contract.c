@@ -420,6 +420,34 @@ static uint64_t api_random(dasim_node *self, uint64_t bound)
 
 /* ------------------------------------------------------------- requests and indications */
 
+/* Properties and other components read the argument of an operation by its fields. Only lists can
+ * lack values. */
+static bool has_all_values(dasim_node *self, const dasim_message *o, const void *arg, size_t size)
+{
+    const world *w = handler_of(self)->world;
+    const uint32_t nodes = w->node_count, resources = w->config.resources;
+    for (uint32_t i = 0; o->fields && o->fields[i].name; i++) {
+        const dasim_field *field = &o->fields[i];
+        if (size == o->size && field->type != DASIM_BOOL) {
+            continue;
+        }
+        uint32_t count = field_present(arg, size, o->fields, i, nodes, resources);
+        if (count == 0 && !field_is_list(field)) {
+            return misuse(self, "it sent %s with %zu bytes, so its field %s is missing", o->name,
+                          size, field->name);
+        }
+        uint32_t offset = field_offset(o->fields, i, nodes, resources);
+        for (uint32_t k = 0; field->type == DASIM_BOOL && k < count; k++) {
+            int64_t value = field_value(arg, field, offset, k);
+            if (value > 1) {
+                return misuse(self, "it sent %s with %s = %" PRId64 ", but a DASIM_BOOL is 0 or 1",
+                              o->name, field->name, value);
+            }
+        }
+    }
+    return true;
+}
+
 /* Can `component` receive this request, or send this indication? */
 static bool can_pass(dasim_node *self, uint32_t component, bool is_request, uint32_t op,
                      const void *arg, size_t size)
@@ -447,6 +475,7 @@ static bool can_pass(dasim_node *self, uint32_t component, bool is_request, uint
     body_form *forms =
         w->stack[component].forms[is_request ? FORMS_OF_REQUESTS : FORMS_OF_INDICATIONS];
     return has_whole_values(self, &forms[op - DASIM_OWN], size) &&
+           has_all_values(self, forms[op - DASIM_OWN].declared, arg, size) &&
            has_no_padding(self, &forms[op - DASIM_OWN], arg, size);
 }
 
