@@ -11,6 +11,8 @@
  *   after `accepts`. The first handlers of a run have it, then fewer and fewer, down to one of
  *   SKIPPED_MAX: a handler that makes a mistake often makes it soon. With world_check_all_writes(),
  *   and in a search through all runs, all have it.
+ * - The next input takes the place of this one. So world_check_all_writes() also searches the state
+ *   and the stable storage for pointers to it.
  * - The timers and counters of a node are before its state. The kernel changes them if the handler
  *   calls it, so a full check compares them before each such call and copies them again after it.
  * - To read the flags of the processor (base/processor.h) costs 5 % of a short handler. So this is
@@ -25,6 +27,7 @@
 
 enum { CHECKED_FIRST = 32, CHECKED_OFTEN = 64, SKIPPED_MAX = 65520 };
 enum { BELOW_MAX = 65536 /* checked bytes of the components below; they can have large heaps */ };
+enum { SEARCHED_MAX = 65536 /* bytes of a state in which a kept pointer is found */ };
 enum { INPUT_USUAL = 4096 };
 
 /* ------------------------------------------------------------------------------ module_view */
@@ -56,13 +59,20 @@ static uint32_t param_count(const dasim_algorithm *a)
     return count;
 }
 
+/* state_size() and similar functions have no `self`. */
+static bool has_self(const world *w)
+{
+    return w->handler.function <= ACCEPTS;
+}
+
 /* What a component has used without declaring it; NULL: none of this. */
-static const char *explain_undeclared(const char *address)
+static const char *explain_undeclared(const world *w, const char *address)
 {
     if (address < (const char *)UNDECLARED_PARAMS || address >= (const char *)UNDECLARED_END) {
         return NULL;
     }
-    return address < (const char *)UNDECLARED_STABLE
+    return !has_self(w) ? "it used config->params, but there are no .params"
+           : address < (const char *)UNDECLARED_STABLE
                ? "it used self->params, but there are no .params"
            : address < (const char *)UNDECLARED_STATE
                ? "it used self->stable, but there is no .stable_size"
@@ -76,7 +86,10 @@ static const char *explain_constant(const world *w, const void *address)
     size_t size = param_count(c->algorithm) * sizeof *c->params;
     if (block_is_near((const unsigned char *)c->params, size, address) &&
         (const char *)address >= (const char *)c->params + size) {
-        return "it used an address after the end of self->params; does .params have all of them?";
+        return has_self(w) ? "it used an address after the end of self->params; does .params have "
+                             "all of them?"
+                           : "it used an address after the end of config->params; does .params "
+                             "have all of them?";
     }
     size = w->neighbours ? neighbours_bytes(w) : 0;
     if (block_is_near((const unsigned char *)w->neighbours, size, address) &&
@@ -113,7 +126,7 @@ const char *guard_explain_address(const world *w, const void *address)
         return "it used an address after the end of its static variables; did it write past the "
                "end of a static array?";
     }
-    const char *reason = explain_undeclared(address);
+    const char *reason = explain_undeclared(w, address);
     return reason ? reason : explain_constant(w, address);
 }
 
@@ -291,6 +304,43 @@ void guard_check_kernel_data(world *w)
     }
 }
 
+/* Does the block contain the address of the input of the handler, or of its envelope? */
+static void check_kept_input(world *w, const char *name, const unsigned char *block, size_t size)
+{
+    const uintptr_t begin = (uintptr_t)w->guarded[GUARDED_INPUT].from;
+    const uintptr_t end = (uintptr_t)&w->view->self;
+    for (size_t at = 0; at + sizeof(uint64_t) <= size && at < SEARCHED_MAX;
+         at += sizeof(uint64_t)) {
+        uint64_t word;
+        memcpy(&word, block + at, sizeof word);
+        if (word >= begin && word < end) {
+            char text[sizeof w->g.failure.text];
+            snprintf(text, sizeof text,
+                     "it kept a pointer to %s at byte %zu of its %s; the pointer is valid only "
+                     "until the handler returns, so copy the values",
+                     w->handler.function == ON_MESSAGE ? "the message" : "`arg`", at, name);
+            module_fail(w, MODULE_MISUSE, text, 0, NOBODY);
+            return;
+        }
+    }
+}
+
+/* A C library can leave pointers in its heap that it never uses again. And if addresses have only
+ * 32 bits, usual numbers look like them. */
+static void check_kept_pointers(world *w)
+{
+    const handler *h = &w->handler;
+    const component_info *l = h->info;
+    if (l->algorithm->foreign || sizeof(void *) < sizeof(uint64_t)) {
+        return;
+    }
+    check_kept_input(w, "state", h->state_end - l->state_size, l->state_size);
+    if (l->stable_size > 0) {
+        check_kept_input(w, "stable storage", stable_end_of(w, h->node, l) - l->stable_size,
+                         l->stable_size);
+    }
+}
+
 void guard_check(world *w)
 {
     guarded_part part;
@@ -303,6 +353,8 @@ void guard_check(world *w)
                                   : NULL;
     if (at) {
         report_write(w, at, part);
+    } else if (w->checks_all && w->handler.checks == CHECKS_FULL) {
+        check_kept_pointers(w);
     }
     w->handler.checks = usual_checks(w);
 }
