@@ -44,6 +44,7 @@ void observers_make(execution *x)
             metrics_new(x->session->world, x->scenario->warm_up, x->scenario->duration);
         x->result->notes = x->scenario->process_count > 0 ? notes_new() : NULL;
         x->result->breaches = breaches_new(x->session->world);
+        x->result->lock_requests = lock_requests_new(x->session->world);
         x->result->reach = reach_new(x->scenario);
         make_checker(x);
         x->measures = checker_new(x->session->world, measures_of(x->scenario), NULL, 0);
@@ -78,6 +79,10 @@ void observers_attach(execution *x)
     }
     if (x->result->breaches) {
         each = breaches_observer(x->result->breaches);
+        world_observe(w, &each);
+    }
+    if (x->result->lock_requests) {
+        each = lock_requests_observer(x->result->lock_requests);
         world_observe(w, &each);
     }
     if (x->checker) {

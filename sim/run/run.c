@@ -590,6 +590,7 @@ void run_result_free(run_result *r)
     metrics_free(r->metrics);
     notes_free(r->notes);
     breaches_free(r->breaches);
+    lock_requests_free(r->lock_requests);
     reach_free(r->reach);
     session_free(r->session);
     g_free(r->explanation);

@@ -14,6 +14,7 @@
 #define DASIM_RUN_RUN_H
 
 #include "observe/breaches.h"
+#include "observe/lock_requests.h"
 #include "observe/metrics.h"
 #include "observe/notes.h"
 #include "observe/verdict.h"
@@ -95,10 +96,11 @@ typedef struct run_result {
     metrics *metrics;   /* NULL if the options exclude results */
     notes *notes;       /* the same; also NULL if there are no processes */
     breaches *breaches; /* the same: which assumptions the run has broken */
-    reach *reach;       /* the same; also NULL if the scenario has no `reach` */
-    GArray *verdicts;   /* run_verdict, sorted by name */
-    world *world;       /* at the end of the run */
-    struct session *session; /* private */
+    lock_requests *lock_requests; /* the same; also NULL if no component uses a lock */
+    reach *reach;                 /* the same; also NULL if the scenario has no `reach` */
+    GArray *verdicts;             /* run_verdict, sorted by name */
+    world *world;                 /* at the end of the run */
+    struct session *session;      /* private */
 } run_result;
 
 /* `options` may be NULL. Returns NULL and an error if no world can be made of the scenario. */

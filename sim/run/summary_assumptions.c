@@ -131,14 +131,14 @@ char *likely_cause(const scenario *s, const run_result *r)
                                m->reason == REASON_CORRUPT ? "corrupted" : "changed by a fault",
                                m->number);
     }
-    for (uint32_t i = 0; i < s->world.stack_size; i++) {
-        for (size_t k = 0; k < ASSUMPTIONS; k++) {
-            char *breach = relevant_breach(s, r, i, &assumptions[k]);
-            if (breach) {
-                g_free(breach);
-                return g_strdup_printf("the run has broken an assumption of %s, see below",
-                                       s->world.stack[i].algorithm->name);
-            }
+    /* The assumptions of other components are listed, too, but need not be the cause. */
+    uint32_t failed = world_failure(r->world)->component;
+    for (size_t k = 0; k < ASSUMPTIONS; k++) {
+        char *breach = relevant_breach(s, r, failed, &assumptions[k]);
+        if (breach) {
+            g_free(breach);
+            return g_strdup_printf("the run has broken an assumption of %s, see below",
+                                   s->world.stack[failed].algorithm->name);
         }
     }
     return NULL;
@@ -194,6 +194,22 @@ static void put_stray_answer(page *p, const scenario *s, const run_result *r)
                                    s->world.stack[d->stray.component].algorithm->name,
                                    record_type_name(r->world, &d->stray), d->answered,
                                    d->stray.node, d->stray.number));
+    }
+}
+
+/* A lock trusts its requests, so its verdicts say little after a wrong one. */
+static void put_wrong_request(page *p, const scenario *s, const run_result *r)
+{
+    const wrong_lock_request *wrong = lock_requests_first_wrong(r->lock_requests);
+    if (wrong) {
+        const record *request = &wrong->request;
+        put_remark(p, "wrong_request", "wrong request",
+                   g_strdup_printf("%s on node %" PRIu32 " received %s for resource %" PRIu32
+                                   " (record %" PRIu64
+                                   ") from the component above, but the node %s",
+                                   s->world.stack[request->component].algorithm->name,
+                                   request->node, record_type_name(r->world, request),
+                                   wrong->resource, request->number, wrong->reason));
     }
 }
 
@@ -284,6 +300,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_missing_requests(p, s, r);
     put_refused(p, r);
     put_stray_answer(p, s, r);
+    put_wrong_request(p, s, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
