@@ -37,6 +37,7 @@ static const char script[] =
     "  set $handler = (unsigned long *) $_siginfo._sifields._rt.si_sigval.sival_ptr\n"
     "  if $handler[0] && $handler[1]\n"
     "    frame function *$handler[0]\n"
+    "    echo This line has called dasim. To return to it, type `tbreak` and then `continue`.\\n\n"
     "  end\n"
     "  if $handler[0] && !$handler[1]\n"
     "    tbreak *$handler[0]\n"
