@@ -306,12 +306,13 @@ static char *unfinished_name(const char *name)
 
 /* If the reader of a pipe exits, SIGPIPE ends the process without a message, as `| head` needs it.
  * But then the files of the same command would be lost. So with both kinds of output, a closed pipe
- * is an error of this one output, like a full disk. */
+ * is an error of this one output, like a full disk. print() writes to standard error at any time. */
 static void protect_files(bool is_file)
 {
     static bool has_file, has_stream;
     has_file |= is_file;
-    has_stream |= !is_file;
+    struct stat errors;
+    has_stream |= !is_file || (fstat(STDERR_FILENO, &errors) == 0 && S_ISFIFO(errors.st_mode));
     if (has_file && has_stream) {
         signal(SIGPIPE, SIG_IGN);
     }

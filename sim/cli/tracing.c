@@ -394,6 +394,9 @@ static source_file *files_that_fit(const export_about *about, uint64_t limit)
     for (size_t i = 1; i < about->file_count; i++) {
         uint64_t size = size_in_trace(&files[i]);
         if (size > room) {
+            complain("%s is not stored in the trace, because data files can have only half of "
+                     "--trace-limit",
+                     files[i].name);
             files[i].bytes = NULL;
         } else {
             room -= size;
@@ -407,7 +410,7 @@ static void begin_live(void *self, const scenario *s, const world *w, uint64_t s
     writing *x = self;
     export_about about = run_about(s, seed);
     run_about_add_chaos(&about, x->chaos);
-    source_file *files = files_that_fit(&about, x->limit);
+    source_file *files = files_that_fit(&about, x->as->has_files ? x->limit : UINT64_MAX);
     about.files = files;
     writing_begin(x, w, about);
     g_free(files);

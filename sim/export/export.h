@@ -127,6 +127,7 @@ typedef struct exporter {
     const char *title;     /* one line for --help */
     bool is_whole;         /* it always writes the whole run, never a part */
     bool lacks_types;      /* its rows are no records, so --type cannot select them */
+    bool has_files;        /* it contains the scenario and its data files */
     bool is_binary;        /* it must not reach a terminal, which would obey some of its bytes */
     /* Called before the run starts. Returns the state of the exporter. Only the caller may close
      * `file` or seek in it. */

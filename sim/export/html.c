@@ -231,6 +231,7 @@ const exporter export_html = {
     .name = "html",
     .extension = ".html",
     .title = "an HTML page that shows the run in a browser",
+    .has_files = true,
     .begin = begin,
     .on_record = on_record,
     .end = end,

@@ -237,6 +237,7 @@ const exporter export_dtrace = {
     .extension = ".dtrace",
     .title = "the native trace: the whole run, for dasim export, show and check-trace",
     .is_whole = true,
+    .has_files = true,
     .is_binary = true,
     .begin = begin,
     .on_record = on_record,

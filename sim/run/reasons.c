@@ -37,6 +37,11 @@ char *flood_words(const session *s)
         return g_strdup_printf("stopped because %" PRIu64 " events are pending", f.pending);
     }
     module_failure last;
+    if (f.pending <= (uint64_t)world_nodes(s->world) * world_nodes(s->world)) {
+        return g_strdup_printf("stopped because %" PRIu64 " %s messages of %s are in flight and "
+                               "need too much memory; use fewer nodes or shorter messages",
+                               f.messages, a->messages[f.type].name, a->name);
+    }
     bool by_timer = world_last_handler(s->world, &last) && last.function == ON_TIMER;
     return g_strdup_printf("stopped because of a flood: %" PRIu64 " %s messages of %s are in "
                            "flight; %s",

@@ -59,6 +59,16 @@ static bool is_number(const char *text, bool whole)
     return digits > 0 && text[at] == '\0';
 }
 
+static bool is_out_of_range(const char *text, kind wanted)
+{
+    quantity q;
+    if (wanted == KIND_WHOLE) {
+        return is_number(text, true) &&
+               !g_ascii_string_to_signed(text, 10, INT64_MIN, INT64_MAX, NULL, NULL);
+    }
+    return wanted == KIND_QUANTITY && quantity_parse(text, &q, NULL) == UNITS_TOO_LARGE;
+}
+
 /* Pushes the value of --set. If it has the wrong type, returns false and pushes nothing. */
 static bool push_setting(lua_State *L, const char *text, kind wanted, dimension d)
 {
@@ -233,6 +243,9 @@ static int make_param(lua_State *L)
     } else if (strlen(setting) > VALUE_MAX) {
         fail_at(L, line_of_caller(L), "--set %s: the value has %zu bytes, but must have at most %d",
                 name, strlen(setting), VALUE_MAX);
+    } else if (is_out_of_range(setting, wanted)) {
+        fail_at(L, line_of_caller(L), "--set %s=%s: the value is too large", name,
+                quote(setting, strlen(setting), found));
     } else if (!g_utf8_validate(setting, -1, NULL) || !push_setting(L, setting, wanted, d)) {
         bool is_fraction = wanted == KIND_WHOLE && strchr(setting, '.') &&
                            push_setting(L, setting, KIND_NUMBER, d);

@@ -109,6 +109,9 @@ static int ask_function(lua_State *L)
 static const char *reason_for_nothing(const own_check *c)
 {
     const script *s = c->of->script;
+    if (!c->lacks_states && g_error_matches(s->failure, SCENARIO_ERROR, SCENARIO_ERROR_LIMIT)) {
+        return "the run ended too early to decide";
+    }
     return c->lacks_states                    ? "the trace does not contain the states of the nodes"
            : s->failure                       ? "a function of the scenario failed"
            : !history_is_complete(s->history) ? "the run has too many operations to check it"

@@ -6,9 +6,9 @@
 #include <string.h>
 
 /* "from 0 to 5", "of at least 1". */
-static const char *range_words(int64_t min, int64_t max, char words[64])
+static const char *range_words(int64_t min, int64_t max, bool is_too_large, char words[64])
 {
-    if (max >= INT64_C(1) << 53) {
+    if (max >= INT64_C(1) << 53 && !is_too_large) {
         snprintf(words, 64, "of at least %lld", (long long)min);
     } else {
         snprintf(words, 64, "from %lld to %lld", (long long)min, (long long)max);
@@ -28,7 +28,10 @@ int64_t take_integer(lua_State *L, int index, const location *p, int64_t min, in
         fail_value(L, index, p, "", "an integer");
     }
     if (!exact || value < min || value > max) {
-        fail_value(L, index, p, "", "an integer %s", range_words(min, max, words));
+        bool is_too_large =
+            exact ? value > max
+                  : lua_type(L, index) == LUA_TNUMBER && lua_tonumber(L, index) >= (lua_Number)max;
+        fail_value(L, index, p, "", "an integer %s", range_words(min, max, is_too_large, words));
     }
     return value;
 }
