@@ -2,6 +2,7 @@
  * same type and dimension as the default. */
 #include "script/script.h"
 
+#include <errno.h>
 #include <lauxlib.h>
 #include <math.h>
 #include <stdio.h>
@@ -63,8 +64,8 @@ static bool is_out_of_range(const char *text, kind wanted)
 {
     quantity q;
     if (wanted == KIND_WHOLE) {
-        return is_number(text, true) &&
-               !g_ascii_string_to_signed(text, 10, INT64_MIN, INT64_MAX, NULL, NULL);
+        errno = 0;
+        return is_number(text, true) && strtoll(text, NULL, 10) != 0 && errno == ERANGE;
     }
     return wanted == KIND_QUANTITY && quantity_parse(text, &q, NULL) == UNITS_TOO_LARGE;
 }

@@ -41,7 +41,7 @@ static const struct {
      "case.lua:1: --set x=\"7.0\": the value must be an integer, like the default; a default such "
      "as 1.0 allows fractions"},
     {"5", "9223372036854775808",
-     "case.lua:1: --set x=\"9223372036854775808\": the value must be an integer"},
+     "case.lua:1: --set x=\"9223372036854775808\": the value is too large"},
     {"5", " 7", "case.lua:1: --set x=\" 7\": the value must be an integer"},
     {"5", "0x10", "case.lua:1: --set x=\"0x10\": the value must be an integer"},
     {"5", "-", "case.lua:1: --set x=\"-\": the value must be an integer"},
