@@ -90,7 +90,7 @@ static const char *unnamed_state(const world *w, uint32_t node, const map *named
     if (world_is_paused(w, node)) {
         return is_named(named, LASTING_PAUSE, node) ? NULL : "is still paused";
     }
-    return world_disk_is_broken(w, node) ? "still cannot write to its disk" : NULL;
+    return world_disk_refuses(w, node) ? "still cannot write to its disk" : NULL;
 }
 
 static void append_nodes(const world *w, const map *named, GString *text)
@@ -101,9 +101,8 @@ static void append_nodes(const world *w, const map *named, GString *text)
         if (state && count++ < NODES_NAMED_MAX) {
             g_string_append_printf(text, ", node %" PRIu32 " %s", node, state);
         } else if (state) {
-            g_string_append(text, world_disk_is_broken(w, node)
-                                      ? ", more nodes have faults"
-                                      : ", more nodes are down or paused");
+            g_string_append(text, world_disk_refuses(w, node) ? ", more nodes have faults"
+                                                              : ", more nodes are down or paused");
         }
     }
 }

@@ -186,7 +186,8 @@ static uint64_t crashes_left(const world_config *config, const GArray *planned)
     for (guint i = 0; i < planned->len; i++) {
         const fault *f = &g_array_index(planned, fault, i);
         uint64_t times = f->trigger == TRIGGER_WHEN ? f->event.times : f->times;
-        left -= f->action.kind == ACTION_CRASH ? MIN(left, times) : 0;
+        uint64_t nodes = f->action.who.kind == TARGET_ANY ? config->nodes : 1;
+        left -= f->action.kind == ACTION_CRASH ? MIN(left, MIN(left, times) * nodes) : 0;
     }
     return left;
 }

@@ -23,8 +23,9 @@ static const int64_t odd_times[] = {INT64_C(2711383844008), INT64_C(110864244503
 enum { AGES = 120, THOROUGH_STEPS = 256 };
 
 /* In C, it is also tried with so many multiples of the tick, or of a millisecond without times:
- * they find short windows among the times that most runs have. */
-enum { TICK_AGES = 256 };
+ * they find short windows among the times that most runs have. Each trial copies the node, so fewer
+ * steps try all of them if it has more than SMALL_NODE bytes. */
+enum { TICK_AGES = 256, SMALL_NODE = 8192 };
 
 enum { MESSAGE_TIMES = 64 }; /* room for the times in a message */
 
@@ -196,8 +197,9 @@ static bool is_same_at_all_ages(node_steps *s, uint32_t node, uint32_t input, co
 {
     const uint64_t step = (*steps)++;
     const int64_t tick = s->times.tick > 0 ? s->times.tick : DASIM_MS;
-    const int64_t first = step < THOROUGH_STEPS ? 1 : 1 + (int64_t)(step % TICK_AGES);
-    const int64_t last = MIN(step < THOROUGH_STEPS ? TICK_AGES : first, age_at(AGES - 1) / tick);
+    const bool is_thorough = step < THOROUGH_STEPS * SMALL_NODE / MAX(s->size, SMALL_NODE);
+    const int64_t first = is_thorough ? 1 : 1 + (int64_t)(step % TICK_AGES);
+    const int64_t last = MIN(is_thorough ? TICK_AGES : first, age_at(AGES - 1) / tick);
     bool same = true;
     for (int64_t ticks = first; same && s->readers_in_c != 0 && ticks <= last; ticks++) {
         same = is_same(s, node, input, r, ticks * tick);

@@ -617,7 +617,7 @@ static bool api_sync(dasim_node *self)
     h->in_module = false;
     bool good = disk_sync(h->world, h->node, h->component);
     if (!good) {
-        static const char text[] = "the disk has not stored the state: a sync fails";
+        static const char text[] = SYNC_FAILS;
         emit(h->world, RECORD_NOTE, h->component, h->node, NOBODY, NOBODY, h->world->cause, text,
              sizeof text - 1, REASON_NONE);
     }

@@ -26,6 +26,7 @@ typedef struct node_disk {
     uint64_t draws;
     uint64_t has_copy;     /* a bit for each component whose dasim_sync() has succeeded */
     uint64_t planned_loss; /* stable_loss: see disk_plan_loss() */
+    uint64_t has_failed;   /* a sync has failed while the disk was broken */
 } node_disk;
 
 static size_t disk_stride(const world *w)
@@ -131,6 +132,7 @@ bool disk_sync(world *w, uint32_t node, uint32_t component)
         take_time(w, node, d);
     }
     if (sync_fails(w, node, d)) {
+        d->has_failed |= disk_always_fails(&d->config);
         return false;
     }
     if (!w->keeps_unsynced && world_allows_effort(w, w->stack[component].stable_size / SECTOR)) {
@@ -184,6 +186,11 @@ bool disk_always_fails(const disk_config *config)
 bool world_disk_is_broken(const world *w, uint32_t node)
 {
     return w->disks && disk_always_fails(&disk_of(w, node)->config);
+}
+
+bool world_disk_refuses(const world *w, uint32_t node)
+{
+    return world_disk_is_broken(w, node) && disk_of(w, node)->has_failed;
 }
 
 void disks_calm(world *w)
@@ -315,5 +322,7 @@ void disk_follow(world *w, const record *note)
         strstr(text, "the disk has a fault") == text) {
         disks_need(w);
         disk_of(w, note->node)->config.full = is_full || strstr(text, " 100 % of all syncs fail");
+    } else if (strcmp(text, SYNC_FAILS) == 0 && world_disk_is_broken(w, note->node)) {
+        disk_of(w, note->node)->has_failed = true;
     }
 }

@@ -64,7 +64,8 @@ bool block_is_near(const unsigned char *block, size_t size, const void *address)
 
 void disks_need(world *w); /* creates them if there are none */
 void disks_calm(world *w); /* see world_calm() */
-/* In a replay: learns from a NOTE of world_disk() whether the disk is broken. */
+#define SYNC_FAILS "the disk has not stored the state: a sync fails" /* the text of a NOTE */
+/* In a replay: learns from a NOTE whether the disk is broken, and whether a sync has failed. */
 void disk_follow(world *w, const record *note);
 size_t disks_bytes(const world *w);
 bool disk_sync(world *w, uint32_t node, uint32_t component); /* dasim_sync() */

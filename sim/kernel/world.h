@@ -337,6 +337,7 @@ uint32_t world_kept_unsynced(const world *w);
 /* Has a dasim_sync() of this node succeeded, so that a crash can lose later writes? */
 bool world_has_disk(const world *w, uint32_t node);
 bool world_disk_is_broken(const world *w, uint32_t node); /* see disk_always_fails() */
+bool world_disk_refuses(const world *w, uint32_t node);   /* it is, and a sync has found that */
 int64_t world_sync_time(const world *w, uint32_t node);   /* ns; 0: the disk is not slow */
 /* The last node that crashed while its slow disk was busy; NOBODY: none. */
 uint32_t world_crashed_in_sync(const world *w);
@@ -576,10 +577,10 @@ void world_calm(world *w);
 /* ---------------------------------------------------------------------------- replay (traces) */
 
 /* A world without algorithms that follows the records of a trace, so that observers see the same as
- * during the run. It knows cuts, partitions and broken disks, but no other quality of links. Between two records
- * of a node, its local time is computed from the last known rate. States start as zeros, and stay
- * zero if `with_states` is false. Returns NULL as world_new() does. These functions also work:
- * world_free(), world_observe(), world_set_digest(), and all that read. */
+ * during the run. It knows cuts, partitions and broken disks, but no other quality of links.
+ * Between two records of a node, its local time is computed from the last known rate. States start
+ * as zeros, and stay zero if `with_states` is false. Returns NULL as world_new() does. These
+ * functions also work: world_free(), world_observe(), world_set_digest(), and all that read. */
 world *world_replay_new(const world_config *config, bool with_states, const char **error);
 void world_replay_clocks(world *w); /* the run had clocks from the start */
 /* Follows the next record. Its number must be one higher than that of the last record. */

@@ -193,12 +193,16 @@ static bool can_vote(const world *w, uint32_t node)
     return is_active(w, node) && !(world_has_synced(w) && world_disk_is_broken(w, node));
 }
 
+static bool are_connected(const world *w, uint32_t a, uint32_t b)
+{
+    return a == b || (world_has_working_route(w, a, b) && world_has_working_route(w, b, a));
+}
+
 static bool reaches_majority(const world *w, uint32_t node)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; can_vote(w, node) && i < world_nodes(w); i++) {
-        count += i == node || (can_vote(w, i) && world_has_working_route(w, node, i) &&
-                               world_has_working_route(w, i, node));
+        count += can_vote(w, i) && are_connected(w, node, i);
     }
     return count > world_nodes(w) / 2;
 }
@@ -225,17 +229,33 @@ static bool repeats_elections(const execution *x)
            world_now(w) - drew_at <= x->scenario->settle / 2;
 }
 
-/* Each further attempt can succeed, unless a node that needs a leader is in a minority: a node with
- * a waiting client or, if no client waits, any active node. An interrupt ends the search for it. */
+/* Is the node, or one that it is connected with, able to win an election? `winners`: by node; 0:
+ * not known yet, 1: it is, -1: it is not. An interrupt ends the search. */
+static bool can_have_leader(const world *w, uint32_t node, int8_t *winners)
+{
+    for (uint32_t i = 0; i < world_nodes(w) && !world_is_interrupted(w); i++) {
+        if (winners[i] == 0) {
+            winners[i] = reaches_majority(w, i) ? 1 : -1;
+        }
+        if (winners[i] > 0 && is_active(w, node) && are_connected(w, node, i)) {
+            return true;
+        }
+    }
+    return world_is_interrupted(w);
+}
+
+/* Each further attempt can succeed, unless a node that needs a leader cannot have one: a node with
+ * a waiting client or, if no client waits, any active node. */
 static bool can_elect(const execution *x)
 {
     const session *s = x->session;
+    int8_t *winners = g_new0(int8_t, world_nodes(s->world));
     bool can = !answers_are_late(x), has_clients = !session_is_idle(s);
-    for (uint32_t node = 0; can && node < world_nodes(s->world) && !world_is_interrupted(s->world);
-         node++) {
+    for (uint32_t node = 0; can && node < world_nodes(s->world); node++) {
         bool needs = has_clients ? settling_client_waits(s, node) : is_active(s->world, node);
-        can = !needs || reaches_majority(s->world, node);
+        can = !needs || can_have_leader(s->world, node, winners);
     }
+    g_free(winners);
     return can;
 }
 

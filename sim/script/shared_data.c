@@ -36,7 +36,7 @@ typedef struct search {
     data_search data;
     int watched, shared;
     GHashTable *watched_tables; /* NULL: the watching functions are searched */
-    bool uses_all_globals;      /* a function does, so the list can be incomplete */
+    bool is_incomplete;         /* a function uses _G or a library as a table */
 } search;
 
 static void append(lua_State *L, int list)
@@ -75,7 +75,9 @@ static void meet(const search *s, const char *name, int number)
 static void on_fact(data_search *data, const fact *f)
 {
     lua_State *L = data->L;
-    ((search *)data)->uses_all_globals |= fact_uses_all_globals(f);
+    bool is_whole_library = f->kind == FACT_READS_GLOBAL && f->text == NULL &&
+                            g_strv_contains(lua_library_names, f->name); /* math.done = true */
+    ((search *)data)->is_incomplete |= fact_uses_all_globals(f) || is_whole_library;
     if ((f->kind != FACT_READS_GLOBAL && f->kind != FACT_SETS_GLOBAL) ||
         g_strv_contains(lua_library_names, f->name)) {
         return;
@@ -134,7 +136,7 @@ bool shared_data_exists(lua_State *L, const int *first, const int *second)
 {
     int top = lua_gettop(L);
     search s = compare_reach(L, first, second);
-    bool exists = s.uses_all_globals || lua_rawlen(L, s.shared) > 0;
+    bool exists = s.is_incomplete || lua_rawlen(L, s.shared) > 0;
     lua_settop(L, top);
     return exists;
 }

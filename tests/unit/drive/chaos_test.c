@@ -154,6 +154,13 @@ Test (chaos, a_run_has_as_many_crashes_as_the_algorithm_survives) {
         cr_expect_eq(g_array_index(out, fault, 1).in_handlers, 0);
         g_array_free(out, TRUE);
     }
+    GArray *out = g_array_new(FALSE, FALSE, sizeof(fault));
+    fault of_all = {.times = 1, .action = {.kind = ACTION_CRASH, .who.kind = TARGET_ANY}};
+    g_array_append_val(out, of_all);
+    config.nodes = 3;
+    chaos_draw(1u << CHAOS_CRASH | CHAOS_FEW_CRASHES, 1, &config, out);
+    cr_expect_eq(g_array_index(out, fault, 1).times, 0);
+    g_array_free(out, TRUE);
     a.assumes |= DASIM_RELIABLE; /* a crash loses messages */
     cr_expect_eq(chaos_allowed(&config), allowed(DASIM_RELIABLE, false));
 }

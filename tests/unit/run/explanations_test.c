@@ -350,3 +350,17 @@ Test (explanations, lost_messages_break_a_timeout_that_counts_tries) {
                         "drop('INVALIDATE', each())"),
                  "less time than the timeouts; INVALIDATE from node ", true);
 }
+
+Test (explanations, a_disk_that_no_algorithm_uses_is_not_named) {
+    expect_words(LOCK("coordinator {}", "drop('GRANT', nth(1)), at(0, disk(1, { full = true }))"),
+                 "cannot write", false);
+}
+
+/* Node 2 reaches no majority, but node 0 does. The votes only split. */
+Test (explanations, a_client_needs_only_a_link_to_a_node_that_can_win) {
+    expect_words("return scenario { nodes = 4, links = { latency = '20ms' }, duration = '1s', "
+                 "run = memory.replicated { log = log.raft { spread = '5ms' } }, "
+                 "workload = memory_clients { clients = { 2 }, think = '200ms', accesses = 1 }, "
+                 "faults = { at(0, crash(3), cut(2, 1)) } }",
+                 "violated", false);
+}

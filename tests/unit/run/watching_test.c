@@ -115,7 +115,8 @@ static verdict verdict_of_silent_server(const char *watcher)
         "local answers, seen, box = false, 0, {} %s\n"
         "return scenario { nodes = 2, run = channel.mailbox {}, events = 20000, processes = {\n"
         "  process(0, function(p) p:serve() while true do p:receive({ timeout = '1s' })\n"
-        "    if answers or box.answers or _answers then p:send(1, 'yes') return end end end),\n"
+        "    if answers or box.answers or _answers or math.answers then\n"
+        "      p:send(1, 'yes') return end end end),\n"
         "  process(1, function(p) p:send(0, 'hello') p:receive() end) } }",
         watcher);
     outcome o = perform(text, 1, NULL);
@@ -133,4 +134,5 @@ Test (watching, a_function_for_on_hides_an_endless_loop_only_if_it_can_end_the_l
     cr_expect_eq(verdict_of_silent_server(AT_RECORD_5000("box.answers = true")), VERDICT_HOLDS);
     cr_expect_eq(verdict_of_silent_server(AT_RECORD_5000("_answers = true")), VERDICT_HOLDS);
     cr_expect_eq(verdict_of_silent_server(AT_RECORD_5000("_G._answers = true")), VERDICT_HOLDS);
+    cr_expect_eq(verdict_of_silent_server(AT_RECORD_5000("math.answers = true")), VERDICT_HOLDS);
 }
