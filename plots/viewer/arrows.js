@@ -48,6 +48,11 @@ function lineOf(chart, m) {
     if (end >= 0 && run.kind[end] === KIND.RECEIVE) {
         return { m, x1, y1, x2: chart.x(positionOf(run, end)), y2, fate: 'received' };
     }
+    const link = end >= 0 && run.what[run.whatOf[end]].link;
+    if (link && link.every((node) => chart.laneOf[node] >= 0)) { /* it is lost on this link of a longer route */
+        const [from, to] = link.map((node) => chart.y(node));
+        return { m, x1, y1, x2: Math.max(chart.x(positionOf(run, end)), x1 + 12), y2: to - Math.sign(to - from) * chart.lane / 2, fate: 'lost' };
+    }
     const isLost = end >= 0, distance = Math.abs(y2 - y1), half = Math.min(chart.lane, distance) / 2;
     const share = distance === 0 ? 1 : (isLost ? distance - half : half) / distance;
     const whole = isLost ? Math.max(chart.x(positionOf(run, end)) - x1, 24) : 20 / share;

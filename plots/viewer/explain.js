@@ -60,7 +60,8 @@ function spansAt(run, kind, index) {
     const { spans } = run, number = run.about.spanKinds.indexOf(kind), found = [];
     for (let i = 0; i < spans.count; i++) {
         if (spans.kind[i] === number && lastsAfter(run, i, index)) {
-            found.push({ kind, node: spans.node[i], client: spans.client[i], resource: spans.resource[i], since: spans.from[i], at: spans.fromAt[i], lasts: spans.lasts[i] === 1 });
+            found.push({ kind, node: spans.node[i], client: spans.client[i], resource: spans.resource[i], since: spans.from[i], at: spans.fromAt[i],
+                to: spans.to[i], toAt: spans.toAt[i], lasts: spans.lasts[i] === 1 });
         }
     }
     return found;
@@ -198,7 +199,15 @@ function deadlockInWords(run, edges) {
     return parts.length <= 3 ? listWords(parts) : `each of them holds a resource for which another one waits`;
 }
 
-/* { text, nodes, anchors, because }: anchors are the events from which the nodes concluded that they may act. */
+function endlessWaitsInWords(run, spans) {
+    const resources = [...new Set(spans.map((span) => span.resource))], areMany = resources.length > 1;
+    const what = run.about.resources > 1 ? `resource${areMany ? 's' : ''} ${listWords(resources)}` : 'the resource';
+    const isOne = new Set(spans.map(({ node, client }) => `${node},${client}`)).size === 1;
+    return `${clientsInWords(run, spans)} ${isOne ? 'waits' : 'wait'} for ${what} and never ${isOne ? 'gets' : 'get'} ${areMany ? 'them' : 'it'}`;
+}
+
+/* { text, nodes, anchors, because, textAtEnd, leaders }: anchors are the events from which the nodes concluded that they may act.
+ * textAtEnd also names the clients that begin to wait in vain later. */
 function whatHappened(run, violation) {
     const { property, index } = violation;
     const of = (text, spans) => ({ text, nodes: [...new Set(spans.map((span) => span.node))], anchors: spans.map((span) => span.since) });
@@ -210,7 +219,7 @@ function whatHappened(run, violation) {
     } else if (property === 'one_leader_per_term') {
         const named = nodesNamed(run, violation.reason), leaders = leadersAt(run, index).filter(({ node }) => named.includes(node)); /* others can have other terms */
         if (leaders.length > 1) {
-            return of(`${clientsInWords(run, leaders)} are both leaders at the same time`, leaders);
+            return { ...of(`${clientsInWords(run, leaders)} are both leaders at the same time`, leaders), leaders };
         }
     } else if (property === 'no_deadlock') {
         const edges = deadlockAt(run, index), spans = [...new Set(edges.map(({ client }) => client))].map((client) => ({ ...client, since: index }));
@@ -222,11 +231,8 @@ function whatHappened(run, violation) {
     } else if (property === 'every_request_granted') {
         const spans = endlessWaits(run).filter((span) => span.since <= index || !isServedAfter(run, span, index));
         if (spans.length > 0) {
-            const resources = [...new Set(spans.map((span) => span.resource))], areMany = resources.length > 1;
-            const what = run.about.resources > 1 ? `resource${areMany ? 's' : ''} ${listWords(resources)}` : 'the resource';
-            const isOne = new Set(spans.map(({ node, client }) => `${node},${client}`)).size === 1;
             const because = violation.holder ?? violation.unrequested?.replace(', so its', ', and its');
-            const happened = of(`${clientsInWords(run, spans)} ${isOne ? 'waits' : 'wait'} for ${what} and never ${isOne ? 'gets' : 'get'} ${areMany ? 'them' : 'it'}`, spans);
+            const happened = { ...of(endlessWaitsInWords(run, spans), spans), textAtEnd: endlessWaitsInWords(run, endlessWaits(run)) };
             return because ? { ...happened, because, nodes: [...nodesNamed(run, because), ...nodesOfProcess(run, because.split(' ')[0])] } : happened; /* the rest is about the holder */
         }
     }
@@ -242,13 +248,14 @@ function whatHappened(run, violation) {
 /* { what, because, before, isLater, others, lasting, nodes, reasons }: clauses without a full stop. because: what the violation
  * consists of, such as the waits of a deadlock, or ''. before: the most unusual event before it, or ''. isLater: that event came only
  * after an endless wait had begun. others: a list of the other possible causes. lasting: the faults that last until the end, or ''.
- * reasons: all of these events, the most unusual first. */
-function explain(run, violation) {
+ * reasons: all of these events, the most unusual first. `index`: the record at which the page shows the explanation. */
+function explain(run, violation, index = violation.index) {
     run.explanations ??= new Map();
     if (!run.explanations.has(violation)) {
         run.explanations.set(violation, makeExplanation(run, violation));
     }
-    return run.explanations.get(violation);
+    const explanation = run.explanations.get(violation);
+    return index > violation.index && explanation.whatAtEnd ? { ...explanation, what: explanation.whatAtEnd } : explanation;
 }
 
 /* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named. */
@@ -272,5 +279,6 @@ function makeExplanation(run, violation) {
     const others = best && violation.blamed && violation.others ? violation.others.split(/(?:^|; )also possible: /).filter(Boolean) : otherTimingFaults(reasons, best);
     const isLater = !isSafety(violation) && best !== undefined &&
         (missing ? missing.number > run.number[violation.index] : timeOfReason(run, best) > run.at[violation.index]);
-    return { violation, isLater, what: happened.text, because: happened.because ?? '', before: best?.text ?? '', others, lasting: isTold ? '' : lasting, nodes: happened.nodes, reasons };
+    return { violation, isLater, what: happened.text, whatAtEnd: happened.textAtEnd,
+        because: happened.because ?? '', before: best?.text ?? '', others, lasting: isTold ? '' : lasting, nodes: happened.nodes, reasons };
 }

@@ -24,16 +24,16 @@ function renderEvent() {
 
 function eventBlock(run, index) {
     const violations = violationsNow(run, index);
-    const parts = [violations.length > 0 && reasonsBlock(run, violations), eventHead(run, index), clockList(run, index), ...stateTables(run, index)];
+    const parts = [violations.length > 0 && reasonsBlock(run, violations, index), eventHead(run, index), clockList(run, index), ...stateTables(run, index)];
     parts.push(whyBlock(run, index), ...nodesTable(run, index));
     return h('div.about-event', parts);
 }
 
 /* What made a violation possible: messages that were late or lost, and faults. The chain of causes does not
  * contain them. */
-function reasonsBlock(run, violations) {
+function reasonsBlock(run, violations, index) {
     const { reasons } = explainAll(run, violations);
-    return h('div.reasons', violationsInWords(run, violations).map((text) => h('p.warn', `✕ ${text}`)),
+    return h('div.reasons', violationsInWords(run, violations, index).map((text) => h('p.warn', `✕ ${text}`)),
         reasons.length > 0 && h('h2', 'What was unusual'),
         reasons.length > 0 && h('ol', reasons.map((reason) => h('li', recordLink(run, reason.index, capitalised(reason.text))))));
 }
@@ -175,7 +175,8 @@ function whyBlock(run, index) {
             chain.length > CHAIN_MAX && h('li.quiet', 'and so on'))
             : h('p.quiet', run.kind[index] === KIND.PROCESS ? 'This page has no record of the last step of the process.'
                 : run.causeNumber[index] > 0 ? `#${run.causeNumber[index]}, which is not in this page`
-                    : 'No cause: the scenario made it happen.'),
+                    : stopsFaults(run, index) ? 'No cause: dasim ends random and temporary faults here, so that the run can settle.'
+                        : 'No cause: the scenario made it happen.'),
         effects.length > 0 && h('h2', 'Effects'),
         effects.length > 0 && h('p', effects.map((i, k) => [k > 0 && ' · ', recordLink(run, i, `#${run.number[i]} ${run.what[run.whatOf[i]].kind}`)]),
             effects.length === EFFECTS_MAX && h('span.quiet', ' and more')),
@@ -183,6 +184,7 @@ function whyBlock(run, index) {
         waiting.length + holders.length === 0 && h('p.quiet', 'No client waits or holds a resource.'),
         holders.slice(0, 50).map((s) => h('p', `${clientName(run, s)} holds resource ${s.resource} since `,
             recordLink(run, s.since, formatTime(s.at)))),
+        holders.length > 50 && h('p.quiet', `and ${holders.length - 50} more`),
         waiting.slice(0, 100).map((s) => waitingLine(run, s)),
         waiting.length > 100 && h('p.quiet', `and ${waiting.length - 100} more`));
 }
@@ -208,7 +210,7 @@ function nodesTable(run, index) {
     const doing = (n) => isDown(run, n, index) ? 'down' : [isPaused(run, n, index) ? 'paused' : '',
         ...holders.filter((s) => s.node === n).map((s) => `holds${run.about.resources > 1 ? ` ${s.resource}` : ''}`),
         ...waiting.filter((s) => s.node === n).map((s) => `waits${run.about.resources > 1 ? ` ${s.resource}` : ''}`)]
-        .filter(Boolean).slice(0, 4).join(', ') || 'up';
+        .filter(Boolean).slice(0, 5).fill('…', 4).join(', ') || 'up';
     const rows = shown.map((n) => {
         const state = stateAt(run, n, index), changed = n === run.node[index] ? changedAt(run, n, index) : new Map();
         return h(n === run.node[index] ? 'tr.here' : 'tr', { 'data-node': n }, h('th', `n${n}`), h('td', doing(n)),

@@ -206,6 +206,17 @@ function findOvertaking(run) {
     return by;
 }
 
+/* The times at which the copies of a message have arrived, up to the record. */
+function arrivalsOf(run, sent, index) {
+    const times = [];
+    for (let m = run.firstMessage[sent]; run.messageSend[m] === sent; m++) {
+        if (run.kind[run.messageEnd[m]] === KIND.RECEIVE && run.messageEnd[m] <= index) {
+            times.push(run.at[run.messageEnd[m]]);
+        }
+    }
+    return times.sort((a, b) => a - b);
+}
+
 /* Messages that were late, lost, changed or overtaken before the violation, or that are in flight at that moment. */
 function oddMessages(run, scene) {
     const { index, named } = scene, found = [], late = lateLatency(run), overtaking = findOvertaking(run);
@@ -231,6 +242,7 @@ function oddMessages(run, scene) {
         if (run.messageEnd.subarray(run.firstMessage[sent], m).some((copy) => run.kind[copy] === KIND.RECEIVE)) {
             if (isOver) {
                 add('twice', end === run.cause[index] ? 10 : 1); /* more if the violation is the reaction to it */
+                found.at(-1).arrivals = arrivalsOf(run, sent, index);
             }
             continue;
         }
@@ -271,6 +283,12 @@ function isNamedAsLasting(violation, { what, node, lasts }) {
     return lasts && violation.lasting?.includes(words);
 }
 
+/* The record that gives the clock another rate than it has after this one; -1: there is none. */
+function endOfDrift(run, index) {
+    const node = run.node[index], later = run.events.subarray(run.eventStart[node] + run.ordinal[index], run.eventStart[node + 1]);
+    return later.find((i) => run.kind[i] === KIND.CLOCK && fieldOf(run, i, 'rate') !== fieldOf(run, index, 'rate')) ?? -1;
+}
+
 /* Has this change of a clock made the lease of a holder longer? The holder need not have had an event since. */
 function prolongsLease(run, scene, i) {
     const hasLease = run.about.stack.some(({ params }) => params?.some(({ name, value }) => name === 'lease' && value > 0));
@@ -278,7 +296,8 @@ function prolongsLease(run, scene, i) {
     if (!hasLease || !scene.hasHolders || grant === undefined) {
         return false;
     }
-    const step = Number(fieldOf(run, i, 'step')), held = run.at[scene.index] - run.at[Math.max(i, grant)];
+    const step = Number(fieldOf(run, i, 'step')), end = endOfDrift(run, i);
+    const held = run.at[end >= 0 ? Math.min(end, scene.index) : scene.index] - run.at[Math.max(i, grant)];
     const before = run.events.subarray(run.eventStart[run.node[i]] + run.ordinal[i], run.eventStart[run.node[i]] + run.ordinal[grant]);
     if (i < grant && (step !== 0 || before.some((event) => run.kind[event] === KIND.CLOCK))) {
         return false; /* it has no effect after the grant */
@@ -316,7 +335,7 @@ function oddFaults(run, violation, scene) {
 }
 
 /* The time that the sentence of the reason names. */
-const timeOfReason = (run, { kind, m, at }) => (['twice', 'dropped'].includes(kind) ? run.at[run.messageEnd[m]] : at);
+const timeOfReason = (run, { kind, m, at, arrivals }) => arrivals?.at(-1) ?? (kind === 'dropped' ? run.at[run.messageEnd[m]] : at);
 
 /* The reasons of a violation, the best one first. */
 function reasonsOf(run, violation, happened) {
@@ -349,7 +368,7 @@ function markOfReason(run, { kind, m, latency }) {
     return kind === 'changed' || (kind === 'late' && isDelayed(run, m, latency) && slowReceiver(run, m) < 0) ? kind : '';
 }
 
-function messageReason(run, { kind, m, by, latency }, violation) {
+function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
     const { message, receiver } = messageInWords(run, m), sent = run.messageSend[m], end = run.messageEnd[m];
     const usual = usualOnLink(run, m); /* without it, the message can have waited at the receiver, too */
     switch (kind) {
@@ -367,7 +386,7 @@ function messageReason(run, { kind, m, by, latency }, violation) {
     }
     case 'dropped': return `${message} to ${receiver} was lost ${timeInWords(run.at[end])}`;
     case 'changed': return `${message} to ${receiver} was changed on its way`;
-    case 'twice': return `${message} reached ${receiver} twice, the second time ${timeInWords(run.at[end])}`;
+    case 'twice': return `${message} reached ${receiver} ${arrivals.length === 2 ? 'twice, the second' : `${arrivals.length} times, the last`} time ${timeInWords(arrivals.at(-1))}`;
     case 'overtaken': return `${run.what[run.whatOf[run.messageSend[by]]].label} from node ${run.node[sent]} overtook its ${message.replace(/ from node \d+$/, '')} on the way to ${receiver.replace(/,$/, '')}`;
     default: return usual > 0 ? `${message} had not reached ${receiver} yet` : `${receiver} had not handled ${message} yet`;
     }
@@ -384,6 +403,34 @@ function lostStateInWords(run, { from, to }) {
     return has('state') ? ` without its ${has('stable') ? 'volatile ' : ''}state` : '';
 }
 
+/* "ran too fast from 5 ms to 9 ms", or "has run too fast since 5 ms" if that still lasts wherever the page explains the
+ * violation: at its record, and at the end of the run if something never happens. `end`: { index, at }, or null. */
+function periodInWords(violation, [past, lasting], from, end) {
+    const start = from === 0 ? 'the start' : formatDuration(from);
+    if (!end || (isSafety(violation) && end.index > violation.index)) {
+        return `${lasting} since ${start}`;
+    }
+    return end.at === from ? `${past} ${timeInWords(from)}` : `${past} from ${start} to ${formatDuration(end.at)}`;
+}
+
+function clockReason(run, { index, at }, violation) {
+    const words = clockInWords(run, index), end = endOfDrift(run, index);
+    return `the clock of node ${run.node[index]} ${words.startsWith('jumps') ? `${words.replace('jumps', 'jumped')} ${timeInWords(at)}`
+        : periodInWords(violation, ['ran', 'has run'].map((verb) => words.replace('runs', verb)), at, end < 0 ? null : { index: end, at: run.at[end] })}`;
+}
+
+/* An earlier violation of one_leader_per_term. It ends when the first of the leaders stops leading. */
+function leadersReason(run, reason, violation) {
+    const { text, leaders } = whatHappened(run, reason.violation), clause = `${text.charAt(0).toLowerCase()}${text.slice(1)}`;
+    const [who, rest] = clause.split(' are both leaders');
+    if (rest === undefined) {
+        return clause;
+    }
+    const first = leaders?.filter(({ lasts }) => !lasts).sort((a, b) => a.toAt - b.toAt || a.to - b.to)[0];
+    const end = !leaders ? { index: reason.index, at: reason.at } : first && { index: first.to, at: first.toAt };
+    return `${who} ${periodInWords(violation, ['were both leaders', 'have both been leaders'], reason.at, end)}`;
+}
+
 function reasonText(run, reason, violation) {
     const { fault } = reason, at = timeInWords(reason.at);
     switch (reason.kind) {
@@ -397,15 +444,8 @@ function reasonText(run, reason, violation) {
     case 'pause': return `node ${fault.node} was paused ${fault.lasts ? `from ${formatDuration(fault.fromAt)} on` : `from ${formatDuration(fault.fromAt)} to ${formatDuration(fault.toAt)}`}`;
     case 'partition': return `the network was split ${at} into ${listWords(groupsInWords(run, fault.groups))}`;
     case 'cut': return `${linkInWords(fault.node, fault.peer)} ${fault.node < 0 || fault.peer < 0 ? 'were' : 'was'} cut ${at}`;
-    case 'clock': {
-        const words = clockInWords(run, reason.index), jumps = words.startsWith('jumps');
-        return `the clock of node ${run.node[reason.index]} ${jumps ? `${words.replace('jumps', 'jumped')} ${at}` : `${words.replace('runs', 'has run')} ${at.replace('at', 'since')}`}`;
-    }
-    case 'violation': {
-        const before = whatHappened(run, reason.violation).text;
-        const since = before.includes(' since ') ? '' : ` since ${formatDuration(reason.at)}`;
-        return `${before.charAt(0).toLowerCase()}${before.slice(1).replace(' are ', ' have ').replace('have both leaders', 'have both been leaders').replace(' at the same time', '')}${since}`;
-    }
+    case 'clock': return clockReason(run, reason, violation);
+    case 'violation': return leadersReason(run, reason, violation);
     default: return messageReason(run, reason, violation);
     }
 }

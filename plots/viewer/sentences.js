@@ -60,6 +60,9 @@ function operationInWords(run, index) {
     return { text: `${isRequest ? 'is asked to' : 'reports'} ${inWords(what.label).toLowerCase()}${details && `: ${details}`}`, tone: isRequest ? '' : 'good' };
 }
 
+/* Has dasim made this record when it ended the faults for `settle`? The end of random faults is the last of these records. */
+const stopsFaults = (run, index) => run.number[index] >= run.about.faultsStop?.[0] && run.number[index] <= run.about.faultsStop[1];
+
 function linksInWords(run, index) {
     const reason = run.what[run.whatOf[index]].reason, from = run.node[index], to = run.peer[index];
     if (reason === 'partition' && isSplit(run, index)) {
@@ -74,6 +77,9 @@ function linksInWords(run, index) {
         return { who: 'The cut of all links', text: 'ends, but other faults of the network remain', tone: 'good' };
     }
     const isNetwork = from < 0 && to < 0, isMany = !isNetwork && (from < 0 || to < 0);
+    if (reason === 'quality' && isNetwork && run.number[index] === run.about.faultsStop?.[1]) {
+        return { who: 'The network', text: 'has no random faults from now on, so that the run can settle', tone: 'quiet' };
+    }
     if (reason === 'heal' && !isNetwork) { /* a partition or another cut can still block the link */
         return { who: `The cut of ${linkInWords(from, to, nameOfNode)}`, text: 'ends', tone: 'good' };
     }

@@ -192,6 +192,16 @@ function reasonsByMessage(run, index) {
     return new Map(reasons.filter((reason) => reason.m !== undefined).map((reason) => [reason.m, reason]));
 }
 
+/* A lost message after this share of its way. The way ends on the link that loses it. */
+function pointOfLost(run, layout, m, share, lane = 0) {
+    const sent = run.messageSend[m], sender = run.node[sent], [from, to] = run.what[run.whatOf[run.messageEnd[m]]].link ?? [sender, run.peer[sent]];
+    if (from === sender) {
+        return pointBetween(layout, from, to, share * LOST_AT, lane);
+    }
+    const start = pointBetween(layout, sender, from, 0), end = pointBetween(layout, from, to, LOST_AT, lane);
+    return { x: start.x + (end.x - start.x) * share, y: start.y + (end.y - start.y) * share };
+}
+
 /* isWrong: a violation is explained, so only the messages that matter have names if there are many. */
 function drawFlights(pen, run, layout, flights, reasons, isWrong) {
     const isNamed = (flight) => layout.hasLabels && (reasons.has(flight.m) || !isCarrier(run, flight.sent));
@@ -200,8 +210,8 @@ function drawFlights(pen, run, layout, flights, reasons, isWrong) {
     const isCalm = prefersCalm();
     const labelled = [];
     for (const flight of flights) {
-        const share = flight.isLost ? Math.min(flight.share, 1) * LOST_AT : isCalm ? 0.5 : flight.share;
-        const p = pointBetween(layout, run.node[flight.sent], run.peer[flight.sent], share, flight.lane);
+        const p = flight.isLost ? pointOfLost(run, layout, flight.m, flight.share, flight.lane)
+            : pointBetween(layout, run.node[flight.sent], run.peer[flight.sent], isCalm ? 0.5 : flight.share, flight.lane);
         if (areNamed && isNamed(flight) && !isSecondary(flight)) {
             labelled.push([flight, p]);
         } else if (flight.isGone) {
@@ -277,7 +287,7 @@ function drawEarlierReasons(pen, run, layout, reasons, flights) {
     for (const { kind, m } of reasons.values()) {
         if (kind !== 'inFlight' && !flights.some((flight) => flight.m === m)) {
             const sent = run.messageSend[m], isGone = kind === 'dropped';
-            const p = pointBetween(layout, run.node[sent], run.peer[sent], isGone ? LOST_AT : 0.75);
+            const p = isGone ? pointOfLost(run, layout, m, 1) : pointBetween(layout, run.node[sent], run.peer[sent], 0.75);
             drawMessage(pen, run, layout, { m, sent, isGone }, p, reasons.get(m));
         }
     }

@@ -5,6 +5,7 @@
 
 const STORY_ROWS = 160; /* entries in the page at the same time */
 const CAPTIONS_MAX = 3;
+const HELD_NAMED_MAX = 4; /* resources in the line below the caption */
 const BODIES_COMPARED_MAX = 100000; /* in longer runs, only messages whose words have no fields share a sentence */
 
 /* What is in the page already: the list of `run` from entry `from` on, at entry `now`; the caption of a record. */
@@ -16,12 +17,28 @@ function entriesOf(run) {
     return run.entries;
 }
 
+/* Does a component only pass on a request or an indication, which the story has just told in the same words? If it passes
+ * it on twice, the second time is told. */
+function isPassedOn(run, index) {
+    const cause = run.cause[index], what = run.what[run.whatOf[index]], before = run.what[run.whatOf[cause]];
+    if (!['REQUEST', 'INDICATION'].includes(what.kind) || before?.kind !== what.kind || before.label !== what.label ||
+        before.component === what.component || run.at[cause] !== run.at[index] || isBackground(run, cause) || callOf(run, index)) {
+        return false;
+    }
+    const text = operationInWords(run, cause).text, isSame = (i) => run.cause[i] === cause && run.whatOf[i] === run.whatOf[index] && operationInWords(run, i).text === text;
+    let first = cause + 1;
+    while (first < index && !isSame(first)) {
+        first++;
+    }
+    return first === index && isSame(index);
+}
+
 function isTold(run, index) {
     const kind = run.kind[index];
     if (isBackground(run, index)) {
         return lostText(run, index) !== null;
     }
-    return kind !== KIND.RECEIVE && !(kind === KIND.BOOT && run.at[index] === 0) && !isQuietCall(run, index);
+    return kind !== KIND.RECEIVE && !(kind === KIND.BOOT && run.at[index] === 0) && !isQuietCall(run, index) && !isPassedOn(run, index);
 }
 
 /* Records with the same key at the same time can share a sentence. null: the record has its own. */
@@ -108,13 +125,13 @@ function explanationInWords({ what, because, before, isLater, others, lasting })
 }
 
 /* The explanation of the most important of these violations. */
-function explainAll(run, violations) {
-    return explain(run, mainViolation({ violations }));
+function explainAll(run, violations, index) {
+    return explain(run, mainViolation({ violations }), index);
 }
 
 /* The same in words, and then what the others say. */
-function violationsInWords(run, violations) {
-    const [first, ...others] = sortViolations(violations).map((violation) => explain(run, violation)), said = [first.what];
+function violationsInWords(run, violations, index) {
+    const [first, ...others] = sortViolations(violations).map((violation) => explain(run, violation, index)), said = [first.what];
     return [explanationInWords(first), ...others.filter(({ what }) => !said.includes(what) && said.push(what)).map(({ what }) => `${what}.`)];
 }
 
@@ -177,7 +194,7 @@ function renderCaption() {
     const caption = byId('caption'), violations = violationsNow(run, index);
     caption.classList.toggle('bad', violations.length > 0);
     if (violations.length > 0) {
-        const explanation = explainAll(run, violations);
+        const explanation = explainAll(run, violations, index);
         caption.replaceChildren('✕ ', explanationInWords(explanation), ' ', h('button', { onclick: () => showWhy(explanation) }, 'why?'));
         byId('situation').textContent = situationInWords(run, index);
         return;
@@ -199,9 +216,13 @@ function situationInWords(run, index) {
     const clients = (spans) => new Set(spans.map((span) => (span.client >= 0 ? nameOfProcess(run, span.node, span.client, index) : nameOfNode(span.node))));
     const names = (spans) => (spans.some((span) => span.client >= 0) ? listWords([...clients(spans)]) : shortNames(run, spans.map((span) => span.node)));
     const isMany = (spans) => clients(spans).size > 1;
-    for (const resource of [...new Set(holders.map((span) => span.resource))].slice(0, 3)) {
+    const held = [...new Set(holders.map((span) => span.resource))], named = held.length > HELD_NAMED_MAX ? held.slice(0, HELD_NAMED_MAX - 1) : held;
+    for (const resource of named) {
         const spans = holders.filter((span) => span.resource === resource);
         parts.push(`${names(spans)} ${agree('holds', isMany(spans))} ${run.about.resources > 1 ? `resource ${resource}` : 'the resource'}`);
+    }
+    if (named.length < held.length) {
+        parts.push(`${held.length - named.length} more resources are held`);
     }
     const waits = waiting.filter((span) => span.kind === 'waits');
     if (waits.length > 0) {

@@ -81,6 +81,11 @@ uint32_t export_process_index(const export_name *names, size_t count, uint32_t n
 char *export_name_processes(const char *text, const export_name *names, size_t count,
                             uint64_t last);
 
+/* Consecutive records, by their numbers. first = 0: none. */
+typedef struct record_range {
+    uint64_t first, last;
+} record_range;
+
 /* The result of a run. */
 typedef struct export_end {
     int64_t ended_at; /* ns of simulated time */
@@ -96,6 +101,7 @@ typedef struct export_end {
     int64_t worked_until;     /* ns, see metrics_end() */
     bool has_fault;           /* before the epilogue */
     int64_t first_fault_at;   /* ns, see metrics_note_fault() */
+    record_range faults_stop; /* what dasim did when it ended the faults for `settle` */
     moment_of_run epilogue;   /* it begins after this record, at this time; record 0: none */
     const export_verdict *verdicts;
     size_t verdict_count;

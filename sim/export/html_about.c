@@ -342,6 +342,8 @@ void html_describe(html_run *h, const world *w, const export_end *how)
                            how->records, h->changed, h->spans, CLAMP(h->from, 0, how->ended_at),
                            CLAMP(h->until, 0, how->ended_at), how->ended_at);
     g_string_append_printf(json, "\"lacksTypes\":%s,", h->lacks_types ? "true" : "false");
+    g_string_append_printf(json, "\"faultsStop\":[%" PRIu64 ",%" PRIu64 "],",
+                           how->faults_stop.first, how->faults_stop.last);
     add_key(json, "digest", how->digest);
     g_string_append_c(json, ',');
     add_algorithms(json, w);

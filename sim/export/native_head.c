@@ -472,7 +472,8 @@ static void code_end(coder *c, export_end *end)
     export_verdict *verdicts =
         code_list(c, end->verdicts, &end->verdict_count, sizeof(export_verdict), code_verdict);
     end->verdicts = verdicts;
-    bool has_blamed = end->has_fault, has_parts = end->has_fault; /* they precede its time */
+    bool has_stop = end->faults_stop.first > 0, has_time = end->has_fault || has_stop;
+    bool has_blamed = has_time, has_parts = has_time; /* they precede the time of the fault */
     for (size_t i = 0; i < end->verdict_count; i++) {
         for (size_t k = 0; k < REASON_PARTS; k++) {
             has_parts |= verdicts[i].parts[k] != NULL;
@@ -514,9 +515,15 @@ static void code_end(coder *c, export_end *end)
             }
         }
     }
-    if (c->out ? end->has_fault : c->in.at != c->in.end) {
-        end->has_fault = true;
-        end->first_fault_at = (int64_t)code_number(c, (uint64_t)end->first_fault_at, INT64_MAX);
+    if (c->out ? has_time : c->in.at != c->in.end) {
+        uint64_t at = end->has_fault ? (uint64_t)end->first_fault_at : 0;
+        end->first_fault_at = (int64_t)code_number(c, at, INT64_MAX);
+        end->has_fault |= c->out == NULL; /* unless the stop of faults follows */
+    }
+    if (c->out ? has_stop : c->in.at != c->in.end) {
+        end->has_fault = code_bool(c, end->has_fault);
+        end->faults_stop.first = code_number(c, end->faults_stop.first, UINT64_MAX);
+        end->faults_stop.last = code_number(c, end->faults_stop.last, UINT64_MAX);
     }
 }
 

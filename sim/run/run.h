@@ -72,16 +72,17 @@ typedef struct run_result {
     int exit_status; /* of `dasim run`: 0 as expected, 1 a property is violated, or not violated as
                         * expected, 2 a callback failed, 3 inconclusive */
     uint64_t events, records, faults;
-    int64_t ended_at;         /* ns */
-    int64_t worked_until;     /* ns; for metrics_end() */
-    bool has_fault;           /* before the epilogue */
-    int64_t first_fault_at;   /* ns; for metrics_note_fault() */
-    moment_of_run epilogue;   /* it begins after this record, at this time; record 0: none */
-    uint64_t epilogue_faults; /* those of `faults` that happened in it */
-    bool has_late_error;      /* a function of the scenario failed after the last record */
-    run_status status_before; /* that error */
-    bool settled;             /* the second phase took place */
-    bool no_events_left;      /* the run ended because of that */
+    int64_t ended_at;               /* ns */
+    int64_t worked_until;           /* ns; for metrics_end() */
+    bool has_fault;                 /* before the epilogue */
+    int64_t first_fault_at;         /* ns; for metrics_note_fault() */
+    uint64_t stop_from, stop_until; /* the first and the last record of faults_stop(); 0: none */
+    moment_of_run epilogue;         /* it begins after this record, at this time; record 0: none */
+    uint64_t epilogue_faults;       /* those of `faults` that happened in it */
+    bool has_late_error;            /* a function of the scenario failed after the last record */
+    run_status status_before;       /* that error */
+    bool settled;                   /* the second phase took place */
+    bool no_events_left;            /* the run ended because of that */
     digest_value digest;
     char *suffered; /* {"on":["crash"],"hits":{"crash":{"holding":2}}}, see observe/fault_hits.h;
                      * NULL without chaos */

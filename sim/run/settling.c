@@ -323,6 +323,17 @@ bool execution_has_unawaited_request(const execution *x)
            (s->processes && processes_have_left_request(s->processes, s->world));
 }
 
+static void stop_faults(execution *x)
+{
+    world *w = x->session->world;
+    uint64_t before = world_records(w);
+    faults_stop(x->session->faults, w);
+    if (world_records(w) > before) {
+        x->result->stop_from = before + 1;
+        x->result->stop_until = world_records(w);
+    }
+}
+
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers. */
 static void run_settling(execution *x)
 {
@@ -336,7 +347,7 @@ static void run_settling(execution *x)
     int64_t end = x->settles_until, last_change = settling_last_change(x->session);
     if (takes_place) {
         bool was_quiet = settling_has_been_quiet(x->session);
-        faults_stop(x->session->faults, x->session->world);
+        stop_faults(x);
         session_drain(x->session);
         if (!settle(x, end, &rounds, &quiet)) {
             return;

@@ -7,7 +7,7 @@ const { loadViewer } = require('./viewer');
 
 const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
     'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf',
-    'messagesInWords', 'copiesAt');
+    'messagesInWords', 'copiesAt', 'situationInWords', 'lineOf', 'pointOfLost');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -226,7 +226,70 @@ function recordsStandInTheRowOfTheirProcess() {
     equal([rowsOf('WAKE'), rowsOf('EXIT')], [[2, 2], [0, 1, 2]], 'a process wakes and ends in its own row');
 }
 
-module.exports = { laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
+const reasonsOf = (run) => explanationOf(run).reasons.map(({ text }) => text);
+
+function endedStatesHaveTheirEnd() {
+    const clocks = (faults) => reasonsOf(runOfText('ended_drift', `return scenario { nodes = 3, duration = "1200ms", settle = "10ms",
+        run = mutex.coordinator { request_timeout = "20ms", lease = "1s" },
+        workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "1090ms", entries = 1 },
+        faults = { ${faults}, when("GRANT", nth(1), cut(1, 0, { both = true, lasts = "2s" })) } }`)).filter((text) => text.startsWith('the clock'));
+    equal(clocks('at(0, set_drift(1, "-30%")), at("200ms", set_drift(1, "0%"))'), ['the clock of node 1 ran 30 % too slow from the start to 200 ms'], 'a drift that has ended does not last');
+    equal(clocks('at(0, set_drift(0, "30%")), at("300ms", set_drift(0, "-5%"))'),
+        ['the clock of node 0 has run 5 % too slow since 300 ms', 'the clock of node 0 ran 30 % too fast from the start to 300 ms'], 'a clock has one drift at a time');
+    equal(clocks('at(0, set_drift(1, "-30%")), at("1100ms", set_drift(1, "0%"))'), ['the clock of node 1 has run 30 % too slow since the start'], 'a drift that ends later lasts');
+    const leaders = reasonsOf(runOfText('ended_leaders', `return scenario { nodes = 3, settle = "200ms",
+        run = mutex.coordinator { request_timeout = "10ms", alive_timeout = "5ms", election = election.bully { timeout = "5ms" } },
+        workload = lock_clients { clients = { 0, 1 }, think = "100ms", hold = "50ms", entries = 1 },
+        faults = { at("105ms", pause(2, { lasts = "33ms" })), delay("HOLD", each(), "20ms") } }`));
+    claim(leaders.includes('nodes 1 and 2 were both leaders from 135 ms to 139 ms'), 'two leaders do not last after one has given up', leaders);
+}
+
+function thirdCopyIsNotTheSecond() {
+    const copies = reasonsOf(runOfText('three_copies', `return scenario { nodes = 4, run = mutex.coordinator {},
+        workload = lock_clients { clients = { 1, 2, 3 }, think = "10ms", hold = "5ms", entries = 2 },
+        faults = { duplicate("RELEASE", nth(1), "1ms"), duplicate("RELEASE", nth(1), "2ms"), delay("RELEASE", nth(1), "3ms") } }`));
+    equal(copies.flatMap((text) => /(twice|\d+ times), .*/.exec(text)?.[0] ?? []), ['3 times, the last time at 21.0 ms'], 'all copies of a message are counted in one sentence');
+}
+
+function listsLeaveNobodyOut() {
+    const run = runOfText('late_waiter', `return scenario { nodes = 4, run = mutex.carvalho_roucairol {},
+        workload = lock_clients { think = "10ms", hold = "5ms", entries = 2 }, faults = { drop("REPLY", nth(4)) } }`);
+    equal(viewer.explain(run, viewer.mainViolation(run), run.count - 1).what, 'All nodes wait for the resource and never get it', 'the end of the run names a client that waits in vain only later');
+    const held = (count) => {
+        const holding = runOfText('many_held', `local all = {}
+            for i = 1, ${count} do all[i] = process(0, { name = "p" .. i }, function(p) p:lock(i - 1) p:sleep("1s") p:unlock(i - 1) end) end
+            return scenario { nodes = 1, resources = ${count}, run = mutex.coordinator {}, processes = all }`);
+        return viewer.situationInWords(holding, holding.at.findLastIndex((at) => at < 5e8)).split('; ').slice(3);
+    };
+    equal([held(4), held(6)], [['p4 holds resource 3.'], ['3 more resources are held.']], 'the line below the caption names or counts each held resource');
+}
+
+function passedOnStepsAreToldOnce() {
+    const run = runOfText('passed_on', `return scenario { nodes = 2, run = mutex.chandy_misra_haas { mutex = mutex.ricart_agrawala {} },
+        workload = lock_clients { clients = { 0 }, entries = 1 } }`);
+    equal(storyOf(run).filter((text) => /^n0 \w+ the resource/.test(text)), ['n0 requests the resource', 'n0 holds the resource now', 'n0 releases the resource'],
+        'a request or a grant that a component passes on is told once');
+}
+
+function ownEndOfFaultsIsNoFault() {
+    const network = (keys) => storyOf(runOfText('calm', `return scenario { nodes = 3, run = mutex.ricart_agrawala {},
+        workload = lock_clients { think = "10ms", hold = "5ms", entries = 2 }, ${keys} }`)).filter((text) => text.startsWith('The network'));
+    const calm = 'The network has no random faults from now on, so that the run can settle';
+    equal(network('links = { corrupt = "30%" }'), [calm], 'the end of random faults is not told as a fault');
+    equal(network('faults = { at(0, set_links { corrupt = "30%" }) }'), ['The network changes', calm], 'a change by the scenario is told as one');
+}
+
+function crossStandsOnItsLink() {
+    const run = runOfText('lost_on_route', `return scenario { nodes = 3, run = mutex.coordinator {}, topology = line(), routing = "shortest",
+        workload = lock_clients { clients = { 2 }, think = "10ms", entries = 1 }, faults = { at("1ms", cut(2, 1)) } }`);
+    const chart = { run, laneOf: [0, 1, 2], lane: 100, x: () => 0, y: (node) => 100 * node };
+    equal(viewer.lineOf(chart, 0).y2, 150, 'the diagram has the cross between the nodes of the link that loses the message');
+    const { x } = viewer.pointOfLost(run, { at: (node) => ({ x: 100 * node, y: 0 }), radius: 10, size: 10 }, 0, 1);
+    claim(x > 100 && x < 200, 'so has the stage', x);
+}
+
+module.exports = { endedStatesHaveTheirEnd, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
+    laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
     writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };
