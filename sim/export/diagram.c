@@ -261,6 +261,7 @@ static void on_end_of_message(diagram *d, const record *r, bool selected)
         message->to = r->at;
         message->fate = r->kind == RECORD_LOST ? MESSAGE_LOST : MESSAGE_ARRIVED;
         message->is_changed = r->kind == RECORD_RECEIVE && r->reason != REASON_NONE;
+        message->lost_on = record_has_hop(r) && has_lane(d, r->hop.to) ? r->hop : (route_hop){0};
         widen(&d->picture, r->at);
     }
 }

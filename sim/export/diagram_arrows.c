@@ -83,17 +83,23 @@ static segment cut(const drawing *d, const message_arrow *message, segment path)
     return path;
 }
 
-/* A message that does not arrive ends halfway between two nodes: just before its receiver if it is
- * lost, just after its sender if it is in flight at the end. A message that is lost on its way
- * ends at that time. Others are as steep as a usual message. */
+/* A message that does not arrive ends halfway between two nodes: just before the end of the link
+ * that has lost it, just after its sender if it is in flight at the end. A message that is lost on
+ * its way ends at that time. Others are as steep as a usual message. */
 static segment path_of(const drawing *d, const message_arrow *message)
 {
-    int64_t y1 = diagram_y(d, message->sender), y2 = diagram_y(d, message->receiver);
+    route_hop link = message->lost_on;
+    bool has_link = message->fate == MESSAGE_LOST && link.from != link.to;
+    int64_t y1 = diagram_y(d, message->sender);
+    int64_t y2 = diagram_y(d, has_link ? link.to : message->receiver);
     int64_t to = message->fate == MESSAGE_IN_FLIGHT ? message->from : message->to;
     segment path = {diagram_x(d, message->from), y1, diagram_x(d, to), y2};
     if (message->fate != MESSAGE_ARRIVED) {
         int64_t distance = ABS(y2 - y1), half = d->step / 2;
-        int64_t part = message->fate == MESSAGE_LOST ? distance - half : half;
+        bool turns_back = has_link && (link.from < link.to) != (y1 < y2);
+        int64_t part = message->fate != MESSAGE_LOST ? half
+                       : turns_back                  ? distance + half
+                                                     : distance - half;
         int64_t first = d->first;
         int64_t usual = diagram_x(d, first + d->usual_delay) - diagram_x(d, first);
         int64_t dx = d->usual_delay > 0 ? usual : 2 * d->step;
@@ -174,7 +180,8 @@ void diagram_draw_arrows(drawing *d)
 static bool has_same_ends(const message_arrow *a, const message_arrow *b)
 {
     return a->from == b->from && a->to == b->to && a->sender == b->sender &&
-           a->receiver == b->receiver && a->fate == b->fate;
+           a->receiver == b->receiver && a->fate == b->fate && a->lost_on.from == b->lost_on.from &&
+           a->lost_on.to == b->lost_on.to;
 }
 
 static void append_name(GString *label, const char *name, int count)

@@ -13,6 +13,7 @@ typedef struct message_arrow {
     uint64_t number;  /* of its SEND */
     int64_t from, to; /* simulated time; a message in flight has no `to` */
     uint32_t sender, receiver;
+    route_hop lost_on; /* the link that has lost it; 0, 0: none, or the route has only one */
     const char *name;
     message_fate fate;
     bool is_selected; /* by its sender, receiver and type */

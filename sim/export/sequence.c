@@ -2,12 +2,14 @@
  * Sequence diagrams for PlantUML (https://plantuml.com/sequence-diagram) and Mermaid
  * (https://mermaid.js.org/syntax/sequenceDiagram.html). There is an arrow for each message that
  * arrives or is lost, and a note for each indication to a client, crash, pause, recovery, change of
- * links and note. A last note counts the messages that are still in flight. They suit short parts
+ * links and note. An arrow stands at the end of its message, and says so if that could mislead. A
+ * last note counts the messages that are still in flight. They suit short parts
  * of a run: after 200 lines, the rest is only counted. If a run has more than 26 nodes, the first
  * 26 that occur in the selected part have a lane.
  */
 #include "export/export.h"
 #include "export/lines.h"
+#include "base/duration.h"
 #include "base/map.h"
 #include "base/plural.h"
 #include "observe/names.h"
@@ -18,10 +20,19 @@ enum { LINES_MAX = 200, NODES_MAX = 26 };
 /* SELECTED: by its nodes and its type. ENDED: the same, and a copy has arrived or was lost. */
 enum message_state { MESSAGE_OTHER, MESSAGE_SELECTED, MESSAGE_ENDED };
 
+/* What the diagram has drawn of a node: numbers of records, or 0. */
+typedef struct lane_history {
+    uint64_t latest, crash, pause;
+    uint64_t arrived[NODES_MAX]; /* by the lane of the receiver: the latest SEND that has arrived */
+} lane_history;
+
 typedef struct sequence {
     lines out;
     bool is_mermaid;
     uint32_t lanes[NODES_MAX], lane_count; /* the nodes that are declared */
+    lane_history drawn[NODES_MAX];
+    bool is_out_of_order;   /* an arrow stands below a later event of its sender */
+    uint64_t before_window; /* the last record before the selected time */
     uint64_t written, others;
     GString *body;
     const window *window;
@@ -33,14 +44,19 @@ static void append_words(sequence *s, const char *text)
     (s->is_mermaid ? append_mermaid : append_plantuml)(s->out.text, text);
 }
 
+/* `lane_count` if the node has no lane. */
+static uint32_t lane_of(const sequence *s, uint32_t node)
+{
+    uint32_t lane = 0;
+    while (lane < s->lane_count && s->lanes[lane] != node) {
+        lane++;
+    }
+    return lane;
+}
+
 static bool has_lane(const sequence *s, uint32_t node)
 {
-    for (uint32_t i = 0; i < s->lane_count; i++) {
-        if (s->lanes[i] == node) {
-            return true;
-        }
-    }
-    return false;
+    return lane_of(s, node) < s->lane_count;
 }
 
 static void add_lane(sequence *s, uint32_t node)
@@ -115,14 +131,38 @@ static void append_type(sequence *s, const world *w, const record *r)
     append_words(s, s->body->str);
 }
 
+/* Says what has happened between the SEND and the place of the arrow. */
+static void append_order(sequence *s, const record *end, uint32_t from, uint32_t to)
+{
+    lane_history *sender = &s->drawn[lane_of(s, from)];
+    uint64_t sent = end->cause, *arrived = &sender->arrived[lane_of(s, to)];
+    g_string_append(s->out.text, sent <= s->before_window ? ", sent before this part"
+                                 : sent < sender->crash   ? ", sent before the crash"
+                                 : sent < sender->pause   ? ", sent before the pause"
+                                                          : "");
+    s->is_out_of_order |= sent < sender->latest;
+    sender->latest = MAX(sender->latest, sent);
+    if (end->kind == RECORD_RECEIVE) {
+        g_string_append(s->out.text, sent < *arrived ? ", overtaken" : "");
+        *arrived = MAX(*arrived, sent);
+        s->drawn[lane_of(s, to)].latest = end->number;
+    }
+}
+
 static void arrow(sequence *s, const world *w, const record *r)
 {
     bool is_lost = r->kind == RECORD_LOST;
     uint32_t from = is_lost ? r->node : r->peer, to = is_lost ? r->peer : r->node;
-    const char *line = s->is_mermaid ? (is_lost ? "-x" : "->>") : is_lost ? " ->x " : " -> ";
-    g_string_append_printf(s->out.text, "%sn%u%sn%u%s: ", s->is_mermaid ? "  " : "", from, line, to,
-                           s->is_mermaid ? "" : " ");
+    bool is_in_flight = r->at > s->window->until;
+    const char *line = is_in_flight ? "--" : "-";
+    const char *head = s->is_mermaid ? (is_lost ? "x" : ">>") : is_lost ? ">x" : ">";
+    g_string_append_printf(s->out.text, s->is_mermaid ? "  n%u%s%sn%u: " : "n%u %s%s n%u : ", from,
+                           line, head, to);
     append_type(s, w, r);
+    append_order(s, r, from, to);
+    if (is_in_flight) {
+        g_string_append_printf(s->out.text, ", in flight until %s", duration_format(r->at).text);
+    }
     if (r->reason != REASON_NONE) {
         g_string_append_printf(s->out.text, is_lost ? ", lost: %s" : ", %s",
                                record_reason_name(r->reason));
@@ -155,6 +195,12 @@ static void append_links(sequence *s, const world *w, const record *r)
 static void note(sequence *s, const world *w, const record *r)
 {
     begin_note(s, r->node);
+    if (r->kind != RECORD_LINKS && r->node != NOBODY) {
+        lane_history *node = &s->drawn[lane_of(s, r->node)];
+        node->latest = r->number;
+        node->crash = r->kind == RECORD_CRASH ? r->number : node->crash;
+        node->pause = r->kind == RECORD_PAUSE ? r->number : node->pause;
+    }
     if (r->kind == RECORD_INDICATION) {
         append_type(s, w, r);
     } else if (r->kind == RECORD_LINKS) {
@@ -204,6 +250,9 @@ static bool selects_message(sequence *s, const world *w, const record *end)
 static void on_record(void *self, const world *w, const record *r, bool selected)
 {
     sequence *s = self;
+    if (r->at < s->window->from) {
+        s->before_window = r->number;
+    }
     if (r->kind == RECORD_SEND && r->at <= s->window->until) {
         map_put(&s->sent, r->number,
                 window_concerns(s->window, w, r) ? MESSAGE_SELECTED : MESSAGE_OTHER);
@@ -236,6 +285,10 @@ static void end(void *self, const world *w, const export_end *how)
     uint64_t in_flight = 0;
     map_each(&s->sent, count_in_flight, &in_flight);
     map_clear(&s->sent);
+    if (s->is_out_of_order) {
+        begin_note(s, NOBODY);
+        g_string_append(s->out.text, "arrows are in the order of arrival, not of sending\n");
+    }
     if (in_flight > 0) {
         begin_note(s, NOBODY);
         g_string_append_printf(s->out.text,
