@@ -69,7 +69,7 @@ static bool on_declaration(leaders *self, const record *r, uint64_t term, findin
         return false;
     }
     v->reason = g_strdup_printf("term %" PRIu64 " has two leaders: node %" PRIu32
-                                " since %s and node %" PRIu32 " since %s",
+                                " (elected at %s) and node %" PRIu32 " (elected at %s)",
                                 term, first->node, duration_format(first->at).text, r->node,
                                 duration_format(r->at).text);
     return true;

@@ -43,7 +43,7 @@ function rivalsAreThoseOfTheVerdict() {
             on_request = { ELECT = function(me) me:indicate("LEADER", { leader = me.id, term = me.id == 0 and 1 or 2 }) end } }
         return scenario { nodes = 3, run = a {}, duration = "1s", faults = { at("1ms", elect(0)), at("2ms", elect(1)), at("4ms", elect(2)), ${faults} } }`)).what;
     equal(election(''), 'Nodes 1 and 2 are both leaders at the same time', 'the leader of an older term is no part of the violation');
-    equal(election('at("3ms", crash(1))'), 'Term 2 has two leaders: node 1 since 2.00 ms and node 2 since 4.00 ms', 'nor does it replace a leader that has crashed');
+    equal(election('at("3ms", crash(1))'), 'Term 2 has two leaders: node 1 (elected at 2.00 ms) and node 2 (elected at 4.00 ms)', 'nor does it replace a leader that has crashed');
 }
 
 const withMessage = (faults, ...options) => explanationOf(runOfText('one_message', `local a = algorithm { name = "a", provides = "a", requests = { GO = {} },

@@ -51,7 +51,7 @@ const EXPLANATIONS = {
 /* Runs with a fault that matters, and others that do not: the page names only the first one. */
 const CAUSES = {
     concurrent_writes: /^Node \d read (\d+) from object 0, although node \d had already written (?!\1)\d+\./,
-    lost_terms: /term 1 has two leaders: node 1 since 180 ms and node 0 since 562 ms\.$/,
+    lost_terms: /term 1 has two leaders: node 1 \(elected at 180 ms\) and node 0 \(elected at 562 ms\)\.$/,
     no_link: /^Node 1 sends a message to node 0, but the topology has no link between them\./,
     clock_and_crash: /never get it\. Before that, node 0, the coordinator, crashed at 20\.0 ms\.$/,
     crash_elsewhere: /^Node 2 reads 0\. Before that, node 0 crashed at 30\.0 ms and recovered at 35\.0 ms without its state\.$/,

@@ -20,11 +20,12 @@ Test (one_leader_per_term, holds_if_each_term_has_one_leader) {
 Test (one_leader_per_term, is_violated_by_two_leaders_of_a_term) {
     static const judged_case cases[] = {
         {"at any time", "0B0 0B1 1000000000Nb0.0 2500000000Nb1.1 3N1.0", VERDICT_VIOLATED, 4,
-         2500000000, "term 2 has two leaders: node 0 since 1.00 s and node 1 since 2.50 s"},
+         2500000000,
+         "term 2 has two leaders: node 0 (elected at 1.00 s) and node 1 (elected at 2.50 s)"},
         {"also after the death of the first", "0B0 0B1 1Nb0.0 2X0 3Nb1.1", VERDICT_VIOLATED, 5, 3,
-         "term 2 has two leaders: node 0 since 1 ns and node 1 since 3 ns"},
+         "term 2 has two leaders: node 0 (elected at 1 ns) and node 1 (elected at 3 ns)"},
         {"the first violation is reported", "0B0 0B1 0B2 1Nb0.0 3Nb1.1 4Nb2.2", VERDICT_VIOLATED, 5,
-         3, "term 2 has two leaders: node 0 since 1 ns and node 1 since 3 ns"},
+         3, "term 2 has two leaders: node 0 (elected at 1 ns) and node 1 (elected at 3 ns)"},
         {"without terms, side by side", "0B0 0B1 0B2 1N2.2 2N0.2 9N1.1", VERDICT_VIOLATED, 6, 9,
          "nodes 1 and 2 are both leaders at 9 ns"},
         {"without terms, the first one crashes at this instant", "0B0 0B1 1N0.0 9X0 9N1.1",
