@@ -306,7 +306,8 @@ static char *unfinished_name(const char *name)
 
 /* If the reader of a pipe exits, SIGPIPE ends the process without a message, as `| head` needs it.
  * But then the files of the same command would be lost. So with both kinds of output, a closed pipe
- * is an error of this one output, like a full disk. print() writes to standard error at any time. */
+ * is an error of this one output, like a full disk.
+ * print() writes to standard error at any time. */
 static void protect_files(bool is_file)
 {
     static bool has_file, has_stream;

@@ -459,6 +459,57 @@ static const char *code_digest(coder *c, const char *digits)
     return digits;
 }
 
+static bool has_more(const coder *c)
+{
+    return c->out || c->in.at != c->in.end;
+}
+
+/* Earlier writers of this version can end before each of these parts. */
+static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts)
+{
+    if (has_more(c)) {
+        end->has_events = code_bool(c, end->has_events);
+        end->case_count = MIN(end->case_count, (size_t)LIST_MAX);
+        end->cases = code_list(c, end->cases, &end->case_count, sizeof(export_case), code_case);
+    }
+    if (has_more(c)) {
+        end->missed_fault_count = MIN(end->missed_fault_count, (size_t)LIST_MAX);
+        end->missed_faults = code_list(c, end->missed_faults, &end->missed_fault_count,
+                                       sizeof(export_missed_fault), code_missed_fault);
+    }
+    if (has_more(c)) {
+        end->has_late_error |= c->out == NULL; /* unless the next part says otherwise */
+        end->status_before = (run_status)code_number(c, end->status_before, RUN_STATUSES - 1);
+    }
+    if (has_more(c)) {
+        end->has_late_error = code_bool(c, end->has_late_error);
+        end->epilogue.record = code_number(c, end->epilogue.record, UINT64_MAX);
+        end->epilogue.at = code_signed(c, end->epilogue.at);
+    }
+    if (has_more(c)) {
+        for (size_t i = 0; i < end->verdict_count; i++) {
+            verdicts[i].blamed = code_number(c, verdicts[i].blamed, UINT64_MAX);
+        }
+    }
+    if (has_more(c)) {
+        for (size_t i = 0; i < end->verdict_count; i++) {
+            for (size_t k = 0; k < REASON_PARTS; k++) {
+                verdicts[i].parts[k] = code_text_or_null(c, verdicts[i].parts[k]);
+            }
+        }
+    }
+    if (has_more(c)) {
+        uint64_t at = end->has_fault ? (uint64_t)end->first_fault_at : 0;
+        end->first_fault_at = (int64_t)code_number(c, at, INT64_MAX);
+        end->has_fault |= c->out == NULL; /* unless the next part says otherwise */
+    }
+    if (has_more(c)) {
+        end->has_fault = code_bool(c, end->has_fault);
+        end->faults_stop.first = code_number(c, end->faults_stop.first, UINT64_MAX);
+        end->faults_stop.last = code_number(c, end->faults_stop.last, UINT64_MAX);
+    }
+}
+
 static void code_end(coder *c, export_end *end)
 {
     end->ended_at = code_signed(c, end->ended_at);
@@ -472,59 +523,9 @@ static void code_end(coder *c, export_end *end)
     export_verdict *verdicts =
         code_list(c, end->verdicts, &end->verdict_count, sizeof(export_verdict), code_verdict);
     end->verdicts = verdicts;
-    bool has_stop = end->faults_stop.first > 0, has_time = end->has_fault || has_stop;
-    bool has_blamed = has_time, has_parts = has_time; /* they precede the time of the fault */
-    for (size_t i = 0; i < end->verdict_count; i++) {
-        for (size_t k = 0; k < REASON_PARTS; k++) {
-            has_parts |= verdicts[i].parts[k] != NULL;
-        }
-        has_blamed |= verdicts[i].blamed > 0 || has_parts;
-    }
     end->name_count = MIN(end->name_count, (size_t)LIST_MAX);
     end->names = code_list(c, end->names, &end->name_count, sizeof(export_name), code_export_name);
-    if (c->out || c->in.at != c->in.end) { /* earlier writers of this version end here */
-        end->has_events = code_bool(c, end->has_events);
-        end->case_count = MIN(end->case_count, (size_t)LIST_MAX);
-        end->cases = code_list(c, end->cases, &end->case_count, sizeof(export_case), code_case);
-    }
-    bool has_epilogue = end->epilogue.record > 0 || has_blamed;
-    bool has_status = end->has_late_error || has_epilogue;
-    if (c->out ? end->missed_fault_count > 0 || has_status : c->in.at != c->in.end) {
-        end->missed_fault_count = MIN(end->missed_fault_count, (size_t)LIST_MAX);
-        end->missed_faults = code_list(c, end->missed_faults, &end->missed_fault_count,
-                                       sizeof(export_missed_fault), code_missed_fault);
-    }
-    if (c->out ? has_status : c->in.at != c->in.end) {
-        end->has_late_error |= c->out == NULL; /* unless the epilogue follows */
-        end->status_before = (run_status)code_number(c, end->status_before, RUN_STATUSES - 1);
-    }
-    if (c->out ? has_epilogue : c->in.at != c->in.end) {
-        end->has_late_error = code_bool(c, end->has_late_error);
-        end->epilogue.record = code_number(c, end->epilogue.record, UINT64_MAX);
-        end->epilogue.at = code_signed(c, end->epilogue.at);
-    }
-    if (c->out ? has_blamed : c->in.at != c->in.end) {
-        for (size_t i = 0; i < end->verdict_count; i++) {
-            verdicts[i].blamed = code_number(c, verdicts[i].blamed, UINT64_MAX);
-        }
-    }
-    if (c->out ? has_parts : c->in.at != c->in.end) {
-        for (size_t i = 0; i < end->verdict_count; i++) {
-            for (size_t k = 0; k < REASON_PARTS; k++) {
-                verdicts[i].parts[k] = code_text_or_null(c, verdicts[i].parts[k]);
-            }
-        }
-    }
-    if (c->out ? has_time : c->in.at != c->in.end) {
-        uint64_t at = end->has_fault ? (uint64_t)end->first_fault_at : 0;
-        end->first_fault_at = (int64_t)code_number(c, at, INT64_MAX);
-        end->has_fault |= c->out == NULL; /* unless the stop of faults follows */
-    }
-    if (c->out ? has_stop : c->in.at != c->in.end) {
-        end->has_fault = code_bool(c, end->has_fault);
-        end->faults_stop.first = code_number(c, end->faults_stop.first, UINT64_MAX);
-        end->faults_stop.last = code_number(c, end->faults_stop.last, UINT64_MAX);
-    }
+    code_later_parts(c, end, verdicts);
 }
 
 void native_write_end(blob *out, const export_end *how)
