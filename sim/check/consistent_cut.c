@@ -18,11 +18,16 @@
  *   lost. This MARKER can begin a new snapshot, but it must not complete the old one.
  * - A node receives a message from the future, and then sends its MARKER in the same handler, or
  *   sends none. Without a MARKER, RECORDED counts as its cut.
- * - A message that was in flight arrives after RECORDED.
+ * - A message that was in flight arrives after RECORDED, or a duplicate of it after the MARKER.
+ * - A MARKER of an earlier snapshot arrives, and then a message before the right MARKER. The old
+ *   one does not count, but the node can take it for the new one. It has not done so if the right
+ *   MARKER causes its RECORDED.
  * - Snapshots overlap, or begin without a request. Only the first cut of each node is then judged.
  */
 #include "check/operations.h"
 #include "check/safety.h"
+
+#include "base/map.h"
 
 #include <string.h>
 
@@ -30,9 +35,13 @@ static const char *const requests[] = {"SNAPSHOT", NULL};
 static const char *const indications[] = {"RECORDED", NULL};
 static const operation_names of_snapshots = {requests, indications, .without_value = true};
 
-/* The state of a channel. Until its MARKER arrives, it is the number of the latest SEND after the
- * cut whose message has arrived; 0: none. */
-#define CHANNEL_MARKED UINT64_MAX
+/* A channel in the current snapshot. Members of the type uint64_t are records; 0: none. */
+typedef struct snapshot_channel {
+    uint64_t latest;     /* the latest SEND after the cut whose message is before the MARKER */
+    uint64_t old_marker; /* the last RECEIVE of a MARKER of an earlier snapshot */
+    bool is_marked;      /* its MARKER has arrived */
+    bool is_unclear;     /* a message has arrived between these two MARKERs */
+} snapshot_channel;
 
 /* A node in the current snapshot. Members of the type uint64_t are records; 0: none. */
 typedef struct snapshot_node {
@@ -41,19 +50,25 @@ typedef struct snapshot_node {
     uint64_t future;         /* before its cut, it received a message from after the sender's ... */
     int64_t future_at;
     uint32_t future_from;
+    uint32_t unclear_from;   /* the last unclear channel whose MARKER has arrived, ... */
+    uint64_t unclear_marker; /* ... the RECEIVE of this MARKER, ... */
+    bool was_overtaken;      /* ... and whether a message has overtaken it */
     uint32_t missed_by;    /* 1 + a node that has received its message after RECORDED; 0: none */
     bool sent_after_start; /* a later handler has sent another message than a MARKER */
     bool is_complete;      /* it has sent RECORDED */
 } snapshot_node;
 
-/* Not flat, because of its reasons. */
+/* Not flat, because of its reasons and its messages. */
 typedef struct snapshot {
     uint32_t nodes, component, marker; /* marker: the message type */
     uint32_t requests, complete;       /* of the current snapshot: SNAPSHOTs, complete nodes */
     bool has_marker, has_later_marker; /* in it; the second: from a later handler than the cut */
     bool was_collected; /* the last snapshot has ended with the RECORDED of its initiator alone */
     uint32_t initiator; /* the node of the last SNAPSHOT */
-    uint64_t markers;   /* in flight */
+    uint64_t began;     /* the first SNAPSHOT of the current snapshot; 0 for the first snapshot */
+    uint64_t markers;   /* of it, in flight */
+    uint64_t unclear;   /* channels whose receiver has not shown which MARKER it took */
+    map undelivered;    /* the SENDs of which no copy has arrived */
     bool had_marker;    /* in any snapshot of the run */
     char *doubt;        /* why the verdict is inconclusive; NULL: it is not */
     char *doubt_if_recorded; /* becomes `doubt` with the next RECORDED */
@@ -63,7 +78,7 @@ typedef struct snapshot {
 static size_t arrays(const world *w)
 {
     size_t nodes = world_nodes(w);
-    return nodes * sizeof(snapshot_node) + nodes * nodes * sizeof(uint64_t);
+    return nodes * sizeof(snapshot_node) + nodes * nodes * sizeof(snapshot_channel);
 }
 
 static uint32_t find_marker(const dasim_algorithm *a)
@@ -100,18 +115,20 @@ static void start(void *state, const world *w)
     self->nodes = world_nodes(w);
     self->component = reader.component;
     self->marker = find_marker(config->stack[reader.component].algorithm);
+    map_init(&self->undelivered, sizeof(int64_t));
 }
 
 static void clear(void *state)
 {
     snapshot *self = state;
+    map_clear(&self->undelivered);
     g_free(self->doubt);
     g_free(self->doubt_if_recorded);
 }
 
-static uint64_t *channel(snapshot *self, uint32_t receiver, uint32_t sender)
+static snapshot_channel *channel(snapshot *self, uint32_t receiver, uint32_t sender)
 {
-    return (uint64_t *)(void *)&self->at[self->nodes] + (size_t)receiver * self->nodes + sender;
+    return (snapshot_channel *)(void *)&self->at[self->nodes] + (size_t)receiver * self->nodes + sender;
 }
 
 /* Keeps the first reason. */
@@ -167,6 +184,9 @@ static bool on_cut(snapshot *self, const record *r, finding *v)
 static bool on_send(snapshot *self, const record *r, finding *v)
 {
     snapshot_node *own = &self->at[r->node];
+    if (r->peer != r->node) {
+        map_put(&self->undelivered, r->number, 0);
+    }
     if (r->type != self->marker) {
         own->sent_after_start |= own->start != 0 && own->start != r->cause && r->peer != r->node;
         return false;
@@ -186,40 +206,71 @@ static bool on_send(snapshot *self, const record *r, finding *v)
     return on_cut(self, r, v);
 }
 
-static bool on_marker(snapshot *self, const record *r, finding *v)
+/* `r` is of the receiver, at the time at which the MARKER arrives. */
+static bool report_overtaking(uint32_t sender, const record *r, finding *v)
 {
-    uint64_t *state = channel(self, r->node, r->peer);
-    on_start(self, r);
-    self->markers -= self->markers > 0;
-    if (*state != CHANNEL_MARKED && *state > r->cause) {
-        v->reason = g_strdup_printf("the snapshot contains a message from node %" PRIu32
-                                    " to node %" PRIu32 " that was sent after it: the message "
-                                    "overtook the MARKER, which arrived at %s",
-                                    r->peer, r->node, duration_format(r->at).text);
-    } else if (*state != CHANNEL_MARKED && *state > 0) {
-        doubt(&self->doubt_if_recorded,
-              "after its cut, node %" PRIu32 " sent a message to node %" PRIu32
-              ", and only a later "
-              "MARKER arrived there; if the message counts as in flight, the snapshot is wrong",
-              r->peer, r->node);
-    }
-    *state = CHANNEL_MARKED;
-    return v->reason != NULL;
+    v->reason = g_strdup_printf("the snapshot contains a message from node %" PRIu32
+                                " to node %" PRIu32 " that was sent after it: the message "
+                                "overtook the MARKER, which arrived at %s",
+                                sender, r->node, duration_format(r->at).text);
+    return true;
 }
 
-static bool on_message(snapshot *self, const record *r, finding *v)
+static bool on_marker(snapshot *self, const record *r, bool is_copy, finding *v)
+{
+    snapshot_node *own = &self->at[r->node];
+    snapshot_channel *state = channel(self, r->node, r->peer);
+    if (r->cause < self->began) {
+        state->old_marker = r->number;
+        return false;
+    }
+    on_start(self, r);
+    self->markers -= !is_copy;
+    if (state->is_marked) {
+        return false;
+    }
+    state->is_marked = true;
+    if (state->is_unclear) {
+        own->unclear_from = r->peer;
+        own->unclear_marker = r->number;
+        own->was_overtaken = state->latest > r->cause;
+    } else if (state->latest > r->cause) {
+        return report_overtaking(r->peer, r, v);
+    }
+    if (state->latest > 0 && state->latest < r->cause) {
+        doubt(&self->doubt_if_recorded,
+              "after its cut, node %" PRIu32 " sent a message to node %" PRIu32 ", and only a "
+              "later MARKER arrived there; if the message counts as in flight, the snapshot is "
+              "wrong",
+              r->peer, r->node);
+    }
+    return false;
+}
+
+static bool on_message(snapshot *self, const record *r, bool is_copy, finding *v)
 {
     snapshot_node *own = &self->at[r->node], *sender = &self->at[r->peer];
-    uint64_t *state = channel(self, r->node, r->peer);
+    snapshot_channel *state = channel(self, r->node, r->peer);
+    bool follows_old_marker = own->cut > 0 && state->old_marker >= MAX(own->cut_cause, 1);
+    if (follows_old_marker && !state->is_marked && !state->is_unclear) {
+        state->is_unclear = true;
+        self->unclear++;
+    }
     if (sender->cut > 0 && r->cause > sender->cut) {
-        if (own->cut > 0 && *state != CHANNEL_MARKED) {
-            *state = MAX(*state, r->cause); /* it has overtaken the MARKER if that still arrives */
+        if (own->cut > 0 && !state->is_marked) {
+            /* It has overtaken the MARKER if that still arrives. */
+            state->latest = MAX(state->latest, r->cause);
         } else if (own->cut == 0 && own->future == 0) {
             own->future = r->number;
             own->future_at = r->at;
             own->future_from = r->peer;
         }
-    } else if (*state == CHANNEL_MARKED) {
+    } else if (state->is_marked && is_copy) {
+        doubt(&self->doubt,
+              "a duplicate of a message from node %" PRIu32 " reached node %" PRIu32 " at %s, "
+              "after the MARKER; if this node does not ignore it, the snapshot misses a message",
+              r->peer, r->node, duration_format(r->at).text);
+    } else if (state->is_marked) {
         v->reason = g_strdup_printf("the snapshot misses a message from node %" PRIu32
                                     " to node %" PRIu32 ", which arrived at %s, after the MARKER",
                                     r->peer, r->node, duration_format(r->at).text);
@@ -234,6 +285,12 @@ static bool on_message(snapshot *self, const record *r, finding *v)
 static bool on_recorded(snapshot *self, const record *r, finding *v)
 {
     snapshot_node *own = &self->at[r->node];
+    if (own->unclear_marker > 0 && own->unclear_marker == r->cause && !own->is_complete) {
+        self->unclear--;
+        if (own->was_overtaken) {
+            return report_overtaking(own->unclear_from, r, v);
+        }
+    }
     if (self->doubt == NULL) {
         self->doubt = g_steal_pointer(&self->doubt_if_recorded);
     }
@@ -256,6 +313,10 @@ static void end_snapshot(snapshot *self)
         doubt(&self->doubt,
               "a node has RECORDED, but no node has sent a MARKER, so the cut is not known");
     }
+    if (self->complete > 0 && self->unclear > 0) {
+        doubt(&self->doubt, "a node received a MARKER of an earlier snapshot, and then a message; "
+                            "the verdict depends on whether it has ignored this MARKER");
+    }
 }
 
 /* Several requests can start one snapshot together. If nodes then send further MARKERs, these can
@@ -269,7 +330,8 @@ static void on_request(snapshot *self, const world *w, const record *r)
     if ((self->complete == self->nodes || is_collected) && !can_overlap) {
         end_snapshot(self);
         self->was_collected = self->complete < self->nodes;
-        self->requests = self->complete = 0;
+        self->began = r->number;
+        self->markers = self->unclear = self->requests = self->complete = 0;
         self->has_marker = self->has_later_marker = false;
         memset(self->at, 0, arrays(w));
     }
@@ -289,8 +351,9 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         return on_send(self, r, v);
     }
     if (r->kind == RECORD_RECEIVE) {
+        bool is_copy = !map_take(&self->undelivered, r->cause, NULL);
         return r->node != r->peer &&
-               (r->type == self->marker ? on_marker(self, r, v) : on_message(self, r, v));
+               (r->type == self->marker ? on_marker : on_message)(self, r, is_copy, v);
     }
     operations_find(world_config_of(w), &of_snapshots, &reader);
     operation_direction direction = operations_read(&reader, r, NULL).direction;
@@ -334,7 +397,9 @@ const property consistent_cut = {
         "MARKER and sends other messages meanwhile, or sends it again after messages that\n"
         "follow the cut. It is so, too, if a message in flight arrives after RECORDED, and if\n"
         "a snapshot begins without SNAPSHOT, or before the last one is complete: on all nodes,\n"
-        "or on its initiator if that collects the parts.",
+        "or on its initiator if that collects the parts. A MARKER that was sent before this\n"
+        "SNAPSHOT does not count. If it is not clear that its receiver ignores it, or if a\n"
+        "duplicate of a message in flight follows the MARKER, the verdict is inconclusive.",
     .reference = "K. M. Chandy, L. Lamport, \"Distributed Snapshots: Determining Global States of "
                  "Distributed Systems\", ACM Transactions on Computer Systems 3(1), 1985",
     .operations = &of_snapshots,

@@ -73,3 +73,44 @@ Test (snapshots, that_their_initiator_collects_are_judged_one_by_one) {
     expect_cut(collects, AGAIN PAYS("21ms", 0) "delay('MARKER', nth(3), '50ms')", VERDICT_VIOLATED,
                "received at 23.0 ms");
 }
+
+/* Two snapshots. A duplicate of the first MARKER reaches node 1 at 45 ms. `is_new`: the condition
+ * under which a node takes a MARKER for that of the current snapshot. */
+static void expect_second_cut(const char *is_new, const char *plan, verdict expected)
+{
+    char *text = g_strdup_printf(
+        "local function cut(me) me.n = me.n + 1 me.open = true\n"
+        "  me:broadcast('MARKER', { n = me.n }) end\n"
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'consistent_cut' }, "
+        "requests = { SNAPSHOT = {}, PAY = {} }, indications = { RECORDED = {} }, "
+        "messages = { MARKER = { n = 0 }, MONEY = {} }, state = { n = 0, open = false }, "
+        "on_message = { MONEY = function() end, MARKER = function(me, m)\n"
+        "  if m.n > me.n then cut(me) end\n"
+        "  if me.open and %s then me.open = false me:indicate('RECORDED') end end }, "
+        "on_request = { SNAPSHOT = cut, PAY = function(me) me:broadcast('MONEY') end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s', links = { latency = '2ms' }, "
+        "faults = { at('10ms', request(1, 'SNAPSHOT')), at('44ms', request(1, 'SNAPSHOT')), "
+        "duplicate('MARKER', nth(1), '31ms', { from = 0 }), %s } }",
+        is_new, plan);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "consistent_cut")->finding;
+    cr_expect_eq(f->verdict, expected, "%s %s: %s", is_new, plan, f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (snapshots, a_marker_of_an_earlier_one_does_not_end_a_channel) {
+    expect_second_cut("m.n == me.n", PAYS("45ms", 0), VERDICT_HOLDS);
+    expect_second_cut("m.n == me.n",
+                      PAYS("47ms", 0) "delay('MARKER', nth(2), '50ms', { from = 0 })",
+                      VERDICT_VIOLATED);
+}
+
+Test (snapshots, do_not_hold_if_a_node_can_have_taken_an_old_marker_for_the_new_one) {
+    expect_second_cut("true", PAYS("45ms", 0), VERDICT_INCONCLUSIVE);
+}
+
+Test (snapshots, a_node_can_ignore_a_duplicate_that_follows_the_marker) {
+    expect_cut("", PAYS("9ms", 0) "duplicate('MONEY', nth(1), '50ms')", VERDICT_INCONCLUSIVE,
+               "a duplicate");
+}
