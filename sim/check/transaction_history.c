@@ -13,6 +13,9 @@ void transactions_init(transaction_history *h, const operation_names *names, con
 
 void transactions_clear(transaction_history *h)
 {
+    for (guint i = 0; i < h->all->len; i++) {
+        instant_past_drop(transaction_at(h, i)->call.past);
+    }
     GArray *arrays[] = {h->all, h->parts, h->values, h->ended};
     for (size_t i = 0; i < G_N_ELEMENTS(arrays); i++) {
         g_array_free(arrays[i], TRUE);
@@ -30,7 +33,7 @@ static void begin(transaction_history *h, const world *w, const record *r)
                            .node = r->node,
                            .begin = r->number,
                            .begin_at = r->at,
-                           .call = instant_call(h->instant, r).event};
+                           .call = instant_call(h->instant, r)};
     for (guint i = 0; i + 1 < numbers->len; i += 2) {
         const part p = {.key = g_array_index(numbers, int64_t, i),
                         .value = g_array_index(numbers, int64_t, i + 1),
@@ -48,6 +51,7 @@ static void end(transaction_history *h, const world *w, const record *r)
     guint index = h->open[r->node] - 1, at = h->values->len;
     transaction *t = transaction_at(h, index);
     g_array_append_val(h->ended, index);
+    instant_end(h->instant, r);
     t->is_committed = true;
     t->end = r->number;
     t->end_at = r->at;
@@ -72,7 +76,7 @@ static void end(transaction_history *h, const world *w, const record *r)
 void transactions_record(transaction_history *h, const world *w, const record *r)
 {
     const operation_reader *reader = &h->reader;
-    if (r->kind == RECORD_NOTE) {
+    if (RECORDS(r->kind) & INSTANT_RECORDS) {
         instant_record(h->instant, r);
     } else if (r->kind == RECORD_CRASH) {
         h->open[r->node] = 0;

@@ -15,7 +15,7 @@ typedef struct transaction {
     bool is_given_up;    /* it has an answer other than TXN_OK */
     uint64_t begin, end; /* records; end 0: there is no answer */
     int64_t begin_at, end_at;
-    instant_event call; /* of its client; earlier than `begin` if the request has waited */
+    instant_view call; /* of its client; earlier than `begin` if the request has waited */
     guint surplus;      /* numbers in the answer after the result of the last read */
 } transaction;
 
@@ -32,13 +32,13 @@ typedef struct transaction_history {
     GArray *all, *parts, *values;
     GArray *ended; /* guint: indices of transactions, in the order of their ends */
     operation_reader reader;
-    instant *instant; /* only finds the calls */
+    instant *instant;
     record overlap;   /* see operations_doubt() */
 } transaction_history;
 
 void transactions_init(transaction_history *h, const operation_names *names, const world *w);
 void transactions_clear(transaction_history *h);
-/* Needs the records of requests, of indications and of crashes; for the calls, also notes. */
+/* Needs the records of requests, of indications and of crashes; for real time, INSTANT_RECORDS. */
 void transactions_record(transaction_history *h, const world *w, const record *r);
 
 static inline transaction *transaction_at(const transaction_history *h, guint index)

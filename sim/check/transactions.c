@@ -316,8 +316,8 @@ static void depend_on_list(transactions *self, GHashTable *writers, const list *
 
 static int by_call(const void *a, const void *b)
 {
-    uint64_t first = (*(const transaction *const *)a)->call.record;
-    uint64_t second = (*(const transaction *const *)b)->call.record;
+    uint64_t first = (*(const transaction *const *)a)->call.event.record;
+    uint64_t second = (*(const transaction *const *)b)->call.event.record;
     return (first > second) - (first < second);
 }
 
@@ -333,33 +333,65 @@ static guint index_of(const transactions *self, const transaction *t)
     return (guint)(t - TRANSACTION(self, 0));
 }
 
-/* From each transaction that has ended before the client calls this one. The order of what happens
- * at one instant is known only for the same node. */
+/* A transaction that has ended at the instant of a later call. */
+typedef struct tied_end {
+    instant_event end;
+    guint group; /* with the earlier ones of its node */
+} tied_end;
+
+/* The group of those `ends` of one node that are before the call. */
+static guint group_before(const GArray *ends, const instant_view *call)
+{
+    guint low = 0, high = ends->len;
+    while (low < high) {
+        guint middle = low + (high - low) / 2;
+        bool is_before = instant_is_before(g_array_index(ends, tied_end, middle).end, call);
+        low = is_before ? middle + 1 : low;
+        high = is_before ? high : middle;
+    }
+    return low > 0 ? g_array_index(ends, tied_end, low - 1).group : EMPTY_GROUP;
+}
+
+static void add_tied_end(transactions *self, GArray *ends, const transaction *t)
+{
+    guint group = ends->len > 0 ? g_array_index(ends, tied_end, ends->len - 1).group : EMPTY_GROUP;
+    const tied_end new = {{t->end, t->end_at, t->node},
+                          dependencies_group(&self->dependencies, group, index_of(self, t), RT, 0)};
+    g_array_append_val(ends, new);
+}
+
+/* From each transaction that has ended before the client calls this one, see instant.h. */
 static void depend_on_time(transactions *self)
 {
     dependencies *d = &self->dependencies;
+    const uint32_t nodes = self->history.reader.nodes;
     GPtrArray *calls = g_ptr_array_new();
     for (guint i = 0; i < self->history.all->len; i++) {
         g_ptr_array_add(calls, TRANSACTION(self, i));
     }
     g_ptr_array_sort(calls, by_call);
-    /* Groups: the first `count` ends, and by node those of the first `tied` that met a call. */
-    guint earlier = EMPTY_GROUP, *of_node = g_new(guint, self->history.reader.nodes);
-    for (uint32_t node = 0; node < self->history.reader.nodes; node++) {
-        of_node[node] = EMPTY_GROUP;
+    GArray **of_node = g_new(GArray *, nodes); /* tied_end, of the first `tied` ends */
+    for (uint32_t node = 0; node < nodes; node++) {
+        of_node[node] = g_array_new(FALSE, FALSE, sizeof(tied_end));
     }
+    guint earlier = EMPTY_GROUP; /* the first `count` ends */
     for (guint i = 0, count = 0, tied = 0; i < calls->len; i++) {
         const transaction *t = calls->pdata[i], *from;
-        for (; (from = nth_ended(self, count)) && from->end_at < t->call.at; count++) {
+        for (; (from = nth_ended(self, count)) && from->end_at < t->call.event.at; count++) {
             earlier = dependencies_group(d, earlier, index_of(self, from), RT, 0);
         }
         tied = MAX(tied, count);
-        for (; (from = nth_ended(self, tied)) && from->end < t->call.record; tied++) {
-            guint *group = &of_node[from->node];
-            *group = dependencies_group(d, *group, index_of(self, from), RT, 0);
+        for (; (from = nth_ended(self, tied)) && from->end < t->call.event.record; tied++) {
+            add_tied_end(self, of_node[from->node], from);
         }
         dependencies_add(d, earlier, index_of(self, t), RT, 0);
-        dependencies_add(d, of_node[t->node], index_of(self, t), RT, 0);
+        uint32_t last = t->call.past ? nodes - 1 : t->node; /* without a past, only its own node */
+        for (uint32_t node = t->call.past ? 0 : t->node; node <= last; node++) {
+            dependencies_add(d, group_before(of_node[node], &t->call), index_of(self, t), RT, 0);
+        }
+    }
+    for (uint32_t node = 0; node < nodes; node++) {
+        g_array_free(of_node[node], TRUE);
     }
     g_free(of_node);
     g_ptr_array_free(calls, TRUE);
@@ -506,7 +538,7 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
         .detail = its_detail, .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999", \
         .operations = &of_transactions, .make = make, .on_record = on_record,                      \
         .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),   \
-        .tie_records = RECORDS(RECORD_NOTE), .judge = its_judge, .destroy = destroy                \
+        .tie_records = INSTANT_RECORDS, .judge = its_judge, .destroy = destroy                \
     }
 
 #define NO_REAL_TIME "The order need not be that of real time; strictly_serializable checks this."

@@ -83,6 +83,27 @@ Test (real_time, a_read_that_a_message_without_delay_puts_after_the_acknowledgem
                   "exact_sum", VERDICT_VIOLATED, "a message");
 }
 
+/* Node 0 appends 5 and sends a message, in the given order. Then node 1 reads the empty list. */
+#define STALE_READ(calls)                                                                          \
+    "local l = { values = list(8, 0) }\n"                                                          \
+    "return scenario { nodes = 2, links = { latency = 0 }, shuffle_ties = true,\n"                 \
+    "run = algorithm { name = 'a', provides = 's', promises = { 'strictly_serializable' },\n"      \
+    "  requests = { TXN = l, TELL = {} }, indications = { TXN_OK = l, GO = {} },\n"                \
+    "  answers = { TXN = 'TXN_OK' }, messages = { M = {} },\n"                                     \
+    "  on_message = { M = function(me) me:indicate('GO') end }, on_request = {\n"                  \
+    "    TELL = function(me) me:send(1, 'M') end, TXN = function(me)\n"                            \
+    "      me:indicate('TXN_OK', { values = me.id == 1 and { 0 } or {} }) end } } {},\n"           \
+    "duration = '1s', preempt = false, processes = { process(0, function(p) " calls " end),\n"     \
+    "  process(1, function(p) p:await('GO') p:ask('TXN', { values = { 0, 0 } }) end) } }"
+
+Test (real_time, a_message_without_delay_orders_two_transactions) {
+    expect_always(STALE_READ("p:ask('TXN', { values = { 0, 5 } }) p:ask('TELL')"),
+                  "strictly_serializable", VERDICT_VIOLATED, "the message follows the end");
+    expect_always(STALE_READ("p:ask('TXN', { values = { 1, 4 } }) p:ask('TELL') "
+                             "p:ask('TXN', { values = { 0, 5 } })"),
+                  "strictly_serializable", VERDICT_HOLDS, "the message precedes the end");
+}
+
 Test (real_time, a_request_that_the_node_cannot_know_of_explains_no_decision_or_delivery) {
     judge("validity", CONSENSUS, "step(1, 0, 'PROPOSE', v(7)) step(1, 1, 'DECIDE', v(7))",
           VERDICT_VIOLATED);
