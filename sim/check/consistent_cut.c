@@ -53,9 +53,9 @@ typedef struct snapshot_node {
     uint32_t unclear_from;   /* the last unclear channel whose MARKER has arrived, ... */
     uint64_t unclear_marker; /* ... the RECEIVE of this MARKER, ... */
     bool was_overtaken;      /* ... and whether a message has overtaken it */
-    uint32_t missed_by;    /* 1 + a node that has received its message after RECORDED; 0: none */
-    bool sent_after_start; /* a later handler has sent another message than a MARKER */
-    bool is_complete;      /* it has sent RECORDED */
+    uint32_t missed_by;      /* 1 + a node that has received its message after RECORDED; 0: none */
+    bool sent_after_start;   /* a later handler has sent another message than a MARKER */
+    bool is_complete;        /* it has sent RECORDED */
 } snapshot_node;
 
 /* Not flat, because of its reasons and its messages. */
@@ -128,7 +128,8 @@ static void clear(void *state)
 
 static snapshot_channel *channel(snapshot *self, uint32_t receiver, uint32_t sender)
 {
-    return (snapshot_channel *)(void *)&self->at[self->nodes] + (size_t)receiver * self->nodes + sender;
+    return (snapshot_channel *)(void *)&self->at[self->nodes] + (size_t)receiver * self->nodes +
+           sender;
 }
 
 /* Keeps the first reason. */

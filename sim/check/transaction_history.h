@@ -16,7 +16,7 @@ typedef struct transaction {
     uint64_t begin, end; /* records; end 0: there is no answer */
     int64_t begin_at, end_at;
     instant_view call; /* of its client; earlier than `begin` if the request has waited */
-    guint surplus;      /* numbers in the answer after the result of the last read */
+    guint surplus;     /* numbers in the answer after the result of the last read */
 } transaction;
 
 /* An operation of a transaction. */
@@ -33,7 +33,7 @@ typedef struct transaction_history {
     GArray *ended; /* guint: indices of transactions, in the order of their ends */
     operation_reader reader;
     instant *instant;
-    record overlap;   /* see operations_doubt() */
+    record overlap; /* see operations_doubt() */
 } transaction_history;
 
 void transactions_init(transaction_history *h, const operation_names *names, const world *w);
