@@ -233,8 +233,8 @@ static void check_list(transactions *self, guint index, GHashTable *writers, lis
         } else if (contains(self, p, i, value)) {
             report_list(self, p, "", "with two times the value", value);
         } else if (!is_in_order) {
-            report_list(self, p, "G0: ", "in another order than other transactions, from the value",
-                        value);
+            report_list(self, p, "incompatible-order: ",
+                        "in another order than other transactions, from the value", value);
         } else if (before != 0 && !contains(self, p, i, before)) {
             report_list(self, p, "",
                         "with a later append of a transaction, but not after its value", before);
@@ -538,7 +538,7 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
         .detail = its_detail, .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999", \
         .operations = &of_transactions, .make = make, .on_record = on_record,                      \
         .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),   \
-        .tie_records = INSTANT_RECORDS, .judge = its_judge, .destroy = destroy                \
+        .tie_records = INSTANT_RECORDS, .judge = its_judge, .destroy = destroy                     \
     }
 
 #define NO_REAL_TIME "The order need not be that of real time; strictly_serializable checks this."
@@ -546,7 +546,9 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
 const property read_committed = TRANSACTIONS(
     "read_committed", "in one order of all transactions, none reads the values of a later one",
     "A read may miss the newest values of a list, but it has all or none of those that\n"
-    "another transaction appends to this list.\n" NO_REAL_TIME,
+    "another transaction appends to this list. Of any two reads of a list, one must be the\n"
+    "beginning of the other. This includes a read of a transaction's own appends: no other\n"
+    "value may come before them later. Elle calls this anomaly incompatible-order.\n" NO_REAL_TIME,
     judge_committed);
 const property serializable =
     TRANSACTIONS("serializable", "one order of all transactions explains what they read",

@@ -149,6 +149,12 @@ Test (transactions, a_list_can_be_wrong_by_itself) {
               "one, after the value 5");
 }
 
+Test (transactions, no_value_comes_before_an_own_append_that_was_read) {
+    judge_all("0:a15r1 1:a16 1= 0=5. 2:r1 2=65.", 0,
+              "incompatible-order: the transaction of node 0 at 1 ns reads list 1 in another order "
+              "than other transactions, from the value 5");
+}
+
 Test (transactions, an_interrupt_ends_the_check_of_a_long_history) {
     static const volatile sig_atomic_t interrupted = 1;
     record_script h = records_of_stack(4, 1, NULL, &stub);
