@@ -122,6 +122,17 @@ bool request_service_find(const world_config *config, request_service *found)
     return false;
 }
 
+/* The algorithm declares the indication CAS_FAILED, but not as an answer to this request. */
+static bool lacks_failed_cas(const dasim_algorithm *a, uint32_t request)
+{
+    for (uint32_t i = 0; a->indications && a->indications[i].name; i++) {
+        if (strcmp(a->indications[i].name, "CAS_FAILED") == 0) {
+            return request == 0 || !operation_completes(a, DASIM_OWN + i, request);
+        }
+    }
+    return false;
+}
+
 /* NULL: clients can send this request, or it is neither declared nor needed. */
 static char *flaw_of(const dasim_algorithm *a, const request_form *form, bool is_needed)
 {
@@ -133,7 +144,13 @@ static char *flaw_of(const dasim_algorithm *a, const request_form *form, bool is
     if (is_declared ? !takes_numbers(r, form->size) : is_needed) {
         return g_strdup_printf("the request %s = %s in %s", form->name, form->fields, a->name);
     }
-    return is_declared && !find_request(a, form->name, form->size)
+    uint32_t op = find_request(a, form->name, form->size);
+    if (is_declared && form == &cas && lacks_failed_cas(a, op)) {
+        return g_strdup_printf(
+            "both answers to CAS in %s: answers = { CAS = { \"CAS_OK\", \"CAS_FAILED\" } }",
+            a->name);
+    }
+    return is_declared && op == 0
                ? g_strdup_printf("an answer to %s in %s: answers = { %s = \"%s_OK\" }", form->name,
                                  a->name, form->name, form->name)
                : NULL;
