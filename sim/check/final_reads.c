@@ -10,6 +10,7 @@
  */
 #include "check/instant.h"
 #include "check/operations.h"
+#include "check/stragglers.h"
 #include "check/subset_sums.h"
 
 #include "base/service.h"
@@ -46,6 +47,7 @@ typedef struct node_state {
     /* `read_since` of the open reads and of the last READ_OK, but 0 if one of these reads was not
      * after all earlier acknowledgements. */
     uint64_t began, last_began;
+    int64_t last_began_at;
     GArray *values; /* int64_t: of the last READ_OK */
 } node_state;
 
@@ -56,6 +58,7 @@ typedef struct final_reads {
     const dasim_algorithm *algorithm;
     GArray *changes; /* change, in the order of the requests */
     instant *instant;
+    stragglers *stragglers;
     GArray *last_answers; /* the last acknowledgements, see instant_add_last() */
     uint64_t last_done;   /* record of the very last one */
     int64_t last_done_at;
@@ -65,8 +68,9 @@ typedef struct final_reads {
     bool names_values;
     map latest; /* a node and a value -> index + 1 of its last change */
 
+    const world *world; /* while the run is judged */
+
     /* While a set is judged. */
-    const world *world;
     GHashTable *known;  /* the values of all changes */
     GPtrArray *batches; /* the first change of each batch with an acknowledgement */
 
@@ -86,6 +90,7 @@ static void *make(const property *p, const world *w)
     self->read = operation_find(self->algorithm, true, "READ");
     self->changes = g_array_new(FALSE, FALSE, sizeof(change));
     self->instant = instant_new(self->reader.nodes);
+    self->stragglers = stragglers_new(self->reader.nodes);
     self->last_answers = g_array_new(FALSE, FALSE, sizeof(instant_event));
     self->names_values = operations_has_field(self->reader.request, "value");
     map_init(&self->latest, sizeof(uint64_t));
@@ -105,6 +110,7 @@ static void destroy(void *state)
     value_texts_clear(&self->texts);
     map_clear(&self->latest);
     instant_free(self->instant);
+    stragglers_free(self->stragglers);
     g_array_free(self->last_answers, TRUE);
     g_free(self->of_node);
     g_array_free(self->changes, TRUE);
@@ -194,6 +200,7 @@ static void end_change(final_reads *self, const record *r, bool is_acknowledged)
     node_state *n = &self->of_node[r->node];
     if (is_acknowledged) {
         instant_add_last(self->instant, self->last_answers, r);
+        stragglers_acknowledge(self->stragglers, r);
         self->last_done = r->number;
         self->last_done_at = r->at;
     }
@@ -209,6 +216,7 @@ static void on_indication(final_reads *self, const record *r)
     node_state *n = &self->of_node[r->node];
     if (r->type == self->reader.indication_op && n->read_since > 0) {
         n->last_began = n->began;
+        n->last_began_at = n->read_since_at;
         n->read_since = --n->reads_open > 0 ? n->read_since : 0;
         n->last_read = r->number;
         n->last_read_at = r->at;
@@ -228,6 +236,7 @@ static void on_record(void *state, const world *w, const record *r)
 {
     (void)w;
     final_reads *self = state;
+    stragglers_record(self->stragglers, r);
     if (RECORDS(r->kind) & INSTANT_RECORDS) {
         instant_record(self->instant, r);
     } else if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
@@ -242,8 +251,9 @@ static void on_record(void *state, const world *w, const record *r)
 
 /* ---------------------------------------------------------------------------------- judging */
 
-/* Returns the sentence about the last read of a node; NULL: it is right. */
-typedef GString *(*judge_of_read)(const final_reads *self, uint32_t node);
+/* Returns the sentence about the last read of a node; NULL: it is right. Sets `can_lag` if a
+ * node that has not learned of all changes could give this answer. */
+typedef GString *(*judge_of_read)(const final_reads *self, uint32_t node, bool *can_lag);
 
 static GString *begin(uint32_t node)
 {
@@ -284,7 +294,8 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
             return;
         }
         bool is_final = n->last_read > 0 && n->last_began > self->last_done;
-        GString *text = is_final ? judge(self, node) : NULL;
+        bool can_lag = false;
+        GString *text = is_final ? judge(self, node, &can_lag) : NULL;
         has_read |= is_final;
         if (text && self->lacks_sums) {
             g_string_free(text, TRUE);
@@ -293,13 +304,17 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
             return;
         }
         if (text) {
-            *result = finding_at_end(end, n->last_read, n->last_read_at, text);
+            const moment_of_run read = {n->last_began, n->last_began_at};
+            const moment_of_run answer = {n->last_read, n->last_read_at};
+            *result = can_lag
+                          ? stragglers_judge(self->stragglers, self->world, end, read, answer, text)
+                          : finding_at_end(end, answer.record, answer.at, text);
             return;
         }
     }
     if (!has_read && self->changes->len > 0) {
-        *result = (finding){.verdict = VERDICT_INCONCLUSIVE,
-                            .reason = g_strdup("no node has read after the last change")};
+        *result = stragglers_without_read(self->stragglers, self->world, end,
+                                          "no node has read after the last change");
     }
     result->is_empty = !has_read;
 }
@@ -374,10 +389,11 @@ static GString *find_missing(const final_reads *self, uint32_t node, const chang
     return text;
 }
 
-static GString *judge_set(const final_reads *self, uint32_t node)
+static GString *judge_set(const final_reads *self, uint32_t node, bool *can_lag)
 {
     GHashTable *seen = g_hash_table_new(int64_hash, g_int64_equal);
     GString *text = find_surplus(self, node, seen);
+    *can_lag = text == NULL;
     for (guint i = 0; i < self->batches->len && text == NULL; i++) {
         const change *first = self->batches->pdata[i];
         if (!world_allows_check(self->world, first->count)) {
@@ -430,7 +446,7 @@ static void find_sums(final_reads *self, const world *w)
     }
 }
 
-static GString *judge_sum(const final_reads *self, uint32_t node)
+static GString *judge_sum(const final_reads *self, uint32_t node, bool *can_lag)
 {
     const node_state *n = &self->of_node[node];
     int64_t value = n->values->len > 0 ? g_array_index(n->values, int64_t, 0) : 0;
@@ -439,6 +455,7 @@ static GString *judge_sum(const final_reads *self, uint32_t node)
     if (sum && sum->open == 0) {
         return NULL;
     }
+    *can_lag = true;
     GString *text = begin(node);
     g_string_append_printf(text, "reads %" PRId64 ", but the acknowledged additions ", value);
     if (self->has_mixed_batch) { /* their sum is not known */
@@ -474,6 +491,7 @@ static void judge_sets(void *state, const world *w, run_end end, finding *result
 static void judge_counters(void *state, const world *w, run_end end, finding *result)
 {
     final_reads *self = state;
+    self->world = w;
     find_sums(self, w);
     judge_reads(self, end, judge_sum, result);
     map_clear(&self->sums);
@@ -551,7 +569,7 @@ static bool applies_to_counters(const world_config *config)
 #define FINAL_READ                                                                                 \
     "The last read of a node is final if it begins after the last acknowledgement, and the node\n" \
     "does not crash afterwards. Other reads are not checked. A change without an\n"                \
-    "acknowledgement may count or not."
+    "acknowledgement may count or not.\n" STRAGGLER_WORDS
 #define MAELSTROM "Maelstrom, doc/workloads.md, "
 #define RECORDS_OF_READS                                                                           \
     (RECORDS(RECORD_BOOT) | RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) |                      \
@@ -571,7 +589,7 @@ const property every_value_read = {
     .make = make,
     .on_record = on_record,
     .records = RECORDS_OF_READS,
-    .tie_records = INSTANT_RECORDS,
+    .tie_records = INSTANT_RECORDS | STRAGGLER_RECORDS,
     .judge = judge_sets,
     .destroy = destroy,
 };
@@ -590,7 +608,7 @@ const property exact_sum = {
     .make = make,
     .on_record = on_record,
     .records = RECORDS_OF_READS,
-    .tie_records = INSTANT_RECORDS,
+    .tie_records = INSTANT_RECORDS | STRAGGLER_RECORDS,
     .judge = judge_counters,
     .destroy = destroy,
 };

@@ -14,6 +14,7 @@
  */
 #include "check/instant.h"
 #include "check/operations.h"
+#include "check/stragglers.h"
 
 #include "base/plural.h"
 #include "plugin/plugin.h"
@@ -44,7 +45,8 @@ typedef struct last_requests {
     GArray *from;                /* int64_t: the argument of POLL */
     bool send_waits, poll_waits; /* for an answer */
     uint64_t poll_began;         /* record of the POLL; 0: an earlier SEND_OK is not before it */
-    moment_of_run empty_answer;  /* to this POLL; record 0: none, or the node has crashed since */
+    int64_t poll_began_at;
+    moment_of_run empty_answer; /* to this POLL; record 0: none, or the node has crashed since */
 } last_requests;
 
 /* An offset in a COMMITTED_OK. */
@@ -66,6 +68,7 @@ typedef struct streams {
     moment_of_run last_acknowledged; /* the last SEND_OK */
     GArray *last_answers;            /* all of that instant, see instant_add_last() */
     instant *instant;
+    stragglers *stragglers;
     finding wrong;
     bool has_polled; /* a poll has returned a message */
 } streams;
@@ -94,6 +97,7 @@ static void *make(const property *p, const world *w)
     self->uncommitted = g_array_new(FALSE, FALSE, sizeof(claimed_offset));
     self->last_answers = g_array_new(FALSE, FALSE, sizeof(instant_event));
     self->instant = instant_new(self->reader.nodes);
+    self->stragglers = stragglers_new(self->reader.nodes);
     self->last = g_new0(last_requests, self->reader.nodes);
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
         self->last[node].from = g_array_new(FALSE, FALSE, sizeof(int64_t));
@@ -115,6 +119,7 @@ static void destroy(void *state)
     g_array_free(self->uncommitted, TRUE);
     g_array_free(self->last_answers, TRUE);
     instant_free(self->instant);
+    stragglers_free(self->stragglers);
     finding_clear(&self->wrong);
     g_free(self);
 }
@@ -230,6 +235,7 @@ static void on_request(streams *self, const record *r, const GArray *list)
         last->poll_waits = true;
         const instant_view call = instant_call(self->instant, r);
         last->poll_began = instant_are_before(self->last_answers, &call) ? r->number : 0;
+        last->poll_began_at = r->at;
         instant_past_drop(call.past);
         last->empty_answer.record = 0;
     } else if (r->type == self->commit) {
@@ -247,6 +253,7 @@ static void on_indication(streams *self, const world *w, const record *r, const 
         add_message(self, r, sent->stream, offset, sent->value);
         last->send_waits = false;
         self->last_acknowledged = (moment_of_run){r->number, r->at};
+        stragglers_acknowledge(self->stragglers, r);
         instant_add_last(self->instant, self->last_answers, r);
     } else if (r->type == self->polled) {
         add_poll(self, r, list);
@@ -262,12 +269,14 @@ static void on_indication(streams *self, const world *w, const record *r, const 
 static void on_record(void *state, const world *w, const record *r)
 {
     streams *self = state;
+    stragglers_record(self->stragglers, r);
     if (RECORDS(r->kind) & INSTANT_RECORDS) {
         instant_record(self->instant, r);
     } else if (r->kind == RECORD_CRASH) {
         self->last[r->node].send_waits = self->last[r->node].poll_waits = false;
         self->last[r->node].empty_answer.record = 0;
-    } else if (r->component == self->reader.component) {
+    } else if (r->component == self->reader.component &&
+               (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION)) {
         GArray *list = g_array_new(FALSE, FALSE, sizeof(int64_t));
         operations_list(w, r, list);
         if (r->kind == RECORD_REQUEST) {
@@ -522,12 +531,14 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
         GString *text = looks ? find_unpolled(self, node) : NULL;
         has_final_poll |= is_final;
         if (text) {
-            *result = finding_at_end(end, answer.record, answer.at, text);
+            const moment_of_run began = {self->last[node].poll_began,
+                                         self->last[node].poll_began_at};
+            *result = stragglers_judge(self->stragglers, w, end, began, answer, text);
         }
     }
     if (since > 0 && !has_final_poll) {
-        result->verdict = VERDICT_INCONCLUSIVE;
-        result->reason = g_strdup(
+        *result = stragglers_without_read(
+            self->stragglers, w, end,
             "after the last acknowledgement, no client has polled until its node returned nothing");
     }
     operations_doubt(&self->overlap, result);
@@ -577,7 +588,7 @@ const property polls_catch_up = {
         "The last poll of a node is final if it begins after the last acknowledgement, and the "
         "node\n"
         "does not crash afterwards. This is stricter than Maelstrom, which lets polls lag for "
-        "ever.",
+        "ever.\n" STRAGGLER_WORDS,
     .reference = "Maelstrom, doc/workloads.md, kafka",
     .liveness = true,
     .operations = &of_streams,
@@ -586,7 +597,7 @@ const property polls_catch_up = {
     .make = make,
     .on_record = on_record,
     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
-    .tie_records = INSTANT_RECORDS,
+    .tie_records = INSTANT_RECORDS | STRAGGLER_RECORDS,
     .judge = judge_final_polls,
     .destroy = destroy,
 };

@@ -1,0 +1,159 @@
+#include "check/stragglers.h"
+
+#include "base/duration.h"
+#include "base/map.h"
+#include "observe/names.h"
+
+#include <inttypes.h>
+
+/* A longer chain counts as endless, unless it is shorter than two tours of all nodes. */
+enum { HOPS_MAX = 100 };
+
+typedef struct chained_message {
+    moment_of_run began; /* the first SEND of its chain */
+    moment_of_run sent;
+    uint64_t delivery; /* the RECEIVE; 0: none yet */
+    uint32_t from, to, type, component;
+    uint64_t hops; /* earlier messages of its chain */
+} chained_message;
+
+struct stragglers {
+    map undelivered;         /* SEND -> chained_message */
+    GArray *late;            /* chained_message: delivered, but stragglers of earlier reads */
+    chained_message handled; /* by the handler that runs; delivery 0: none */
+    int64_t handled_at, acknowledged_at;
+    uint64_t hops_max;
+    bool *is_paused; /* by node */
+};
+
+stragglers *stragglers_new(uint32_t nodes)
+{
+    stragglers *s = g_new0(stragglers, 1);
+    map_init(&s->undelivered, sizeof(chained_message));
+    s->late = g_array_new(FALSE, FALSE, sizeof(chained_message));
+    s->hops_max = MAX((uint64_t)HOPS_MAX, 2 * (uint64_t)nodes);
+    s->is_paused = g_new0(bool, nodes);
+    return s;
+}
+
+void stragglers_free(stragglers *s)
+{
+    map_clear(&s->undelivered);
+    g_array_free(s->late, TRUE);
+    g_free(s->is_paused);
+    g_free(s);
+}
+
+static bool is_old(const stragglers *s, const chained_message *m, int64_t now)
+{
+    return m->hops <= s->hops_max && m->began.at - s->acknowledged_at <= now - m->began.at;
+}
+
+static void on_send(stragglers *s, const record *r)
+{
+    const chained_message *before = &s->handled;
+    const moment_of_run sent = {r->number, r->at};
+    bool follows = before->delivery > 0 && r->cause >= before->delivery && r->node == before->to &&
+                   r->at == s->handled_at;
+    *(chained_message *)map_at(&s->undelivered, r->number) =
+        (chained_message){.began = follows ? before->began : sent,
+                          .sent = sent,
+                          .from = r->node,
+                          .to = r->peer,
+                          .type = r->type,
+                          .component = r->component,
+                          .hops = follows ? before->hops + 1 : 0};
+}
+
+static void on_receive(stragglers *s, const record *r)
+{
+    bool is_first_copy = map_take(&s->undelivered, r->cause, &s->handled);
+    s->handled.delivery = is_first_copy ? r->number : 0;
+    s->handled_at = r->at;
+    if (is_first_copy && is_old(s, &s->handled, r->at)) {
+        g_array_append_val(s->late, s->handled);
+    }
+}
+
+void stragglers_record(stragglers *s, const record *r)
+{
+    if (r->kind == RECORD_SEND) {
+        on_send(s, r);
+    } else if (r->kind == RECORD_RECEIVE) {
+        on_receive(s, r);
+    } else if (r->kind == RECORD_LOST) {
+        map_take(&s->undelivered, r->cause, NULL);
+    } else if (r->kind == RECORD_TIMER) {
+        s->handled.delivery = 0;
+    } else if (RECORDS(r->kind) & STRAGGLER_RECORDS) {
+        s->is_paused[r->node] = r->kind == RECORD_PAUSE;
+    }
+}
+
+void stragglers_acknowledge(stragglers *s, const record *r)
+{
+    s->acknowledged_at = r->at;
+    g_array_set_size(s->late, 0);
+}
+
+typedef struct search {
+    const stragglers *of;
+    moment_of_run read;
+    const chained_message *oldest; /* NULL: none yet */
+} search;
+
+static void consider(search *s, const chained_message *m)
+{
+    bool is_missed = m->delivery > 0 ? m->delivery > s->read.record : !s->of->is_paused[m->to];
+    if (is_missed && m->began.record < s->read.record && is_old(s->of, m, s->read.at) &&
+        (s->oldest == NULL || m->sent.record < s->oldest->sent.record)) {
+        s->oldest = m;
+    }
+}
+
+static void consider_undelivered(void *context, uint64_t send, int64_t unused)
+{
+    (void)unused;
+    search *s = context;
+    consider(s, map_find(&s->of->undelivered, send));
+}
+
+/* Appends "; the M that node 0 sent to node 1 at 5.00 ms", and then `end`. */
+static bool append_oldest(const stragglers *s, const world *w, moment_of_run read, const char *end,
+                          GString *reason)
+{
+    search found = {s, read, NULL};
+    map_each(&s->undelivered, consider_undelivered, &found);
+    for (guint i = 0; i < s->late->len; i++) {
+        consider(&found, &g_array_index(s->late, chained_message, i));
+    }
+    const chained_message *m = found.oldest;
+    if (m) {
+        const record send = {.kind = RECORD_SEND, .type = m->type, .component = m->component};
+        g_string_append_printf(reason,
+                               "; the %s that node %" PRIu32 " sent to node %" PRIu32 " at %s %s",
+                               record_type_name(w, &send), m->from, m->to,
+                               duration_format(m->sent.at).text, end);
+    }
+    return m != NULL;
+}
+
+finding stragglers_judge(const stragglers *s, const world *w, run_end end, moment_of_run read,
+                         moment_of_run answer, GString *reason)
+{
+    if (!append_oldest(s, w, read, "was not delivered yet: read later (`final_read`)", reason)) {
+        return finding_at_end(end, answer.record, answer.at, reason);
+    }
+    return (finding){VERDICT_INCONCLUSIVE, answer.record, answer.at, g_string_free(reason, FALSE)};
+}
+
+finding stragglers_without_read(const stragglers *s, const world *w, run_end end,
+                                const char *reason)
+{
+    GString *text = g_string_new(reason);
+    if (end.is_short) {
+        append_oldest(s, w, (moment_of_run){UINT64_MAX, world_now(w)}, "is not delivered yet",
+                      text);
+    }
+    return (finding){.verdict = VERDICT_INCONCLUSIVE, .reason = g_string_free(text, FALSE)};
+}

@@ -1,0 +1,55 @@
+/* Final reads while messages are not yet delivered. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+/* Each of three nodes makes a change, which goes round the ring. `rest`: more keys of the scenario.
+ * With `hops` = 1 a change misses one node; with a high number it circulates and has no effect. */
+static void expect_reads(const char *name, int hops, const char *rest, verdict expected,
+                         const char *words)
+{
+    char *text = g_strdup_printf(
+        "local name, hops = '%s', %d\n"
+        "local is_sum = name == 'exact_sum' local op = is_sum and 'ADD' or 'INSERT'\n"
+        "local function learn(me, value, hop)\n"
+        "  if hops <= 2 then me.sum = me.sum + value me.all:add(value) end\n"
+        "  if hop < hops then me:send((me.id + 1) %% 3, 'M', { value = value, hop = hop + 1 }) "
+        "end\n"
+        "end\n"
+        "local a = algorithm { name = 'a', provides = 's', promises = { name },\n"
+        "  requests = { [op] = { value = 0 }, READ = {} }, state = { sum = 0, all = list(4, 0) },\n"
+        "  indications = { [op .. '_OK'] = {}, READ_OK = { value = is_sum and 0 or list(4, 0) } "
+        "},\n"
+        "  answers = { [op] = op .. '_OK', READ = 'READ_OK' },\n"
+        "  messages = { M = { value = 0, hop = 0 } },\n"
+        "  on_message = { M = function(me, m) learn(me, m.value, m.hop) end }, on_request = {\n"
+        "    [op] = function(me, m) learn(me, m.value, 0) me:indicate(op .. '_OK') end,\n"
+        "    READ = function(me)\n"
+        "      me:indicate('READ_OK', { value = is_sum and me.sum or me.all }) end } }\n"
+        "return scenario { nodes = 3, run = a {}, %s,\n"
+        "  workload = request_clients { requests = 1, think = '1ms', reads = '0%%' } }",
+        name, hops, rest);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, name)->finding;
+    cr_expect_eq(f->verdict, expected, "%s, %s: %s", name, rest, f->reason);
+    cr_expect(words == NULL || (f->reason && strstr(f->reason, words)), "%s", f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (final_reads, that_come_before_a_forwarded_or_waiting_message_are_inconclusive) {
+    expect_reads("exact_sum", 2, "links = { latency = '4s' }", VERDICT_HOLDS, NULL);
+    expect_reads("exact_sum", 2, "links = { latency = '6s' }", VERDICT_INCONCLUSIVE, "the M that");
+    expect_reads("every_value_read", 2, "service_time = '6s'", VERDICT_INCONCLUSIVE, "the M that");
+}
+
+Test (final_reads, are_wrong_if_no_message_is_left_or_if_messages_circulate) {
+    expect_reads("exact_sum", 1, "links = { latency = '6s' }", VERDICT_VIOLATED, NULL);
+    expect_reads("exact_sum", 1000000, "links = { latency = '20ms' }", VERDICT_VIOLATED, NULL);
+}
+
+Test (final_reads, that_settle_leaves_out_name_the_message_that_they_wait_for) {
+    expect_reads("exact_sum", 2, "faults = { delay('M', nth(1), '500s') }", VERDICT_INCONCLUSIVE,
+                 "after the last change; the M that node");
+}
