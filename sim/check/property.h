@@ -96,8 +96,8 @@ struct property {
     uint32_t records;  /* the kinds that on_record() needs, see RECORDS(); 0: every record. With a
                        * rule, those of the rule count */
     uint32_t deciding; /* those that decide; the others only explain a violation. 0: all decide */
-    uint32_t tie_records; /* more kinds, which only place operations in time: see instant.h
- * and stragglers.h */
+    /* More kinds, which only place operations in time: see instant.h and stragglers.h. */
+    uint32_t tie_records;
     /* Adds observers that do the same as on_record() with MESSAGE_RECORDS, but faster; `self` is
      * the state of the rule if there is one. NULL: on_record() is called. */
     void (*observe_messages)(void *self, world *w);
