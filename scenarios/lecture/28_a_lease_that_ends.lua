@@ -1,7 +1,7 @@
 -- How can the coordinator take the resource from a holder that it cannot reach?
 --
--- It grants the resource only for a limited time, a lease. Holder and coordinator both know when
--- the lease expires, so no message is necessary. Node 1 requests at 10 ms, and its lease expires at
+-- It grants the resource only for a limited time, a lease. The holder stops by its own clock, so
+-- the coordinator could go on without an answer. Node 1 requests at 10 ms, and its lease expires at
 -- 30 ms. The GRANT arrives 15 ms late, so node 1 has not finished at 30 ms. It loses the resource
 -- (LOST), stops its work and requests again.
 

@@ -188,6 +188,22 @@ static void append_commands(GString *text, const char *name, bool has_module)
     g_free(program);
 }
 
+/* The file in Lua would have two variables with this name. */
+static bool is_variable_of(const char *template, const char *name)
+{
+    GString *text = fill(template, ".lua", "", "");
+    char *variable = g_strdup_printf("\nlocal %s ", name);
+    char *function = g_strdup_printf("\nlocal function %s(", name);
+    bool is = strstr(text->str, variable) || strstr(text->str, function);
+    if (is) {
+        complain("the example has a variable '%s'; choose another name for the algorithm", name);
+    }
+    g_free(variable);
+    g_free(function);
+    g_string_free(text, TRUE);
+    return is;
+}
+
 static int write_files(const char *template, const char *service, const char *name, bool in_lua)
 {
     char *module_file = g_strconcat(name, ".c", NULL), *file = g_strconcat(name, ".lua", NULL);
@@ -233,7 +249,7 @@ static int run(int count, char **words)
         if (!a.help) {
             const char *service = a.words->pdata[0], *name = a.words->pdata[1];
             const char *template = template_for(service);
-            status = template && algorithm_is_free(&a, name)
+            status = template && algorithm_is_free(&a, name) && !is_variable_of(template, name)
                          ? write_files(template, service, name, arguments_value(&a, "lua") != NULL)
                          : EXIT_USAGE;
         }

@@ -285,6 +285,16 @@ static void put_missing_requests(page *p, const scenario *s, const run_result *r
                         a->name, advice));
 }
 
+static void put_unused_key(page *p, const scenario *s)
+{
+    if (s->unused_key) {
+        put_remark(p, "unused_variable", "unused variable",
+                   g_strdup_printf("`local %s` in line %d has no effect; write %s = %s into "
+                                   "scenario { ... }",
+                                   s->unused_key, s->unused_line, s->unused_key, s->unused_key));
+    }
+}
+
 /* Without this line, such a verdict would look like one of dasim. */
 static void put_replaced_properties(page *p, const run_result *r)
 {
@@ -301,6 +311,7 @@ static void put_replaced_properties(page *p, const run_result *r)
 void put_assumptions(page *p, const scenario *s, const run_result *r)
 {
     put_replaced_properties(p, r);
+    put_unused_key(p, s);
     put_missing_requests(p, s, r);
     put_refused(p, r);
     put_stray_answer(p, s, r);

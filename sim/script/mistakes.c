@@ -165,6 +165,17 @@ static void refuse_key_outside(const key_variables *v)
     }
 }
 
+/* Only a remark: dasim itself leaves such variables behind when it shrinks a scenario. */
+static void find_unused_key(const script *s)
+{
+    static const char *const keys[] = {"faults",   "links",     "topology", "clocks",
+                                       "workload", "processes", "expect",   "reach"};
+    for (size_t i = 0; i < G_N_ELEMENTS(keys) && s->out->unused_line == 0; i++) {
+        s->out->unused_line = source_unused_local(&s->text, keys[i]);
+        s->out->unused_key = s->out->unused_line > 0 ? keys[i] : NULL;
+    }
+}
+
 static void on_fact(void *context, const fact *f)
 {
     lua_State *L = ((key_variables *)context)->L;
@@ -224,5 +235,6 @@ int find_mistakes(lua_State *L)
     key_variables variables = {L, script_allocate(L, size)};
     bytecode_read(L, on_fact, &variables);
     refuse_key_outside(&variables);
+    find_unused_key(script_of(L));
     return 0;
 }

@@ -206,8 +206,9 @@ static int list_get(lua_State *L, const script *s, uint32_t list)
         fail_at(
             L, line_of_caller(L),
             "a list of `run` has the entries 1, 2, ..., but no entry %s; for the first one, write "
-            "run.history[1]",
-            describe(L, 2, found));
+            "run.%s[1]",
+            describe(L, 2, found),
+            list == HISTORY_ALL ? "history" : history_names(s->history)[list - 1]);
     }
     if (index >= 1 && index <= history_count(s->history, list)) {
         part_push(L, PART_RECORD, history_entry(s->history, list, (uint32_t)(index - 1)));

@@ -374,6 +374,21 @@ bool source_mentions(const source *s, const char *name)
     return is_spent(s);
 }
 
+int source_unused_local(const source *s, const char *name)
+{
+    token t, last = {0};
+    size_t found = SOURCE_NOWHERE;
+    for (size_t at = 0; next(s, at, &t); at = t.at + t.size, last = t) {
+        if (is(s, &t, name)) {
+            if (found != SOURCE_NOWHERE || !is(s, &last, "local")) {
+                return 0;
+            }
+            found = t.at;
+        }
+    }
+    return found == SOURCE_NOWHERE ? 0 : source_line(s, found);
+}
+
 bool source_defines(const source *s, const char *name)
 {
     token t, last = {0}, second_last = {0};
@@ -484,6 +499,26 @@ size_t source_next_long_string(const source *s, size_t *at)
     return 0;
 }
 
+/* If `t` begins `name =`, `["name"] =` or `[1] =`: the key, for g_free(); otherwise NULL. */
+static char *constant_key(const source *s, const token *t, token *key)
+{
+    token close, equals;
+    *key = *t;
+    if (is_assigned(s, t)) {
+        return g_strdup_printf("\"%.*s", (int)t->size, s->text + t->at);
+    }
+    bool is_constant = is(s, t, "[") && next(s, t->at + t->size, key) &&
+                       (key->is_number || (key->is_string && key->size >= 2)) &&
+                       next(s, key->at + key->size, &close) && is(s, &close, "]") &&
+                       next(s, close.at + close.size, &equals) && is(s, &equals, "=");
+    if (!is_constant) {
+        return NULL;
+    }
+    key->at += key->is_string; /* without its quotes */
+    key->size -= 2 * (size_t)key->is_string;
+    return g_strdup_printf("%s%.*s", key->is_string ? "\"" : "", (int)key->size, s->text + key->at);
+}
+
 /* One pass, so that deep tables need no more time than flat ones. */
 size_t source_repeated_key(const source *s, size_t *first, size_t *second)
 {
@@ -493,17 +528,21 @@ size_t source_repeated_key(const source *s, size_t *first, size_t *second)
     token t;
     for (size_t at = 0; size == 0 && next(s, at, &t); at = t.at + t.size) {
         size_t table = open->len > 0 ? g_array_index(open, size_t, open->len - 1) : 0;
+        token key;
+        char *name = open->len > 0 && s->text[table] == '{' ? constant_key(s, &t, &key) : NULL;
+        if (name) {
+            char *place = g_strdup_printf("%zu %s", table, name);
+            *first = (uintptr_t)g_hash_table_lookup(keys, place); /* no key has the offset 0 */
+            *second = key.at;
+            size = *first > 0 ? key.size : 0;
+            g_hash_table_insert(keys, place, (void *)(uintptr_t)key.at);
+            g_free(name);
+        }
         int change = depth_change(s, &t);
         if (change > 0) {
             g_array_append_val(open, t.at);
         } else if (change < 0 && open->len > 0) {
             g_array_set_size(open, open->len - 1);
-        } else if (open->len > 0 && s->text[table] == '{' && is_assigned(s, &t)) {
-            char *key = g_strdup_printf("%zu %.*s", table, (int)t.size, s->text + t.at);
-            *first = (uintptr_t)g_hash_table_lookup(keys, key); /* no key has the offset 0 */
-            *second = t.at;
-            size = *first > 0 ? t.size : 0;
-            g_hash_table_insert(keys, key, (void *)(uintptr_t)t.at);
         }
     }
     g_hash_table_destroy(keys);

@@ -69,6 +69,8 @@ bool source_makes_text(const source *s, const char *text);
 bool source_compares_text(const source *s, const char *text);
 /* Returns true if this name is in the source, outside of strings and comments. */
 bool source_mentions(const source *s, const char *name);
+/* The line of `local name`, if the source has this name nowhere else; otherwise 0. */
+int source_unused_local(const source *s, const char *name);
 /* Returns true if it contains `name = function`, `function name(` or `function object:name(`. */
 bool source_defines(const source *s, const char *name);
 /* Returns true if a local variable or a parameter of this name is visible at `offset`. */

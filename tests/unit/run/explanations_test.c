@@ -364,3 +364,9 @@ Test (explanations, a_client_needs_only_a_link_to_a_node_that_can_win) {
                  "faults = { at(0, crash(3), cut(2, 1)) } }",
                  "violated", false);
 }
+
+Test (explanations, faults_that_never_reach_the_scenario_are_named) {
+#define CRASHES "local faults = { at('10ms', crash(1)) } "
+    expect_words(CRASHES ELECTION("bully {}", ""), "`local faults` in line 1 has no effect", true);
+    expect_words(CRASHES ELECTION("bully {}", "faults = faults"), "has no effect", false);
+}
