@@ -1,8 +1,8 @@
 -- Five servers grant a lock by majority, each for 100 s. What does one clock that jumps do?
 --
 -- Client 5 holds the lock from 2 s to 100 s. The clock of server 2 jumps forward, so its lease ends
--- too early, and a majority grants the lock to client 6. Only a jump of at most 2 s, the time of two
--- messages, is always harmless; 89 s just happens to be too little when client 6 asks at 10 s.
+-- too early, and a majority grants the lock to client 6. Only a jump of at most 2 s, the time of
+-- two messages, is always harmless; 89 s just happens to be too little when client 6 asks at 10 s.
 -- Kleppmann, "How to do distributed locking", 2016.
 local jump = param("jump", "90s", "how far the clock of server 2 jumps at 5 s")
 local lease = 100 * s
