@@ -3,9 +3,9 @@
  * when the service works again. A closed fault is unconfirmed until as many later requests are
  * answered as there are nodes, or until the next fault. Until then, its time can still grow.
  *
- * To find the message that caused an indication: the cause of the indication is the RECEIVE that
- * the node handles, or an indication of a component below, which has the same cause. Only the last
- * few of these are remembered, and only while a fault is latent or open.
+ * The origin of an answer is the record after which it was on its way: the SEND of a message from
+ * another node, a timer, or a start. A local answer has no origin: a request of a client on the
+ * same node caused it. Origins are followed only while a fault is watched.
  */
 #include "observe/recovery.h"
 
@@ -17,7 +17,7 @@
 #include <dasim.h>
 #include <glib.h>
 
-enum { ORIGINS_REMEMBERED = 16 };
+enum { ORIGIN_LOCAL = 0 };
 
 typedef struct fault {
     int64_t since;
@@ -29,11 +29,6 @@ typedef struct closed_fault {
     uint64_t record;
     uint32_t answers; /* to requests from after the fault */
 } closed_fault;
-
-typedef struct sent_before {
-    uint64_t number; /* of a RECEIVE, or of an indication or a message to itself that it caused */
-    uint64_t sent;   /* of its SEND */
-} sent_before;
 
 /* The service that clients need; comparing names at each record would cost more than the rest. */
 typedef enum service_kind {
@@ -59,10 +54,11 @@ struct recovery {
     bool has_link_fault;
     bool has_latent;
     fault latent;
-    int64_t last_fault; /* time of the last fault; -1: none */
-    GArray *open;       /* fault */
-    sent_before origins[ORIGINS_REMEMBERED];
-    uint32_t origin_count;
+    int64_t last_fault;     /* time of the last fault; -1: none */
+    GArray *open;           /* fault */
+    uint64_t origin;        /* of the running handler, and of the calls that follow from it */
+    map own_messages;       /* the origins of messages of nodes to themselves, by their SEND */
+    bool is_overtaken;      /* the last answer was local, and other clients went on waiting */
     GArray *unconfirmed;    /* closed_fault */
     uint64_t *last_request; /* by node: number of the record; known only after a fault */
     histogram *confirmed;
@@ -79,12 +75,6 @@ static bool is_answer(const recovery *y, const record *r)
                                         : r->type <= DASIM_WRITE_UNCERTAIN);
 }
 
-/* An access that the node has served from its own copy says nothing about the other nodes. */
-static bool is_hit(const recovery *y, const record *r)
-{
-    return y->service == SERVICE_MEMORY && r->cause > 0 && r->cause == y->last_request[r->node];
-}
-
 static bool is_release(const recovery *y, const record *r)
 {
     return y->service == SERVICE_LOCK && r->kind == RECORD_REQUEST &&
@@ -99,27 +89,24 @@ static bool is_needed(const recovery *y)
 
 /* ---------------------------------------------------------------------------------- origins */
 
-static uint64_t sent_for(const recovery *y, uint64_t number)
-{
-    for (size_t i = 0; number > 0 && i < ORIGINS_REMEMBERED; i++) {
-        if (y->origins[i].number == number) {
-            return y->origins[i].sent;
-        }
-    }
-    return 0;
-}
-
-/* The SEND of the message from another node that caused this record; the record itself if no
- * message did. A message of a node to itself has the origin of the record that caused it. */
-static uint64_t origin_of(recovery *y, const record *r)
+/* A message of a node to itself has the origin of the handler that sent it. */
+static void follow_origin(recovery *y, const record *r)
 {
     bool is_to_itself = r->node == r->peer;
-    uint64_t earlier = r->kind == RECORD_INDICATION || is_to_itself ? sent_for(y, r->cause) : 0;
-    uint64_t sent = r->kind == RECORD_RECEIVE && earlier == 0 ? r->cause : earlier;
-    if (sent > 0) {
-        y->origins[y->origin_count++ % ORIGINS_REMEMBERED] = (sent_before){r->number, sent};
+    if (r->kind == RECORD_SEND && is_to_itself) {
+        *(uint64_t *)map_at(&y->own_messages, r->number) = y->origin;
+    } else if (r->kind == RECORD_LOST && is_to_itself) {
+        map_take(&y->own_messages, r->cause, NULL);
+    } else if (r->kind == RECORD_RECEIVE) {
+        if (!is_to_itself || !map_take(&y->own_messages, r->cause, &y->origin)) {
+            y->origin = r->cause;
+        }
+    } else if (r->kind == RECORD_REQUEST && r->component >= y->component) {
+        y->origin = ORIGIN_LOCAL;
+    } else if (r->kind == RECORD_TIMER || r->kind == RECORD_BOOT ||
+               (r->kind == RECORD_INDICATION && r->cause == 0)) {
+        y->origin = r->number;
     }
-    return sent > 0 ? sent : r->number;
 }
 
 /* ----------------------------------------------------------------------------------- faults */
@@ -183,15 +170,21 @@ static void confirm_faults(recovery *y, uint32_t answers)
     g_array_set_size(y->unconfirmed, kept);
 }
 
-static void on_answer(recovery *y, const record *r, uint64_t origin)
+/* A local answer says nothing about the other nodes. `waiting`: the clients that still wait. */
+static void on_answer(recovery *y, const record *r, uint64_t waiting)
 {
+    bool is_local = y->origin == ORIGIN_LOCAL;
+    y->is_overtaken = is_local && waiting > 0;
+    if (y->is_overtaken) {
+        return;
+    }
     closed_fault *closed;
     for (guint i = 0; i < y->unconfirmed->len; i++) {
         closed = &g_array_index(y->unconfirmed, closed_fault, i);
         closed->took = MAX(closed->took, r->at - y->stalled_since);
     }
-    close_faults(y, r->at, origin);
-    for (guint i = 0; i < y->unconfirmed->len; i++) {
+    close_faults(y, r->at, waiting == 0 ? r->number : y->origin);
+    for (guint i = 0; !is_local && i < y->unconfirmed->len; i++) {
         closed = &g_array_index(y->unconfirmed, closed_fault, i);
         closed->answers += closed->record < y->last_request[r->node];
     }
@@ -296,7 +289,11 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
     if (y->service == SERVICE_NONE) {
         return false;
     }
-    uint64_t origin = is_watching(y) ? origin_of(y, r) : r->number;
+    if (is_watching(y)) {
+        follow_origin(y, r);
+    } else {
+        y->origin = r->number;
+    }
     if (y->service == SERVICE_ELECTION && waiting > 0 && r->kind == RECORD_REQUEST &&
         r->component == y->component && r->type >= DASIM_OWN) {
         begin_log(y);
@@ -305,16 +302,12 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
         waiting = 0; /* such requests are those of another service */
         on_election(y, w, r, work_ends_at);
     } else if (waiting < y->waiting && is_answer(y, r)) {
-        origin = waiting == 0 ? r->number : origin; /* no fault keeps a client waiting now */
-        if (!is_hit(y, r)) {
-            on_answer(y, r, origin);
-        } else if (waiting == 0) {
-            close_faults(y, r->at, origin);
-        }
+        on_answer(y, r, waiting);
     } else if (waiting > y->waiting && r->kind == RECORD_REQUEST) {
         y->last_request[r->node] = r->number;
         y->stalled_since = y->waiting == 0 ? r->at : y->stalled_since;
-    } else if (waiting == y->waiting && is_release(y, r)) {
+        y->is_overtaken &= y->waiting > 0;
+    } else if (waiting == y->waiting && is_release(y, r) && !y->is_overtaken) {
         y->stalled_since = r->at;
     }
     skip_idle_time(y, r->at, waiting);
@@ -344,6 +337,7 @@ recovery *recovery_new(const world *w, int64_t warm_up)
     y->warm_up = warm_up;
     y->last_fault = -1;
     map_init(&y->stopped, sizeof(int64_t));
+    map_init(&y->own_messages, sizeof(uint64_t));
     y->open = g_array_new(FALSE, FALSE, sizeof(fault));
     y->unconfirmed = g_array_new(FALSE, FALSE, sizeof(closed_fault));
     y->nodes = world_config_of(w)->nodes;
@@ -366,6 +360,7 @@ void recovery_free(recovery *y)
     g_array_free(y->open, TRUE);
     g_array_free(y->unconfirmed, TRUE);
     map_clear(&y->stopped);
+    map_clear(&y->own_messages);
     g_free(y->last_request);
     histogram_free(y->all);
     histogram_free(y->confirmed);

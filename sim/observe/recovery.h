@@ -6,21 +6,23 @@
  * then, when one does. It ends when the service works again:
  *  - Lock: clients need it while one of them waits. It works again at the next grant.
  *  - Shared memory: clients need it while an access is in progress. It works again when the next
- *    access completes. An access that a node serves immediately from its own copy counts only if no
- *    other access is in progress, and it does not count for the watch below.
+ *    access completes.
  *  - Replicated log: clients need it while a request has no answer. It works again at the next one.
  *  - Election: clients need it while the live nodes do not all name the same live leader. It works
  *    again when they do. Faults that have ended without a disagreement have no time if a node then
  *    starts, or a client calls an election. Nor has a disagreement that begins after the end of the
  *    measured work (measured_work.h).
- * A grant or a completed access counts only if the message that caused it was sent after the fault,
- * or if no other client waits. A message of a node to itself is none: what caused that message
- * counts. If all waiting clients crash, the time until the next request does not count.
+ * An answer (a grant, a completed access) counts only if a message that was sent after the fault
+ * caused it, or a timer, or if no other client waits. A message of a node to itself is none: what
+ * caused that message counts. If all waiting clients crash, the time until the next request does
+ * not count.
  *
  * A fault can also stop the service later: a token is used once more before it reaches the failed
  * node. So the watch goes on until as many requests from after the fault are answered as there are
  * nodes, or until the next fault. If clients wait longer in this period, without any answer or
- * release, then that is the time to recover.
+ * release, then that is the time to recover. An answer that a client on the same node has caused
+ * (the node has the token, or a copy) does not count for this watch. If other clients wait, neither
+ * do the releases that follow it.
  *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the

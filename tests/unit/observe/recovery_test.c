@@ -14,6 +14,7 @@ static const dasim_algorithm stub_memory = STUB(.name = "stub_memory", .provides
  *                  arrived; because of it, node 3 is granted resource 0
  *   10r3 10w3.1    node 3 requests to read object 0 with tag 0; to write it with tag 1
  *   10d3 10dw3.1   the read is done; the write is done
+ *   10L3           node 3 is granted resource 0 because of the record before
  *   10h3           node 3 reads from its own copy
  */
 typedef struct player {
@@ -83,6 +84,9 @@ static void act(player *p, const record_step *s)
         break;
     case 'O':
         grant(p, s, p->h.component, p->indicated);
+        break;
+    case 'L':
+        grant(p, s, p->h.component, p->h.number);
         break;
     case 'G':
         grant(p, s, p->h.component, s->name == 'z' ? 0 : p->arrived[message]);
@@ -224,6 +228,18 @@ Test (recovery, is_missing_if_few_later_requests_are_answered_and_clients_still_
         {"one later request is granted", "1A1 1A2 5X0 7G1 8R1 9A1 10G1", 0, 1, 0, 0},
         {"as many are granted as there are nodes", "1A2 5X0 " FIVE_ENTRIES, 1, 0, 2, 2},
         {"a second fault can be the reason", "1A1 1A2 5X0 7G1 8X4", 1, 1, 2, 2},
+    };
+    EXPECT_ALL(&stub_lock, all);
+}
+
+Test (recovery, of_a_lock_is_not_shown_by_local_grants) {
+#define LOCAL "6A2 6L2 7R2 8A2 8L2 9R2 "
+    static const expected all[] = {
+        {"they are all that clients need", "5X0 " LOCAL, 1, 0, 0, 0},
+        {"an earlier request waits", "1A1 5X0 " LOCAL "30G1", 1, 0, 25, 25},
+        {"a later request waits", "5X0 " LOCAL "10A1 20A2 20L2 29R2 30G1", 1, 0, 20, 20},
+        {"the node sends itself a message", "1A1 5X0 6A2 6Sb2>2 6Tb 6Gb2 29R2 30G1", 1, 0, 25, 25},
+        {"a later request waits for the holder", "5X0 6A2 6L2 7A1 29R2 30G1", 1, 0, 1, 1},
     };
     EXPECT_ALL(&stub_lock, all);
 }

@@ -24,6 +24,27 @@ Test (times, a_recovery_does_not_last_while_clients_think) {
     run_has(DURING_GRANT("5", "crash(0)"), "not_recovered", "1");
 }
 
+#define LOCAL_GRANTS(lock, clients, fault)                                                         \
+    "return scenario { nodes = 4, run = mutex." lock                                               \
+    " {}, duration = '1s', workload = lock_clients { clients = " clients                           \
+    ", hold = '5ms', think = '5ms' }, faults = { at('100ms', " fault ") } }"
+
+Test (times, a_grant_that_a_node_makes_by_itself_is_no_recovery) {
+    run_has(LOCAL_GRANTS("raymond", "{ 0, 3 }", "pause(1, { lasts = '500ms' })"),
+            "time_to_recover_ns", "503000000");
+    run_has(LOCAL_GRANTS("raymond", "{ 0, 3 }", "crash(1)"), "not_recovered", "1");
+}
+
+/* Node 0 is the coordinator, and sends messages to itself. Node 1 asks long after the fault. */
+#define LATE_REQUEST(fault)                                                                        \
+    LOCK("duration = '1s', processes = { process(0, function(p) for i = 1, 90 do p:lock(0) "       \
+         "p:sleep('5ms') p:unlock(0) p:sleep('5ms') end end), process(1, function(p) "             \
+         "p:sleep('205ms') p:lock(0) p:unlock(0) end) }, faults = { at('100ms', " fault ") }")
+
+Test (times, grants_that_a_node_makes_by_itself_do_not_end_the_watch) {
+    run_has(LATE_REQUEST("cut(1, 0)"), "not_recovered", "1");
+}
+
 Test (times, the_copy_of_a_heartbeat_can_lead_to_an_answer) {
     const char *text =
         "local a = algorithm { name = 'a', provides = 'x', requests = { GENERATE = {} },\n"
