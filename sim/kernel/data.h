@@ -275,10 +275,11 @@ typedef struct quality_history {
 
 /* What a link remembers about a pair (from, to), if one of its features needs it. */
 typedef struct pair_state {
-    int64_t last_departure; /* FIFO: of the last message that had to wait for a sync */
-    int64_t last_arrival;   /* FIFO */
-    int64_t last_passed;    /* FIFO: when the last message has passed the downlink */
-    bool had_downlink;      /* FIFO: messages can still be there after the downlink has ended */
+    int64_t last_departure;           /* FIFO: of the last message that had to wait for a sync */
+    int64_t last_arrival;             /* FIFO */
+    int64_t last_passed;              /* FIFO: when the last message has passed the downlink */
+    uint32_t arrival_tie, passed_tie; /* FIFO: the ties of these two events (shuffle_ties) */
+    bool had_downlink; /* FIFO: messages can still be there after the downlink has ended */
     bool in_burst;
 } pair_state;
 

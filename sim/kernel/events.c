@@ -18,7 +18,8 @@ static uint32_t tie_of(world *w, const event *head, int64_t at, uint64_t n)
     return (uint32_t)choose(w, PURPOSE_TIE, pair_key(head->node, source), n, UINT64_C(1) << 32);
 }
 
-void event_complete(world *w, uint32_t slot, int64_t at, const void *body, uint64_t n)
+uint32_t event_complete(world *w, uint32_t slot, int64_t at, const void *body, uint64_t n,
+                        uint32_t min_tie)
 {
     event *e = event_at(w, slot);
     if (e->size > w->inline_size) {
@@ -32,7 +33,9 @@ void event_complete(world *w, uint32_t slot, int64_t at, const void *body, uint6
         events_overflow(w);
     }
     uint32_t tie = w->config.shuffle_ties ? tie_of(w, e, at, n) : 0;
+    tie = tie > min_tie ? tie : min_tie;
     queue_push(w->pending, (queue_entry){at, tie, slot});
+    return tie;
 }
 
 void event_drop(world *w, uint32_t slot)

@@ -25,8 +25,10 @@ static inline void *event_body(const world *w, uint32_t slot)
     return LIKELY(e->size <= w->inline_size) ? e + 1 : slab_at(&w->long_bodies, long_body_of(e));
 }
 
-/* Private to event_new(): gives the event its body and its place in the queue. */
-void event_complete(world *w, uint32_t slot, int64_t at, const void *body, uint64_t n);
+/* Private to the functions that add an event: gives it its body and its place in the queue.
+ * Returns its tie, which is at least `min_tie`. */
+uint32_t event_complete(world *w, uint32_t slot, int64_t at, const void *body, uint64_t n,
+                        uint32_t min_tie);
 
 /* True if a new event with such a body needs nothing but a copy and a place in the queue. */
 static ALWAYS_INLINE bool event_is_usual(const world *w, uint32_t size)
@@ -59,11 +61,27 @@ static ALWAYS_INLINE uint32_t event_new(world *w, int64_t at, const event *head,
 {
     uint32_t slot = event_store(w, head);
     if (UNLIKELY(!event_is_usual(w, head->size))) {
-        event_complete(w, slot, at, body, n);
+        event_complete(w, slot, at, body, n, 0);
     } else {
         short_copy(event_at(w, slot) + 1, body, head->size);
         queue_push(w->pending, (queue_entry){at, 0, slot});
     }
+    return slot;
+}
+
+/* Like event_new(), but the event does not overtake the one that has `*last_at` and `*last_tie`.
+ * Then it stores its own time and tie there. Other events can still come between the two. */
+static ALWAYS_INLINE uint32_t event_new_in_order(world *w, int64_t at, const event *head,
+                                                 const void *body, uint64_t n, int64_t *last_at,
+                                                 uint32_t *last_tie)
+{
+    bool is_tied = at <= *last_at;
+    *last_at = is_tied ? *last_at : at;
+    if (LIKELY(!w->config.shuffle_ties)) {
+        return event_new(w, *last_at, head, body, n);
+    }
+    uint32_t slot = event_store(w, head);
+    *last_tie = event_complete(w, slot, *last_at, body, n, is_tied ? *last_tie : 0);
     return slot;
 }
 

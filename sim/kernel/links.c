@@ -264,13 +264,6 @@ static int64_t reordering_delay(const transmission *t)
     return delay > 0 ? delay : 0;
 }
 
-/* FIFO: returns a time from `at` on that comes after `*last`, and stores it there. */
-static int64_t keep_order(const world *w, int64_t *last, int64_t at)
-{
-    int64_t earliest = duration_after(*last, w->config.shuffle_ties);
-    return *last = at < earliest ? earliest : at;
-}
-
 static int64_t arrival_time(const transmission *t, int64_t leaves)
 {
     int64_t latency = draw_latency(t->w, &t->rule->quality.delay, t->from, t->to, t->n);
@@ -278,8 +271,7 @@ static int64_t arrival_time(const transmission *t, int64_t leaves)
     if (LIKELY(t->rule->features == 0)) {
         return arrival;
     }
-    arrival = duration_after(duration_after(arrival, constant_delay(t)), reordering_delay(t));
-    return has(t, LINK_FIFO) ? keep_order(t->w, &t->pair->last_arrival, arrival) : arrival;
+    return duration_after(duration_after(arrival, constant_delay(t)), reordering_delay(t));
 }
 
 /* Flips one bit of the body of a pending message. */
@@ -311,7 +303,11 @@ static void schedule_arrival(const transmission *t, const event *head, const voi
         part.number = (uint32_t)t->n;
         head = &part;
     }
-    uint32_t slot = event_new(t->w, arrival_time(t, leaves), head, body, t->n);
+    int64_t at = arrival_time(t, leaves);
+    uint32_t slot = has(t, LINK_FIFO)
+                        ? event_new_in_order(t->w, at, head, body, t->n, &t->pair->last_arrival,
+                                             &t->pair->arrival_tie)
+                        : event_new(t->w, at, head, body, t->n);
     if (UNLIKELY(has(t, LINK_CORRUPT)) && strikes(t, PURPOSE_CORRUPT, t->rule->quality.corrupt,
                                                   t->rule->quality.corrupt < UINT64_MAX)) {
         corrupt(t, slot, head->size);
@@ -544,13 +540,14 @@ void link_continue(world *w, const event *head, const void *body)
         link_lose(w, head, body, REASON_QUEUE, from, to);
         return;
     }
-    if (quality->fifo) {
-        pair_state *pair = map_at(&w->pairs, pair_key(from, to));
-        at = keep_order(w, &pair->last_passed, at);
-    }
     event next = *head;
     next.kind = (to == head->node ? EVENT_MESSAGE : EVENT_RELAY) | (head->kind & EVENT_FLAGS);
-    event_new(w, at, &next, body, head->number);
+    if (quality->fifo) {
+        pair_state *pair = map_at(&w->pairs, pair_key(from, to));
+        event_new_in_order(w, at, &next, body, head->number, &pair->last_passed, &pair->passed_tie);
+    } else {
+        event_new(w, at, &next, body, head->number);
+    }
 }
 
 void link_send_any(world *w, uint64_t send, uint32_t to, uint32_t type, const void *body,

@@ -169,3 +169,34 @@ Test (network, a_full_queue_behind_an_uplink_is_named_with_its_own_link) {
     cr_expect(strstr(trace, "queue full, on the link n1 -> n2"), "%s", trace);
     free(trace);
 }
+
+/* At each of 40 nodes, the messages 1 and 2 and a timer (3) are due at the same time. */
+Test (network, shuffled_ties_have_every_order_that_a_fifo_link_allows) {
+    char *orders = notes_of(
+        "local function add(me, n) me.order = me.order * 10 + n "
+        "if me.order > 100 then me:note(tostring(me.order)) end end "
+        "local a = algorithm { name = 'a', state = { order = 0 }, messages = { M = { n = 0 } }, "
+        "on_boot = function(me) me:arm('t', '1ms') "
+        "for n = 1, 2 do me:send((me.id + 1) % 40, 'M', { n = n }) end end, "
+        "on_timer = { t = function(me) add(me, 3) end }, "
+        "on_message = { M = function(me, m) add(me, m.n) end } } "
+        "return scenario { nodes = 40, run = a {}, duration = '1s', shuffle_ties = true, "
+        "links = { latency = '1ms', fifo = true } }",
+        0, false);
+    cr_expect(strstr(orders, "123") && strstr(orders, "132") && strstr(orders, "312"), "%s",
+              orders);
+    cr_expect(!strstr(orders, "21") && !strstr(orders, "231"), "%s", orders);
+    g_free(orders);
+}
+
+Test (network, a_fifo_link_adds_no_time_to_shuffled_ties) {
+    char *times =
+        notes_of("local a = algorithm { name = 'a', messages = { M = 'm' }, "
+                 "on_boot = function(me) me:broadcast('M') me:broadcast('M') end, "
+                 "on_message = { M = function(me) me:note(tostring(me:clock())) end } } "
+                 "return scenario { nodes = 2, run = a {}, duration = '1s', shuffle_ties = true, "
+                 "links = { latency = '1ms', fifo = true } }",
+                 0, false);
+    cr_expect_str_eq(times, "1ms;1ms;1ms;1ms;");
+    g_free(times);
+}
