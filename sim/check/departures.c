@@ -48,6 +48,13 @@ void departures_receive(departures *d, const record *r)
     instant_receive(d->instant, r);
 }
 
+void departures_other(departures *d, const record *r)
+{
+    if (r->kind == RECORD_INDICATION) {
+        instant_indication(d->instant, r);
+    }
+}
+
 /* The last departure from the resource at this instant; NONE: there is none. */
 static uint32_t newest_of(const departures *d, uint32_t resource)
 {

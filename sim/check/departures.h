@@ -27,6 +27,9 @@ void departures_free(departures *d);
 
 /* Every RECEIVE, at least those after a departure of the same instant. */
 void departures_receive(departures *d, const record *r);
+/* Every other record that is no step of a client: an indication of a lower component can lead to a
+ * departure. */
+void departures_other(departures *d, const record *r);
 /* The client leaves the resource with this RELEASE, LOST or CRASH. */
 void departures_add(departures *d, const record *r, lock_user left);
 

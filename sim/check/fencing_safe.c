@@ -198,6 +198,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         }
         break;
     default:
+        departures_other(self->left, r);
         break;
     }
     return false;

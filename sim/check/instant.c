@@ -1,6 +1,7 @@
 /*
  * A node learns the records of another one up to the SEND of a message that arrives at the same
- * instant, and everything that the sender knew then. Before something has ended at this instant
+ * instant, or up to the indications of the handler that has sent it, and everything that the sender
+ * knew then. Before something has ended at this instant
  * there is nothing to know, so runs whose messages take time cost nothing.
  *
  * Each node keeps a list of the changes to what it knows in this instant. Without those after the
@@ -22,6 +23,18 @@ typedef struct past_change {
     known_record before; /* record 0: it knew nothing of that node */
 } past_change;
 
+/* The records from a handler to an indication that it has led to. */
+typedef struct span {
+    uint64_t handled; /* the record for which the handler was called */
+    uint64_t indication;
+} span;
+
+/* An end by an indication. */
+typedef struct indicated_end {
+    span span;
+    uint32_t node;
+} indicated_end;
+
 struct instant_past {
     uint32_t references, count;
     known_record known[]; /* sorted by node */
@@ -29,7 +42,9 @@ struct instant_past {
 
 struct instant {
     int64_t at;
-    uint64_t first;      /* the first record with which something ended; 0: none yet */
+    uint64_t first;      /* no earlier SEND can report an end of this instant; 0: none yet */
+    span *last_span;     /* by node: that of its last indication */
+    GArray *ends;        /* indicated_end: those of this instant that can follow a SEND */
     instant_past **past; /* by node */
     GArray **changes;    /* by node: past_change, the oldest first; NULL without a past */
     GArray *nodes;       /* uint32_t: those whose past is not NULL */
@@ -144,15 +159,57 @@ static void forget(instant *i)
     g_array_set_size(i->nodes, 0);
 }
 
+void instant_indication(instant *i, const record *r)
+{
+    span *last = &i->last_span[r->node];
+    if (r->cause == 0 || r->cause > last->indication) { /* it passes no other indication on */
+        last->handled = r->cause > 0 ? r->cause : r->number;
+    }
+    last->indication = r->number;
+}
+
+static void add_indicated_end(instant *i, const record *r)
+{
+    instant_indication(i, r);
+    const indicated_end end = {i->last_span[r->node], r->node};
+    if (end.span.handled + 1 < r->number) {
+        i->first = MIN(i->first, end.span.handled);
+        g_array_append_val(i->ends, end);
+    }
+}
+
 void instant_end(instant *i, const record *r)
 {
     if (i->first == 0 || r->at != i->at) {
         if (i->nodes->len > 0) { /* rare: messages take time */
             forget(i);
         }
+        if (i->ends->len > 0) {
+            g_array_set_size(i->ends, 0);
+        }
         i->at = r->at;
         i->first = r->number;
     }
+    if (r->kind == RECORD_INDICATION) {
+        add_indicated_end(i, r);
+    }
+}
+
+/* The last record of the sender that the message of this RECEIVE reports. */
+static uint64_t last_reported(const instant *i, const record *r)
+{
+    const indicated_end *ends = (const indicated_end *)(const void *)i->ends->data;
+    guint low = 0, high = i->ends->len;
+    while (low < high) { /* finds the first end after the SEND */
+        guint middle = low + (high - low) / 2;
+        low = ends[middle].span.indication < r->cause ? middle + 1 : low;
+        high = ends[middle].span.indication < r->cause ? high : middle;
+    }
+    uint64_t last = r->cause;
+    for (; low < i->ends->len && ends[low].span.handled < r->cause; low++) {
+        last = ends[low].node == r->peer ? ends[low].span.indication : last;
+    }
+    return last;
 }
 
 void instant_receive(instant *i, const record *r)
@@ -161,7 +218,7 @@ void instant_receive(instant *i, const record *r)
         return;
     }
     instant_past *sender = past_new(1);
-    sender->known[0] = (known_record){r->cause, r->peer};
+    sender->known[0] = (known_record){last_reported(i, r), r->peer};
     learn(i, r, sender);
     instant_past_drop(sender);
     instant_past *past = past_at(i, r->peer, r->cause);
@@ -256,6 +313,8 @@ instant *instant_new(uint32_t nodes)
     instant *i = g_new0(instant, 1);
     i->past = g_new0(instant_past *, nodes);
     i->changes = g_new0(GArray *, nodes);
+    i->last_span = g_new0(span, nodes);
+    i->ends = g_array_new(FALSE, FALSE, sizeof(indicated_end));
     i->nodes = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     return i;
 }
@@ -267,6 +326,8 @@ void instant_free(instant *i)
         g_hash_table_destroy(i->calls);
     }
     g_array_free(i->nodes, TRUE);
+    g_array_free(i->ends, TRUE);
+    g_free(i->last_span);
     g_free(i->changes);
     g_free(i->past);
     g_free(i);

@@ -6,6 +6,11 @@
  * precedes the second only if it can have influenced it: on the same node, or by messages that take
  * no time.
  *
+ * The record of an indication follows all SENDs of the handler that has made it, in whichever order
+ * the handler has made its calls. No other event can come between them. So these messages are not
+ * before the indication: their receivers know of it. The same is true if components above pass the
+ * indication on.
+ *
  * An operation begins with the call of its client. That is its REQUEST, unless it has waited at a
  * paused or busy node; then it is the note that says so (REASON_WAITS).
  */
@@ -31,6 +36,8 @@ void instant_free(instant *i);
 void instant_end(instant *i, const record *r);
 /* Every RECEIVE after that, at least those of the same instant. */
 void instant_receive(instant *i, const record *r);
+/* An INDICATION of a lower component, which can lead to the end. */
+void instant_indication(instant *i, const record *r);
 
 /* What the node knows when it writes this record. Release it with instant_past_drop(). */
 instant_past *instant_keep(instant *i, const record *r);

@@ -116,6 +116,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         stop_leading(self, r);
         break;
     default:
+        departures_other(self->left, r);
         break;
     }
     return false;

@@ -104,6 +104,52 @@ Test (real_time, a_message_without_delay_orders_two_transactions) {
                   "strictly_serializable", VERDICT_HOLDS, "the message precedes the end");
 }
 
+#define EXPIRING_LEASE(lock)                                                                       \
+    "local leases = mutex.coordinator { request_timeout = '10ms', lease = '20ms' }\n"              \
+    "return scenario { nodes = 3, links = { latency = 0 }, shuffle_ties = true, run = " lock ",\n" \
+    "  duration = '25ms', workload = lock_clients { clients = { 1, 2 }, hold = '50ms' } }"
+
+/* A lock that only passes requests and indications on. */
+#define WRAPPED_LEASES "mutex.chandy_misra_haas { mutex = leases, delay = '1s' }"
+
+Test (real_time, the_release_at_the_end_of_a_lease_reports_the_loss_to_the_next_holder) {
+    expect_always(EXPIRING_LEASE("leases"), "mutual_exclusion", VERDICT_HOLDS, "one lock");
+    expect_always(EXPIRING_LEASE("leases"), "fencing_safe", VERDICT_HOLDS, "one lock");
+    expect_always(EXPIRING_LEASE(WRAPPED_LEASES), "mutual_exclusion", VERDICT_HOLDS, "two locks");
+    expect_always(EXPIRING_LEASE(WRAPPED_LEASES), "fencing_safe", VERDICT_HOLDS, "two locks");
+}
+
+/* Node 0 is the leader until a timer expires. It sends a message, and node 1 becomes the leader. */
+#define HAND_OVER(calls)                                                                           \
+    "local function name(me, node) me:indicate('LEADER', { leader = node }) end\n"                 \
+    "return scenario { nodes = 2, links = { latency = 0 }, duration = '1s',\n"                     \
+    "run = algorithm { name = 'a', provides = 'election', messages = { M = {} },\n"                \
+    "  promises = { 'one_leader_per_term' }, on_request = { ELECT = function() end },\n"           \
+    "  on_boot = function(me) if me.id == 0 then name(me, 0) me:arm('t', ms) end end,\n"           \
+    "  on_timer = { t = function(me) me:send(1, 'M') " calls " end,\n"                             \
+    "               later = function(me) name(me, 1) end },\n"                                     \
+    "  on_message = { M = function(me) name(me, 1) end } } {} }"
+
+Test (real_time, a_message_reports_the_indications_of_its_handler_but_not_of_a_later_one) {
+    expect_always(HAND_OVER("name(me, 1)"), "one_leader_per_term", VERDICT_HOLDS, "one handler");
+    expect_always(HAND_OVER("me:arm('later', 0)"), "one_leader_per_term", VERDICT_VIOLATED,
+                  "two handlers");
+}
+
+Test (real_time, a_read_after_a_message_of_the_handler_that_ends_a_write_is_later) {
+    expect_always("return scenario { nodes = 2, links = { latency = 0 }, shuffle_ties = true,\n"
+                  "run = algorithm { name = 'a', provides = 's', messages = { M = {} },\n"
+                  "  promises = { 'atomic_register' },\n"
+                  "  requests = { WRITE = { value = 0 }, READ = {} },\n"
+                  "  indications = { WRITE_OK = {}, READ_OK = { value = 0 } },\n"
+                  "  on_message = { M = function() end }, on_request = {\n"
+                  "    WRITE = function(me) me:indicate('WRITE_OK') me:send(1, 'M') end,\n"
+                  "    READ = function(me) me:indicate('READ_OK') end } } {},\n"
+                  "duration = '1s', faults = { at('1ms', request(0, 'WRITE', { value = 1 })),\n"
+                  "  when('M', request(1, 'READ')) } }",
+                  "atomic_register", VERDICT_VIOLATED, "a stale read");
+}
+
 Test (real_time, a_request_that_the_node_cannot_know_of_explains_no_decision_or_delivery) {
     judge("validity", CONSENSUS, "step(1, 0, 'PROPOSE', v(7)) step(1, 1, 'DECIDE', v(7))",
           VERDICT_VIOLATED);
