@@ -21,7 +21,8 @@ typedef struct holder {
     uint64_t token;
     uint32_t next; /* in the list of the holders */
     bool accepted; /* the resource accepted its last access */
-    bool reads;    /* it only reads, which does other readers no harm */
+    bool reads;    /* it was granted the resource only to read, which does other readers no harm */
+    bool wants_to_read; /* its last request was to read, even if that has ended */
 } holder;
 
 typedef struct guarded {
@@ -130,7 +131,8 @@ static bool access_by(fencing *self, const record *r, uint32_t resource, finding
     return false;
 }
 
-/* A holder that receives a second grant uses the new token. */
+/* A holder that receives a second grant uses the new token. The last request says whether the grant
+ * is only to read; a later request does not change that. */
 static bool on_granted(fencing *self, const record *r, uint32_t resource, finding *v)
 {
     uint32_t *link = find_link(self, r->node, resource);
@@ -140,6 +142,7 @@ static bool on_granted(fencing *self, const record *r, uint32_t resource, findin
     }
     holder *h = holder_at(self, r->node, resource);
     h->token = ((const dasim_lock *)r->body)->fencing;
+    h->reads = h->wants_to_read;
     if (access_by(self, r, resource, v)) {
         return true;
     }
@@ -158,7 +161,7 @@ static void leave(fencing *self, const record *r, uint32_t resource)
             departures_add(self->left, r, (lock_user){r->node, resource, h->token, h->reads});
         }
         *link = h->next;
-        *h = (holder){.reads = h->reads}; /* a grant without a request is like the last one */
+        *h = (holder){.wants_to_read = h->wants_to_read};
         self->held--;
     }
 }
@@ -185,7 +188,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     }
     switch (lock_step_of(self->component, self->resources, r, &resource)) {
     case LOCK_ACQUIRE:
-        holder_at(self, r->node, resource)->reads = r->type == DASIM_ACQUIRE_SHARED;
+        holder_at(self, r->node, resource)->wants_to_read = r->type == DASIM_ACQUIRE_SHARED;
         break;
     case LOCK_GRANTED:
         self->has_grant = true;

@@ -20,27 +20,29 @@ typedef struct holders {
     uint32_t readers;
 } holders;
 
-/* WANTS_TO_READ: the last request of the node was to read, even if that has ended. */
-typedef enum reader_phase { NO_READER, WANTS_TO_READ, READS } reader_phase;
+typedef struct reader {
+    bool wants_to_read; /* the last request of the node was to read, even if that has ended */
+    bool reads;         /* it holds the resource as a reader; a later request changes nothing */
+} reader;
 
 typedef struct exclusion {
     uint32_t component, resources, nodes;
     uint32_t held; /* number of writers and readers */
     bool has_grant;
     departures *left;
-    holders resource[]; /* then a reader_phase, one byte, for each resource and node */
+    holders resource[]; /* then a reader for each resource and node */
 } exclusion;
 
 static size_t arrays(const world *w)
 {
     size_t resources = world_config_of(w)->resources;
-    return resources * (sizeof(holders) + world_nodes(w));
+    return resources * (sizeof(holders) + world_nodes(w) * sizeof(reader));
 }
 
-static uint8_t *phase_of(exclusion *self, uint32_t node, uint32_t resource)
+static reader *reader_at(exclusion *self, uint32_t node, uint32_t resource)
 {
-    uint8_t *phases = (uint8_t *)&self->resource[self->resources];
-    return &phases[(size_t)resource * self->nodes + node];
+    reader *readers = (reader *)&self->resource[self->resources];
+    return &readers[(size_t)resource * self->nodes + node];
 }
 
 static void start(void *state, const world *w)
@@ -63,14 +65,14 @@ static void clear(void *state)
 static void release(exclusion *self, const record *r, uint32_t resource)
 {
     holders *h = &self->resource[resource];
-    uint8_t *phase = phase_of(self, r->node, resource);
-    if (*phase == READS || h->writer == r->node) {
-        departures_add(self->left, r, (lock_user){r->node, resource, .reads = *phase == READS});
+    reader *client = reader_at(self, r->node, resource);
+    if (client->reads || h->writer == r->node) {
+        departures_add(self->left, r, (lock_user){r->node, resource, .reads = client->reads});
         self->held--;
     }
-    if (*phase == READS) {
+    if (client->reads) {
         h->readers--;
-        *phase = WANTS_TO_READ;
+        client->reads = false;
     } else if (h->writer == r->node) {
         h->writer = NOBODY;
     }
@@ -80,25 +82,25 @@ static void release(exclusion *self, const record *r, uint32_t resource)
 static uint32_t rival_of(exclusion *self, uint32_t node, uint32_t resource)
 {
     const holders *h = &self->resource[resource];
-    uint8_t phase = *phase_of(self, node, resource);
-    if (phase == READS) {
+    const reader *client = reader_at(self, node, resource);
+    if (client->reads) {
         return node;
     }
-    if (phase == WANTS_TO_READ || h->readers == 0) {
+    if (client->wants_to_read || h->readers == 0) {
         return h->writer;
     }
-    uint32_t reader = 0;
-    while (*phase_of(self, reader, resource) != READS) {
-        reader++;
+    uint32_t other = 0;
+    while (!reader_at(self, other, resource)->reads) {
+        other++;
     }
-    return reader;
+    return other;
 }
 
 static void take(exclusion *self, uint32_t node, uint32_t resource)
 {
-    uint8_t *phase = phase_of(self, node, resource);
-    if (*phase == WANTS_TO_READ) {
-        *phase = READS;
+    reader *client = reader_at(self, node, resource);
+    if (client->wants_to_read) {
+        client->reads = true;
         self->resource[resource].readers++;
     } else {
         self->resource[resource].writer = node;
@@ -127,21 +129,12 @@ static char *sentence(const record *r, uint32_t resource, uint32_t holder, bool 
     return g_string_free(text, FALSE);
 }
 
-/* A request replaces one that a crash has ended. A reader that requests again still reads. */
-static void on_acquire(exclusion *self, const record *r, uint32_t resource)
-{
-    uint8_t *phase = phase_of(self, r->node, resource);
-    if (*phase != READS) {
-        *phase = r->type == DASIM_ACQUIRE_SHARED ? WANTS_TO_READ : NO_READER;
-    }
-}
-
 static bool on_granted(exclusion *self, const record *r, uint32_t resource, finding *v)
 {
     uint32_t rival = rival_of(self, r->node, resource);
     bool has_left = rival == NOBODY;
     if (has_left) {
-        bool reads = *phase_of(self, r->node, resource) == WANTS_TO_READ;
+        bool reads = reader_at(self, r->node, resource)->wants_to_read;
         rival = departures_rival(self->left, r, (lock_user){r->node, resource, .reads = reads});
     }
     if (rival != NOBODY) {
@@ -163,7 +156,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     }
     switch (lock_step_of(self->component, self->resources, r, &resource)) {
     case LOCK_ACQUIRE:
-        on_acquire(self, r, resource);
+        reader_at(self, r->node, resource)->wants_to_read = r->type == DASIM_ACQUIRE_SHARED;
         break;
     case LOCK_GRANTED:
         self->has_grant = true;

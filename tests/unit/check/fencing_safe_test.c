@@ -76,3 +76,15 @@ Test (fencing_safe, is_violated_by_two_holders_with_equal_tokens) {
     JUDGE_ALL(&fencing_safe, cases, true);
     JUDGE_ALL(&fencing_safe, cases, false);
 }
+
+Test (fencing_safe, a_request_of_a_holder_counts_for_its_next_grant) {
+    static const judged_case cases[] = {
+        HOLDS("a reader that requests to write still reads", "1O0 1O1 2X0 3B0 4G0 4G1 5A0 6R1"),
+        {"its next grant is to write", "1O0 1O1 2G0 3A0 4E0 5G0 6G1", VERDICT_VIOLATED, 7, 6,
+         "at 6 ns resource 0 accepts nodes 0 and 1 at the same time: neither has a fencing token"},
+        {"a writer that requests to read still writes", "1A0 1O1 2G0 3O0 4G1", VERDICT_VIOLATED, 5,
+         4,
+         "at 4 ns resource 0 accepts nodes 0 and 1 at the same time: neither has a fencing token"},
+    };
+    JUDGE_ALL(&fencing_safe, cases, true);
+}

@@ -63,3 +63,12 @@ Test (mutual_exclusion, only_the_request_of_a_grant_says_whether_it_is_shared) {
     };
     JUDGE_ALL(&mutual_exclusion, cases, true);
 }
+
+Test (mutual_exclusion, a_request_of_a_holder_counts_for_its_next_grant) {
+    static const judged_case cases[] = {
+        HOLDS("a reader that requests to write still reads", "1O0 1O1 2G0 3A0 4G1"),
+        {"its next grant is to write", "1O0 1O1 2G0 3A0 4E0 5G0 6G1", VERDICT_VIOLATED, 7, 6,
+         "nodes 0 and 1 both hold resource 0 at 6 ns"},
+    };
+    JUDGE_ALL(&mutual_exclusion, cases, true);
+}
