@@ -1,11 +1,11 @@
 /*
- * Bounded bypass (k-bounded waiting): while a client waits for a resource, no other client acquires
+ * Bounded bypass (k-bounded waiting): while a node waits for a resource, no other node acquires
  * it more than `BYPASS_MAX` times. That every request is granted at some time says nothing about
  * fairness; this property limits how unfair the algorithm may be.
  *
- * The property counts the grants to other clients between the ACQUIRE and the GRANTED of the client
+ * The property counts the grants to other nodes between the ACQUIRE and the GRANTED of the node
  * that waits. Entries that began before the ACQUIRE do not count, nor do those that began at the
- * same instant, unless the client that entered can know of the ACQUIRE. Grants count for the node
+ * same instant, unless the node that entered can know of the ACQUIRE. Grants count for the node
  * that receives them, even if it did not request them, and also across its crashes. If a node that
  * waits crashes, its request ends. If all clients of a node give up, the node no longer waits,
  * although its request remains; it waits again when another client needs the request.
@@ -244,7 +244,10 @@ static const safety_rule rule = {
 const property bounded_bypass = {
     .name = "bounded_bypass",
     .subject = "grant",
-    .statement = "no other client overtakes a waiting client more than twice",
+    .statement = "no other node overtakes a waiting node more than twice",
+    .detail = "The lock sees nodes, not processes. A node waits from its ACQUIRE to its GRANTED.\n"
+              "If several processes of a node wait for the resource, the node requests it for one\n"
+              "after the other. So other nodes can overtake the last of them more often.",
     .reference = "J. E. Burns, P. Jackson, N. A. Lynch, M. J. Fischer, G. L. Peterson, \"Data "
                  "Requirements for Implementation of N-Process Mutual Exclusion Using a Single "
                  "Shared Variable\", JACM 29(1), 1982 (bounded waiting); M. Raynal, \"Concurrent "

@@ -280,6 +280,8 @@ const property granted_in_order = {
     .subject = "grant",
     .statement = "if one request happened before another, it is granted first; only messages of "
                  "the lock count",
+    .detail = "A request is the ACQUIRE of a node. A process that waits after another process of\n"
+              "its node has no such request yet.",
     .reference = "L. Lamport, \"Time, Clocks, and the Ordering of Events in a Distributed "
                  "System\", CACM 21(7), 1978, condition II",
     .service = DASIM_MUTEX,

@@ -130,8 +130,10 @@ READ_OF_ELECTION(not_agreed, count_of(lacks_leader(m->election)))
 /* Those of scenarios are added at the end. */
 enum { BUILT_IN_MAX = 64 };
 static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
-    {"requests", "requests for the lock", "requests for a resource by clients", COUNT,
-     .line = LINE_WITH_OTHERS, .read = requests},
+    {"requests", "requests for the lock",
+     "requests for a resource that nodes send to the lock; a process adds none if it takes over a "
+     "pending request of its node, or gives up before its turn",
+     COUNT, .line = LINE_WITH_OTHERS, .read = requests},
     {"entries", "completed entries", "passes through a critical section, from request to release",
      COUNT, .line = LINE_WITH_OTHERS, .read = entries},
     {"entries_lost", "lost entries",
