@@ -50,6 +50,7 @@ typedef struct snapshot_node {
     uint64_t future;         /* before its cut, it received a message from after the sender's ... */
     int64_t future_at;
     uint32_t future_from;
+    uint64_t earlier_cut;    /* its cut in the snapshot before this one */
     uint32_t unclear_from;   /* the last unclear channel whose MARKER has arrived, ... */
     uint64_t unclear_marker; /* ... the RECEIVE of this MARKER, ... */
     bool was_overtaken;      /* ... and whether a message has overtaken it */
@@ -63,6 +64,8 @@ typedef struct snapshot {
     uint32_t nodes, component, marker; /* marker: the message type */
     uint32_t requests, complete;       /* of the current snapshot: SNAPSHOTs, complete nodes */
     bool has_marker, has_later_marker; /* in it; the second: from a later handler than the cut */
+    bool has_restart;      /* in it, a SNAPSHOT has made a node send MARKERs after its cut */
+    uint64_t last_request; /* the last SNAPSHOT */
     bool was_collected; /* the last snapshot has ended with the RECORDED of its initiator alone */
     uint32_t initiator; /* the node of the last SNAPSHOT */
     uint64_t began;     /* the first SNAPSHOT of the current snapshot; 0 for the first snapshot */
@@ -196,6 +199,7 @@ static bool on_send(snapshot *self, const record *r, finding *v)
     self->markers += r->peer != r->node;
     if (own->cut > 0) {
         self->has_later_marker |= r->cause != own->cut_cause;
+        self->has_restart |= r->cause != own->cut_cause && r->cause == self->last_request;
         return false;
     }
     if (own->sent_after_start) {
@@ -252,6 +256,9 @@ static bool on_message(snapshot *self, const record *r, bool is_copy, finding *v
 {
     snapshot_node *own = &self->at[r->node], *sender = &self->at[r->peer];
     snapshot_channel *state = channel(self, r->node, r->peer);
+    if (r->cause < sender->earlier_cut && !is_copy) { /* that snapshot is complete */
+        doubt_missed(self, r->peer, r->node);
+    }
     bool follows_old_marker = own->cut > 0 && state->old_marker >= MAX(own->cut_cause, 1);
     if (follows_old_marker && !state->is_marked && !state->is_unclear) {
         state->is_unclear = true;
@@ -314,6 +321,10 @@ static void end_snapshot(snapshot *self)
         doubt(&self->doubt,
               "a node has RECORDED, but no node has sent a MARKER, so the cut is not known");
     }
+    if (self->complete > 0 && self->has_restart) {
+        doubt(&self->doubt, "a node began a further snapshot before the earlier one was complete; "
+                            "only its first cut is judged");
+    }
     if (self->complete > 0 && self->unclear > 0) {
         doubt(&self->doubt, "a node received a MARKER of an earlier snapshot, and then a message; "
                             "the verdict depends on whether it has ignored this MARKER");
@@ -333,11 +344,16 @@ static void on_request(snapshot *self, const world *w, const record *r)
         self->was_collected = self->complete < self->nodes;
         self->began = r->number;
         self->markers = self->unclear = self->requests = self->complete = 0;
-        self->has_marker = self->has_later_marker = false;
-        memset(self->at, 0, arrays(w));
+        self->has_marker = self->has_later_marker = self->has_restart = false;
+        for (uint32_t i = 0; i < self->nodes; i++) {
+            const snapshot_node *old = &self->at[i];
+            self->at[i] = (snapshot_node){.earlier_cut = MAX(old->earlier_cut, old->cut)};
+        }
+        memset(channel(self, 0, 0), 0, arrays(w) - self->nodes * sizeof *self->at);
     }
     self->requests++;
     self->initiator = r->node;
+    self->last_request = r->number;
     on_start(self, r);
 }
 

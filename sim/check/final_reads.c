@@ -289,6 +289,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
                                    operation_name(self->algorithm, true,
                                                   reads ? self->read : self->reader.request_op),
                                    duration_format(reads ? n->read_since_at : c->at).text);
+            finding_clear(result);
             *result = finding_at_end(end, reads ? n->read_since : c->record,
                                      reads ? n->read_since_at : c->at, text);
             return;
@@ -299,6 +300,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
         has_read |= is_final;
         if (text && self->lacks_sums) {
             g_string_free(text, TRUE);
+            finding_clear(result);
             *result = (finding){VERDICT_INCONCLUSIVE, n->last_read, n->last_read_at,
                                 g_strdup("there are too many possible sums")};
             return;
@@ -306,10 +308,12 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
         if (text) {
             const moment_of_run read = {n->last_began, n->last_began_at};
             const moment_of_run answer = {n->last_read, n->last_read_at};
-            *result = can_lag
-                          ? stragglers_judge(self->stragglers, self->world, end, read, answer, text)
-                          : finding_at_end(end, answer.record, answer.at, text);
-            return;
+            finding found =
+                can_lag ? stragglers_judge(self->stragglers, self->world, end, read, answer, text)
+                        : finding_at_end(end, answer.record, answer.at, text);
+            if (stragglers_keep_worse(result, found)) {
+                return;
+            }
         }
     }
     if (!has_read && self->changes->len > 0) {
@@ -446,6 +450,17 @@ static void find_sums(final_reads *self, const world *w)
     }
 }
 
+/* Is the value between the sum of the negative additions and that of the positive ones? */
+static bool is_between_sums(const final_reads *self, int64_t value)
+{
+    __int128 lowest = 0, highest = 0;
+    for (guint i = 1; i <= self->changes->len; i++) {
+        lowest += MIN(change_at(self, i)->value, 0);
+        highest += MAX(change_at(self, i)->value, 0);
+    }
+    return lowest <= value && value <= highest;
+}
+
 static GString *judge_sum(const final_reads *self, uint32_t node, bool *can_lag)
 {
     const node_state *n = &self->of_node[node];
@@ -455,7 +470,7 @@ static GString *judge_sum(const final_reads *self, uint32_t node, bool *can_lag)
     if (sum && sum->open == 0) {
         return NULL;
     }
-    *can_lag = true;
+    *can_lag = is_between_sums(self, value);
     GString *text = begin(node);
     g_string_append_printf(text, "reads %" PRId64 ", but the acknowledged additions ", value);
     if (self->has_mixed_batch) { /* their sum is not known */

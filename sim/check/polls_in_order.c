@@ -524,7 +524,7 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
     uint64_t since = self->last_acknowledged.record;
     bool has_final_poll = false;
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = since == 0};
-    for (uint32_t node = 0; node < self->reader.nodes && result->record == 0; node++) {
+    for (uint32_t node = 0; node < self->reader.nodes; node++) {
         moment_of_run answer = self->last[node].empty_answer;
         bool is_final = answer.record > 0 && self->last[node].poll_began > since;
         bool looks = is_final && world_allows_check(w, self->messages->len);
@@ -533,7 +533,10 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
         if (text) {
             const moment_of_run began = {self->last[node].poll_began,
                                          self->last[node].poll_began_at};
-            *result = stragglers_judge(self->stragglers, w, end, began, answer, text);
+            finding found = stragglers_judge(self->stragglers, w, end, began, answer, text);
+            if (stragglers_keep_worse(result, found)) {
+                break;
+            }
         }
     }
     if (since > 0 && !has_final_poll) {

@@ -161,11 +161,12 @@ bool frames_open(frames *f, const char *file, GError **error)
                     size == 0 ? "empty" : "not a trace");
         return false;
     }
-    if (memcmp(bytes, NATIVE_MAGIC, MAGIC_SIZE) != 0) {
+    if (memcmp(bytes, NATIVE_MAGIC, MAGIC_SIZE) != 0 &&
+        memcmp(bytes, NATIVE_OLD_MAGIC, MAGIC_SIZE) != 0) {
         g_set_error(error, NATIVE_ERROR, NATIVE_ERROR_BAD,
-                    "%s: this trace has another version; this dasim reads version %c. Record the "
-                    "run again",
-                    file, NATIVE_MAGIC[name_size]);
+                    "%s: this trace has another version; this dasim reads versions %c and %c. "
+                    "Record the run again",
+                    file, NATIVE_OLD_MAGIC[name_size], NATIVE_MAGIC[name_size]);
         return false;
     }
     take_all(f, (const unsigned char *)bytes + MAGIC_SIZE, size - MAGIC_SIZE);

@@ -464,7 +464,7 @@ static bool has_more(const coder *c)
     return c->out || c->in.at != c->in.end;
 }
 
-/* Earlier writers of this version can end before each of these parts. */
+/* A trace of version 7 can end before each of these parts. */
 static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts)
 {
     if (has_more(c)) {

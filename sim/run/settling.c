@@ -237,7 +237,7 @@ static bool can_have_leader(const world *w, uint32_t node, int8_t *winners)
         if (winners[i] == 0) {
             winners[i] = reaches_majority(w, i) ? 1 : -1;
         }
-        if (winners[i] > 0 && is_active(w, node) && are_connected(w, node, i)) {
+        if (winners[i] > 0 && can_vote(w, node) && are_connected(w, node, i)) {
             return true;
         }
     }

@@ -5,12 +5,13 @@
 #include <string.h>
 
 /* Each of three nodes makes a change, which goes round the ring. `rest`: more keys of the scenario.
- * With `hops` = 1 a change misses one node; with a high number it circulates and has no effect. */
+ * With `hops` = 1 a change misses one node; with a high number it circulates and has no effect.
+ * If `words` contain 777, node 2 invents this value. */
 static void expect_reads(const char *name, int hops, const char *rest, verdict expected,
                          const char *words)
 {
     char *text = g_strdup_printf(
-        "local name, hops = '%s', %d\n"
+        "local name, hops, lies = '%s', %d, %s\n"
         "local is_sum = name == 'exact_sum' local op = is_sum and 'ADD' or 'INSERT'\n"
         "local function learn(me, value, hop)\n"
         "  if hops <= 2 then me.sum = me.sum + value me.all:add(value) end\n"
@@ -26,10 +27,11 @@ static void expect_reads(const char *name, int hops, const char *rest, verdict e
         "  on_message = { M = function(me, m) learn(me, m.value, m.hop) end }, on_request = {\n"
         "    [op] = function(me, m) learn(me, m.value, 0) me:indicate(op .. '_OK') end,\n"
         "    READ = function(me)\n"
+        "      if me.id == 2 and lies then me.sum = 777 me.all = { 777 } end\n"
         "      me:indicate('READ_OK', { value = is_sum and me.sum or me.all }) end } }\n"
         "return scenario { nodes = 3, run = a {}, %s,\n"
         "  workload = request_clients { requests = 1, think = '1ms', reads = '0%%' } }",
-        name, hops, rest);
+        name, hops, words && strstr(words, "777") ? "true" : "false", rest);
     outcome o = perform(text, 1, NULL);
     const finding *f = &verdict_of(&o, name)->finding;
     cr_expect_eq(f->verdict, expected, "%s, %s: %s", name, rest, f->reason);
@@ -52,4 +54,9 @@ Test (final_reads, are_wrong_if_no_message_is_left_or_if_messages_circulate) {
 Test (final_reads, that_settle_leaves_out_name_the_message_that_they_wait_for) {
     expect_reads("exact_sum", 2, "faults = { delay('M', nth(1), '500s') }", VERDICT_INCONCLUSIVE,
                  "after the last change; the M that node");
+}
+
+Test (final_reads, that_no_message_can_explain_stay_wrong) {
+    expect_reads("exact_sum", 2, "links = { latency = '6s' }", VERDICT_VIOLATED, "777");
+    expect_reads("every_value_read", 2, "service_time = '6s'", VERDICT_VIOLATED, "777");
 }

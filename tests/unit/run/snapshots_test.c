@@ -114,3 +114,12 @@ Test (snapshots, a_node_can_ignore_a_duplicate_that_follows_the_marker) {
     expect_cut("", PAYS("9ms", 0) "duplicate('MONEY', nth(1), '50ms')", VERDICT_INCONCLUSIVE,
                "a duplicate");
 }
+
+Test (snapshots, a_message_that_one_has_missed_is_not_excused_by_the_next_one) {
+    static const char again[] =
+        "begin = function(me) me:broadcast('MARKER') end marker = function(me) "
+        "if me.id == 1 then me:broadcast('MARKER') end me:indicate('RECORDED') end";
+    expect_cut(again, PAYS("9ms", 1) "delay('MONEY', nth(1), '10ms'), " AGAIN, VERDICT_INCONCLUSIVE,
+               "misses the message");
+    expect_cut(again, "drop('MARKER', nth(1)), " AGAIN, VERDICT_INCONCLUSIVE, "a further snapshot");
+}
