@@ -22,16 +22,15 @@ duration_text duration_format(int64_t ns)
         snprintf(result.text, sizeof result.text, "%" PRId64 " ns", ns);
         return result;
     }
-    int decimals = 2;
-    uint64_t scale = 100; /* 10 to the power of `decimals` */
+    uint64_t scale = 100; /* 10 to the power of the number of decimals */
     while (scale > 1 && (size + unit / scale / 2) / (unit / scale) >= 1000) {
         scale /= 10;
-        decimals--;
     }
     uint64_t shown = (size + unit / scale / 2) / (unit / scale);
-    if (decimals > 0) {
-        snprintf(result.text, sizeof result.text, "%s%" PRIu64 ".%0*" PRIu64 " %s", sign,
-                 shown / scale, decimals, shown % scale, units[index]);
+    if (scale > 1) {
+        snprintf(result.text, sizeof result.text, "%s%u.%0*u %s", sign,
+                 (uint8_t)(shown / scale), scale == 100 ? 2 : 1, (uint8_t)(shown % scale),
+                 units[index]);
     } else {
         snprintf(result.text, sizeof result.text, "%s%" PRIu64 " %s", sign, shown, units[index]);
     }

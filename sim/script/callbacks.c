@@ -86,23 +86,30 @@ static bool reaches_act(data_search *search, int function)
     return reaches;
 }
 
+const int *acting_functions(lua_State *L, unsigned kinds)
+{
+    const script *s = script_of(L);
+    size_t count = (size_t)s->out->process_count + s->record_callbacks->len + s->functions->len;
+    int *all = script_allocate(L, (count + 1) * sizeof *all), *next = all;
+    for (uint32_t i = 0; (kinds & ACTING_PROCESS) && i < s->out->process_count; i++) {
+        *next++ = s->processes[i]->function;
+    }
+    for (guint i = 0; (kinds & ACTING_ON) && i < s->record_callbacks->len; i++) {
+        *next++ = g_array_index(s->record_callbacks, record_callback, i).function;
+    }
+    for (guint i = 0; (kinds & ACTING_CALL) && i < s->functions->len; i++) {
+        *next++ = g_array_index(s->functions, planned_call, i).function;
+    }
+    *next = LUA_NOREF;
+    return all;
+}
+
 /* A function for call() could pass the data on to a process. */
 static bool shares_with_processes(lua_State *L)
 {
-    const script *s = script_of(L);
-    const guint first_call = s->out->process_count, calls = s->functions->len;
-    int *on = script_allocate(L, (s->record_callbacks->len + 1) * sizeof *on);
-    int *others = script_allocate(L, (first_call + calls + 1) * sizeof *others);
-    for (guint i = 0; i < s->record_callbacks->len; i++) {
-        on[i] = g_array_index(s->record_callbacks, record_callback, i).function;
-    }
-    for (guint i = 0; i < first_call + calls; i++) {
-        others[i] = i < first_call
-                        ? s->processes[i]->function
-                        : g_array_index(s->functions, planned_call, i - first_call).function;
-    }
-    on[s->record_callbacks->len] = others[first_call + calls] = LUA_NOREF;
-    return s->out->process_count > 0 && shared_data_exists(L, on, others);
+    return script_of(L)->out->process_count > 0 &&
+           shared_data_exists(L, acting_functions(L, ACTING_ON),
+                              acting_functions(L, ACTING_PROCESS | ACTING_CALL));
 }
 
 int callbacks_find_acting(lua_State *L)

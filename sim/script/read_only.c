@@ -83,7 +83,7 @@ static void search_watchers(search *s, scenario *of)
     }
 }
 
-/* `acting`: see list_acting(). */
+/* `acting`: all kinds of acting_functions(). */
 static void search_users(search *s, const script *of, const int *acting)
 {
     size_t first_on = of->out->process_count, first_call = first_on + of->record_callbacks->len;
@@ -113,29 +113,11 @@ static const int *list_watching(lua_State *L, const scenario *of, bool with_last
     return all;
 }
 
-/* Those of processes, then those for on(), then those for call(). */
-static const int *list_acting(lua_State *L, const script *of)
-{
-    size_t count = (size_t)of->out->process_count + of->record_callbacks->len + of->functions->len;
-    int *all = script_allocate(L, (count + 1) * sizeof *all), *next = all;
-    for (uint32_t i = 0; i < of->out->process_count; i++) {
-        *next++ = of->processes[i]->function;
-    }
-    for (guint i = 0; i < of->record_callbacks->len; i++) {
-        *next++ = g_array_index(of->record_callbacks, record_callback, i).function;
-    }
-    for (guint i = 0; i < of->functions->len; i++) {
-        *next++ = g_array_index(of->functions, planned_call, i).function;
-    }
-    *next = LUA_NOREF;
-    return all;
-}
-
 int check_read_only(lua_State *L)
 {
     const script *of = script_of(L);
     sandbox_works_for(L, of->scenario_line);
-    const int *acting = list_acting(L, of);
+    const int *acting = acting_functions(L, ACTING_PROCESS | ACTING_ON | ACTING_CALL);
     lua_settop(L, 0);
     lua_newtable(L);
     /* If a function is replaced during the run, shared_data.c finds its changes. */

@@ -480,6 +480,11 @@ void case_reads_field(const script *s, uint32_t node, uint32_t component, bool i
 void cases_clear(const scenario *out);
 int case_function(const scenario_case *c); /* reference in Lua's registry */
 
+/* The functions that can act on a run, in the order of these kinds (callbacks.c). The list has
+ * references in Lua's registry, ends with LUA_NOREF, and lasts as long as the script. */
+enum { ACTING_PROCESS = 1, ACTING_ON = 2, ACTING_CALL = 4 };
+const int *acting_functions(lua_State *L, unsigned kinds);
+
 /* A Lua function: fails if a function that only watches the run can change it (read_only.c). */
 int check_read_only(lua_State *L);
 /* Finds the data that both kinds of functions can reach (shared_data.c). The lists have references
