@@ -84,11 +84,9 @@ static bool find_reader(const world_config *config, uint32_t kind, operation_rea
 }
 
 /* Another field of READ and WRITE than `key` could select a register, or only name the request. */
-static bool are_alike(const operation_reader *read, const operation_reader *write,
-                      value_fields result)
+static bool are_alike(const operation_reader *read, const operation_reader *write)
 {
-    bool are =
-        operations_are_alike(write, read) && write->request_value.has_names == result.has_names;
+    bool are = operations_are_alike(write, read);
     for (const dasim_field *f = read->request->fields; f && f->name; f++) {
         are &= !operations_has_field(write->request, f->name) || strcmp(f->name, "key") == 0 ||
                strcmp(f->name, "key_count") == 0;
@@ -122,7 +120,7 @@ static const char *missing(const world_config *config)
                    : NULL;
     }
     if (!operations_find_value(read.indication, &result) ||
-        (find_reader(config, WRITE, &write) && !are_alike(&read, &write, result))) {
+        (find_reader(config, WRITE, &write) && !are_alike(&read, &write))) {
         return "the property does not apply to the algorithms of this run";
     }
     if (operations_has_field(read.request, "key") != operations_has_field(change.request, "key")) {

@@ -419,6 +419,7 @@ const property consistent_cut = {
         "duplicate of a message in flight follows the MARKER, the verdict is inconclusive.",
     .reference = "K. M. Chandy, L. Lamport, \"Distributed Snapshots: Determining Global States of "
                  "Distributed Systems\", ACM Transactions on Computer Systems 3(1), 1985",
+    .outlives_clients = true,
     .operations = &of_snapshots,
     .applies = applies,
     .missing = missing,

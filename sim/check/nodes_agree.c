@@ -106,6 +106,7 @@ const property nodes_agree = {
     .statement = "what dasim_agree() says about a subject is the same on all nodes",
     .reference = "F. Schneider, \"Implementing fault-tolerant services using the state machine "
                  "approach\", ACM Computing Surveys 22(4), 1990",
+    .outlives_clients = true,
     .rule = &rule,
     SAFETY_FUNCTIONS,
 };

@@ -126,6 +126,7 @@ static uint64_t fixed_size(const operation_reader *r, const dasim_field *fields,
 bool operations_are_alike(const operation_reader *a, const operation_reader *b)
 {
     return a->request_value.is_list == b->indication_value.is_list &&
+           a->request_value.has_names == b->indication_value.has_names &&
            fixed_size(a, a->request->fields, a->request_value.parts) ==
                fixed_size(b, b->indication->fields, b->indication_value.parts);
 }
@@ -137,7 +138,6 @@ static bool find_values(operation_reader *r, const operation_names *names)
     bool are_clear = operations_find_value(r->request, &r->request_value);
     are_clear &= operations_find_value(r->indication, &r->indication_value);
     bool are_compared = !names->only_indications && a->parts != 0 && b->parts != 0;
-    r->ignores_names = are_compared && a->has_names != b->has_names;
     /* Two operations without a value are about the same thing. */
     r->has_no_value = !names->without_value && a->parts == 0 && b->parts == 0;
     are_clear &= names->only_indications ? b->parts != 0 : (a->parts == 0) == (b->parts == 0);
@@ -222,7 +222,7 @@ static entries entries_of(const operation_reader *reader, const dasim_field *fie
     uint32_t nodes = reader->nodes, resources = reader->resources;
     return (entries){&fields[index], r->body, field_offset(fields, index, nodes, resources),
                      field_present(r->body, r->size, fields, index, nodes, resources),
-                     fields[index].values && !reader->ignores_names};
+                     fields[index].values != NULL};
 }
 
 /* Returns the name of the entry; NULL: it is only a number. An entry that is missing is 0. */

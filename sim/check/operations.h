@@ -36,8 +36,7 @@ typedef struct operation_reader {
     const dasim_message *request, *indication;
     uint32_t request_op, indication_op; /* their numbers */
     value_fields request_value, indication_value;
-    bool ignores_names; /* only one of the two operations has names for its values */
-    bool has_no_value;  /* neither has a value, although the property compares values */
+    bool has_no_value; /* neither has a value, although the property compares values */
 } operation_reader;
 
 typedef enum operation_direction {

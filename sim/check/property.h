@@ -73,10 +73,11 @@ struct property {
      * judge() sets `is_empty` if it is missing. NULL: every run counts as a test. */
     const char *subject;
     bool liveness;
-    bool checks_answers;   /* a wrong answer violates it, too, so the run need not have stalled */
-    bool outlives_clients; /* it can become true after all clients have ended, so the run goes on */
-    bool reads_state;      /* it needs world_state(), not only records */
-    const char *service;   /* the property is about components that provide this service; NULL:
+    bool checks_answers; /* a wrong answer violates it, too, so the run need not have stalled */
+    bool
+        outlives_clients; /* its verdict can change after all clients have ended: the run goes on */
+    bool reads_state;     /* it needs world_state(), not only records */
+    const char *service;  /* the property is about components that provide this service; NULL:
                             * about processes, generic, or defined by the scenario */
     /* A generic property: it is about any component that has these operations, see
      * check/operations.h. It is judged only where a component promises it or the scenario expects

@@ -249,11 +249,15 @@ static const char select_parameters[] =
     "SELECT name, value FROM parameters WHERE cell = ?1 ORDER BY position";
 static const char select_seeds[] = "SELECT seed FROM runs WHERE cell = ?1";
 static const char select_failed[] = "SELECT seed FROM failures WHERE cell = ?1 ORDER BY seed";
+/* An election whose nodes agree on another leader than the highest node has not stalled. */
 static const char select_violations[] =
     "SELECT p.name, v.seed, instr(' ' || c.liveness, ' ' || p.name || ' '), "
     "instr(' ' || c.replaced, ' ' || p.name || ' ') "
     "FROM verdicts v JOIN properties p ON p.id = v.property JOIN cells c ON c.id = v.cell "
-    "WHERE v.cell = ?1 AND v.verdict = 1 ORDER BY v.seed";
+    "WHERE v.cell = ?1 AND v.verdict = 1 AND (p.name <> 'agreement_on_leader' OR NOT EXISTS ("
+    "  SELECT 1 FROM measurements m JOIN metrics k ON k.id = m.metric WHERE m.cell = v.cell "
+    "  AND m.seed = v.seed AND k.name = 'not_agreed' AND m.numerator = 0 AND m.denominator > 0)) "
+    "ORDER BY v.seed";
 static const char select_metrics[] =
     "SELECT k.name, seed, numerator, denominator FROM measurements m "
     "JOIN metrics k ON k.id = m.metric WHERE cell = ?1";

@@ -333,7 +333,7 @@ static char *why_cut_too_early(const execution *x, uint32_t rounds)
         "but the nodes can still change: set `settle` to the time that they may take";
     return is_over ? g_strdup_printf("stopped after the default `settle` of %s, %s",
                                      duration_format(x->scenario->settle).text, advice)
-                   : g_strdup_printf("stopped after %d rounds of timers, %s", ROUNDS_MAX, advice);
+                   : g_strdup_printf("stopped after %d rounds of events, %s", ROUNDS_MAX, advice);
 }
 
 bool execution_has_unawaited_request(const execution *x)

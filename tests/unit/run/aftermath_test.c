@@ -43,6 +43,49 @@ Test (aftermath, the_verdict_names_a_message_that_is_still_in_flight) {
     outcome_clear(&o);
 }
 
+/* All nodes decide 1 on request, but node 1 decides 2 after 100 ms. */
+#define LATE_DECISION(property, rest)                                                              \
+    "local function decide(me, v) me:indicate('DECIDE', { value = v }) me:agree(v, 'it') end\n"    \
+    "local a = algorithm { name = 'a', provides = 'consensus', promises = { '" property "' },\n"   \
+    "  requests = { PROPOSE = { value = 1 } }, indications = { DECIDE = { value = 0 } },\n"        \
+    "  on_boot = function(me, again) if me.id == 1 and not again then me:arm('t', '100ms') end "   \
+    "end,\n"                                                                                       \
+    "  on_request = { PROPOSE = function(me) decide(me, 1) end },\n"                               \
+    "  on_timer = { t = function(me) decide(me, 2) end } }\n"                                      \
+    "return scenario { nodes = 2, run = a {}, duration = '1s', " rest "\n"                         \
+    "  processes = { process(0, function(p) p:ask('PROPOSE') end) } }"
+
+static void expect_violation(const char *text, const char *property)
+{
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, property)->finding.verdict, VERDICT_VIOLATED, "%s", property);
+    outcome_clear(&o);
+}
+
+Test (aftermath, a_safety_property_alone_sees_decisions_after_the_last_process) {
+    expect_violation(LATE_DECISION("agreement", ""), "agreement");
+    expect_violation(LATE_DECISION("uniform_agreement", ""), "uniform_agreement");
+    expect_violation(LATE_DECISION("validity", ""), "validity");
+    expect_violation(LATE_DECISION("nodes_agree", ""), "nodes_agree");
+}
+
+Test (aftermath, a_crash_that_ends_after_the_duration_hides_no_disagreement) {
+    expect_violation(LATE_DECISION("agreement",
+                                   "faults = { at('900ms', crash(1, { lasts = '200ms' })) },"),
+                     "agreement");
+}
+
+Test (aftermath, a_safety_property_alone_sees_deliveries_after_the_last_process) {
+    expect_violation(
+        "local function deliver(me) me:indicate('DELIVER', { value = 1 }) end\n"
+        "local a = algorithm { name = 'a', provides = 'broadcast', on_timer = { t = deliver },\n"
+        "  requests = { BROADCAST = { value = 1 } }, indications = { DELIVER = { value = 0 } },\n"
+        "  on_request = { BROADCAST = function(me) deliver(me) me:arm('t', '20ms') end } }\n"
+        "return scenario { nodes = 2, run = a {}, expect = { no_duplication = 'holds' },\n"
+        "  processes = { process(0, function(p) p:ask('BROADCAST') end) } }",
+        "no_duplication");
+}
+
 Test (aftermath, the_last_request_of_a_workload_costs_all_its_messages) {
     const char *text =
         "local function hear(me) if not me.knows then me.knows = true me:broadcast('M') end end\n"

@@ -81,6 +81,8 @@ static void cannot_compare(const char *proposed, const char *decided, const char
 Test (operation_values, values_that_cannot_be_compared_completely_are_inconclusive) {
     cannot_compare("many", "many", "at most 64 fields");
     cannot_compare("per_node(list(2, 0))", "per_node(list(3, 0))", "cannot compare the values");
+    cannot_compare("false", "one_of('commit', 'abort')", "cannot compare the values");
+    cannot_compare("one_of('commit', 'abort')", "0", "cannot compare the values");
 }
 
 Test (operation_values, names_are_compared_and_shown_instead_of_their_numbers) {
