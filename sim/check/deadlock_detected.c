@@ -12,6 +12,7 @@ typedef struct detection {
     uint64_t reports;    /* of cycles that may have existed */
     uint32_t first_node; /* the first of these reports */
     int64_t first_at, last_at;
+    uint64_t other_reports; /* of nodes that were in no cycle */
 } detection;
 
 static void *make(const property *p, const world *w)
@@ -75,6 +76,8 @@ static void on_record(void *state, const world *w, const record *r)
         if (wait_graph_node_may_be_in_cycle(self->graph, r->node) ||
             (self->reports > 0 && r->at == self->last_at)) {
             on_report(self, r);
+        } else {
+            self->other_reports++;
         }
     } else if (step != LOCK_OTHER || r->kind == RECORD_CLIENT) {
         bool can_end_cycle =
@@ -140,6 +143,22 @@ static bool judge_case(const detection *self, const wait_case *cycles, const wor
     return is_missed;
 }
 
+static char *reports_in_words(const detection *self)
+{
+    GString *text = g_string_new("reported once,");
+    if (self->reports > 1) {
+        g_string_printf(text, "reported %" PRIu64 " times, first", self->reports);
+    }
+    g_string_append_printf(text, " by node %" PRIu32 " at %s", self->first_node,
+                           duration_format(self->first_at).text);
+    if (self->other_reports > 0) {
+        g_string_append_printf(text, "; %" PRIu64 " more %s in no cycle", self->other_reports,
+                               self->other_reports == 1 ? "report is of a node"
+                                                        : "reports are of nodes");
+    }
+    return g_string_free(text, FALSE);
+}
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     detection *self = state;
@@ -151,12 +170,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         wait_case_free(cycles);
     }
     if (result->verdict == VERDICT_HOLDS && self->reports > 0) {
-        char *times = self->reports == 1
-                          ? g_strdup("once,")
-                          : g_strdup_printf("%" PRIu64 " times, first", self->reports);
-        result->reason = g_strdup_printf("reported %s by node %" PRIu32 " at %s", times,
-                                         self->first_node, duration_format(self->first_at).text);
-        g_free(times);
+        result->reason = reports_in_words(self);
     }
 }
 

@@ -22,6 +22,16 @@ Test (deadlock_detected, holds_if_each_cycle_is_reported_or_gone) {
     JUDGE_ALL(&deadlock_detected, cases, false);
 }
 
+Test (deadlock_detected, reports_outside_of_a_cycle_are_counted_separately) {
+    static const judged_case cases[] = {
+        {"one", OPPOSITE "7V0.0 8E0.0 9G1.0 10V1.1", VERDICT_HOLDS, 0, 0,
+         "reported once, by node 0 at 7 ns; 1 more report is of a node in no cycle"},
+        {"two", OPPOSITE "7V0.0 8E0.0 9G1.0 10V1.1 11V1.1", VERDICT_HOLDS, 0, 0,
+         "reported once, by node 0 at 7 ns; 2 more reports are of nodes in no cycle"},
+    };
+    JUDGE_ALL(&deadlock_detected, cases, true);
+}
+
 Test (deadlock_detected, is_violated_by_a_cycle_that_none_of_its_clients_reported) {
     static const judged_case cases[] = {
         {"no client reports it", OPPOSITE "9M2>3", VERDICT_VIOLATED, 0, 0, "at 0" SENTENCE},
