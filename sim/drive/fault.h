@@ -38,7 +38,7 @@ typedef enum action_kind {
     ACTION_RECOVER,   /* who; also starts a node that joins late */
     ACTION_PAUSE,     /* who */
     ACTION_RESUME,    /* who */
-    ACTION_SLOW,      /* who; amount: ns that each handler takes */
+    ACTION_SLOW,      /* who; amount: ns that each message or timer takes */
     ACTION_CUT,       /* who -> whom, one way; `both` for both ways */
     ACTION_MEND,      /* ends a cut */
     ACTION_PARTITION, /* groups */

@@ -26,7 +26,7 @@ typedef enum record_kind {
     RECORD_TIMER = 7,      /* a timer expires. type: the timer. cause: what armed it */
     RECORD_REQUEST = 8,    /* a component receives a request. type: operation; body: argument */
     RECORD_INDICATION = 9, /* a component sends an indication. type: operation; body: argument */
-    RECORD_SLOW = 10,      /* body: int64_t, ns for which each handler now keeps the node busy */
+    RECORD_SLOW = 10,      /* body: int64_t, ns that each message or timer now takes */
     RECORD_CLOCK = 11,     /* the clock of a node changes. body: int64_t step in ns, int64_t rate in
                             * ppb */
     RECORD_LINKS = 12,     /* a fault changes the links node -> peer (NOBODY: any node). reason */
