@@ -18,8 +18,11 @@
  *           i of 0 .. n-1 suspects it wrongly: ELECTION (n-1-i)(n-i)/2, and as many OK; the highest
  *           node answers each ELECTION with n-1 COORDINATOR, together (n-1-i)(2n-1-i), or n-1 if
  *           i = n-1. If all nodes suspect it at the same time, itself included: 2n(n-1).
- *           If delays differ, an ELECTION can arrive after the COORDINATOR, and starts another
- *           election; without `terms`, the number of messages then grows exponentially with n.
+ *           The costs with a live leader need each ELECTION to be delivered before the
+ *           COORDINATOR. With equal delays, both arrive at the same time, and ELECTION is first
+ *           only if `shuffle_ties` is off. In the textbook, a node cannot tell a late ELECTION from
+ *           a new one, and starts another election: without `terms`, the number of messages then
+ *           grows exponentially with n.
  * Assumes:  every message arrives exactly once; the timeout is longer than two message delays; some
  *           node detects the crash of the leader. Nodes can crash and recover, but without
  *           `patience` no node crashes between its OK and its COORDINATOR. Recoveries during an
@@ -344,9 +347,10 @@ DASIM_ALGORITHM(
             "`terms`, a node that recovers needs `contest` to learn the latest term. A node that\n"
             "joins late starts an election, and needs the same as a node that recovers.\n"
             "This is the form of the algorithm in the textbook of Coulouris et al., section 15.3.\n"
-            "The costs are for equal delays. If delays differ and the leader is up, each late "
-            "ELECTION\n"
-            "starts another election: 20 nodes can send a million messages. `terms` prevents this.",
+            "The costs with a live leader need equal delays and no `shuffle_ties`. Otherwise an\n"
+            "ELECTION can be delivered after the COORDINATOR, and starts another election: 20\n"
+            "nodes can send a million messages. With `terms`, they send about a thousand.\n"
+            "Without `terms`, messages leave out `term`, and have 0 bytes.",
         .provides = DASIM_ELECTION,
         .uses = (const dasim_use[]){[DETECTOR] = {DASIM_DETECTOR, .optional = true}, {0}},
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_MONOTONIC_CLOCK |

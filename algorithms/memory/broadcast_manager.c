@@ -52,13 +52,18 @@ static const dasim_field page_fields[] = {
     {0},
 };
 
+static const dasim_field index_fields[] = {
+    {"page", DASIM_U32, 0, .help = "index of the page"},
+    {0},
+};
+
 static const dasim_message messages[] = {
     [ASK_READ] = {"ASK_READ", sizeof(page_fault), fault_fields, "requests a copy of the page"},
     [ASK_WRITE] = {"ASK_WRITE", sizeof(page_fault), fault_fields, "requests the page to write it"},
     [COPY] = {"COPY", sizeof(page_message), page_fields, "a copy of the page"},
     [PAGE] = {"PAGE", sizeof(page_message), page_fields, "transfers the page and its ownership"},
-    [INVALIDATE] = {"INVALIDATE", sizeof(page_fault), fault_fields, "the copy is no longer valid"},
-    [INVALIDATED] = {"INVALIDATED", sizeof(page_fault), fault_fields, "acknowledges INVALIDATE"},
+    [INVALIDATE] = {"INVALIDATE", sizeof(uint32_t), index_fields, "the copy is no longer valid"},
+    [INVALIDATED] = {"INVALIDATED", sizeof(uint32_t), index_fields, "acknowledges INVALIDATE"},
     {0},
 };
 

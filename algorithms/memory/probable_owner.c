@@ -14,7 +14,9 @@
  *
  * Cost:     k messages to find the owner, k from 1 to n-1, and one for the page. A write fault
  *           needs 2c more if c other nodes have copies, and only 2c if the node is already the
- *           owner.
+ *           owner. The limit for k needs one fault at a time. An invalidation replaces the hint
+ *           that a request has left at a node. That node can then get the page before the request
+ *           finds it, and the request comes to the node again.
  * Assumes:  every message arrives exactly once, in any order; no node crashes.
  * Promises: at any time, a page has one writer or any number of readers; sequential consistency;
  *           every access completes.
@@ -232,14 +234,17 @@ DASIM_ALGORITHM(
             "A page fault sends a request to the probable owner, which forwards it to its own\n"
             "probable owner, until the request finds the owner. All these nodes then take the\n"
             "requester for the owner. Every fault transfers the ownership and the set of copies;\n"
-            "before a node writes, it invalidates the copies.",
+            "before a node writes, it invalidates the copies.\n"
+            "Isolated, with one fault at a time, a request passes each node at most once. If "
+            "faults\n"
+            "overlap, it can come to a node again, and a read fault can cost more than n messages.",
         .provides = DASIM_MEMORY, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
         .nodes_max = NODES_MAX,
         .promises = (const char *const[]){"coherent", "every_access_completed", "linearizable",
                                           "sequentially_consistent", "single_writer_or_readers",
                                           NULL},
         .costs = (const dasim_cost[]){{"messages per read fault", "2", "best"},
-                                      {"messages per read fault", "n", "worst"},
+                                      {"messages per read fault if isolated", "n", "worst"},
                                       {0}},
         .messages = messages, .state = state_fields, .params = params, .state_size = state_size,
         .on_boot = on_boot, .on_request = on_request, .on_message = on_message);

@@ -621,7 +621,9 @@ DASIM_ALGORITHM(
             "With `durable`, a crashed node must recover, and accesses complete after a crash\n"
             "only with `retransmit`. `give_up_after` is wrong if so many INVALIDATE messages to a\n"
             "live node, or their answers, are lost.\n"
-            "The promises need `confirm` and `acknowledge`; switch them off to see why.",
+            "The promises need `confirm` and `acknowledge`; switch them off to see why.\n"
+            "Without `retransmit`, messages leave out `id` and `turn`. PAGE always has their "
+            "bytes.",
         .provides = DASIM_MEMORY,
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"coherent", "every_access_completed", "linearizable",

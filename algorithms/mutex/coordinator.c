@@ -619,7 +619,9 @@ DASIM_ALGORITHM(
             "election replaces it as coordinator and a timeout or lease ends its request. A new\n"
             "coordinator needs `epochs`. A lease needs clocks that drift by at most `drift`.\n"
             "`alive_timeout` is wrong if all messages of a live holder are lost for this time.\n"
-            "Clients call an election only with `request_timeout`.",
+            "Clients call an election only with `request_timeout`.\n"
+            "Without `request_timeout` and `fencing`, messages leave out all fields except\n"
+            "`resource`, and have 4 bytes.",
         .provides = DASIM_MUTEX,
         .uses = (const dasim_use[]){[ELECTION] = {DASIM_ELECTION, .optional = true}, {0}},
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,

@@ -475,7 +475,9 @@ DASIM_ALGORITHM(
             "section, or while it waits itself with a request that is earlier by (timestamp, id).\n"
             "With `stable_clock`, a crashed node must recover, unless there is a failure\n"
             "detector. The detector must never suspect a live node.\n"
-            "Crashes also need `request_timeout`: a node forgets the requests that it deferred.",
+            "Crashes also need `request_timeout`: a node forgets the requests that it deferred.\n"
+            "Without parameters and a failure detector, messages leave out fields: REQUEST has no\n"
+            "`clock`, and REPLY has no `timestamp`.",
         .provides = DASIM_MUTEX,
         .uses = (const dasim_use[]){[DETECTOR] = {DASIM_DETECTOR, .optional = true}, {0}},
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,

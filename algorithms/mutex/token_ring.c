@@ -588,7 +588,9 @@ DASIM_ALGORITHM(
             "The promises need more than the list below. `regenerate` must be longer than two\n"
             "rounds, with their critical sections, and with acknowledge * retries for a node that\n"
             "is down. If `retries` messages in a row are lost, a live node is left out; only\n"
-            "`silence` brings it back.",
+            "`silence` brings it back.\n"
+            "Without `acknowledge`, `regenerate` and `fencing`, messages leave out `epoch` and\n"
+            "`count`.",
         .provides = DASIM_MUTEX,
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"every_request_granted", "mutual_exclusion", NULL},

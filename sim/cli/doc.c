@@ -160,6 +160,8 @@ static void append_costs(GString *text, const dasim_algorithm *a)
         g_string_append_printf(text, "  %-*s %-16s %s\n", width, c->metric, c->formula, c->when);
     }
     append_conditions(text, declared);
+    g_string_append(text, "  All delays are equal and shuffle_ties is off; "
+                          "otherwise costs can differ.\n");
     if (a->params && a->params->name) {
         g_string_append(text, "  Parameters have their defaults, unless a line names them; "
                               "other values can cost more or less.\n");

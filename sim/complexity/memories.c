@@ -132,6 +132,8 @@ const cost_method cost_methods_of_memories[] = {
     {DASIM_MEMORY, "messages per write, with a sequencer", false, false, 2, access_runs,
      measure_access},
     {DASIM_MEMORY, "messages per read fault", false, false, 3, fault_runs, measure_fault},
+    {DASIM_MEMORY, "messages per read fault if isolated", false, false, 3, fault_runs,
+     measure_fault}, /* for "worst" */
     {DASIM_MEMORY, "messages per write fault", false, false, 3, fault_runs, measure_fault},
     {DASIM_MEMORY, "messages per write fault if all read", false, false, 3, fault_runs,
      measure_fault},
