@@ -172,10 +172,14 @@ void cli_limit(const run_limits *limits);
 /* Takes away what the process no longer needs; {0} if all its files are open. */
 void cli_confine(const confinement *needs);
 
-/* Prints to standard output, with control characters made visible. False: an error was printed. */
+/* Prints to standard output, with control characters made visible. False: an error was printed,
+ * now or at an earlier call. */
 bool cli_print(const GString *text);
 /* The same for a page with colours, in which only other text has been made visible. */
 bool cli_print_page(const GString *page);
+/* For a command that still writes files after it has printed: from now on, a closed pipe is an
+ * error of cli_print(), and does not end the process. */
+void cli_prints_before_files(void);
 bool cli_colour(void); /* standard output is a terminal and NO_COLOR is not set */
 
 /* Set by signals that ask a process to end, after cli_catch_signals(); SIGPROF: by the limit of

@@ -133,7 +133,7 @@ static bool measure(task *t, catalogue *modules, const char *name)
                            t->nodes->len, &cli_signal, &error);
     if (c) {
         g_ptr_array_add(t->all, c);
-        return print(t, c);
+        return print(t, c) || arguments_value(t->arguments, "out"); /* the figure needs them */
     }
     cli_raise_again();
     complain("%s", error->message);
@@ -170,6 +170,9 @@ static int measure_confined(task *t)
         t->status = EXIT_FILE;
     }
     if (t->status == EXIT_AS_EXPECTED) {
+        if (out) {
+            cli_prints_before_files();
+        }
         cli_confine_reading(t->arguments, command_complexity.access, folder);
         measure_all(t);
     }

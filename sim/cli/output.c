@@ -319,6 +319,12 @@ static void protect_files(bool is_file)
     }
 }
 
+void cli_prints_before_files(void)
+{
+    protect_files(true);
+    protect_files(false);
+}
+
 int output_open_as(output *o, const char *name, output_kind kind)
 {
     *o = (output){.name = g_strdup(name), .path = cli_writes(name)};
@@ -416,11 +422,14 @@ void output_remove_unfinished(const char *folder, pid_t process)
 
 bool cli_print_page(const GString *page)
 {
+    static bool has_failed;
     errno = 0;
-    if (fwrite(page->str, 1, page->len, stdout) != page->len || fflush(stdout) != 0) {
-        return complain_unwritable("standard output", errno ? errno : EIO);
+    if (!has_failed &&
+        (fwrite(page->str, 1, page->len, stdout) != page->len || fflush(stdout) != 0)) {
+        has_failed = true;
+        complain_unwritable("standard output", errno ? errno : EIO);
     }
-    return true;
+    return !has_failed;
 }
 
 bool cli_print(const GString *text)

@@ -124,7 +124,7 @@ void plot_draw(plot_job *job, const char *name, double height, const char *comma
         GString *line = g_string_new(NULL);
         append_visible(line, job->folder);
         g_string_append_printf(line, "/%s.%s\n", name, job->formats[0]);
-        job->status = cli_print(line) ? EXIT_AS_EXPECTED : EXIT_FILE;
+        job->has_lost_name = !cli_print(line);
         g_string_free(line, TRUE);
     }
     g_string_free(text, TRUE);
@@ -273,6 +273,7 @@ static void plot_file(plot_job *job)
     } else if (!gnuplot_make_folder(job->folder) || !gnuplot_begin(job->folder)) {
         job->status = EXIT_FILE;
     } else {
+        cli_prints_before_files();
         cli_confine_reading(job->arguments, command_plot.access, job->folder);
         /* Any other file is read as a trace, which reports what is wrong with it. */
         bool is_sweep = cli_is_database(job->file) || g_str_has_suffix(job->file, ".db");
@@ -301,7 +302,7 @@ static int run(int count, char **words)
             store_set_interrupt(&cli_signal);
             plot_file(&job);
         }
-        status = job.status;
+        status = job.has_lost_name ? EXIT_FILE : job.status;
         g_strfreev(job.formats);
     }
     arguments_clear(&a);

@@ -116,16 +116,19 @@ static bool write_result(const scenario *s, run_result *r, outputs *o)
         r->exit_status = r->exit_status == EXIT_AS_EXPECTED ? EXIT_USAGE : r->exit_status;
     }
     r->exit_status = good ? r->exit_status : EXIT_FILE;
-    if (o->has_json) {
+    if (has_summary && !ferror(stdout)) {
+        if (o->has_json) {
+            cli_prints_before_files();
+        }
+        summary_append(s, r, cli_colour(), text);
+        r->exit_status = cli_print_page(text) ? r->exit_status : EXIT_FILE;
+    }
+    if (o->has_json) { /* last, because its `exit_status` includes the errors of other outputs */
+        g_string_truncate(text, 0);
         result_append_json(s, r, text);
         fwrite(text->str, 1, text->len, o->json.file);
         good = output_close(&o->json) && good;
         o->has_json = false;
-    }
-    if (has_summary && !ferror(stdout)) {
-        g_string_truncate(text, 0);
-        summary_append(s, r, cli_colour(), text);
-        good = cli_print_page(text) && good;
     }
     g_string_free(text, TRUE);
     return good;
