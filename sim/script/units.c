@@ -198,7 +198,7 @@ const char *quantity_format(quantity q, char buffer[32])
 const char *quantity_spelling(const char *text, char buffer[32])
 {
     quantity q;
-    if (quantity_parse(text, &q, NULL) != UNITS_FINE) {
+    if (quantity_parse(text, &q, NULL) != UNITS_FINE || q.dimension == DIMENSION_NUMBER) {
         return text;
     }
     return q.value == 0 ? "0" : quantity_format(q, buffer);

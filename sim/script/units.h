@@ -38,7 +38,7 @@ units_error quantity_parse(const char *text, quantity *q, const char **unit);
 /* "1.5ms", "0.1%", "4KiB", "10MB/s": exact, at most 31 characters. */
 const char *quantity_format(quantity q, char buffer[32]);
 
-/* The same text for "1s" and "1000ms", and for "0" and "0%"; `text` itself if it is no quantity. */
+/* The same text for "1s" and "1000ms", and for "0" and "0%"; `text` itself if it has no unit. */
 const char *quantity_spelling(const char *text, char buffer[32]);
 
 /* Returns true if the dimension allows a value of this size. */
