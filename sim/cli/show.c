@@ -220,6 +220,9 @@ const command command_show = {
         "--why prints the chain of causes that ends with the record, at most the last 1000. If a\n"
         "client of its node waits for a lock at that time, it also prints the holders, and the "
         "locks\n"
-        "that these wait for. A semaphore has no holder.",
+        "that these wait for. A semaphore has no holder.\n"
+        "The chain does not show when a process sleeps, or when a call such as p:ask() or "
+        "p:lock()\n"
+        "times out: the next step has the same cause as the call, but a later time.",
     .run = run,
 };
