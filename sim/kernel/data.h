@@ -134,6 +134,17 @@ static inline bool event_carries_message(const event *e)
            kind == EVENT_DEPARTURE;
 }
 
+/* The SEND of a message, without its times, its cause and its body. */
+static inline record event_send_record(const event *e)
+{
+    return (record){.number = e->cause,
+                    .node = e->peer,
+                    .peer = e->node,
+                    .component = e->component,
+                    .type = e->type,
+                    .kind = RECORD_SEND};
+}
+
 /* A component that uses another one as service number `use` of its list. It receives the
  * indications with numbers below DASIM_OWN, those from DASIM_OWN, or both. */
 typedef struct component_user {

@@ -252,6 +252,38 @@ void world_each_alarm(const world *w, uint32_t driver_index, alarm_visitor visit
     queue_each(w->pending, visit_alarm, &(alarm_search){w, driver_index, visit, context});
 }
 
+typedef struct message_search {
+    const world *w;
+    message_visitor visit;
+    void *context;
+} message_search;
+
+static void visit_message(const message_search *s, const event *e)
+{
+    if (event_carries_message(e)) {
+        const record send = event_send_record(e);
+        s->visit(s->context, &send);
+    }
+}
+
+static void visit_message_in_flight(void *context, const queue_entry *entry)
+{
+    const message_search *s = context;
+    visit_message(s, event_at(s->w, entry->item));
+}
+
+void world_each_undelivered(const world *w, message_visitor visit, void *context)
+{
+    message_search search = {w, visit, context};
+    queue_each(w->pending, visit_message_in_flight, &search);
+    for (uint32_t node = 0; node < w->node_count; node++) {
+        for (uint32_t slot = core_of(w, node)->wait_head; slot != SLAB_NONE;
+             slot = event_at(w, slot)->next) {
+            visit_message(&search, event_at(w, slot));
+        }
+    }
+}
+
 /* -------------------------------------------------------------------------- free memory */
 
 typedef struct renumbering {

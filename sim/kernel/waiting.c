@@ -191,12 +191,7 @@ bool world_refuses(const world *w, record *message)
         bool continues = !(c->flags & CORE_PAUSED) && !c->wake_pending;
         if (continues && c->wait_head != SLAB_NONE) {
             const event *e = event_at(w, c->wait_head);
-            *message = (record){.number = e->cause,
-                                .node = e->peer,
-                                .peer = node,
-                                .component = e->component,
-                                .type = e->type,
-                                .kind = RECORD_SEND};
+            *message = event_send_record(e);
             return is_message(e);
         }
     }

@@ -475,6 +475,10 @@ void world_count_stale(world *w, uint32_t alarms);
 /* Calls visit() for each pending alarm of a driver that is not stale, in no particular order. */
 typedef void (*alarm_visitor)(void *context, int64_t at, uint32_t node, uint64_t data);
 void world_each_alarm(const world *w, uint32_t driver_index, alarm_visitor visit, void *context);
+/* Visits the messages that are in flight or wait at their receivers, in any order. `send` has no
+ * times, no cause and no body. */
+typedef void (*message_visitor)(void *context, const record *send);
+void world_each_undelivered(const world *w, message_visitor visit, void *context);
 
 /* Calls on_post(data) immediately after the current event. */
 void world_post(world *w, uint32_t driver_index, uint64_t data);

@@ -114,13 +114,52 @@ static void on_crash(breaches *b, const record *r)
     }
 }
 
+/* This message is never delivered. If a later one was, the receiver has seen a gap. That does no
+ * harm if its algorithm allows for losses. With duplicates, another copy can have filled it. */
+static void find_gap(breaches *b, const world *w, record send)
+{
+    component_breaches *c = &b->components[send.component];
+    const uint64_t *last = map_find(&c->links, (uint64_t)send.node * b->nodes + send.peer);
+    bool is_first = c->overtaken.number == 0 ||
+                    (c->overtaken.kind == RECORD_SEND && send.number < c->overtaken.number);
+    if (last && send.number < *last && is_first && b->algorithms[send.component]->losses_max == 0 &&
+        component_assumes(&world_config_of(w)->stack[send.component]) & DASIM_RELIABLE &&
+        world_first_duplicate(w, send.component)->number == 0) {
+        c->overtaken = send;
+        c->overtaken.at = world_now(w);
+    }
+}
+
+typedef struct gap_search {
+    breaches *of;
+    const world *world;
+} gap_search;
+
+static void on_undelivered(void *context, const record *send)
+{
+    const gap_search *search = context;
+    find_gap(search->of, search->world, *send);
+}
+
+void breaches_end(breaches *b, const world *w)
+{
+    world_each_undelivered(w, on_undelivered, &(gap_search){b, w});
+}
+
 /* A message to a node that is down is no loss of its own, if the crash is a breach already or the
  * algorithm is made for crashes. */
-static void on_lost(breaches *b, const record *r)
+static void on_lost(breaches *b, const world *w, const record *r)
 {
     component_breaches *c = &b->components[r->component];
-    if ((r->reason != REASON_DOWN || c->needs_receiver) &&
-        ++c->losses > b->algorithms[r->component]->losses_max) {
+    if (r->reason == REASON_DOWN && !c->needs_receiver) {
+        find_gap(b, w,
+                 (record){.number = r->cause,
+                          .node = r->node,
+                          .peer = r->peer,
+                          .component = r->component,
+                          .type = r->type,
+                          .kind = RECORD_SEND});
+    } else if (++c->losses > b->algorithms[r->component]->losses_max) {
         keep(&c->loss, r);
     }
 }
@@ -258,7 +297,7 @@ static void on_record(void *self, const world *w, const record *r)
     if (r->kind == RECORD_CRASH) {
         on_crash(self, r);
     } else if (r->kind == RECORD_LOST) {
-        on_lost(self, r);
+        on_lost(self, w, r);
     } else if (r->kind == RECORD_RECEIVE) {
         on_receive(self, r);
     } else if (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) {

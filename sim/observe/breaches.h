@@ -15,10 +15,12 @@ typedef struct breaches breaches;
 breaches *breaches_new(const world *w);
 void breaches_free(breaches *b); /* NULL is allowed */
 observer breaches_observer(breaches *b);
+void breaches_end(breaches *b, const world *w); /* after the last record of the run */
 
 /* Returns false if the run has not broken the assumption `flag` (DASIM_RELIABLE, DASIM_FIFO or
  * DASIM_NO_CRASH) of the component. Otherwise, `first` is the first record that breaks it: a LOST,
- * a CRASH, or the RECEIVE of a message that another one has overtaken. */
+ * a CRASH, or the RECEIVE of a message that another one has overtaken. If an overtaken message is
+ * never delivered, it is its SEND, with the time of its loss or of the end of the run. */
 bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record *first);
 
 /* Those of these flags, and DASIM_NO_DUPLICATES, that are assumed and that the run has broken. */

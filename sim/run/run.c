@@ -527,6 +527,9 @@ static void finish(execution *x)
             }
         }
     }
+    if (r->breaches) {
+        breaches_end(r->breaches, w);
+    }
     if (x->hits) {
         r->suffered = suffered(x);
         fault_hits_free(x->hits);

@@ -71,10 +71,13 @@ static char *copy_words(const world *w, const record *r)
 
 static char *order_words(const world *w, const record *r)
 {
+    bool is_delivered = r->kind == RECORD_RECEIVE;
     return g_strdup_printf("%s from node %" PRIu32 " to node %" PRIu32
-                           " was overtaken and arrived at %s; add `fifo" GLUE "=" GLUE
-                           "true` to `links`",
-                           record_type_name(w, r), r->peer, r->node, duration_format(r->at).text);
+                           " was overtaken and %s%s; add `fifo" GLUE "=" GLUE "true` to `links`",
+                           record_type_name(w, r), is_delivered ? r->peer : r->node,
+                           is_delivered ? r->node : r->peer,
+                           is_delivered ? "arrived at " : "never delivered",
+                           is_delivered ? duration_format(r->at).text : "");
 }
 
 /* How the run has broken the assumption. NULL: it has not. To be freed. */

@@ -96,6 +96,32 @@ Test (explanations, a_broken_assumption_is_named_for_a_property_that_is_not_prom
     expect_words(UPDATES("expect = { coherent = 'violated' }"), "was overtaken", false);
 }
 
+/* Node 0 sends A and B to node 1. The promise is always violated. */
+#define GAP(assumes, on_gap, faults)                                                               \
+    "local a = algorithm { name = 'a', assumes = { " assumes " }, messages = { A = {}, B = {} },"  \
+    "state = { has_a = false }, promises = { 'no_gap' },"                                          \
+    "on_boot = function(me) if me.id == 0 then me:send(1, 'A') me:send(1, 'B') end end,"           \
+    "on_message = { A = function(me) me.has_a = true end,"                                         \
+    "  B = function(me) " on_gap " end } }"                                                        \
+    "property('no_gap', 'A is first', function() return 'B was first' end)"                        \
+    "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { " faults " } }"
+#define LATE "delay('A', nth(1), '50ms'), "
+#define ASSERTS "assert(me.has_a)"
+
+Test (explanations, an_overtaken_message_is_named_although_it_is_never_delivered) {
+    const char *words = "A from node 0 to node 1 was overtaken and never delivered";
+    expect_words(GAP("'fifo', 'reliable'", ASSERTS, LATE), words, true);
+    expect_words(GAP("'fifo', 'reliable'", "", LATE "at('9ms', crash(1))"), words, true);
+}
+
+Test (explanations, a_gap_is_no_wrong_order_if_a_loss_explains_it) {
+    expect_words(GAP("'fifo'", ASSERTS, LATE), "overtaken", false);
+    expect_words(GAP("'fifo', 'reliable'", "", LATE "at('9ms', cut(0, 1))"), "overtaken", false);
+    expect_words(GAP("'fifo', 'reliable'", "", LATE "at('9ms', cut(0, 1))"), "was lost", true);
+    expect_words(GAP("'fifo', 'reliable'", "assert(false)", "duplicate('A', nth(1), '50ms')"),
+                 "overtaken", false);
+}
+
 #define KILLED_HOLDER(more)                                                                        \
     "return scenario { nodes = 3, run = mutex.coordinator {}, faults = { at('5ms', kill('a')) }, " \
     "processes = { process(0, { name = 'a' }, function(p) p:lock(0) p:sleep('1s') end), " more
