@@ -500,20 +500,11 @@ static void append_stop(const scenario *s, const module_failure *f, GString *tex
                            needs_name ? s->world.stack[f->component].algorithm->name : "");
 }
 
-static bool has_verdict_of_dasim(const run_result *r)
-{
-    bool has = false;
-    for (guint i = 0; i < r->verdicts->len && !has; i++) {
-        has = !scenario_owns(g_array_index(r->verdicts, run_verdict, i).property);
-    }
-    return has;
-}
-
-/* A reader could think that all verdicts have survived these faults and events. */
+/* A reader could think that all verdicts and counts include these faults and events. */
 static void put_epilogue(page *p, const run_result *r)
 {
     bool has_records = r->epilogue.record > 0 && world_records(r->world) > r->epilogue.record;
-    if (r->epilogue_faults > 0 || (has_records && has_verdict_of_dasim(r))) {
+    if (r->epilogue_faults > 0 || has_records) {
         put_label(p, "after the workload");
         if (r->epilogue_faults > 0) {
             g_string_append_printf(p->text, "%" PRIu64 " fault%s; ", r->epilogue_faults,

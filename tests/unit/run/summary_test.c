@@ -723,3 +723,12 @@ Test (summary, says_that_verdicts_of_dasim_do_not_cover_the_epilogue) {
                 "workload = lock_clients { entries = 1 } }",
                 "only property() and measure() see the run after ");
 }
+
+Test (summary, says_that_counts_do_not_cover_the_epilogue) {
+    summary_has("measure('one', 'a number', function() return 1 end)\n"
+                "local function tick(me) me:send(1 - me.id, 'M') me:arm('t', '10ms') end\n"
+                "local a = algorithm { name = 'a', messages = { M = {} }, on_boot = tick,\n"
+                "  on_message = { M = function() end }, on_timer = { t = tick } }\n"
+                "return scenario { nodes = 2, run = a {}, duration = '1s' }",
+                "only property() and measure() see the run after 1.00 s");
+}
