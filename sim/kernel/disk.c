@@ -318,8 +318,9 @@ void disk_follow(world *w, const record *note)
     }
     memcpy(text, note->body, note->size);
     bool is_full = strcmp(text, "the disk is full") == 0;
-    if (is_full || strcmp(text, "the disk works again") == 0 ||
-        strstr(text, "the disk has a fault") == text) {
+    bool can_be_fault = note->component == 0 && note->reason == REASON_NONE; /* world_disk() */
+    if (can_be_fault && (is_full || strcmp(text, "the disk works again") == 0 ||
+                         strstr(text, "the disk has a fault") == text)) {
         disks_need(w);
         disk_of(w, note->node)->config.full = is_full || strstr(text, " 100 % of all syncs fail");
     } else if (strcmp(text, SYNC_FAILS) == 0 && world_disk_is_broken(w, note->node)) {

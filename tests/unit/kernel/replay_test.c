@@ -205,3 +205,25 @@ Test (replay, clocks_are_stored_as_soon_as_one_can_differ) {
     world_free(replayed_world);
     world_free(drifting);
 }
+
+Test (replay, a_note_of_an_upper_component_breaks_no_disk) {
+    static const char text[] = "the disk is full";
+    world_config config = config_of();
+    const char *error;
+    config.stack[config.stack_size++].algorithm = &ticking;
+    world *w = world_replay_new(&config, true, &error);
+    record note = {.number = 1,
+                   .peer = NOBODY,
+                   .type = NOBODY,
+                   .kind = RECORD_NOTE,
+                   .component = 1,
+                   .size = sizeof text - 1,
+                   .body = text};
+    world_replay(w, &note);
+    cr_expect_not(world_disk_is_broken(w, 0));
+    note.number++;
+    note.component = 0;
+    world_replay(w, &note);
+    cr_expect(world_disk_is_broken(w, 0));
+    world_free(w);
+}
