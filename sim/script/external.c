@@ -409,9 +409,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
 {
     state *my = self->state;
     open_request r;
-    if (!request_of_client(module_context_of(self).algorithm->provides, op, arg, size, &r)) {
-        dasim_leave(self, "the protocol of programs has no message for this request");
-    }
+    request_of_client(module_context_of(self).algorithm->provides, op, arg, size, &r);
     my->at_once = 0;
     if (++my->requests_at_once > REQUESTS_AT_ONCE_MAX) {
         dasim_leave(self, "its client has sent 100,000 requests, although no time passes; set "

@@ -201,14 +201,13 @@ static bool has_own_operations(const struct request_kind *k)
     return k->request >= DASIM_OWN;
 }
 
-bool request_of_client(const char *service, uint32_t op, const void *arg, size_t size,
+void request_of_client(const char *service, uint32_t op, const void *arg, size_t size,
                        open_request *r)
 {
     *r = (open_request){0};
     while (strcmp(kinds[r->kind].service, service) != 0 || kinds[r->kind].request != op) {
-        if (++r->kind == G_N_ELEMENTS(kinds)) {
-            return false;
-        }
+        r->kind++;
+        g_assert(r->kind < G_N_ELEMENTS(kinds));
     }
     value_form form = kinds[r->kind].form;
     if (form == FORM_TRANSACTION || form == FORM_POLL || form == FORM_OFFSETS) {
@@ -225,7 +224,6 @@ bool request_of_client(const char *service, uint32_t op, const void *arg, size_t
         r->tag = access.tag;
         r->value = access.value;
     }
-    return true;
 }
 
 bool request_is_answered(const open_request *r)

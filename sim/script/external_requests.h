@@ -57,8 +57,9 @@ typedef struct program_reply {
 /* Sets the service, its operations and its promises; false: clients of this service are unknown. */
 bool external_describe(const char *service, dasim_algorithm *a);
 
-/* For a request of the client. Its number is not set. False: programs do not know it. */
-bool request_of_client(const char *service, uint32_t op, const void *arg, size_t size,
+/* For a request of the client. Its number is not set. The service must have this request;
+ * scenarios and components cannot make others, nor ACQUIRE_SHARED. */
+void request_of_client(const char *service, uint32_t op, const void *arg, size_t size,
                        open_request *r);
 /* Does the client wait for an answer? */
 bool request_is_answered(const open_request *r);
