@@ -355,6 +355,20 @@ Test (explanations, a_disk_that_always_fails_is_named) {
                  "; at the end, node 2 still cannot write to its disk", true);
 }
 
+/* The other nodes have a leader, and their timers still draw their next times. */
+Test (explanations, no_election_helps_a_client_whose_node_has_a_full_disk) {
+    outcome o = perform("return scenario { nodes = 3, run = memory." RAFT ", "
+                        "links = { latency = '2ms' }, "
+                        "workload = memory_clients { think = '50ms', accesses = 15, writes = '50%' "
+                        "}, faults = { at('600ms', cut(1, 2, { lasts = '700ms' })), "
+                        "at('400ms', disk(2, { full = true })) } }",
+                        1, NULL);
+    const finding *f = &verdict_of(&o, "every_access_completed")->finding;
+    cr_expect_eq(f->verdict, VERDICT_VIOLATED, "%s", f->reason);
+    cr_expect(strstr(f->reason, "node 2 still cannot write to its disk"), "%s", f->reason);
+    outcome_clear(&o);
+}
+
 Test (explanations, elections_cannot_succeed_without_disks_or_messages) {
     expect_words(ON_RAFT("{ 2 }", "at(0, disk(all(), { full = true }))"), "inconclusive", false);
     expect_words(ON_RAFT("{ 2 }", "at(0, set_links({ loss = '100%' }))"), "inconclusive", false);

@@ -60,3 +60,34 @@ Test (final_reads, that_no_message_can_explain_stay_wrong) {
     expect_reads("exact_sum", 2, "links = { latency = '6s' }", VERDICT_VIOLATED, "777");
     expect_reads("every_value_read", 2, "service_time = '6s'", VERDICT_VIOLATED, "777");
 }
+
+/* Node 0 acknowledges a message at 1 ms and sends it round the ring; each hop takes 6 s. Node 2
+ * polls at 9 s. With `hops` = 1 the message never reaches it. */
+static void expect_poll(int hops, verdict expected, const char *words)
+{
+    char *text = g_strdup_printf(
+        "local function pass(me, hop)\n"
+        "  if hop < %d then me:send(me.id + 1, 'M', { hop = hop + 1 }) end end\n"
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'polls_catch_up' },\n"
+        "  requests = { SEND = { stream = 0, value = 0 }, POLL = { values = list(8, 0) } },\n"
+        "  indications = { SEND_OK = { value = 0 }, POLL_OK = { values = list(8, 0) } },\n"
+        "  answers = { SEND = 'SEND_OK', POLL = 'POLL_OK' }, messages = { M = { hop = 0 } },\n"
+        "  on_message = { M = function(me, m) pass(me, m.hop) end }, on_request = {\n"
+        "    SEND = function(me) pass(me, 0) me:indicate('SEND_OK') end,\n"
+        "    POLL = function(me) me:indicate('POLL_OK') end } }\n"
+        "return scenario { nodes = 3, run = a {}, links = { latency = '6s' }, duration = '10s',\n"
+        "  faults = { at('1ms', request(0, 'SEND', { value = 7 })),\n"
+        "             at('9s', request(2, 'POLL', { values = { 0 } })) } }",
+        hops);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "polls_catch_up")->finding;
+    cr_expect_eq(f->verdict, expected, "%s", f->reason);
+    cr_expect(f->reason && strstr(f->reason, words), "%s", f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (final_reads, an_empty_poll_is_wrong_only_if_no_old_message_is_in_flight) {
+    expect_poll(2, VERDICT_INCONCLUSIVE, "the M that node 1 sent to node 2 at 6.00 s was not");
+    expect_poll(1, VERDICT_VIOLATED, "node 2 returns nothing from offset 0");
+}

@@ -45,6 +45,31 @@ Test (times, grants_that_a_node_makes_by_itself_do_not_end_the_watch) {
     run_has(LATE_REQUEST("cut(1, 0)"), "not_recovered", "1");
 }
 
+/* Node 0 owns the object. Node 1 reads its own copy all the time; node 2 has none. */
+#define LATE_READ(fault)                                                                           \
+    "return scenario { nodes = 4, run = memory.write_invalidate {}, preempt = false, "             \
+    "duration = '1s', processes = { "                                                              \
+    "process(1, function(p) for i = 1, 90 do p:read(0) p:sleep('10ms') end end), "                 \
+    "process(2, function(p) p:sleep('205ms') p:read(0) end) }, "                                   \
+    "faults = { at('100ms', " fault ") } }"
+
+Test (times, a_read_of_a_local_copy_is_no_recovery) {
+    run_has(LATE_READ("pause(0, { lasts = '500ms' })"), "time_to_recover_ns", "396000000");
+    run_has(LATE_READ("cut(2, 0)"), "not_recovered", "1");
+}
+
+/* Node 0 remains the leader, but it needs one of the others for the command. */
+#define LATE_COMMAND(faults)                                                                       \
+    "return scenario { nodes = 3, run = log.raft { timeout = 0 }, duration = '1s', faults = { "    \
+    "at(0, request(0, 'CAMPAIGN')), at('100ms', " faults "), "                                     \
+    "at('160ms', request(0, 'APPEND', { value = 1 })) } }"
+
+Test (times, a_log_has_recovered_when_it_answers_a_request) {
+    run_has(LATE_COMMAND("pause(1, { lasts = '200ms' }), pause(2, { lasts = '200ms' })"),
+            "time_to_recover_ns", "141000000");
+    run_has(LATE_COMMAND("crash(1), crash(2)"), "not_recovered", "1");
+}
+
 Test (times, the_copy_of_a_heartbeat_can_lead_to_an_answer) {
     const char *text =
         "local a = algorithm { name = 'a', provides = 'x', requests = { GENERATE = {} },\n"
