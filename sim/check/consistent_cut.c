@@ -2,27 +2,19 @@
  * A snapshot shows a state that could have been: it contains no message from its future, and all
  * that were in flight.
  *
- * SNAPSHOT starts it, and each node sends the indication RECORDED when its part is complete. A node
- * records its own state when it sends its first MARKER; what it then receives from a channel before
- * the MARKER of this channel was in flight. So there are three mistakes: a node receives a message
- * that was sent after the cut of its sender, before its own cut; such a message arrives after its
- * own cut, but overtakes the MARKER, so the node records it as in flight; or a message that was
- * sent before the cut arrives after the MARKER. Only messages of the component itself count.
+ * SNAPSHOT starts it, and each node sends the indication RECORDED when its part is complete. The
+ * cut of a node is its first MARKER, or else its RECORDED; what it then receives from a channel
+ * before the MARKER of this channel was in flight. So there are three mistakes: a node receives a
+ * message that was sent after the cut of its sender, before its own cut; such a message arrives
+ * after its own cut, but overtakes the MARKER; or a message that was sent before the cut arrives
+ * after the MARKER. Only messages of the component itself count.
  *
- * No record shows when a node stores its state, or which messages it adds to it. So the verdict is
- * inconclusive in these cases:
+ * Neither its time nor its cause shows to which snapshot a MARKER belongs. So the field `index`
+ * says it, and without this field a run has one snapshot. A message only updates its channel, so
+ * its cost does not depend on the number of snapshots.
  *
- * - A node sends its MARKER in a later handler than that of SNAPSHOT or of the first MARKER that it
- *   receives, and other messages in between.
- * - A node sends a MARKER after messages that follow its cut, for example because the first one was
- *   lost. This MARKER can begin a new snapshot, but it must not complete the old one.
- * - A node receives a message from the future, and then sends its MARKER in the same handler, or
- *   sends none. Without a MARKER, RECORDED counts as its cut.
- * - A message that was in flight arrives after RECORDED, or a duplicate of it after the MARKER.
- * - A MARKER of an earlier snapshot arrives, and then a message before the right MARKER. The old
- *   one does not count, but the node can take it for the new one. It has not done so if the right
- *   MARKER causes its RECORDED.
- * - Snapshots overlap, or begin without a request. Only the first cut of each node is then judged.
+ * No record shows when a node stores its state, or which messages it adds to it. Each doubt() below
+ * is a case in which the verdict depends on that.
  */
 #include "check/operations.h"
 #include "check/safety.h"
@@ -35,53 +27,61 @@ static const char *const requests[] = {"SNAPSHOT", NULL};
 static const char *const indications[] = {"RECORDED", NULL};
 static const operation_names of_snapshots = {requests, indications, .without_value = true};
 
-/* A channel in the current snapshot. Members of the type uint64_t are records; 0: none. */
-typedef struct snapshot_channel {
-    uint64_t latest;     /* the latest SEND after the cut whose message is before the MARKER */
-    uint64_t old_marker; /* the last RECEIVE of a MARKER of an earlier snapshot */
-    bool is_marked;      /* its MARKER has arrived */
-    bool is_unclear;     /* a message has arrived between these two MARKERs */
-} snapshot_channel;
+/* In the next three types, members of the type uint64_t are numbers of records; 0: none. A
+ * "message" is never a MARKER. */
+typedef struct cut_channel {
+    uint64_t newest;         /* the latest SEND whose message has arrived, ... */
+    moment_of_run arrival;   /* ... and its first RECEIVE */
+    uint64_t last_receive;   /* of any message */
+    uint64_t stale;          /* the last RECEIVE of a MARKER that its snapshot no longer needed */
+    uint64_t followed_stale; /* the last such RECEIVE that a message has followed */
+    uint64_t marked;         /* a message that was sent before this is too late for a MARKER, ... */
+    uint64_t completed;      /* ... or for a RECORDED */
+    bool has_markers;        /* a MARKER was sent on it */
+} cut_channel;
 
-/* A node in the current snapshot. Members of the type uint64_t are records; 0: none. */
+/* A node in one snapshot. It records its state between `start` and `cut`. */
 typedef struct snapshot_node {
     uint64_t start;          /* the first SNAPSHOT or MARKER that it has received */
     uint64_t cut, cut_cause; /* its first MARKER or RECORDED, and the cause of that */
-    uint64_t future;         /* before its cut, it received a message from after the sender's ... */
-    int64_t future_at;
+    uint64_t before;         /* its messages before this record are certainly before its cut */
+    uint64_t recorded;
+    moment_of_run future; /* before `start`, it received a message from after the sender's cut */
     uint32_t future_from;
-    uint64_t earlier_cut;    /* its cut in the snapshot before this one */
-    uint32_t unclear_from;   /* the last unclear channel whose MARKER has arrived, ... */
-    uint64_t unclear_marker; /* ... the RECEIVE of this MARKER, ... */
-    bool was_overtaken;      /* ... and whether a message has overtaken it */
-    uint32_t missed_by;      /* 1 + a node that has received its message after RECORDED; 0: none */
-    bool sent_after_start;   /* a later handler has sent another message than a MARKER */
-    bool is_complete;        /* it has sent RECORDED */
+    uint64_t unclear_marker; /* the last MARKER for which it may have taken a stale one, ... */
+    uint32_t overtaken_from; /* ... and its sender if a message has overtaken it; or NOBODY */
+    bool may_confuse; /* a MARKER came after its cut in another snapshot, and had no effect yet */
 } snapshot_node;
 
-/* Not flat, because of its reasons and its messages. */
 typedef struct snapshot {
-    uint32_t nodes, component, marker; /* marker: the message type */
-    uint32_t requests, complete;       /* of the current snapshot: SNAPSHOTs, complete nodes */
-    bool has_marker, has_later_marker; /* in it; the second: from a later handler than the cut */
-    bool has_restart;      /* in it, a SNAPSHOT has made a node send MARKERs after its cut */
-    uint64_t last_request; /* the last SNAPSHOT */
-    bool was_collected; /* the last snapshot has ended with the RECORDED of its initiator alone */
-    uint32_t initiator; /* the node of the last SNAPSHOT */
-    uint64_t began;     /* the first SNAPSHOT of the current snapshot; 0 for the first snapshot */
-    uint64_t markers;   /* of it, in flight */
-    uint64_t unclear;   /* channels whose receiver has not shown which MARKER it took */
-    map undelivered;    /* the SENDs of which no copy has arrived */
-    bool had_marker;    /* in any snapshot of the run */
-    char *doubt;        /* why the verdict is inconclusive; NULL: it is not */
-    char *doubt_if_recorded; /* becomes `doubt` with the next RECORDED */
-    snapshot_node at[];      /* then, for each receiver and sender, see channel() */
+    uint32_t position, requests;
+    uint32_t unclear; /* channels whose receiver has not shown which MARKER it took */
+    uint32_t
+        suspect; /* 1 + a node with a `future`, if several SNAPSHOTs can mean several snapshots */
+    bool has_recorded, has_marker;
+    bool has_later_marker; /* a node has sent one in a later handler than that of its cut */
+    bool has_late_marker;  /* a message was sent between a cut and the MARKER that has arrived */
+    snapshot_node at[];
 } snapshot;
+
+/* Not flat, because the numbers of snapshots and of messages have no bound. */
+typedef struct cuts {
+    operation_reader reader, of_marker; /* the second reads a MARKER as its indication */
+    uint32_t nodes, marker;             /* marker: the message type */
+    bool has_index;
+    GPtrArray *snapshots;
+    map positions;          /* index -> position in `snapshots` + 1 */
+    map arrived;            /* the first MARKER of each snapshot and channel, see marker_key() */
+    map undelivered;        /* the SENDs of which no copy has arrived */
+    uint64_t *send_causes;  /* by node: the cause of its last message to another node */
+    uint64_t *last_cuts;    /* by node, of all snapshots */
+    char *doubt;            /* why the verdict is inconclusive; NULL: it is not */
+    cut_channel channels[]; /* see channel() */
+} cuts;
 
 static size_t arrays(const world *w)
 {
-    size_t nodes = world_nodes(w);
-    return nodes * sizeof(snapshot_node) + nodes * nodes * sizeof(snapshot_channel);
+    return (size_t)world_nodes(w) * world_nodes(w) * sizeof(cut_channel);
 }
 
 static uint32_t find_marker(const dasim_algorithm *a)
@@ -111,104 +111,174 @@ static const char *missing(const world_config *config)
 
 static void start(void *state, const world *w)
 {
-    snapshot *self = state;
+    cuts *self = state;
     const world_config *config = world_config_of(w);
-    operation_reader reader;
-    operations_find(config, &of_snapshots, &reader);
+    operations_find(config, &of_snapshots, &self->reader);
+    const dasim_algorithm *a = config->stack[self->reader.component].algorithm;
     self->nodes = world_nodes(w);
-    self->component = reader.component;
-    self->marker = find_marker(config->stack[reader.component].algorithm);
+    self->marker = find_marker(a);
+    self->of_marker = self->reader;
+    self->of_marker.indication = &a->messages[self->marker];
+    self->has_index = operations_has_field(self->reader.request, "index") &&
+                      operations_has_field(self->reader.indication, "index") &&
+                      operations_has_field(self->of_marker.indication, "index");
+    self->snapshots = g_ptr_array_new_with_free_func(g_free);
+    self->send_causes = g_new0(uint64_t, self->nodes);
+    self->last_cuts = g_new0(uint64_t, self->nodes);
+    map_init(&self->positions, sizeof(uint64_t));
+    map_init(&self->arrived, sizeof(int64_t));
     map_init(&self->undelivered, sizeof(int64_t));
 }
 
 static void clear(void *state)
 {
-    snapshot *self = state;
+    cuts *self = state;
+    g_ptr_array_free(self->snapshots, TRUE);
+    map_clear(&self->positions);
+    map_clear(&self->arrived);
     map_clear(&self->undelivered);
+    g_free(self->send_causes);
+    g_free(self->last_cuts);
     g_free(self->doubt);
-    g_free(self->doubt_if_recorded);
 }
 
-static snapshot_channel *channel(snapshot *self, uint32_t receiver, uint32_t sender)
+static snapshot *snapshot_of(cuts *self, const operation_reader *reader, const record *r)
 {
-    return (snapshot_channel *)(void *)&self->at[self->nodes] + (size_t)receiver * self->nodes +
-           sender;
+    int64_t index = self->has_index ? operations_field(reader, r, "index", NULL) : 0;
+    uint64_t *position = map_at(&self->positions, operation_key(index));
+    if (*position == 0) {
+        snapshot *s = g_malloc0(sizeof *s + self->nodes * sizeof *s->at);
+        g_ptr_array_add(self->snapshots, s);
+        *position = s->position = self->snapshots->len;
+    }
+    return self->snapshots->pdata[*position - 1];
+}
+
+static cut_channel *channel(cuts *self, uint32_t receiver, uint32_t sender)
+{
+    return &self->channels[(size_t)receiver * self->nodes + sender];
+}
+
+static uint64_t marker_key(const cuts *self, const snapshot *s, uint32_t receiver, uint32_t sender)
+{
+    return ((uint64_t)s->position * self->nodes + receiver) * self->nodes + sender;
+}
+
+static bool is_marked(const cuts *self, const snapshot *s, uint32_t receiver, uint32_t sender)
+{
+    return map_find(&self->arrived, marker_key(self, s, receiver, sender)) != NULL;
 }
 
 /* Keeps the first reason. */
-G_GNUC_PRINTF(2, 3) static void doubt(char **reason, const char *format, ...)
+G_GNUC_PRINTF(2, 3) static void doubt(cuts *self, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
-    *reason = *reason ? *reason : g_strdup_vprintf(format, arguments);
+    self->doubt = self->doubt ? self->doubt : g_strdup_vprintf(format, arguments);
     va_end(arguments);
 }
 
-static void on_start(snapshot *self, const record *r)
+static void doubt_missed(cuts *self, uint32_t sender, uint32_t receiver)
 {
-    snapshot_node *own = &self->at[r->node];
-    own->start = own->start == 0 ? r->number : own->start;
-}
-
-static void doubt_missed(snapshot *self, uint32_t sender, uint32_t receiver)
-{
-    doubt(&self->doubt,
+    doubt(self,
           "a message that node %" PRIu32 " had sent before its cut reached node %" PRIu32
           " after its RECORDED; if its part was complete then, the snapshot misses the message",
           sender, receiver);
 }
 
-/* `r`: the first MARKER or RECORDED of its node. */
-static bool on_cut(snapshot *self, const record *r, finding *v)
+/* A node whose message from after its cut has reached `node`; NOBODY: there is none. */
+static uint32_t find_future(cuts *self, const snapshot *s, uint32_t node)
 {
-    snapshot_node *own = &self->at[r->node];
-    own->cut = r->number;
-    own->cut_cause = r->cause;
-    if (own->missed_by > 0) {
-        doubt_missed(self, r->node, own->missed_by - 1);
+    for (uint32_t i = 0; i < self->nodes; i++) {
+        if (s->at[i].cut > 0 && channel(self, node, i)->newest > s->at[i].cut) {
+            return i;
+        }
     }
-    if (own->future == 0) {
-        return false;
+    return NOBODY;
+}
+
+static void on_start(cuts *self, snapshot *s, const record *r)
+{
+    snapshot_node *own = &s->at[r->node];
+    if (own->start == 0) {
+        own->start = r->number;
+        own->future_from = find_future(self, s, r->node);
+        if (own->future_from != NOBODY) {
+            own->future = channel(self, r->node, own->future_from)->arrival;
+        }
     }
-    if (r->kind != RECORD_SEND || r->cause == own->future) {
-        doubt(&self->doubt,
-              "at %s, node %" PRIu32 " received a message that node %" PRIu32 " had sent after its "
-              "cut; if it had not recorded its own state yet, the snapshot is wrong",
-              duration_format(own->future_at).text, r->node, own->future_from);
-        return false;
+}
+
+/* Notes which messages the snapshot no longer expects on this channel. */
+static void close_channel(cuts *self, const snapshot *s, uint32_t receiver, uint32_t sender)
+{
+    cut_channel *c = channel(self, receiver, sender);
+    if (s->at[receiver].cut > 0 && is_marked(self, s, receiver, sender)) {
+        c->marked = MAX(c->marked, s->at[sender].before);
     }
-    v->record = own->future;
-    v->at = own->future_at;
-    v->reason = g_strdup_printf("before node %" PRIu32 " recorded its state, it received at %s a "
-                                "message that node %" PRIu32 " had sent after recording its own",
-                                r->node, duration_format(v->at).text, own->future_from);
+    if (s->at[receiver].recorded > 0) {
+        c->completed = MAX(c->completed, s->at[sender].cut);
+    }
+}
+
+static bool report_future(const snapshot *s, uint32_t node, finding *v)
+{
+    const snapshot_node *own = &s->at[node];
+    v->record = own->future.record;
+    v->at = own->future.at;
+    v->reason = g_strdup_printf("before node %" PRIu32 " recorded its state, it received at %s "
+                                "a message that node %" PRIu32 " had sent after recording its own",
+                                node, duration_format(v->at).text, own->future_from);
     return true;
 }
 
-static bool on_send(snapshot *self, const record *r, finding *v)
+/* `r`: the first MARKER or RECORDED of its node. */
+static bool on_cut(cuts *self, snapshot *s, const record *r, finding *v)
 {
-    snapshot_node *own = &self->at[r->node];
-    if (r->peer != r->node) {
-        map_put(&self->undelivered, r->number, 0);
+    snapshot_node *own = &s->at[r->node];
+    if (own->future.record > 0 && r->kind == RECORD_SEND) {
+        if (s->requests <= 1 || self->has_index) {
+            return report_future(s, r->node, v);
+        }
+        s->suspect = s->suspect ? s->suspect : 1 + r->node;
     }
-    if (r->type != self->marker) {
-        own->sent_after_start |= own->start != 0 && own->start != r->cause && r->peer != r->node;
-        return false;
+    uint32_t sender = find_future(self, s, r->node);
+    if (sender != NOBODY) {
+        doubt(self,
+              "at %s, node %" PRIu32 " received a message that node %" PRIu32 " had sent after its "
+              "cut; if it had not recorded its own state yet, the snapshot is wrong",
+              duration_format(channel(self, r->node, sender)->arrival.at).text, r->node, sender);
     }
-    self->has_marker = self->had_marker = true;
-    self->markers += r->peer != r->node;
-    if (own->cut > 0) {
-        self->has_later_marker |= r->cause != own->cut_cause;
-        self->has_restart |= r->cause != own->cut_cause && r->cause == self->last_request;
-        return false;
+    bool is_delayed = own->start > 0 && self->send_causes[r->node] > own->start;
+    own->cut = self->last_cuts[r->node] = r->number;
+    own->may_confuse = false;
+    own->cut_cause = r->cause;
+    own->before = is_delayed ? own->start : own->cut;
+    for (uint32_t i = 0; i < self->nodes; i++) {
+        is_delayed |=
+            is_marked(self, s, r->node, i) && channel(self, r->node, i)->last_receive > own->start;
+        if (s->at[i].recorded > 0 && channel(self, i, r->node)->last_receive > s->at[i].recorded) {
+            doubt_missed(self, r->node, i);
+        }
+        close_channel(self, s, r->node, i);
+        close_channel(self, s, i, r->node);
     }
-    if (own->sent_after_start) {
-        doubt(&self->doubt,
-              "the snapshot had reached node %" PRIu32 ", but it sent other messages before its "
-              "MARKER at %s; if it had already recorded its state, the snapshot is wrong",
+    if (is_delayed) {
+        doubt(self,
+              "the snapshot had reached node %" PRIu32 ", but it sent or received other messages "
+              "before its cut at %s; the verdict depends on when it has recorded its state",
               r->node, duration_format(r->at).text);
     }
-    return on_cut(self, r, v);
+    return false;
+}
+
+static bool on_marker_sent(cuts *self, snapshot *s, const record *r, finding *v)
+{
+    const snapshot_node *own = &s->at[r->node];
+    s->has_marker = true;
+    s->has_later_marker |= own->cut > 0 && r->cause != own->cut_cause;
+    channel(self, r->peer, r->node)->has_markers = true;
+    return own->cut == 0 && on_cut(self, s, r, v);
 }
 
 /* `r` is of the receiver, at the time at which the MARKER arrives. */
@@ -221,180 +291,166 @@ static bool report_overtaking(uint32_t sender, const record *r, finding *v)
     return true;
 }
 
-static bool on_marker(snapshot *self, const record *r, bool is_copy, finding *v)
+static bool on_marker(cuts *self, snapshot *s, const record *r, finding *v)
 {
-    snapshot_node *own = &self->at[r->node];
-    snapshot_channel *state = channel(self, r->node, r->peer);
-    if (r->cause < self->began) {
-        state->old_marker = r->number;
+    snapshot_node *own = &s->at[r->node];
+    cut_channel *c = channel(self, r->node, r->peer);
+    bool is_stale = own->recorded > 0 || is_marked(self, s, r->node, r->peer);
+    c->stale = is_stale ? r->number : c->stale;
+    own->may_confuse |= !is_stale && self->last_cuts[r->node] > own->cut;
+    on_start(self, s, r);
+    map_put(&self->arrived, marker_key(self, s, r->node, r->peer), 0);
+    close_channel(self, s, r->node, r->peer);
+    if (is_stale || own->cut == 0 || c->last_receive < own->cut) {
         return false;
     }
-    on_start(self, r);
-    self->markers -= !is_copy;
-    if (state->is_marked) {
-        return false;
+    bool has_future = c->arrival.record > own->cut && c->newest > s->at[r->peer].cut;
+    bool is_overtaken = has_future && c->newest > r->cause;
+    s->has_late_marker |= has_future;
+    if (c->followed_stale < MAX(own->cut_cause, 1)) {
+        return is_overtaken && report_overtaking(r->peer, r, v);
     }
-    state->is_marked = true;
-    if (state->is_unclear) {
-        own->unclear_from = r->peer;
-        own->unclear_marker = r->number;
-        own->was_overtaken = state->latest > r->cause;
-    } else if (state->latest > r->cause) {
-        return report_overtaking(r->peer, r, v);
-    }
-    if (state->latest > 0 && state->latest < r->cause) {
-        doubt(&self->doubt_if_recorded,
-              "after its cut, node %" PRIu32 " sent a message to node %" PRIu32 ", and only a "
-              "later MARKER arrived there; if the message counts as in flight, the snapshot is "
-              "wrong",
-              r->peer, r->node);
-    }
+    s->unclear++;
+    own->unclear_marker = r->number;
+    own->overtaken_from = is_overtaken ? r->peer : NOBODY;
     return false;
 }
 
-static bool on_message(snapshot *self, const record *r, bool is_copy, finding *v)
+static bool on_message(cuts *self, const record *r, finding *v)
 {
-    snapshot_node *own = &self->at[r->node], *sender = &self->at[r->peer];
-    snapshot_channel *state = channel(self, r->node, r->peer);
-    if (r->cause < sender->earlier_cut && !is_copy) { /* that snapshot is complete */
-        doubt_missed(self, r->peer, r->node);
+    cut_channel *c = channel(self, r->node, r->peer);
+    bool is_copy = !map_take(&self->undelivered, r->cause, NULL);
+    c->last_receive = r->number;
+    c->followed_stale = c->stale;
+    if (r->cause > c->newest) {
+        c->newest = r->cause;
+        c->arrival = (moment_of_run){r->number, r->at};
     }
-    bool follows_old_marker = own->cut > 0 && state->old_marker >= MAX(own->cut_cause, 1);
-    if (follows_old_marker && !state->is_marked && !state->is_unclear) {
-        state->is_unclear = true;
-        self->unclear++;
-    }
-    if (sender->cut > 0 && r->cause > sender->cut) {
-        if (own->cut > 0 && !state->is_marked) {
-            /* It has overtaken the MARKER if that still arrives. */
-            state->latest = MAX(state->latest, r->cause);
-        } else if (own->cut == 0 && own->future == 0) {
-            own->future = r->number;
-            own->future_at = r->at;
-            own->future_from = r->peer;
-        }
-    } else if (state->is_marked && is_copy) {
-        doubt(&self->doubt,
+    if (r->cause < c->marked && is_copy) {
+        doubt(self,
               "a duplicate of a message from node %" PRIu32 " reached node %" PRIu32 " at %s, "
               "after the MARKER; if this node does not ignore it, the snapshot misses a message",
               r->peer, r->node, duration_format(r->at).text);
-    } else if (state->is_marked) {
+    } else if (r->cause < c->marked) {
         v->reason = g_strdup_printf("the snapshot misses a message from node %" PRIu32
                                     " to node %" PRIu32 ", which arrived at %s, after the MARKER",
                                     r->peer, r->node, duration_format(r->at).text);
-    } else if (own->is_complete && sender->cut > 0) {
+    } else if (r->cause < c->completed) {
         doubt_missed(self, r->peer, r->node);
-    } else if (own->is_complete) {
-        sender->missed_by = 1 + r->node;
     }
     return v->reason != NULL;
 }
 
-static bool on_recorded(snapshot *self, const record *r, finding *v)
+#define NEEDS_INDEX "each snapshot needs its own `index`, a field of SNAPSHOT, MARKER and RECORDED"
+
+static bool on_recorded(cuts *self, snapshot *s, const record *r, finding *v)
 {
-    snapshot_node *own = &self->at[r->node];
-    if (own->unclear_marker > 0 && own->unclear_marker == r->cause && !own->is_complete) {
-        self->unclear--;
-        if (own->was_overtaken) {
-            return report_overtaking(own->unclear_from, r, v);
-        }
-    }
-    if (self->doubt == NULL) {
-        self->doubt = g_steal_pointer(&self->doubt_if_recorded);
-    }
-    if (own->is_complete || (self->was_collected && own->cut == 0)) {
-        doubt(&self->doubt,
-              "node %" PRIu32
-              " has RECORDED again, or late, at %s; a further snapshot is judged only if its "
-              "SNAPSHOT comes after all nodes have completed the earlier ones",
-              r->node, duration_format(r->at).text);
+    snapshot_node *own = &s->at[r->node];
+    if (own->recorded > 0) {
+        doubt(self, "node %" PRIu32 " has RECORDED again at %s; " NEEDS_INDEX, r->node,
+              duration_format(r->at).text);
         return false;
     }
-    self->complete++;
-    own->is_complete = true;
-    return own->cut == 0 && on_cut(self, r, v);
-}
-
-static void end_snapshot(snapshot *self)
-{
-    if (self->complete > 0 && self->nodes > 1 && !self->has_marker) {
-        doubt(&self->doubt,
-              "a node has RECORDED, but no node has sent a MARKER, so the cut is not known");
-    }
-    if (self->complete > 0 && self->has_restart) {
-        doubt(&self->doubt, "a node began a further snapshot before the earlier one was complete; "
-                            "only its first cut is judged");
-    }
-    if (self->complete > 0 && self->unclear > 0) {
-        doubt(&self->doubt, "a node received a MARKER of an earlier snapshot, and then a message; "
-                            "the verdict depends on whether it has ignored this MARKER");
-    }
-}
-
-/* Several requests can start one snapshot together. If nodes then send further MARKERs, these can
- * belong to a second snapshot that is still in progress. An initiator can also collect all parts,
- * and be the only node that sends RECORDED. */
-static void on_request(snapshot *self, const world *w, const record *r)
-{
-    bool can_overlap = self->requests > 1 && self->has_later_marker;
-    bool is_collected =
-        self->complete == 1 && self->at[self->initiator].is_complete && self->markers == 0;
-    if ((self->complete == self->nodes || is_collected) && !can_overlap) {
-        end_snapshot(self);
-        self->was_collected = self->complete < self->nodes;
-        self->began = r->number;
-        self->markers = self->unclear = self->requests = self->complete = 0;
-        self->has_marker = self->has_later_marker = self->has_restart = false;
-        for (uint32_t i = 0; i < self->nodes; i++) {
-            const snapshot_node *old = &self->at[i];
-            self->at[i] = (snapshot_node){.earlier_cut = MAX(old->earlier_cut, old->cut)};
+    if (own->unclear_marker > 0 && own->unclear_marker == r->cause) { /* it has waited for it */
+        s->unclear--;
+        if (own->overtaken_from != NOBODY) {
+            return report_overtaking(own->overtaken_from, r, v);
         }
-        memset(channel(self, 0, 0), 0, arrays(w) - self->nodes * sizeof *self->at);
     }
-    self->requests++;
-    self->initiator = r->node;
-    self->last_request = r->number;
-    on_start(self, r);
+    s->has_recorded = true;
+    own->recorded = r->number;
+    own->may_confuse = false;
+    for (uint32_t i = 0; own->cut > 0 && i < self->nodes; i++) {
+        const cut_channel *c = channel(self, r->node, i);
+        if (c->has_markers && c->last_receive > own->cut && !is_marked(self, s, r->node, i)) {
+            doubt(self,
+                  "node %" PRIu32 " has RECORDED at %s without the MARKER of node %" PRIu32
+                  ", so it is not known which messages of that node count as in flight",
+                  r->node, duration_format(r->at).text, i);
+        }
+        close_channel(self, s, r->node, i);
+    }
+    return own->cut == 0 && on_cut(self, s, r, v);
 }
 
 static bool step(void *state, const world *w, const record *r, finding *v)
 {
-    snapshot *self = state;
-    operation_reader reader;
-    if (r->component != self->component) {
+    (void)w;
+    cuts *self = state;
+    bool is_marker = r->type == self->marker;
+    if (r->component != self->reader.component) {
         return false;
     }
-    if (r->kind == RECORD_SEND) {
-        return on_send(self, r, v);
+    if (r->kind == RECORD_SEND && is_marker) {
+        return on_marker_sent(self, snapshot_of(self, &self->of_marker, r), r, v);
     }
-    if (r->kind == RECORD_RECEIVE) {
-        bool is_copy = !map_take(&self->undelivered, r->cause, NULL);
-        return r->node != r->peer &&
-               (r->type == self->marker ? on_marker : on_message)(self, r, is_copy, v);
+    if (r->kind == RECORD_RECEIVE && r->peer != r->node) {
+        return is_marker ? on_marker(self, snapshot_of(self, &self->of_marker, r), r, v)
+                         : on_message(self, r, v);
     }
-    operations_find(world_config_of(w), &of_snapshots, &reader);
-    operation_direction direction = operations_read(&reader, r, NULL).direction;
-    if (direction == DIRECTION_REQUEST) {
-        on_request(self, w, r);
+    if (r->kind == RECORD_SEND && r->peer != r->node) {
+        map_put(&self->undelivered, r->number, 0);
+        self->send_causes[r->node] = r->cause;
+    } else if (r->kind == RECORD_REQUEST && r->type == self->reader.request_op) {
+        snapshot *s = snapshot_of(self, &self->reader, r);
+        s->requests++;
+        on_start(self, s, r);
     }
-    return direction == DIRECTION_INDICATION && on_recorded(self, r, v);
+    return r->kind == RECORD_INDICATION && r->type == self->reader.indication_op &&
+           on_recorded(self, snapshot_of(self, &self->reader, r), r, v);
+}
+
+/* NULL: there is none. */
+static const char *final_doubt(const cuts *self, const snapshot *s)
+{
+    for (uint32_t i = 0; i < self->nodes; i++) {
+        if (s->at[i].may_confuse) {
+            return "snapshots overlap, and a node has not RECORDED one of them; it can have taken "
+                   "the MARKER of this snapshot for that of another one";
+        }
+    }
+    if (!s->has_recorded) {
+        return NULL;
+    }
+    if (self->nodes > 1 && !s->has_marker) {
+        return "a node has RECORDED, but no node has sent a MARKER, so the cut is not known";
+    }
+    if (s->requests > 1 && s->has_later_marker && !self->has_index) {
+        return "a MARKER can belong to a further snapshot; " NEEDS_INDEX;
+    }
+    if (s->unclear > 0) {
+        return "a node received a MARKER of another snapshot, and then a message; the verdict "
+               "depends on whether it has ignored this MARKER";
+    }
+    return s->has_late_marker ? "after its cut, a node sent a message, and only a later MARKER "
+                                "arrived; if the message counts as in flight, the snapshot is wrong"
+                              : NULL;
 }
 
 static void finish(void *state, const world *w, finding *result)
 {
     (void)w;
-    snapshot self = *(const snapshot *)state; /* a run can go on after a verdict */
-    self.doubt = g_strdup(self.doubt);
-    end_snapshot(&self);
-    result->is_empty = !self.had_marker;
-    result->verdict = self.doubt ? VERDICT_INCONCLUSIVE : VERDICT_HOLDS;
-    result->reason = self.doubt;
+    const cuts *self = state;
+    const char *reason = self->doubt;
+    result->is_empty = true;
+    for (guint i = 0; i < self->snapshots->len; i++) {
+        const snapshot *s = self->snapshots->pdata[i];
+        result->is_empty &= !s->has_marker;
+        if (s->suspect > 0 && !s->has_later_marker) { /* the requests have started one snapshot */
+            result->verdict = VERDICT_VIOLATED;
+            report_future(s, s->suspect - 1, result);
+            return;
+        }
+        reason = reason ? reason : final_doubt(self, s);
+    }
+    result->verdict = reason ? VERDICT_INCONCLUSIVE : VERDICT_HOLDS;
+    result->reason = g_strdup(reason);
 }
 
 static const safety_rule rule = {
     .records = RECORDS(RECORD_SEND) | RECORDS(RECORD_RECEIVE) | RECORDS(RECORD_REQUEST) |
                RECORDS(RECORD_INDICATION),
-    .size = sizeof(snapshot),
+    .size = sizeof(cuts),
     .arrays = arrays,
     .start = start,
     .step = step,
@@ -410,13 +466,13 @@ const property consistent_cut = {
         "Only the order of messages is judged, not the values that nodes record. The cut of\n"
         "a node is the first message with the name MARKER that it sends, or else its\n"
         "RECORDED. A channel counts until its MARKER arrives, as Chandy and Lamport have it.\n"
-        "The verdict is inconclusive if the order does not show a cut: if a node delays its\n"
-        "MARKER and sends other messages meanwhile, or sends it again after messages that\n"
-        "follow the cut. It is so, too, if a message in flight arrives after RECORDED, and if\n"
-        "a snapshot begins without SNAPSHOT, or before the last one is complete: on all nodes,\n"
-        "or on its initiator if that collects the parts. A MARKER that was sent before this\n"
-        "SNAPSHOT does not count. If it is not clear that its receiver ignores it, or if a\n"
-        "duplicate of a message in flight follows the MARKER, the verdict is inconclusive.",
+        "If SNAPSHOT, MARKER and RECORDED all have a field `index`, it names the snapshot, and\n"
+        "snapshots may overlap. Otherwise only the first one is judged, and a further one makes\n"
+        "the verdict inconclusive. So it is if the order does not decide: a node delays its\n"
+        "MARKER and has other messages meanwhile, or repeats it after messages that follow the\n"
+        "cut; RECORDED comes before a message in flight, or before the MARKER that ends such\n"
+        "messages; a duplicate of such a message follows the MARKER; or a node can have taken a\n"
+        "MARKER of another snapshot for the right one.",
     .reference = "K. M. Chandy, L. Lamport, \"Distributed Snapshots: Determining Global States of "
                  "Distributed Systems\", ACM Transactions on Computer Systems 3(1), 1985",
     .operations = &of_snapshots,
