@@ -211,6 +211,7 @@ void blocked_call_clear(blocked_call *call)
     }
     g_clear_pointer(&call->streams, g_array_unref);
     g_free(call->condition);
+    g_free(call->pipe);
 }
 
 static void add_uses(const descriptors *d, const caller *c, const open_end *end, blocked_call *out)
@@ -225,6 +226,22 @@ static void add_uses(const descriptors *d, const caller *c, const open_end *end,
     }
     out->is_internal = !is_for_requests(map_find(&d->visited, end->object) != NULL,
                                         out->processes->len > 1, user_posts);
+}
+
+/* Adds the processes that have ever opened the named pipe. One that has ended was a client. */
+static void add_openers(const descriptors *d, const caller *c, blocked_call *out)
+{
+    const uint64_t pipe = descriptors_pipe(d, c), *all = map_find(&d->openings, pipe);
+    uint64_t of_living = 0;
+    for (guint i = 0; all && i < d->callers->len; i++) {
+        const caller *other = d->callers->pdata[i];
+        uint64_t count = use_of(other, pipe).takes;
+        of_living += count;
+        if (count > 0) {
+            g_array_append_val(out->processes, other->index);
+        }
+    }
+    out->pipe = all && *all > of_living ? NULL : g_strdup(c->text);
 }
 
 blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component, uint32_t index)
@@ -255,10 +272,11 @@ blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component
         }
     } else if (c->op == DASIM_OPEN) {
         out.scope = BLOCKED_BY_NODE;
+        add_openers(d, c, &out);
     } else {
         add_blockers(d, c, c->call.descriptor, &out);
     }
-    out.is_internal = out.scope == BLOCKED_BY_ENDS;
+    out.is_internal = out.scope == BLOCKED_BY_ENDS || out.pipe != NULL;
     if (end && out.has_object) {
         add_uses(d, c, end, &out);
     }

@@ -33,6 +33,7 @@ typedef struct blocked_call {
     uint32_t taker;      /* ... and the index of the process that has it; NOBODY: it has ended */
     bool has_object;     /* for the object that the call names */
     char *condition;     /* of this monitor; NULL: none */
+    char *pipe;          /* the named pipe that it opens; NULL if an ended process has done so */
     bool is_of_server;   /* it waits for a client or a message, from any process */
     bool is_internal;    /* the listed processes use the object only among themselves */
     uint64_t semaphore;  /* for which it waits, if a listed process has taken or posted it; or 0 */

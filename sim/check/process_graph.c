@@ -414,6 +414,19 @@ static bool waits_for_waiting_peers(const process_graph *g, const process *p)
     return all;
 }
 
+/* Another process of its node cannot open another named pipe. Each may be about to open the pipe
+ * for which the other one waits. */
+static bool has_stuck_opener(const process_graph *g, const process *p)
+{
+    bool has = false;
+    for (guint i = 0; i < g->processes->len && !has && world_allows_check(g->world, 1); i++) {
+        const process *other = process_at(g, i);
+        has = other->node == p->node && !other->continues && other->blocked.pipe &&
+              strcmp(other->blocked.pipe, p->blocked.pipe) != 0;
+    }
+    return has;
+}
+
 /* Any process of the node, or of all nodes, can end the wait. */
 static bool waits_for_any(const process *p)
 {
@@ -514,6 +527,9 @@ static bool can_continue(const process_graph *g, const process *p)
     }
     if (waits_for_waiting_peers(g, p)) {
         return false;
+    }
+    if (g->only_posters && p->blocked.pipe) {
+        return some_continue(g, p, &p->blocked) || !has_stuck_opener(g, p);
     }
     if (waits_for_any(p)) {
         return p->blocked.has_object

@@ -275,8 +275,8 @@ static const char *gap_of(const exploration *x)
                ? "the scenario itself draws random numbers, and only those of one "
                  "seed were tried"
            : r->omissions & OMITS_FURTHER_CLIENTS
-               ? "servers can end up in a deadlock with a semaphore, a condition, a socket or a "
-                 "polled word, "
+               ? "servers can end up in a deadlock with a semaphore, a condition, a socket, a "
+                 "named pipe or a polled word, "
                  "which only a further client could end, in a loop that finds only the end of a "
                  "stream or no room, or behind a process that goes on for ever; "
                  "without p:serve(), and with loops that end, the search shows such a run"

@@ -338,6 +338,8 @@ void process_note_role(process_steps *p, const position *at)
         ((object_roles *)map_at(&p->roles, o->name))->posters |= 1u << at->process;
     } else if (o && c->improvised != 0 && c->op == DASIM_WAIT) {
         ((object_roles *)map_at(&p->roles, o->name))->takers |= 1u << at->process;
+    } else if (at->view.pipe != 0) {
+        ((object_roles *)map_at(&p->roles, at->view.pipe))->posters |= 1u << at->process;
     }
 }
 
@@ -346,7 +348,7 @@ object_roles process_steps_roles(const process_steps *p, uint32_t number)
     uint32_t size;
     const process_view *v = process_steps_view(p, number);
     const open_object *o = find(p, v->objects, process_steps_call(p, v->call, &size));
-    const object_roles *roles = o ? map_find(&p->roles, o->name) : NULL;
+    const object_roles *roles = o || v->pipe ? map_find(&p->roles, o ? o->name : v->pipe) : NULL;
     return roles ? *roles : (object_roles){0};
 }
 
@@ -447,6 +449,10 @@ void process_find_access(process_steps *p, process_view *v)
     const process_call *c = process_steps_call(p, v->call, &size);
     const open_object *o = find(p, v->objects, c);
     uint32_t needed = dasim_access_needs(c->op);
+    if (c->kind == PROCESS_MAKES_CALL && c->op == DASIM_OPEN) {
+        const object_name head = {c->node, KIND_NAMED_PIPE};
+        v->pipe = process_number(p, p->names, &head, sizeof head, c + 1, size - sizeof c->call);
+    }
     v->awaits = c->op == DASIM_WAIT && c->call.size > 0;
     v->opens = v->next == PROCESS_CALLS && c->op == DASIM_ATTACH;
     v->is_private =

@@ -56,6 +56,7 @@ typedef struct process_view {
     uint32_t objects;  /* that it has open: a number, for process_steps_describe() */
     uint32_t held;     /* a bit for each resource of a lock service that it holds */
     uint32_t readers;  /* if it needs room next: a bit for each process that could make room */
+    uint32_t pipe;     /* the named pipe that it opens next: a number; 0: none */
 } process_view;
 
 /* A call, followed by its text. */
@@ -126,7 +127,7 @@ bool process_steps_waits_for_room(const process_steps *p, uint32_t number);
 bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32_t other);
 /* A bit for each process that uses an object, in any run that the search has seen so far. */
 typedef struct object_roles {
-    uint32_t posters; /* they post, signal or leave it */
+    uint32_t posters; /* they post, signal or leave it, or open the named pipe */
     uint32_t takers;  /* it is a semaphore, and they wait for it */
 } object_roles;
 /* For the object of its next call. */

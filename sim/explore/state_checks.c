@@ -229,6 +229,31 @@ static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numb
     return out;
 }
 
+/* A bit for each process that waits to open a named pipe which only such processes open, while one
+ * of them on its node waits for another pipe. Each may be about to open the pipe of the other. */
+static uint32_t stuck_openers(const process_steps *p, const uint32_t *numbers)
+{
+    uint32_t pipes[SEARCH_PROCESSES_MAX], count = process_steps_count(p), out = 0, before;
+    for (uint32_t i = 0; i < count; i++) {
+        pipes[i] = process_waits(numbers[i]) ? process_steps_view(p, numbers[i])->pipe : 0;
+        out |= (uint32_t)(pipes[i] != 0) << i;
+    }
+    do {
+        before = out;
+        for (uint32_t i = 0; i < count; i++) {
+            bool has_other = false;
+            for (uint32_t k = 0; (out >> i & 1) && k < count; k++) {
+                has_other |= (out >> k & 1) && pipes[k] != pipes[i] &&
+                             process_steps_node(p, k) == process_steps_node(p, i);
+            }
+            if (!has_other || (process_steps_roles(p, numbers[i]).posters & ~out)) {
+                out &= ~(1u << i);
+            }
+        }
+    } while (out != before);
+    return out;
+}
+
 /* A bit for each process that waits for a lock or for room, although the processes that could end
  * the wait neither wait nor look for a request. If this stays so, they are in a loop that never
  * ends it. */
@@ -284,7 +309,8 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
             blocked &= ~((uint32_t)has_hope << i);
         }
     } while (blocked != before);
-    blocked |= unreachable_waiters(p, numbers, holders) | waiters_for_loops(p, numbers, holders);
+    blocked |= unreachable_waiters(p, numbers, holders) | stuck_openers(p, numbers) |
+               waiters_for_loops(p, numbers, holders);
     return (uint16_t)((blocked | futile) & servers);
 }
 

@@ -28,6 +28,7 @@ descriptors *descriptors_new(void)
     map_init(&d->left, sizeof(moment_of_run));
     map_init(&d->monitors, sizeof(uint64_t));
     map_init(&d->visited, sizeof(uint64_t));
+    map_init(&d->openings, sizeof(uint64_t));
     d->callers = g_ptr_array_new_with_free_func(free_caller);
     d->locks = g_array_new(FALSE, FALSE, sizeof(held_lock));
     d->improvised = g_array_new(FALSE, FALSE, sizeof(improvised_lock));
@@ -42,6 +43,7 @@ void descriptors_free(descriptors *d)
     map_clear(&d->left);
     map_clear(&d->monitors);
     map_clear(&d->visited);
+    map_clear(&d->openings);
     g_ptr_array_free(d->callers, TRUE);
     g_array_free(d->locks, TRUE);
     g_array_free(d->improvised, TRUE);
@@ -277,10 +279,23 @@ static void crash(descriptors *d, uint32_t node, const record *r)
 
 /* -------------------------------------------------------------------------------------- answers */
 
+static char *name_key(const caller *c, uint32_t kind)
+{
+    return g_strdup_printf("%u %u %u %s", c->component, c->node, kind, c->text);
+}
+
+uint64_t descriptors_pipe(const descriptors *d, const caller *c)
+{
+    char *key = name_key(c, KIND_NAMED_PIPE);
+    uint64_t number = GPOINTER_TO_SIZE(g_hash_table_lookup(d->named, key));
+    g_free(key);
+    return number;
+}
+
 /* The number of the object with the name in the call. */
 static uint64_t name_of(descriptors *d, const caller *c, uint32_t kind)
 {
-    char *key = g_strdup_printf("%u %u %u %s", c->component, c->node, kind, c->text);
+    char *key = name_key(c, kind);
     uint64_t number = GPOINTER_TO_SIZE(g_hash_table_lookup(d->named, key));
     if (number > 0) {
         g_free(key);
@@ -363,6 +378,15 @@ static void open_pair(descriptors *d, caller *c, const dasim_call *answer)
     add_end(c, (int32_t)answer->value, new_end(d, USERS_HEIRS, KIND_PIPE, WRITES, object));
 }
 
+static void open_named_pipe(descriptors *d, caller *c, const dasim_call *answer)
+{
+    uint64_t pipe = name_of(d, c, KIND_NAMED_PIPE);
+    add_end(c, answer->descriptor,
+            new_end(d, USERS_OF_NODE, KIND_NAMED_PIPE, READS | WRITES, pipe));
+    ((object_use *)map_at(&c->uses, pipe))->takes++;
+    ++*(uint64_t *)map_at(&d->openings, pipe);
+}
+
 /* BIND or CONNECT has given the socket its side. */
 static void set_address(descriptors *d, caller *c, const open_end *end)
 {
@@ -441,8 +465,7 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
         }
         break;
     case DASIM_OPEN:
-        add_end(c, answer->descriptor,
-                new_end(d, users, KIND_NAMED_PIPE, READS | WRITES, name_of(d, c, KIND_NAMED_PIPE)));
+        open_named_pipe(d, c, answer);
         break;
     case DASIM_ATTACH:
         kind = MIN(kind, DASIM_ATTACH_MUTEX);

@@ -60,7 +60,7 @@ typedef struct open_end {
 
 /* What one process has done with a semaphore or a monitor. To signal or to leave is to post. */
 typedef struct object_use {
-    uint64_t posts, takes; /* takes: only of a semaphore */
+    uint64_t posts, takes; /* takes: of a semaphore; of a named pipe, how often it has opened it */
 } object_use;
 
 typedef struct call_target {
@@ -113,6 +113,7 @@ typedef struct descriptors {
     uint64_t unnamed, opened;
     map monitors; /* the objects that were opened as monitors */
     map visited; /* those that a process has posted more than taken, and closed, as a client does */
+    map openings; /* named pipe -> how often processes have opened it */
     /* Object, or node with NODE_BIT -> moment_of_run: an end was closed, or a process ended. */
     map left;
 } descriptors;
@@ -130,6 +131,8 @@ void descriptors_record(descriptors *d, const world *w, const record *r);
 const caller *find_caller(const descriptors *d, uint32_t node, uint32_t component, uint32_t index);
 /* "mutex m"; NULL: the object has no name. The caller frees it. */
 char *descriptors_name(const descriptors *d, uint64_t object);
+/* The named pipe that the call in progress opens; 0: no process has opened it yet. */
+uint64_t descriptors_pipe(const descriptors *d, const caller *c);
 /* NULL unless the semaphore (word 0) or the word is used as a lock, and is taken. */
 const held_lock *taken_as_lock(const descriptors *d, uint64_t object, uint32_t word);
 object_use use_of(const caller *c, uint64_t object);

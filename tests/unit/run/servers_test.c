@@ -613,3 +613,36 @@ Test (servers, may_read_from_a_peer_that_waits_for_requests) {
         expect_with_sockets(lists[i], VERDICT_HOLDS, "serving");
     }
 }
+
+#define OPENS(first, second)                                                                       \
+    "p:mkfifo('" first "') p:sleep('1ms') p:open('" first "', 'r') p:open('" second "', 'w')"
+#define READS_ALL(name, then)                                                                      \
+    "p:mkfifo('" name "') while true do local r = p:open('" name                                   \
+    "', 'r') p:read(r) p:close(r) " then " p:sleep('1ms') end"
+#define WRITES_TO(name)                                                                            \
+    "p:sleep('5ms') local w = p:open('" name "', 'w') p:write(w, 'x') p:close(w) "
+
+Test (servers, that_open_named_pipes_in_opposite_order_are_no_success) {
+    expect_verdict("", SERVES_ON(0, OPENS("a", "b")) SERVES_ON(0, OPENS("b", "a")),
+                   VERDICT_INCONCLUSIVE, "probably a deadlock");
+    expect_verdict("", /* they have used the pipes, but no client has */
+                   SERVES_ON(0, "p:mkfifo('a') p:close(p:open('a', 'rw')) " OPENS("b", "a"))
+                       SERVES_ON(0, "p:mkfifo('b') p:close(p:open('b', 'rw')) " OPENS("a", "b")),
+                   VERDICT_INCONCLUSIVE, "probably a deadlock");
+}
+
+Test (servers, may_wait_for_clients_at_their_named_pipes) {
+#define A_SERVER SERVES_ON(0, READS_ALL("a", ""))
+#define B_SERVER SERVES_ON(0, READS_ALL("b", ""))
+    static const char *const lists[] =
+        {A_SERVER B_SERVER ON(0, WRITES_TO("a") WRITES_TO("b")),
+         A_SERVER B_SERVER ON(0, WRITES_TO("a")),
+         A_SERVER B_SERVER SERVES_ON(0, WRITES_TO("a") WRITES_TO("b") "p:receive()"),
+         A_SERVER A_SERVER, A_SERVER SERVES_ON(1, READS_ALL("b", "")),
+         /* A pipeline, and a server that has had no client. */
+         SERVES_ON(0, READS_ALL("c", WRITES_TO("d"))) SERVES_ON(0, READS_ALL("d", WRITES_TO("a")))
+             A_SERVER B_SERVER ON(0, WRITES_TO("c"))};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("", lists[i], VERDICT_HOLDS, "serving");
+    }
+}
