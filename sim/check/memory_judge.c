@@ -232,6 +232,11 @@ typedef struct judgement {
     bool has_read;          /* a completed one */
 } judgement;
 
+static bool is_completed_read(const memory_access *a)
+{
+    return !a->is_write && a->done != MEMORY_NEVER;
+}
+
 static void conclude(judgement *j, part *p)
 {
     finding *f = j->result;
@@ -257,6 +262,25 @@ static void linearize(judgement *j, part *p)
         (p->read_count == 0 || attempt(p, p->read_count, 0, *p->effort / 4) == MEMORY_EXPLAINED);
 }
 
+/* Without real time, a read that repeats the previous access of its client can follow that one
+ * immediately. So it needs no explanation, and a loop that polls an object costs no effort.
+ * `last`: by client; all NULL, also afterwards. */
+static void omit_repeated_reads(part *p, const memory_access **last)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < p->count; i++) {
+        const memory_access *a = p->accesses[i], *before = last[a->client];
+        if (before == NULL || !is_completed_read(a) || !is_completed_read(before) ||
+            a->object != before->object || a->value != before->value) {
+            p->accesses[kept++] = last[a->client] = a;
+        }
+    }
+    p->count = kept;
+    for (uint32_t i = 0; i < kept; i++) {
+        last[p->accesses[i]->client] = NULL;
+    }
+}
+
 /* Calls `visit` for all accesses together, or for those to each object. */
 static void judge_parts(judgement *j, bool by_object, uint64_t slack, memory_ties ties,
                         void (*visit)(judgement *j, part *p))
@@ -266,6 +290,7 @@ static void judge_parts(judgement *j, bool by_object, uint64_t slack, memory_tie
     uint32_t *first = g_new0(uint32_t, parts + 2);
     const memory_access **sorted = g_new(const memory_access *, count + 1);
     const memory_access **reads = g_new(const memory_access *, count + 1);
+    const memory_access **last = g_new0(const memory_access *, j->h->clients->len + 1);
     for (uint32_t i = 0; i < count; i++) {
         first[(by_object ? all[i].object : 0) + 2]++;
     }
@@ -287,8 +312,11 @@ static void judge_parts(judgement *j, bool by_object, uint64_t slack, memory_tie
                   .effort = &j->effort,
                   .world = j->world,
                   .late_effort = &j->late_effort};
+        if (slack == MEMORY_NEVER) {
+            omit_repeated_reads(&p, last);
+        }
         for (uint32_t k = 0; k < p.count; k++) {
-            if (!p.accesses[k]->is_write && p.accesses[k]->done != MEMORY_NEVER) {
+            if (is_completed_read(p.accesses[k])) {
                 reads[p.read_count++] = p.accesses[k];
             }
         }
@@ -298,6 +326,7 @@ static void judge_parts(judgement *j, bool by_object, uint64_t slack, memory_tie
     g_free(first);
     g_free(sorted);
     g_free(reads);
+    g_free(last);
 }
 
 /*

@@ -252,7 +252,7 @@ Test (memory_load, the_search_ends_at_its_limit) {
     memory_history_judge(s->h.self, s->h.world, MEMORY_SEQUENTIAL, effort, &spent, &f);
     cr_expect_eq(f.verdict, VERDICT_INCONCLUSIVE);
     cr_expect(spent > effort / 2 && spent <= effort, "%u", (unsigned)spent);
-    cr_expect_not_null(strstr(f.reason, "of 6630 reads"), "%s", f.reason);
+    cr_expect_not_null(strstr(f.reason, "of 6156 reads"), "%s", f.reason);
     finding_clear(&f);
     simulated_free(s);
 }
