@@ -122,7 +122,23 @@ int64_t load_timeouts_in_a_row(const world *w)
     for (uint32_t node = 0; node < world_nodes(w); node++) {
         all = duration_after(all, world_is_up(w, node) && !world_is_paused(w, node) ? 0 : once);
     }
-    return all > patience ? all : patience;
+    int64_t longest = patience;
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        int64_t own = world_simulated_duration(w, node, all);
+        longest = own > longest ? own : longest;
+    }
+    return longest;
+}
+
+int64_t load_set_back(const world *w)
+{
+    const world_config *config = world_config_of(w);
+    int64_t longest = 0;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        int64_t own = world_set_back(w, i);
+        longest = own > longest && longest_duration(&config->stack[i]) > 0 ? own : longest;
+    }
+    return longest;
 }
 
 bool load_has_client(const uint32_t *clients, uint32_t count, uint32_t node)

@@ -112,8 +112,11 @@ uint32_t load_choose(world *w, load_pick pick, uint32_t purpose, uint32_t node, 
  * durations are among its parameters; this is twice the longest of them. */
 int64_t load_patience(const world_config *config);
 /* At least as much, because timeouts can follow each other: the longest one of each component, and
- * all of them once more for each node that is down or paused now. */
+ * all of them once more for each node that is down or paused now; on the slowest clock. */
 int64_t load_timeouts_in_a_row(const world *w);
+/* Both times are longer by so much because clocks were set back. That can be years, so it does not
+ * prolong a run; it only makes its end inconclusive. */
+int64_t load_set_back(const world *w);
 
 /* When the last client that now waits or holds something will act by itself; -1: none will. */
 int64_t load_busy_until(const client_load *self, const world *w);

@@ -96,8 +96,11 @@ static bool is_unchanged(const processes *self, const world *w, uint32_t id)
 static bool has_lasted(const processes *self, const world *w, uint32_t id)
 {
     const process_loop *l = &process_state_of(self, w)->processes[id].loop;
-    return !l->looks.can_change || self->patience == 0 ||
-           world_now(w) - process_loop_since(self, w, id).at > self->patience;
+    if (!l->looks.can_change || self->patience == 0) {
+        return true;
+    }
+    int64_t lasted = world_now(w) - process_loop_since(self, w, id).at;
+    return lasted > self->patience && lasted - self->patience > load_set_back(w);
 }
 
 /* A checksum of the positions of other loops. To limit the time, it has only the next few. */

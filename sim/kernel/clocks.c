@@ -72,6 +72,7 @@ static void set_clock(world *w, uint32_t node, int64_t step, int64_t rate)
     bool is_exact_step = c->rate == 0 && rate == 0;
     c->local_anchor = limited(exact_local(c, w->g.now) + step);
     c->stepped = limited((__int128)c->stepped + c->local_anchor - before);
+    c->set_back = clamp(limited((__int128)c->set_back + before - c->local_anchor), 0, INT64_MAX);
     c->anchor = w->g.now;
     c->rate = clamp(rate, -RATE_MAX, RATE_MAX);
     int64_t end = end_of_clock(w, node);
@@ -207,6 +208,25 @@ void world_clock_step(world *w, uint32_t node, int64_t by)
 int64_t world_steady_time(const world *w, uint32_t node)
 {
     return limited((__int128)local_now(w, node) - (w->clocks ? w->clocks[node].stepped : 0));
+}
+
+int64_t world_simulated_duration(const world *w, uint32_t node, int64_t local)
+{
+    __int128 duration = (__int128)local * billion / (billion + world_clock_drift(w, node));
+    return duration > INT64_MAX ? INT64_MAX : (int64_t)duration;
+}
+
+int64_t world_set_back(const world *w, uint32_t component)
+{
+    int64_t longest = 0;
+    if (w->clocks == NULL || has_monotonic_clock(w, component)) {
+        return 0;
+    }
+    for (uint32_t node = 0; node < w->node_count; node++) {
+        int64_t own = world_simulated_duration(w, node, w->clocks[node].set_back);
+        longest = own > longest && world_is_up(w, node) ? own : longest;
+    }
+    return longest;
 }
 
 void world_clock_rate(world *w, uint32_t node, int64_t ppb)

@@ -228,14 +228,20 @@ static int64_t delay_of_places(const world *w, const link_quality *quality, uint
     return matrix->delay[(size_t)from * matrix->places + to];
 }
 
-int64_t world_usual_latency(const world *w, uint32_t from, uint32_t to)
+/* The latency of a link if each random draw has this value. */
+static int64_t latency_at(const world *w, uint32_t from, uint32_t to, uint64_t draw)
 {
     const link_quality *quality = world_quality(w, from, to);
-    int64_t drawn = distribution_sample(&quality->delay, UINT64_MAX / 2),
-            base = distribution_sample(&quality->base, UINT64_MAX / 2);
+    int64_t drawn = distribution_sample(&quality->delay, draw),
+            base = distribution_sample(&quality->base, draw);
     int64_t latency =
         duration_after(duration_after(drawn, base), delay_of_places(w, quality, from, to));
     return latency > 0 ? latency : 0;
+}
+
+int64_t world_usual_latency(const world *w, uint32_t from, uint32_t to)
+{
+    return latency_at(w, from, to, UINT64_MAX / 2);
 }
 
 /* The part of the delay that is the same for all messages of the pair. */
@@ -590,6 +596,17 @@ bool world_has_working_route(const world *w, uint32_t from, uint32_t to)
         from = next;
     }
     return works;
+}
+
+int64_t world_least_latency(const world *w, uint32_t from, uint32_t to)
+{
+    int64_t sum = 0;
+    while (from != to) {
+        uint32_t next = hop_after(w, from, to);
+        sum = duration_after(sum, latency_at(w, from, next, 0));
+        from = next;
+    }
+    return sum;
 }
 
 bool world_is_split(const world *w)

@@ -520,6 +520,11 @@ int64_t world_clock_drift(const world *w, uint32_t node);     /* ppb, with corre
 int64_t world_clock_own_drift(const world *w, uint32_t node); /* without them */
 /* The local time without the steps of the clock. Not for a world that replays a trace. */
 int64_t world_steady_time(const world *w, uint32_t node);
+/* The simulated time in which the clock advances by `local` ns, at its present rate. */
+int64_t world_simulated_duration(const world *w, uint32_t node, int64_t local);
+/* The longest simulated time by which steps have postponed a deadline that the component can have
+ * on a node that is up. Not for a world that replays a trace. */
+int64_t world_set_back(const world *w, uint32_t component);
 
 /* Cuts the links from -> to (NOBODY: any node). Messages in flight are lost on arrival. The cut
  * stays until world_mend(); the kernel only remembers for the caller until when it should last
@@ -548,6 +553,8 @@ const link_quality *world_quality(const world *w, uint32_t from, uint32_t to);
 /* ns: the median of what is drawn for each message, and the delay between the places of both
  * nodes. */
 int64_t world_usual_latency(const world *w, uint32_t from, uint32_t to);
+/* ns: no message that is sent now is faster. The nodes must have a working route. */
+int64_t world_least_latency(const world *w, uint32_t from, uint32_t to);
 /* The keys (LINK_BIT) that let no message pass intact, which is no matter of chance: a loss or a
  * corruption of 100%, or a burst without an end that loses everything. */
 uint32_t link_certain_faults(const link_quality *quality);

@@ -178,7 +178,8 @@ int64_t settling_time(const session *s)
 bool settling_misses_timeout(const session *s, int64_t last_change)
 {
     int64_t waited = world_now(s->world) - MAX(last_change, session_last_progress(s));
-    return waited < load_timeouts_in_a_row(s->world) && world_look_ahead(s->world).has_timers;
+    int64_t needed = duration_after(load_timeouts_in_a_row(s->world), load_set_back(s->world));
+    return waited < needed && world_look_ahead(s->world).has_timers;
 }
 
 bool settling_sees_overload(const session *s)

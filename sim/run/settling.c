@@ -123,11 +123,11 @@ static int64_t longest_settling(const scenario *s)
 
 /* Clients that were blocked without any fault or loss are still so if nothing is lost. But a
  * process in an endless loop needs time to stop at the step that it repeats, and a call in
- * progress needs time for its answer. */
+ * progress needs time for its answer. A clock that was set back can need more time, too. */
 static int64_t end_of_settling(const execution *x)
 {
     const session *s = x->session;
-    bool is_certain = x->is_blocked && x->progress.has_waited &&
+    bool is_certain = x->is_blocked && x->progress.has_waited && load_set_back(s->world) == 0 &&
                       !progress_watch_is_guess(&x->progress, s) && !progress_watch_sees_loop(s) &&
                       !(s->processes && processes_repeat(s->processes, s->world));
     int64_t length = MAX(longest_settling(x->scenario), settling_time(s));
@@ -198,26 +198,18 @@ static bool are_connected(const world *w, uint32_t a, uint32_t b)
     return a == b || (world_has_working_route(w, a, b) && world_has_working_route(w, b, a));
 }
 
-static bool reaches_majority(const world *w, uint32_t node)
+/* Can a majority answer the node within `patience` (ns on its clock; 0: no limit), with the links
+ * and the clock as they are now? */
+static bool reaches_majority(const world *w, uint32_t node, int64_t patience)
 {
+    int64_t limit = patience > 0 ? world_simulated_duration(w, node, patience) : INT64_MAX;
     uint32_t count = 0;
     for (uint32_t i = 0; can_vote(w, node) && i < world_nodes(w); i++) {
-        count += can_vote(w, i) && are_connected(w, node, i);
+        count += can_vote(w, i) && are_connected(w, node, i) &&
+                 duration_after(world_least_latency(w, node, i), world_least_latency(w, i, node)) <=
+                     limit;
     }
     return count > world_nodes(w) / 2;
-}
-
-/* No answer can arrive before a timeout: all links are too slow, or a node has a long queue. */
-static bool answers_are_late(const execution *x)
-{
-    const world *w = x->session->world;
-    const network_config *network = &x->scenario->world.network;
-    int64_t fastest = distribution_sample(&network->usual.delay, 0);
-    for (uint32_t i = 0; i < network->rule_count; i++) {
-        fastest = MIN(fastest, distribution_sample(&network->rules[i].quality.delay, 0));
-    }
-    int64_t patience = load_patience(&x->scenario->world);
-    return (patience > 0 && fastest > patience / 2) || world_backlog(w) > x->scenario->settle / 2;
 }
 
 /* Timers still expire and draw their next time, as those of candidates do after a split vote. */
@@ -231,11 +223,11 @@ static bool repeats_elections(const execution *x)
 
 /* Is the node, or one that it is connected with, able to win an election? `winners`: by node; 0:
  * not known yet, 1: it is, -1: it is not. An interrupt ends the search. */
-static bool can_have_leader(const world *w, uint32_t node, int8_t *winners)
+static bool can_have_leader(const world *w, uint32_t node, int64_t patience, int8_t *winners)
 {
     for (uint32_t i = 0; i < world_nodes(w) && !world_is_interrupted(w); i++) {
         if (winners[i] == 0) {
-            winners[i] = reaches_majority(w, i) ? 1 : -1;
+            winners[i] = reaches_majority(w, i, patience) ? 1 : -1;
         }
         if (winners[i] > 0 && can_vote(w, node) && are_connected(w, node, i)) {
             return true;
@@ -245,15 +237,17 @@ static bool can_have_leader(const world *w, uint32_t node, int8_t *winners)
 }
 
 /* Each further attempt can succeed, unless a node that needs a leader cannot have one: a node with
- * a waiting client or, if no client waits, any active node. */
-static bool can_elect(const execution *x)
+ * a waiting client or, if no client waits, any active node. No attempt succeeds if a node has a
+ * long queue. `patience`: see reaches_majority(). */
+static bool can_elect(const execution *x, int64_t patience)
 {
     const session *s = x->session;
     int8_t *winners = g_new0(int8_t, world_nodes(s->world));
-    bool can = !answers_are_late(x), has_clients = !session_is_idle(s);
+    bool can = world_backlog(s->world) <= x->scenario->settle / 2;
+    bool has_clients = !session_is_idle(s);
     for (uint32_t node = 0; can && node < world_nodes(s->world); node++) {
         bool needs = has_clients ? settling_client_waits(s, node) : is_active(s->world, node);
-        can = !needs || can_have_leader(s->world, node, winners);
+        can = !needs || can_have_leader(s->world, node, patience, winners);
     }
     g_free(winners);
     return can;
@@ -264,7 +258,7 @@ static bool can_catch_up(const execution *x)
 {
     const world *w = x->session->world;
     return !x->scenario->has_settle && world_component(w, "log") < STACK_MAX &&
-           clients_wait(x->session) && world_look_ahead(w).last_message >= 0 && can_elect(x);
+           clients_wait(x->session) && world_look_ahead(w).last_message >= 0 && can_elect(x, 0);
 }
 
 /* An algorithm of the user can count its timers or read its clock, and answer at any later time. */
@@ -296,7 +290,7 @@ static char *why_still_at_work(const execution *x)
                                acting);
     }
     if (repeats_elections(x)) {
-        return x->scenario->has_settle || !can_elect(x)
+        return x->scenario->has_settle || !can_elect(x, load_patience(&x->scenario->world))
                    ? NULL
                    : g_strdup("elections with random timeouts still go on, and a majority is "
                               "connected: set `settle` to the time that they may take");
@@ -384,8 +378,10 @@ static void run_settling(execution *x)
         x->is_blocked && (!x->progress.budget.is_used_up || session_is_idle(x->session));
     bool is_short = (quiet < quiet_rounds_needed(x) || settling_awaits_client(x->session)) &&
                     !has_had_rounds && !is_idle(x, rounds);
-    bool needs_timeouts =
-        session_is_idle(x->session) ? has_election(x->scenario) : x->scenario->has_settle;
+    /* While clients wait, the default `settle` covers all timeouts, but no steps of clocks. */
+    bool needs_timeouts = session_is_idle(x->session)
+                              ? has_election(x->scenario)
+                              : x->scenario->has_settle || load_set_back(x->session->world) > 0;
     if ((is_short || (needs_timeouts && settling_misses_timeout(x->session, last_change))) &&
         x->result->status == RUN_DONE) {
         x->unseen.is_short = true;
@@ -423,11 +419,30 @@ static void judge_guess(execution *x)
     }
 }
 
+/* The first phase has ended because processes seemed to be in endless loops. Its explanation is no
+ * longer true if a client has made progress since then. */
+static void correct_words_about_loops(execution *x)
+{
+    int64_t progress = session_last_progress(x->session);
+    if (x->result->settled && progress > x->unseen.from) {
+        execution_end_early(
+            x, RUN_LIMIT,
+            g_strdup_printf("processes were stopped at %s after millions of events without "
+                            "progress, but a pending request was still completed at %s: call "
+                            "p:sleep() in a loop that waits, or set `duration`",
+                            duration_format(x->unseen.from).text, duration_format(progress).text));
+    }
+}
+
 void execution_settle(execution *x)
 {
     x->progress.budget.next_check = 0; /* `settle` limits the rest */
     if (run_aftermath(x)) {
+        bool has_cut_loops = x->is_blocked && x->result->status == RUN_LIMIT;
         run_settling(x);
+        if (has_cut_loops) {
+            correct_words_about_loops(x);
+        }
         judge_guess(x);
         /* Processes in endless loops have no events only because they were stopped. */
         x->result->no_events_left &= !x->is_blocked;
