@@ -32,7 +32,11 @@ static void count_since_completion(const metrics *m, message_count *count)
 /* A message from a node to itself costs nothing. */
 static NOINLINE void on_send(metrics *m, const record *r)
 {
-    if (r->node == r->peer || r->at < m->warm_up) {
+    if (r->node == r->peer) {
+        return;
+    }
+    if (r->at < m->warm_up) {
+        recent_put(&m->in_flight, r->number, ~r->at); /* for on_uncounted() */
         return;
     }
     message_count *count = count_of(m, r);
@@ -112,6 +116,9 @@ static void on_lost(metrics *m, const record *r)
 {
     int64_t sent_at;
     if (!is_counted(m, r)) {
+        if (recent_take(&m->in_flight, r->cause, &sent_at)) {
+            remember_lost(m, r->cause, sent_at);
+        }
         return;
     }
     if (recent_take(&m->in_flight, r->cause, &sent_at)) {
@@ -170,11 +177,37 @@ static NOINLINE void on_late_receive(metrics *m, const record *r)
     }
 }
 
+/* The delay of a message of the warm-up is no metric, but it can explain a violation. */
+static NOINLINE void on_uncounted(metrics *m, const record *r)
+{
+    int64_t sent_at;
+    if (r->node != r->peer &&
+        (recent_take(&m->in_flight, r->cause, &sent_at) || take_lost(m, r->cause, &sent_at))) {
+        int64_t delay = r->at - ~sent_at;
+        m->warm_up_delays.min = MIN(m->warm_up_delays.min, delay);
+        m->warm_up_delays.max = MAX(m->warm_up_delays.max, delay);
+        if (delay > m->slowest) {
+            add_slowest(m, ~sent_at, delay);
+        }
+    }
+}
+
+delay_range metrics_all_delays(const metrics *m)
+{
+    delay_range all = m->warm_up_delays;
+    if (histogram_count(m->delay) > 0) {
+        all.min = MIN(all.min, histogram_min(m->delay));
+        all.max = MAX(all.max, histogram_max(m->delay));
+    }
+    return (delay_range){MIN(all.min, all.max), all.max};
+}
+
 static NOINLINE void on_receive(metrics *m, const world *w, const record *r)
 {
     int64_t sent_at;
     recent_prefetch(&m->in_flight, world_coming(w).send);
     if (!is_counted(m, r)) {
+        on_uncounted(m, r);
         return;
     }
     m->received++;
@@ -427,6 +460,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     m->first_fault_at = INT64_MAX;
     recent_init(&m->in_flight);
     measured_work_begin(m);
+    m->warm_up_delays.min = INT64_MAX;
     m->slow_messages = g_array_new(FALSE, FALSE, sizeof(slow_message));
     m->waiting = histogram_new();
     m->synchronisation = histogram_new();

@@ -34,6 +34,10 @@ typedef struct timed_request {
 } timed_request;
 
 /* Results, which only metrics.c and metrics_locks.c change. */
+typedef struct delay_range {
+    int64_t min, max; /* ns */
+} delay_range;
+
 typedef struct metrics {
     /* Messages to other nodes, of all components. */
     uint64_t sent, received, lost;
@@ -97,9 +101,10 @@ typedef struct metrics {
     bool follows_idle;        /* the election is idle, and needs every record */
     GArray *slow_messages;    /* those that were slower than all that arrived before them */
     int64_t slowest;          /* the delay of the last of them */
-    int64_t disagreed_at;     /* -1: all live nodes name the same live node, or none is up */
-    int64_t agreed_at;        /* an agreement that is not counted yet; INT64_MAX: none */
-    uint32_t lock;            /* component; everything below is about it */
+    delay_range warm_up_delays; /* min > max: no message of the warm-up has arrived */
+    int64_t disagreed_at;       /* -1: all live nodes name the same live node, or none is up */
+    int64_t agreed_at;          /* an agreement that is not counted yet; INT64_MAX: none */
+    uint32_t lock;              /* component; everything below is about it */
     uint32_t nodes, resources;
     uint32_t together;                 /* resources of one entry */
     struct node_requests *requests_of; /* by node */
@@ -140,7 +145,10 @@ const message_count *metrics_messages(const metrics *m, uint32_t *count);
 typedef struct slow_message {
     int64_t sent_at, delay;
 } slow_message;
-/* The slowest of the messages that were sent until this time and have arrived. */
+/* Of the messages in `delay` and those of the warm-up; both 0 if there are none. */
+delay_range metrics_all_delays(const metrics *m);
+/* The slowest of the messages that were sent until this time, in the warm-up too, and have
+ * arrived. */
 slow_message metrics_slowest_until(const metrics *m, int64_t until);
 /* Completed entries of a node. */
 uint64_t metrics_entries_of(const metrics *m, uint32_t node);

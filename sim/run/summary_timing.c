@@ -16,6 +16,7 @@ enum { FAULTS_NAMED_MAX = 3 };
 typedef struct timing {
     int64_t timeout;     /* 0: the declaration of the component shows none */
     int64_t slowest;     /* delay of a message */
+    const char *period;  /* to which `slowest` belongs, if it is not the maximum of the summary */
     int64_t slack;       /* a shorter pause is harmless */
     int64_t clock_slack; /* and so is a smaller error of a clock */
     bool is_monotonic;   /* the component only measures durations */
@@ -36,9 +37,12 @@ static bool has_lease(const component_config *c)
 static timing timing_of(const component_config *c, const run_result *r, int64_t until)
 {
     timing t = {.timeout = component_timeout(c)};
-    t.slowest =
-        MIN(histogram_max(r->metrics->delay), metrics_slowest_until(r->metrics, until).delay);
-    int64_t half = t.timeout / 2, fastest = histogram_min(r->metrics->delay);
+    const delay_range delays = metrics_all_delays(r->metrics);
+    t.slowest = MIN(delays.max, metrics_slowest_until(r->metrics, until).delay);
+    t.period = t.slowest < delays.max                         ? "until the violation, "
+               : t.slowest > histogram_max(r->metrics->delay) ? "in the warm-up, "
+                                                              : "";
+    int64_t half = t.timeout / 2, fastest = delays.min;
     int64_t delay = t.slowest < half ? t.slowest : fastest; /* a pause can have delayed it */
     /* At most half of the timeout, because it can be meant for more than two messages. */
     t.slack = delay < half ? MIN(half, t.timeout - 2 * delay) : half;
@@ -84,7 +88,7 @@ static void append_fault(GString *text, const timing *t, const timing_fault *f)
     if (f->kind == TIMING_DRIFT) {
         bool is_fast = f->amount > 0;
         if (is_fast) {
-            g_string_append_printf(text, "the slowest message took %s, and ",
+            g_string_append_printf(text, "%sthe slowest message took %s, and ", t->period,
                                    duration_format(t->slowest).text);
         }
         g_string_append_printf(text, "the %s clock of node %" PRIu32 " %s a timeout of %s to %s",
@@ -164,8 +168,9 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
     was_in_time |= breaches_had_no_timeout(r->breaches, component, until.record);
     if (delay > 0 && !was_in_time) {
         bool is_alone = text->len == 0;
-        g_string_append_printf(text, "%sthe slowest message took %s",
-                               is_alone ? "" : "; " ALSO_POSSIBLE, duration_format(t.slowest).text);
+        g_string_append_printf(text, "%s%sthe slowest message took %s",
+                               is_alone ? "" : "; " ALSO_POSSIBLE, t.period,
+                               duration_format(t.slowest).text);
         append_timeout(text, is_alone ? t.timeout : 0);
         if (!append_slow(text, r, metrics_slowest_until(r->metrics, until.at)) && is_alone &&
             t.timeout > 0) {
