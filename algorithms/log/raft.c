@@ -600,7 +600,9 @@ DASIM_ALGORITHM(
             "makes a read of the local state linearizable.\n"
             "Requests complete only if a majority is up. After faults, they also need `blank`,\n"
             "`timeout`, `spread` and `repeat_every` above 0, and a `heartbeat` between 0 and\n"
-            "`timeout`.",
+            "`timeout`.\n"
+            "No node may lose its stable storage: such a node can wait for ever, vote twice in a\n"
+            "term, or help to replace committed entries.",
         .provides = "log", .also_provides = (const char *const[]){DASIM_ELECTION, NULL},
         .assumes = DASIM_EVENTUALLY_TIMELY | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"one_leader_per_term", "uniform_agreement", "validity",

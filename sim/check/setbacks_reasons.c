@@ -30,7 +30,8 @@ static char *words_of(const world *w, const record *r)
                    : g_strdup_printf("the link from node %u to node %u was cut", r->node, r->peer);
     }
     const char *name = record_type_name(w, r);
-    return r->kind == RECORD_CRASH   ? g_strdup_printf("node %" PRIu32 " crashed", r->node)
+    const char *loss = r->type == STABLE_LOST ? " and lost its stable storage" : "";
+    return r->kind == RECORD_CRASH   ? g_strdup_printf("node %" PRIu32 " crashed%s", r->node, loss)
            : r->kind == RECORD_PAUSE ? g_strdup_printf("node %" PRIu32 " was paused", r->node)
            : r->kind == RECORD_LOST || r->kind == RECORD_SEND
                ? g_strdup_printf("the %s from node %" PRIu32 " to node %" PRIu32 " was %s", name,

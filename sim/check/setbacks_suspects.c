@@ -107,8 +107,9 @@ static void rank_stop(ranking *k, const world *w, const record *r)
     }
 }
 
-/* A crash during the wait, or of a holder, says more than a message that found the node down. In an
- * election, so does every fault: it is not known which of the lost messages were needed. */
+/* A crash during the wait, of a holder, or with the loss of the stable storage, says more than a
+ * message that found the node down. In an election, so does every fault: it is not known which of
+ * the lost messages were needed. */
 static void prefer_fault(const setbacks *s, const endless_wait *wait, suspect *loss)
 {
     const record *fault = loss->record.reason == REASON_DOWN ? setbacks_crash(s, loss->fault)
@@ -116,7 +117,7 @@ static void prefer_fault(const setbacks *s, const endless_wait *wait, suspect *l
                               ? map_find(&s->link_faults, loss->fault)
                               : NULL;
     if (fault && (wait->is_election || fault->number > wait->since.record ||
-                  fault->number == wait->holder_crash)) {
+                  fault->number == wait->holder_crash || fault->type == STABLE_LOST)) {
         loss->record = *fault;
     }
 }

@@ -204,6 +204,15 @@ static bool append_timeouts(GString *text, const dasim_algorithm *a)
     return found;
 }
 
+static bool needs_component(const dasim_algorithm *a)
+{
+    bool needs = false;
+    for (const dasim_use *use = a->uses; use && use->service; use++) {
+        needs |= !use->optional;
+    }
+    return needs;
+}
+
 static void append_assumptions(GString *text, const dasim_algorithm *a)
 {
     heading(text, "Assumes");
@@ -221,7 +230,8 @@ static void append_assumptions(GString *text, const dasim_algorithm *a)
         }
     }
     if (assumes_nothing) {
-        g_string_append(text, "  nothing\n");
+        g_string_append(text, needs_component(a) ? "  only what the components below it assume\n"
+                                                 : "  nothing\n");
     }
     if (a->nodes_max > 0) {
         g_string_append_printf(text, "  there are at most %" PRIu32 " nodes\n", a->nodes_max);
