@@ -2,6 +2,10 @@
  * Every deadlock is detected: of the clients that wait in a cycle at the end of a run, at least one
  * has reported it (DEADLOCK), and has been in a cycle ever since. The report of a node counts for
  * those of its processes that are in a cycle. For cycles through readers, see wait_case.h.
+ *
+ * A crash can end a cycle before its report. Records cannot show whether one would have come, so
+ * this is no violation. The verdict names the longest such cycle, and is inconclusive if that has
+ * lasted much longer than the durations among the parameters of the components.
  */
 #include "check/wait_case.h"
 
@@ -12,6 +16,7 @@ typedef struct detection {
     uint64_t reports;    /* of cycles that may have existed */
     uint32_t first_node; /* the first of these reports */
     int64_t first_at, last_at;
+    crashed_cycle unreported; /* the longest one */
 } detection;
 
 static void *make(const property *p, const world *w)
@@ -64,11 +69,29 @@ static void forget_ended_cycles(detection *self)
     }
 }
 
+static int64_t length_of(const crashed_cycle *cycle)
+{
+    return cycle->crash.at - cycle->since.at;
+}
+
+/* Any report since the beginning of the cycle can have been about it. */
+static void on_crash(detection *self, const record *r)
+{
+    crashed_cycle cycle = wait_graph_crashed_cycle(self->graph, r);
+    bool is_reported = self->reports > 0 && self->last_at >= cycle.since.at;
+    if (!is_reported && length_of(&cycle) > length_of(&self->unreported)) {
+        self->unreported = cycle;
+    }
+}
+
 static void on_record(void *state, const world *w, const record *r)
 {
     (void)w;
     detection *self = state;
     uint32_t resource;
+    if (r->kind == RECORD_CRASH) {
+        on_crash(self, r);
+    }
     lock_step step = lock_step_of(self->component, self->resources, r, &resource);
     if (step == LOCK_DEADLOCK) {
         /* A victim ends the cycle, which others can report at the same instant. */
@@ -140,6 +163,32 @@ static bool judge_case(const detection *self, const wait_case *cycles, const wor
     return is_missed;
 }
 
+/* The longest duration among the parameters of all components; 0: there is none. */
+static int64_t longest_timeout(const world_config *config)
+{
+    int64_t longest = 0;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const component_config *c = &config->stack[i];
+        for (uint32_t k = 0; c->algorithm->params && c->algorithm->params[k].name; k++) {
+            longest = MAX(longest, param_duration(c, k));
+        }
+    }
+    return longest;
+}
+
+static finding judge_unreported(const crashed_cycle *cycle, const world *w)
+{
+    enum { TIMEOUTS_MAX = 20 };
+    int64_t timeout = longest_timeout(world_config_of(w));
+    GString *text = g_string_new(NULL);
+    crashed_cycle_append(cycle, text);
+    g_string_append(text, ", without a report; a run without this crash shows whether one comes");
+    char *reason = g_string_free(text, FALSE);
+    return timeout > 0 && length_of(cycle) / TIMEOUTS_MAX > timeout
+               ? (finding){VERDICT_INCONCLUSIVE, cycle->since.record, cycle->since.at, reason}
+               : (finding){.verdict = VERDICT_HOLDS, .reason = reason};
+}
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     detection *self = state;
@@ -150,7 +199,10 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         is_missed = cycles && judge_case(self, cycles, w, end, result);
         wait_case_free(cycles);
     }
-    if (result->verdict == VERDICT_HOLDS && self->reports > 0) {
+    if (result->verdict == VERDICT_HOLDS && self->unreported.crash.record > 0) {
+        *result = judge_unreported(&self->unreported, w);
+        result->is_empty = self->reports == 0;
+    } else if (result->verdict == VERDICT_HOLDS && self->reports > 0) {
         char *times = self->reports == 1
                           ? g_strdup("once,")
                           : g_strdup_printf("%" PRIu64 " times, first", self->reports);

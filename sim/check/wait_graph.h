@@ -91,6 +91,17 @@ bool wait_graph_may_be_in_cycle(wait_graph *g, uint32_t client);
 /* The same for any client of the node. */
 bool wait_graph_node_may_be_in_cycle(wait_graph *g, uint32_t node);
 
+/* A cycle that the crash of one of its nodes has ended. */
+typedef struct crashed_cycle {
+    moment_of_run since, crash; /* record 0: there is none */
+    uint32_t node;
+} crashed_cycle;
+
+/* The cycle that the record ends, if it is a crash. Call it before the graph sees the record. */
+crashed_cycle wait_graph_crashed_cycle(const wait_graph *g, const record *r);
+/* "node 1 was in a deadlock from 12.0 ms until its crash at 20.0 s" */
+void crashed_cycle_append(const crashed_cycle *cycle, GString *text);
+
 /* "at 6.00 ms node 1 holds resource 0 and waits for resource 1; node 2 ...", from the client with
  * the lowest ID. To be freed. */
 char *wait_graph_sentence(const wait_graph *g, const GArray *cycle, int64_t at);

@@ -161,6 +161,44 @@ uint32_t wait_graph_end(const wait_graph *self, uint32_t id)
     return NOBODY;
 }
 
+/* Record 0: the edges from the client do not lead back to it. */
+static moment_of_run cycle_since(const wait_graph *self, uint32_t start)
+{
+    moment_of_run since = {0};
+    uint32_t id = start;
+    const member *edge;
+    for (uint32_t i = 0; i < self->clients->len && (edge = first_edge(self, id)); i++) {
+        const member *holder = first_blocker(self, id, edge->id);
+        take_later(&since, edge->since);
+        take_later(&since, holder->since);
+        id = holder->id;
+        if (id == start) {
+            return since;
+        }
+    }
+    return (moment_of_run){0};
+}
+
+crashed_cycle wait_graph_crashed_cycle(const wait_graph *self, const record *r)
+{
+    for (uint32_t id = 0; r->kind == RECORD_CRASH && id < self->clients->len; id++) {
+        if (client_at(self, id)->node == r->node && wait_graph_holds_and_waits(self, id)) {
+            moment_of_run since = cycle_since(self, id);
+            if (since.record > 0 && since.at < r->at) {
+                return (crashed_cycle){since, {r->number, r->at}, r->node};
+            }
+        }
+    }
+    return (crashed_cycle){0};
+}
+
+void crashed_cycle_append(const crashed_cycle *cycle, GString *text)
+{
+    g_string_append_printf(text, "node %" PRIu32 " was in a deadlock from %s until its crash at %s",
+                           cycle->node, duration_format(cycle->since.at).text,
+                           duration_format(cycle->crash.at).text);
+}
+
 static char *holder_sentence(const wait_graph *self, const member *holder, uint32_t resource)
 {
     GString *text = g_string_new(NULL);

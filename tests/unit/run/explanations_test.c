@@ -370,3 +370,38 @@ Test (explanations, faults_that_never_reach_the_scenario_are_named) {
     expect_words(CRASHES ELECTION("bully {}", ""), "`local faults` in line 1 has no effect", true);
     expect_words(CRASHES ELECTION("bully {}", "faults = faults"), "has no effect", false);
 }
+
+#define SLOWER(warm_up, later)                                                                     \
+    ELECTION("bully { timeout = '10ms' }",                                                         \
+             "warm_up = '" warm_up "', links = { latency = '6ms' }, expect = { "                   \
+             "one_leader_per_term = 'holds' }, faults = { at('100ms', elect(0)), " later " }")
+#define LATER "at('500ms', set_links { latency = '100ms' }), at('600ms', elect(1))"
+
+Test (explanations, the_slowest_message_has_its_period_if_it_is_not_the_maximum) {
+    expect_words(SLOWER("0ms", ""), "timeouts; the slowest message took 6.00", true);
+    expect_words(SLOWER("0ms", LATER), "until the violation, the slowest message took 6.00", true);
+    expect_words(SLOWER("500ms", LATER), "until the violation, the slowest message took 6.00",
+                 true);
+    expect_words(SLOWER("500ms", ""), "in the warm-up, the slowest message took 6.00", true);
+}
+
+Test (explanations, the_loss_of_stable_storage_is_a_possible_cause) {
+    expect_words(MEMORY(RAFT, "at('300ms', crash(0, { lasts = '50ms', stable = 'lost' }))"),
+                 "node 0 crashed and lost its stable storage at 300 ms", true);
+}
+
+#define UNREPORTED(time)                                                                           \
+    "local function both(a, b) return function(p) p:lock(a) p:sleep('10ms') p:lock(b) end end "    \
+    "return scenario { nodes = 3, resources = 2, duration = '30s', "                               \
+    "run = mutex.chandy_misra_haas { mutex = mutex.coordinator {} }, "                             \
+    "processes = { process(2, both(0, 1)), process(1, both(1, 0)) }, "                             \
+    "faults = { drop('PROBE', each()), at('" time "', crash(1)) } }"
+
+Test (explanations, a_crash_does_not_hide_the_deadlock_that_it_ends) {
+    expect_words(UNREPORTED("20s"),
+                 "before that, node 1 was in a deadlock from 12.0 ms until its crash at 20.0 s",
+                 true);
+    expect_words(UNREPORTED("20s"), "deadlock_detected inconclusive", true);
+    expect_words(UNREPORTED("30ms"), "deadlock_detected holds", true);
+    expect_words(UNREPORTED("30ms"), "until its crash at 30.0 ms, without a report", true);
+}
