@@ -220,6 +220,8 @@ const command command_show = {
         "--why prints the chain of causes that ends with the record, at most the last 1000. If a\n"
         "client of its node waits for a lock at that time, it also prints the holders, and the "
         "locks\n"
-        "that these wait for. A semaphore has no holder.",
+        "that these wait for. If the record begins a wait, only this wait is followed. A "
+        "semaphore\n"
+        "has no holder.",
     .run = run,
 };

@@ -219,17 +219,15 @@ static bool is_immediate(const why *y, const lock_span *wait)
                                            step.kind == RECORD_TIMER && step.cause == wait->first);
 }
 
-/* The interval in which a client of the node waits when record `number` happens. If several clients
- * wait, the one that began first. */
-static const lock_span *waiting_at(const why *y, uint32_t node, int32_t client, bool any_client,
-                                   uint64_t number)
+/* The first interval in which the client waits when record `number` happens. */
+static const lock_span *waiting_at(const why *y, uint32_t node, int32_t client, uint64_t number)
 {
     const lock_span *found = NULL;
     for (guint i = first_after(y, number - 1); i < y->count; i++) {
         const lock_span *lock = lock_at(y, i);
-        if (lock->kind == INTERVAL_WAITING && lock->node == node &&
-            (any_client || lock->client == client) && lock->first <= number &&
-            (found == NULL || lock->first < found->first) && !is_immediate(y, lock)) {
+        if (lock->kind == INTERVAL_WAITING && lock->node == node && lock->client == client &&
+            lock->first <= number && (found == NULL || lock->first < found->first) &&
+            !is_immediate(y, lock)) {
             found = lock;
         }
     }
@@ -309,10 +307,9 @@ static GPtrArray *blockers_during(const why *y, const lock_span *wait)
     return found;
 }
 
-/* Returns the last blocker before the end of `wait`, if the client had to wait for it. */
-static const lock_span *append_wait(const why *y, const lock_span *wait, GString *text)
+static void append_wait(const why *y, const lock_span *wait, const GPtrArray *blockers,
+                        GString *text)
 {
-    GPtrArray *blockers = blockers_during(y, wait);
     append_client(text, wait);
     const char *name = g_hash_table_lookup(y->names, GUINT_TO_POINTER(wait->resource));
     bool waits = !is_immediate(y, wait);
@@ -342,9 +339,6 @@ static const lock_span *append_wait(const why *y, const lock_span *wait, GString
         g_string_append_printf(text, "  no client %sholds it during this time\n",
                                wait_reads(y, wait) ? "that writes " : "");
     }
-    const lock_span *last = blockers->len > 0 && waits ? blockers->pdata[blockers->len - 1] : NULL;
-    g_ptr_array_free(blockers, TRUE);
-    return last;
 }
 
 /* What the blocker waits for at the time of the record or, if it waits for nothing then, at the end
@@ -359,8 +353,8 @@ static const lock_span *wait_of_blocker(const why *y, const lock_span *wait,
         return NULL;
     }
     uint64_t end = wait->last > 0 ? wait->last - 1 : UINT64_MAX;
-    const lock_span *now = waiting_at(y, blocker->node, blocker->client, false, y->number);
-    const lock_span *next = now ? now : waiting_at(y, blocker->node, blocker->client, false, end);
+    const lock_span *now = waiting_at(y, blocker->node, blocker->client, y->number);
+    const lock_span *next = now ? now : waiting_at(y, blocker->node, blocker->client, end);
     return next && ends_after(blocker, next->first) ? next : NULL; /* else it has released before */
 }
 
@@ -386,7 +380,24 @@ static const lock_span *wait_of_record(const why *y, const record *r)
             found = lock;
         }
     }
-    return found ? found : waiting_at(y, r->node, 0, true, r->number);
+    return found;
+}
+
+/* The wait of the record or, if it has none, all waits of its node at that time. */
+static GPtrArray *waits_to_explain(const why *y, const record *r)
+{
+    GPtrArray *waits = g_ptr_array_new();
+    const lock_span *own = wait_of_record(y, r);
+    for (guint i = first_after(y, r->number - 1); i < y->count; i++) {
+        const lock_span *lock = lock_at(y, i);
+        if (own ? lock == own
+                : lock->kind == INTERVAL_WAITING && lock->node == r->node &&
+                      lock->first <= r->number && !is_immediate(y, lock)) {
+            g_ptr_array_add(waits, (void *)lock);
+        }
+    }
+    g_ptr_array_sort(waits, by_beginning);
+    return waits;
 }
 
 /* Returns true if there is a record during which all these intervals last. */
@@ -404,11 +415,87 @@ static bool have_common_record(const lock_span *const *locks, int count)
     return true;
 }
 
-/* The chain also returns to a client if clients only take turns. They wait for each other only if
- * they all wait and hold at the same time. */
+/* A depth-first search through the wait-for graph. */
+typedef struct wait_search {
+    const lock_span *path[2 * WAITS_FOLLOWED]; /* each wait, and its blocker */
+    GPtrArray *printed;                        /* waits */
+    bool is_cut;                               /* there are more than WAITS_FOLLOWED */
+    GString *text;
+} wait_search;
+
+static gboolean is_same(gconstpointer a, gconstpointer b)
+{
+    return a == b;
+}
+
+static int latest_end_first(gconstpointer a, gconstpointer b)
+{
+    const lock_span *const *x = a, *const *y = b;
+    return (*x < *y) - (*x > *y); /* why.locks is in the order of the ends */
+}
+
+/* The blockers that explain the wait: those at the time of the record, those at the end of the
+ * wait, and the last one. The others only take their turns in between. */
+static GPtrArray *select_blockers(const why *y, const lock_span *wait, const GPtrArray *all)
+{
+    GPtrArray *selected = g_ptr_array_new();
+    guint count = is_immediate(y, wait) ? 0 : all->len;
+    for (guint i = 0; i < count; i++) {
+        const lock_span *lock = all->pdata[i];
+        if (ends_after(lock, y->number) &&
+            (lock->first <= y->number || ends_after(lock, wait->last - 1) || i + 1 == count)) {
+            g_ptr_array_add(selected, all->pdata[i]);
+        }
+    }
+    g_ptr_array_sort(selected, latest_end_first);
+    return selected;
+}
+
+/* The path also returns to a client if clients only take turns. They wait for each other only if
+ * they all wait and hold at the same time. `length`: of the path, with `blocker` at its end. */
+static bool closes_cycle(const why *y, wait_search *s, int length, const lock_span *blocker)
+{
+    const lock_span *next = wait_of_blocker(y, s->path[length - 2], blocker);
+    s->path[length - 1] = blocker;
+    for (int i = 0; i < length - 2; i += 2) { /* not alone */
+        if (s->path[i] == next) {
+            return have_common_record(s->path + i, length - i);
+        }
+    }
+    return false;
+}
+
+/* Prints the wait, and then those of its blockers. `length`: of the path that leads to it. */
+static void follow_wait(const why *y, wait_search *s, int length, const lock_span *wait)
+{
+    if (wait == NULL || g_ptr_array_find_with_equal_func(s->printed, wait, is_same, NULL)) {
+        return;
+    }
+    if (s->printed->len == WAITS_FOLLOWED) {
+        s->is_cut = true;
+        return;
+    }
+    GPtrArray *all = blockers_during(y, wait), *blockers = select_blockers(y, wait, all);
+    append_wait(y, wait, all, s->text);
+    g_ptr_array_free(all, TRUE);
+    g_ptr_array_add(s->printed, (void *)wait);
+    s->path[length] = wait;
+    guint count = MIN(blockers->len, BLOCKERS_NAMED);
+    for (guint i = 0; i < count; i++) {
+        if (closes_cycle(y, s, length + 2, blockers->pdata[i])) {
+            g_string_append(s->text, "and so on: these clients wait for each other\n");
+            break;
+        }
+    }
+    for (guint i = 0; i < count; i++) {
+        s->path[length + 1] = blockers->pdata[i];
+        follow_wait(y, s, length + 2, wait_of_blocker(y, wait, blockers->pdata[i]));
+    }
+    g_ptr_array_free(blockers, TRUE);
+}
+
 void why_append_waits(const why *y, GString *text)
 {
-    const lock_span *seen[2 * WAITS_FOLLOWED]; /* each wait, and its blocker */
     record r;
     if (!y->find(y->context, y->number, &r)) {
         return;
@@ -419,20 +506,17 @@ void why_append_waits(const why *y, GString *text)
                                "it need not be a cause\n",
                                r.cause);
     }
-    bool has_ended = r.kind == RECORD_PROCESS && r.type == PROCESS_ENDED;
-    const lock_span *wait = has_ended ? NULL : wait_of_record(y, &r);
-    for (int count = 0; wait && count < 2 * WAITS_FOLLOWED; count += 2) {
-        for (int i = 0; i < count; i += 2) {
-            if (seen[i] == wait) {
-                if (count - i > 2 && have_common_record(seen + i, count - i)) { /* not alone */
-                    g_string_append(text, "and so on: these clients wait for each other\n");
-                }
-                return;
-            }
-        }
-        const lock_span *blocker = append_wait(y, wait, text);
-        seen[count] = wait;
-        seen[count + 1] = blocker;
-        wait = blocker && ends_after(blocker, y->number) ? wait_of_blocker(y, wait, blocker) : NULL;
+    if (r.kind == RECORD_PROCESS && r.type == PROCESS_ENDED) {
+        return;
     }
+    wait_search search = {.printed = g_ptr_array_new(), .text = text};
+    GPtrArray *waits = waits_to_explain(y, &r);
+    for (guint i = 0; i < waits->len; i++) {
+        follow_wait(y, &search, 0, waits->pdata[i]);
+    }
+    if (search.is_cut) {
+        g_string_append(text, "more clients wait; they are left out\n");
+    }
+    g_ptr_array_free(waits, TRUE);
+    g_ptr_array_free(search.printed, TRUE);
 }

@@ -151,6 +151,18 @@ Test (why, a_deadlock_is_followed_once_around_the_cycle) {
                  "and so on: these clients wait for each other\n");
 }
 
+Test (why, a_deadlock_with_the_first_of_two_readers_is_found) {
+    expect_waits("10O1.0 11G1.0 12O2.0 13G2.0 14A3.1 15G3.1 16A1.1 17A2.2 18A3.0 19G2.2 20R2.0", 9,
+                 "n3 waits for resource 0 from " S "18 s (#9) to the end\n"
+                 "  held by n1 from " S "11 s (#2) to the end\n"
+                 "  held by n2 from " S "13 s (#4) to " S "20 s (#11)\n"
+                 "n1 waits for resource 1 from " S "16 s (#7) to the end\n"
+                 "  held by n3 from " S "15 s (#6) to the end\n"
+                 "and so on: these clients wait for each other\n"
+                 "n2 waits for resource 2 from " S "17 s (#8) to " S "19 s (#10)\n"
+                 "  no client holds it during this time\n");
+}
+
 Test (why, one_client_that_waits_for_itself_is_not_called_several) {
     expect_waits("10A1 11G1 12A1", 3,
                  "n1 waits for resource 0 from " S "12 s (#3) to the end\n"
