@@ -304,6 +304,7 @@ complexity *complexity_measure(catalogue *modules, const char *name, const uint3
             g_ptr_array_add(c->rows, row);
             state = m ? measure_row(&e, m, row, nodes, count, &cause) : CONTINUE;
             c->holds &= row->holds;
+            g_prefix_error(&cause, "the cost '%s' is \"%s\": ", cost->metric, cost->formula);
         }
     }
     g_hash_table_destroy(cache);

@@ -1,4 +1,4 @@
-/* The expression becomes the body of a function of n, T and E; H is a global. */
+/* The expression becomes a chunk whose arguments are n, T and E; H is a global. */
 #include "sandbox/formula.h"
 
 #include "sandbox/sandbox.h"
@@ -33,9 +33,8 @@ formula *formula_new(const char *text, GError **error)
     f->box = sandbox_new(1);
     f->text = g_strdup(text);
     lua_register(sandbox_lua(f->box), "H", harmonic);
-    char *source = g_strdup_printf("return function(n, T, E) return (%s) end", text);
-    bool fine = sandbox_load(f->box, "formula", source, strlen(source), error) &&
-                sandbox_call(f->box, 0, 1, FORMULA_INSTRUCTIONS, error);
+    char *source = g_strdup_printf("local n, T, E = ... return (%s)", text);
+    bool fine = sandbox_load(f->box, "formula", source, strlen(source), error);
     g_free(source);
     if (!fine) {
         formula_free(f);

@@ -48,6 +48,10 @@ static void expect_refused(const char *text, const char *words)
     g_error_free(error);
 }
 
+Test (formula, an_error_names_no_word_that_the_formula_lacks) {
+    expect_refused("2*(n-1", "near <eof>");
+}
+
 Test (formula, without_a_value_is_an_error) {
     expect_refused("2*(n-1", "formula:1:");
     expect_refused("m+1", "formula:1:");
