@@ -322,9 +322,10 @@ static void append_property(GString *text, const property *p)
 static void append_metric(GString *text, const metric_kind *kind)
 {
     g_string_append_printf(text, "%s: %s%s\n\n  %s\n", kind->name, kind->title,
-                           strcmp(kind->unit, "ns") == 0    ? ", in nanoseconds"
-                           : strcmp(kind->unit, "ppm") == 0 ? ", in millionths"
-                                                            : "",
+                           strcmp(kind->unit, "ns") == 0 ? ", in nanoseconds"
+                           : strcmp(kind->unit, "ppm") == 0
+                               ? ", from 0 to 1 (the results database stores millionths)"
+                               : "",
                            kind->help);
 }
 

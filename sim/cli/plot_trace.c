@@ -115,6 +115,16 @@ static bool knows_figure(const plot_job *job)
     return known;
 }
 
+/* The folder can be that of another run. Its files stay, because the user can have changed them. */
+static void mention_old_figure(const plot_job *job, const char *name)
+{
+    char *script = g_strdup_printf("%s/%s.gp", job->folder, name);
+    if (g_file_test(script, G_FILE_TEST_EXISTS)) {
+        complain("%s/%s.* is an earlier figure; it is not drawn for this run", job->folder, name);
+    }
+    g_free(script);
+}
+
 static void draw_all(const trace_figures *t)
 {
     plot_job *job = t->job;
@@ -126,6 +136,8 @@ static void draw_all(const trace_figures *t)
                              : figures[i].draw != draw_in_flight || t->has_messages;
         if (only ? strcmp(only, figures[i].name) == 0 : is_useful) {
             figures[i].draw(t);
+        } else if (only == NULL) {
+            mention_old_figure(job, figures[i].name);
         }
     }
 }
