@@ -158,6 +158,7 @@ diagram *diagram_new(const world *w, const export_about *about)
                   .violations = g_array_new(FALSE, FALSE, sizeof(violation_mark)),
                   .names = g_array_new(FALSE, FALSE, sizeof(picture_name)),
                   .locks = g_ptr_array_new_with_free_func(g_free),
+                  .latencies = export_latencies(about, w),
                   .roles = g_new0(const char *, nodes),
                   .lanes = g_new0(lane_kind, nodes),
                   .nodes = nodes,
@@ -373,6 +374,9 @@ void diagram_record(diagram *d, const world *w, const record *r, bool selected)
     if (d->picture.intervals->len > 4 * BARS_MAX) {
         drop_late_bars(&d->picture);
     }
+    if (!d->without_state) {
+        intervals_follow_roles(d->watch, w, r);
+    }
     intervals_record(d->watch, r);
     local_locks_record(d->locks, w, r);
     if (r->kind == RECORD_SEND) {
@@ -473,6 +477,9 @@ void diagram_end(diagram *d, const world *w, const export_end *how)
         begin(d);
     }
     follow_role(d, w, d->handling);
+    if (!d->without_state) {
+        intervals_follow_roles(d->watch, w, NULL);
+    }
     intervals_end(d->watch, how->ended_at);
     local_locks_end(d->locks, how->ended_at);
     find_indexes(p, how);
@@ -524,6 +531,7 @@ void diagram_free(diagram *d)
     g_array_free(p->instants, TRUE);
     g_array_free(p->violations, TRUE);
     g_array_free(p->names, TRUE);
+    g_array_free(p->latencies, TRUE);
     g_ptr_array_free(p->locks, TRUE);
     g_free(p->roles);
     g_free(p->lanes);

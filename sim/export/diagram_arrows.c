@@ -83,6 +83,28 @@ static segment cut(const drawing *d, const message_arrow *message, segment path)
     return path;
 }
 
+/* The width of the whole arrow, if a message that was lost at its start had arrived. The median can
+ * be that of messages that waited at a paused node, so the latency of the link is a limit. So is the
+ * end of a cut or partition: a cross after it would contradict the figure. */
+static int64_t limit_lost_width(const drawing *d, const message_arrow *message, int64_t width)
+{
+    const picture *p = d->picture;
+    size_t link = (size_t)message->sender * p->nodes + message->receiver;
+    int64_t latency = link < p->latencies->len ? g_array_index(p->latencies, int64_t, link) : 0;
+    if (latency > 0 && latency < d->usual_delay) {
+        width = diagram_x(d, d->first + latency) - diagram_x(d, d->first);
+    }
+    for (guint i = 0; i < p->intervals->len; i++) {
+        const interval *fault = &g_array_index(p->intervals, interval, i);
+        if ((fault->kind == INTERVAL_PARTITIONED || fault->kind == INTERVAL_CUT) &&
+            fault->first < message->number && message->number < fault->last &&
+            fault->to <= d->last) {
+            width = MIN(width, diagram_x(d, fault->to) - diagram_x(d, message->from));
+        }
+    }
+    return width;
+}
+
 /* A message that does not arrive ends halfway between two nodes: just before the end of the link
  * that has lost it, just after its sender if it is in flight at the end. A message that is lost on
  * its way ends at that time. Others are as steep as a usual message. */
@@ -105,6 +127,7 @@ static segment path_of(const drawing *d, const message_arrow *message)
         int64_t dx = d->usual_delay > 0 ? usual : 2 * d->step;
         path.y2 = distance > 0 ? y1 + (y2 - y1) * part / distance : y1;
         if (to == message->from && distance > 0) {
+            dx = message->fate == MESSAGE_LOST ? limit_lost_width(d, message, dx) : dx;
             path.x2 = path.x1 + dx * part / distance;
         }
     }

@@ -58,6 +58,7 @@ typedef struct picture {
     GArray *instants;    /* instant_mark, in the order of their records */
     GArray *violations;  /* violation_mark */
     GArray *names;       /* picture_name */
+    GArray *latencies;   /* see export_latencies() */
     GPtrArray *locks;    /* char *: names of local locks, whose numbers follow those of resources */
     const char **roles;  /* by node: "coordinator"; NULL: none, or not all the time */
     lane_kind *lanes;    /* by node: whether the diagram has a line for it */

@@ -288,6 +288,7 @@ void html_run_record(html_run *h, const world *w, const record *r, bool selected
     if (c->changes) {
         const change *found = changes_record(c->changes, w, r, &count);
         put_changes(h, found, count);
+        intervals_follow_roles(c->intervals, w, r);
     }
     intervals_record(c->intervals, r);
     if (selected) {
@@ -313,6 +314,7 @@ void html_run_end(html_run *h, const world *w, const export_end *how)
     if (h->collector->changes) {
         const change *found = changes_end(h->collector->changes, w, &count);
         put_changes(h, found, count);
+        intervals_follow_roles(h->collector->intervals, w, NULL);
     }
     put_spans(h, how->ended_at);
     html_describe(h, w, how);

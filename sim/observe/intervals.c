@@ -5,6 +5,7 @@
 #include "observe/intervals.h"
 
 #include "base/map.h"
+#include "observe/changed_words.h"
 #include "observe/responses.h"
 #include "plugin/plugin.h"
 
@@ -12,6 +13,13 @@
 #include <glib.h>
 #include <stdlib.h>
 #include <string.h>
+
+/* What ends the interval of a leader besides a LEADER that names another node. */
+typedef enum leader_role {
+    ROLE_IGNORED, /* nothing: the node does not lead, or has no term */
+    ROLE_AWAITED, /* its state has not had the role "leader" yet */
+    ROLE_PLAYED   /* the end of this role */
+} leader_role;
 
 struct intervals {
     void (*on_interval)(void *self, const interval *ended);
@@ -28,7 +36,9 @@ struct intervals {
     map open[INTERVAL_KINDS]; /* key_of() -> interval */
     uint32_t *open_counts;    /* [kind][node] */
     map shared;               /* the keys are the nodes whose processes are clients of their own */
-    map reads; /* the keys are those of request_key(), if the last request only reads */
+    map reads;      /* the keys are those of request_key(), if the last request only reads */
+    map roles;      /* node -> leader_role */
+    record handled; /* the last record after which a state can have changed; without its body */
 };
 
 /* Identifies an open interval among those of its kind. No two nodes have the same client of a
@@ -324,6 +334,28 @@ static void on_leader(intervals *x, const record *r)
     const dasim_leader *named = r->body;
     if (r->kind == RECORD_INDICATION && r->type == DASIM_LEADER && r->size >= sizeof *named) {
         open_or_close(x, of_client(INTERVAL_LEADING, r->node, -1, 0), r, named->leader == r->node);
+        map_put(&x->roles, r->node,
+                named->leader == r->node && named->term > 0 ? ROLE_AWAITED : ROLE_IGNORED);
+    }
+}
+
+void intervals_follow_roles(intervals *x, const world *w, const record *r)
+{
+    if (x->election == STACK_MAX || (r && !follows_handler(r->kind))) {
+        return;
+    }
+    uint32_t node = x->handled.node;
+    int64_t role;
+    if (map_get(&x->roles, node, &role) && role != ROLE_IGNORED) {
+        if (world_plays_role(w, node, x->election, "leader", 0)) {
+            map_put(&x->roles, node, ROLE_PLAYED);
+        } else if (role == ROLE_PLAYED) {
+            map_put(&x->roles, node, ROLE_IGNORED);
+            close_one(x, of_client(INTERVAL_LEADING, node, -1, 0), &x->handled);
+        }
+    }
+    if (r) {
+        x->handled = (record){.at = r->at, .number = r->number, .node = node_that_handles(r)};
     }
 }
 
@@ -497,6 +529,7 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
     }
     map_init(&x->shared, sizeof(int64_t));
     map_init(&x->reads, sizeof(int64_t));
+    map_init(&x->roles, sizeof(int64_t));
     return x;
 }
 
@@ -524,6 +557,7 @@ void intervals_free(intervals *x)
         }
         map_clear(&x->shared);
         map_clear(&x->reads);
+        map_clear(&x->roles);
         responses_free(x->responses);
         g_free(x->has_started);
         g_free(x->open_counts);

@@ -25,7 +25,8 @@ typedef enum interval_kind {
     INTERVAL_ACCESSING, /* node; client: the tag of the access; resource: the object. Accesses that
                            * take no time are left out */
     INTERVAL_CALLING,   /* node; client: the process that waits for the result of its call */
-    INTERVAL_LEADING,   /* node, from naming itself as the leader to naming another node */
+    INTERVAL_LEADING,   /* node, from naming itself as the leader to naming another node; see also
+                         * intervals_follow_roles() */
     INTERVAL_ASKING,    /* node; peer: the component; resource: the request, which the algorithm
                       * declares. Until its answer, or until a client gives up and asks again */
     INTERVAL_KINDS
@@ -58,6 +59,11 @@ void intervals_count_sizes(intervals *x,
 uint64_t intervals_open_size(const intervals *x);
 void intervals_free(intervals *x); /* NULL is allowed */
 void intervals_record(intervals *x, const record *r);
+/* A leader can step down without naming another node; only its state shows that. So this ends
+ * INTERVAL_LEADING when the node loses the role "leader". A leader without a term stays one, as for
+ * one_leader_per_term. If states are known, call it before intervals_record(), and with NULL before
+ * intervals_end(). */
+void intervals_follow_roles(intervals *x, const world *w, const record *r);
 /* Does the node have an open interval of this kind? Never true for INTERVAL_UNSTARTED. */
 bool intervals_is_open(const intervals *x, interval_kind kind, uint32_t node);
 /* Reports all open intervals as if the run ended at time `at`, but leaves them open.

@@ -120,6 +120,13 @@ function rivalsHaveOneTerm() {
     equal(rivals('0'), [0, 1, 2], 'without terms, all leaders are rivals');
 }
 
+function deposedLeaderHasNoBar() {
+    const run = runOfText('deposed', `return scenario { nodes = 3, run = log.raft { timeout = 0, heartbeat = 0, repeat_every = 0 }, duration = "100ms",
+        faults = { at(0, request(0, "CAMPAIGN")), at("10ms", cut(0, 2), cut(1, 2)), at("20ms", request(2, "CAMPAIGN")), at("100ms", heal()) } }`);
+    const leaders = viewer.spansAt(run, 'leads', run.at.findIndex((at) => at >= 10e6));
+    equal(leaders.map(({ node, toAt }) => [node, toAt]), [[0, 21e6]], 'the bar of a leader ends when it steps down');
+}
+
 function partsShowWhatTheyKnow() {
     const sends = runOfText('sends', `return scenario { nodes = 2, run = mutex.coordinator {},
         workload = lock_clients { clients = { 1 }, think = "10ms", hold = "3ms", entries = 3 } }`, '--type', 'SEND');
@@ -290,6 +297,6 @@ function crossStandsOnItsLink() {
 
 module.exports = { endedStatesHaveTheirEnd, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
-    writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
+    deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };
