@@ -27,7 +27,9 @@ void finding_clear(finding *f)
 run_end end_of_status(run_status status)
 {
     return (run_end){.settled = status == RUN_DONE || status == RUN_SHORT,
-                     .is_short = status == RUN_SHORT};
+                     .is_short = status == RUN_SHORT,
+                     .cuts_event =
+                         status == RUN_CHECK || status == RUN_CALLBACK || status == RUN_CRASH};
 }
 
 finding finding_at_end(run_end end, uint64_t since, int64_t at, GString *reason)

@@ -45,6 +45,7 @@ typedef struct run_end {
     bool is_short;   /* but `settle` was shorter than the delays of what is still pending, or dasim
                     * has cut the run while the nodes could still change */
     bool has_events; /* the run would have gone on */
+    bool cuts_event; /* the last event can be incomplete: states and records need not fit */
     struct reason_notes *notes; /* see lasting_faults.h; can be NULL */
 } run_end;
 

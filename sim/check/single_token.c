@@ -324,7 +324,8 @@ static bool step(void *state, const world *w, const record *r, finding *v)
 static void finish(void *state, const world *w, finding *result)
 {
     tokens *self = state;
-    if (!check_node(self, w, result) && self->doubt.reason) {
+    bool is_violated = !safety_end(state)->cuts_event && check_node(self, w, result);
+    if (!is_violated && self->doubt.reason) {
         *result = self->doubt;
         self->doubt.reason = NULL;
     }

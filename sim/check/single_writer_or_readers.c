@@ -197,7 +197,9 @@ static bool step(void *state, const world *w, const record *r, finding *v)
 static void finish(void *state, const world *w, finding *result)
 {
     sharing *self = state;
-    check_node(self, w, result);
+    if (!safety_end(state)->cuts_event) {
+        check_node(self, w, result);
+    }
     result->is_empty = !self->has_writer;
 }
 

@@ -93,25 +93,37 @@ static const export_verdict *recorded(const checking *c, const char *name)
     return NULL;
 }
 
-/* Processes and functions for on() or call() do not run here. If a property of the scenario reads
- * their variables, its verdict says nothing about the run. */
+/* A property of the scenario cannot decide more than in the live run: a trace does not show that a
+ * function has failed, or that the run was halted. And processes and functions for on() or call()
+ * do not run here. If the property reads their variables, its verdict says nothing about the run. */
 static void withdraw_contradictions(checking *c)
 {
+    static const char differs[] =
+        "the function gives another verdict than in the live run; does it read a variable that "
+        "another function changes? A trace does not contain such variables";
     for (guint i = 0; i < c->verdicts->len; i++) {
         run_verdict *v = &g_array_index(c->verdicts, run_verdict, i);
         const export_verdict *then = recorded(c, v->property->name);
-        if (scenario_owns(v->property) && then && then->verdict != v->finding.verdict &&
-            then->verdict != VERDICT_INCONCLUSIVE && v->finding.verdict != VERDICT_INCONCLUSIVE) {
+        if (!scenario_owns(v->property) || then == NULL) {
+            continue;
+        }
+        if (then->verdict == VERDICT_INCONCLUSIVE) {
             finding_clear(&v->finding);
             v->finding =
-                (finding){.verdict = VERDICT_INCONCLUSIVE,
-                          .reason = g_strdup(
-                              "the function gives another verdict than in the live run; does "
-                              "it read a variable that another function changes? A trace does "
-                              "not contain such variables")};
-            v->as_expected = verdict_is_expected(v->finding.verdict, v->expected);
+                (finding){VERDICT_INCONCLUSIVE, then->record, then->at, g_strdup(then->reason)};
+        } else if (v->finding.verdict != then->verdict &&
+                   v->finding.verdict != VERDICT_INCONCLUSIVE) {
+            finding_clear(&v->finding);
+            v->finding = (finding){.verdict = VERDICT_INCONCLUSIVE, .reason = g_strdup(differs)};
         }
+        v->as_expected = verdict_is_expected(v->finding.verdict, v->expected);
     }
+}
+
+/* Also true for the copy of an incomplete trace. */
+static bool is_incomplete(const export_end *end)
+{
+    return end->digest[0] == '\0';
 }
 
 static void on_epilogue(void *context)
@@ -127,6 +139,7 @@ static void judge(checking *c)
     const export_end *end = native_end(c->trace);
     run_end how = end_of_status(export_last_status(end));
     how.has_events = end->has_events;
+    how.cuts_event |= is_incomplete(end); /* a frame can end with any record */
     checker_finish(c->checker, c->world, how, c->verdicts);
     withdraw_contradictions(c);
     verdicts_name_processes(c->verdicts, end->names, end->name_count);
@@ -187,8 +200,7 @@ static int report(const checking *c, bool quiet)
     bool same = append_digest(c, text);
     bool written = quiet || cli_print_page(text);
     g_string_free(text, TRUE);
-    bool is_incomplete = end->digest[0] == '\0'; /* also the copy of an incomplete trace */
-    if (!written || c->reading != EXIT_AS_EXPECTED || is_incomplete) {
+    if (!written || c->reading != EXIT_AS_EXPECTED || is_incomplete(end)) {
         return EXIT_FILE;
     }
     if (!same) { /* checksums and records are valid */
@@ -201,8 +213,7 @@ static int report(const checking *c, bool quiet)
     if (error) {
         complain("%s", error->message);
     }
-    if (error &&
-        run_status_outcome(end->status) != OUTCOME_INCONCLUSIVE) { /* else the run is cut */
+    if (error && run_status_outcome(end->status) == OUTCOME_AS_EXPECTED) { /* else it is cut */
         return EXIT_USAGE;
     }
     int status = verdicts_exit_status(end->status, c->verdicts);

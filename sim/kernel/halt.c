@@ -18,6 +18,11 @@ void world_halt(const world *observed)
     }
 }
 
+bool world_is_halted(const world *w)
+{
+    return w->halted;
+}
+
 bool world_allows_effort(const world *observed, uint64_t effort)
 {
     enum { LATE_EFFORT_MAX = 1 << 16 }; /* enough for the rest of a usual event */

@@ -285,6 +285,7 @@ void world_stop(world *w);
  * it is called again. An observer that has no more room can call this, although its world is
  * constant: the records up to here stay the same. */
 void world_halt(const world *w);
+bool world_is_halted(const world *w);
 /* After WORLD_FLOODED: the type that most of the pending messages have. */
 typedef struct message_flood {
     uint64_t pending, messages; /* events; messages of this type */

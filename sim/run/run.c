@@ -220,8 +220,8 @@ static void note_end_of_clients(execution *x)
     }
 }
 
-/* The world was stopped: clients have ended, crashed or cannot continue. */
-static void on_stop(execution *x)
+/* The world was stopped: clients have ended, failed, crashed or cannot continue. */
+static void note_stop(execution *x)
 {
     int64_t progress = session_last_progress(x->session);
     /* A crash after the end of all clients stops the world, but does not prolong their work. */
@@ -229,7 +229,6 @@ static void on_stop(execution *x)
         x->completed_at = world_now(x->session->world);
     }
     note_end_of_clients(x);
-    progress_watch_stopped(&x->progress, x->session);
 }
 
 static int64_t longest_experiment(const scenario *s)
@@ -248,6 +247,7 @@ static bool run_experiment(execution *x, int64_t end)
         int64_t round_end = x->progress.round_end;
         if (!execution_run_until(x, MIN(end, round_end), &status) ||
             (status == WORLD_STOPPED && execution_has_failed(x))) {
+            note_stop(x); /* the last client can have ended in the last event */
             return false;
         }
         if (status == WORLD_EVENTS || (status == WORLD_LIMIT && round_end < end)) {
@@ -266,7 +266,8 @@ static bool run_experiment(execution *x, int64_t end)
         }
         bool complete = session_is_complete(x->session);
         if (status == WORLD_STOPPED) {
-            on_stop(x);
+            note_stop(x);
+            progress_watch_stopped(&x->progress, x->session);
         }
         if (status != WORLD_STOPPED && (status == WORLD_IDLE || end == longest)) {
             return true;
@@ -506,6 +507,7 @@ static void finish(execution *x)
         r->status = cuts_servers ? RUN_SHORT : r->status;
         run_end end = end_of_status(r->status);
         end.has_events = !r->no_events_left;
+        end.cuts_event |= world_is_halted(w);
         bool had_error = scenario_callback_error(x->scenario) != NULL;
         checker_finish(x->checker, w, end, r->verdicts);
         name_processes(x->scenario, r->verdicts);

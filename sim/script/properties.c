@@ -10,7 +10,8 @@
  *
  * What the function returns decides about a run that ended too early. With a record, something has
  * happened that must not happen, which no rest of the run can change: violated. Without one, or if
- * the property is declared as `liveness`, something has not happened yet: inconclusive.
+ * the property is declared as `liveness`, something has not happened yet: inconclusive. So is a
+ * run that ends within an event, because the function sees a state that no complete event leaves.
  */
 #include "sandbox/sandbox.h"
 #include "script/history.h"
@@ -222,7 +223,7 @@ static finding find_at_end(own_check *c, const world *w, run_end end)
     if (a.reason == NULL) {
         return (finding){.verdict = VERDICT_HOLDS};
     }
-    if (a.shown && !c->of->head.liveness) {
+    if (a.shown && !c->of->head.liveness && !end.cuts_event) {
         return (finding){VERDICT_VIOLATED, a.shown->number, a.shown->at,
                          g_string_free(sentence_at(&a, a.shown->at), FALSE)};
     }
