@@ -95,7 +95,7 @@ static const export_verdict *recorded(const checking *c, const char *name)
 
 /* A property of the scenario cannot decide more than in the live run: a trace does not show that a
  * function has failed, or that the run was halted. And processes and functions for on() or call()
- * do not run here. If the property reads their variables, its verdict says nothing about the run. */
+ * do not run here. If the property reads their variables, its verdict says nothing. */
 static void withdraw_contradictions(checking *c)
 {
     static const char differs[] =

@@ -84,8 +84,8 @@ static segment cut(const drawing *d, const message_arrow *message, segment path)
 }
 
 /* The width of the whole arrow, if a message that was lost at its start had arrived. The median can
- * be that of messages that waited at a paused node, so the latency of the link is a limit. So is the
- * end of a cut or partition: a cross after it would contradict the figure. */
+ * be that of messages that waited at a paused node, so the latency of the link is a limit. So is
+ * the end of a cut or partition: a cross after it would contradict the figure. */
 static int64_t limit_lost_width(const drawing *d, const message_arrow *message, int64_t width)
 {
     const picture *p = d->picture;
