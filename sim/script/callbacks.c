@@ -245,6 +245,9 @@ static int make_state(lua_State *L)
     if (found.fields == NULL) {
         fail_field(L, w, &field);
     }
+    if (script_of(L)->is_judging) {
+        run_reads_field(L, who, found);
+    }
     const void *block = state_field_block(L, w, who, found);
     sandbox_charge(L, 1 + found.index);
     push_state(L, w, block, found.fields, found.index);
@@ -257,7 +260,9 @@ static int make_state(lua_State *L)
 /* now(): simulated time. */
 static int make_now(lua_State *L)
 {
-    quantity_push(L, (quantity){DIMENSION_DURATION, world_now(running(L, "now")->world)});
+    const world *w = running(L, "now")->world;
+    searched_reads_time(L, "the time with now()");
+    quantity_push(L, (quantity){DIMENSION_DURATION, world_now(w)});
     return 1;
 }
 

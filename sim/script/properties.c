@@ -83,6 +83,7 @@ static int ask_function(lua_State *L)
                 of->head.name, describe(L, -1, found));
     }
     if (lua_isnil(L, -2)) {
+        searched_finds_nothing(of->script);
         return 0;
     }
     if (lua_type(L, -2) != LUA_TSTRING) {

@@ -231,7 +231,7 @@ static int record_get(lua_State *L, const script *s, const operation_entry *entr
                         "with this name; choose another name for the field",
                         name, entry->message->name);
             }
-            if (fields[i].type == DASIM_TIME) {
+            if (field_is_from_clock(&fields[i])) {
                 searched_reads_time(L, "a time");
             }
             push_field(L, FIELDS_OF_OPERATION, fields, i, history_body(s->history, entry),
@@ -279,17 +279,23 @@ static int nodes_get(lua_State *L, const script *s)
     return 1;
 }
 
-static int state_get(lua_State *L, script *s, uint32_t node, state_field f)
+void run_reads_field(lua_State *L, uint32_t node, state_field f)
 {
+    script *s = script_of(L);
     if (!world_has_states(s->world) || s->hides_states) {
         s->lacks_states = true;
         fail_at(L, line_of_caller(L), "the trace does not contain the states of the nodes");
     }
     case_reads_field(s, node, f.component, f.is_stable, f.fields, f.index);
     searched_reads_nodes(s);
-    if (f.fields[f.index].type == DASIM_TIME && s->asked == NULL) {
+    if (field_is_from_clock(&f.fields[f.index])) {
         searched_reads_time(L, "a time of a node");
     }
+}
+
+static int state_get(lua_State *L, script *s, uint32_t node, state_field f)
+{
+    run_reads_field(L, node, f);
     if (f.is_stable || world_is_up(s->world, node)) {
         push_field(L, 2 * f.component + f.is_stable, f.fields, f.index,
                    state_field_block(L, s->world, node, f), SIZE_MAX);
@@ -435,6 +441,7 @@ static int as_text(lua_State *L)
         lua_pushfstring(L, "node %d", (int)p.index);
     } else if (p.kind == PART_RECORD) {
         const operation_entry *entry = history_at(judging(L)->history, p.index);
+        searched_prints_time(L);
         lua_pushfstring(L, "%s of node %d at %s", entry->message->name, (int)entry->node,
                         duration_format(entry->at).text);
     } else {

@@ -516,6 +516,10 @@ void searched_reads_operation(script *s, const char *name); /* NULL: all operati
 void searched_reads_nodes(script *s);
 /* Raises an error. `what`: "the time of an operation". */
 void searched_reads_time(lua_State *L, const char *what);
+/* A text with a time can be part of the reason for a violation, which a run repeats. But if the
+ * function then finds nothing, it can have decided by this text: that counts as such an error. */
+void searched_prints_time(lua_State *L);
+void searched_finds_nothing(script *s);
 /* The last function has raised such an error, or any error although the run can go on. */
 bool searched_is_undecided(const script *s);
 bool searched_is_replaying(const script *s);
@@ -542,6 +546,9 @@ const char *name_as_written(lua_State *L, const char *algorithm);
 /* `name` is "FIELD" or "ALGORITHM.FIELD". Fails if two algorithms have the field. If the stack has
  * one algorithm twice, the higher component counts. */
 state_field state_field_find(lua_State *L, const world_config *config, const char *name);
+/* A function of property(), measure() or `reach` reads this field. Raises an error if a trace or a
+ * search does not know its value. */
+void run_reads_field(lua_State *L, uint32_t node, state_field f);
 /* 0 for values of nodes or resources and for a single value, 1 for a list. */
 int field_first_index(const dasim_field *field);
 /* Pushes the value of a field of a message or a state. */

@@ -14,6 +14,7 @@ struct searched {
     bool all_operations;   /* or even all */
     property_phase phase;
     property_needs needs; /* of the last function */
+    int printing_line;    /* where it has made a text with a time; 0: it has not */
     char reason[200];
 };
 
@@ -40,6 +41,7 @@ void searched_begin_function(script *s)
 {
     if (s->searched) {
         s->searched->needs = (property_needs){0};
+        s->searched->printing_line = 0;
     }
 }
 
@@ -62,15 +64,35 @@ void searched_reads_nodes(script *s)
     }
 }
 
+static void give_reason(searched *of, int line, const char *what)
+{
+    g_snprintf(of->reason, sizeof of->reason,
+               "line %d reads %s, which a search through all runs does not know", line, what);
+    of->needs.reason = of->reason;
+}
+
 void searched_reads_time(lua_State *L, const char *what)
+{
+    const script *s = script_of(L);
+    if (s->searched && s->is_judging && s->asked == NULL) {
+        give_reason(s->searched, line_of_caller(L), what);
+        fail_at(L, line_of_caller(L), "%s", s->searched->reason);
+    }
+}
+
+void searched_prints_time(lua_State *L)
 {
     searched *of = script_of(L)->searched;
     if (of) {
-        g_snprintf(of->reason, sizeof of->reason,
-                   "line %d reads %s, which a search through all runs does not know",
-                   line_of_caller(L), what);
-        of->needs.reason = of->reason;
-        fail_at(L, line_of_caller(L), "%s", of->reason);
+        of->printing_line = line_of_caller(L);
+    }
+}
+
+void searched_finds_nothing(script *s)
+{
+    if (s->searched && s->searched->printing_line > 0) {
+        give_reason(s->searched, s->searched->printing_line,
+                    "the time of an operation with tostring()");
     }
 }
 
