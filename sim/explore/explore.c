@@ -67,7 +67,7 @@ static bool check_nodes(const exploration *x, GError **error)
                    s->world.nodes, SEARCH_NODES_MAX);
         return refuse(s, error, "nodes", text);
     }
-    if (x->options.crash_nodes >> s->world.nodes != 0) {
+    if ((x->options.crash_nodes | x->options.restart_nodes) >> s->world.nodes != 0) {
         return refuse(s, error, "nodes", "--faults names a node that does not exist");
     }
     if (scenario_calls_back(s)) {

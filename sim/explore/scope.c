@@ -30,17 +30,17 @@ static uint32_t *count_of(exploration *x, size_t kind)
 }
 
 /* "1 2": the nodes that can crash. */
-static bool take_nodes(exploration *x, const char *text)
+static bool take_nodes(uint64_t *nodes, const char *text)
 {
     char **ids = g_strsplit(text, " ", -1);
     guint64 id = 0;
     bool fine = true;
     for (char **next = ids; *next && fine; next++) {
         fine = g_ascii_string_to_unsigned(*next, 10, 0, 63, &id, NULL);
-        x->options.crash_nodes |= fine ? UINT64_C(1) << id : 0;
+        *nodes |= fine ? UINT64_C(1) << id : 0;
     }
     g_strfreev(ids);
-    return fine && x->options.crash_nodes != 0;
+    return fine && *nodes != 0;
 }
 
 /* "for 20ms": how long a pause is at most. */
@@ -56,9 +56,11 @@ static bool take_pause(exploration *x, const char *text)
 /* What follows the number: "crash 1 of 1 2", "pause 1 for 20ms". */
 static bool take_rest(exploration *x, char **words)
 {
+    uint64_t *nodes = g_str_equal(words[0], "crash")     ? &x->options.crash_nodes
+                      : g_str_equal(words[0], "restart") ? &x->options.restart_nodes
+                                                         : NULL;
     return words[2] == NULL ||
-           (words[3] && (g_str_equal(words[0], "crash") || g_str_equal(words[0], "restart")) &&
-            g_str_equal(words[2], "of") && take_nodes(x, words[3])) ||
+           (words[3] && nodes && g_str_equal(words[2], "of") && take_nodes(nodes, words[3])) ||
            (words[3] && g_str_equal(words[0], "pause") && g_str_equal(words[2], "for") &&
             take_pause(x, words[3]));
 }
@@ -101,14 +103,31 @@ bool explore_faults(exploration *x, const char *text, GError **error)
     return fine;
 }
 
-static void append_crash_nodes(const exploration *x, GString *text)
+static void append_nodes(const exploration *x, uint64_t nodes, GString *text)
 {
     const char *separator = " among nodes ";
     for (uint32_t i = 0; i < x->config.nodes; i++) {
-        if (x->options.crash_nodes >> i & 1) {
+        if (nodes >> i & 1) {
             g_string_append_printf(text, "%s%" PRIu32, separator, i);
             separator = ", ";
         }
+    }
+}
+
+/* After the numbers of the faults. */
+static void append_crashes(const exploration *x, GString *text)
+{
+    const search_options *o = &x->options;
+    if (o->restarts == 0) {
+        append_nodes(x, o->crash_nodes, text);
+        g_string_append(text, o->crashes > 0 ? "; crashed nodes stay down" : "");
+        return;
+    }
+    append_nodes(x, o->restart_nodes, text);
+    if (o->crashes > o->restarts && o->crash_nodes != o->restart_nodes) {
+        g_string_append(text, "; crashes without a restart are");
+        g_string_append(text, o->crash_nodes == 0 ? " among all nodes" : "");
+        append_nodes(x, o->crash_nodes, text);
     }
 }
 
@@ -209,10 +228,7 @@ void explore_append_bounds(const exploration *x, GString *text)
             g_string_append_printf(text, " of at most %s", duration_format(x->pause).text);
         }
     }
-    append_crash_nodes(x, text);
-    g_string_append(text, x->options.crashes > 0 && x->options.restarts == 0
-                              ? "; crashed nodes stay down"
-                              : "");
+    append_crashes(x, text);
     append_broken(x, text);
     g_string_append(text, x->options.calls_elections
                               ? "; each node without a leader calls an election"

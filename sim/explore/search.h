@@ -29,7 +29,8 @@ typedef struct search_options {
      * late. */
     uint32_t losses, duplicates, crashes, pauses;
     uint32_t restarts;    /* after so many of the crashes, a node starts again, at any moment */
-    uint64_t crash_nodes; /* bit n: node n can crash; 0: each node can */
+    /* Bit n: node n can have a crash without a restart, or one with a restart; 0: each node can. */
+    uint64_t crash_nodes, restart_nodes;
     bool fifo;            /* messages of a channel arrive in their order */
     bool is_anonymous;    /* messages do not say who has sent them; not `fifo`, and without times */
     bool keeps;           /* a message can arrive any number of times; not `fifo` */

@@ -168,30 +168,57 @@ static void end_within(successors *s, search_end end, uint32_t input, fate f, ui
 /* Bits of the faults in the row. */
 enum { LOSSES = 0, DUPLICATES = 6, CRASHES = 12, PAUSES = 18, RESTARTS = 24 };
 
-static bool is_left(const successors *s, uint32_t fault)
+static uint32_t left_of(const successors *s, uint32_t fault)
 {
     return s->row.numbers[row_faults(&s->row)] >> fault & FAULTS_MAX;
 }
 
-static bool can_restart(const successors *s, const node_view *v)
+static bool is_left(const successors *s, uint32_t fault)
 {
-    return !v->is_up && is_left(s, RESTARTS);
+    return left_of(s, fault) > 0;
 }
 
-static bool can_crash(const successors *s, uint32_t node)
-{
-    uint64_t nodes = s->options->crash_nodes;
-    return is_left(s, CRASHES) && (nodes == 0 || (nodes >> node & 1));
-}
-
-/* Are so few nodes down that all their crashes can be those without a restart? */
-static bool can_stay_down(const successors *s)
+/* A bit for each of the first `count` nodes that is down. */
+static uint32_t down_nodes(const successors *s, uint32_t count)
 {
     uint32_t down = 0;
-    for (uint32_t i = 0; i < s->row.n; i++) {
-        down += !node_steps_view(s->nodes, s->row.numbers[i])->is_up;
+    for (uint32_t i = 0; i < count; i++) {
+        down |= (uint32_t)!node_steps_view(s->nodes, s->row.numbers[i])->is_up << i;
     }
-    return down + s->options->restarts <= s->options->crashes;
+    return down;
+}
+
+/* Those of `nodes` that the list of a fault does not allow. */
+static uint32_t not_among(uint32_t nodes, uint64_t list)
+{
+    return list == 0 ? 0 : nodes & ~(uint32_t)list;
+}
+
+/* Each node that is down needs a fault of its own whose list allows it: a crash without a restart,
+ * or one of the `restarts` that are left. Which one it is stays open as long as possible. */
+static bool can_be_down(const search_options *o, uint32_t down, uint32_t restarts)
+{
+    const uint32_t must_stay = not_among(down, o->restart_nodes),
+                   must_restart = not_among(down, o->crash_nodes), stay = o->crashes - o->restarts;
+    return (must_stay & must_restart) == 0 && (uint32_t)__builtin_popcount(must_stay) <= stay &&
+           (uint32_t)__builtin_popcount(must_restart) <= restarts &&
+           (uint32_t)__builtin_popcount(down) <= stay + restarts;
+}
+
+static bool can_restart(const successors *s, uint32_t node, const node_view *v)
+{
+    return !v->is_up && is_left(s, RESTARTS) && !not_among(1u << node, s->options->restart_nodes) &&
+           can_be_down(s->options, down_nodes(s, s->row.n) & ~(1u << node),
+                       left_of(s, RESTARTS) - 1);
+}
+
+/* Can the node crash at this input? Nodes boot in the order of their IDs. */
+static bool can_crash(const successors *s, uint32_t node, uint32_t input)
+{
+    return is_left(s, CRASHES) &&
+           can_be_down(s->options,
+                       down_nodes(s, input == INPUT_BOOT ? node : s->row.n) | 1u << node,
+                       left_of(s, RESTARTS) - (input == INPUT_RESTART));
 }
 
 static uint32_t left_after(const successors *s, uint32_t fault)
@@ -207,7 +234,7 @@ static void use(successors *s, uint32_t fault)
 static bool can_crash_in(successors *s, uint32_t input)
 {
     const uint32_t node = s->row.numbers[s->node];
-    return can_crash(s, s->node) && !is_over(s) &&
+    return can_crash(s, s->node, input) && !is_over(s) &&
            (input >= INPUT_BOOT || node_steps_accepts(s->nodes, node, input));
 }
 
@@ -502,10 +529,10 @@ static void step_node(successors *s, uint32_t node)
     if (s->has_own && !is_over(s)) {
         instant_begin(s, node);
     }
-    if (can_restart(s, &v) && !is_over(s)) {
+    if (can_restart(s, node, &v) && !is_over(s)) {
         restart(s);
     }
-    if (v.is_up && can_crash(s, node) && !is_over(s)) {
+    if (v.is_up && can_crash(s, node, INPUT_CRASH) && !is_over(s)) {
         take_input(s, INPUT_CRASH, row_faults(&s->row), left_after(s, CRASHES));
     }
     if (v.is_up && !v.is_paused && is_timed(s) && is_left(s, PAUSES) && !is_over(s)) {
@@ -545,7 +572,7 @@ static interval next_event(successors *s)
             continue;
         }
         next = interval_sooner(next, (interval){until, until});
-        next.min = calls_election(s, i) || can_restart(s, v) ? 0 : next.min;
+        next.min = calls_election(s, i) || can_restart(s, i, v) ? 0 : next.min;
         next = v->action != 0 ? interval_sooner(next, v->client) : next;
         for (uint32_t from = 0; from < s->row.n; from++) {
             uint32_t place = row_channel(&s->row, from, i);
@@ -612,7 +639,7 @@ void successors_find(successors *s, uint32_t state)
     s->state = state;
     s->events = 0;
     s->has_requests = false;
-    s->can_stay_down = is_left(s, RESTARTS) && can_stay_down(s);
+    s->can_stay_down = is_left(s, RESTARTS) && can_be_down(s->options, down_nodes(s, s->row.n), 0);
     if (step_alone(s)) {
         return;
     }

@@ -624,7 +624,9 @@ static void step_again(plain *p, const plain_state *from, uint32_t node, bool le
 
 static bool can_crash(const plain *p, const plain_state *from, uint32_t node)
 {
-    uint64_t nodes = p->options->crash_nodes ? p->options->crash_nodes : UINT64_MAX;
+    /* No comparison has a list of nodes together with both kinds of crashes. */
+    uint64_t nodes = p->options->crash_nodes | p->options->restart_nodes;
+    nodes = nodes ? nodes : UINT64_MAX;
     return from->nodes[node].is_up && from->crashes > 0 && (nodes >> node & 1);
 }
 
