@@ -456,11 +456,25 @@ static void prepare(search *x, uint32_t component)
     }
 }
 
+/* Has a step that is no fault, and in which no time passes, led to a state after the start? */
+static bool has_event(const search *x)
+{
+    bool has = false;
+    for (guint i = x->begun + x->starts + 1; i < x->found.origins->len && !has; i++) {
+        const origin *o = &g_array_index(x->found.origins, origin, i);
+        has = (o->fate == FATE_ARRIVES || o->fate == FATE_FIRST) && !input_is_time(o->input) &&
+              o->input != INPUT_CRASH && o->input != INPUT_RESTART && o->input != INPUT_PAUSE &&
+              o->input != INPUT_RESUME;
+    }
+    return has;
+}
+
 static void count(const search *x, search_result *result)
 {
     const found_states *f = &x->found;
     result->may_repeat = f->may_repeat;
     result->is_bounded = f->is_bounded;
+    result->is_idle = f->is_bounded && !has_event(x);
     result->states = found_states_count(f) - x->begun;
     result->transitions = f->steps;
     result->starts = x->starts;
