@@ -13,9 +13,6 @@
 /* For world_choose(); README.md says which numbers are in use. */
 enum { PURPOSE_START = PURPOSE_DRIVER + 8, PURPOSE_THINK, PURPOSE_PICK, PURPOSE_WRITE };
 
-/* The values of a node begin at (ID + 1) times this number. */
-static const uint64_t values_of_a_node = 1000000000;
-
 typedef enum client_phase {
     PHASE_OFF,      /* the node is down or has no client */
     PHASE_THINKING, /* until its alarm */
@@ -85,7 +82,7 @@ static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
     c->op = draw_is_write(self, w, node, c) ? DASIM_WRITE : DASIM_READ;
     dasim_access access = {.object = c->object};
     if (c->op == DASIM_WRITE) {
-        access.value = (node + 1) * values_of_a_node + ++c->writes;
+        access.value = memory_clients_value(node, ++c->writes);
     }
     bool accepted = self->component < STACK_MAX &&
                     world_request(w, node, self->component, c->op, &access, sizeof access);

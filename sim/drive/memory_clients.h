@@ -22,6 +22,12 @@ typedef struct memory_config {
     uint32_t object; /* for PICK_FIXED */
 } memory_config;
 
+/* The value of the first, second, ... write of a node. */
+static inline uint64_t memory_clients_value(uint32_t node, uint64_t nth)
+{
+    return (node + 1) * UINT64_C(1000000000) + nth;
+}
+
 /* Registers a driver. `config` is a memory_config; it is copied, but not what it points to. */
 client_load *memory_clients_make(world *w, const void *config);
 bool memory_clients_has_client(const void *config, uint32_t node);

@@ -16,7 +16,8 @@ typedef struct client_action {
     uint32_t size;          /* of the argument */
     uint32_t same;          /* the answer begins with so many bytes of the argument */
     uint32_t resource, acquires, releases; /* of a lock; the others are 0 or 1 */
-    uint32_t is_other; /* 1: the client does this, or the action before it, but not both */
+    uint16_t is_other; /* 1: the client does this, or the action before it, but not both */
+    uint16_t skips;    /* afterwards it leaves out so many actions after client_program_after() */
     interval wait;     /* `time` in ticks; any time if times do not matter */
     time_bounds time; /* from the end of the action before, or the start of the node, to this one */
     time_bounds gap;  /* it can be later than `time.max` by `min`, but never by more than `max` */

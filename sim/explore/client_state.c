@@ -16,7 +16,7 @@ static void go_to(client *c, const client_program *p, uint32_t action)
 /* An action has ended. */
 static void go_on(client *c, const client_program *p)
 {
-    uint32_t next = client_program_after(p, c->next);
+    uint32_t next = client_program_after(p, c->next) + p->actions[c->next].skips;
     c->waits = 0;
     if (next < p->count) {
         go_to(c, p, next);

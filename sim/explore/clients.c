@@ -143,15 +143,10 @@ static const char *read_lock_clients(const scenario *s, const world *w, uint32_t
 
 /* ------------------------------------------------------------------------------------- memory */
 
-/* Every value is written once, so a read shows which write it has seen. */
-static uint64_t value_of(uint32_t node, uint64_t access)
-{
-    return (node + 1) * UINT64_C(100) + access + 1;
-}
-
-/* One access: a read or a write of any object, as far as the scenario allows both. */
+/* One access: a read or a write of any object, as far as the scenario allows both. `written`: the
+ * number of writes before it, on which the value depends. */
 static void add_access(GArray *actions, const world *w, const memory_config *c, uint32_t node,
-                       uint64_t access)
+                       uint64_t access, uint64_t written)
 {
     uint32_t objects = world_config_of(w)->resources;
     uint32_t first = c->pick == PICK_FIXED         ? c->object
@@ -164,10 +159,25 @@ static void add_access(GArray *actions, const world *w, const memory_config *c, 
         if (writes ? c->writes > 0 : c->writes < UINT64_MAX) {
             client_action a =
                 access_action(w, writes ? DASIM_WRITE : DASIM_READ, first + i / 2,
-                              writes ? value_of(node, access) : 0, bounds_of(&c->think));
+                              writes ? memory_clients_value(node, written + 1) : 0, bounds_of(&c->think));
             a.is_other = is_other;
             is_other = true;
             g_array_append_val(actions, a);
+        }
+    }
+}
+
+/* If an access can be a read or a write, the program has it once for each number of writes before:
+ * 0, 1, ... So a read skips `access` of these copies, and a write skips one more. */
+static void add_copies(GArray *actions, const world *w, const memory_config *c, uint32_t node,
+                       uint64_t access)
+{
+    for (uint64_t written = 0; written <= access; written++) {
+        const guint first = actions->len;
+        add_access(actions, w, c, node, access, written);
+        for (guint i = first; i < actions->len; i++) {
+            client_action *a = &g_array_index(actions, client_action, i);
+            a->skips = (uint16_t)((access + (a->op == DASIM_WRITE)) * (actions->len - first));
         }
     }
 }
@@ -184,7 +194,11 @@ static const char *read_memory_clients(const scenario *s, const world *w, uint32
         if (memory_clients_has_client(c, i)) {
             GArray *actions = new_actions();
             for (uint64_t k = 0; k < count; k++) {
-                add_access(actions, w, c, i, k);
+                if (c->writes > 0 && c->writes < UINT64_MAX) {
+                    add_copies(actions, w, c, i, k);
+                } else {
+                    add_access(actions, w, c, i, k, k);
+                }
             }
             set_program(&programs[i], actions, 1);
             programs[i].start = bounds_of(&c->start);

@@ -164,6 +164,7 @@ static void go_on(const plain *p, plain_node *n)
     while (next < program->count && program->actions[next].is_other) {
         next++;
     }
+    next = MIN(next + program->actions[n->action].skips, program->count);
     n->rounds_left -= next == program->count;
     go_to(p, n, next == program->count ? program->again : next);
 }
