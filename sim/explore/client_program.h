@@ -50,6 +50,7 @@ typedef struct client_program {
     bool has_entries; /* if it loses a resource, it begins the entry again; else it continues */
     bool reacts_to_loss;   /* then it does something else than `actions` */
     bool reads_token;      /* a fencing token changes its variables, or what it does */
+    bool remembers_reads;  /* `reads` of its client lasts until the next request */
     client_return returns; /* when its node starts again after a crash */
     time_bounds start;     /* before the time of the first action; 0: none */
     interval first;        /* both together, in ticks, if there is a `start` */

@@ -45,6 +45,7 @@ void client_stop(client *c, const client_program *p, bool restarts)
 {
     const client before = *c;
     *c = (client){.id = c->id, .wait = any_time, .led = c->led, .order = c->order};
+    c->reads = restarts && p && p->remembers_reads ? before.reads : 0;
     if (restarts && p && p->returns != RETURN_NEVER) {
         c->rounds = before.rounds;
     }
@@ -81,7 +82,7 @@ bool client_act(client *c, const client_program *p, uint32_t action)
     uint32_t bit = UINT32_C(1) << a->resource;
     bool has_lost = a->releases && !(c->held & bit);
     c->held &= a->releases ? ~bit : UINT32_MAX;
-    c->reads &= a->releases ? ~bit : UINT32_MAX;
+    c->reads &= a->acquires || (a->releases && !p->remembers_reads) ? ~bit : UINT32_MAX;
     c->reads |= client_action_reads(a) ? bit : 0;
     c->next = action;
     if (a->answer != 0) {
@@ -105,7 +106,7 @@ void client_hear_lock(client *c, const client_program *p, uint32_t op, uint32_t 
         go_on(c, p);
     } else if (op == DASIM_LOST && (c->held & bit)) {
         c->held &= ~bit;
-        c->reads &= ~bit;
+        c->reads &= p->remembers_reads ? UINT32_MAX : ~bit;
         if (p->has_entries) {
             go_to(c, p, 0);
         }
@@ -118,8 +119,10 @@ void client_note_stray_grant(client *c, uint32_t op, uint32_t resource, uint32_t
     if (op == DASIM_GRANTED) {
         c->is_granted_twice |= ((held_before | c->stray) & bit) != 0;
         c->stray |= bit & ~c->held;
+        c->stray_reads |= bit & ~c->held & c->reads;
     } else if (op == DASIM_LOST) {
         c->stray &= ~bit;
+        c->stray_reads &= ~bit;
     }
 }
 

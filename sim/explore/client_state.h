@@ -18,6 +18,7 @@ typedef struct client {
     uint32_t held;             /* a bit for each resource */
     uint32_t reads;            /* the same for those that it holds or requests as a reader */
     uint32_t stray;            /* the same for those that it was granted without a request */
+    uint32_t stray_reads;      /* those of `stray` that it holds as a reader */
     uint32_t is_granted_twice; /* 1: it was granted a resource that it already had */
     uint32_t waits;            /* 1: for the answer to its request */
     interval wait;             /* until it acts */

@@ -416,10 +416,28 @@ static bool must_see_nodes(const exploration *x)
            (x->result.omissions & (OMITS_OWN_CLIENT | (reads_order ? OMITS_OWN_ORDER : 0)));
 }
 
+/* A grant without a request makes a reader if the last request was to read. To remember this makes
+ * more states different, so clients do so only after such a grant may have caused a violation.
+ * Returns true if they begin with it now. */
+static bool remember_readers(exploration *x)
+{
+    bool begins = false;
+    const bool matters = x->result.end == SEARCH_OVERLAP && x->result.has_extra_grants;
+    for (uint32_t i = 0; matters && i < x->config.nodes; i++) {
+        client_program *p = &x->clients[i];
+        for (uint32_t k = 0; k < p->count && !p->remembers_reads; k++) {
+            p->remembers_reads = client_action_reads(&p->actions[k]);
+            begins |= p->remembers_reads;
+        }
+    }
+    return begins;
+}
+
 /* Searches with other times until they fit the scenario. */
 static bool finish_search(exploration *x, GError **error)
 {
-    while (x->result.end == SEARCH_PROBLEM || x->result.end == SEARCH_AGAIN || must_see_nodes(x)) {
+    while (x->result.end == SEARCH_PROBLEM || x->result.end == SEARCH_AGAIN || must_see_nodes(x) ||
+           remember_readers(x)) {
         x->options.sees_nodes |= must_see_nodes(x);
         if (x->result.end == SEARCH_PROBLEM && !adapt_times(x, error)) {
             return false;

@@ -44,6 +44,7 @@ typedef struct node_view {
     uint32_t held;    /* a bit for each resource that the client holds */
     uint32_t reads;   /* the same for those that it holds or requests as a reader */
     uint32_t stray;   /* the same for those that it was granted without a request */
+    uint32_t writes;  /* those of `held` and `stray` that it does not hold as a reader */
     uint32_t action;  /* node_input: what the client does next; 0: nothing, or it waits */
     uint32_t actions; /* it does one of so many inputs, from `action` on */
     uint32_t current; /* index in its program: what it does next, or for which answer it waits */

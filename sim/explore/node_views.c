@@ -51,6 +51,7 @@ static void view_client(const node_steps *s, node_view *view)
     view->held = view->is_up ? c->held : 0;
     view->reads = c->reads;
     view->stray = c->stray;
+    view->writes = (view->held & ~c->reads) | (c->stray & ~c->stray_reads);
     view->is_granted_twice = c->is_granted_twice;
 }
 

@@ -332,7 +332,7 @@ static bool has_overlap(const node_steps *s, const uint32_t *row, uint32_t n)
         const node_view *v = node_steps_view(s, row[i]);
         twice |= held & (v->held | v->stray);
         held |= v->held | v->stray;
-        written |= (v->held & ~v->reads) | v->stray;
+        written |= v->writes;
     }
     return (twice & written) != 0;
 }
