@@ -32,20 +32,28 @@ static const char *latency_of(const scenario *s, const world *w, uint32_t from, 
 
 /* --------------------------------------------------------------------------------------- ticks */
 
+/* The highest power of ten that divides the value. */
+static int64_t unit_of(int64_t value)
+{
+    int64_t unit = 1;
+    while (value / unit % 10 == 0) {
+        unit *= 10;
+    }
+    return unit;
+}
+
 /* The last digits of the value make the tick short, so they are not rounded. */
 static void give_reason(times *t, const char *name, int64_t value)
 {
     char exact[32];
-    int64_t digits = value;
-    while (digits % 10 == 0) {
-        digits /= 10;
-    }
+    const int64_t digits = value / unit_of(value);
     quantity_format((quantity){DIMENSION_DURATION, value}, exact);
     g_snprintf(t->reason, sizeof t->reason, "%s %s", name,
                digits < 1000 ? duration_format(value).text : exact);
 }
 
-void times_add(times *t, int64_t value, const char *name)
+/* A value that is the tick explains it best; a value that is rounder than the tick does not. */
+static void divide(times *t, int64_t value, const char *name)
 {
     if (value <= 0 || value == INT64_MAX) {
         return;
@@ -56,17 +64,39 @@ void times_add(times *t, int64_t value, const char *name)
         a = b;
         b = rest;
     }
-    if (a != t->tick || a == value) { /* a value that is the tick explains it best */
-        t->tick = a;
+    if (a == value || (a != t->tick && unit_of(value) == unit_of(a))) {
         give_reason(t, name, value);
     }
-    t->longest = MAX(t->longest, value);
+    t->tick = a;
+}
+
+void times_add(times *t, int64_t value, const char *name)
+{
+    divide(t, value, name);
+    t->longest = value < INT64_MAX ? MAX(t->longest, value) : t->longest;
 }
 
 static void add_bounds(times *t, const time_bounds *b, const char *name)
 {
     times_add(t, b->min, name);
     times_add(t, b->max, name);
+}
+
+/* The scenario contains the times of single requests, and not the times between them. */
+static void add_client(times *t, const client_program *p)
+{
+    int64_t at = 0;
+    add_bounds(t, &p->start, "start");
+    for (uint32_t k = 0; k < p->count; k++) {
+        const client_action *a = &p->actions[k];
+        if (p->returns == RETURN_APART) {
+            at += a->time.min;
+            divide(t, at, "a request at");
+            t->longest = MAX(t->longest, a->time.min);
+        } else {
+            add_bounds(t, &a->time, a->name);
+        }
+    }
 }
 
 static void add_params(times *t, const scenario *s)
@@ -131,10 +161,7 @@ const char *times_read(times *t, const scenario *s, const world *w, const client
         }
     }
     for (uint32_t i = 0; i < n; i++) {
-        add_bounds(t, &clients[i].start, "start");
-        for (uint32_t k = 0; k < clients[i].count; k++) {
-            add_bounds(t, &clients[i].actions[k].time, clients[i].actions[k].name);
-        }
+        add_client(t, &clients[i]);
     }
     for (uint32_t i = 0; i < t->links; i++) {
         if (i / n != i % n) {
