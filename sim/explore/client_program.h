@@ -62,6 +62,12 @@ static inline bool client_action_reads(const client_action *a)
     return a->acquires && a->op == DASIM_ACQUIRE_SHARED;
 }
 
+/* Is the action a request of `lock_clients` without a limit of entries? */
+static inline bool client_is_endless_request(const client_program *p, uint32_t action)
+{
+    return p->has_entries && p->rounds == UINT32_MAX && p->actions[action].acquires;
+}
+
 /* The first action after this one and those that the client can do instead. */
 static inline uint32_t client_program_after(const client_program *p, uint32_t index)
 {

@@ -6,6 +6,7 @@
 #include "explore/lock_past.h"
 #include "observe/names.h"
 #include "script/scenario.h"
+#include "text/escape.h"
 
 #include <string.h>
 
@@ -410,9 +411,22 @@ static bool is_violated(property_judge *j, judged *each, bool is_end)
     return is;
 }
 
+/* Has the last function failed? Then its error is no longer one of the scenario. */
+static bool take_error(property_judge *j)
+{
+    GError *error = scenario_take_error(j->scenario);
+    if (error) {
+        g_free(j->words);
+        j->words = visible_text(error->message);
+        g_error_free(error);
+    }
+    return error != NULL;
+}
+
 /* A property with the option `at` reads the nodes only at its records and at the end of a run. What
- * it says of the operations alone stays true, so the search need not wait for the end. */
-const property *judge_state(property_judge *j, uint32_t number, bool is_end, const property *after)
+ * it says of the operations alone stays true, so the search need not wait for the end. `fails` is NULL if an error counts. */
+static const property *first_false(property_judge *j, uint32_t number, bool is_end,
+                                   const property *after, bool *fails)
 {
     if (!judge_needs_nodes(j, number, is_end)) {
         return NULL;
@@ -429,6 +443,9 @@ const property *judge_state(property_judge *j, uint32_t number, bool is_end, con
         }
         bool is_false = each->reason == NULL && is_violated(j, each, is_end);
         bool reads_nodes = needs_of(j, each).nodes;
+        if (fails && take_error(j)) {
+            *fails = is_false = true;
+        }
         is_false &= is_end || !reads_nodes || !scenario_has_moments(each->property);
         if (!reads_nodes && !is_false) {
             *known_of(j, number, i) |= is_end ? HOLDS_AT_END | HOLDS_SO_FAR : HOLDS_SO_FAR;
@@ -438,6 +455,18 @@ const property *judge_state(property_judge *j, uint32_t number, bool is_end, con
         }
     }
     return NULL;
+}
+
+const property *judge_state(property_judge *j, uint32_t number, bool is_end)
+{
+    return first_false(j, number, is_end, NULL, NULL);
+}
+
+const property *judge_possible_end(property_judge *j, uint32_t number, const property *after,
+                                   bool *fails)
+{
+    *fails = false;
+    return first_false(j, number, true, after, scenario_callback_error(j->scenario) ? NULL : fails);
 }
 
 const char *judge_words(const property_judge *j)

@@ -38,9 +38,13 @@ uint32_t judge_after(property_judge *j, uint32_t before, uint32_t fact);
  * nodes are. */
 bool judge_needs_nodes(const property_judge *j, uint32_t number, bool is_end);
 /* The first property that is violated in a run to this state; NULL: none. The world contains the
- * nodes. `is_end`: nothing can happen any more. `after`: only later ones count; NULL: all. */
-const property *judge_state(property_judge *j, uint32_t number, bool is_end, const property *after);
-/* Why that property is false, if it is one of the scenario; otherwise "". */
+ * nodes. `is_end`: nothing can happen any more. */
+const property *judge_state(property_judge *j, uint32_t number, bool is_end);
+/* The same if the run ended here, although it can go on. So a function of the scenario may fail:
+ * then it returns this property, too, and sets `fails`. `after`: only later ones count; NULL: all. */
+const property *judge_possible_end(property_judge *j, uint32_t number, const property *after,
+                                   bool *fails);
+/* Why that property is false, or its error, if it is one of the scenario; otherwise "". */
 const char *judge_words(const property_judge *j);
 /* As judge_state(), for a property that is checked at records. `r`: of judge_selects(), after what
  * has happened before. The world contains the nodes as they are at this record. */

@@ -6,11 +6,13 @@
 #include "explore/state_checks.h"
 #include "explore/step_relay.h"
 #include "explore/successors.h"
+#include "script/scenario.h"
 
 /* A property that is false in a state, but can become true. */
 typedef struct unmet {
     const property *property;
     uint32_t next; /* the number of another one of the same state; 0: none */
+    bool fails;    /* its function fails instead; `words` are the error */
     char words[];  /* judge_words() */
 } unmet;
 
@@ -73,7 +75,7 @@ static search_end judge_run(search *x, bool is_end)
     uint32_t number = x->steps.row.numbers[row_past(&x->steps.row)];
     if (j && judge_needs_nodes(j, number, is_end)) {
         load_nodes(x);
-        x->steps.violated = judge_state(j, number, is_end, NULL);
+        x->steps.violated = judge_state(j, number, is_end);
     }
     return must_begin_again(x) ? SEARCH_AGAIN : x->steps.violated ? SEARCH_JUDGED : SEARCH_COMPLETE;
 }
@@ -89,11 +91,13 @@ static bool note_unmet(search *x, uint32_t state)
     }
     load_nodes(x);
     uint32_t list = 0;
-    for (const property *p = NULL; (p = judge_state(j, number, true, p));) {
+    bool fails;
+    for (const property *p = NULL; (p = judge_possible_end(j, number, p, &fails));) {
         size_t size = sizeof(unmet) + strlen(judge_words(j)) + 1;
         unmet *u = g_malloc0(size);
         u->property = p;
         u->next = list;
+        u->fails = fails;
         strcpy(u->words, judge_words(j));
         list = numbers_of(x->unmets, u, (uint32_t)size);
         g_free(u);
@@ -153,49 +157,104 @@ static const unmet *find_unmet(const search *x, uint32_t state, const property *
     return NULL;
 }
 
-/* As starvation_find(), for runs whose requests stop. Such a run is judged in a state in which it
- * can be at any late time, before and after they stop. No property stays false, but one that is
- * false in such a state does not hold either. */
-static uint32_t find_after_requests(search *x, uint32_t *starved, GArray *cycle)
+/* Lets WAITING_PROPERTY mean that the property is false. Returns false if it never is. */
+static bool select_property(search *x, const property *p)
 {
-    starvation *s = x->found.starvation;
-    bool *before = numbers_count(x->unmets) > 0 ? starvation_late_states(s) : NULL;
-    const bool stops = starvation_stop_requests(s);
-    bool *after = before && stops ? starvation_late_states(s) : NULL;
-    for (uint32_t size, state = 1; before && state < x->unmet_in->len; state++) {
-        uint32_t number = g_array_index(x->unmet_in, uint32_t, state);
-        while (number > 0 && before[state] && (after == NULL || after[state])) {
-            const unmet *u = numbers_bytes(x->unmets, number, &size);
-            judge_leave_out(x->options->judge, u->property,
+    bool is_ever_false = false;
+    for (uint32_t state = 1; state < x->unmet_in->len; state++) {
+        const unmet *u = find_unmet(x, state, p);
+        starvation_set_property(x->found.starvation, state, u && !u->fails);
+        is_ever_false |= u && !u->fails;
+    }
+    return is_ever_false;
+}
+
+/* The property in a state in which a run can be judged; NULL: it is true in all of them. */
+static const unmet *find_final(const search *x, const bool *is_final, const property *p)
+{
+    const unmet *u = NULL;
+    for (uint32_t state = 1; state < x->unmet_in->len && u == NULL; state++) {
+        u = is_final[state] ? find_unmet(x, state, p) : NULL;
+    }
+    return u;
+}
+
+/* Does the cycle have a request that stops at `duration` in a run, but never in the search? */
+static bool needs_duration(const search *x, const GArray *cycle)
+{
+    bool needs = false;
+    for (guint i = 0; i < cycle->len; i++) {
+        const origin *o = &g_array_index(cycle, origin, i);
+        const uint32_t action = input_action(o->input);
+        needs |= action != UINT32_MAX && !origin_can_stop(o) &&
+                 client_is_endless_request(&x->options->clients[o->node], action);
+    }
+    return needs;
+}
+
+/* As starvation_find(), for one property. A property() is for the end of a run. So it may stay
+ * false while clients go on, if it becomes true after they stop. */
+static uint32_t find_cycle_of(search *x, const property *p, const bool *is_final, uint32_t *starved,
+                              GArray *cycle)
+{
+    const bool is_own = scenario_owns(p);
+    if ((is_own && !find_final(x, is_final, p)) || !select_property(x, p)) {
+        return 0;
+    }
+    uint32_t found = starvation_find(x->found.starvation, starved, cycle);
+    if (is_own && *starved == WAITING_PROPERTY && needs_duration(x, cycle)) {
+        judge_leave_out(x->options->judge, p,
+                        "it can stay false while the clients go on, and they do not stop in this "
+                        "search; use --entries");
+        g_array_set_size(cycle, 0);
+        return 0;
+    }
+    return found;
+}
+
+/* No property stays false. But one that is not true where a run can be judged does not hold. */
+static void leave_out_unmet(search *x, const bool *is_final)
+{
+    property_judge *j = x->options->judge;
+    for (uint32_t i = 0; is_final && i < judge_count(j); i++) {
+        const char *reason;
+        const property *p = judge_property(j, i, &reason);
+        const unmet *u = find_final(x, is_final, p);
+        if (u && u->fails) {
+            char *words = g_strconcat("its function fails where a run can stop: ", u->words, NULL);
+            judge_leave_out(j, p, words);
+            g_free(words);
+        } else if (u) {
+            judge_leave_out(j, p,
                             "it can be true and false in turn for ever, so its verdict depends on "
                             "when a run stops");
-            number = u->next;
         }
     }
-    g_free(before);
-    g_free(after);
-    return stops ? starvation_find(s, starved, cycle) : 0;
 }
 
 /* As starvation_find(). If properties are false in turn, none of them stays false, so each
- * has its own search. *p: the property of the last search. */
+ * has its own search. *p: the property of the last search. Then only clients that wait count,
+ * before and after the requests stop. */
 static uint32_t find_cycle(search *x, uint32_t *starved, GArray *cycle, const property **p)
 {
     starvation *s = x->found.starvation;
-    uint32_t found = 0, i = 0,
-             count = numbers_count(x->unmets) > 0 ? judge_count(x->options->judge) : 0;
-    do {
+    bool *is_final = numbers_count(x->unmets) > 0 ? starvation_final_states(s) : NULL;
+    uint32_t found = 0;
+    for (uint32_t i = 0; is_final && found == 0 && i < judge_count(x->options->judge); i++) {
         const char *reason;
-        *p = count > 0 ? judge_property(x->options->judge, i, &reason) : NULL;
-        bool is_ever_false = false;
-        for (uint32_t state = 1; state < x->unmet_in->len; state++) {
-            bool is_false = find_unmet(x, state, *p) != NULL;
-            starvation_set_property(s, state, is_false);
-            is_ever_false |= is_false;
-        }
-        found = is_ever_false || count == 0 ? starvation_find(s, starved, cycle) : 0;
-    } while (found == 0 && ++i < count);
-    return found == 0 ? find_after_requests(x, starved, cycle) : found;
+        *p = judge_property(x->options->judge, i, &reason);
+        found = find_cycle_of(x, *p, is_final, starved, cycle);
+    }
+    if (found == 0) {
+        select_property(x, NULL);
+        found = starvation_find(s, starved, cycle);
+    }
+    if (found == 0) {
+        leave_out_unmet(x, is_final);
+        found = starvation_stop_requests(s) ? starvation_find(s, starved, cycle) : 0;
+    }
+    g_free(is_final);
+    return found;
 }
 
 static void explore_state(search *x, uint32_t state, uint16_t waiting)
@@ -373,7 +432,7 @@ static void judge_endless_runs(search *x, search_result *result, GArray *cycle)
         explore_all(x);
     }
     if (f->starvation && may_go_on(x)) {
-        const property *p;
+        const property *p = NULL;
         select_doubts(x, 0);
         f->violating = find_cycle(x, &result->starved, cycle, &p);
         if (f->violating == 0 && x->doubts->len > 0) {

@@ -89,16 +89,26 @@ void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool i
     }
 }
 
-bool starvation_stop_requests(starvation *s)
+static bool is_request(const starvation *s, guint edge)
+{
+    return origin_can_stop(&g_array_index(s->steps, origin, g_array_index(s->taken, uint32_t, edge)));
+}
+
+static bool remove_requests(starvation *s)
 {
     bool has_requests = false;
     for (guint i = 0; i < s->edges->len; i++) {
-        uint32_t step = g_array_index(s->taken, uint32_t, i);
-        if (origin_can_stop(&g_array_index(s->steps, origin, step))) {
+        if (is_request(s, i)) {
             g_array_index(s->edges, graph_edge, i) = (graph_edge){0, ACTION_OPTIONAL};
             has_requests = true;
         }
     }
+    return has_requests;
+}
+
+bool starvation_stop_requests(starvation *s)
+{
+    const bool has_requests = remove_requests(s);
     for (guint state = 1; has_requests && state < s->waiting->len; state++) {
         starvation_set_property(s, state, false);
     }
@@ -123,18 +133,69 @@ static state_graph graph_of(starvation *s)
                          .waiting = (const uint16_t *)(const void *)s->waiting->data};
 }
 
-bool *starvation_late_states(starvation *s)
+/* Returns for each state whether a fair run can be there at any late time: it comes back for ever,
+ * or no step must follow. */
+static bool *late_states(const state_graph *graph)
 {
-    const state_graph graph = graph_of(s);
-    bool *is_late = fair_cycle_states(&graph);
-    for (uint32_t state = 1; state <= graph.states; state++) {
-        uint64_t edge = graph.first[state];
-        while (edge < graph.first[state + 1] && graph.edges[edge].action == ACTION_OPTIONAL) {
+    bool *is_late = fair_cycle_states(graph);
+    for (uint32_t state = 1; state <= graph->states; state++) {
+        uint64_t edge = graph->first[state];
+        while (edge < graph->first[state + 1] && graph->edges[edge].action == ACTION_OPTIONAL) {
             edge++;
         }
-        is_late[state] |= edge == graph.first[state + 1];
+        is_late[state] |= edge == graph->first[state + 1];
     }
     return is_late;
+}
+
+/* Adds all states that can follow those in the set. */
+static void add_following(const state_graph *graph, bool *set)
+{
+    uint32_t *left = g_new(uint32_t, graph->states), count = 0;
+    for (uint32_t state = 1; state <= graph->states; state++) {
+        if (set[state]) {
+            left[count++] = state;
+        }
+    }
+    while (count > 0) {
+        const uint32_t state = left[--count];
+        for (uint64_t edge = graph->first[state]; edge < graph->first[state + 1]; edge++) {
+            const uint32_t to = graph->edges[edge].to;
+            if (to != 0 && !set[to]) {
+                set[to] = true;
+                left[count++] = to;
+            }
+        }
+    }
+    g_free(left);
+}
+
+bool *starvation_final_states(starvation *s)
+{
+    const state_graph graph = graph_of(s);
+    bool *is_final = late_states(&graph);
+    GArray *requests = g_array_new(FALSE, FALSE, sizeof(graph_edge));
+    for (guint i = 0; i < s->edges->len; i++) {
+        if (is_request(s, i)) {
+            g_array_append_val(requests, g_array_index(s->edges, graph_edge, i));
+        }
+    }
+    if (requests->len > 0) {
+        add_following(&graph, is_final);
+        remove_requests(s);
+        bool *is_late = late_states(&graph);
+        for (uint32_t state = 1; state <= graph.states; state++) {
+            is_final[state] &= is_late[state];
+        }
+        g_free(is_late);
+    }
+    for (guint i = 0, next = 0; next < requests->len; i++) {
+        if (is_request(s, i)) {
+            g_array_index(s->edges, graph_edge, i) = g_array_index(requests, graph_edge, next++);
+        }
+    }
+    g_array_free(requests, TRUE);
+    return is_final;
 }
 
 uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle)

@@ -23,8 +23,7 @@ static bool is_beyond(const successors *s)
 static bool is_endless_request(const successors *s, uint32_t action)
 {
     const client_program *p = &s->options->clients[s->node];
-    return p->has_entries && p->rounds == UINT32_MAX && p->actions[action].acquires &&
-           p->actions[action].wait.max == INTERVAL_ENDLESS;
+    return client_is_endless_request(p, action) && p->actions[action].wait.max == INTERVAL_ENDLESS;
 }
 
 static bool is_optional(const successors *s, uint32_t input, fate f)
