@@ -11,7 +11,8 @@ local function acquire(me)
   me.has_asked = true
 end
 local lock = algorithm {
-  name = "lock", provides = "mutex", messages = { ASK = "may I?", GRANT = "yes" },
+  name = "lock", provides = "mutex", assumes = { "shares" },
+  messages = { ASK = "may I?", GRANT = "yes" },
   state = { holds = false }, stable = { has_asked = false },
   on_request = { ACQUIRE = acquire, ACQUIRE_SHARED = acquire,
                  RELEASE = function(me) me.holds = false end },
