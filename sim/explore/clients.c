@@ -157,9 +157,9 @@ static void add_access(GArray *actions, const world *w, const memory_config *c, 
     for (uint32_t i = 0; i < (last - first + 1) * 2 && actions->len <= ACTIONS_MAX; i++) {
         bool writes = i % 2 == 1;
         if (writes ? c->writes > 0 : c->writes < UINT64_MAX) {
-            client_action a =
-                access_action(w, writes ? DASIM_WRITE : DASIM_READ, first + i / 2,
-                              writes ? memory_clients_value(node, written + 1) : 0, bounds_of(&c->think));
+            client_action a = access_action(w, writes ? DASIM_WRITE : DASIM_READ, first + i / 2,
+                                            writes ? memory_clients_value(node, written + 1) : 0,
+                                            bounds_of(&c->think));
             a.is_other = is_other;
             is_other = true;
             g_array_append_val(actions, a);

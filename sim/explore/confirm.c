@@ -265,7 +265,7 @@ static const char *gap_of(const exploration *x)
 {
     const search_result *r = &x->result;
     return r->starts == 0 ? "the state in which the nodes start is beyond the bound"
-           : r->is_idle ? "nothing happens within the bound: each first step of a node exceeds it"
+           : r->is_idle   ? "nothing happens within the bound: each first step of a node exceeds it"
            : r->transitions == 0
                ? "nothing happens after the start: no client requests anything, and no node acts"
            : x->leaves_out_requests ? requests_left_out

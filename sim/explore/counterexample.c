@@ -247,6 +247,24 @@ static void append_crash(const exploration *x, const schedule *t, guint i, GStri
     append_fault(x, &f, out);
 }
 
+/* A timer that is due at the last step must not expire before it. If it would, and its node has no
+ * further step, this node pauses until the last step is over. */
+static void append_due_timer(const exploration *x, const schedule *t, const search_timer *timer,
+                             GString *out)
+{
+    const guint last = x->result.steps->len - 1;
+    const search_step *arms = step_at(x, timer->armed);
+    const int64_t expires = schedule_handled_at(x, t, timer->armed) +
+                            (step_at(x, last)->at - arms->at) * x->options.times.tick;
+    guint own = last;
+    while (step_at(x, own)->node != arms->node) {
+        own--;
+    }
+    if (expires <= t->at[last] && expires - t->gap / 2 > t->at[own]) {
+        append_pause_of(x, arms->node, expires - t->gap / 2, t->at[last] + t->gap / 2, out);
+    }
+}
+
 static char *faults_of(const exploration *x, const schedule *t)
 {
     GString *out = g_string_new("{\n");
@@ -281,6 +299,13 @@ static char *faults_of(const exploration *x, const schedule *t)
                                    s->loses_unsynced && !s->crashes
                                        ? ", { stable = \"unsynced lost\" }"
                                        : "");
+        }
+    }
+    const bool ends = x->result.repeats == x->result.steps->len;
+    for (guint i = 0; t->pauses && ends && i < x->result.timers->len; i++) {
+        const search_timer *timer = &g_array_index(x->result.timers, search_timer, i);
+        if (timer->is_due) {
+            append_due_timer(x, t, timer, out);
         }
     }
     g_string_append(out, "  }");

@@ -7,7 +7,7 @@
 typedef struct schedule {
     int64_t *at;   /* ns, by index of the step; the last element is the end */
     int64_t gap;   /* ns between steps at the same tick, and the latency of the links */
-    bool pauses;   /* a node also pauses to let steps come before a timer of 0 */
+    bool pauses;   /* a node also pauses to let steps come before a timer of 0, or a due one */
     uint32_t seed; /* not 0: nodes pause in a random order */
 } schedule;
 

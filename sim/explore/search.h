@@ -28,13 +28,13 @@ typedef struct search_options {
      * pauses does nothing until it resumes. That matters only with times: without them, all can be
      * late. */
     uint32_t losses, duplicates, crashes, pauses;
-    uint32_t restarts;    /* after so many of the crashes, a node starts again, at any moment */
+    uint32_t restarts; /* after so many of the crashes, a node starts again, at any moment */
     /* Bit n: node n can have a crash without a restart, or one with a restart; 0: each node can. */
     uint64_t crash_nodes, restart_nodes;
-    bool fifo;            /* messages of a channel arrive in their order */
-    bool is_anonymous;    /* messages do not say who has sent them; not `fifo`, and without times */
-    bool keeps;           /* a message can arrive any number of times; not `fifo` */
-    bool own_first;       /* a node handles its messages to itself before anything else */
+    bool fifo;         /* messages of a channel arrive in their order */
+    bool is_anonymous; /* messages do not say who has sent them; not `fifo`, and without times */
+    bool keeps;        /* a message can arrive any number of times; not `fifo` */
+    bool own_first;    /* a node handles its messages to itself before anything else */
     const field_bound *bounds; /* states beyond them are left out */
     uint32_t bound_count;
     uint32_t in_flight; /* states with more messages from a node to another are, too; 0: no limit */

@@ -91,7 +91,8 @@ void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool i
 
 static bool is_request(const starvation *s, guint edge)
 {
-    return origin_can_stop(&g_array_index(s->steps, origin, g_array_index(s->taken, uint32_t, edge)));
+    return origin_can_stop(
+        &g_array_index(s->steps, origin, g_array_index(s->taken, uint32_t, edge)));
 }
 
 static bool remove_requests(starvation *s)
