@@ -424,7 +424,8 @@ static bool take_error(property_judge *j)
 }
 
 /* A property with the option `at` reads the nodes only at its records and at the end of a run. What
- * it says of the operations alone stays true, so the search need not wait for the end. `fails` is NULL if an error counts. */
+ * it says of the operations alone stays true, so the search need not wait for the end.
+ * `fails` is NULL if an error counts. */
 static const property *first_false(property_judge *j, uint32_t number, bool is_end,
                                    const property *after, bool *fails)
 {

@@ -41,7 +41,8 @@ bool judge_needs_nodes(const property_judge *j, uint32_t number, bool is_end);
  * nodes. `is_end`: nothing can happen any more. */
 const property *judge_state(property_judge *j, uint32_t number, bool is_end);
 /* The same if the run ended here, although it can go on. So a function of the scenario may fail:
- * then it returns this property, too, and sets `fails`. `after`: only later ones count; NULL: all. */
+ * then it returns this property, too, and sets `fails`. `after`: only later ones count;
+ * NULL: all. */
 const property *judge_possible_end(property_judge *j, uint32_t number, const property *after,
                                    bool *fails);
 /* Why that property is false, or its error, if it is one of the scenario; otherwise "". */

@@ -38,9 +38,9 @@ uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle);
  * there are no such requests, see origin_can_stop(). */
 bool starvation_stop_requests(starvation *s);
 
-/* Returns for each state whether a fair run can be judged there. Its requests stop at any late time.
- * Then it comes back to this state for ever, or no step must follow. Only noted steps count. For
- * g_free(). */
+/* Returns for each state whether a fair run can be judged there. Its requests stop at any late
+ * time. Then it comes back to this state for ever, or no step must follow. Only noted steps count.
+ * For g_free(). */
 bool *starvation_final_states(starvation *s);
 
 #endif

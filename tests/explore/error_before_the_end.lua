@@ -1,7 +1,7 @@
 -- The function of a property fails before the answer. That counts only if a run can stop there.
 -- explore | 0 | answers +holds in all runs
 -- explore --set timer=never | 2 | attempt to index a nil value
--- explore --set timer=repeats | 3 | answers +not checked: its function fails where a run can stop: .*nil value
+-- explore --set timer=repeats | 3 | answers +not checked: its function fails where .*nil value
 local timer = param("timer", "answers")
 local tell = algorithm {
   name = "tell", provides = "tell", requests = { GO = {} }, indications = { OK = {} },
@@ -9,7 +9,8 @@ local tell = algorithm {
   on_request = { GO = function(me) me:send(1, "ASK") end },
   on_message = { ASK = function(me) me:arm("t", "1ms") end },
   on_timer = { t = function(me)
-    if timer == "answers" then me:indicate("OK") elseif timer == "repeats" then me:arm("t", "1ms") end
+    if timer == "answers" then me:indicate("OK") end
+    if timer == "repeats" then me:arm("t", "1ms") end
   end },
 }
 property("answers", "node 1 answers", function(run)

@@ -1,4 +1,4 @@
--- A reader receives a grant after its restart, or a copy of it after its release. It stays a reader.
+-- A reader receives a grant after its restart, or a copy of it after its release. It still reads.
 -- explore --faults "restart 1 of 1" | 0 | mutual_exclusion +holds in all runs
 -- explore --faults "duplicate 1" | 0 | mutual_exclusion +holds in all runs
 -- explore --faults "duplicate 1" --set writes=true | 1 | mutual_exclusion +violated

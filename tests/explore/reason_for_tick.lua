@@ -7,5 +7,6 @@ local ping = algorithm {
   on_message = { PING = function(me) me:arm("t", "5ms") end },
   on_timer = { t = function(me) end },
 }
-return scenario { nodes = 2, run = ping {}, duration = "1s", links = { latency = uniform("1ms", "2ms") },
+return scenario { nodes = 2, run = ping {}, duration = "1s",
+  links = { latency = uniform("1ms", "2ms") },
   faults = { at(param("first", "0ms"), request(0, "GO")), at("10.5ms", request(0, "GO")) } }

@@ -1,6 +1,6 @@
 -- A property reads the time in other ways than with `e.at`. In rare runs, the grant is late.
 -- explore | 3 | in_time +not checked: line 8 reads the time with now
--- explore --set reads=text | 3 | in_time +not checked: line 9 reads the time of an operation with tostring
+-- explore --set reads=text | 3 | in_time +not checked: line 9 reads the time .* with tostring
 -- explore --set reads=reason | 1 | in_time +violated
 local reads = param("reads", "now")
 property("in_time", "the lock is granted in time", function(run)
