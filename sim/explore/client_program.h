@@ -63,9 +63,9 @@ static inline bool client_action_reads(const client_action *a)
 }
 
 /* Is the action a request of `lock_clients` without a limit of entries? */
-static inline bool client_is_endless_request(const client_program *p, uint32_t action)
+static inline bool client_is_endless_request(const client_program *p, uint32_t index)
 {
-    return p->has_entries && p->rounds == UINT32_MAX && p->actions[action].acquires;
+    return p->has_entries && p->rounds == UINT32_MAX && p->actions[index].acquires;
 }
 
 /* The first action after this one and those that the client can do instead. */

@@ -185,9 +185,9 @@ static bool needs_duration(const search *x, const GArray *cycle)
     bool needs = false;
     for (guint i = 0; i < cycle->len; i++) {
         const origin *o = &g_array_index(cycle, origin, i);
-        const uint32_t action = input_action(o->input);
-        needs |= action != UINT32_MAX && !origin_can_stop(o) &&
-                 client_is_endless_request(&x->options->clients[o->node], action);
+        const uint32_t index = input_action(o->input);
+        needs |= index != UINT32_MAX && !origin_can_stop(o) &&
+                 client_is_endless_request(&x->options->clients[o->node], index);
     }
     return needs;
 }
