@@ -16,7 +16,8 @@ typedef struct client_action {
     uint32_t size;          /* of the argument */
     uint32_t same;          /* the answer begins with so many bytes of the argument */
     uint32_t resource, acquires, releases; /* of a lock; the others are 0 or 1 */
-    uint32_t is_other; /* 1: the client does this, or the action before it, but not both */
+    uint16_t is_other; /* 1: the client does this, or the action before it, but not both */
+    uint16_t skips;    /* afterwards it leaves out so many actions after client_program_after() */
     interval wait;     /* `time` in ticks; any time if times do not matter */
     time_bounds time; /* from the end of the action before, or the start of the node, to this one */
     time_bounds gap;  /* it can be later than `time.max` by `min`, but never by more than `max` */
@@ -49,6 +50,7 @@ typedef struct client_program {
     bool has_entries; /* if it loses a resource, it begins the entry again; else it continues */
     bool reacts_to_loss;   /* then it does something else than `actions` */
     bool reads_token;      /* a fencing token changes its variables, or what it does */
+    bool remembers_reads;  /* `reads` of its client lasts until the next request */
     client_return returns; /* when its node starts again after a crash */
     time_bounds start;     /* before the time of the first action; 0: none */
     interval first;        /* both together, in ticks, if there is a `start` */
@@ -58,6 +60,12 @@ typedef struct client_program {
 static inline bool client_action_reads(const client_action *a)
 {
     return a->acquires && a->op == DASIM_ACQUIRE_SHARED;
+}
+
+/* Is the action a request of `lock_clients` without a limit of entries? */
+static inline bool client_is_endless_request(const client_program *p, uint32_t index)
+{
+    return p->has_entries && p->rounds == UINT32_MAX && p->actions[index].acquires;
 }
 
 /* The first action after this one and those that the client can do instead. */

@@ -28,12 +28,13 @@ typedef struct search_options {
      * pauses does nothing until it resumes. That matters only with times: without them, all can be
      * late. */
     uint32_t losses, duplicates, crashes, pauses;
-    uint32_t restarts;    /* after so many of the crashes, a node starts again, at any moment */
-    uint64_t crash_nodes; /* bit n: node n can crash; 0: each node can */
-    bool fifo;            /* messages of a channel arrive in their order */
-    bool is_anonymous;    /* messages do not say who has sent them; not `fifo`, and without times */
-    bool keeps;           /* a message can arrive any number of times; not `fifo` */
-    bool own_first;       /* a node handles its messages to itself before anything else */
+    uint32_t restarts; /* after so many of the crashes, a node starts again, at any moment */
+    /* Bit n: node n can have a crash without a restart, or one with a restart; 0: each node can. */
+    uint64_t crash_nodes, restart_nodes;
+    bool fifo;         /* messages of a channel arrive in their order */
+    bool is_anonymous; /* messages do not say who has sent them; not `fifo`, and without times */
+    bool keeps;        /* a message can arrive any number of times; not `fifo` */
+    bool own_first;    /* a node handles its messages to itself before anything else */
     const field_bound *bounds; /* states beyond them are left out */
     uint32_t bound_count;
     uint32_t in_flight; /* states with more messages from a node to another are, too; 0: no limit */
@@ -164,6 +165,7 @@ typedef struct search_result {
     char text[160];
     bool may_repeat; /* some runs may never end: SEARCH_COMPLETE does not say who waits in them */
     bool is_bounded; /* states beyond a bound were left out */
+    bool is_idle;    /* within this bound, only time passes and faults happen */
     uint32_t readers_in_c; /* see node_steps_readers_in_c() */
     bool is_sampled;       /* only a few values of some random numbers were tried */
     bool is_partial;       /* so were values of random numbers: see node_steps_are_partial() */

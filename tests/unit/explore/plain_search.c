@@ -164,6 +164,7 @@ static void go_on(const plain *p, plain_node *n)
     while (next < program->count && program->actions[next].is_other) {
         next++;
     }
+    next = MIN(next + program->actions[n->action].skips, program->count);
     n->rounds_left -= next == program->count;
     go_to(p, n, next == program->count ? program->again : next);
 }
@@ -624,7 +625,9 @@ static void step_again(plain *p, const plain_state *from, uint32_t node, bool le
 
 static bool can_crash(const plain *p, const plain_state *from, uint32_t node)
 {
-    uint64_t nodes = p->options->crash_nodes ? p->options->crash_nodes : UINT64_MAX;
+    /* No comparison has a list of nodes together with both kinds of crashes. */
+    uint64_t nodes = p->options->crash_nodes | p->options->restart_nodes;
+    nodes = nodes ? nodes : UINT64_MAX;
     return from->nodes[node].is_up && from->crashes > 0 && (nodes >> node & 1);
 }
 
