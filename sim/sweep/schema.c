@@ -241,20 +241,23 @@ void schema_append(GString *sql)
                            SCHEMA_APPLICATION, SCHEMA_VERSION);
 }
 
-/* name -> "type definition" */
+/* name -> "type definition"; NULL: SQLite has an error. */
 static GHashTable *objects_of(sqlite3 *db)
 {
+    static const char sql[] =
+        "SELECT ifnull(name, ''), type || ' ' || ifnull(sql, '') FROM sqlite_schema";
     GHashTable *objects = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     sqlite3_stmt *row = NULL;
-    sqlite3_prepare_v2(db,
-                       "SELECT ifnull(name, ''), type || ' ' || ifnull(sql, '') "
-                       "FROM sqlite_schema",
-                       -1, &row, NULL);
-    while (sqlite3_step(row) == SQLITE_ROW) {
+    int code = sqlite3_prepare_v2(db, sql, -1, &row, NULL);
+    while (code == SQLITE_OK && (code = sqlite3_step(row)) == SQLITE_ROW) {
         g_hash_table_insert(objects, g_strdup((const char *)sqlite3_column_text(row, 0)),
                             g_strdup((const char *)sqlite3_column_text(row, 1)));
+        code = SQLITE_OK;
     }
     sqlite3_finalize(row);
+    if (code != SQLITE_DONE) {
+        g_clear_pointer(&objects, g_hash_table_destroy);
+    }
     return objects;
 }
 
@@ -269,15 +272,19 @@ static GHashTable *expected_objects(void)
         int code = sqlite3_open(":memory:", &new);
         g_assert(code == SQLITE_OK && sqlite3_exec(new, sql->str, NULL, NULL, NULL) == SQLITE_OK);
         objects = objects_of(new);
+        g_assert(objects != NULL);
         g_string_free(sql, TRUE);
         sqlite3_close(new);
     }
     return objects;
 }
 
-char *schema_find_difference(sqlite3 *db)
+bool schema_find_difference(sqlite3 *db, char **different)
 {
     GHashTable *expected = expected_objects(), *found = objects_of(db);
+    if (found == NULL) {
+        return false;
+    }
     GHashTableIter i;
     gpointer name, definition;
     char *first = NULL; /* in the order of the alphabet */
@@ -288,9 +295,9 @@ char *schema_find_difference(sqlite3 *db)
             first = name;
         }
     }
-    first = g_strdup(first);
+    *different = g_strdup(first);
     g_hash_table_destroy(found);
-    return first;
+    return true;
 }
 
 const char *schema_run_columns(void)

@@ -5,6 +5,7 @@
 
 #include <glib.h>
 #include <sqlite3.h>
+#include <stdbool.h>
 
 enum {
     SCHEMA_APPLICATION = 0x64617369, /* "dasi"; the command `file` shows it */
@@ -13,9 +14,9 @@ enum {
 
 /* Appends the statements that create everything. */
 void schema_append(GString *sql);
-/* Returns the name of a table or view that the database lacks or has in another form, for g_free();
- * NULL: there is none. Additional ones are allowed. */
-char *schema_find_difference(sqlite3 *db);
+/* Finds the name of a table or view that the database lacks or has in another form, for g_free();
+ * NULL: there is none. Additional ones are allowed. Returns false if SQLite has an error. */
+bool schema_find_difference(sqlite3 *db, char **different);
 
 /* A table whose rows have a checksum. The expressions are SQL; `hash` contains no IDs, so merged
  * rows keep their checksum. That of `runs` is computed by result_hash(). */

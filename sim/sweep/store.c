@@ -29,6 +29,13 @@ void store_set_interrupt(const volatile sig_atomic_t *flag)
     is_interrupted = flag;
 }
 
+/* An interrupt ends the wait for a lock only while the file is being opened: later there are
+ * results to keep. */
+static bool stops_waiting(const store *s)
+{
+    return !s->is_open && is_interrupted && *is_interrupted;
+}
+
 struct sqlite3 *store_handle(store *s)
 {
     return s->db;
@@ -75,6 +82,9 @@ static const char *reason_of(const store *s, bool *is_full)
     }
     switch (kind & 0xff) {
     case SQLITE_BUSY:
+        if (stops_waiting(s)) {
+            return "interrupted";
+        }
         return "another process is using this file, for example a second sweep; run the same "
                "command again when that process has ended";
     case SQLITE_READONLY:
@@ -252,7 +262,11 @@ static bool fail_foreign(store *s, const char *found, GError **error)
 /* Returns false if the tables or views are not those of schema.c. */
 static bool check_schema(store *s, GError **error)
 {
-    char *name = schema_find_difference(s->db);
+    char *name;
+    if (!schema_find_difference(s->db, &name)) {
+        store_set_error(s, error);
+        return false;
+    }
     if (name) {
         s->is_damaged = true;
         g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
@@ -282,6 +296,17 @@ static bool accepts_new_rows(store *s, GError **error)
     return added == 0;
 }
 
+/* Reads a number of the header. Unlike integer_of(), it allows -1, which a file can contain. */
+static bool read_header(store *s, const char *sql, int64_t *value, GError **error)
+{
+    *value = integer_of(s, sql);
+    bool fine = sqlite3_errcode(s->db) == SQLITE_OK;
+    if (!fine) {
+        store_set_error(s, error);
+    }
+    return fine;
+}
+
 /* Refuses files of other programs, so that they are never overwritten. */
 static bool check_file(store *s, store_mode mode, GError **error)
 {
@@ -293,18 +318,22 @@ static bool check_file(store *s, store_mode mode, GError **error)
         store_set_error(s, error);
         return false;
     }
-    int64_t application = integer_of(s, "PRAGMA application_id");
-    if (tables == 0 && application == 0 && mode == STORE_CREATE) {
-        if (!create_tables(s, error)) {
-            return false;
-        }
-        application = integer_of(s, "PRAGMA application_id");
+    int64_t application, version;
+    if (!read_header(s, "PRAGMA application_id", &application, error)) {
+        return false;
+    }
+    bool is_new = tables == 0 && application == 0 && mode == STORE_CREATE;
+    if (is_new && !(create_tables(s, error) &&
+                    read_header(s, "PRAGMA application_id", &application, error))) {
+        return false;
     }
     if (application != SCHEMA_APPLICATION) {
         return fail_foreign(s, tables == 0 ? "an empty database" : "a database of another program",
                             error);
     }
-    int64_t version = integer_of(s, "PRAGMA user_version");
+    if (!read_header(s, "PRAGMA user_version", &version, error)) {
+        return false;
+    }
     if (version != SCHEMA_VERSION) {
         g_set_error(error, STORE_ERROR, STORE_ERROR_FOREIGN,
                     "%s: found schema %d, expected %d: another version of dasim wrote this file",
@@ -362,12 +391,11 @@ static bool add_names(store *s, GError **error)
     return fine && store_commit(s, error);
 }
 
-/* The busy handler. Returns whether to try again. An interrupt ends the wait only while the file is
- * being opened: later there are results to keep. */
+/* The busy handler. Returns whether to try again. */
 static int wait_for_lock(void *self, int tries)
 {
     const store *s = self;
-    if (tries >= BUSY_MS / RETRY_MS || (!s->is_open && is_interrupted && *is_interrupted)) {
+    if (tries >= BUSY_MS / RETRY_MS || stops_waiting(s)) {
         return false;
     }
     g_usleep(RETRY_MS * 1000);

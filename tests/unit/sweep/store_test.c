@@ -230,3 +230,53 @@ Test (store, a_new_file_is_removed_only_if_nobody_else_has_used_it) {
     g_free(file);
     g_free(folder);
 }
+
+/* Another connection, which locks the file before one of the statements of store_open(). */
+static struct {
+    sqlite3 *db;
+    int statements_left;
+} rival;
+
+static int before_statement(unsigned event, void *context, void *statement, void *sql)
+{
+    (void)event, (void)context, (void)statement, (void)sql;
+    if (rival.statements_left-- == 0) {
+        sqlite3_exec(rival.db, "BEGIN EXCLUSIVE", NULL, NULL, NULL);
+    }
+    return 0;
+}
+
+static int watch_statements(sqlite3 *db, char **error, const void *routines)
+{
+    (void)error, (void)routines;
+    bool is_file = *sqlite3_db_filename(db, "main") != '\0';
+    return is_file ? sqlite3_trace_v2(db, SQLITE_TRACE_STMT, before_statement, NULL) : SQLITE_OK;
+}
+
+Test (store, an_interrupt_during_the_wait_for_a_lock_says_nothing_about_the_file) {
+    enum { STATEMENTS = 8 };
+    static const volatile sig_atomic_t interrupted = SIGINT;
+    char *folder = g_dir_make_tmp("dasim-XXXXXX", NULL);
+    char *file = g_build_filename(folder, "good.db", NULL);
+    cr_assert(store_close(store_open(file, STORE_CREATE, NULL), NULL));
+    cr_assert_eq(sqlite3_open(file, &rival.db), SQLITE_OK);
+    sqlite3_auto_extension((void (*)(void))watch_statements);
+    store_set_interrupt(&interrupted);
+    for (int i = 0; i < STATEMENTS; i++) {
+        GError *error = NULL;
+        rival.statements_left = i;
+        store *s = store_open(file, STORE_READ, &error);
+        cr_expect(s ? sqlite3_get_autocommit(rival.db)
+                    : g_str_has_suffix(error->message, "good.db: interrupted"),
+                  "statement %d: %s", i, s ? "the lock was ignored" : error->message);
+        sqlite3_exec(rival.db, "ROLLBACK", NULL, NULL, NULL);
+        cr_assert(s == NULL || store_close(s, NULL));
+        g_clear_error(&error);
+    }
+    sqlite3_reset_auto_extension();
+    sqlite3_close(rival.db);
+    discard(folder, "good.db");
+    g_rmdir(folder);
+    g_free(file);
+    g_free(folder);
+}
