@@ -114,6 +114,12 @@ void sandbox_spend(sandbox *s, uint64_t units)
     }
 }
 
+void sandbox_charge_later(uint64_t units)
+{
+    if (sandbox_running)
+        sandbox_spend(sandbox_running, units);
+}
+
 void sandbox_charge(lua_State *lua, uint64_t units)
 {
     sandbox *s = sandbox_of(lua);

@@ -105,6 +105,9 @@ void sandbox_works_for(lua_State *lua, int line);
 /* Takes `units`, each for 5 to 10 ns of work, off the budget, and raises an error if it is
  * exhausted. Call it before the work. */
 void sandbox_charge(lua_State *lua, uint64_t units);
+/* The same for code that has no state, or must not raise an error: the next instruction does. It is
+ * allowed outside, too, and does nothing there. */
+void sandbox_charge_later(uint64_t units);
 
 /* Pushes an array of the keys of the table at `index` and returns their count. The order is always
  * the same: numbers, false, true, strings by bytes, then at most one other key. An error is raised

@@ -13,6 +13,14 @@
 
 enum { FILE_MAX = 64 << 20 };
 
+/* To look for a file, with a system call for each part of its name. The charge is the same if the
+ * content was kept, so that a scenario needs the same budget in a sweep and in a single run. */
+static void charge_search(lua_State *L, const char *name)
+{
+    enum { SEARCH_UNITS = 1000, BYTE_UNITS = 50 };
+    sandbox_charge(L, SEARCH_UNITS + BYTE_UNITS * strlen(name));
+}
+
 G_GNUC_NORETURN static void fail_file(lua_State *L, int index, const location *p, const char *what)
 {
     script_of(L)->unreadable = true;
@@ -64,6 +72,7 @@ static char *load(lua_State *L, int index, const location *p, const char *name, 
     if (length >= (int)sizeof path) {
         fail_file(L, index, p, "its name is too long");
     }
+    charge_search(L, name);
     if (!files_recall(s->files, path, &text, size)) {
         if (files_missing(s->files)) {
             fail_file(L, index, p, files_missing(s->files));
@@ -185,6 +194,7 @@ void data_keep_program(lua_State *L, int index, const location *p)
     for (size_t length; *(at += strspn(at, " \t'\"")) != '\0'; at += length) {
         length = strcspn(at, " \t'\"");
         g_snprintf(name, sizeof name, "%.*s", (int)length, at);
+        charge_search(L, name);
         bool is_absolute = *name == '/';
         g_snprintf(path, sizeof path, "%s%s%s", is_absolute ? "" : script_of(L)->folder,
                    is_absolute ? "" : "/", name);

@@ -13,11 +13,11 @@ static bool is_below(const char *path, const char *folder)
 
 /* Follows `rest` from `at`, which is `place` or below it, as the kernel would. Returns false as
  * soon as it leaves `place`. It looks at nothing outside, so that nobody learns which files exist
- * there. */
+ * there. A few links can make a short name very long, so the steps are limited, too. */
 static bool stays_inside(const char *place, GString *at, GString *rest)
 {
-    enum { LINKS_MAX = 40 };
-    int links = 0;
+    enum { LINKS_MAX = 40, STEPS_MAX = 128 };
+    int links = 0, steps = 0;
     bool is_inside = true;
     while (is_inside && rest->len > 0) {
         size_t size = strcspn(rest->str, "/"), before = at->len;
@@ -38,7 +38,8 @@ static bool stays_inside(const char *place, GString *at, GString *rest)
             g_string_prepend(rest, is_absolute && is_inside ? content + strlen(place) : content);
         }
         g_free(content);
-        is_inside = is_inside && at->len < PATH_MAX; /* a link with a longer path cannot be read */
+        /* A link with a longer path cannot be read. */
+        is_inside = is_inside && at->len < PATH_MAX && ++steps <= STEPS_MAX;
     }
     return is_inside;
 }

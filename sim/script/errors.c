@@ -53,10 +53,13 @@ void fail_at(lua_State *L, int line, const char *format, ...)
 
 const char *did_you_mean(const char *found, const char *const *names, char buffer[96])
 {
-    size_t count = 0;
+    size_t count = 0, letters = 0;
     while (names && names[count]) {
-        count++;
+        letters += strlen(names[count++]);
     }
+    /* It compares each letter with each other one. The limit leaves room for the error itself. */
+    sandbox_charge_later(
+        MIN(MIN(strlen(found), QUOTE_MAX) * letters / 4, SANDBOX_CALLBACK_INSTRUCTIONS / 2));
     const char *near = count > 0 ? nearest_name(found, names, count) : NULL;
     buffer[0] = '\0';
     if (near) {

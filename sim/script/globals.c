@@ -9,8 +9,6 @@
 #include <lauxlib.h>
 #include <string.h>
 
-enum { SEARCH_UNITS = 50000 }; /* to look for a name in the folders of modules */
-
 /* ---------------------------------------------------------------------------- unknown names */
 
 static int by_text(const void *a, const void *b)
@@ -101,10 +99,10 @@ static int find_global(lua_State *L)
         return 1;
     }
     const char *name = lua_tolstring(L, 2, &size);
+    sandbox_charge(L, script_of(L)->modules ? MODULE_SEARCH_UNITS : 0);
     if (stack_push_service(L, name)) {
         return 1;
     }
-    sandbox_charge(L, script_of(L)->modules ? SEARCH_UNITS : 0);
     char function[64];
     if (strcmp(name, "p") == 0 &&
         source_finds_call(&script_of(L)->text, line_of_caller(L), name, function)) {

@@ -89,7 +89,11 @@ char *script_keep(lua_State *L, const char *text)
 
 void script_adopt(lua_State *L, void *block, size_t size)
 {
-    g_ptr_array_add(script_of(L)->pool, block);
+    script *s = script_of(L);
+    g_ptr_array_add(s->pool, block);
+    if (size > POOL_MAX - s->pool_bytes) { /* the work is done, and pcall() can repeat it */
+        sandbox_charge(L, size / BYTES_PER_UNIT);
+    }
     pool_pay(L, size);
 }
 

@@ -335,6 +335,7 @@ void component_maker_push(lua_State *L, const dasim_algorithm *a);
 bool external_push_maker(lua_State *L, const char *service);
 /* If the algorithm is external { ... }, which names no service, it gets that of the workload. */
 void external_choose_service(lua_State *L, int line, const dasim_algorithm *a, const char *service);
+enum { MODULE_SEARCH_UNITS = 50000 }; /* to look for a name in the folders of modules */
 /* Pushes the table of a service that dasim does not know, if there is a module that provides it. */
 bool stack_push_service(lua_State *L, const char *name);
 #define SERVICE_NAME_KEY "__service" /* in the metatable of such a table */

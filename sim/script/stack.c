@@ -211,6 +211,7 @@ G_GNUC_NORETURN static void fail_unknown(lua_State *L, const char *service, cons
 {
     char hint[96], found[128];
     const GPtrArray *own = script_of(L)->algorithms;
+    sandbox_charge(L, MODULE_SEARCH_UNITS);
     for (guint i = 0; i < own->len; i++) {
         const algorithm_declaration *d = own->pdata[i];
         if (strcmp(d->algorithm.name, name) == 0) {
@@ -261,6 +262,7 @@ static const dasim_algorithm *load(lua_State *L, const char *service, const char
         s->unreadable = g_error_matches(error, PLUGIN_ERROR, PLUGIN_ERROR_UNREADABLE);
         snprintf(words, sizeof words, "%s", error->message);
         g_error_free(error);
+        sandbox_charge(L, 10 * MODULE_SEARCH_UNITS); /* each attempt can start a process */
         fail_at(L, line_of_caller(L), "%s.%s cannot be used: %s", service, name, words);
     }
     if (!algorithm_provides(a, service)) {
