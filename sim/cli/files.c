@@ -222,6 +222,19 @@ static bool begins_with(const char *file, const char *bytes, size_t size)
     return read && memcmp(start, bytes, size) == 0;
 }
 
+/* Of the languages in which users write modules, programs and specifications. */
+static bool has_source_extension(const char *file)
+{
+    static const char *const extensions[] = {".c",    ".h",   ".cc",    ".cpp", ".cxx",   ".hh",
+                                             ".hpp",  ".rs",  ".go",    ".zig", ".swift", ".cs",
+                                             ".java", ".kt",  ".scala", ".clj", ".py",    ".rb",
+                                             ".pl",   ".php", ".js",    ".mjs", ".ts",    ".sh",
+                                             ".jl",   ".hs",  ".ml",    ".erl", ".ex",    ".exs",
+                                             ".tla",  NULL};
+    const char *extension = strrchr(file, '.');
+    return extension && g_strv_contains(extensions, extension);
+}
+
 /* The work of a user that this output would destroy, or NULL. `--out *.lua` does that if the name
  * of the output was forgotten. A scenario can read other data files with other parameters, so no
  * list of inputs is complete for a command that changes parameters. */
@@ -238,14 +251,18 @@ static const char *work_in(const char *file, output_kind kind)
         begins_with(file, "dasim trace ", strlen("dasim trace "))) { /* of any version */
         return "is a trace, which would be lost";
     }
-    if (g_str_has_suffix(file, ".c") || g_str_has_suffix(file, ".h")) {
+    if (has_source_extension(file)) {
         return "is source code, which would be lost";
     }
     if (kind == OUTPUT_SCENARIO) {
         bool is_other = status.st_size > 0 && !cli_runs_as_scenario(file);
         return is_other ? "is not a scenario, and would be lost" : NULL;
     }
-    return cli_is_scenario(file) ? "is a scenario, which would be lost" : NULL;
+    if (cli_is_scenario(file)) {
+        return "is a scenario, which would be lost";
+    }
+    bool is_program = begins_with(file, "#!", 2) || begins_with(file, "\177ELF", 4);
+    return is_program ? "is a program, which would be lost" : NULL;
 }
 
 /* In a folder that all users share, only the owner of a file can replace it. */

@@ -12,16 +12,23 @@
 
 /* ------------------------------------------------------------------------------- for a terminal */
 
+/* An interrupt or an error has ended the sweep, and not --seeds or --precision. */
+static bool was_stopped(const sweep *s)
+{
+    return s->interrupted || s->status != 0;
+}
+
 /* --seeds can end before --precision is reached. Names the widest interval. A mean of 0 has no
  * relative width; it is named only if all other means are precise enough. */
-static void append_imprecise(const analysis *a, const sweep_options *o, GString *text)
+static void append_imprecise(const sweep *s, const analysis *a, const sweep_options *o,
+                             GString *text)
 {
     const double wanted = o->precision_ppm / 1e6;
     const analysis_metric *worst = NULL;
     guint worst_cell = 0;
     double width = wanted * 1.000001;
     bool is_zero = false;
-    for (guint i = 0; o->precision_ppm > 0 && i < a->metrics->len; i++) {
+    for (guint i = 0; o->precision_ppm > 0 && !was_stopped(s) && i < a->metrics->len; i++) {
         const analysis_metric *m = a->metrics->pdata[i];
         for (guint cell = 0; cell < a->cells->len; cell++) {
             if (!analysis_has_values(&m->cells[cell]) ||
@@ -68,7 +75,7 @@ static void append_early_end(const sweep *s, const analysis *a, const sweep_opti
             smallest = c;
         }
     }
-    if (smallest == NULL || smallest->seeds->len == 0 || s->interrupted || s->status != 0) {
+    if (smallest == NULL || smallest->seeds->len == 0 || was_stopped(s)) {
         return;
     }
     double share = share_estimate(0, smallest->seeds->len).high;
@@ -185,7 +192,7 @@ bool summary_text(const sweep *s, const sweep_options *options, GString *text, G
         report_append_part(s->store, a, "\nRemarks of the runs. Similar ones are one row.\n",
                            report_append_remarks, TEXT_TABLE_PLAIN, text, error) &&
         report_append_part(s->store, a, "\n", report_append_cases, TEXT_TABLE_PLAIN, text, error);
-    append_imprecise(a, options, text);
+    append_imprecise(s, a, options, text);
     append_early_end(s, a, options, text);
     append_comparisons(a, options, text);
     fine =
@@ -290,9 +297,9 @@ bool summary_json(sweep *s, const sweep_options *options, GString *text, GError 
         fine = append_cell(s->store, a, i, text, error);
     }
     g_string_append(text, "{\"kind\":\"end\",");
-    if (options->precision_ppm > 0) {
+    if (options->precision_ppm > 0 && !was_stopped(s)) {
         GString *missed = g_string_new(NULL);
-        append_imprecise(a, options, missed);
+        append_imprecise(s, a, options, missed);
         g_string_append_printf(text, "\"precision_missed\":%s,",
                                missed->len > 0 ? "true" : "false");
         g_string_free(missed, TRUE);
