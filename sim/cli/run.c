@@ -50,6 +50,7 @@ typedef struct outputs {
     output json;
     const char *chaos; /* value of --chaos; NULL: none */
     bool has_json, quiet, is_untrusted;
+    bool has_tried_json; /* output_open() was called for it */
 } outputs;
 
 /* Some options make sense only together with --trace. */
@@ -89,6 +90,7 @@ static bool open_outputs(const arguments *a, const scenario *s, outputs *o, int 
         !writings_open(&o->traces, a, "trace", &o->window, status)) {
         return false;
     }
+    o->has_tried_json = true;
     *status = json ? output_open(&o->json, json) : EXIT_AS_EXPECTED;
     o->has_json = json && *status == EXIT_AS_EXPECTED;
     return *status == EXIT_AS_EXPECTED;
@@ -131,6 +133,12 @@ static bool write_result(const scenario *s, run_result *r, outputs *o)
     return good;
 }
 
+static void write_invalid(output *json, int status)
+{
+    fprintf(json->file, "{\"status\":\"invalid\",\"exit_status\":%d}\n", status);
+    output_close(json);
+}
+
 static int run_with(scenario *s, uint64_t seed, outputs *o)
 {
     GError *error = NULL;
@@ -155,6 +163,10 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
     if (r == NULL) {
         complain("%s", error->message);
         g_error_free(error);
+        if (o->is_untrusted && o->has_json && o->json.unfinished) { /* see replace_old_result() */
+            write_invalid(&o->json, EXIT_USAGE);
+            o->has_json = false;
+        }
         return EXIT_USAGE;
     }
     r->is_untrusted = o->is_untrusted;
@@ -174,63 +186,37 @@ static void drop_outputs(outputs *o)
     }
 }
 
-static bool is_result(const char *name)
-{
-    static const char beginning[] = "{\"scenario\":";
-    char found[sizeof beginning] = "";
-    FILE *file = g_file_test(name, G_FILE_TEST_IS_REGULAR) ? fopen(name, "r") : NULL;
-    bool is = file && fgets(found, sizeof found, file) && g_str_equal(found, beginning);
-    if (file) {
-        fclose(file);
-    }
-    return is;
-}
-
-/* A service must not take the result of an earlier run for that of an upload that cannot start.
- * Any other file stays: it can be the scenario, or data that it has not read yet. */
-static void replace_old_result(const char *name, int status)
-{
-    output json = {0};
-    if (name && g_str_has_suffix(name, ".json") && is_result(name) &&
-        output_open(&json, name) == EXIT_AS_EXPECTED) {
-        fprintf(json.file, "{\"status\":\"invalid\",\"exit_status\":%d}\n", status);
-        output_close(&json);
-    }
-}
-
-static int run_seeded(const arguments *a, uint64_t seed, stop in_debugger)
+static int run_seeded(const arguments *a, uint64_t seed, outputs *o)
 {
     int status = EXIT_USAGE;
-    outputs o = {.stop = in_debugger};
-    o.chaos = arguments_value(a, "chaos");
-    bool good = cli_window(a, &o.window) && cli_chaos_fits(o.chaos);
-    o.is_untrusted = arguments_value(a, "untrusted") != NULL;
-    if (o.is_untrusted) {
+    o->chaos = arguments_value(a, "chaos");
+    bool good = cli_window(a, &o->window) && cli_chaos_fits(o->chaos);
+    if (o->is_untrusted) {
         scenario_limit_instructions(UNTRUSTED_INSTRUCTIONS);
         cli_limit(&(run_limits){.cpu_ms = UNTRUSTED_CPU_MS, .memory = UNTRUSTED_MEMORY});
     }
     catalogue *modules = arguments_catalogue(a);
     scenario *s = good ? cli_load_for_run(a->words->pdata[0], a, modules, &seed, &status) : NULL;
     if (s) {
-        if (open_outputs(a, s, &o, &status)) {
+        if (open_outputs(a, s, o, &status)) {
             cli_confine(&(confinement){0});
-            status = run_with(s, seed, &o);
+            status = run_with(s, seed, o);
         }
-        drop_outputs(&o); /* if there was no run, there are no files */
+        drop_outputs(o); /* if there was no run, there are no files */
         scenario_free(s);
-    } else if (good && o.is_untrusted) {
-        replace_old_result(arguments_value(a, "json"), status);
     }
-    window_clear(&o.window);
+    window_clear(&o->window);
     catalogue_free(modules);
     return status;
 }
 
 /* The first part of the path that is a link which a stranger can have made: the last part, or one
- * in or below the folder `upload`. For g_free(); NULL: there is none. */
-static char *uploaded_link(const char *path, const char *upload)
+ * in or below the folder of the scenario. For g_free(); NULL: there is none. */
+static char *uploaded_link(const char *path, const char *scenario_file)
 {
-    for (size_t size = 1; size <= strlen(path); size++) {
+    char *folder = g_path_get_dirname(scenario_file), *upload = realpath(folder, NULL);
+    char *link = NULL;
+    for (size_t size = 1; link == NULL && size <= strlen(path); size++) {
         if (path[size] != '/' && path[size] != '\0') {
             continue;
         }
@@ -241,18 +227,20 @@ static char *uploaded_link(const char *path, const char *upload)
         free(real);
         g_free(parent);
         if ((is_uploaded || path[size] == '\0') && g_file_test(part, G_FILE_TEST_IS_SYMLINK)) {
-            return part;
+            link = g_steal_pointer(&part);
         }
         g_free(part);
     }
-    return NULL;
+    free(upload);
+    g_free(folder);
+    return link;
 }
 
 /* A stranger can upload a link to any file or folder, and a pipe that nobody reads. */
-static bool is_safe_output(const char *file, const char *upload)
+static bool is_safe_output(const char *file, const char *scenario_file)
 {
     struct stat status;
-    char *link = uploaded_link(file, upload);
+    char *link = uploaded_link(file, scenario_file);
     bool is_pipe = lstat(file, &status) == 0 && S_ISFIFO(status.st_mode);
     bool is_safe = link == NULL && !is_pipe;
     if (link) {
@@ -272,36 +260,63 @@ static bool has_safe_files(const arguments *a)
         complain("%s is a link; --untrusted reads no scenario through a link", scenario_file);
         return false;
     }
-    char *folder = g_path_get_dirname(scenario_file), *upload = realpath(folder, NULL);
     bool is_safe = true;
     for (guint i = 0; is_safe && i < a->names->len; i++) {
         const char *name = a->names->pdata[i], *file = a->values->pdata[i];
         if (strcmp(name, "trace") == 0 || strcmp(name, "json") == 0) {
-            is_safe = cli_is_stdout(file) || is_safe_output(file, upload);
+            is_safe = cli_is_stdout(file) || is_safe_output(file, scenario_file);
         }
     }
-    free(upload);
-    g_free(folder);
     return is_safe;
+}
+
+static bool is_result(const char *name)
+{
+    static const char beginning[] = "{\"scenario\":";
+    char found[sizeof beginning] = "";
+    FILE *file = g_file_test(name, G_FILE_TEST_IS_REGULAR) ? fopen(name, "r") : NULL;
+    bool is = file && fgets(found, sizeof found, file) && g_str_equal(found, beginning);
+    if (file) {
+        fclose(file);
+    }
+    return is;
+}
+
+/* A service must not take the result of an earlier run for that of an upload that cannot start.
+ * Any other file stays: it can be the scenario, or data that it has not read yet. */
+static void replace_old_result(const arguments *a, int status)
+{
+    const char *name = arguments_value(a, "json");
+    char *link = name ? uploaded_link(name, a->words->pdata[0]) : NULL;
+    output json = {0};
+    if (name && link == NULL && g_str_has_suffix(name, ".json") && is_result(name) &&
+        output_open(&json, name) == EXIT_AS_EXPECTED) {
+        write_invalid(&json, status);
+    }
+    g_free(link);
 }
 
 static int run(int count, char **words)
 {
     arguments a;
     uint64_t seed;
-    stop in_debugger = {0};
+    outputs o = {0};
     int status = EXIT_USAGE;
-    if (arguments_parse(&command_run, count, words, 1, 1, &a) && !a.help &&
-        arguments_seed(&a, &seed) && read_stop(&a, &in_debugger) &&
-        (in_debugger.record == 0 || debugger_begin(count, words)) &&
-        (!arguments_value(&a, "untrusted") || has_safe_files(&a))) {
+    bool is_read = arguments_parse(&command_run, count, words, 1, 1, &a) && !a.help;
+    o.is_untrusted = is_read && arguments_value(&a, "untrusted");
+    if (is_read && arguments_seed(&a, &seed) && read_stop(&a, &o.stop) &&
+        (o.stop.record == 0 || debugger_begin(count, words)) &&
+        (!o.is_untrusted || has_safe_files(&a))) {
         cli_confine_reading(&a, command_run.access, NULL);
         cli_catch_signals();
         sandbox_self_test();
-        status = run_seeded(&a, seed, in_debugger);
+        status = run_seeded(&a, seed, &o);
         launcher_end();
     } else if (a.help) {
         status = EXIT_AS_EXPECTED;
+    }
+    if (o.is_untrusted && !o.has_tried_json) {
+        replace_old_result(&a, status);
     }
     arguments_clear(&a);
     cli_raise_again();
