@@ -113,6 +113,13 @@ static bool has_new_outage(const search *s, const candidate *c, const GArray *pe
     return has;
 }
 
+/* A request to a node that is down does not happen, but it does in the run without faults. There it
+ * would replace the work that the candidate has lost. So missed requests must be removed first. */
+static bool hides_lost_work(const search *s)
+{
+    return s->trial.requests < s->requests && s->trial.missed_requests > 0;
+}
+
 bool search_try(search *s, candidate c)
 {
     char *text = candidate_text(&c);
@@ -120,16 +127,18 @@ bool search_try(search *s, candidate c)
     bool fails = text && trial_fails(&s->trial, text, NULL);
     GArray *permanent = g_steal_pointer(&s->trial.permanent);
     uint32_t nodes = s->trial.nodes;
+    int requests = s->trial.requests;
     /* A file that draws random numbers can be another scenario with another seed. */
     fails = fails && nodes <= s->nodes && s->trial.expected == s->expected;
-    fails = fails && !has_new_outage(s, &c, permanent) && has_enough_requests(s, &c) &&
-            has_enough_nodes(s, &c);
+    fails = fails && !hides_lost_work(s) && !has_new_outage(s, &c, permanent) &&
+            has_enough_requests(s, &c) && has_enough_nodes(s, &c);
     fails = fails && !is_over(s); /* a run that was left out does not show that a draft works */
     g_free(text);
     if (fails) {
         candidate before = s->best;
         s->best = c;
         s->nodes = nodes;
+        s->requests = requests;
         g_array_unref(s->permanent);
         s->permanent = g_steal_pointer(&permanent);
         c = before;
@@ -508,6 +517,7 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
         result->before = size_of(&s);
         s.permanent = g_steal_pointer(&s.trial.permanent);
         s.nodes = s.trial.nodes;
+        s.requests = s.trial.requests;
         s.expected = s.trial.expected;
         shrink_all(&s);
         result->after = size_of(&s);

@@ -56,6 +56,22 @@ static const run_verdict *first_violation(const GArray *verdicts, const char *wa
     return first;
 }
 
+static void count_requests(trial *t, const run_result *result)
+{
+    const GArray *listed = result->session->scenario->faults;
+    missed_fault missed;
+    t->missed_requests = 0;
+    for (uint32_t next = 0;
+         faults_missed(result->session->faults, result->world, &next, &missed);) {
+        t->missed_requests +=
+            missed.action && missed.action->kind == ACTION_REQUEST && missed.made == 0;
+    }
+    t->requests = -t->missed_requests;
+    for (guint i = 0; i < listed->len; i++) {
+        t->requests += g_array_index(listed, fault, i).action.kind == ACTION_REQUEST;
+    }
+}
+
 static void take(trial *t, const run_result *result, const run_verdict *v)
 {
     const char *reason = v ? v->finding.reason : result->explanation;
@@ -65,6 +81,7 @@ static void take(trial *t, const run_result *result, const run_verdict *v)
     t->is_long = result->status == RUN_LIMIT;
     t->expected = v ? v->expected : EXPECT_HOLDS;
     t->nodes = world_nodes(result->world);
+    count_requests(t, result);
     g_clear_pointer(&t->permanent, g_array_unref);
     t->permanent = faults_permanent(result->session->faults, result->status != RUN_DONE);
 }

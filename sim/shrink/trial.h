@@ -37,6 +37,8 @@ typedef struct trial {
     GArray *permanent;         /* faults_permanent() */
     expected_verdict expected; /* of the property; EXPECT_HOLDS without one */
     uint32_t nodes;
+    int requests;        /* in its `faults`, less the missed ones */
+    int missed_requests; /* that no node has received, for example because it was down */
 
     char *error; /* the last run was refused because a function of the scenario failed with this
                   * message; NULL: it was not */
