@@ -28,9 +28,8 @@ duration_text duration_format(int64_t ns)
     }
     uint64_t shown = (size + unit / scale / 2) / (unit / scale);
     if (scale > 1) {
-        snprintf(result.text, sizeof result.text, "%s%u.%0*u %s", sign,
-                 (uint8_t)(shown / scale), scale == 100 ? 2 : 1, (uint8_t)(shown % scale),
-                 units[index]);
+        snprintf(result.text, sizeof result.text, "%s%u.%0*u %s", sign, (uint8_t)(shown / scale),
+                 scale == 100 ? 2 : 1, (uint8_t)(shown % scale), units[index]);
     } else {
         snprintf(result.text, sizeof result.text, "%s%" PRIu64 " %s", sign, shown, units[index]);
     }
