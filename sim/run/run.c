@@ -22,12 +22,12 @@ enum { SLICE = 1 << 12 }; /* events between two checks of what else can end the 
 
 /* ----------------------------------------------------------------------------- preparation */
 
-static bool property_outlives_clients(const execution *x)
+static bool property_outlives_clients(const execution *x, bool liveness)
 {
     const GArray *expected = x->scenario->expectations;
     return verdicts_outlive_clients(x->session->world, properties_of(x->scenario),
                                     (const expectation *)(const void *)expected->data,
-                                    expected->len);
+                                    expected->len, liveness);
 }
 
 /* Far more messages than an algorithm needs: 4 million, or four for each pair of nodes, and 512 MiB
@@ -345,12 +345,20 @@ static bool clients_have_left_work(const execution *x)
            (execution_has_unawaited_request(x) || clients_use(w, DASIM_ELECTION));
 }
 
+/* Later events can still violate a safety property. But nothing is missing without them, so such a
+ * property prolongs neither a run that dasim has cut, nor one with endless faults. */
+static bool safety_needs_more(const execution *x)
+{
+    return !x->is_blocked && !x->leaves_servers && property_outlives_clients(x, false);
+}
+
 /* The run as it is without property() and measure(). */
 static void run_both_phases(execution *x)
 {
     run_result *r = x->result;
     bool can_settle = run_experiment(x, longest_experiment(x->scenario));
-    if (can_settle && !x->outlives_clients && !r->no_events_left && clients_have_left_work(x)) {
+    if (can_settle && !x->outlives_clients && !r->no_events_left &&
+        (clients_have_left_work(x) || safety_needs_more(x))) {
         x->outlives_clients = x->skips_endless_faults = true;
         can_settle = continue_experiment(x);
     }
@@ -573,7 +581,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.result->chaos = x.options->chaos;
     x.stages = map_new();
     observers_make(&x);
-    x.outlives_clients = property_outlives_clients(&x);
+    x.outlives_clients = property_outlives_clients(&x, true);
     prepare_world(&x);
     observers_begin(&x);
     world_start(x.session->world);

@@ -183,12 +183,12 @@ const property **verdicts_needed(const world *w, const property *const *properti
 }
 
 bool verdicts_outlive_clients(const world *w, const property *const *properties,
-                              const expectation *expectations, size_t count)
+                              const expectation *expectations, size_t count, bool liveness)
 {
     const checker c = {.expectations = expectations, .expectation_count = count};
     bool outlive = false;
     for (const property *const *p = properties; *p && !outlive; p++) {
-        outlive = (*p)->outlives_clients && is_asked(&c, w, *p) && applies(w, *p) &&
+        outlive = (*p)->outlives_clients && (*p)->liveness == liveness && is_asked(&c, w, *p) && applies(w, *p) &&
                   !verdicts_is_optional(w, *p, expectations, count);
     }
     return outlive;

@@ -18,10 +18,10 @@ typedef struct run_verdict {
     bool as_expected;          /* also true if nothing is expected */
 } run_verdict;
 
-/* Can a checked property of dasim become true after all clients have ended? Parameters as for
- * checker_new(). */
+/* Can the verdict of a checked liveness property of dasim, or else of a safety property, change
+ * after all clients have ended? Other parameters as for checker_new(). */
 bool verdicts_outlive_clients(const world *w, const property *const *properties,
-                              const expectation *expectations, size_t count);
+                              const expectation *expectations, size_t count, bool liveness);
 
 /* The properties (const property *) of which the scenario expects something, or that an algorithm
  * promises: those that `apply` to this world, or the others. */

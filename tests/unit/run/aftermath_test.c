@@ -86,6 +86,26 @@ Test (aftermath, a_safety_property_alone_sees_deliveries_after_the_last_process)
         "no_duplication");
 }
 
+#define RAFT_WITH(faults, server)                                                                  \
+    "return scenario { nodes = 3, run = log.raft {}, faults = { " faults " }, processes = {\n"     \
+    "  process(0, function(p) p:ask('APPEND', { value = 1 }) end), " server " } }"
+
+Test (aftermath, safety_properties_do_not_wait_for_endless_faults) {
+    outcome o =
+        perform(RAFT_WITH("every('1s', crash(leader(), { lasts = '200ms' }))", ""), 1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    cr_expect_lt(o.result->events, 100000);
+    outcome_clear(&o);
+}
+
+Test (aftermath, safety_properties_hold_if_only_a_server_goes_on) {
+    outcome o = perform(RAFT_WITH("", "process(1, function(p) p:serve() while true do "
+                                      "p:sleep('100ms') p:ask('CONFIRM') end end)"),
+                        1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    outcome_clear(&o);
+}
+
 Test (aftermath, the_last_request_of_a_workload_costs_all_its_messages) {
     const char *text =
         "local function hear(me) if not me.knows then me.knows = true me:broadcast('M') end end\n"
