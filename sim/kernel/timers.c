@@ -276,6 +276,9 @@ void world_each_undelivered(const world *w, message_visitor visit, void *context
 {
     message_search search = {w, visit, context};
     queue_each(w->pending, visit_message_in_flight, &search);
+    if (w->g.failed && (w->g.failure.error == MODULE_WRITE || w->g.failure.error == MODULE_CRASH)) {
+        return; /* the module can have overwritten the lists of the nodes */
+    }
     for (uint32_t node = 0; node < w->node_count; node++) {
         for (uint32_t slot = core_of(w, node)->wait_head; slot != SLAB_NONE;
              slot = event_at(w, slot)->next) {
