@@ -102,10 +102,14 @@ archives := $(shell for name in $(contained:-l%=%); do $(CC) -print-file-name=li
 PROGRAM_LIBS := $(if $(filter-out /%,$(archives)),$(HOST_LIBS),$(LUA) -Wl,--start-group \
                     $(archives) -Wl,--end-group -static-libgcc -pthread -lm)
 
+# $(call accepts,FLAG): the flag if the compiler knows it.
+accepts = $(shell echo | $(CC) -Werror $(1) -x c -c -o /dev/null - 2>/dev/null && echo '$(1)')
+
 # A module links against no library, so a call of one by mistake fails here. dasim.pc has the same
-# flags. Code that uses a NULL pointer must crash; the compiler must not remove it.
+# flags. Code that uses a NULL pointer must crash, and an endless loop must not end; the compiler
+# must not remove them.
 MODULE_CFLAGS := -fPIC -fvisibility=hidden -fno-stack-protector -U_FORTIFY_SOURCE \
-    -fno-delete-null-pointer-checks
+    -fno-delete-null-pointer-checks $(call accepts,-fno-finite-loops)
 MODULE_LDFLAGS := -shared -nostdlib -Wl,-z,defs -Wl,-z,relro -Wl,-z,now
 MODULE_LIBS := -ldasim-module -lgcc
 # A foreign module contains a C library under test, and calls some functions of the machine's.
@@ -156,8 +160,6 @@ FUZZ_SOURCES := $(sort $(wildcard tests/fuzz/*.c))
 FUZZ := $(if $(FUZZ_SOURCES),$(BUILD_DIR)/fuzz)
 
 STAMP := $(BUILD_DIR)/flags
-# $(call accepts,FLAG): the flag if the compiler knows it.
-accepts = $(shell echo | $(CC) -Werror $(1) -x c -c -o /dev/null - 2>/dev/null && echo '$(1)')
 
 # Before the goals, which need the name of its result.
 include sim/live/live.mk
