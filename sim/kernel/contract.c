@@ -185,8 +185,9 @@ static bool has_no_padding(dasim_node *self, const body_form *form, const void *
     uint32_t at = padding_used(form, body, size);
     return at == NO_PADDING ||
            misuse(self,
-                  "byte %" PRIu32 " of %s is not 0, but belongs to no field; give the structure a "
-                  "member for each gap, and set it to 0",
+                  "byte %" PRIu32
+                  " of %s is not 0, but belongs to no field; is a field missing, or "
+                  "its type too small? A gap needs a member that is 0",
                   at, form->declared->name);
 }
 

@@ -124,12 +124,11 @@ static bool inspect_memory(const report *r, const elf_file *e)
     if (bytes > 0 && r->is_foreign) {
         return refuse(r, "the module has thread-local variables, which nodes would share");
     }
-    if (bytes > 0) {
+    if (bytes > 0) { /* the linker rounds this number up, so it would mislead */
         return refuse(r,
-                      "the module has %" G_GUINT64_FORMAT " bytes of static or global variables; "
+                      "the module has static or global variables; "
                       "keep the data of an algorithm in its state, and make constants const, as in "
-                      "`static const char *const names[]`",
-                      bytes);
+                      "`static const char *const names[]`");
     }
     return true;
 }

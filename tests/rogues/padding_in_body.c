@@ -1,7 +1,8 @@
 /* Sends a structure in which the compiler has inserted bytes with any values.
  *
  * page: made a wrong call in on_request on node 0 at 1.00 ms, after record 4: byte 1 of TOKEN is
- *   not 0, but belongs to no field; give the structure a member for each gap, and set it to 0
+ *   not 0, but belongs to no field; is a field missing, or its type too small? A gap needs a
+ *   member that is 0
  * status: 1
  */
 #include <dasim.h>

@@ -1,6 +1,6 @@
 /* A variable that exists once for each thread.
  *
- * refused: the module has 4 bytes of static or global variables; ...
+ * refused: the module has static or global variables; ...
  */
 #include <dasim.h>
 

@@ -98,8 +98,7 @@ static void executable_stack(crafted *m)
 
 Test (inspect, a_module_with_variables_is_refused) {
     CHECK({"variable", has_variable, "the module has ", true},
-          {"thread", has_thread_variable, "the module has 24 bytes of static or global variables",
-           false});
+          {"thread", has_thread_variable, "the module has static or global variables", false});
 }
 
 Test (inspect, a_module_with_executable_data_is_refused) {
