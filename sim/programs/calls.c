@@ -487,6 +487,31 @@ static bool is_allowed(const thread *t, const system_call *c)
     }
 }
 
+/* Does the call only switch a timer off? */
+static bool stops_timer(const thread *t, const system_call *c)
+{
+    int64_t times[4] = {0}; /* the interval and the first time, with two numbers each */
+#ifdef SYS_alarm
+    if (c->number == SYS_alarm) {
+        return (unsigned)c->arguments[0] == 0;
+    }
+#endif
+    memory_read(t->id, c->arguments[c->number == SYS_setitimer ? 1 : 2], times, sizeof times);
+    return times[2] == 0 && times[3] == 0;
+}
+
+/* alarm() cannot return an error, and few programs look at that of the other calls. */
+static void refuse_timer(thread *t, const system_call *c)
+{
+    if (!t->program->has_set_timer && !stops_timer(t, c)) {
+        t->program->has_set_timer = true;
+        g_string_append(t->program->remarks,
+                        "dasim: alarm(), setitimer(), timer_settime() and timerfd are refused; "
+                        "sleep, or wait with a timeout\n");
+    }
+    answer(t, -ENOSYS);
+}
+
 void call_begins(thread *t)
 {
     system_call c = registers_call(t->id);
@@ -552,7 +577,7 @@ void call_begins(thread *t)
 #ifdef SYS_alarm
     case SYS_alarm:
 #endif
-        answer(t, -ENOSYS);
+        refuse_timer(t, &c);
         break;
     default:
         look_at_clock(t, &c);

@@ -60,6 +60,7 @@ struct program {
     int64_t busy;             /* ns that its looks at the clock have taken */
     bool has_signals;         /* perhaps: it has sent one, or a thread has ended */
     bool is_warned;           /* that two of its threads have run at the same time */
+    bool has_set_timer;       /* it has tried to, and is warned */
     uint64_t random;          /* the state of its random numbers */
     uint64_t steps;           /* how often a thread has done something and then waited */
     GPtrArray *threads;       /* thread *, in the order of their starts */

@@ -197,13 +197,31 @@ static void put_notes(page *p, const run_result *r)
     g_string_append(p->text, total > 0 ? "\n" : "");
 }
 
-/* For example, the error of a thread. */
-static void put_standard_error(page *p, const scenario *s, const run_result *r)
+/* Frees the words, which can be NULL. */
+static void put_about_program(page *p, const char *kind, char *words)
+{
+    if (words) {
+        char *text = visible_text(words);
+        keep_remark(p, kind, "", words);
+        g_string_append(p->text, "  ");
+        put_wrapped(p, text, 6);
+        g_string_append(p->text, "\n\n");
+        g_free(text);
+        g_free(words);
+    }
+}
+
+/* What only the trace would show, for example the error of a thread. An answer that comes twice is
+ * no mistake, so an ignored answer is named only if the run fails. */
+static void put_programs(page *p, const scenario *s, const run_result *r)
 {
     static const char words[] = "a program has written to its standard error: --trace - prints it";
     if (r->world && external_has_remarks(s, r->world)) {
-        keep_remark(p, "standard_error", "", words);
-        g_string_append_printf(p->text, "  %s\n\n", words);
+        put_about_program(p, "standard_error", external_warning(s, r->world));
+        put_about_program(p, "standard_error", g_strdup(words));
+    }
+    if (r->world && r->exit_status != 0) {
+        put_about_program(p, "ignored_answer", external_ignored_answer(s, r->world));
     }
 }
 
@@ -471,7 +489,7 @@ static void put_remarks(page *p, const scenario *s, const run_result *r)
 char *summary_remarks_json(const scenario *s, const run_result *r)
 {
     page p = {.text = g_string_new(NULL), .remarks = g_string_new("[")};
-    put_standard_error(&p, s, r);
+    put_programs(&p, s, r);
     put_mistakes(&p, s, r);
     put_remarks(&p, s, r);
     g_string_free(p.text, TRUE);
@@ -573,7 +591,7 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
     if (r->notes) {
         put_notes(&p, r);
     }
-    put_standard_error(&p, s, r);
+    put_programs(&p, s, r);
     from = text->len;
     put_mistakes(&p, s, r);
     mark_false_verdicts(text, from);

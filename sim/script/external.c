@@ -38,6 +38,7 @@ typedef struct state {
     uint32_t is_ready;         /* it has answered init; until then, requests wait */
     uint32_t needs_topology;   /* it broadcasts, and has not got the topology yet */
     uint32_t sleeps;           /* it waits for a time, too, not only for the next line */
+    char warning[124];         /* the first remark that dasim itself has added */
 } state;
 
 /* It survives crashes: an old answer must not fit to a new request. */
@@ -62,10 +63,15 @@ static int64_t external_now(dasim_node *self)
 /* Adds the remarks at the start of the lines to the trace. Returns what follows them. */
 static char *note_remarks(dasim_node *self, char *lines)
 {
+    static const char own[] = "dasim: ";
+    state *my = self->state;
     for (char *end; *lines == EXTERNAL_REMARK && (end = strchr(lines, '\n')); lines = end + 1) {
         *end = '\0';
         dasim_note(self, "%s", lines + 1);
-        ((state *)self->state)->has_remarks = true;
+        my->has_remarks = true;
+        if (my->warning[0] == '\0' && strncmp(lines + 1, own, strlen(own)) == 0) {
+            g_strlcpy(my->warning, lines + 1 + strlen(own), sizeof my->warning);
+        }
     }
     return lines;
 }
@@ -137,6 +143,24 @@ static void complain_about(dasim_node *self, uint32_t writer, const char *what, 
     dasim_leave(self, text);
 }
 
+/* A long line is cut, so it is shown from the place of the mistake on. */
+static void complain_about_syntax(dasim_node *self, const char *line)
+{
+    char what[80] = "a line that is no JSON object";
+    json_mistake mistake = json_find_mistake(line);
+    if (mistake.is_too_deep) {
+        snprintf(what, sizeof what, "a line with more than %d levels of lists and objects",
+                 JSON_DEPTH_MAX);
+    } else if (mistake.at > line && *mistake.at == '\0') {
+        snprintf(what, sizeof what, "a line that ends before its JSON object does");
+    } else if (mistake.at > line) {
+        snprintf(what, sizeof what, "a line that is no JSON object, from byte %td on",
+                 mistake.at - line + 1);
+        line = mistake.at;
+    }
+    complain_about(self, self->id, what, line);
+}
+
 /* A long object is cut, so only its wrong member is shown if it has this one, or the wrong element
  * in it. Both can be NULL. */
 static void complain_about_part(dasim_node *self, uint32_t writer, const char *what,
@@ -156,6 +180,16 @@ static void forget_releases(state *my, const open_request *granted)
     for (open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
         if (request_releases(r, granted)) {
             *r = (open_request){0};
+        }
+    }
+}
+
+/* The answer has no effect. Perhaps the program has meant a request that still waits. */
+static void ignore_answer(state *my, uint64_t number, const char *body)
+{
+    for (open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
+        if (r->number != 0 && request_is_answered(r) && reply_has_type_for(r, body)) {
+            r->ignored = number;
         }
     }
 }
@@ -192,6 +226,7 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
         r++;
     }
     if (r == my->open + OPEN_MAX) {
+        ignore_answer(my, number, body);
         return;
     }
     reply_read(r, body, &reply);
@@ -203,6 +238,7 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
         r->code = reply.code;
         dasim_arm(self, TIMER_REPEAT, repeat_after);
     } else if (reply.kind == REPLY_NEEDLESS) {
+        ignore_answer(my, number, body);
         *r = (open_request){0};
     } else {
         forget_releases(my, r);
@@ -239,7 +275,7 @@ static void carry_out(dasim_node *self, const char *line)
     char service[16] = "";
     ((state *)self->state)->written = true;
     if (!json_is_object(line)) {
-        complain_about(self, self->id, "a line that is no JSON object", line);
+        complain_about_syntax(self, line);
     }
     const char *body = json_member(line, "body");
     bool has_body = body && *body == '{';
@@ -528,6 +564,33 @@ bool external_has_remarks(const scenario *s, const world *w)
         has |= ((const state *)world_state(w, node, find_component(s)))->has_remarks != 0;
     }
     return has;
+}
+
+char *external_warning(const scenario *s, const world *w)
+{
+    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
+        const state *of_node = world_state(w, node, find_component(s));
+        if (of_node->warning[0] != '\0') {
+            return g_strdup_printf("the program of node %" PRIu32 ": %s", node, of_node->warning);
+        }
+    }
+    return NULL;
+}
+
+char *external_ignored_answer(const scenario *s, const world *w)
+{
+    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
+        const state *of_node = world_state(w, node, find_component(s));
+        for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
+            if (r->ignored != 0) {
+                return g_strdup_printf(
+                    "the client of node %" PRIu32 " waits for the answer to msg_id %" PRIu64
+                    "; it has ignored one of this type with in_reply_to %" PRIu64,
+                    node, r->number, r->ignored);
+            }
+        }
+    }
+    return NULL;
 }
 
 void external_append_errors(const scenario *s, const world *w, GString *text)

@@ -418,15 +418,22 @@ static void read_error(const struct request_kind *k, const open_request *r, uint
     }
 }
 
+bool reply_has_type_for(const open_request *r, const char *body)
+{
+    char type[32] = "", wanted[32];
+    snprintf(wanted, sizeof wanted, "%s_ok", kinds[r->kind].type);
+    json_string(json_member(body, "type"), type, sizeof type);
+    return strcmp(type, wanted) == 0;
+}
+
 void reply_read(const open_request *r, const char *body, program_reply *a)
 {
     const struct request_kind *k = &kinds[r->kind];
-    char type[32] = "", wanted[32];
+    char type[32] = "";
     a->kind = REPLY_GOOD;
     a->element = NULL;
     a->remark[0] = '\0';
     a->op = k->indication;
-    snprintf(wanted, sizeof wanted, "%s_ok", k->type);
     json_string(json_member(body, "type"), type, sizeof type);
     if (strcmp(type, "error") == 0) {
         if (json_number(json_member(body, "code"), &a->code)) {
@@ -436,7 +443,7 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
         }
     } else if (!request_is_answered(r)) {
         a->kind = REPLY_NEEDLESS;
-    } else if (strcmp(type, wanted) != 0) {
+    } else if (!reply_has_type_for(r, body)) {
         a->kind = REPLY_WRONG;
         a->error = "a wrong answer";
         a->member = "type";

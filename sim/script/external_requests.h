@@ -20,6 +20,7 @@ typedef struct open_request {
     uint32_t is_refused; /* 1: the client will repeat it */
     uint64_t refusals;   /* how often the program has answered with an error ... */
     uint64_t code;       /* ... and the last code */
+    uint64_t ignored; /* in_reply_to of an answer of the right type that had no effect; 0: none */
     uint64_t value;
     int64_t to;       /* of compare and set; a message for a stream */
     number_list list; /* of a transaction, or offsets of streams */
@@ -68,6 +69,8 @@ bool request_releases(const open_request *r, const open_request *other);
 /* Writes the body of the request as JSON. */
 void request_write(const open_request *r, char *text, size_t size);
 
+/* Has the body the type of a good answer to this request? */
+bool reply_has_type_for(const open_request *r, const char *body);
 /* Reads the body of an answer. */
 void reply_read(const open_request *r, const char *body, program_reply *reply);
 

@@ -5,8 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { DEPTH_MAX = 64 };
-
 static const char *skip_blanks(const char *p)
 {
     return p + strspn(p, " \t\r\n");
@@ -40,8 +38,6 @@ static const char *skip_word(const char *p)
     return digits > 0 ? p + strspn(p, "+-.0123456789eE") : NULL;
 }
 
-static const char *skip_value(const char *p, int depth);
-
 static const char *skip_name(const char *p)
 {
     p = skip_string(skip_blanks(p));
@@ -49,7 +45,10 @@ static const char *skip_name(const char *p)
     return p && *p == ':' ? skip_blanks(p + 1) : NULL;
 }
 
-static const char *skip_list(const char *p, int depth)
+/* `last`: the last part that was read; it is the wrong one if the result is NULL. */
+static const char *skip_nested(const char *p, int depth, json_mistake *last);
+
+static const char *skip_list(const char *p, int depth, json_mistake *last)
 {
     bool is_object = *p == '{';
     const char end = is_object ? '}' : ']';
@@ -58,28 +57,47 @@ static const char *skip_list(const char *p, int depth)
         return p + 1;
     }
     for (;; p++) {
+        last->at = skip_blanks(p);
         p = is_object ? skip_name(p) : p;
-        p = p ? skip_value(p, depth + 1) : NULL;
-        p = p ? skip_blanks(p) : NULL;
-        if (p == NULL || *p != ',') {
-            return p && *p == end ? p + 1 : NULL;
+        p = p ? skip_nested(p, depth + 1, last) : NULL;
+        if (p == NULL) {
+            return NULL;
+        }
+        last->at = p = skip_blanks(p);
+        if (*p != ',') {
+            return *p == end ? p + 1 : NULL;
         }
     }
 }
 
-static const char *skip_value(const char *p, int depth)
+static const char *skip_nested(const char *p, int depth, json_mistake *last)
 {
-    p = skip_blanks(p);
+    last->at = p = skip_blanks(p);
     if (*p == '{' || *p == '[') {
-        return depth < DEPTH_MAX ? skip_list(p, depth) : NULL;
+        last->is_too_deep = depth >= JSON_DEPTH_MAX;
+        return last->is_too_deep ? NULL : skip_list(p, depth, last);
     }
     return *p == '"' ? skip_string(p) : skip_word(p);
 }
 
+static const char *skip_value(const char *p)
+{
+    return skip_nested(p, 0, &(json_mistake){0});
+}
+
+json_mistake json_find_mistake(const char *text)
+{
+    json_mistake last = {.at = text};
+    const char *end = *skip_blanks(text) == '{' ? skip_nested(text, 0, &last) : NULL;
+    if (end) {
+        last.at = *skip_blanks(end) == '\0' ? NULL : skip_blanks(end);
+    }
+    return last;
+}
+
 bool json_is_object(const char *text)
 {
-    const char *end = *skip_blanks(text) == '{' ? skip_value(text, 0) : NULL;
-    return end && *skip_blanks(end) == '\0';
+    return json_find_mistake(text).at == NULL;
 }
 
 const char *json_member(const char *object, const char *name)
@@ -94,7 +112,7 @@ const char *json_member(const char *object, const char *name)
         if (json_string(found, text, sizeof text) && strcmp(text, name) == 0) {
             return value;
         }
-        p = skip_blanks(skip_value(value, 0));
+        p = skip_blanks(skip_value(value));
     } while (*p == ',');
     return NULL;
 }
@@ -102,7 +120,7 @@ const char *json_member(const char *object, const char *name)
 const char *json_element(const char *list, const char *previous)
 {
     if (previous) {
-        previous = skip_blanks(skip_value(previous, 0));
+        previous = skip_blanks(skip_value(previous));
         return *previous == ',' ? skip_blanks(previous + 1) : NULL;
     }
     const char *first = list && *list == '[' ? skip_blanks(list + 1) : "]";
@@ -111,12 +129,12 @@ const char *json_element(const char *list, const char *previous)
 
 size_t json_size(const char *value)
 {
-    return (size_t)(skip_value(value, 0) - value);
+    return (size_t)(skip_value(value) - value);
 }
 
 void json_copy(const char *value, char *to)
 {
-    const char *end = skip_value(value, 0);
+    const char *end = skip_value(value);
     for (const char *p = value; p < end;) {
         const char *next = *p == '"' ? skip_string(p) : p + 1;
         if (strchr(" \t\r\n", *p) == NULL) {
@@ -214,7 +232,7 @@ static void append_normal_object(GString *text, const char *p)
         g_string_append_c(member, ':');
         append_normal(member, value);
         g_ptr_array_add(members, g_string_free(member, FALSE));
-        p = skip_blanks(skip_value(value, 0));
+        p = skip_blanks(skip_value(value));
     }
     g_ptr_array_sort(members, compare_texts);
     g_string_append_c(text, '{');

@@ -9,6 +9,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
+enum { JSON_DEPTH_MAX = 64 }; /* levels of lists and objects */
+
+typedef struct json_mistake {
+    const char *at; /* the first part that is wrong, or the end of the text; NULL: there is none */
+    bool is_too_deep;
+} json_mistake;
+
+/* Why the text is not one object and nothing else. */
+json_mistake json_find_mistake(const char *text);
 /* Returns true if the text is one object and nothing else. */
 bool json_is_object(const char *text);
 /* The value of a member, or NULL. `object` is part of a text that json_is_object(), or NULL. */

@@ -19,6 +19,18 @@ Test (json, knows_what_is_an_object) {
     }
 }
 
+Test (json, finds_the_place_of_a_mistake) {
+    static const char *const cases[][2] = {{"{\"a\": [1, NaN]}", "NaN]}"},
+                                           {"{\"a\": 1, b: 2}", "b: 2}"},
+                                           {"{\"a\": 1 2}", "2}"},
+                                           {"{} x", "x"},
+                                           {"{\"a\": [1]", ""},
+                                           {"5", "5"}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        cr_assert_str_eq(json_find_mistake(cases[i][0]).at, cases[i][1]);
+    }
+}
+
 Test (json, refuses_endless_depth) {
     char text[100001] = "{\"a\":";
     memset(text + 5, '[', sizeof text - 6);
