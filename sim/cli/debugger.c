@@ -118,6 +118,14 @@ static void print_record(const world *w, const record *r, bool has_handler)
             has_handler ? "" : ", which no module handles");
     printer.on_record(printer.self, w, r);
     text_trace_close(line, NULL);
+    const module_failure *f = world_failure(w);
+    if (!has_handler && r->kind == RECORD_CHECK && f && f->function != ACCEPTS) {
+        fprintf(
+            stderr,
+            "dasim: this was found after the mistake; to watch the handler, use --stop-at %" PRIu64
+            "\n",
+            f->cause);
+    }
 }
 
 /* 0: the record is no BOOT, or the stack has no such handler. */

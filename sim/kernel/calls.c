@@ -86,7 +86,8 @@ static void indicate(world *w, core *c, const component_call *call, const void *
         const component_user *user = &l->upper[i];
         const dasim_algorithm *upper = w->stack[user->component].algorithm;
         if (upper->on_indication && hears(user, call->op)) {
-            handler_begin(w, c, call->node, user->component, ON_INDICATION, arg, call->size);
+            DECLARE_STACK_GAP(gap);
+            handler_begin(w, gap, c, call->node, user->component, ON_INDICATION, arg, call->size);
             upper->on_indication(&w->view->self, user->use, call->op, arg, call->size);
             handler_end(w);
         }
@@ -110,7 +111,8 @@ static void call_handle(world *w, const component_call *call, const void *arg)
         emit(w, call->is_request ? RECORD_REQUEST : RECORD_INDICATION, call->component, call->node,
              NOBODY, call->op, call->cause, arg, call->size, (record_reason)call->reason);
     if (call->is_request) {
-        handler_begin(w, c, call->node, call->component, ON_REQUEST, arg, call->size);
+        DECLARE_STACK_GAP(gap);
+        handler_begin(w, gap, c, call->node, call->component, ON_REQUEST, arg, call->size);
         w->handler.info->algorithm->on_request(&w->view->self, call->op, arg, call->size);
         handler_end(w);
     } else {
@@ -133,7 +135,7 @@ COLD static void end_endless_calls(world *w, uint64_t calls)
              "one event has led to %" PRIu64 " requests and indications; do the components of this "
              "node answer each other without end?",
              calls);
-    module_fail(w, MODULE_ENDLESS, text, 0, NOBODY);
+    module_fail_later(w, MODULE_ENDLESS, text);
 }
 
 /* A signal waits for the end of a usual event, but not of one with more calls or posts. */

@@ -241,6 +241,7 @@ typedef struct handler {
     bool formats_note;       /* dasim_note() reads the texts of the module */
     bool crashes;
     bool stable_is_new; /* of the node that started last */
+    bool has_ended;     /* during the record of a failure that was found after the handler */
 } handler;
 
 /* What a full check compares after a handler; see guards.c. */
@@ -252,6 +253,7 @@ typedef enum guarded_part {
     GUARDED_KERNEL_DATA, /* of the node, before its first state */
     GUARDED_COMPONENTS_BELOW,
     GUARDED_INPUT, /* and the module_view */
+    GUARDED_STACK, /* the STACK_GAP */
     GUARDED_STATE, /* these two only in `accepts` */
     GUARDED_STABLE,
     GUARDED

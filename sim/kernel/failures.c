@@ -108,6 +108,13 @@ void module_fail(world *w, module_error error, const char *text, uint32_t line, 
     w->handler.in_module = in_module;
 }
 
+void module_fail_later(world *w, module_error error, const char *text)
+{
+    w->handler.has_ended = true;
+    module_fail(w, error, text, 0, NOBODY);
+    w->handler.has_ended = false;
+}
+
 void module_check_processor(world *w)
 {
     uint64_t flags = processor_flags();
@@ -126,7 +133,7 @@ void module_check_processor(world *w)
                  ? "switched on the alignment check of the processor and did not switch it off"
                  : "changed how the processor computes with floating-point numbers, and did not "
                    "restore it");
-    module_fail(w, MODULE_MISUSE, text, 0, NOBODY);
+    module_fail_later(w, MODULE_MISUSE, text);
 }
 
 /* The guards count the handlers anyway: each one lowers `unchecked`, or raises `fully_checked`. */
@@ -181,7 +188,8 @@ uintptr_t world_handler(const world *w, const record *r, bool *is_running)
         {[RECORD_REQUEST] = ON_REQUEST, [RECORD_RECEIVE] = ON_MESSAGE, [RECORD_TIMER] = ON_TIMER};
     const component_info *l = &w->stack[r->component];
     uintptr_t address = 0;
-    *is_running = r->kind == RECORD_SEND || r->kind == RECORD_CHECK;
+    *is_running = r->kind == RECORD_SEND ||
+                  (r->kind == RECORD_CHECK && !w->handler.has_ended && !w->abandoned);
     if (*is_running) {
         return address_of(w->config.stack[w->handler.component].algorithm, w->handler.function);
     }
@@ -273,6 +281,9 @@ __attribute__((noinline)) static void do_job(void *context, void *data)
     unsigned char *end = unused + sizeof unused - GUARD_AFTER;
     guard_set(end);
     w->stack_guard = end;
+#ifndef __wasm__
+    __builtin_unwind_init(); /* saves the registers of the callers above these bytes, too */
+#endif
     j->work(w, j->context);
     module_check_processor(w);
 }

@@ -11,6 +11,8 @@
  *   after `accepts`. The first handlers of a run have it, then fewer and fewer, down to one of
  *   SKIPPED_MAX: a handler that makes a mistake often makes it soon. With world_check_all_writes(),
  *   and in a search through all runs, all have it.
+ * - A write past a local variable of a handler would change the variables of the kernel. So unused
+ *   bytes of the stack lie between them, and a full check compares these bytes, too.
  * - The next input takes the place of this one. So world_check_all_writes() also searches the state
  *   and the stable storage for pointers to it.
  * - The timers and counters of a node are before its state. The kernel changes them if the handler
@@ -185,7 +187,7 @@ static void clear_gaps(const handler *h)
     memset(h->state_end + GUARD_AFTER, 0, READABLE_AFTER_STATE - GUARD_AFTER);
 }
 
-void guard_remember(world *w, const void *input, size_t size)
+void guard_remember(world *w, unsigned char *gap, const void *input, size_t size)
 {
     const handler *h = &w->handler;
     const component_info *l = &w->stack[h->component];
@@ -194,6 +196,7 @@ void guard_remember(world *w, const void *input, size_t size)
     w->g.unchecked = w->checks_all || steps_have_begun(w) ? 0 : skipped_after(w->g.fully_checked);
     w->g.fully_checked++;
     clear_gaps(h);
+    remember(&w->guarded[GUARDED_STACK], memset(gap, GUARD_PATTERN, STACK_GAP), STACK_GAP);
     guard_remember_kernel_data(w);
     remember_near(w, GUARDED_BEFORE_NODE, w->nodes, nodes_bytes(w), node,
                   h->state_end + GUARD_AFTER);
@@ -274,6 +277,11 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
     } else if (part == GUARDED_STATE || part == GUARDED_STABLE) {
         snprintf(text, sizeof text, "it changed its %s, but may only look at it",
                  part == GUARDED_STATE ? "state" : "stable storage");
+    } else if (part == GUARDED_STACK) {
+        snprintf(
+            text, sizeof text,
+            "it wrote outside of its local variables; is an index too large for a local array, "
+            "or did it keep a pointer to a local variable?");
     } else if (part == GUARDED_INPUT) {
         snprintf(text, sizeof text,
                  "it changed the body of a message or an argument, which it may only read");
@@ -289,7 +297,7 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
                  is_stable ? "stable_size" : "state_size",
                  is_stable ? l->stable_size : l->state_size);
     }
-    module_fail(w, MODULE_WRITE, text, 0, NOBODY);
+    module_fail_later(w, MODULE_WRITE, text);
 }
 
 /* The kernel needs these data to end the run, so they get their old values back. */
@@ -319,7 +327,7 @@ static void check_kept_input(world *w, const char *name, const unsigned char *bl
                      "it kept a pointer to %s at byte %zu of its %s; the pointer is valid only "
                      "until the handler returns, so copy the values",
                      w->handler.function == ON_MESSAGE ? "the message" : "`arg`", at, name);
-            module_fail(w, MODULE_MISUSE, text, 0, NOBODY);
+            module_fail_later(w, MODULE_MISUSE, text);
             return;
         }
     }

@@ -51,8 +51,22 @@ static inline handler_checks usual_checks(const world *w)
     return w->has_foreign ? CHECKS_PROCESSOR : CHECKS_NONE;
 }
 
-void guard_remember(world *w, const void *input, size_t size); /* before a full check */
-void guard_check(world *w);                                    /* a finding ends the run */
+/* Unused bytes of the stack between the kernel's variables and those of a handler. With more than a
+ * page, some compilers would touch each page. */
+enum { STACK_GAP = 2048 };
+
+/* Declares the gap; it exists until the end of the block. The compiler must not know its size: only
+ * then is it below all other variables of the function. */
+#define DECLARE_STACK_GAP(name)                                                                    \
+    size_t name##_size = HAS_GUARDS ? STACK_GAP : 1;                                               \
+    if (HAS_GUARDS) {                                                                              \
+        __asm__("" : "+r"(name##_size));                                                           \
+    }                                                                                              \
+    unsigned char name[name##_size]
+
+/* Before a full check. */
+void guard_remember(world *w, unsigned char *gap, const void *input, size_t size);
+void guard_check(world *w); /* a finding ends the run */
 /* In a full check, before and after a function of dasim.h, which can change the data that the
  * kernel has about the node. */
 void guard_check_kernel_data(world *w);
@@ -127,10 +141,12 @@ static ALWAYS_INLINE const void *input_set(world *w, const void *bytes, size_t s
                                  : memcpy(end - (size + 15) / 16 * 16, bytes, size);
 }
 
-/* Before each call of a handler of a component. `input`: the body or argument of the handler. These
- * two functions are inline because they are a part of every event. */
-static ALWAYS_INLINE void handler_begin(world *w, core *c, uint32_t node, uint32_t component,
-                                        module_function function, const void *input, size_t size)
+/* Before each call of a handler of a component. `input`: the body or argument of the handler. `gap`
+ * must exist until handler_end(). These two functions are inline because they are a part of every
+ * event. */
+static ALWAYS_INLINE void handler_begin(world *w, unsigned char *gap, core *c, uint32_t node,
+                                        uint32_t component, module_function function,
+                                        const void *input, size_t size)
 {
     handler *h = &w->handler;
     const component_info *l = h->info = &w->stack[component];
@@ -155,7 +171,7 @@ static ALWAYS_INLINE void handler_begin(world *w, core *c, uint32_t node, uint32
     if (HAS_GUARDS) {
         guard_set(state_end);
         if (UNLIKELY(w->g.unchecked-- == 0)) {
-            guard_remember(w, input, size);
+            guard_remember(w, gap, input, size);
         }
     }
     h->in_module = true;

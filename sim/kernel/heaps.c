@@ -82,7 +82,7 @@ static void report(world *w, const head *h, const unsigned char *at)
                  h->mark == FREE ? "to memory after free()"
                                  : "between two blocks of memory that it had allocated");
     }
-    module_fail(w, MODULE_WRITE, text, 0, NOBODY);
+    module_fail_later(w, MODULE_WRITE, text);
     module_failure *f = &w->g.failure;
     if (f->error == MODULE_WRITE && f->address == 0) {
         f->address = (uintptr_t)at;

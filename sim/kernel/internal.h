@@ -27,6 +27,8 @@ bool modules_run(world *w, void (*work)(world *w, void *context), void *context)
 /* Records the first failure of a module, and stops the world. `line` and `peer`: see
  * module_failure. */
 void module_fail(world *w, module_error error, const char *text, uint32_t line, uint32_t peer);
+/* The same for a mistake that is not found in a call of the handler, but by a later check. */
+void module_fail_later(world *w, module_error error, const char *text);
 
 /* ----------------------------------------------------------------------- waiting events */
 

@@ -46,7 +46,8 @@ static ALWAYS_INLINE void handle_message(world *w, core *c, uint32_t slot)
                          .size = e.size,
                          .corrupted = corrupted,
                          .body = e.size > 0 ? body : NULL}; /* not what was there before */
-    handler_begin(w, c, e.node, component, ON_MESSAGE, body, e.size);
+    DECLARE_STACK_GAP(gap);
+    handler_begin(w, gap, c, e.node, component, ON_MESSAGE, body, e.size);
     w->handler.info->algorithm->on_message(&w->view->self, &w->view->message);
     handler_end(w);
 }
@@ -67,7 +68,8 @@ static void handle_timer(world *w, core *c, uint32_t slot)
     timer->armed = TIMER_IDLE;
     w->cause = emit(w, RECORD_TIMER, e.component, e.node, NOBODY, e.type, timer->cause, NULL, 0,
                     REASON_NONE);
-    handler_begin(w, c, e.node, e.component, ON_TIMER, NULL, 0);
+    DECLARE_STACK_GAP(gap);
+    handler_begin(w, gap, c, e.node, e.component, ON_TIMER, NULL, 0);
     w->handler.info->algorithm->on_timer(&w->view->self, e.type);
     handler_end(w);
 }

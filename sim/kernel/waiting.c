@@ -177,7 +177,8 @@ bool message_is_accepted(world *w, const event *e, const void *body)
                                         .size = e->size,
                                         .corrupted = (e->kind & EVENT_CORRUPTED) != 0,
                                         .body = input};
-    handler_begin(w, core_of(w, e->node), e->node, e->component, ACCEPTS, input, e->size);
+    DECLARE_STACK_GAP(gap);
+    handler_begin(w, gap, core_of(w, e->node), e->node, e->component, ACCEPTS, input, e->size);
     w->handler.calls_left = 1; /* it may not call any function of dasim.h */
     bool accepts = a->accepts(&w->view->self, &w->view->message);
     handler_end(w);

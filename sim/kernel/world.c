@@ -256,7 +256,8 @@ void node_boot(world *w, uint32_t node, bool recovering)
             bool joins = w->config.late_count > 0 &&
                          (component_assumes(&w->config.stack[i]) & DASIM_JOIN_IS_RECOVERY) &&
                          is_late(&w->config, node);
-            handler_begin(w, c, node, i, ON_BOOT, NULL, 0);
+            DECLARE_STACK_GAP(gap);
+            handler_begin(w, gap, c, node, i, ON_BOOT, NULL, 0);
             w->stack[i].algorithm->on_boot(&w->view->self, recovering || joins);
             handler_end(w);
         }

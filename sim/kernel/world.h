@@ -389,7 +389,7 @@ const module_failure *world_failure(const world *w);
 bool world_last_handler(const world *w, module_failure *where);
 
 /* The address of the function that the kernel will call first because of this record, or, for a
- * SEND or CHECK, of the function that has written it (`is_running`). 0: there is none. */
+ * SEND or CHECK, of the function that is writing it (`is_running`). 0: there is none. */
 uintptr_t world_handler(const world *w, const record *r, bool *is_running);
 
 /* As dasim_neighbours(), for any node. */

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* REG_RIP */
 #include "run/crashes.h"
 
+#include "base/duration.h"
 #include "base/exit_status.h"
 #include "base/processor.h"
 #include "confine/confine.h"
@@ -8,6 +9,7 @@
 #include "plugin/overwritten.h"
 #include "run/calls.h"
 
+#include <inttypes.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -170,6 +172,28 @@ static bool had_alignment_check(const void *context)
 #endif
 }
 
+/* A handler can damage the kernel's data, so that dasim crashes only after the handler. */
+_Noreturn static void end_after_own_crash(void)
+{
+    const world *w = modules_world();
+    module_failure last;
+    char line[512];
+    if (w == NULL || !world_last_handler(w, &last)) {
+        end_with(EXIT_BUG, "dasim: a bug in dasim: it crashed while no handler of a module was "
+                           "running. (A module that writes to wrong addresses can also be the "
+                           "reason.)\n");
+    }
+    snprintf(line, sizeof line,
+             "dasim: dasim itself crashed at %s, after record %" PRIu64
+             "; the last handler was %s of %.100s on node %" PRIu32
+             ". Did it write to a wrong address, such as past the end of a local array? If no "
+             "module did, this is a bug in dasim\n",
+             duration_format(world_now(w)).text, world_records(w),
+             module_function_name(last.function),
+             world_config_of(w)->stack[last.component].algorithm->name, last.node);
+    end_with(EXIT_BUG, line);
+}
+
 static void on_crash(int number, siginfo_t *info, void *context)
 {
     uint64_t step;
@@ -199,9 +223,7 @@ static void on_crash(int number, siginfo_t *info, void *context)
     }
     for (int i = 0; i < CAUGHT; i++) {
         if (caught[i] == number && before[i].sa_handler == SIG_DFL && number != SIGTRAP) {
-            end_with(EXIT_BUG, "dasim: a bug in dasim: it crashed while no handler of a module was "
-                               "running. (A module that writes to wrong addresses can also be the "
-                               "reason.)\n");
+            end_after_own_crash();
         } else if (caught[i] == number) { /* a sanitizer reports it, or a debugger */
             sigaction(number, &before[i], NULL);
             raise(number);
