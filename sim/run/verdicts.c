@@ -188,8 +188,8 @@ bool verdicts_outlive_clients(const world *w, const property *const *properties,
     const checker c = {.expectations = expectations, .expectation_count = count};
     bool outlive = false;
     for (const property *const *p = properties; *p && !outlive; p++) {
-        outlive = (*p)->outlives_clients && (*p)->liveness == liveness && is_asked(&c, w, *p) && applies(w, *p) &&
-                  !verdicts_is_optional(w, *p, expectations, count);
+        outlive = (*p)->outlives_clients && (*p)->liveness == liveness && is_asked(&c, w, *p) &&
+                  applies(w, *p) && !verdicts_is_optional(w, *p, expectations, count);
     }
     return outlive;
 }
