@@ -16,7 +16,7 @@ typedef struct detection {
     uint64_t reports;    /* of cycles that may have existed */
     uint32_t first_node; /* the first of these reports */
     int64_t first_at, last_at;
-    uint64_t other_reports; /* of nodes that were in no cycle */
+    uint64_t other_reports;   /* of nodes that were in no cycle */
     crashed_cycle unreported; /* the longest one */
 } detection;
 
