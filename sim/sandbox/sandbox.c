@@ -174,6 +174,19 @@ static void *refuse(sandbox *s, size_t size)
     return NULL;
 }
 
+/* A list doubles its block in one instruction, but many earlier calls can have filled it. So a call
+ * pays nothing for the size of blocks that grow, up to the size of the whole memory. */
+static void charge_block(sandbox *s, int type, size_t old, size_t size)
+{
+    uint64_t units = size / (type == LUA_TSTRING ? BYTES_PER_TEXT_UNIT : BYTES_PER_UNIT);
+    if (old > 0 && s->grown + size <= SANDBOX_MEMORY_MAX) {
+        s->grown += size;
+        sandbox_charge_total(units);
+        units = 0;
+    }
+    sandbox_spend(s, BLOCK_UNITS + units);
+}
+
 static void *allocate(void *data, void *block, size_t old, size_t size)
 {
     sandbox *s = data;
@@ -190,8 +203,7 @@ static void *allocate(void *data, void *block, size_t old, size_t size)
         if (s->used - old + size > s->limit)
             return refuse(s, size);
         s->refused = 0;
-        sandbox_spend(s, BLOCK_UNITS +
-                             size / (type == LUA_TSTRING ? BYTES_PER_TEXT_UNIT : BYTES_PER_UNIT));
+        charge_block(s, type, old, size);
     }
     s->used += size - old;
     return g_realloc(block, size);
@@ -233,6 +245,7 @@ void sandbox_start_limits(sandbox *s, lua_State *thread, uint64_t instructions)
     s->is_exhausted = false;
     s->refused = 0;
     s->collections = 0;
+    s->grown = 0;
     s->where[0] = 0;
     s->host_line = 0;
     s->is_open = true;

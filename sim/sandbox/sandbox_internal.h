@@ -51,6 +51,7 @@ struct sandbox {
 
     size_t used, limit;   /* bytes of all objects */
     size_t refused;       /* size of the last request, if it was refused; else 0 */
+    size_t grown;         /* bytes of the blocks that have grown for free in this protected call */
     unsigned collections; /* emergency collections in this protected call */
 
     char where[SANDBOX_WHERE_MAX]; /* "file:line" of the end or the error; "" if unknown */

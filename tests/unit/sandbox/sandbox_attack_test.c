@@ -395,6 +395,16 @@ Test (sandbox_attack, a_sandbox_survives_many_attacks) {
     sandbox_free(s);
 }
 
+Test (sandbox_attack, a_long_list_can_grow_in_a_short_call) {
+    static const attack fills = {"fill", "list = {} for i = 1, 1 << 19 do list[i] = i end",
+                                 HARMLESS},
+                        appends = {"append", "list[#list + 1] = 0", HARMLESS};
+    sandbox *s = sandbox_new(1);
+    check_attack(s, &fills, SANDBOX_LOAD_INSTRUCTIONS);
+    check_attack(s, &appends, SANDBOX_CALLBACK_INSTRUCTIONS);
+    sandbox_free(s);
+}
+
 Test (sandbox_attack, all_calls_of_a_process_can_have_one_limit) {
     GError *error = NULL;
     int calls = 0;
