@@ -48,6 +48,7 @@ typedef struct racing {
     uint32_t memory;            /* the shared memory; STACK_MAX: there is none */
     map *indexes;               /* node -> index in `memories` */
     GArray *memories;
+    bool signals_order; /* no wait for a condition can end without a signal */
     bool is_full, has_access;
 } racing;
 
@@ -61,6 +62,15 @@ static uint32_t find_memory(const world_config *config)
         }
     }
     return STACK_MAX;
+}
+
+static bool has_spurious_wakeups(const component_config *memory)
+{
+    bool has = false;
+    for (const dasim_param *p = memory->algorithm->params; p && p->name; p++) {
+        has |= strcmp(p->name, "spurious") == 0 && memory->params[p - memory->algorithm->params];
+    }
+    return has;
 }
 
 static bool applies(const world_config *config)
@@ -79,6 +89,8 @@ static void start(void *state, const world *w)
     const world_config *config = world_config_of(w);
     racing *self = state;
     self->memory = find_memory(config);
+    self->signals_order =
+        self->memory < STACK_MAX && !has_spurious_wakeups(&config->stack[self->memory]);
     for (uint32_t i = 0; i < config->stack_size && i < STACK_MAX; i++) {
         self->is_channel[i] = algorithm_provides(config->stack[i].algorithm, DASIM_CHANNEL);
     }
@@ -253,7 +265,11 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     if (self->is_full) {
         return false;
     }
-    if (r->kind == RECORD_CRASH) {
+    if (r->kind == RECORD_TIMER) {
+        if (r->component == self->memory && self->signals_order) {
+            race_node_step(memory_of(self, r->node)->order, r->type);
+        }
+    } else if (r->kind == RECORD_CRASH) {
         race_node_crash(memory_of(self, r->node)->order);
     } else if (r->kind == RECORD_CLIENT) {
         on_client(self, r);
@@ -279,7 +295,7 @@ static void finish(void *state, const world *w, finding *result)
 
 static const safety_rule rule = {
     .records = RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION) | RECORDS(RECORD_CRASH) |
-               RECORDS(RECORD_CLIENT),
+               RECORDS(RECORD_CLIENT) | RECORDS(RECORD_TIMER),
     .size = sizeof(racing),
     .start = start,
     .step = step,

@@ -1,7 +1,8 @@
 /*
  * The index of a process on its node is used again after the process has ended. A call takes effect
  * when it is answered, except that a WAIT releases something first: this takes effect at the
- * request, when no other process can have acquired it yet.
+ * request, when no other process can have acquired it yet. Which wait a signal ends depends on the
+ * order in which the times of the calls pass, so these two take effect then.
  *
  * Files survive a crash.
  */
@@ -41,6 +42,8 @@ typedef struct process {
     dasim_call call;
     char *text;
     int64_t expected; /* by a compare-and-swap */
+    bool is_stepping; /* its wait for a condition or its signal has not taken effect yet */
+    uint64_t turn;    /* among those that wait for a signal, from 1; 0: it is none of them */
     GArray *descriptors;
 } process;
 
@@ -48,6 +51,7 @@ struct race_node {
     process_order *order;
     GArray *processes, *objects;
     GHashTable *indexes; /* "2 name" -> index of the object + 1 */
+    uint64_t turns;      /* the last `turn` of a process */
     uint32_t outside;    /* clock of all other services */
     uint32_t ended;      /* clock of the processes that have ended */
     uint32_t initial; /* clock of the processes that have not made a call yet: everything before the
@@ -211,6 +215,37 @@ static void on_post(race_node *n, const process *p, descriptor *d, int64_t depth
     }
 }
 
+/* The process that has waited longest for the condition of this signal; NULL: there is none. */
+static process *first_waiter(const race_node *n, const process *signaller)
+{
+    const descriptor *signalled = descriptor_at(signaller, signaller->call.descriptor);
+    process *first = NULL;
+    for (guint i = 0; signalled && i < n->processes->len; i++) {
+        process *p = &g_array_index(n->processes, process, i);
+        const descriptor *d = p->turn > 0 ? descriptor_at(p, p->call.descriptor) : NULL;
+        if (d && d->object == signalled->object && strcmp(p->text, signaller->text) == 0 &&
+            (first == NULL || p->turn < first->turn)) {
+            first = p;
+        }
+    }
+    return first;
+}
+
+void race_node_step(race_node *n, uint32_t index)
+{
+    process *p = index < n->processes->len ? process_at(n, index) : NULL, *woken;
+    if (p == NULL || !p->is_stepping) {
+        return;
+    }
+    p->is_stepping = false;
+    p->turn = p->op == DASIM_WAIT ? ++n->turns : 0;
+    for (bool wakes = p->op == DASIM_POST; wakes && (woken = first_waiter(n, p));
+         wakes = (p->call.flags & DASIM_POST_ALL) != 0) {
+        process_order_wake(n->order, p->id, woken->id);
+        woken->turn = 0;
+    }
+}
+
 /* ---------------------------------------------------------------------------- fork and exit */
 
 static void fork_process(race_node *n, uint32_t parent, uint32_t child)
@@ -262,6 +297,7 @@ void race_node_crash(race_node *n)
         }
         p->is_alive = false;
         p->op = 0;
+        p->turn = 0;
         g_array_set_size(p->descriptors, 0);
     }
     for (guint i = 0; i < n->objects->len; i++) {
@@ -273,6 +309,8 @@ void race_node_crash(race_node *n)
 
 static void on_request(race_node *n, process *p, const record *r, const dasim_call *call)
 {
+    p->turn = 0;
+    p->is_stepping = (r->type == DASIM_WAIT || r->type == DASIM_POST) && call->size > 0;
     if (call->flags & DASIM_CALL_CANCEL && r->type == DASIM_WAIT) {
         return; /* the answer belongs to the first call, and can still bring the mutex */
     }
@@ -336,6 +374,7 @@ static bool on_answer(race_node *n, process *p, const record *r, race_access *ou
 {
     const dasim_call *call = r->body;
     descriptor *d = descriptor_at(p, p->call.descriptor);
+    p->turn = 0;
     if (p->op != r->type || (call->descriptor < 0 && r->type != DASIM_FORK)) {
         return false; /* the call failed */
     }

@@ -6,6 +6,8 @@
  * - a POST, and each later successful WAIT on the same semaphore;
  * - the release of a mutex, and each later successful WAIT on it. A process releases a mutex with a
  *   POST, by waiting for a condition, or by its end;
+ * - a signal, and the end of each wait that it ends. With `spurious` this is not so, because the
+ *   wait could also have ended before the signal;
  * - the release of a file lock, and the next lock that excludes it;
  * - an atomic store, and each later atomic load of the same word. An update (test-and-set, ...) is
  *   a load and a store, but a compare-and-swap that fails is only a load;
@@ -39,6 +41,8 @@ void race_node_free(race_node *n);
 
 /* A call to the shared memory, or its answer. Returns true if an access took effect. */
 bool race_node_memory(race_node *n, const record *r, race_access *out);
+/* The time of the call of this process to the shared memory has passed. Only for signals. */
+void race_node_step(race_node *n, uint32_t index);
 /* A call to another channel, or its answer. */
 void race_node_channel(race_node *n, const record *r);
 /* A request to another service, or an indication from it. */

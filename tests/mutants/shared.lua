@@ -25,8 +25,8 @@ local function worker(turn)
       while p:read(words, 2) ~= round * 4 + turn do
         if not p:wait(turns, "next") then return end
       end
+      p:broadcast(turns, "next") -- before the write, so that only the monitor orders it
       add(words, 2)
-      p:broadcast(turns, "next")
       p:leave(turns)
       p:flock(file, round % 2 == 0 and "exclusive" or "shared")
       if round % 2 == 0 then add(file, 0) else p:read(file, 0) end

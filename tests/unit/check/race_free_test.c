@@ -39,7 +39,8 @@ static const racing_case cases[] = {
 
     {"a monitor", "0lm 0cm 1lm 1wx 1sm 1um 0gm 0rx 0um", 0, 0},
     {"a condition's waiter lets in what it did", "0lm 0wx 0cm 1lm 1wx 1um 0gm 0um", 0, 0},
-    {"a signal alone orders nothing", "0lm 0cm 1wx 1sm 2lm 2um 0gm 0rx", 8, 3},
+    {"a signal before the step of the wait orders nothing", "0lm 0cm 1wx 1sm 2lm 2um 0gm 0rx", 8,
+     3},
 
     {"a file lock", "0Ef 0wf 0Uf 1Ef 1wf 1Uf", 0, 0},
     {"a process that does not use the lock is not ordered", "0Ef 0wf 0Uf 1wf", 4, 2},
