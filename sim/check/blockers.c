@@ -192,10 +192,10 @@ char *blockers_of_polling(const descriptors *d, uint32_t node, uint32_t index, b
         if (each && each->looks >= LOOKS_MIN) {
             c = each;
         } else if (each) {
-            other_call = MAX(other_call, each->since.record);
+            other_call = MAX(other_call, each->last_answer);
         }
     }
-    const open_end *end = c && c->first_look > other_call ? end_at(c, c->call.descriptor) : NULL;
+    const open_end *end = c && c->first_look > other_call ? end_at(c, c->last_descriptor) : NULL;
     char *name = end ? descriptors_name(d, end->object) : NULL;
     if (name) {
         *out = (blocked_call){.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
@@ -276,6 +276,7 @@ blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component
     } else {
         add_blockers(d, c, c->call.descriptor, &out);
     }
+    out.reads_socket |= out.streams && out.streams->len > 0 && !out.needs_room;
     out.is_internal = out.scope == BLOCKED_BY_ENDS || out.pipe != NULL;
     if (end && out.has_object) {
         add_uses(d, c, end, &out);

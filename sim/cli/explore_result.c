@@ -174,12 +174,16 @@ static void append_unchecked(const exploration *x, GString *text)
     }
 }
 
-/* Calls that fail in any run are mistakes of the scenario. */
-static void append_mistakes(const scenario *s, GString *text)
+/* Calls that fail in any run are mistakes of the scenario. As in a run, every failed call can be
+ * the reason if a process fails or does not end. */
+static void append_mistakes(const exploration *x, const scenario *s, GString *text)
 {
+    bool all_end = x->result.end != SEARCH_RAISES &&
+                   g_strcmp0(explore_violated(x), "every_process_ends") != 0 &&
+                   !(x->result.omissions & OMITS_FURTHER_CLIENTS);
     for (uint32_t i = 0; i < s->process_count + s->child_count; i++) {
         const char *words;
-        for (uint32_t k = 0; (words = scenario_process_failure(s, i, true, k)); k++) {
+        for (uint32_t k = 0; (words = scenario_process_failure(s, i, all_end, k)); k++) {
             char *visible = visible_text(words);
             gsize from = text->len;
             g_string_append_printf(text, "  %s\n", visible);
@@ -271,7 +275,7 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     append_verdicts(x, text);
     append_unchecked(x, text);
     append_cases(x, text);
-    append_mistakes(s, text);
+    append_mistakes(x, s, text);
     g_string_append_printf(text, "\n  %" PRIu64 " state%s, ", r->states, plural_s(r->states));
     append_end(x, text);
     g_string_append(text, "; ");

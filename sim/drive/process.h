@@ -187,10 +187,8 @@ client_load *processes_load(processes *p);
  * service. Its children continue. A parent that waits for the process learns that it was killed. */
 uint32_t processes_kill(const processes *p, world *w, const char *name);
 
-/* A call is futile if it finds the end of a stream again, or has an error that lasts: no request
- * can arrive in this way. Returns the number of such calls in a row, after one more answer. A write
- * of nothing, such as the echo of the end, does not change it. */
-uint64_t process_count_futile(uint64_t before, uint32_t op, const struct dasim_call *reply);
+/* The remark about a kill of `name`, which is none of `names`. The caller frees it. */
+char *process_unknown_name(const char *name, const char *const *names, uint32_t count);
 
 typedef struct process_status {
     process_step step; /* WAITS: for an answer, without a timeout */

@@ -5,6 +5,7 @@
 #include "drive/process_internal.h"
 
 #include "base/rng.h"
+#include "kernel/futile_calls.h"
 
 #include <string.h>
 
@@ -160,21 +161,6 @@ static bool is_final(uint32_t op, const dasim_call *reply)
     }
 }
 
-static bool finds_no_room(uint32_t op, const dasim_call *reply)
-{
-    return reply->value == -DASIM_EAGAIN || reply->value == -DASIM_ETIMEDOUT ||
-           (op == DASIM_SELECT && reply->value == 0);
-}
-
-uint64_t process_count_futile(uint64_t before, uint32_t op, const dasim_call *reply)
-{
-    bool is_for_other_channel = reply->descriptor < 0 && reply->value == -DASIM_ENOSYS;
-    if ((op == DASIM_OUTPUT && reply->value == 0) || is_for_other_channel) {
-        return before;
-    }
-    return reply->value <= 0 && !dasim_is_access(op) && is_final(op, reply) ? before + 1 : 0;
-}
-
 /* The second call of a wait for a condition only takes back what the first one has released. */
 static bool enters_again(uint32_t op, const dasim_call *reply)
 {
@@ -230,9 +216,9 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
     if (p->kind == OPERATION_CALL && p->object == component && p->call == op) {
         p->is_idle |= polling_take_answer(self, w, id, reply);
         p->loop.can_change &= !is_final(op, reply);
-        p->loop.futile = process_count_futile(p->loop.futile, op, reply);
+        p->loop.futile = count_futile_calls(p->loop.futile, op, reply);
         p->loop.without_room =
-            p->loop.needs_room && finds_no_room(op, reply) ? p->loop.without_room + 1 : 0;
+            call_finds_no_room(op, p->loop.needs_room, reply) ? p->loop.without_room + 1 : 0;
         p->loop.orbit.unseen += enters_again(op, reply) ? 0 : taken_by(op, reply);
         p->loop.used_at = uses_up(p, op, reply) ? p->loop.steps.steps : p->loop.used_at;
         take_answer(self, w, id, reply);

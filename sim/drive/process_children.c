@@ -156,21 +156,26 @@ static bool has_name(const processes *self, uint32_t id, const char *name)
     return its && strcmp(its, name) == 0;
 }
 
+char *process_unknown_name(const char *name, const char *const *names, uint32_t count)
+{
+    const char *near = nearest_name(name, names, count);
+    return g_strdup_printf("kill(\"%.*s\"): no process has this name%s%s%s", PROCESS_NAME_SIZE,
+                           name, near ? "; did you mean '" : "", near ? near : "",
+                           near ? "'?" : "");
+}
+
 /* The name can be misspelt, or that of a child that comes later. */
 static void note_unknown_name(const processes *self, world *w, uint32_t node, const char *name)
 {
-    char note[2 * PROCESS_NAME_SIZE + 64];
     const char **names = g_new(const char *, self->count);
     uint32_t count = 0;
     for (uint32_t i = 0; i < self->count; i++) {
         names[count] = self->config.name(self->config.context, i);
         count += names[count] != NULL;
     }
-    const char *near = nearest_name(name, names, count);
-    int size = g_snprintf(note, sizeof note, "kill(\"%.*s\"): no process has this name%s%s%s",
-                          PROCESS_NAME_SIZE, name, near ? "; did you mean '" : "", near ? near : "",
-                          near ? "'?" : "");
-    world_note(w, node, 0, note, (size_t)size);
+    char *note = process_unknown_name(name, names, count);
+    world_note(w, node, 0, note, strlen(note));
+    g_free(note);
     g_free(names);
 }
 

@@ -86,7 +86,7 @@ typedef struct process_loop {
     uint64_t can_change;            /* the same as in a period, for the last step */
     uint64_t repeats;               /* process_repeats() at the last step */
     uint64_t used_at;               /* the last of `steps` that has used something up; 0: none */
-    uint64_t futile;                /* see process_count_futile(); with only sleeps between them */
+    uint64_t futile;                /* see count_futile_calls(); with only sleeps between them */
     uint64_t without_room;          /* the same for calls that have found no room */
     uint64_t needs_room;            /* the last call, see dasim_needs_room() */
     uint64_t has_descriptor;  /* the last call; a mailbox has none, and always takes a message */

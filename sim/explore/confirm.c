@@ -276,9 +276,9 @@ static const char *gap_of(const exploration *x)
                  "seed were tried"
            : r->omissions & OMITS_FURTHER_CLIENTS
                ? "servers can end up in a deadlock with a semaphore, a condition, a socket, a "
-                 "named pipe or a polled word, "
+                 "named pipe, a pipe of their own or a polled word, "
                  "which only a further client could end, in a loop that finds only the end of a "
-                 "stream or no room, or behind a process that goes on for ever; "
+                 "stream, an error or no room, or behind a process that goes on for ever; "
                  "without p:serve(), and with loops that end, the search shows such a run"
            : r->omissions & OMITS_OWN_REQUEST
                ? "a request at time 0 overtakes a message of its node to itself, and this order "

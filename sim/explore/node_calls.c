@@ -1,8 +1,8 @@
 /* Calls of the processes of a node, and the answers to them. */
 #include "explore/node_steps_internal.h"
 
-#include "drive/process.h"
 #include "observe/improvised_lock.h"
+#include "kernel/futile_calls.h"
 
 #include <string.h>
 
@@ -31,10 +31,14 @@ static void follow_call(node_doubts *d, uint32_t process, uint32_t op, const das
         uint8_t *lock = &d->locks[d->uses[process] - 1];
         *lock = (uint8_t)improvised_lock_after(*lock, process, op, reply);
     }
-    if (reply) {
-        d->uses[process] = 0;
-        d->is_futile[process] = process_count_futile(d->is_futile[process], op, reply) > 0 ||
-                                (reply->value == -DASIM_EAGAIN && dasim_needs_room(op, NULL, 0));
+    if (reply == NULL) {
+        return;
+    }
+    d->uses[process] = 0;
+    /* A loop can poll a word between its futile calls. */
+    if (!dasim_is_access(op) || reply->descriptor < 0 || access_changes_word(op, reply)) {
+        d->is_futile[process] = count_futile_calls(d->is_futile[process], op, reply) > 0 ||
+                                call_finds_no_room(op, dasim_needs_room(op, NULL, 0), reply);
     }
 }
 

@@ -38,7 +38,7 @@ typedef struct node_doubts {
     uint8_t locks[IMPROVISED_MAX];
     /* By process, and one more, so that the size is a multiple of 8: */
     uint8_t uses[SEARCH_PROCESSES_MAX + 1];      /* `improvised` of its call in progress */
-    uint8_t is_futile[SEARCH_PROCESSES_MAX + 1]; /* see process_count_futile(); or no room */
+    uint8_t is_futile[SEARCH_PROCESSES_MAX + 1]; /* see count_futile_calls(); or no room */
 } node_doubts;
 
 #endif

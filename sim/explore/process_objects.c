@@ -214,16 +214,15 @@ static uint32_t latest_opened(const process_steps *p, const position *at)
     const position *before = &g_array_index(p->positions, position, at->before);
     const process_call *c = process_steps_call(p, before->view.call, &size);
     bool opens = creates_pair(c) || c->op == DASIM_OPEN || c->op == DASIM_SOCKET ||
-                 c->op == DASIM_ACCEPT || c->op == DASIM_DUP;
+                 c->op == DASIM_ACCEPT || c->op == DASIM_DUP || c->op == DASIM_LISTEN;
     return opens && process_steps_result(p, at->answer) >= 0 ? p->positions->len - 1
                                                              : before->opened;
 }
 
-/* The call that has created the descriptor of `use`; NULL: there is none. */
+/* The call that has created this descriptor of `use`, or has made it a listener; NULL: none. */
 static const process_call *creator_of(const process_steps *p, const position *at,
-                                      const process_call *use)
+                                      const process_call *use, int32_t descriptor)
 {
-    int32_t descriptor = use->call.descriptor;
     while (at->opened != 0 && descriptor >= 0) {
         uint32_t size;
         at = &g_array_index(p->positions, position, at->opened);
@@ -231,7 +230,8 @@ static const process_call *creator_of(const process_steps *p, const position *at
         at = &g_array_index(p->positions, position, at->before);
         const process_call *c = process_steps_call(p, at->view.call, &size);
         bool returns_it =
-            a->call.descriptor == descriptor || (creates_pair(c) && a->call.value == descriptor);
+            (c->op == DASIM_LISTEN ? c->call.descriptor : a->call.descriptor) == descriptor ||
+            (creates_pair(c) && a->call.value == descriptor);
         if (c->components != use->components || !returns_it) {
             continue;
         }
@@ -253,7 +253,32 @@ static bool needs_room(const process_call *c)
     return c->kind == PROCESS_MAKES_CALL && dasim_needs_room(c->op, c + 1, c->call.size);
 }
 
-/* A search has no children, so only its creator has a pipe without a name. */
+/* A search has no children, so only its creator has a pipe without a name, or a pair of sockets. */
+static process_source source_of(const process_call *creator)
+{
+    return users_of(creator) == USERS_HEIRS                         ? SOURCE_ITSELF
+           : creator && creates_stream(creator->op, &creator->call) ? SOURCE_PEER
+                                                                    : SOURCE_ANY;
+}
+
+/* A select has the widest source of its descriptors. */
+static process_source source_of_call(const process_steps *p, const position *at,
+                                     const process_call *c)
+{
+    if (c->op == DASIM_INPUT) {
+        return source_of(creator_of(p, at, c, c->call.descriptor));
+    }
+    bool selects = c->op == DASIM_SELECT && c->call.size > 0 && !needs_room(c);
+    process_source source = selects ? SOURCE_ITSELF : SOURCE_ANY;
+    for (size_t i = 0; selects && i < c->call.size / sizeof(dasim_poll); i++) {
+        dasim_poll entry;
+        memcpy(&entry, (const char *)(c + 1) + i * sizeof entry, sizeof entry);
+        const process_source its = source_of(creator_of(p, at, c, entry.descriptor));
+        source = MIN(source, its);
+    }
+    return source;
+}
+
 void process_find_peers(const process_steps *p, position *at)
 {
     uint32_t size;
@@ -268,9 +293,10 @@ void process_find_peers(const process_steps *p, position *at)
                    : call_listens(c->op, &c->call, c + 1);
     bool reads =
         c->op == DASIM_INPUT && c->call.descriptor >= 0 && !(c->call.flags & DASIM_CALL_ADDRESS);
-    const process_call *creator = reads || needs_room(c) ? creator_of(p, at, c) : NULL;
-    v->reads_socket = reads && users_of(creator) == USERS_ANY;
-    v->reads_stream = v->reads_socket && creator && creates_stream(creator->op, &creator->call);
+    const process_call *creator =
+        reads || needs_room(c) ? creator_of(p, at, c, c->call.descriptor) : NULL;
+    v->source = source_of_call(p, at, c);
+    v->reads_socket = v->source == SOURCE_PEER || (reads && users_of(creator) == USERS_ANY);
     const object_users users = needs_room(c) ? users_of(creator) : USERS_HEIRS;
     for (uint32_t i = 0; i < p->count && users != USERS_HEIRS; i++) {
         v->readers |= (uint32_t)(users == USERS_ANY || p->nodes[i] == c->node) << i;

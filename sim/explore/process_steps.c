@@ -1,5 +1,6 @@
 #include "explore/process_steps_internal.h"
 
+#include "drive/process.h"
 #include "explore/client_program.h"
 #include "text/escape.h"
 
@@ -166,6 +167,19 @@ static uint32_t find_victim(const process_steps *p, uint32_t process, const oper
     return UINT32_MAX;
 }
 
+static void note_unknown_victim(process_steps *p, const char *name)
+{
+    const char *names[SEARCH_PROCESSES_MAX + 1] = {NULL};
+    for (uint32_t i = 0; i < p->count; i++) {
+        names[i] = scenario_process_name(p->scenario, i);
+    }
+    if (name && !p->warning && !g_strv_contains(names, name)) {
+        char *words = process_unknown_name(name, names, p->count);
+        p->warning = visible_text(words);
+        g_free(words);
+    }
+}
+
 /* A race is found if both accesses are possible at the same time. After a kill, only one is. */
 static void refuse_hidden_races(process_steps *p)
 {
@@ -182,6 +196,7 @@ static uint32_t number_call(process_steps *p, uint32_t process, const operation 
 {
     if (o->kind == OPERATION_KILL) {
         p->killer = process + 1;
+        note_unknown_victim(p, o->text);
         return number_kill(p, process, find_victim(p, process, o));
     }
     bool ends = o->kind >= OPERATION_END, is_channel = o->kind == OPERATION_CALL;

@@ -38,6 +38,13 @@ typedef enum process_call_kind {
 
 enum { PROCESS_IS_KILLED = -1 };
 
+/* The processes that can end the wait of a read or a select, the widest set first. */
+typedef enum process_source {
+    SOURCE_ANY,   /* also a further client; or it is another call */
+    SOURCE_PEER,  /* the other end of a connection */
+    SOURCE_ITSELF /* only the process itself has the other end */
+} process_source;
+
 /* What a search must know about a position. */
 typedef struct process_view {
     process_next next;
@@ -49,14 +56,14 @@ typedef struct process_view {
     bool awaits;       /* a condition of a monitor: it always waits */
     bool listens;      /* a request can reach it by the call */
     bool reads_socket; /* the call reads from one peer */
-    bool reads_stream; /* ... in a connection: only another process can write into it */
     bool serves;       /* it is meant to wait or go on for ever */
     bool is_mistake;   /* it fails, and not in an assert(): the scenario is invalid */
-    uint32_t line;     /* of the scenario */
-    uint32_t objects;  /* that it has open: a number, for process_steps_describe() */
-    uint32_t held;     /* a bit for each resource of a lock service that it holds */
-    uint32_t readers;  /* if it needs room next: a bit for each process that could make room */
-    uint32_t pipe;     /* the named pipe that it opens next: a number; 0: none */
+    process_source source;
+    uint32_t line;    /* of the scenario */
+    uint32_t objects; /* that it has open: a number, for process_steps_describe() */
+    uint32_t held;    /* a bit for each resource of a lock service that it holds */
+    uint32_t readers; /* if it needs room next: a bit for each process that could make room */
+    uint32_t pipe;    /* the named pipe that it opens next: a number; 0: none */
 } process_view;
 
 /* A call, followed by its text. */

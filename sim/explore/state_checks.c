@@ -196,7 +196,7 @@ static uint32_t users_of_polled(const process_steps *p, node_steps *s, const uin
 /* A bit for each process that waits for a semaphore or a condition which is not for requests, while
  * all that would post it wait in the same way. A process that takes and posts a semaphore is no
  * help while it waits, unless it is known to hold it. Any other process can be the peer of a
- * connection. */
+ * connection, and none that of a pipe without a name. */
 static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numbers,
                                     const uint32_t *holders)
 {
@@ -215,9 +215,9 @@ static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numb
             out |= (uint32_t)!is_for_requests(has_client, (users & ~(1u << i)) != 0, posters != 0)
                    << i;
             helpers[i] = posters != 0 ? (posters & ~(roles.takers & waiting)) | holders[i] : users;
-        } else if ((waiting >> i & 1) && process_steps_view(p, numbers[i])->reads_stream) {
-            helpers[i] = alive & ~(1u << i);
-            out |= (uint32_t)(helpers[i] != 0) << i;
+        } else if ((waiting >> i & 1) && process_steps_view(p, numbers[i])->source != SOURCE_ANY) {
+            helpers[i] = process_steps_view(p, numbers[i])->source == SOURCE_PEER ? alive : 0;
+            out |= 1u << i;
         }
     }
     do {

@@ -121,7 +121,7 @@ typedef enum process_awaits {
     /* Any process can cause them, by a request: */
     AWAITS_REPLY = 7,      /* the answer to its request to the component `object` */
     AWAITS_INDICATION = 8, /* an indication of the component `object` */
-    /* A server that does not wait, and only makes futile calls (drive/process.h): */
+    /* A server that does not wait, and only makes futile calls (kernel/futile_calls.h): */
     AWAITS_CLOSED_INPUT = 9,
     /* The same, but its calls find no room: */
     AWAITS_ROOM = 10

@@ -1,6 +1,7 @@
 #include "observe/descriptors.h"
 
 #include "observe/improvised_lock.h"
+#include "kernel/futile_calls.h"
 #include "plugin/plugin.h"
 
 #include <stdio.h>
@@ -533,8 +534,12 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
     bool only_looks = dasim_is_access(c->op) && end && !access_changes_word(c->op, answer);
     bool fails = dasim_is_access(c->op) ? only_looks && taken_as_lock(d, end->object, target.word)
                                         : answer->value < 0;
-    c->first_look = c->looks == 0 ? r->number : c->first_look;
-    c->looks = only_looks ? c->looks + 1 : 0;
+    if (!call_is_futile(c->op, answer)) {
+        c->first_look = c->looks == 0 ? r->number : c->first_look;
+        c->looks = only_looks ? c->looks + 1 : 0;
+        c->last_answer = r->number;
+        c->last_descriptor = c->call.descriptor;
+    }
     c->op = 0;
     c->failed_op = fails ? r->type : 0;
     if (c->failed_op && end) {

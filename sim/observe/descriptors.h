@@ -71,15 +71,19 @@ typedef struct call_target {
 /* A process as one component sees it. */
 typedef struct caller {
     uint32_t node, component, index;
-    GArray *ends;        /* open_end */
-    map uses;            /* object -> object_use */
-    uint32_t op;         /* the call in progress; 0: none */
-    uint32_t failed_op;  /* the last call that was answered, if it failed or found a spin lock held;
+    GArray *ends;       /* open_end */
+    map uses;           /* object -> object_use */
+    uint32_t op;        /* the call in progress; 0: none */
+    uint32_t failed_op; /* the last call that was answered, if it failed or found a spin lock held;
                     * otherwise 0 */
-    GArray *failed;      /* call_target: those with which this call fails in turn ... */
-    uint64_t failures;   /* ... and the number of failures in this order */
-    uint64_t looks;      /* its last calls that were accesses and changed no word, ... */
-    uint64_t first_look; /* ... and the record of the first answer to them */
+    GArray *failed;     /* call_target: those with which this call fails in turn ... */
+    uint64_t failures;  /* ... and the number of failures in this order */
+    /* Without futile calls, see kernel/futile_calls.h: */
+    uint64_t looks;          /* its last calls that were accesses and changed no word, ... */
+    uint64_t first_look;     /* ... and the record of the first answer to them */
+    uint64_t last_answer;    /* the record of its last answer, ... */
+    int32_t last_descriptor; /* ... and the descriptor of that call */
+
     bool has_stepped;    /* the timer with its index has expired since the call */
     bool is_woken;       /* its wait for a condition has ended, but it needs the mutex again */
     int64_t listened_at; /* its last call by which a request can arrive; 0: there was none */

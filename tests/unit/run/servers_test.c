@@ -341,6 +341,32 @@ Test (servers, get_no_request_after_the_end_of_a_stream) {
         VERDICT_HOLDS, "serving");
 }
 
+Test (servers, get_no_request_by_a_select_that_never_waits) {
+    expect_verdict("", AT_END("while p:select({ r }) and p:read(r)" PAUSES), VERDICT_VIOLATED,
+                   "end of a stream");
+    expect_verdict(SHORT,
+                   AT_END("p:mkfifo('f') local f = p:open('f', 'rw') "
+                          "while p:select({ r, f }) and p:read(r)" PAUSES),
+                   VERDICT_HOLDS, "serving");
+}
+
+Test (servers, every_error_lasts_unless_it_means_try_again) {
+    expect_verdict("", AT_END("local m = p:mutex('m') while not p:unlock(m)" PAUSES),
+                   VERDICT_VIOLATED, "error that lasts");
+    expect_verdict("", AT_END("local d = p:attach('d', 'w') while not p:read(d, 0)" PAUSES),
+                   VERDICT_VIOLATED, "error that lasts");
+    expect_verdict(SHORT, AT_END("while not p:open('f', 'r')" PAUSES), VERDICT_HOLDS, "serving");
+}
+
+#define POLLS_AND(call)                                                                            \
+    AT_END("local m, d = p:monitor('m'), p:attach('d', 'rw') "                                     \
+           "while p:read(d, 0) == 0 do " call " p:sleep('1ms') end")
+
+Test (servers, poll_a_word_also_between_calls_that_fail) {
+    expect_verdict(SHORT, POLLS_AND("p:wait(m, 'c')"), VERDICT_INCONCLUSIVE, "cannot know");
+    expect_verdict(SHORT, POLLS_AND("p:read(w)"), VERDICT_INCONCLUSIVE, "cannot know");
+}
+
 #define LOCKS(own, other, options)                                                                 \
     ON(0, "p:lock(p:mutex('" own "')) p:sleep('1ms') p:lock(p:mutex('" other "')" options ")")
 #define CRASH "faults = { at('1s', crash(0)) },"
