@@ -55,10 +55,10 @@ Test (aftermath, the_verdict_names_a_message_that_is_still_in_flight) {
     "return scenario { nodes = 2, run = a {}, duration = '1s', " rest "\n"                         \
     "  processes = { process(0, function(p) p:ask('PROPOSE') end) } }"
 
-static void expect_violation(const char *text, const char *property)
+static void expect_violation(const char *text, const char *name)
 {
     outcome o = perform(text, 1, NULL);
-    cr_expect_eq(verdict_of(&o, property)->finding.verdict, VERDICT_VIOLATED, "%s", property);
+    cr_expect_eq(verdict_of(&o, name)->finding.verdict, VERDICT_VIOLATED, "%s", name);
     outcome_clear(&o);
 }
 
