@@ -3,9 +3,9 @@
  * has reported it (DEADLOCK), and has been in a cycle ever since. The report of a node counts for
  * those of its processes that are in a cycle. For cycles through readers, see wait_case.h.
  *
- * A crash can end a cycle before its report. Records cannot show whether one would have come, so
- * this is no violation. The verdict names the longest such cycle, and is inconclusive if that has
- * lasted much longer than the durations among the parameters of the components.
+ * A crash, a kill or a timeout can end a cycle before its report. Records cannot show whether one
+ * would have come, so this is no violation. But the verdict is inconclusive if such a cycle has
+ * lasted much longer than the timers and messages of a detector need.
  */
 #include "check/wait_case.h"
 
@@ -16,8 +16,12 @@ typedef struct detection {
     uint64_t reports;    /* of cycles that may have existed */
     uint32_t first_node; /* the first of these reports */
     int64_t first_at, last_at;
-    uint64_t other_reports;   /* of nodes that were in no cycle */
-    crashed_cycle unreported; /* the longest one */
+    uint64_t other_reports; /* of nodes that were in no cycle */
+    ended_cycle unreported; /* the longest one */
+    int64_t *requested_at;  /* by node: the time of its last request */
+    /* The shortest wait for a grant that was not immediate; 0: there was none. It stands for the
+     * delays of messages, because a trace does not contain the links. */
+    int64_t round_trip;
 } detection;
 
 static void *make(const property *p, const world *w)
@@ -28,6 +32,7 @@ static void *make(const property *p, const world *w)
     self->component = world_component(w, DASIM_MUTEX);
     self->resources = world_config_of(w)->resources;
     self->reporters = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    self->requested_at = g_new0(int64_t, world_nodes(w));
     return self;
 }
 
@@ -70,18 +75,28 @@ static void forget_ended_cycles(detection *self)
     }
 }
 
-static int64_t length_of(const crashed_cycle *cycle)
+static int64_t length_of(const ended_cycle *cycle)
 {
-    return cycle->crash.at - cycle->since.at;
+    return cycle->end.at - cycle->since.at;
 }
 
 /* Any report since the beginning of the cycle can have been about it. */
-static void on_crash(detection *self, const record *r)
+static void keep_unreported(detection *self, const record *r)
 {
-    crashed_cycle cycle = wait_graph_crashed_cycle(self->graph, r);
+    ended_cycle cycle = wait_graph_ended_cycle(self->graph, r);
     bool is_reported = self->reports > 0 && self->last_at >= cycle.since.at;
     if (!is_reported && length_of(&cycle) > length_of(&self->unreported)) {
         self->unreported = cycle;
+    }
+}
+
+static void measure_round_trip(detection *self, lock_step step, const record *r)
+{
+    if (step == LOCK_ACQUIRE) {
+        self->requested_at[r->node] = r->at;
+    } else if (step == LOCK_GRANTED && r->at > self->requested_at[r->node]) {
+        int64_t waited = r->at - self->requested_at[r->node];
+        self->round_trip = self->round_trip > 0 ? MIN(self->round_trip, waited) : waited;
     }
 }
 
@@ -90,10 +105,11 @@ static void on_record(void *state, const world *w, const record *r)
     (void)w;
     detection *self = state;
     uint32_t resource;
-    if (r->kind == RECORD_CRASH) {
-        on_crash(self, r);
-    }
     lock_step step = lock_step_of(self->component, self->resources, r, &resource);
+    if (r->kind == RECORD_CRASH || r->kind == RECORD_CLIENT) {
+        keep_unreported(self, r);
+    }
+    measure_round_trip(self, step, r);
     if (step == LOCK_DEADLOCK) {
         /* A victim ends the cycle, which others can report at the same instant. */
         if (wait_graph_node_may_be_in_cycle(self->graph, r->node) ||
@@ -195,17 +211,27 @@ static int64_t longest_timeout(const world_config *config)
     return longest;
 }
 
-static finding judge_unreported(const crashed_cycle *cycle, const world *w)
+/* Changes a result that holds. Timeouts of clients end short cycles as a matter of course, so these
+ * are not named. */
+static void judge_unreported(const detection *self, const world *w, finding *result)
 {
-    enum { TIMEOUTS_MAX = 20 };
-    int64_t timeout = longest_timeout(world_config_of(w));
+    enum { STEPS_MAX = 20 };
+    const ended_cycle *cycle = &self->unreported;
+    int64_t step = duration_after(longest_timeout(world_config_of(w)), self->round_trip);
+    bool is_long = length_of(cycle) / STEPS_MAX > step;
+    if (!is_long && !cycle->is_crash) {
+        return;
+    }
     GString *text = g_string_new(NULL);
-    crashed_cycle_append(cycle, text);
-    g_string_append(text, ", without a report; a run without this crash shows whether one comes");
-    char *reason = g_string_free(text, FALSE);
-    return timeout > 0 && length_of(cycle) / TIMEOUTS_MAX > timeout
-               ? (finding){VERDICT_INCONCLUSIVE, cycle->since.record, cycle->since.at, reason}
-               : (finding){.verdict = VERDICT_HOLDS, .reason = reason};
+    ended_cycle_append(cycle, text);
+    g_string_append_printf(text, ", without a report; a run %s shows whether one comes",
+                           cycle->is_crash ? "without this crash" : "in which it waits longer");
+    result->reason = g_string_free(text, FALSE);
+    if (is_long) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        result->record = cycle->since.record;
+        result->at = cycle->since.at;
+    }
 }
 
 static void judge(void *state, const world *w, run_end end, finding *result)
@@ -218,10 +244,10 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         is_missed = cycles && judge_case(self, cycles, w, end, result);
         wait_case_free(cycles);
     }
-    if (result->verdict == VERDICT_HOLDS && self->unreported.crash.record > 0) {
-        *result = judge_unreported(&self->unreported, w);
-        result->is_empty = self->reports == 0;
-    } else if (result->verdict == VERDICT_HOLDS && self->reports > 0) {
+    if (result->verdict == VERDICT_HOLDS) {
+        judge_unreported(self, w, result);
+    }
+    if (result->verdict == VERDICT_HOLDS && result->reason == NULL && self->reports > 0) {
         result->reason = reports_in_words(self);
     }
 }
@@ -231,6 +257,7 @@ static void destroy(void *state)
     detection *self = state;
     wait_graph_free(self->graph);
     g_array_free(self->reporters, TRUE);
+    g_free(self->requested_at);
     g_free(self);
 }
 

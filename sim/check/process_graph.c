@@ -115,8 +115,8 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
 {
     if (r->kind != RECORD_PROCESS) {
         if (r->kind == RECORD_CRASH) {
-            crashed_cycle cycle = wait_graph_crashed_cycle(g->locks, r);
-            g->crashed = cycle.crash.record > 0 ? cycle : g->crashed;
+            ended_cycle cycle = wait_graph_ended_cycle(g->locks, r);
+            g->crashed = cycle.end.record > 0 ? cycle : g->crashed;
             g->crash = *r;
         } else {
             descriptors_record(g->descriptors, w, r);

@@ -91,16 +91,17 @@ bool wait_graph_may_be_in_cycle(wait_graph *g, uint32_t client);
 /* The same for any client of the node. */
 bool wait_graph_node_may_be_in_cycle(wait_graph *g, uint32_t node);
 
-/* A cycle that the crash of one of its nodes has ended. */
-typedef struct crashed_cycle {
-    moment_of_run since, crash; /* record 0: there is none */
+/* A cycle that has ended because one of its nodes has crashed, or a client has stopped waiting. */
+typedef struct ended_cycle {
+    moment_of_run since, end; /* record 0: there is none */
     uint32_t node;
-} crashed_cycle;
+    bool is_crash;
+} ended_cycle;
 
-/* The cycle that the record ends, if it is a crash. Call it before the graph sees the record. */
-crashed_cycle wait_graph_crashed_cycle(const wait_graph *g, const record *r);
+/* The cycle that the record ends in this way. Call it before the graph sees the record. */
+ended_cycle wait_graph_ended_cycle(const wait_graph *g, const record *r);
 /* "node 1 was in a deadlock from 12.0 ms until its crash at 20.0 s" */
-void crashed_cycle_append(const crashed_cycle *cycle, GString *text);
+void ended_cycle_append(const ended_cycle *cycle, GString *text);
 
 /* "at 6.00 ms node 1 holds resource 0 and waits for resource 1; node 2 ...", from the client with
  * the lowest ID. To be freed. */

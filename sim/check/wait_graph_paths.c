@@ -179,24 +179,39 @@ static moment_of_run cycle_since(const wait_graph *self, uint32_t start)
     return (moment_of_run){0};
 }
 
-crashed_cycle wait_graph_crashed_cycle(const wait_graph *self, const record *r)
+static ended_cycle cycle_of_client(const wait_graph *self, uint32_t id, const record *r)
 {
-    for (uint32_t id = 0; r->kind == RECORD_CRASH && id < self->clients->len; id++) {
-        if (client_at(self, id)->node == r->node && wait_graph_holds_and_waits(self, id)) {
-            moment_of_run since = cycle_since(self, id);
-            if (since.record > 0 && since.at < r->at) {
-                return (crashed_cycle){since, {r->number, r->at}, r->node};
-            }
+    if (id < self->clients->len && client_at(self, id)->node == r->node &&
+        wait_graph_holds_and_waits(self, id)) {
+        moment_of_run since = cycle_since(self, id);
+        if (since.record > 0 && since.at < r->at) {
+            return (ended_cycle){since, {r->number, r->at}, r->node, r->kind == RECORD_CRASH};
         }
     }
-    return (crashed_cycle){0};
+    return (ended_cycle){0};
 }
 
-void crashed_cycle_append(const crashed_cycle *cycle, GString *text)
+ended_cycle wait_graph_ended_cycle(const wait_graph *self, const record *r)
 {
-    g_string_append_printf(text, "node %" PRIu32 " was in a deadlock from %s until its crash at %s",
+    const client_body *body = r->body;
+    if (r->kind == RECORD_CLIENT && r->type == CLIENT_QUITS && body && r->size >= sizeof *body) {
+        uint32_t id = body->client < 0 ? r->node : self->nodes + (uint32_t)body->client;
+        return cycle_of_client(self, id, r);
+    }
+    ended_cycle cycle = {0};
+    for (uint32_t id = 0; r->kind == RECORD_CRASH && id < self->clients->len && !cycle.end.record;
+         id++) {
+        cycle = cycle_of_client(self, id, r);
+    }
+    return cycle;
+}
+
+void ended_cycle_append(const ended_cycle *cycle, GString *text)
+{
+    g_string_append_printf(text, "node %" PRIu32 " was in a deadlock from %s until %s at %s",
                            cycle->node, duration_format(cycle->since.at).text,
-                           duration_format(cycle->crash.at).text);
+                           cycle->is_crash ? "its crash" : "its client stopped waiting",
+                           duration_format(cycle->end.at).text);
 }
 
 static char *holder_sentence(const wait_graph *self, const member *holder, uint32_t resource)

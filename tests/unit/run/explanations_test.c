@@ -445,3 +445,29 @@ Test (explanations, a_crash_does_not_hide_the_deadlock_that_it_ends) {
     expect_words(UNREPORTED("30ms"), "deadlock_detected holds", true);
     expect_words(UNREPORTED("30ms"), "until its crash at 30.0 ms, without a report", true);
 }
+
+#define ENDED(delay, latency, timeout, fault)                                                      \
+    "local function both(a, b) return function(p) p:lock(a) p:sleep('10ms') "                      \
+    "p:lock(b, " timeout ") end end "                                                              \
+    "return scenario { nodes = 3, resources = 2, links = { latency = '" latency "' }, "            \
+    "run = mutex.chandy_misra_haas { delay = '" delay "', mutex = mutex.coordinator {} }, "        \
+    "processes = { process(2, both(0, 1)), process(1, { name = 'a' }, both(1, 0)) }, "             \
+    "faults = { drop('PROBE', each()), " fault " } }"
+
+Test (explanations, the_time_for_a_report_of_a_deadlock_includes_its_messages) {
+    expect_words(ENDED("0ms", "1ms", "nil", "at('5s', crash(1))"), "deadlock_detected inconclusive",
+                 true);
+    expect_words(ENDED("0ms", "1ms", "nil", "at('15ms', crash(1))"), "deadlock_detected holds",
+                 true);
+    expect_words(ENDED("1ms", "1s", "nil", "at('3s', crash(1))"), "deadlock_detected holds", true);
+}
+
+Test (explanations, a_kill_or_timeout_does_not_hide_the_deadlock_that_it_ends) {
+    static const char doubt[] = "deadlock_detected inconclusive";
+    expect_words(ENDED("50ms", "1ms", "nil", "at('5s', kill('a'))"), doubt, true);
+    expect_words(ENDED("50ms", "1ms", "nil", "at('5s', kill('a'))"),
+                 "from 12.0 ms until its client stopped waiting at 5.00 s", true);
+    expect_words(ENDED("50ms", "1ms", "nil", "at('30ms', kill('a'))"), "deadlock_detected holds",
+                 true);
+    expect_words(ENDED("50ms", "1ms", "{ timeout = '5s' }", ""), doubt, true);
+}
