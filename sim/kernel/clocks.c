@@ -224,7 +224,8 @@ int64_t world_set_back(const world *w, uint32_t component)
     }
     for (uint32_t node = 0; node < w->node_count; node++) {
         int64_t own = world_simulated_duration(w, node, w->clocks[node].set_back);
-        longest = own > longest && world_is_up(w, node) ? own : longest;
+        bool counts = world_is_up(w, node) && w->clocks[node].was_used_back;
+        longest = own > longest && counts ? own : longest;
     }
     return longest;
 }

@@ -402,7 +402,11 @@ static int64_t api_clock(dasim_node *self)
     _Static_assert(STACK_MAX <= 8, "clock_readers has a bit for each component");
     h->world->clock_readers |= (uint8_t)(1u << h->component);
     bool hides_steps = h->world->steps_clock == 0 && has_monotonic_clock(h->world, h->component);
-    return hides_steps ? world_steady_time(h->world, h->node) : clock_of(h);
+    if (hides_steps) {
+        return world_steady_time(h->world, h->node);
+    }
+    clock_use(h->world, h->node);
+    return clock_of(h);
 }
 
 static uint64_t api_random(dasim_node *self, uint64_t bound)

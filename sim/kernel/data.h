@@ -87,6 +87,7 @@ typedef struct node_clock {
     int64_t drift;                /* ppb, without corrections */
     int64_t stepped;              /* ns, the sum of all steps */
     int64_t set_back;             /* ns, by which `stepped` is below its maximum so far */
+    uint64_t was_used_back;       /* 1: while it was set back, it was read or has moved a timer */
     uint64_t draws;
 } node_clock;
 

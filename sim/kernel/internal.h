@@ -121,6 +121,14 @@ static inline int64_t local_now(const world *w, uint32_t node)
     return LIKELY(w->clocks == NULL) ? w->g.now : clock_local(w, node, w->g.now);
 }
 
+/* Something on the node depends on the value of its clock. See world_set_back(). */
+static inline void clock_use(world *w, uint32_t node)
+{
+    if (UNLIKELY(w->clocks != NULL) && w->clocks[node].set_back > 0) {
+        w->clocks[node].was_used_back = 1;
+    }
+}
+
 static inline bool has_monotonic_clock(const world *w, uint32_t component)
 {
     return (w->stack[component].algorithm->assumes & DASIM_MONOTONIC_CLOCK) &&

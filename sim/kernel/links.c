@@ -598,12 +598,12 @@ bool world_has_working_route(const world *w, uint32_t from, uint32_t to)
     return works;
 }
 
-int64_t world_least_latency(const world *w, uint32_t from, uint32_t to)
+int64_t world_route_latency(const world *w, uint32_t from, uint32_t to, uint64_t draw)
 {
     int64_t sum = 0;
     while (from != to) {
         uint32_t next = hop_after(w, from, to);
-        sum = duration_after(sum, latency_at(w, from, next, 0));
+        sum = duration_after(sum, latency_at(w, from, next, draw));
         from = next;
     }
     return sum;

@@ -170,6 +170,8 @@ void timers_move(world *w, uint32_t node, int64_t before, bool is_exact_step)
                     if (is_exact_step && slot->deadline < INT64_MAX) {
                         continue;
                     }
+                } else if (now != before) {
+                    clock_use(w, node);
                 }
                 slot->generation++;
                 schedule(w, node, i, t, slot);

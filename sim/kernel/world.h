@@ -528,7 +528,8 @@ int64_t world_steady_time(const world *w, uint32_t node);
 /* The simulated time in which the clock advances by `local` ns, at its present rate. */
 int64_t world_simulated_duration(const world *w, uint32_t node, int64_t local);
 /* The longest simulated time by which steps have postponed a deadline that the component can have
- * on a node that is up. Not for a world that replays a trace. */
+ * on a node that is up. A step counts only if it has moved a timer of the node, or if the node has
+ * read its clock since then. Not for a world that replays a trace. */
 int64_t world_set_back(const world *w, uint32_t component);
 
 /* Cuts the links from -> to (NOBODY: any node). Messages in flight are lost on arrival. The cut
@@ -558,8 +559,9 @@ const link_quality *world_quality(const world *w, uint32_t from, uint32_t to);
 /* ns: the median of what is drawn for each message, and the delay between the places of both
  * nodes. */
 int64_t world_usual_latency(const world *w, uint32_t from, uint32_t to);
-/* ns: no message that is sent now is faster. The nodes must have a working route. */
-int64_t world_least_latency(const world *w, uint32_t from, uint32_t to);
+/* ns, of a message that is sent now, if each random draw has this value: 0 gives the least latency,
+ * UINT64_MAX / 2 the median. The nodes must have a working route. */
+int64_t world_route_latency(const world *w, uint32_t from, uint32_t to, uint64_t draw);
 /* The keys (LINK_BIT) that let no message pass intact, which is no matter of chance: a loss or a
  * corruption of 100%, or a burst without an end that loses everything. */
 uint32_t link_certain_faults(const link_quality *quality);

@@ -198,6 +198,12 @@ static bool are_connected(const world *w, uint32_t a, uint32_t b)
     return a == b || (world_has_working_route(w, a, b) && world_has_working_route(w, b, a));
 }
 
+/* `draw`: see world_route_latency(). */
+static int64_t round_trip(const world *w, uint32_t a, uint32_t b, uint64_t draw)
+{
+    return duration_after(world_route_latency(w, a, b, draw), world_route_latency(w, b, a, draw));
+}
+
 /* Can a majority answer the node within `patience` (ns on its clock; 0: no limit), with the links
  * and the clock as they are now? */
 static bool reaches_majority(const world *w, uint32_t node, int64_t patience)
@@ -205,9 +211,7 @@ static bool reaches_majority(const world *w, uint32_t node, int64_t patience)
     int64_t limit = patience > 0 ? world_simulated_duration(w, node, patience) : INT64_MAX;
     uint32_t count = 0;
     for (uint32_t i = 0; can_vote(w, node) && i < world_nodes(w); i++) {
-        count += can_vote(w, i) && are_connected(w, node, i) &&
-                 duration_after(world_least_latency(w, node, i), world_least_latency(w, i, node)) <=
-                     limit;
+        count += can_vote(w, i) && are_connected(w, node, i) && round_trip(w, node, i, 0) <= limit;
     }
     return count > world_nodes(w) / 2;
 }
@@ -261,6 +265,39 @@ static bool can_catch_up(const execution *x)
            clients_wait(x->session) && world_look_ahead(w).last_message >= 0 && can_elect(x, 0);
 }
 
+/* Do the answers of some node arrive within `timeout` (ns on the clock of `node`) only by luck? */
+static bool needs_luck(const world *w, uint32_t node, int64_t timeout)
+{
+    int64_t limit = world_simulated_duration(w, node, timeout);
+    for (uint32_t i = 0; i < world_nodes(w) && !world_is_interrupted(w); i++) {
+        if (is_active(w, i) && are_connected(w, node, i) &&
+            round_trip(w, node, i, UINT64_MAX / 2) >= limit && round_trip(w, node, i, 0) < limit) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Most answers miss a timeout, such as a lease, but each further attempt can be fast enough. */
+static bool can_be_lucky(const execution *x)
+{
+    const session *s = x->session;
+    const world *w = s->world;
+    if (x->scenario->has_settle || !world_look_ahead(w).has_timers) {
+        return false;
+    }
+    for (uint32_t i = 0; i < x->scenario->world.stack_size; i++) {
+        int64_t timeout = component_timeout(&x->scenario->world.stack[i]);
+        for (uint32_t node = 0; timeout > 0 && node < world_nodes(w); node++) {
+            if (is_active(w, node) && settling_client_waits(s, node) &&
+                needs_luck(w, node, timeout)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* An algorithm of the user can count its timers or read its clock, and answer at any later time. */
 static bool can_answer_later(const execution *x)
 {
@@ -301,6 +338,10 @@ static char *why_still_at_work(const execution *x)
     }
     if (x->is_blocked && !session_is_idle(s) && settling_sees_overload(s)) {
         return progress_watch_words(&x->progress, s);
+    }
+    if (can_be_lucky(x)) {
+        return g_strdup("clients wait, and most answers take longer than a timeout, but not all: "
+                        "set `settle` to the time that a fast one may need to occur");
     }
     return can_answer_later(x) ? g_strdup("clients wait, but the nodes can still change: set "
                                           "`settle` to the time that they may take")

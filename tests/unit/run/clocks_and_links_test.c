@@ -49,3 +49,28 @@ Test (clocks_and_links, an_election_can_succeed_if_votes_can_now_arrive_in_time)
                    VERDICT_INCONCLUSIVE);
     expect_verdict(RAFT("links = { latency = '160ms' }"), name, VERDICT_VIOLATED);
 }
+
+/* The coordinator is down for ever. Node 2 repeats its request; node 3 does nothing. */
+#define STEP_OF(node)                                                                              \
+    "return scenario { nodes = 4, run = mutex.coordinator { lease = '1s', request_timeout = "      \
+    "'200ms' }, workload = lock_clients { clients = { 1, 2 }, hold = '50ms', entries = 2 }, "      \
+    "duration = '1s', clocks = { monotonic = false }, faults = { at('20ms', crash(0)), "           \
+    "at('30ms', step_clock(" node ", '-1h')) } }"
+
+Test (clocks_and_links, a_clock_that_nothing_uses_excuses_nothing) {
+    expect_verdict(STEP_OF("3"), "every_request_granted", VERDICT_VIOLATED);
+    expect_verdict(STEP_OF("2"), "every_request_granted", VERDICT_INCONCLUSIVE);
+}
+
+#define SLOW_GRANTS(latency, more)                                                                 \
+    "return scenario { nodes = 3, run = mutex.coordinator { lease = '500ms', request_timeout = "   \
+    "'200ms' }, workload = lock_clients { clients = { 1, 2 } }, duration = '2s', "                 \
+    "links = { latency = " latency " }, " more " }"
+
+Test (clocks_and_links, a_grant_can_still_arrive_within_its_lease_by_luck) {
+    static const char name[] = "every_request_granted";
+    expect_verdict(SLOW_GRANTS("uniform('249ms', '400ms')", ""), name, VERDICT_INCONCLUSIVE);
+    expect_verdict(SLOW_GRANTS("uniform('251ms', '400ms')", ""), name, VERDICT_VIOLATED);
+    expect_verdict(SLOW_GRANTS("uniform('249ms', '400ms')", "settle = '30s'"), name,
+                   VERDICT_VIOLATED);
+}
