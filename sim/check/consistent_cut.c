@@ -11,7 +11,8 @@
  *
  * Neither its time nor its cause shows to which snapshot a MARKER belongs. So the field `index`
  * says it, and without this field a run has one snapshot. A message only updates its channel, so
- * its cost does not depend on the number of snapshots.
+ * its cost does not depend on the number of snapshots. A channel exists from its first SEND: until
+ * then, no cut can make one of its messages too late.
  *
  * No record shows when a node stores its state, or which messages it adds to it. Each doubt() below
  * is a case in which the verdict depends on that.
@@ -27,18 +28,28 @@ static const char *const requests[] = {"SNAPSHOT", NULL};
 static const char *const indications[] = {"RECORDED", NULL};
 static const operation_names of_snapshots = {requests, indications, .without_value = true};
 
-/* In the next three types, members of the type uint64_t are numbers of records; 0: none. A
+/* In the next four types, members of the type uint64_t are numbers of records; 0: none. A
  * "message" is never a MARKER. */
 typedef struct cut_channel {
-    uint64_t newest;         /* the latest SEND whose message has arrived, ... */
-    moment_of_run arrival;   /* ... and its first RECEIVE */
-    uint64_t last_receive;   /* of any message */
+    uint32_t sender, receiver;
+    struct cut_channel *next_in, *next_out; /* with the same receiver, with the same sender */
+    uint64_t newest;                        /* the latest SEND whose message has arrived, ... */
+    moment_of_run arrival;                  /* ... and its first RECEIVE */
+    uint64_t last_receive;                  /* of any message */
     uint64_t stale;          /* the last RECEIVE of a MARKER that its snapshot no longer needed */
     uint64_t followed_stale; /* the last such RECEIVE that a message has followed */
     uint64_t marked;         /* a message that was sent before this is too late for a MARKER, ... */
     uint64_t completed;      /* ... or for a RECORDED */
     bool has_markers;        /* a MARKER was sent on it */
 } cut_channel;
+
+/* A node in all snapshots. */
+typedef struct cut_node {
+    cut_channel *in, *out; /* lists; `in` owns its channels */
+    uint64_t send_cause;   /* of its last message to another node */
+    uint64_t last_cut;
+    uint64_t last_recorded_cut; /* the latest cut of a snapshot that it has RECORDED */
+} cut_node;
 
 /* A node in one snapshot. It records its state between `start` and `cut`. */
 typedef struct snapshot_node {
@@ -55,10 +66,11 @@ typedef struct snapshot_node {
 
 typedef struct snapshot {
     uint32_t position, requests;
-    uint32_t unclear; /* channels whose receiver has not shown which MARKER it took */
+    uint32_t recorded; /* nodes */
+    uint32_t unclear;  /* channels whose receiver has not shown which MARKER it took */
     uint32_t
         suspect; /* 1 + a node with a `future`, if several SNAPSHOTs can mean several snapshots */
-    bool has_recorded, has_marker;
+    bool has_marker;
     bool has_later_marker; /* a node has sent one in a later handler than that of its cut */
     bool has_late_marker;  /* a message was sent between a cut and the MARKER that has arrived */
     snapshot_node at[];
@@ -69,19 +81,19 @@ typedef struct cuts {
     operation_reader reader, of_marker; /* the second reads a MARKER as its indication */
     uint32_t nodes, marker;             /* marker: the message type */
     bool has_index;
+    bool all_record; /* all nodes have RECORDED one snapshot, so no node does it for the others */
     GPtrArray *snapshots;
-    map positions;          /* index -> position in `snapshots` + 1 */
-    map arrived;            /* the first MARKER of each snapshot and channel, see marker_key() */
-    map undelivered;        /* the SENDs of which no copy has arrived */
-    uint64_t *send_causes;  /* by node: the cause of its last message to another node */
-    uint64_t *last_cuts;    /* by node, of all snapshots */
-    char *doubt;            /* why the verdict is inconclusive; NULL: it is not */
-    cut_channel channels[]; /* see channel() */
+    map positions;   /* index -> position in `snapshots` + 1 */
+    map arrived;     /* the first MARKER of each snapshot and channel, see marker_key() */
+    map undelivered; /* the SENDs of which no copy has arrived */
+    map channels;    /* cut_channel *, see channel() */
+    char *doubt;     /* why the verdict is inconclusive; NULL: it is not */
+    cut_node of[];
 } cuts;
 
 static size_t arrays(const world *w)
 {
-    return (size_t)world_nodes(w) * world_nodes(w) * sizeof(cut_channel);
+    return world_nodes(w) * sizeof(cut_node);
 }
 
 static uint32_t find_marker(const dasim_algorithm *a)
@@ -123,8 +135,7 @@ static void start(void *state, const world *w)
                       operations_has_field(self->reader.indication, "index") &&
                       operations_has_field(self->of_marker.indication, "index");
     self->snapshots = g_ptr_array_new_with_free_func(g_free);
-    self->send_causes = g_new0(uint64_t, self->nodes);
-    self->last_cuts = g_new0(uint64_t, self->nodes);
+    map_init(&self->channels, sizeof(uint64_t));
     map_init(&self->positions, sizeof(uint64_t));
     map_init(&self->arrived, sizeof(int64_t));
     map_init(&self->undelivered, sizeof(int64_t));
@@ -137,8 +148,13 @@ static void clear(void *state)
     map_clear(&self->positions);
     map_clear(&self->arrived);
     map_clear(&self->undelivered);
-    g_free(self->send_causes);
-    g_free(self->last_cuts);
+    map_clear(&self->channels);
+    for (uint32_t i = 0; i < self->nodes; i++) {
+        for (cut_channel *c = self->of[i].in, *next; c; c = next) {
+            next = c->next_in;
+            g_free(c);
+        }
+    }
     g_free(self->doubt);
 }
 
@@ -154,19 +170,29 @@ static snapshot *snapshot_of(cuts *self, const operation_reader *reader, const r
     return self->snapshots->pdata[*position - 1];
 }
 
+/* Adds the channel if it is new. */
 static cut_channel *channel(cuts *self, uint32_t receiver, uint32_t sender)
 {
-    return &self->channels[(size_t)receiver * self->nodes + sender];
+    cut_channel **c = map_at(&self->channels, (uint64_t)receiver * self->nodes + sender);
+    if (*c == NULL) {
+        *c = g_new(cut_channel, 1);
+        **c = (cut_channel){.sender = sender,
+                            .receiver = receiver,
+                            .next_in = self->of[receiver].in,
+                            .next_out = self->of[sender].out};
+        self->of[receiver].in = self->of[sender].out = *c;
+    }
+    return *c;
 }
 
-static uint64_t marker_key(const cuts *self, const snapshot *s, uint32_t receiver, uint32_t sender)
+static uint64_t marker_key(const cuts *self, const snapshot *s, const cut_channel *c)
 {
-    return ((uint64_t)s->position * self->nodes + receiver) * self->nodes + sender;
+    return ((uint64_t)s->position * self->nodes + c->receiver) * self->nodes + c->sender;
 }
 
-static bool is_marked(const cuts *self, const snapshot *s, uint32_t receiver, uint32_t sender)
+static bool is_marked(const cuts *self, const snapshot *s, const cut_channel *c)
 {
-    return map_find(&self->arrived, marker_key(self, s, receiver, sender)) != NULL;
+    return map_find(&self->arrived, marker_key(self, s, c)) != NULL;
 }
 
 /* Keeps the first reason. */
@@ -186,15 +212,16 @@ static void doubt_missed(cuts *self, uint32_t sender, uint32_t receiver)
           sender, receiver);
 }
 
-/* A node whose message from after its cut has reached `node`; NOBODY: there is none. */
-static uint32_t find_future(cuts *self, const snapshot *s, uint32_t node)
+/* The lowest node whose message from after its cut has reached `node`; NOBODY: there is none. */
+static uint32_t find_future(const cuts *self, const snapshot *s, uint32_t node)
 {
-    for (uint32_t i = 0; i < self->nodes; i++) {
-        if (s->at[i].cut > 0 && channel(self, node, i)->newest > s->at[i].cut) {
-            return i;
+    uint32_t found = NOBODY;
+    for (const cut_channel *c = self->of[node].in; c; c = c->next_in) {
+        if (s->at[c->sender].cut > 0 && c->newest > s->at[c->sender].cut) {
+            found = MIN(found, c->sender);
         }
     }
-    return NOBODY;
+    return found;
 }
 
 static void on_start(cuts *self, snapshot *s, const record *r)
@@ -210,14 +237,13 @@ static void on_start(cuts *self, snapshot *s, const record *r)
 }
 
 /* Notes which messages the snapshot no longer expects on this channel. */
-static void close_channel(cuts *self, const snapshot *s, uint32_t receiver, uint32_t sender)
+static void close_channel(const cuts *self, const snapshot *s, cut_channel *c)
 {
-    cut_channel *c = channel(self, receiver, sender);
-    if (s->at[receiver].cut > 0 && is_marked(self, s, receiver, sender)) {
-        c->marked = MAX(c->marked, s->at[sender].before);
+    if (s->at[c->receiver].cut > 0 && is_marked(self, s, c)) {
+        c->marked = MAX(c->marked, s->at[c->sender].before);
     }
-    if (s->at[receiver].recorded > 0) {
-        c->completed = MAX(c->completed, s->at[sender].cut);
+    if (s->at[c->receiver].recorded > 0) {
+        c->completed = MAX(c->completed, s->at[c->sender].cut);
     }
 }
 
@@ -249,19 +275,20 @@ static bool on_cut(cuts *self, snapshot *s, const record *r, finding *v)
               "cut; if it had not recorded its own state yet, the snapshot is wrong",
               duration_format(channel(self, r->node, sender)->arrival.at).text, r->node, sender);
     }
-    bool is_delayed = own->start > 0 && self->send_causes[r->node] > own->start;
-    own->cut = self->last_cuts[r->node] = r->number;
+    bool is_delayed = own->start > 0 && self->of[r->node].send_cause > own->start;
+    own->cut = self->of[r->node].last_cut = r->number;
     own->may_confuse = false;
     own->cut_cause = r->cause;
     own->before = is_delayed ? own->start : own->cut;
-    for (uint32_t i = 0; i < self->nodes; i++) {
-        is_delayed |=
-            is_marked(self, s, r->node, i) && channel(self, r->node, i)->last_receive > own->start;
-        if (s->at[i].recorded > 0 && channel(self, i, r->node)->last_receive > s->at[i].recorded) {
-            doubt_missed(self, r->node, i);
+    for (cut_channel *c = self->of[r->node].in; c; c = c->next_in) {
+        is_delayed |= is_marked(self, s, c) && c->last_receive > own->start;
+        close_channel(self, s, c);
+    }
+    for (cut_channel *c = self->of[r->node].out; c; c = c->next_out) {
+        if (s->at[c->receiver].recorded > 0 && c->last_receive > s->at[c->receiver].recorded) {
+            doubt_missed(self, r->node, c->receiver);
         }
-        close_channel(self, s, r->node, i);
-        close_channel(self, s, i, r->node);
+        close_channel(self, s, c);
     }
     if (is_delayed) {
         doubt(self,
@@ -295,12 +322,12 @@ static bool on_marker(cuts *self, snapshot *s, const record *r, finding *v)
 {
     snapshot_node *own = &s->at[r->node];
     cut_channel *c = channel(self, r->node, r->peer);
-    bool is_stale = own->recorded > 0 || is_marked(self, s, r->node, r->peer);
+    bool is_stale = own->recorded > 0 || is_marked(self, s, c);
     c->stale = is_stale ? r->number : c->stale;
-    own->may_confuse |= !is_stale && self->last_cuts[r->node] > own->cut;
+    own->may_confuse |= !is_stale && self->of[r->node].last_cut > own->cut;
     on_start(self, s, r);
-    map_put(&self->arrived, marker_key(self, s, r->node, r->peer), 0);
-    close_channel(self, s, r->node, r->peer);
+    map_put(&self->arrived, marker_key(self, s, c), 0);
+    close_channel(self, s, c);
     if (is_stale || own->cut == 0 || c->last_receive < own->cut) {
         return false;
     }
@@ -357,18 +384,20 @@ static bool on_recorded(cuts *self, snapshot *s, const record *r, finding *v)
             return report_overtaking(own->overtaken_from, r, v);
         }
     }
-    s->has_recorded = true;
+    cut_node *node = &self->of[r->node];
+    node->last_recorded_cut = MAX(node->last_recorded_cut, own->cut > 0 ? own->cut : r->number);
+    s->recorded++;
+    self->all_record |= s->recorded == self->nodes;
     own->recorded = r->number;
     own->may_confuse = false;
-    for (uint32_t i = 0; own->cut > 0 && i < self->nodes; i++) {
-        const cut_channel *c = channel(self, r->node, i);
-        if (c->has_markers && c->last_receive > own->cut && !is_marked(self, s, r->node, i)) {
+    for (cut_channel *c = self->of[r->node].in; own->cut > 0 && c; c = c->next_in) {
+        if (c->has_markers && c->last_receive > own->cut && !is_marked(self, s, c)) {
             doubt(self,
                   "node %" PRIu32 " has RECORDED at %s without the MARKER of node %" PRIu32
                   ", so it is not known which messages of that node count as in flight",
-                  r->node, duration_format(r->at).text, i);
+                  r->node, duration_format(r->at).text, c->sender);
         }
-        close_channel(self, s, r->node, i);
+        close_channel(self, s, c);
     }
     return own->cut == 0 && on_cut(self, s, r, v);
 }
@@ -390,7 +419,8 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     }
     if (r->kind == RECORD_SEND && r->peer != r->node) {
         map_put(&self->undelivered, r->number, 0);
-        self->send_causes[r->node] = r->cause;
+        channel(self, r->peer, r->node);
+        self->of[r->node].send_cause = r->cause;
     } else if (r->kind == RECORD_REQUEST && r->type == self->reader.request_op) {
         snapshot *s = snapshot_of(self, &self->reader, r);
         s->requests++;
@@ -400,16 +430,32 @@ static bool step(void *state, const world *w, const record *r, finding *v)
            on_recorded(self, snapshot_of(self, &self->reader, r), r, v);
 }
 
+/* The node still needs a MARKER of this snapshot, and has completed none with a later cut. So if it
+ * has taken a MARKER of this snapshot for that of a later one, no complete part contains the
+ * mistake. That is only certain if each node reports its own part. */
+static bool is_in_progress(const cuts *self, const snapshot *s, uint32_t node)
+{
+    if (!self->all_record || self->of[node].last_recorded_cut >= s->at[node].cut) {
+        return false;
+    }
+    for (const cut_channel *c = self->of[node].in; c; c = c->next_in) {
+        if (c->has_markers && c->sender != node && !is_marked(self, s, c)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* NULL: there is none. */
 static const char *final_doubt(const cuts *self, const snapshot *s)
 {
     for (uint32_t i = 0; i < self->nodes; i++) {
-        if (s->at[i].may_confuse) {
+        if (s->at[i].may_confuse && !is_in_progress(self, s, i)) {
             return "snapshots overlap, and a node has not RECORDED one of them; it can have taken "
                    "the MARKER of this snapshot for that of another one";
         }
     }
-    if (!s->has_recorded) {
+    if (s->recorded == 0) {
         return NULL;
     }
     if (self->nodes > 1 && !s->has_marker) {

@@ -1,6 +1,8 @@
 /* consistent_cut, where the order of messages alone does not show a cut. */
 #include "test_run.h"
 
+#include "check/safety.h"
+
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -95,6 +97,55 @@ Test (snapshots, with_an_index_are_judged_even_if_they_overlap) {
 Test (snapshots, that_overlap_do_not_hold_if_a_node_completes_only_one) {
     expect_cut(INDEXED("if m.index == 1 then " RECORDS_IT " end"), OVERLAPS, VERDICT_INCONCLUSIVE,
                "snapshots overlap");
+}
+
+/* Chandy and Lamport on three nodes. The snapshots 1, 2 and 3 begin at 10, 30 and 31 ms. Only the
+ * first MARKER from node 1 reaches node 0. `completes`: the condition for RECORDED. */
+static void expect_unfinished(const char *completes, verdict expected)
+{
+    char *text = g_strdup_printf(
+        "local function store(me, m) if m.index > me.n then me.n = m.index "
+        "me:broadcast('MARKER', { index = m.index }) end end\n"
+        "local f = { index = 0 }\n"
+        "local function begin(time, i) return at(time, request(0, 'SNAPSHOT', { index = i })) end\n"
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'consistent_cut' }, "
+        "requests = { SNAPSHOT = f }, indications = { RECORDED = f }, messages = { MARKER = f }, "
+        "state = { n = 0, last = per_node(0), markers = 0 }, on_request = { SNAPSHOT = store }, "
+        "on_message = { MARKER = function(me, m)\n"
+        "  store(me, m) me.last[m.from] = m.index me.markers = me.markers + 1\n"
+        "  local has_all = me.last:count(function(i) return i >= m.index end) == 2\n"
+        "  if %s then me:indicate('RECORDED', { index = m.index }) end end } }\n"
+        "return scenario { nodes = 3, run = a {}, duration = '1s', links = { latency = '2ms' }, "
+        "faults = { begin('10ms', 1), begin('30ms', 2), begin('31ms', 3), "
+        "at('20ms', cut(1, 0)) } }",
+        completes);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "consistent_cut")->finding;
+    cr_expect_eq(f->verdict, expected, "%s: %s", completes, f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (snapshots, that_overlap_hold_if_they_are_still_in_progress_at_the_end) {
+    expect_unfinished("has_all", VERDICT_HOLDS);
+}
+
+Test (snapshots, in_progress_do_not_hold_if_a_later_one_can_contain_their_marker) {
+    expect_unfinished("me.markers % 2 == 0", VERDICT_INCONCLUSIVE);
+    expect_unfinished("has_all and me.id == 2", VERDICT_INCONCLUSIVE); /* perhaps for all nodes */
+}
+
+Test (snapshots, reserve_no_memory_for_each_pair_of_nodes) {
+    outcome o = perform(
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'consistent_cut' }, "
+        "requests = { SNAPSHOT = {} }, indications = { RECORDED = {} }, messages = { MARKER = {} "
+        "}, "
+        "on_request = { SNAPSHOT = function() end }, on_message = { MARKER = function() end } }\n"
+        "return scenario { nodes = 1000, run = a {}, topology = ring(), duration = '1ms' }",
+        1, NULL);
+    const safety_rule *rule = verdict_of(&o, "consistent_cut")->property->rule;
+    cr_expect_leq(rule->arrays(o.result->world), 1000 * 64);
+    outcome_clear(&o);
 }
 
 Test (snapshots, that_their_initiator_collects_are_judged_one_by_one) {
