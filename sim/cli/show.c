@@ -83,8 +83,17 @@ static void read_locks(void *self, const world *w, const record *r)
     local_locks_record(reader->local, w, r);
 }
 
-/* The trace has a list of the locks between nodes, but not of those of processes on a node.
- * `w`: from reading_open(), before its replay. */
+/* The trace has a list of the locks between nodes. It lacks those of processes on a node, and does
+ * not say which clients only read. */
+static bool is_list_enough(const world *w)
+{
+    uint32_t lock = world_component(w, DASIM_MUTEX);
+    bool has_readers =
+        lock < STACK_MAX && world_config_of(w)->stack[lock].algorithm->assumes & DASIM_SHARES;
+    return !has_readers && world_component(w, DASIM_CHANNEL) >= STACK_MAX;
+}
+
+/* `w`: from reading_open(), before its replay. */
 static int read_all_locks(native_trace *t, const char *file, world *w, why *y)
 {
     lock_list list = {y, native_end(t)};
@@ -154,7 +163,7 @@ static int show_why(native_trace *t, const char *file, world *w, uint64_t number
     }
     why *y = why_new(number, find, t);
     int status;
-    if (world_component(w, DASIM_CHANNEL) < STACK_MAX) {
+    if (!is_list_enough(w)) {
         status = read_all_locks(t, file, w, y);
     } else {
         lock_list list = {y, native_end(t)};

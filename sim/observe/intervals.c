@@ -115,10 +115,24 @@ static inline void open(intervals *x, interval begun, const record *r)
     }
 }
 
+static uint64_t request_key(const intervals *x, uint32_t node, uint32_t resource)
+{
+    return (uint64_t)node * x->resources + resource;
+}
+
+/* The last request of the node for the resource was one to read. */
+static bool node_reads(const intervals *x, const interval *lock)
+{
+    return map_find(&x->reads, request_key(x, lock->node, lock->resource)) != NULL;
+}
+
 static void report(const intervals *x, interval *ended, int64_t at, uint64_t last)
 {
     ended->to = at;
     ended->last = last;
+    if (ended->kind == INTERVAL_WAITING) { /* a process can wait before its node sends a request */
+        ended->reads = node_reads(x, ended);
+    }
     if (ended->kind != INTERVAL_ACCESSING || ended->from < at || last == 0) {
         x->on_interval(x->self, ended);
     }
@@ -198,15 +212,10 @@ static interval of_lock(interval_kind kind, uint32_t node, int32_t client, uint3
     return of_client(kind, node, MAX(client, -1), resource);
 }
 
-static uint64_t request_key(const intervals *x, uint32_t node, uint32_t resource)
-{
-    return (uint64_t)node * x->resources + resource;
-}
-
 static void hold(intervals *x, const record *r, int32_t client, uint32_t resource)
 {
     interval holding = of_lock(INTERVAL_HOLDING, r->node, client, resource);
-    holding.reads = map_find(&x->reads, request_key(x, r->node, resource)) != NULL;
+    holding.reads = node_reads(x, &holding);
     close_one(x, of_lock(INTERVAL_WAITING, r->node, client, resource), r);
     open(x, holding, r);
 }

@@ -36,7 +36,7 @@ typedef struct interval {
     interval_kind kind;
     uint32_t node, peer, resource;
     int32_t client;       /* -1: the node itself */
-    bool reads;           /* HOLDING: it shares the resource with others that only read */
+    bool reads;           /* HOLDING, WAITING: the last request of its node was one to read */
     bool is_abandoned;    /* HOLDING of a mutex: the process has ended meanwhile */
     int64_t from, to;     /* simulated time, ns */
     uint64_t first, last; /* records that began and ended it; last 0: the run ended first */

@@ -24,7 +24,7 @@ typedef struct lock_span {
     uint32_t node, resource;
     int32_t client;
     bool is_abandoned;
-    bool reads; /* only of a local lock */
+    bool reads;
 } lock_span;
 
 struct why {
@@ -234,54 +234,17 @@ static const lock_span *waiting_at(const why *y, uint32_t node, int32_t client, 
     return found;
 }
 
-/* The client only reads what the lock protects, and shares it with others that do. The request says
- * it. If several processes share a node, it follows within a few records, or it is the last one
- * before the grant. */
-static bool wait_reads(const why *y, const lock_span *wait)
-{
-    enum { AFTER = 8, BEFORE = 4096 };
-    if (wait->resource & LOCAL_BIT) {
-        return wait->reads;
-    }
-    uint64_t last = MAX(wait->last, wait->first);
-    record r;
-    for (uint64_t i = 0; i < AFTER + MIN(last - wait->first, BEFORE); i++) {
-        uint64_t number = i < AFTER ? wait->first + i : last + AFTER - i;
-        if (y->find(y->context, number, &r) && r.node == wait->node && r.kind == RECORD_REQUEST &&
-            request_acquires(r.type)) {
-            return r.type == DASIM_ACQUIRE_SHARED;
-        }
-    }
-    return false;
-}
-
-static bool holder_reads(const why *y, const lock_span *holding)
-{
-    for (guint i = first_after(y, holding->first - 1); i < y->count; i++) {
-        const lock_span *lock = lock_at(y, i);
-        if (lock->last != holding->first) {
-            break;
-        }
-        if (lock->kind == INTERVAL_WAITING && lock->node == holding->node &&
-            lock->client == holding->client && lock->resource == holding->resource) {
-            return wait_reads(y, lock);
-        }
-    }
-    return false;
-}
-
 /* Readers do not wait for each other, but for a client that waits to write, if it was first.
- * Readers of a file pass such a client. */
-static bool is_in_front(const why *y, const lock_span *lock, const lock_span *wait, bool reads)
+ * Readers of a file pass such a client. Processes of one node take turns at a resource, even if
+ * they read. */
+static bool is_in_front(const lock_span *lock, const lock_span *wait)
 {
-    if (lock->resource & LOCAL_BIT) {
-        return lock->kind == INTERVAL_HOLDING && !(reads && lock->reads);
-    }
+    bool is_local = lock->resource & LOCAL_BIT;
     if (lock->kind == INTERVAL_HOLDING) {
-        return !reads || !holder_reads(y, lock);
+        bool takes_turns = !is_local && lock->node == wait->node && lock->client != wait->client;
+        return takes_turns || !(wait->reads && lock->reads);
     }
-    return reads && lock->kind == INTERVAL_WAITING && lock->first < wait->first &&
-           !wait_reads(y, lock);
+    return !is_local && wait->reads && !lock->reads && lock->first < wait->first;
 }
 
 static int by_beginning(gconstpointer a, gconstpointer b)
@@ -295,11 +258,10 @@ static int by_beginning(gconstpointer a, gconstpointer b)
 static GPtrArray *blockers_during(const why *y, const lock_span *wait)
 {
     GPtrArray *found = g_ptr_array_new();
-    bool reads = wait_reads(y, wait);
     for (guint i = first_after(y, wait->first); i < y->count; i++) {
         const lock_span *lock = lock_at(y, i);
         if (lock->resource == wait->resource && (wait->last == 0 || lock->first < wait->last) &&
-            is_in_front(y, lock, wait, reads)) {
+            is_in_front(lock, wait)) {
             g_ptr_array_add(found, (void *)lock);
         }
     }
@@ -337,7 +299,7 @@ static void append_wait(const why *y, const lock_span *wait, const GPtrArray *bl
                        g_str_has_prefix(name, "monitor ") || g_str_has_prefix(name, "file ");
     if (blockers->len == 0 && has_holders && waits) {
         g_string_append_printf(text, "  no client %sholds it during this time\n",
-                               wait_reads(y, wait) ? "that writes " : "");
+                               wait->reads ? "that writes " : "");
     }
 }
 
