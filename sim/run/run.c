@@ -508,6 +508,12 @@ static void finish(execution *x)
         run_end end = end_of_status(r->status);
         end.has_events = !r->no_events_left;
         end.cuts_event |= world_is_halted(w);
+        /* The result has the failed assertion. As after one of a handler, the functions of
+         * properties and measures can still be called. */
+        if (r->status == RUN_CHECK && g_error_matches(scenario_callback_error(x->scenario),
+                                                      SCENARIO_ERROR, SCENARIO_ERROR_ASSERTION)) {
+            g_error_free(scenario_take_error(x->scenario));
+        }
         bool had_error = scenario_callback_error(x->scenario) != NULL;
         checker_finish(x->checker, w, end, r->verdicts);
         name_processes(x->scenario, r->verdicts);

@@ -72,12 +72,16 @@ static char *copy_words(const world *w, const record *r)
 static char *order_words(const world *w, const record *r)
 {
     bool is_delivered = r->kind == RECORD_RECEIVE;
+    const char *advice = world_config_of(w)->network.usual.fifo
+                             ? "`links` has `fifo" GLUE "=" GLUE "true`, but set_links() or link() "
+                               "can turn it off"
+                             : "add `fifo" GLUE "=" GLUE "true` to `links`";
     return g_strdup_printf("%s from node %" PRIu32 " to node %" PRIu32
-                           " was overtaken and %s%s; add `fifo" GLUE "=" GLUE "true` to `links`",
+                           " was overtaken and %s%s; %s",
                            record_type_name(w, r), is_delivered ? r->peer : r->node,
                            is_delivered ? r->node : r->peer,
                            is_delivered ? "arrived at " : "never delivered",
-                           is_delivered ? duration_format(r->at).text : "");
+                           is_delivered ? duration_format(r->at).text : "", advice);
 }
 
 /* How the run has broken the assumption. NULL: it has not. To be freed. */

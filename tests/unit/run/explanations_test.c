@@ -114,6 +114,26 @@ Test (explanations, an_overtaken_message_is_named_although_it_is_never_delivered
     expect_words(GAP("'fifo', 'reliable'", "", LATE "at('9ms', crash(1))"), words, true);
 }
 
+Test (explanations, fifo_is_only_advised_if_the_links_do_not_have_it) {
+#define UNORDERED                                                                                  \
+    "return scenario { nodes = 3, run = mutex.lamport {}, "                                        \
+    "links = { fifo = true, latency = exponential('2ms') }, "                                      \
+    "faults = { at('5ms', set_links({ fifo = false })) }, "                                        \
+    "workload = lock_clients { hold = '1ms', entries = 10 } }"
+    expect_words(UNORDERED, "set_links() or link() can turn it off", true);
+    expect_words(UNORDERED, "to `links`", false);
+    expect_words(GAP("'fifo', 'reliable'", ASSERTS, LATE), "to `links`", true);
+}
+
+Test (explanations, a_property_gives_its_reason_after_a_failed_assertion_of_a_process) {
+#define FAILS(function)                                                                            \
+    "property('own', 'it is so', function(run) " function " end) "                                 \
+    "return scenario { nodes = 2, run = mutex.coordinator {}, "                                    \
+    "processes = { process(1, function(p) p:lock(0) assert(false, 'planted') end) } }"
+    expect_words(FAILS("return 'its reason', run.history[1]"), "its reason; the run ended", true);
+    expect_words(FAILS("error('later')"), "an assertion failed", true);
+}
+
 Test (explanations, a_gap_is_no_wrong_order_if_a_loss_explains_it) {
     expect_words(GAP("'fifo'", ASSERTS, LATE), "overtaken", false);
     expect_words(GAP("'fifo', 'reliable'", "", LATE "at('9ms', cut(0, 1))"), "overtaken", false);
