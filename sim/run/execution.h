@@ -21,17 +21,18 @@ typedef struct execution {
     fault_hits *hits;       /* NULL without chaos */
     uint64_t restore_after; /* 0: never, or it is done */
     progress_watch progress;
-    map *stages;               /* see progress_watch_gives_up() */
-    bool outlives_clients;     /* a property is about more than the clients, see check/property.h */
-    bool skips_endless_faults; /* after the clients, it does not wait for an endless every() */
-    int64_t settles_until;     /* the latest end of the second phase, if that has begun */
-    bool was_complete;         /* the workload, when the world stopped the last time */
-    int64_t completed_at;      /* when the workload became complete, the last time */
-    bool is_blocked;           /* the first phase ended because the clients seemed to be blocked */
-    bool leaves_servers;       /* it ended while only servers were still at work */
-    bool cuts_measures;        /* a limit has ended an epilogue that only measure() needs */
-    unseen unseen;             /* when the first phase ended */
-    bool is_at_rest;           /* clients have sent no new requests for a while */
+    map *stages;           /* see progress_watch_gives_up() */
+    bool outlives_clients; /* a property is about more than the clients, see check/property.h */
+    bool safety_outlives_clients; /* so is a safety property; it needs less than the others */
+    bool skips_endless_faults;    /* after the clients, it does not wait for an endless every() */
+    int64_t settles_until;        /* the latest end of the second phase, if that has begun */
+    bool was_complete;            /* the workload, when the world stopped the last time */
+    int64_t completed_at;         /* when the workload became complete, the last time */
+    bool is_blocked;     /* the first phase ended because the clients seemed to be blocked */
+    bool leaves_servers; /* it ended while only servers were still at work */
+    bool cuts_measures;  /* a limit has ended an epilogue that only measure() needs */
+    unseen unseen;       /* when the first phase ended */
+    bool is_at_rest;     /* clients have sent no new requests for a while */
     repetition repetition;
 } execution;
 
@@ -47,6 +48,7 @@ bool execution_has_failed(execution *x);
 bool execution_end_round(execution *x);
 /* No client says when a request of a fault is complete, or one that a process has left. */
 bool execution_has_unawaited_request(const execution *x);
+bool has_final_reads(const scenario *s);
 /* All that follows the first phase, if that has not ended the run. */
 void execution_settle(execution *x);
 /* After that: would the second phase have been longer with `outlives_clients`? */

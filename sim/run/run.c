@@ -345,11 +345,12 @@ static bool clients_have_left_work(const execution *x)
            (execution_has_unawaited_request(x) || clients_use(w, DASIM_ELECTION));
 }
 
-/* Later events can still violate a safety property. But nothing is missing without them, so such a
- * property prolongs neither a run that dasim has cut, nor one with endless faults. */
-static bool safety_needs_more(const execution *x)
+/* Later events can still violate a safety property. But nothing is missing without them, so it
+ * prolongs no run that dasim has cut, and does not postpone final reads. */
+static bool safety_uses_duration(const execution *x)
 {
-    return !x->is_blocked && !x->leaves_servers && property_outlives_clients(x, false);
+    return x->safety_outlives_clients && x->scenario->duration >= 0 && !x->is_blocked &&
+           !x->leaves_servers && !has_final_reads(x->scenario);
 }
 
 /* The run as it is without property() and measure(). */
@@ -358,7 +359,7 @@ static void run_both_phases(execution *x)
     run_result *r = x->result;
     bool can_settle = run_experiment(x, longest_experiment(x->scenario));
     if (can_settle && !x->outlives_clients && !r->no_events_left &&
-        (clients_have_left_work(x) || safety_needs_more(x))) {
+        (clients_have_left_work(x) || safety_uses_duration(x))) {
         x->outlives_clients = x->skips_endless_faults = true;
         can_settle = continue_experiment(x);
     }
@@ -588,6 +589,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.stages = map_new();
     observers_make(&x);
     x.outlives_clients = property_outlives_clients(&x, true);
+    x.safety_outlives_clients = property_outlives_clients(&x, false);
     prepare_world(&x);
     observers_begin(&x);
     world_start(x.session->world);

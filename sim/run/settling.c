@@ -75,7 +75,7 @@ static bool measures_costs(const execution *x)
     return measures;
 }
 
-static bool has_final_reads(const scenario *s)
+bool has_final_reads(const scenario *s)
 {
     request_service service;
     return s->workload.make == request_clients_make && request_service_find(&s->world, &service) &&
@@ -104,6 +104,24 @@ static bool run_aftermath(execution *x)
         goes_on = last >= world_now(x->session->world);
         if (goes_on && (!execution_run_until(x, last, &status) ||
                         (status == WORLD_STOPPED && execution_has_failed(x)))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Without a `duration`, a safety property sees what follows the last client for ROUNDS_MAX rounds,
+ * at most for `settle`. Faults do not stop. Returns false if the run must end now. */
+static bool run_for_safety(execution *x)
+{
+    world_status status = WORLD_LIMIT;
+    const int64_t end = duration_after(world_now(x->session->world), x->scenario->settle);
+    const uint32_t rounds = x->safety_outlives_clients && ends_with_clients(x) ? ROUNDS_MAX : 0;
+    for (uint32_t i = 0; i < rounds && world_now(x->session->world) < end &&
+                         world_look_ahead(x->session->world).last_step >= 0;
+         i++) {
+        if (!execution_run_until(x, MIN(end, settling_round_end(x->session)), &status) ||
+            (status == WORLD_STOPPED && execution_has_failed(x))) {
             return false;
         }
     }
@@ -478,7 +496,7 @@ static void correct_words_about_loops(execution *x)
 void execution_settle(execution *x)
 {
     x->progress.budget.next_check = 0; /* `settle` limits the rest */
-    if (run_aftermath(x)) {
+    if (run_aftermath(x) && run_for_safety(x)) {
         bool has_cut_loops = x->is_blocked && x->result->status == RUN_LIMIT;
         run_settling(x);
         if (has_cut_loops) {

@@ -106,6 +106,45 @@ Test (aftermath, safety_properties_hold_if_only_a_server_goes_on) {
     outcome_clear(&o);
 }
 
+Test (aftermath, a_promised_safety_property_does_not_hide_endless_faults_from_an_own_one) {
+    expect_violation(
+        "local a = algorithm { name = 'a', promises = { 'agreement' }, state = { d = 0 },\n"
+        "  requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } },\n"
+        "  on_request = { PROPOSE = function(me) me.d = 7 me:indicate('DECIDE') end } }\n"
+        "property('keeps', 'x', function(run) if run.nodes[0].d ~= 7 then return 'lost' end end)\n"
+        "return scenario { nodes = 1, run = a {},\n"
+        "  faults = { every('300ms', crash(0, { lasts = '100ms' })) },\n"
+        "  processes = { process(0, function(p) p:ask('PROPOSE') end) } }",
+        "keeps");
+}
+
+/* Each node keeps its values to itself, and counts the beats of a timer. */
+#define COUNTING_SET(operation, rest)                                                              \
+    "local a = algorithm { name = 'a', state = { set = list(9, 0), beats = 0 },\n"                 \
+    "  requests = { BROADCAST = { value = 0 }, " operation " = {} },\n"                            \
+    "  indications = { BROADCAST_OK = {}, DELIVER = { value = 0 }, READ_OK = { v = list(9, 0) } "  \
+    "},\n"                                                                                         \
+    "  answers = { BROADCAST = 'BROADCAST_OK', " operation " = 'READ_OK' },\n"                     \
+    "  on_boot = function(me) me:arm('t', '50ms') end,\n"                                          \
+    "  on_timer = { t = function(me) me.beats = me.beats + 1 me:arm('t', '50ms') end },\n"         \
+    "  on_request = { " operation " = function(me) me:indicate('READ_OK', { v = me.set }) end,\n"  \
+    "    BROADCAST = function(me, m) me.set:add(m.value) me:indicate('BROADCAST_OK') end } }\n"    \
+    "return scenario { nodes = 2, run = a {}, workload = request_clients { requests = 1 }, " rest  \
+    " }"
+
+Test (aftermath, a_safety_property_does_not_make_a_wrong_final_read_inconclusive) {
+    expect_violation(COUNTING_SET("READ", "duration = '1s', expect = { no_creation = 'holds', "
+                                          "every_value_read = 'holds' }"),
+                     "every_value_read");
+}
+
+Test (aftermath, without_a_duration_a_safety_property_gets_30_rounds) {
+    outcome o = perform(COUNTING_SET("LIST", "expect = { no_creation = 'holds' }"), 1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    cr_expect_eq(o.result->ended_at, INT64_C(30) * 50 * 1000 * 1000);
+    outcome_clear(&o);
+}
+
 Test (aftermath, the_last_request_of_a_workload_costs_all_its_messages) {
     const char *text =
         "local function hear(me) if not me.knows then me.knows = true me:broadcast('M') end end\n"
