@@ -108,7 +108,7 @@ static const char *mark_doubtful(process_graph *g)
         return "; this is a deadlock, unless a further client would post, signal or send";
     }
     if (mark_unreachable_servers(g) > 0) {
-        return "; only servers that wait use this, so it is probably a deadlock";
+        return "; only servers that wait use this: it is a deadlock, unless they wait for a client";
     }
     if (mark_servers_behind_loops(g) > 0) {
         return "; the processes that could end this wait only repeat the same steps, so it is "

@@ -111,12 +111,6 @@ void process_order_join(process_order *o, uint32_t process, uint32_t child)
     add(o, process_at(o, process), process_at(o, child));
 }
 
-void process_order_wake(process_order *o, uint32_t process, uint32_t woken)
-{
-    add(o, process_at(o, woken), process_at(o, process));
-    advance(o, process);
-}
-
 uint32_t process_order_object(process_order *o)
 {
     g_array_set_size(o->objects, o->objects->len + 1);

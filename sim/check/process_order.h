@@ -31,8 +31,6 @@ uint32_t process_order_begin(process_order *o, uint32_t object);
 uint32_t process_order_fork(process_order *o, uint32_t parent);
 /* The process has waited for the end of the child. */
 void process_order_join(process_order *o, uint32_t process, uint32_t child);
-/* The process has woken another one. */
-void process_order_wake(process_order *o, uint32_t process, uint32_t woken);
 
 /* Returns the ID of a new object, from 0. */
 uint32_t process_order_object(process_order *o);

@@ -44,6 +44,7 @@ typedef struct process {
     int64_t expected; /* by a compare-and-swap */
     bool is_stepping; /* its wait for a condition or its signal has not taken effect yet */
     uint64_t turn;    /* among those that wait for a signal, from 1; 0: it is none of them */
+    uint32_t signals; /* clock of those that have woken it; it counts when its wait returns */
     GArray *descriptors;
 } process;
 
@@ -69,6 +70,7 @@ static process *process_at(race_node *n, uint32_t index)
 {
     while (n->processes->len <= index) {
         process new = {.id = ORDER_NONE,
+                       .signals = ORDER_NONE,
                        .descriptors = g_array_new(FALSE, TRUE, sizeof(descriptor))};
         g_array_append_val(n->processes, new);
     }
@@ -81,6 +83,7 @@ static process *live_process_at(race_node *n, uint32_t index)
     process *p = process_at(n, index);
     if (!p->is_alive) {
         p->is_alive = true;
+        p->signals = ORDER_NONE;
         p->id = process_order_begin(n->order, n->initial);
     }
     return p;
@@ -193,6 +196,7 @@ static void on_wait(race_node *n, process *p, descriptor *d)
 {
     object *o = object_at(n, d->object - 1);
     acquire(n, p, o->released);
+    acquire(n, p, p->signals);
     if (o->kind == DASIM_ATTACH_MUTEX) {
         o->owner = p->id;
     } else if (o->kind == DASIM_ATTACH_FILE) {
@@ -241,7 +245,7 @@ void race_node_step(race_node *n, uint32_t index)
     p->turn = p->op == DASIM_WAIT ? ++n->turns : 0;
     for (bool wakes = p->op == DASIM_POST; wakes && (woken = first_waiter(n, p));
          wakes = (p->call.flags & DASIM_POST_ALL) != 0) {
-        process_order_wake(n->order, p->id, woken->id);
+        release(n, p, &woken->signals);
         woken->turn = 0;
     }
 }
@@ -254,6 +258,7 @@ static void fork_process(race_node *n, uint32_t parent, uint32_t child)
     const process *from = live_process_at(n, parent);
     to->is_alive = true;
     to->op = 0;
+    to->signals = ORDER_NONE;
     to->id = process_order_fork(n->order, from->id);
     g_array_set_size(to->descriptors, 0);
     g_array_append_vals(to->descriptors, from->descriptors->data, from->descriptors->len);

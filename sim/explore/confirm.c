@@ -227,7 +227,7 @@ static void note_tested(const exploration *x, const run_result *r)
 
 /* The first of the random runs that violates this property; `wanted` is NULL: any. Returns its
  * description, or NULL if there is none. `detail` can be NULL; it gets a copy of detail_of(). */
-static char *violating_run(const exploration *x, catalogue *modules, const char *wanted,
+static char *violating_run(exploration *x, catalogue *modules, const char *wanted,
                            bool keeps_requests, char **detail)
 {
     const run_options options = {.events = RANDOM_EVENTS, .interrupted = x->options.interrupted};
@@ -242,6 +242,9 @@ static char *violating_run(const exploration *x, catalogue *modules, const char 
         }
         if (violated && detail) {
             *detail = g_strdup(detail_of(r, violated));
+        }
+        if (violated && !wanted && r->has_late_error && !x->leaves_out_requests) {
+            g_strlcpy(x->property_error, r->explanation, sizeof x->property_error);
         }
         note_cases(x, r);
         note_tested(x, r);
@@ -298,7 +301,7 @@ static const char *gap_of(const exploration *x)
 
 /* Without the request that starts it, even a right algorithm does not reach its goal. So such a
  * violation counts only if a run with all requests has it, too. */
-static bool can_lack_requests(const exploration *x, catalogue *modules)
+static bool can_lack_requests(exploration *x, catalogue *modules)
 {
     const char *violated = explore_violated(x);
     const property *known = violated ? property_find(violated) : NULL;

@@ -58,10 +58,11 @@ typedef struct exploration {
     search_extent first; /* how far the search for most properties came */
     lock_search of_lock[LOCK_SEARCHES];
     const search_extent *about; /* the search that `result` is about */
-    char *limit;          /* why the search has ended too early, if more is known than its end */
-    char doubt[800];      /* why the result proves nothing, see confirm.h; "": no reason is known */
-    char witness[400];    /* another run that violates the same, if the shortest one cannot be
+    char *limit;       /* why the search has ended too early, if more is known than its end */
+    char doubt[800];   /* why the result proves nothing, see confirm.h; "": no reason is known */
+    char witness[400]; /* another run that violates the same, if the shortest one cannot be
                         * repeated; "": none */
+    char property_error[400]; /* with which a function fails at the end of a random run; "": none */
     uint64_t *case_seeds; /* for each case of `reach`: the first random run that reaches it, or 0;
                            * NULL: there were no such runs */
     GPtrArray *tested;    /* const property *: by one of these runs; NULL likewise */

@@ -1,7 +1,7 @@
 -- The function of a property fails before the answer. That counts only if a run can stop there.
 -- explore | 0 | answers +holds in all runs
 -- explore --set timer=never | 2 | attempt to index a nil value
--- explore --set timer=repeats | 3 | answers +not checked: its function fails where .*nil value
+-- explore --set timer=repeats | 2 | attempt to index a nil value
 local timer = param("timer", "answers")
 local tell = algorithm {
   name = "tell", provides = "tell", requests = { GO = {} }, indications = { OK = {} },

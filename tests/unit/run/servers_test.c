@@ -441,7 +441,7 @@ Test (servers, the_kill_of_many_processes_needs_only_a_few_records_for_each) {
 #define SLEEPS SERVES(MONITOR "p:wait(d, 'c') p:leave(d)")
 
 Test (servers, that_wait_only_for_each_other_are_no_success) {
-    static const char words[] = "probably a deadlock";
+    static const char words[] = "only servers that wait use this";
     expect_verdict("", TWO_TAPES TWO_TAPES, VERDICT_INCONCLUSIVE, words);
     expect_verdict("", TWO_TAPES TWO_TAPES SERVES("p:receive()"), VERDICT_INCONCLUSIVE, words);
     expect_verdict("", SLEEPS SLEEPS, VERDICT_INCONCLUSIVE, words);
@@ -468,7 +468,7 @@ Test (servers, a_client_or_an_idle_server_does_not_hide_their_deadlock) {
          SERVES(TAPES(0) "p:wait(jobs) p:post(t)")
              SERVES(TAPES(0) "p:wait(t) p:post(jobs) p:wait(t)") CLIENT("p:post(jobs)")};
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
-        expect_verdict("", lists[i], VERDICT_INCONCLUSIVE, "probably a deadlock");
+        expect_verdict("", lists[i], VERDICT_INCONCLUSIVE, "only servers that wait use this");
     }
 }
 
@@ -621,7 +621,7 @@ Test (servers, that_wait_at_both_ends_of_a_connection_are_no_success) {
          SERVES_ON(0, LISTENS("internet", "80") CONNECTS("internet", "1, 80") "p:read(s)")
              SERVES_ON(1, LISTENS("internet", "80") CALLS "p:read(s)")};
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
-        expect_with_sockets(lists[i], VERDICT_INCONCLUSIVE, "probably a deadlock");
+        expect_with_sockets(lists[i], VERDICT_INCONCLUSIVE, "only servers that wait use this");
     }
 }
 
@@ -650,12 +650,12 @@ Test (servers, may_read_from_a_peer_that_waits_for_requests) {
 
 Test (servers, that_open_named_pipes_in_opposite_order_are_no_success) {
     expect_verdict("", SERVES_ON(0, OPENS_PIPES("a", "b")) SERVES_ON(0, OPENS_PIPES("b", "a")),
-                   VERDICT_INCONCLUSIVE, "probably a deadlock");
+                   VERDICT_INCONCLUSIVE, "only servers that wait use this");
     expect_verdict("", /* they have used the pipes, but no client has */
                    SERVES_ON(0, "p:mkfifo('a') p:close(p:open('a', 'rw')) " OPENS_PIPES("b", "a"))
                        SERVES_ON(0,
                                  "p:mkfifo('b') p:close(p:open('b', 'rw')) " OPENS_PIPES("a", "b")),
-                   VERDICT_INCONCLUSIVE, "probably a deadlock");
+                   VERDICT_INCONCLUSIVE, "only servers that wait use this");
 }
 
 Test (servers, may_wait_for_clients_at_their_named_pipes) {

@@ -500,3 +500,17 @@ Test (shared_memory, a_mutex_can_have_other_options_after_a_crash) {
     cr_expect_eq(o.result->status, RUN_DONE, "%s", o.result->explanation);
     outcome_clear(&o);
 }
+
+Test (shared_memory, a_signal_orders_nothing_if_the_woken_process_is_killed_in_its_wait) {
+    outcome o = perform(
+        "local function with(f) return process(0, function(p)\n"
+        "  f(p, p:attach('x', 'rw'), p:monitor('m')) end) end\n"
+        "return scenario { nodes = 1, run = channel.shared_memory {}, processes = {\n"
+        "  with(function(p, x, m) local c = p:fork(function(c) c:enter(m) c:wait(m, 'c') end)\n"
+        "    p:sleep('10ms') p:kill(c) p:wait() p:read(x, 0) end),\n"
+        "  with(function(p, x, m) p:sleep('3ms') p:enter(m) p:sleep('10ms') p:leave(m) end),\n"
+        "  with(function(p, x, m) p:sleep('6ms') p:write(x, 0, 1) p:signal(m, 'c') end) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "race_free")->finding.verdict, VERDICT_VIOLATED);
+    outcome_clear(&o);
+}
