@@ -31,7 +31,7 @@ const record *world_last_damaged(const world *w)
     return &w->damaged;
 }
 
-static ALWAYS_INLINE void handle_message(world *w, core *c, uint32_t slot)
+static ALWAYS_INLINE void handle_message(world *w, unsigned char *gap, core *c, uint32_t slot)
 {
     event e;
     const void *body = event_take(w, slot, &e);
@@ -46,7 +46,6 @@ static ALWAYS_INLINE void handle_message(world *w, core *c, uint32_t slot)
                          .size = e.size,
                          .corrupted = corrupted,
                          .body = e.size > 0 ? body : NULL}; /* not what was there before */
-    DECLARE_STACK_GAP(gap);
     handler_begin(w, gap, c, e.node, component, ON_MESSAGE, body, e.size);
     w->handler.info->algorithm->on_message(&w->view->self, &w->view->message);
     handler_end(w);
@@ -86,9 +85,10 @@ static void handle_alarm(world *w, uint32_t slot)
 
 static void handle_event(world *w, core *c, uint32_t slot)
 {
+    DECLARE_STACK_GAP(gap);
     switch (event_at(w, slot)->kind & ~EVENT_FLAGS) {
     case EVENT_MESSAGE:
-        handle_message(w, c, slot);
+        handle_message(w, gap, c, slot);
         break;
     case EVENT_TIMER:
         handle_timer(w, c, slot);
@@ -336,6 +336,7 @@ static world_status status_without_event(world *w, int64_t limit)
 
 static world_status handle_all(world *w, int64_t limit, uint64_t events)
 {
+    DECLARE_STACK_GAP(gap); /* once for all messages: one for each costs 1 % */
     queue_entry next;
     uint32_t known = 0;
     for (uint64_t left = events; !w->g.stopped && !*w->interrupt && !w->halted; left--) {
@@ -363,7 +364,7 @@ static world_status handle_all(world *w, int64_t limit, uint64_t events)
         }
         const event *e = event_at(w, next.item);
         if (LIKELY(is_usual_arrival(w, e))) {
-            handle_message(w, core_of(w, e->node), next.item);
+            handle_message(w, gap, core_of(w, e->node), next.item);
         } else {
             handle_other(w, next.item);
         }
