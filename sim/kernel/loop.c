@@ -336,7 +336,7 @@ static world_status status_without_event(world *w, int64_t limit)
 
 static world_status handle_all(world *w, int64_t limit, uint64_t events)
 {
-    DECLARE_STACK_GAP(gap); /* once for all messages: one for each costs 1 % */
+    DECLARE_STACK_GAP(gap); /* here, so that no message pays for it */
     queue_entry next;
     uint32_t known = 0;
     for (uint64_t left = events; !w->g.stopped && !*w->interrupt && !w->halted; left--) {
