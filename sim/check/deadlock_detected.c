@@ -198,26 +198,13 @@ static char *reports_in_words(const detection *self)
     return g_string_free(text, FALSE);
 }
 
-/* The longest duration among the parameters of all components; 0: there is none. */
-static int64_t longest_timeout(const world_config *config)
-{
-    int64_t longest = 0;
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        const component_config *c = &config->stack[i];
-        for (uint32_t k = 0; c->algorithm->params && c->algorithm->params[k].name; k++) {
-            longest = MAX(longest, param_duration(c, k));
-        }
-    }
-    return longest;
-}
-
 /* Changes a result that holds. Timeouts of clients end short cycles as a matter of course, so these
  * are not named. */
 static void judge_unreported(const detection *self, const world *w, finding *result)
 {
     enum { STEPS_MAX = 20 };
     const ended_cycle *cycle = &self->unreported;
-    int64_t step = duration_after(longest_timeout(world_config_of(w)), self->round_trip);
+    int64_t step = duration_after(stack_longest_duration(world_config_of(w)), self->round_trip);
     bool is_long = length_of(cycle) / STEPS_MAX > step;
     if (!is_long && !cycle->is_crash) {
         return;

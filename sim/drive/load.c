@@ -90,24 +90,9 @@ int64_t load_busy_until(const client_load *self, const world *w)
     return s.last;
 }
 
-static int64_t longest_duration(const component_config *c)
-{
-    int64_t longest = 0;
-    const dasim_param *all = c->algorithm->params;
-    for (uint32_t k = 0; all && all[k].name; k++) {
-        int64_t duration = param_duration(c, k);
-        longest = duration > longest ? duration : longest;
-    }
-    return longest;
-}
-
 int64_t load_patience(const world_config *config)
 {
-    int64_t longest = 0;
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        int64_t duration = longest_duration(&config->stack[i]);
-        longest = duration > longest ? duration : longest;
-    }
+    int64_t longest = stack_longest_duration(config);
     return duration_after(longest, longest); /* clocks can be slow */
 }
 
@@ -116,7 +101,7 @@ int64_t load_timeouts_in_a_row(const world *w)
     const world_config *config = world_config_of(w);
     int64_t once = 0, patience = load_patience(config);
     for (uint32_t i = 0; i < config->stack_size; i++) {
-        once = duration_after(once, longest_duration(&config->stack[i]));
+        once = duration_after(once, component_longest_duration(&config->stack[i]));
     }
     int64_t all = once;
     for (uint32_t node = 0; node < world_nodes(w); node++) {
@@ -136,7 +121,8 @@ int64_t load_set_back(const world *w)
     int64_t longest = 0;
     for (uint32_t i = 0; i < config->stack_size; i++) {
         int64_t own = world_set_back(w, i);
-        longest = own > longest && longest_duration(&config->stack[i]) > 0 ? own : longest;
+        longest =
+            own > longest && component_longest_duration(&config->stack[i]) > 0 ? own : longest;
     }
     return longest;
 }

@@ -52,3 +52,24 @@ uint32_t component_assumes(const component_config *c)
     bool is_timely = !(assumes & DASIM_EVENTUALLY_TIMELY) && component_timeout(c) != 0;
     return assumes | (is_timely ? DASIM_TIMELY : 0);
 }
+
+int64_t component_longest_duration(const component_config *c)
+{
+    int64_t longest = 0;
+    const dasim_param *all = c->algorithm->params;
+    for (uint32_t k = 0; all && all[k].name; k++) {
+        int64_t duration = param_duration(c, k);
+        longest = duration > longest ? duration : longest;
+    }
+    return longest;
+}
+
+int64_t stack_longest_duration(const world_config *config)
+{
+    int64_t longest = 0;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        int64_t duration = component_longest_duration(&config->stack[i]);
+        longest = duration > longest ? duration : longest;
+    }
+    return longest;
+}

@@ -171,6 +171,8 @@ typedef struct component_config {
 /* The shortest timeout among its parameters that must be longer than a message and its answer, in
  * ns; 0: there is none. */
 int64_t component_timeout(const component_config *c);
+/* The longest duration among its parameters, in ns; 0: there is none. */
+int64_t component_longest_duration(const component_config *c);
 /* Is one of its timeouts a number of tries? Then lost messages can make it wrong, too. */
 bool component_counts_tries(const component_config *c);
 /* The time for which a parameter stands. A count that needs a duration, such as a number of
@@ -198,6 +200,9 @@ typedef struct world_config {
     uint32_t together;  /* resources that a client acquires for one entry; 0: one */
     uint32_t answering; /* 1 + the component that request_clients use; 0: there are none */
 } world_config;
+
+/* The longest component_longest_duration() of the stack. */
+int64_t stack_longest_duration(const world_config *config);
 
 /* Calls `see` at least once for each pair of neighbours. The topology is neither full nor random.
  */
