@@ -9,6 +9,28 @@
 
 #include "observe/fault_hits.h"
 
+/* How far a run goes on after the end of all clients. The properties, the metrics and the clients
+ * each need one of these, and the run goes to the furthest. Each includes those before it. */
+typedef enum horizon {
+    /* Until no planned fault can give the clients new work. */
+    HORIZON_CLIENTS,
+    /* Until the messages in flight have arrived, and those that follow from them. They are a part
+     * of the costs of an algorithm that does not declare its costs. */
+    HORIZON_MESSAGES,
+    /* For ROUNDS_AFTER_CLIENTS rounds (see blocked.h), at most for `settle`: a late timer can
+     * violate a safety property with `outlives_clients` (check/property.h). */
+    HORIZON_ROUNDS,
+    /* Until the end of the `duration` or, without one, of the planned faults that have an end. Then
+     * the second phase lasts until nothing new happens. For what clients have left behind, and for
+     * measure(). */
+    HORIZON_QUIET,
+    /* The same, but an endless every() goes on, too, until it has no new effects. For a liveness
+     * property with `outlives_clients`, and for property(). */
+    HORIZON_ENDLESS_FAULTS
+} horizon;
+
+enum { ROUNDS_AFTER_CLIENTS = 30 };
+
 typedef struct execution {
     scenario *scenario;
     const run_options *options;
@@ -21,38 +43,27 @@ typedef struct execution {
     fault_hits *hits;       /* NULL without chaos */
     uint64_t restore_after; /* 0: never, or it is done */
     progress_watch progress;
-    map *stages;           /* see progress_watch_gives_up() */
-    bool outlives_clients; /* a property is about more than the clients, see check/property.h */
-    bool safety_outlives_clients; /* so is a safety property; it needs less than the others */
-    bool skips_endless_faults;    /* after the clients, it does not wait for an endless every() */
-    int64_t settles_until;        /* the latest end of the second phase, if that has begun */
-    bool was_complete;            /* the workload, when the world stopped the last time */
-    int64_t completed_at;         /* when the workload became complete, the last time */
-    bool is_blocked;     /* the first phase ended because the clients seemed to be blocked */
-    bool leaves_servers; /* it ended while only servers were still at work */
-    bool cuts_measures;  /* a limit has ended an epilogue that only measure() needs */
-    unseen unseen;       /* when the first phase ended */
-    bool is_at_rest;     /* clients have sent no new requests for a while */
+    map *stages; /* see progress_watch_gives_up() */
+    horizon horizon;
+    int64_t settles_until; /* the latest end of the second phase, if that has begun */
+    bool was_complete;     /* the workload, when the world stopped the last time */
+    int64_t completed_at;  /* when the workload became complete, the last time */
+    bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
+    bool leaves_servers;   /* it ended while only servers were still at work */
+    bool cuts_measures;    /* a limit has ended an epilogue that only measure() needs */
+    unseen unseen;         /* when the first phase ended */
+    bool is_at_rest;       /* clients have sent no new requests for a while */
     repetition repetition;
 } execution;
 
 /* Takes `explanation`. Always returns false. */
 bool execution_end_early(execution *x, run_status status, char *explanation);
-/* Runs until the simulated time `limit` (ns). Returns false if the run must end now. The status is
- * WORLD_EVENTS only if the watch of the first phase gives up. */
+/* Runs until the simulated time `limit` (ns). Returns false if the run must end now, because of a
+ * limit or a failure. The status is WORLD_EVENTS only if the watch of the first phase gives up. */
 bool execution_run_until(execution *x, int64_t limit, world_status *status);
-/* After WORLD_STOPPED: was it a failure, and not only the end of the workload? A failure ends the
- * run. */
-bool execution_has_failed(execution *x);
-/* At the end of a round of the first phase: see progress_watch_round(). */
-bool execution_end_round(execution *x);
-/* No client says when a request of a fault is complete, or one that a process has left. */
-bool execution_has_unawaited_request(const execution *x);
-bool has_final_reads(const scenario *s);
-/* All that follows the first phase, if that has not ended the run. */
-void execution_settle(execution *x);
-/* After that: would the second phase have been longer with `outlives_clients`? */
-bool execution_has_settling_left(const execution *x);
+/* Has the first phase ended only because the clients have? If the second one has stopped the faults
+ * since then, only the rest of a `duration` is left. */
+bool execution_has_experiment_left(const execution *x);
 
 static inline const property *const *properties_of(const scenario *s)
 {
@@ -63,6 +74,34 @@ static inline const property *const *measures_of(const scenario *s)
 {
     return (const property *const *)s->measures->pdata;
 }
+
+/* horizon.c */
+bool has_election(const scenario *s);
+bool has_final_reads(const scenario *s);
+bool clients_use(const world *w, const char *service);
+/* No client says when a request of a fault is complete, or one that a process has left. */
+bool execution_has_unawaited_request(const execution *x);
+horizon horizon_at_start(const execution *x);
+/* The same or a further one, when the first phase has ended for the first time. */
+horizon horizon_after_clients(const execution *x);
+/* The simulated time until which the first phase goes on although all clients have ended. */
+int64_t horizon_last_work(const execution *x);
+/* Runs to HORIZON_MESSAGES or HORIZON_ROUNDS if no second phase will follow. Faults do not stop.
+ * Returns false if the run must end now. */
+bool execution_follow_clients(execution *x);
+
+/* settling.c */
+/* At the end of a round of the first phase: see progress_watch_round(). */
+bool execution_end_round(execution *x);
+/* All that follows the first phase, if that has not ended the run. */
+void execution_settle(execution *x);
+/* After that: would the second phase have been longer with HORIZON_QUIET? */
+bool execution_has_settling_left(const execution *x);
+
+/* still_at_work.c */
+/* Why the nodes can still complete what is missing, although the rounds of the second phase were
+ * quiet. To be freed; NULL: they cannot. */
+char *execution_why_still_at_work(const execution *x);
 
 /* observers.c */
 void observers_make(execution *x);

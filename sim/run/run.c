@@ -22,14 +22,6 @@ enum { SLICE = 1 << 12 }; /* events between two checks of what else can end the 
 
 /* ----------------------------------------------------------------------------- preparation */
 
-static bool property_outlives_clients(const execution *x, bool liveness)
-{
-    const GArray *expected = x->scenario->expectations;
-    return verdicts_outlive_clients(x->session->world, properties_of(x->scenario),
-                                    (const expectation *)(const void *)expected->data,
-                                    expected->len, liveness);
-}
-
 /* Far more messages than an algorithm needs: 4 million, or four for each pair of nodes, and 512 MiB
  * of long ones. */
 static void limit_pending(world *w, uint64_t memory)
@@ -115,6 +107,36 @@ static bool has_events_left(execution *x, uint64_t done, uint64_t *left)
                                                             done, plural_s(done), advice));
 }
 
+/* A function of the scenario has failed, or has reached a limit of the run. */
+static void end_by_scenario(execution *x, const GError *error)
+{
+    bool is_limit = g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_LIMIT);
+    if (g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_ASSERTION)) {
+        execution_end_early(x, RUN_CHECK, g_strconcat(RUN_PROCESS_ASSERTION, error->message, NULL));
+    } else {
+        execution_end_early(x, is_limit ? RUN_LIMIT : RUN_CALLBACK, g_strdup(error->message));
+    }
+}
+
+/* After WORLD_STOPPED: was it a failure, and not only the end of the workload? A failure ends the
+ * run. */
+static bool has_failed(execution *x)
+{
+    const module_failure *failure = world_failure(x->session->world);
+    const GError *error = scenario_callback_error(x->scenario);
+    char *standstill = failure || error ? NULL : standstill_words(x->session);
+    if (failure) {
+        bool crashed = failure->error == MODULE_CRASH || failure->error == MODULE_LOOP ||
+                       failure->error == MODULE_LEAVE;
+        execution_end_early(x, crashed ? RUN_CRASH : RUN_CHECK, failure_words(x->session, failure));
+    } else if (error) {
+        end_by_scenario(x, error);
+    } else if (standstill) {
+        execution_end_early(x, RUN_LIMIT, standstill);
+    }
+    return failure || error || standstill;
+}
+
 bool execution_run_until(execution *x, int64_t limit, world_status *status)
 {
     for (;;) {
@@ -166,48 +188,9 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
             return execution_end_early(x, RUN_LIMIT, full);
         }
         if (*status != WORLD_EVENTS) {
-            return true;
+            return *status != WORLD_STOPPED || !has_failed(x);
         }
     }
-}
-
-/* A function of the scenario has failed, or has reached a limit of the run. */
-static void end_by_scenario(execution *x, const GError *error)
-{
-    bool is_limit = g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_LIMIT);
-    if (g_error_matches(error, SCENARIO_ERROR, SCENARIO_ERROR_ASSERTION)) {
-        execution_end_early(x, RUN_CHECK, g_strconcat(RUN_PROCESS_ASSERTION, error->message, NULL));
-    } else {
-        execution_end_early(x, is_limit ? RUN_LIMIT : RUN_CALLBACK, g_strdup(error->message));
-    }
-}
-
-bool execution_has_failed(execution *x)
-{
-    const module_failure *failure = world_failure(x->session->world);
-    const GError *error = scenario_callback_error(x->scenario);
-    char *standstill = failure || error ? NULL : standstill_words(x->session);
-    if (failure) {
-        bool crashed = failure->error == MODULE_CRASH || failure->error == MODULE_LOOP ||
-                       failure->error == MODULE_LEAVE;
-        execution_end_early(x, crashed ? RUN_CRASH : RUN_CHECK, failure_words(x->session, failure));
-    } else if (error) {
-        end_by_scenario(x, error);
-    } else if (standstill) {
-        execution_end_early(x, RUN_LIMIT, standstill);
-    }
-    return failure || error || standstill;
-}
-
-/* The time until which a run goes on although all clients have ended. Some properties are about
- * more than clients: then the run uses its `duration`, or goes on until nothing new happens. */
-static int64_t last_work(const execution *x)
-{
-    const faults *f = x->session->faults;
-    if (x->skips_endless_faults && x->scenario->duration < 0) {
-        return MAX(faults_last_work(f), faults_last_beside_endless(f));
-    }
-    return x->outlives_clients ? INT64_MAX : faults_last_work(f);
 }
 
 /* Metrics count nothing after the end of all clients, unless the work goes on. */
@@ -241,12 +224,11 @@ static bool run_experiment(execution *x, int64_t end)
 {
     int64_t longest = longest_experiment(x->scenario);
     world_status status;
-    x->progress = progress_watch_begin(x->session, x->outlives_clients, x->options->budget);
+    x->progress = progress_watch_begin(x->session, x->horizon >= HORIZON_QUIET, x->options->budget);
     note_end_of_clients(x); /* all of them can be on late nodes */
     for (;;) {
         int64_t round_end = x->progress.round_end;
-        if (!execution_run_until(x, MIN(end, round_end), &status) ||
-            (status == WORLD_STOPPED && execution_has_failed(x))) {
+        if (!execution_run_until(x, MIN(end, round_end), &status)) {
             note_stop(x); /* the last client can have ended in the last event */
             return false;
         }
@@ -274,18 +256,13 @@ static bool run_experiment(execution *x, int64_t end)
         }
         /* A fault can have prolonged another one since `end` was computed. One that happens at this
          * very time can still give new work. */
-        int64_t last = complete ? last_work(x) : longest, now = world_now(x->session->world);
+        int64_t last = complete ? horizon_last_work(x) : longest,
+                now = world_now(x->session->world);
         if (complete && (status == WORLD_STOPPED ? last < now : last <= now)) {
             return true;
         }
         end = MIN(longest, last);
     }
-}
-
-static bool clients_use(const world *w, const char *service)
-{
-    uint32_t component = world_component(w, service);
-    return component < STACK_MAX && world_is_heard(w, component);
 }
 
 /* Final reads follow the first phase, even if a client never finishes. But the rate of entries or
@@ -314,12 +291,10 @@ static int64_t end_of_work(const execution *x, bool ended_early)
 
 static int64_t end_of_experiment(const execution *x)
 {
-    return MIN(longest_experiment(x->scenario), last_work(x));
+    return MIN(longest_experiment(x->scenario), horizon_last_work(x));
 }
 
-/* Has the first phase ended only because the clients have? If the second one has stopped the faults
- * since then, only the rest of a `duration` is left. */
-static bool has_experiment_left(const execution *x)
+bool execution_has_experiment_left(const execution *x)
 {
     int64_t now = world_now(x->session->world);
     return !x->is_blocked && session_is_complete(x->session) &&
@@ -330,27 +305,11 @@ static bool has_experiment_left(const execution *x)
 /* Continues the first phase after the end of the clients. Returns false if the run must end now. */
 static bool continue_experiment(execution *x)
 {
-    if (!has_experiment_left(x) || end_of_experiment(x) < world_now(x->session->world)) {
+    if (!execution_has_experiment_left(x) || end_of_experiment(x) < world_now(x->session->world)) {
         return true;
     }
     x->result->settled = false;
     return run_experiment(x, end_of_experiment(x));
-}
-
-/* Faults and losses must not stop while the nodes still work for clients that have ended. */
-static bool clients_have_left_work(const execution *x)
-{
-    const world *w = x->session->world;
-    return has_experiment_left(x) &&
-           (execution_has_unawaited_request(x) || clients_use(w, DASIM_ELECTION));
-}
-
-/* Later events can still violate a safety property. But nothing is missing without them, so it
- * prolongs no run that dasim has cut, and does not postpone final reads. */
-static bool safety_uses_duration(const execution *x)
-{
-    return x->safety_outlives_clients && x->scenario->duration >= 0 && !x->is_blocked &&
-           !x->leaves_servers && !has_final_reads(x->scenario);
 }
 
 /* The run as it is without property() and measure(). */
@@ -358,9 +317,9 @@ static void run_both_phases(execution *x)
 {
     run_result *r = x->result;
     bool can_settle = run_experiment(x, longest_experiment(x->scenario));
-    if (can_settle && !x->outlives_clients && !r->no_events_left &&
-        (clients_have_left_work(x) || safety_uses_duration(x))) {
-        x->outlives_clients = x->skips_endless_faults = true;
+    horizon needed = can_settle ? horizon_after_clients(x) : x->horizon;
+    if (needed > x->horizon) {
+        x->horizon = needed;
         can_settle = continue_experiment(x);
     }
     x->unseen = unseen_now(x->session);
@@ -396,8 +355,7 @@ static void begin_epilogue(execution *x)
 {
     world *w = x->session->world;
     x->result->epilogue = (moment_of_run){world_records(w), world_now(w)};
-    x->outlives_clients = true;
-    x->skips_endless_faults = !has_own_property(x->scenario);
+    x->horizon = has_own_property(x->scenario) ? HORIZON_ENDLESS_FAULTS : HORIZON_QUIET;
     world_begin_epilogue(w);
     if (x->checker) {
         checker_begin_epilogue(x->checker, w);
@@ -410,7 +368,7 @@ static bool needs_epilogue(const execution *x)
 {
     return (has_own_property(x->scenario) || *measures_of(x->scenario)) &&
            x->result->status == RUN_DONE && !x->result->no_events_left &&
-           (has_experiment_left(x) || execution_has_settling_left(x));
+           (execution_has_experiment_left(x) || execution_has_settling_left(x));
 }
 
 /* Without measure(), the run would have ended before this limit. So only the measures are lost. */
@@ -588,8 +546,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.result->chaos = x.options->chaos;
     x.stages = map_new();
     observers_make(&x);
-    x.outlives_clients = property_outlives_clients(&x, true);
-    x.safety_outlives_clients = property_outlives_clients(&x, false);
+    x.horizon = horizon_at_start(&x);
     prepare_world(&x);
     observers_begin(&x);
     world_start(x.session->world);

@@ -290,6 +290,11 @@ bool session_is_idle(const session *s)
     return idle;
 }
 
+bool session_clients_wait(const session *s)
+{
+    return !session_is_idle(s) || (s->processes && processes_repeat(s->processes, s->world));
+}
+
 int64_t session_last_progress(const session *s)
 {
     int64_t last = 0;

@@ -37,6 +37,8 @@ void session_free(session *s); /* NULL is allowed */
 bool session_is_complete(const session *s);
 /* Returns true if no client waits for anything or holds anything. */
 bool session_is_idle(const session *s);
+/* Returns true if it is not idle, or if a process is in an endless loop. */
+bool session_clients_wait(const session *s);
 /* The last time at which a client completed a part of its work. */
 int64_t session_last_progress(const session *s);
 /* Something that has happened after this time probably goes on: it is the middle between the last

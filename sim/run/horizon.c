@@ -1,0 +1,141 @@
+/* How far a run goes on after the end of its clients: see `horizon` in execution.h. */
+#include "run/execution.h"
+
+#include "base/duration.h"
+#include "drive/request_clients.h"
+
+bool has_election(const scenario *s)
+{
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        if (algorithm_provides(s->world.stack[i].algorithm, DASIM_ELECTION)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool has_final_reads(const scenario *s)
+{
+    request_service service;
+    return s->workload.make == request_clients_make && request_service_find(&s->world, &service) &&
+           service.read > 0;
+}
+
+bool clients_use(const world *w, const char *service)
+{
+    uint32_t component = world_component(w, service);
+    return component < STACK_MAX && world_is_heard(w, component);
+}
+
+bool execution_has_unawaited_request(const execution *x)
+{
+    const session *s = x->session;
+    return faults_request_waits(s->faults, s->world) ||
+           (s->processes && processes_have_left_request(s->processes, s->world));
+}
+
+/* What does an entry, an access or another request cost? If the algorithm does not declare it, the
+ * run shows it. */
+static bool measures_costs(const execution *x)
+{
+    const world_config *config = &x->scenario->world;
+    bool measures = false;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        measures |= world_is_heard(x->session->world, i) && a->costs == NULL &&
+                    (algorithm_provides(a, DASIM_MUTEX) || algorithm_provides(a, DASIM_MEMORY) ||
+                     operation_of(a, true, DASIM_OWN));
+    }
+    return measures;
+}
+
+static bool property_outlives_clients(const execution *x, bool liveness)
+{
+    const GArray *expected = x->scenario->expectations;
+    return verdicts_outlive_clients(x->session->world, properties_of(x->scenario),
+                                    (const expectation *)(const void *)expected->data,
+                                    expected->len, liveness);
+}
+
+horizon horizon_at_start(const execution *x)
+{
+    return property_outlives_clients(x, true)    ? HORIZON_ENDLESS_FAULTS
+           : property_outlives_clients(x, false) ? HORIZON_ROUNDS
+           : measures_costs(x)                   ? HORIZON_MESSAGES
+                                                 : HORIZON_CLIENTS;
+}
+
+/* Faults and losses must not stop while the nodes still work for clients that have ended. */
+static bool clients_have_left_work(const execution *x)
+{
+    return execution_has_experiment_left(x) &&
+           (execution_has_unawaited_request(x) || clients_use(x->session->world, DASIM_ELECTION));
+}
+
+/* Later events can still violate a safety property. But nothing is missing without them, so it
+ * prolongs no run that dasim has cut, and does not postpone final reads. */
+static bool safety_uses_duration(const execution *x)
+{
+    return x->horizon == HORIZON_ROUNDS && x->scenario->duration >= 0 && !x->is_blocked &&
+           !x->leaves_servers && !has_final_reads(x->scenario);
+}
+
+horizon horizon_after_clients(const execution *x)
+{
+    bool needs_more =
+        !x->result->no_events_left && (clients_have_left_work(x) || safety_uses_duration(x));
+    return needs_more ? MAX(x->horizon, HORIZON_QUIET) : x->horizon;
+}
+
+int64_t horizon_last_work(const execution *x)
+{
+    const faults *f = x->session->faults;
+    if (x->horizon < HORIZON_QUIET) {
+        return faults_last_work(f);
+    }
+    return x->horizon == HORIZON_QUIET && x->scenario->duration < 0
+               ? MAX(faults_last_work(f), faults_last_beside_endless(f))
+               : INT64_MAX;
+}
+
+/* Would the second phase take no time? request_clients become idle only in this phase; without
+ * final reads, they do so immediately. */
+static bool ends_with_clients(const execution *x)
+{
+    const scenario *s = x->scenario;
+    bool become_idle = s->workload.make == request_clients_make && !has_final_reads(s);
+    return session_is_complete(x->session) && !has_election(s) &&
+           (become_idle || session_is_idle(x->session));
+}
+
+/* The end of the next step towards the horizon, after `steps` earlier ones; -1: it is reached. */
+static int64_t next_step(const execution *x, uint32_t steps, int64_t end_of_rounds)
+{
+    enum { HOPS_MAX = 100 }; /* a token circulates for ever */
+    world_outlook next = world_look_ahead(x->session->world);
+    int64_t now = world_now(x->session->world);
+    if (x->horizon == HORIZON_MESSAGES && steps < HOPS_MAX && next.last_message >= now) {
+        return next.last_message;
+    }
+    if (x->horizon == HORIZON_ROUNDS && steps < ROUNDS_AFTER_CLIENTS && now < end_of_rounds &&
+        next.last_step >= 0) {
+        return MIN(end_of_rounds, settling_round_end(x->session));
+    }
+    return -1;
+}
+
+bool execution_follow_clients(execution *x)
+{
+    const int64_t end_of_rounds = duration_after(world_now(x->session->world), x->scenario->settle);
+    if (!ends_with_clients(x)) {
+        return true;
+    }
+    world_status status;
+    int64_t until;
+    for (uint32_t steps = 0; (until = next_step(x, steps, end_of_rounds)) >= 0; steps++) {
+        if (!execution_run_until(x, until, &status)) {
+            return false;
+        }
+    }
+    return true;
+}

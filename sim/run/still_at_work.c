@@ -1,0 +1,170 @@
+/* Quiet rounds at the end of a run do not always prove that nothing more will happen. */
+#include "run/execution.h"
+
+#include "base/duration.h"
+
+static bool is_active(const world *w, uint32_t node)
+{
+    return world_is_up(w, node) && !world_is_paused(w, node);
+}
+
+/* An algorithm that uses a disk stores its vote first. */
+static bool can_vote(const world *w, uint32_t node)
+{
+    return is_active(w, node) && !(world_has_synced(w) && world_disk_is_broken(w, node));
+}
+
+static bool are_connected(const world *w, uint32_t a, uint32_t b)
+{
+    return a == b || (world_has_working_route(w, a, b) && world_has_working_route(w, b, a));
+}
+
+/* `draw`: see world_route_latency(). */
+static int64_t round_trip(const world *w, uint32_t a, uint32_t b, uint64_t draw)
+{
+    return duration_after(world_route_latency(w, a, b, draw), world_route_latency(w, b, a, draw));
+}
+
+/* Can a majority answer the node within `patience` (ns on its clock; 0: no limit), with the links
+ * and the clock as they are now? */
+static bool reaches_majority(const world *w, uint32_t node, int64_t patience)
+{
+    int64_t limit = patience > 0 ? world_simulated_duration(w, node, patience) : INT64_MAX;
+    uint32_t count = 0;
+    for (uint32_t i = 0; can_vote(w, node) && i < world_nodes(w); i++) {
+        count += can_vote(w, i) && are_connected(w, node, i) && round_trip(w, node, i, 0) <= limit;
+    }
+    return count > world_nodes(w) / 2;
+}
+
+/* Timers still expire and draw their next time, as those of candidates do after a split vote. */
+static bool repeats_elections(const execution *x)
+{
+    const world *w = x->session->world;
+    int64_t drew_at = world_timer_drew_at(w);
+    return has_election(x->scenario) && world_look_ahead(w).has_timers && drew_at > 0 &&
+           world_now(w) - drew_at <= x->scenario->settle / 2;
+}
+
+/* Is the node, or one that it is connected with, able to win an election? `winners`: by node; 0:
+ * not known yet, 1: it is, -1: it is not. An interrupt ends the search. */
+static bool can_have_leader(const world *w, uint32_t node, int64_t patience, int8_t *winners)
+{
+    for (uint32_t i = 0; i < world_nodes(w) && !world_is_interrupted(w); i++) {
+        if (winners[i] == 0) {
+            winners[i] = reaches_majority(w, i, patience) ? 1 : -1;
+        }
+        if (winners[i] > 0 && can_vote(w, node) && are_connected(w, node, i)) {
+            return true;
+        }
+    }
+    return world_is_interrupted(w);
+}
+
+/* Each further attempt can succeed, unless a node that needs a leader cannot have one: a node with
+ * a waiting client or, if no client waits, any active node. No attempt succeeds if a node has a
+ * long queue. `patience`: see reaches_majority(). */
+static bool can_elect(const execution *x, int64_t patience)
+{
+    const session *s = x->session;
+    int8_t *winners = g_new0(int8_t, world_nodes(s->world));
+    bool can = world_backlog(s->world) <= x->scenario->settle / 2;
+    bool has_clients = !session_is_idle(s);
+    for (uint32_t node = 0; can && node < world_nodes(s->world); node++) {
+        bool needs = has_clients ? settling_client_waits(s, node) : is_active(s->world, node);
+        can = !needs || can_have_leader(s->world, node, patience, winners);
+    }
+    g_free(winners);
+    return can;
+}
+
+/* A node that was down needs a round trip for each entry that it lacks: no timeout limits that. */
+static bool can_catch_up(const execution *x)
+{
+    const world *w = x->session->world;
+    return !x->scenario->has_settle && world_component(w, "log") < STACK_MAX &&
+           session_clients_wait(x->session) && world_look_ahead(w).last_message >= 0 &&
+           can_elect(x, 0);
+}
+
+/* Do the answers of some node arrive within `timeout` (ns on the clock of `node`) only by luck? */
+static bool needs_luck(const world *w, uint32_t node, int64_t timeout)
+{
+    int64_t limit = world_simulated_duration(w, node, timeout);
+    for (uint32_t i = 0; i < world_nodes(w) && !world_is_interrupted(w); i++) {
+        if (is_active(w, i) && are_connected(w, node, i) &&
+            round_trip(w, node, i, UINT64_MAX / 2) >= limit && round_trip(w, node, i, 0) < limit) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Most answers miss a timeout, such as a lease, but each further attempt can be fast enough. */
+static bool can_be_lucky(const execution *x)
+{
+    const session *s = x->session;
+    const world *w = s->world;
+    if (x->scenario->has_settle || !world_look_ahead(w).has_timers) {
+        return false;
+    }
+    for (uint32_t i = 0; i < x->scenario->world.stack_size; i++) {
+        int64_t timeout = component_timeout(&x->scenario->world.stack[i]);
+        for (uint32_t node = 0; timeout > 0 && node < world_nodes(w); node++) {
+            if (is_active(w, node) && settling_client_waits(s, node) &&
+                needs_luck(w, node, timeout)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* An algorithm of the user can count its timers or read its clock, and answer at any later time. */
+static bool can_answer_later(const execution *x)
+{
+    const session *s = x->session;
+    uint32_t components = repetition_needed(s);
+    return components != 0 && session_clients_wait(s) &&
+           world_look_ahead(s->world).last_step >= 0 &&
+           !repetition_is_shown(&x->repetition, s, components);
+}
+
+char *execution_why_still_at_work(const execution *x)
+{
+    const session *s = x->session;
+    const fault *repair = faults_next_repair(s->faults, session_recently(s));
+    if (repair) {
+        return g_strdup_printf(
+            "the %s() in line %d is still to come%s: set a `duration` that includes %s",
+            repair->trigger == TRIGGER_WHEN ? "when" : action_name(repair->action.kind),
+            repair->line, repair->trigger == TRIGGER_WHEN ? "" : " and can lead to a repair",
+            repair->trigger == TRIGGER_EVERY ? "its `until_`" : "it");
+    }
+    int acting = session_acting_line(s);
+    if (acting > 0 && (x->is_blocked || !execution_has_settling_left(x))) {
+        return g_strdup_printf("the function for on() in line %d is still called and can call "
+                               "act(): set `settle` to the time that it may take",
+                               acting);
+    }
+    if (repeats_elections(x)) {
+        return x->scenario->has_settle || !can_elect(x, load_patience(&x->scenario->world))
+                   ? NULL
+                   : g_strdup("elections with random timeouts still go on, and a majority is "
+                              "connected: set `settle` to the time that they may take");
+    }
+    if (can_catch_up(x)) {
+        return g_strdup("clients wait, but a node can still be catching up with the log: set "
+                        "`settle` to the time that this may take");
+    }
+    if (x->is_blocked && !session_is_idle(s) && settling_sees_overload(s)) {
+        return progress_watch_words(&x->progress, s);
+    }
+    if (can_be_lucky(x)) {
+        return g_strdup("clients wait, and most answers take longer than a timeout, but not all: "
+                        "set `settle` to the time that a fast one may need to occur");
+    }
+    return can_answer_later(x) ? g_strdup("clients wait, but the nodes can still change: set "
+                                          "`settle` to the time that they may take")
+                               : NULL;
+}
