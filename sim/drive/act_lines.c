@@ -37,12 +37,13 @@ static uint32_t find_line(GArray *lines, const action *a)
 void faults_act(faults *f, world *w, const action *a)
 {
     fault_state *state = fault_state_of(f, w);
+    uint32_t index = f->acting = find_line(f->action_lines, a);
     if (state->stopped) {
+        fault_note_late_action(f, a);
         return;
     }
     fault_progress *now = &state->progress[planned_count(f)];
     *now = (fault_progress){.draws = now->draws};
-    uint32_t index = f->acting = find_line(f->action_lines, a);
     fault_act(f, w, a, &no_occasion, now, UINT64_MAX);
     action_line *line = &g_array_index(f->action_lines, action_line, index);
     fault_progress *all = &line->progress;

@@ -418,12 +418,17 @@ int64_t faults_last_request(const faults *f)
     return fault_state_of(f, f->world)->stopped ? -1 : last_of(f, 1u << ACTION_REQUEST, -1);
 }
 
+int64_t faults_last_planned(const faults *f)
+{
+    return last_of(f, UINT32_MAX, last_end(f));
+}
+
 int64_t faults_last_beside_endless(const faults *f)
 {
     for (uint32_t i = 0; i < f->config.fault_count; i++) {
         const fault *t = &f->config.faults[i];
         if (t->trigger == TRIGGER_EVERY && t->times > REPETITIONS_MAX && t->until == INT64_MAX) {
-            return last_of(f, UINT32_MAX, last_end(f));
+            return faults_last_planned(f);
         }
     }
     return INT64_MAX;

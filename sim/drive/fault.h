@@ -186,6 +186,8 @@ int64_t faults_last(const faults *f);
 int64_t faults_last_work(const faults *f);
 /* The same for requests alone, such as an election. */
 int64_t faults_last_request(const faults *f);
+/* As faults_last(), but without the faults of an endless every() or of a when(). */
+int64_t faults_last_planned(const faults *f);
 /* If a fault repeats without end: the time of the last of the other planned faults, or -1.
  * Otherwise INT64_MAX. */
 int64_t faults_last_beside_endless(const faults *f);
@@ -203,6 +205,12 @@ bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_
 /* A fault that can end a present outage, or trigger its end: such a when(), or one that
  * faults_stop() has left out. NULL: there is none. */
 const fault *faults_next_repair(const faults *f, int64_t recently);
+typedef struct late_action {
+    int line;   /* 0: there is none */
+    int64_t at; /* simulated time */
+} late_action;
+/* The first action that faults_act() has left out after the stop although it could end an outage. */
+late_action faults_late_repair(const faults *f);
 /* The present outages that nothing planned can end: a GArray of outage, to be freed. `is_cut`: the
  * run has ended early, so the event of each when() could still come. */
 GArray *faults_permanent(const faults *f, bool is_cut);

@@ -100,12 +100,13 @@ typedef struct action_line {
 struct faults {
     faults_config config;
     world *world;
-    uint32_t driver;           /* ID in the world */
-    uint32_t election;         /* the component; STACK_MAX: none, or no action needs it */
-    uint32_t in_handlers;      /* 1 + the index of the fault that has `in_handlers`; 0: none */
-    GArray *requests;          /* kept_request: those that alarms refer to by their index */
-    uint32_t acting;           /* during faults_act(): index in `action_lines` */
-    GArray *action_lines;      /* action_line */
+    uint32_t driver;      /* ID in the world */
+    uint32_t election;    /* the component; STACK_MAX: none, or no action needs it */
+    uint32_t in_handlers; /* 1 + the index of the fault that has `in_handlers`; 0: none */
+    GArray *requests;     /* kept_request: those that alarms refer to by their index */
+    uint32_t acting;      /* during faults_act(): index in `action_lines` */
+    GArray *action_lines; /* action_line */
+    late_action late_repair;
     GHashTable *request_index; /* index + 1 by the address of the fault or the argument */
     /* The number of each fault for its random draws and alarms, and the fault of each number. Calls
      * have the last numbers, so that a function that only watches changes no draw of a fault. */
@@ -129,6 +130,8 @@ int64_t fault_repeats_at(const faults *f, world *w, uint32_t i, int64_t from, ui
 /* A when() or a rule waits for a later record, and one has matched after the time `recently`.
  * `i`: index in `progress`. */
 bool fault_comes_nearer(const faults *f, uint32_t i, int64_t recently);
+/* For faults_late_repair(). */
+void fault_note_late_action(faults *f, const action *a);
 /* Can a further record trigger an action that ends one of `outages`, or with NULL any action? */
 bool fault_can_react(const faults *f, const GArray *outages);
 

@@ -210,13 +210,43 @@ static void begin_step(const processes *self, world *w, uint32_t id, const opera
     process_count_step(self, w, id, only_looks(o));
 }
 
+/* It holds a resource, and can need another process before it releases it. */
+static bool holder_needs_others(const process *p)
+{
+    return p->holds > 0 && (p->phase == PHASE_STOPPED ||
+                            (p->phase == PHASE_WAITING &&
+                             (p->kind == OPERATION_CALL || p->kind == OPERATION_AWAIT ||
+                              p->kind == OPERATION_HEAR)));
+}
+
+uint32_t processes_needy_holder(const processes *self, const world *w)
+{
+    const process_state *s = process_state_of(self, w);
+    for (uint32_t i = 0; self->mutex < STACK_MAX && i < self->count; i++) {
+        if (holder_needs_others(&s->processes[i])) {
+            return i;
+        }
+    }
+    return NOBODY;
+}
+
+/* After drain(), a process goes on only to release its resources, or to let a holder do so. */
+static bool must_stop(const processes *self, world *w, uint32_t id, const operation *o)
+{
+    const process_state *s = process_state_of(self, w);
+    if (s->counts.idle_steps > IDLE_STEPS_MAX || process_repeats(self, w, id)) {
+        return true;
+    }
+    return s->processes[id].holds == 0 && o->kind != OPERATION_SLEEP &&
+           (o->kind == OPERATION_LOCK || processes_needy_holder(self, w) == NOBODY);
+}
+
 static void block(const processes *self, world *w, uint32_t id, const operation *o)
 {
     process_state *s = process_state_of(self, w);
     process *p = &s->processes[id];
     begin_step(self, w, id, o);
-    bool is_in_loop = s->counts.idle_steps > IDLE_STEPS_MAX || process_repeats(self, w, id);
-    if (s->counts.draining && (is_in_loop || (p->holds == 0 && o->kind != OPERATION_SLEEP))) {
+    if (s->counts.draining && must_stop(self, w, id, o)) {
         process_change(s, p, PHASE_STOPPED, p->holds);
     } else if (o->kind == OPERATION_SLEEP) {
         process_change(s, p, PHASE_SLEEPING, p->holds);
@@ -422,6 +452,11 @@ bool processes_have_left_request(const processes *self, const world *w)
 bool processes_have_stopped(const processes *self, const world *w)
 {
     return process_state_of(self, w)->stopped > 0;
+}
+
+bool process_has_stopped(const processes *self, const world *w, uint32_t id)
+{
+    return process_state_of(self, w)->processes[id].phase == PHASE_STOPPED;
 }
 
 bool processes_await_grant(const processes *self, const world *w)

@@ -108,6 +108,19 @@ static bool is_needed(const faults *f, const action *a)
     return is;
 }
 
+void fault_note_late_action(faults *f, const action *a)
+{
+    if (f->late_repair.line == 0 &&
+        (is_needed(f, a) || changes_timing(f, &(fault){.action = *a}))) {
+        f->late_repair = (late_action){a->line, world_now(f->world)};
+    }
+}
+
+late_action faults_late_repair(const faults *f)
+{
+    return f->late_repair;
+}
+
 bool fault_can_react(const faults *f, const GArray *outages)
 {
     bool can = f->config.on_can_act && (outages == NULL || outages->len > 0);

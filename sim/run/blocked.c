@@ -284,6 +284,9 @@ bool progress_watch_round(progress_watch *p, const session *s)
         return false;
     }
     int64_t now = world_now(s->world), last = faults_last(s->faults);
+    if (has_ended) { /* the rounds have seen enough ends of the faults of an endless every() */
+        last = MIN(last, faults_last_planned(s->faults));
+    }
     if (p->backlog < backlog_before) {
         last = MAX(last, duration_after(p->round_end, p->backlog));
     }

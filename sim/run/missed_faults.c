@@ -42,7 +42,7 @@ static const char *wrong_state(action_kind kind)
 
 /* The run can go on after its workload has ended, but then there are no new faults. */
 static void append_missed_trigger(GString *text, const missed_fault *missed, int64_t worked_until,
-                                  int64_t ended_at)
+                                  int64_t stopped_at)
 {
     if (missed->event) {
         const char *type =
@@ -53,9 +53,9 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, int
         if (missed->seen > 0) {
             append_grouped(text, missed->seen);
         }
-        if (worked_until >= 0 && worked_until < ended_at) {
-            g_string_append(text, " before the workload ended at ");
-            append_duration(text, worked_until);
+        if (stopped_at >= 0) {
+            g_string_append(text, " before faults stopped at ");
+            append_duration(text, stopped_at);
         }
     } else if (missed->has_no_time) {
         g_string_append(text, ": its first period ends after `until_`");
@@ -69,6 +69,9 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, int
     } else if (worked_until >= 0) { /* its first period had not ended */
         g_string_append(text, ": the workload ended before it, at ");
         append_duration(text, worked_until);
+    } else if (stopped_at >= 0) {
+        g_string_append(text, ": faults stopped before it, at ");
+        append_duration(text, stopped_at);
     }
 }
 
@@ -118,7 +121,8 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
                                plural_s(sends));
         break;
     default:
-        append_missed_trigger(text, missed, worked_until, r->ended_at);
+        append_missed_trigger(text, missed, worked_until,
+                              r->stopped_at < r->ended_at ? r->stopped_at : -1);
     }
 }
 

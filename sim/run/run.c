@@ -377,9 +377,9 @@ static void cut_measures(execution *x)
     GError *limit = scenario_take_error(x->scenario); /* that of instructions */
     g_clear_error(&limit);
     x->cuts_measures = true;
-    execution_end_early(x, RUN_DONE,
-                        g_strconcat("measure() has no value, because it needs a longer run; ",
-                                    x->result->explanation, NULL));
+    x->result->measure_remark =
+        g_strconcat("has no value, because it needs a longer run; ", x->result->explanation, NULL);
+    execution_end_early(x, RUN_DONE, NULL);
 }
 
 static void run_epilogue(execution *x)
@@ -416,10 +416,11 @@ static char *suffered(const execution *x)
     return g_string_free(text, FALSE);
 }
 
-/* A second phase that was too short does not matter if nothing was missing at its end.
- * `cuts_servers`: the explanation says why the first phase has ended, which remains true. */
-static void forget_short_end(run_result *r, bool cuts_servers)
+/* A second phase that was too short does not matter to the verdicts if nothing was missing at its
+ * end. `cuts_servers`: the explanation says why the first phase has ended, which remains true. */
+static void forget_short_end(execution *x, bool cuts_servers)
 {
+    run_result *r = x->result;
     bool is_missing = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
@@ -427,11 +428,16 @@ static void forget_short_end(run_result *r, bool cuts_servers)
         is_missing |= saw_end && v->finding.verdict == VERDICT_INCONCLUSIVE &&
                       (v->property->liveness || v->expected != EXPECT_ANY);
     }
-    if (r->status == RUN_SHORT && !is_missing) {
-        r->status = RUN_DONE;
-        if (!cuts_servers) {
-            g_clear_pointer(&r->explanation, g_free);
+    if (r->status != RUN_SHORT || is_missing) {
+        return;
+    }
+    r->status = RUN_DONE;
+    if (!cuts_servers) {
+        if (*measures_of(x->scenario)) {
+            r->measure_remark =
+                g_strconcat("can have another value in a longer run; ", r->explanation, NULL);
         }
+        execution_end_early(x, RUN_DONE, NULL);
     }
 }
 
@@ -490,7 +496,7 @@ static void finish(execution *x)
         checker_free(x->checker);
         checker_free(x->measures);
         g_free(x->needed);
-        forget_short_end(r, cuts_servers);
+        forget_short_end(x, cuts_servers);
         const GError *error = scenario_callback_error(x->scenario);
         /* Perhaps of a property that was checked only now. If a module has failed, that is the
          * cause: for example, the nodes after it have not started and have no state. */
@@ -542,6 +548,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     faults_log(x.session->faults, x.options->faults_log);
     x.result = g_new0(run_result, 1);
     x.result->seed = seed;
+    x.result->stopped_at = -1;
     x.result->verdicts = verdicts_new();
     x.result->chaos = x.options->chaos;
     x.stages = map_new();
@@ -572,6 +579,7 @@ void run_result_free(run_result *r)
     reach_free(r->reach);
     session_free(r->session);
     g_free(r->explanation);
+    g_free(r->measure_remark);
     g_free(r->suffered);
     g_free(r->reached);
     g_free(r->missed_faults);

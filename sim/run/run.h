@@ -68,7 +68,8 @@ typedef struct run_options {
 typedef struct run_result {
     uint64_t seed;
     run_status status;
-    char *explanation; /* why the run ended before its workload was complete; NULL: it did not */
+    char *explanation;    /* why the run ended before its workload was complete; NULL: it did not */
+    char *measure_remark; /* why measure() has no value, or an uncertain one; NULL: neither */
     int exit_status; /* of `dasim run`: 0 as expected, 1 a property is violated, or not violated as
                         * expected, 2 a callback failed, 3 inconclusive */
     uint64_t events, records, faults;
@@ -77,6 +78,7 @@ typedef struct run_result {
     bool has_fault;                 /* before the epilogue */
     int64_t first_fault_at;         /* ns; for metrics_note_fault() */
     uint64_t stop_from, stop_until; /* the first and the last record of faults_stop(); 0: none */
+    int64_t stopped_at;             /* ns: the time of that call; -1: there was none */
     moment_of_run epilogue;         /* it begins after this record, at this time; record 0: none */
     uint64_t epilogue_faults;       /* those of `faults` that happened in it */
     bool has_late_error;            /* a function of the scenario failed after the last record */

@@ -7,9 +7,9 @@
 /* Rounds (see blocked.h) of the second phase. After quiet_rounds_needed() quiet ones, a client
  * that waits will do so for ever; the rest of the phase then has at most LONG_ROUNDS rounds. With
  * properties that are about more than clients, the phase lasts for `settle` if the scenario gives
- * it. Otherwise it is cut after ROUNDS_AFTER_CLIENTS, so that heartbeats do not make each run long; from
- * ROUNDS_WATCHED on, and in the second half of `settle`, dasim finds out whether the end of the
- * phase hides anything. */
+ * it. Otherwise it is cut after ROUNDS_AFTER_CLIENTS, so that heartbeats do not make each run long;
+ * from ROUNDS_WATCHED on, and in the second half of `settle`, dasim finds out whether the end of
+ * the phase hides anything. */
 enum { ROUNDS_MIN = 2, ROUNDS_WATCHED = 20, LONG_ROUNDS = 64 };
 
 static bool is_cut(const execution *x, uint32_t rounds)
@@ -144,6 +144,9 @@ static void stop_faults(execution *x)
     world *w = x->session->world;
     uint64_t before = world_records(w);
     faults_stop(x->session->faults, w);
+    if (x->result->stopped_at < 0) {
+        x->result->stopped_at = world_now(w);
+    }
     if (world_records(w) > before) {
         x->result->stop_from = before + 1;
         x->result->stop_until = world_records(w);
@@ -238,8 +241,27 @@ static void correct_words_about_loops(execution *x)
     }
 }
 
+/* A message that has been in flight for all of the default `settle` can still violate a property
+ * that holds. If clients wait, run_settling() has said so. `since`: the end of the first phase. */
+static void judge_late_message(execution *x, int64_t since, int64_t arrives_at)
+{
+    const scenario *s = x->scenario;
+    int64_t now = world_now(x->session->world);
+    bool is_judged = x->result->status == RUN_DONE || x->result->status == RUN_SHORT;
+    if (is_judged && !s->has_settle && (x->horizon >= HORIZON_ROUNDS || has_election(s)) &&
+        arrives_at > now && now - since >= s->settle && session_is_idle(x->session)) {
+        execution_end_early(
+            x, RUN_LIMIT,
+            g_strdup_printf("stopped after the default `settle` of %s, but a message is in flight "
+                            "until %s: set a `settle` that includes it",
+                            duration_format(s->settle).text, duration_format(arrives_at).text));
+    }
+}
+
 void execution_settle(execution *x)
 {
+    int64_t since = world_now(x->session->world);
+    int64_t last_message = world_look_ahead(x->session->world).last_message;
     x->progress.budget.next_check = 0; /* `settle` limits the rest */
     if (execution_follow_clients(x)) {
         bool has_cut_loops = x->is_blocked && x->result->status == RUN_LIMIT;
@@ -248,6 +270,7 @@ void execution_settle(execution *x)
             correct_words_about_loops(x);
         }
         judge_guess(x);
+        judge_late_message(x, since, last_message);
         /* Processes in endless loops have no events only because they were stopped. */
         x->result->no_events_left &= !x->is_blocked;
     }

@@ -130,6 +130,26 @@ static bool can_answer_later(const execution *x)
            !repetition_is_shown(&x->repetition, s, components);
 }
 
+/* dasim has stopped a process after the `duration`. It could still let a holder release its
+ * resource. Unless it is meant to go on, a property of the whole run can need the rest of its work,
+ * too. NOBODY: there is no such process. */
+static uint32_t missed_process(const execution *x)
+{
+    const session *s = x->session;
+    if (s->processes == NULL || x->is_blocked || !processes_have_stopped(s->processes, s->world)) {
+        return NOBODY;
+    }
+    uint32_t holder = processes_needy_holder(s->processes, s->world);
+    bool needs_all = x->horizon >= HORIZON_QUIET || clients_use(s->world, DASIM_ELECTION);
+    for (uint32_t i = 0; i < s->scenario->process_count + s->scenario->child_count; i++) {
+        if (i != holder && process_has_stopped(s->processes, s->world, i) &&
+            (holder != NOBODY || (needs_all && !scenario_process_serves(s->scenario, i)))) {
+            return i;
+        }
+    }
+    return NOBODY;
+}
+
 char *execution_why_still_at_work(const execution *x)
 {
     const session *s = x->session;
@@ -140,6 +160,18 @@ char *execution_why_still_at_work(const execution *x)
             repair->trigger == TRIGGER_WHEN ? "when" : action_name(repair->action.kind),
             repair->line, repair->trigger == TRIGGER_WHEN ? "" : " and can lead to a repair",
             repair->trigger == TRIGGER_EVERY ? "its `until_`" : "it");
+    }
+    late_action late = faults_late_repair(s->faults);
+    if (late.line > 0) {
+        return g_strdup_printf("the act() in line %d came at %s, after faults had stopped, and can "
+                               "lead to a repair: set a `duration` that includes it",
+                               late.line, duration_format(late.at).text);
+    }
+    uint32_t stopped = x->scenario->duration >= 0 ? missed_process(x) : NOBODY;
+    if (stopped != NOBODY) {
+        return g_strdup_printf("dasim has stopped %s after the `duration`, and its next steps can "
+                               "still matter: set a longer `duration`",
+                               scenario_process_name(s->scenario, stopped));
     }
     int acting = session_acting_line(s);
     if (acting > 0 && (x->is_blocked || !execution_has_settling_left(x))) {

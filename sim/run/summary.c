@@ -469,10 +469,7 @@ static void put_unchecked_promises(page *p, const scenario *s, const run_result 
         }
         if (words->len > 0) {
             g_string_append_printf(words, " of %s, which is below another component", a->name);
-            keep_remark(p, "unchecked_promise", "not checked", words->str);
-            put_label(p, "not checked");
-            put_wrapped_as(p, YELLOW, words->str, LABEL_WIDTH + 2);
-            g_string_append_c(p->text, '\n');
+            put_remark(p, "unchecked_promise", "not checked", g_strdup(words->str));
         }
         g_string_free(words, TRUE);
     }
@@ -480,6 +477,9 @@ static void put_unchecked_promises(page *p, const scenario *s, const run_result 
 
 static void put_remarks(page *p, const scenario *s, const run_result *r)
 {
+    if (r->measure_remark) {
+        put_remark(p, "cut_measure", "measure()", g_strdup(r->measure_remark));
+    }
     put_ignored_step(p, s, r);
     put_harmless_crashes(p, r);
     put_unchecked_promises(p, s, r);

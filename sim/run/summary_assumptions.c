@@ -155,16 +155,6 @@ char *likely_cause(const scenario *s, const run_result *r)
     return NULL;
 }
 
-/* Frees the words. */
-static void put_remark(page *p, const char *kind, const char *label, char *words)
-{
-    keep_remark(p, kind, label, words);
-    put_label(p, label);
-    put_wrapped_as(p, YELLOW, words, LABEL_WIDTH + 2);
-    g_string_append_c(p->text, '\n');
-    g_free(words);
-}
-
 static void put_assumption(page *p, const dasim_algorithm *a, const assumption *kind,
                            const char *breach)
 {

@@ -19,6 +19,8 @@ typedef struct page {
 /* A remark is a line of the summary that helps to understand a verdict. Adds it to `remarks` of the
  * page. `kind` is for programs: "broken_assumption". */
 void keep_remark(page *p, const char *kind, const char *label, const char *words);
+/* Also prints it, after its label. Frees the words. */
+void put_remark(page *p, const char *kind, const char *label, char *words);
 
 void put(page *p, style how, const char *words);
 /* Fills up with blanks to `width` columns; there is at least one blank after the words. */

@@ -104,3 +104,12 @@ void put_wrapped_as(page *p, style how, const char *words, int indent)
     g_strfreev(all);
     g_free(plain);
 }
+
+void put_remark(page *p, const char *kind, const char *label, char *words)
+{
+    keep_remark(p, kind, label, words);
+    put_label(p, label);
+    put_wrapped_as(p, YELLOW, words, LABEL_WIDTH + 2);
+    g_string_append_c(p->text, '\n');
+    g_free(words);
+}

@@ -104,7 +104,7 @@ Test (watching, a_limit_that_only_a_measure_reaches_does_not_change_the_exit_sta
                 "processes = { process(0, function(p) end) } }",
                 1, NULL);
     cr_expect_eq(o.result->exit_status, 0);
-    cr_expect(g_str_has_prefix(o.result->explanation, "measure() has no value"));
+    cr_expect(g_str_has_prefix(o.result->measure_remark, "has no value"));
     outcome_clear(&o);
 }
 

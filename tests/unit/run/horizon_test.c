@@ -1,0 +1,114 @@
+/* dasim ends a run, stops its faults and stops its processes. No verdict may depend on that. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+static void expect_end(const char *text, uint64_t seed, const char *property, verdict expected,
+                       const char *explanation)
+{
+    outcome o = perform(text, seed, NULL);
+    cr_expect_eq(verdict_of(&o, property)->finding.verdict, expected, "%s", text);
+    cr_expect(explanation == NULL ||
+                  (o.result->explanation && strstr(o.result->explanation, explanation)),
+              "%s", o.result->explanation);
+    outcome_clear(&o);
+}
+
+#define LATE_LEADER(more)                                                                          \
+    "return scenario { nodes = 3, run = election.bully {}, duration = '2s', " more " faults = { "  \
+    "at(0, crash(2, { lasts = '1s' })), at('1ms', elect(0)), "                                     \
+    "delay('COORDINATOR', nth(1), '15s') } }"
+
+Test (horizon, a_message_that_is_in_flight_for_all_of_settle_prevents_holds) {
+    expect_end(LATE_LEADER(""), 1, "agreement_on_leader", VERDICT_INCONCLUSIVE, "until 15.1");
+    expect_end(LATE_LEADER("settle = '20s',"), 1, "agreement_on_leader", VERDICT_VIOLATED, NULL);
+}
+
+#define WITH_SERVER(server, clients)                                                               \
+    "return scenario { nodes = 4, run = { mutex.coordinator {}, channel.mailbox {} }, "            \
+    "duration = '1s', processes = { process(0, function(p) p:serve() " server " end), " clients    \
+    " } }"
+#define ECHO "while true do local text, from = p:receive() p:send(from, text) end"
+#define ENTRY "p:lock(0) p:send(0, 'x') p:receive() p:unlock(0) "
+#define STEADY(node)                                                                               \
+    "process(" #node ", function(p) p:serve() while true do " ENTRY                                \
+    "p:sleep(exponential('5ms')) end end), "
+#define AT_THE_END                                                                                 \
+    "process(1, function(p) p:sleep('999ms') " ENTRY "end), "                                      \
+    "process(2, function(p) p:sleep('999500us') p:lock(0) p:unlock(0) end)"
+
+Test (horizon, a_server_answers_a_holder_after_the_duration) {
+    for (uint64_t seed = 1; seed <= 10; seed++) {
+        expect_end(WITH_SERVER(ECHO, STEADY(1) STEADY(2) STEADY(3)), seed, "every_request_granted",
+                   VERDICT_HOLDS, NULL);
+    }
+}
+
+Test (horizon, a_holder_that_needs_a_stopped_process_is_no_violation) {
+    expect_end(WITH_SERVER("p:sleep('1000100us') " ECHO, AT_THE_END), 1, "every_request_granted",
+               VERDICT_INCONCLUSIVE, "dasim has stopped p1");
+    expect_end(WITH_SERVER("while true do p:receive() end", AT_THE_END), 1, "every_request_granted",
+               VERDICT_VIOLATED, NULL);
+}
+
+/* Node 1 decides when it hears from node 0. `request`: what PROPOSE does. */
+#define CONSENSUS(request, more)                                                                   \
+    "local function decide(me) if not me.done then me.done = true "                                \
+    "me:indicate('DECIDE', { value = 1 }) end end "                                                \
+    "local a = algorithm { name = 'a', provides = 'c', promises = { 'termination' }, "             \
+    "requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } }, "           \
+    "messages = { M = 'm' }, state = { done = false }, on_message = { M = decide }, "              \
+    "on_request = { PROPOSE = function(me) " request " end }, " more " } "
+
+Test (horizon, a_process_that_is_stopped_before_its_next_attempt_is_no_violation) {
+    expect_end(
+        CONSENSUS(
+            "decide(me) me:broadcast('M')",
+            "") "return scenario { nodes = 2, "
+                "run = a {}, duration = '1s', settle = '400s', processes = { process(0, "
+                "function(p) "
+                "for _ = 1, 20 do p:ask('PROPOSE', { value = 1 }) p:sleep('110ms') end end) }, "
+                "faults = { at(0, cut(0, 1, { lasts = '1s' })) } }",
+        1, "termination", VERDICT_INCONCLUSIVE, "dasim has stopped p1");
+}
+
+#define REPEATS "on_timer = { t = function(me) me:broadcast('M') me:arm('t', '100ms') end }"
+#define ACTS(action)                                                                               \
+    "local n = 0 on({ timer = 't' }, function() n = n + 1 if n == 500 then act(" action            \
+    ") end end) " CONSENSUS("decide(me) me:arm('t', '100ms')",                                     \
+                            REPEATS) "return scenario { "                                          \
+                                     "nodes = 2, run = a {}, duration = '1s', settle = '100s', "   \
+                                     "faults = { at(0, cut(0, 1)), "                               \
+                                     "at(0, request(0, 'PROPOSE', { value = 1 })) } }"
+
+Test (horizon, a_repair_by_act_after_faults_have_stopped_is_no_violation) {
+    expect_end(ACTS("heal()"), 1, "termination", VERDICT_INCONCLUSIVE, "came at 50.0 s");
+    expect_end(ACTS("pause(0)"), 1, "termination", VERDICT_VIOLATED, NULL);
+    outcome o = perform(ACTS("pause(0)"), 1, NULL);
+    cr_expect(strstr(o.result->missed_faults, "did not happen: "), "%s", o.result->missed_faults);
+    outcome_clear(&o);
+}
+
+#define COUNTS(limit)                                                                              \
+    "measure('m', 'x', function() return 1 end) "                                                  \
+    "local function tick(me) me.n = math.min(me.n + 1, " limit ") me:arm('t', '100ms') end "       \
+    "local a = algorithm { name = 'a', state = { n = 0 }, on_boot = tick, "                        \
+    "on_timer = { t = tick } } return scenario { nodes = 1, run = a {}, duration = '1s' }"
+
+Test (horizon, a_remark_says_that_a_longer_run_can_change_a_measure) {
+    outcome cut = perform(COUNTS("100"), 1, NULL), whole = perform(COUNTS("3"), 1, NULL);
+    cr_expect(strstr(cut.result->remarks, "can have another value"), "%s", cut.result->remarks);
+    cr_expect_eq(cut.result->exit_status, 0);
+    cr_expect_str_eq(whole.result->remarks, "[]");
+    outcome_clear(&cut);
+    outcome_clear(&whole);
+}
+
+Test (horizon, endless_crashes_after_the_clients_do_not_fill_the_log_of_raft) {
+    expect_end("return scenario { nodes = 3, run = log.raft {}, processes = { process(1, "
+               "function(p) p:ask('APPEND', { value = 1 }) end) }, faults = { every('300ms', "
+               "crash(random_node(), { lasts = '200ms' })) }, "
+               "expect = { reliable_delivery = 'holds' } }",
+               1, "reliable_delivery", VERDICT_HOLDS, NULL);
+}
