@@ -209,7 +209,7 @@ typedef struct late_action {
     int line;   /* 0: there is none */
     int64_t at; /* simulated time */
 } late_action;
-/* The first action that faults_act() has left out after the stop although it could end an outage. */
+/* The first action that could end an outage, but that faults_act() left out after the stop. */
 late_action faults_late_repair(const faults *f);
 /* The present outages that nothing planned can end: a GArray of outage, to be freed. `is_cut`: the
  * run has ended early, so the event of each when() could still come. */
