@@ -5,9 +5,11 @@
 #include <string.h>
 
 enum {
-    BAR_HEIGHT = 180, /* at most */
-    BAR_WIDTH = 20,   /* at least, so that it can be seen between arrows */
-    ROWS_MAX = 8      /* bars of a node beside each other */
+    BAR_HEIGHT = 180,    /* at most */
+    BAR_WIDTH = 20,      /* at least, so that it can be seen between arrows */
+    PARTITION_GAP = 30,  /* shows where one partition ends and the next one begins */
+    GROUP_PADDING = 120, /* keeps heads of arrows and crosses away from the name of a group */
+    ROWS_MAX = 8         /* bars of a node beside each other */
 };
 
 typedef struct bar {
@@ -82,16 +84,16 @@ int64_t diagram_most_rows(const drawing *d)
     return most;
 }
 
-/* An interval that began before the diagram, or goes on after it, reaches the ends of the lines of
- * the nodes. */
+/* An interval that began before the diagram, or goes on after it, has its true length as far as the
+ * lines of the nodes reach. One that never ends reaches their end. */
 static int64_t left_of(const drawing *d, const interval *i)
 {
-    return i->from < d->first ? d->left : diagram_x(d, i->from);
+    return diagram_x_with_margins(d, i->from);
 }
 
 static int64_t right_of(const drawing *d, const interval *i)
 {
-    return i->to > d->last || i->last == 0 ? d->right : diagram_x(d, i->to);
+    return i->last == 0 ? d->right : diagram_x_with_margins(d, i->to);
 }
 
 GArray *diagram_plan_bars(drawing *d)
@@ -269,6 +271,32 @@ void diagram_draw_instants(drawing *d)
     }
 }
 
+/* At the lower edge of `area`, between the arrows: "group 1", or else "1". If there is no room for
+ * that either, the number covers the arrows. */
+static void name_group(drawing *d, const box *area, uint32_t group)
+{
+    char *name = group == NOBODY ? g_strdup("group ?") : g_strdup_printf("group %" PRIu32, group);
+    const char *number = strchr(name, ' ') + 1, *const texts[] = {name, number}, *text = NULL;
+    /* It includes the edge, where the crosses of lost messages stand. */
+    box place, strip = {area->left, area->bottom + 1 - TEXT_SIZE, area->right, area->bottom + 1};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts) && text == NULL; i++) {
+        int64_t width = diagram_text_width(texts[i], TEXT_SIZE, false) + GROUP_PADDING;
+        text = diagram_place_inside(d, &strip, true, 0, width, &place) ? texts[i] : NULL;
+    }
+    if (text == NULL) {
+        place = strip;
+        g_array_append_val(d->taken, place);
+    }
+    diagram_write(d, text ? TEXT_SMALL : TEXT_LABEL, DIAGRAM_MIDDLE, (place.left + place.right) / 2,
+                  area->bottom - 30, text ? text : number);
+    d->has_group_numbers |= text != name;
+    if (!d->sheet->has_messages) { /* so the text of a bar stands beside it */
+        segment line = {place.left, place.top + 10, place.right, place.top + 10};
+        g_array_append_val(d->segments, line);
+    }
+    g_free(name);
+}
+
 void diagram_draw_partitions(drawing *d)
 {
     const picture *p = d->picture;
@@ -278,17 +306,11 @@ void diagram_draw_partitions(drawing *d)
             int64_t y = diagram_y(d, i->node) - d->step / 2;
             box place = {left_of(d, i), MAX(y, d->top), right_of(d, i),
                          MIN(y + d->step, d->bottom)};
-            char *group = i->resource == NOBODY ? g_strdup("group ?")
-                                                : g_strdup_printf("group %" PRIu32, i->resource);
-            diagram_rectangle(d, DIAGRAM_PARTITIONED, &place);
-            diagram_write(d, TEXT_SMALL, DIAGRAM_START, place.left + 30, place.bottom - 30, group);
-            box name = {place.left, place.bottom - 130, place.left + 420, place.bottom};
-            g_array_append_val(d->taken, name);
-            if (!d->sheet->has_messages) { /* so the text of a bar stands beside it */
-                segment line = {name.left, name.top + 30, name.right, name.top + 30};
-                g_array_append_val(d->segments, line);
+            if (place.right < d->right && place.right - place.left > 2 * PARTITION_GAP) {
+                place.right -= PARTITION_GAP;
             }
-            g_free(group);
+            diagram_rectangle(d, DIAGRAM_PARTITIONED, &place);
+            name_group(d, &place, i->resource);
         }
     }
 }

@@ -59,11 +59,16 @@ void diagram_rectangle(const drawing *d, diagram_style style, const box *b)
     g_array_append_val(d->out->shapes, next);
 }
 
-int64_t diagram_x(const drawing *d, int64_t at)
+int64_t diagram_x_with_margins(const drawing *d, int64_t at)
 {
     int64_t span = MAX(d->last - d->first, 1), width = d->right - d->left - 2 * INSET;
-    int64_t inside = CLAMP(at, d->first, d->last) - d->first;
-    return d->left + INSET + (int64_t)((__int128)inside * width / span);
+    __int128 x = d->left + INSET + ((__int128)at - d->first) * width / span;
+    return (int64_t)CLAMP(x, d->left, d->right);
+}
+
+int64_t diagram_x(const drawing *d, int64_t at)
+{
+    return diagram_x_with_margins(d, CLAMP(at, d->first, d->last));
 }
 
 /* From the first and the last node to the edge of the diagram. */
@@ -219,10 +224,24 @@ static time_unit unit_of(const drawing *d, int64_t tick)
     return units[i];
 }
 
+/* Late times have long labels. A label at an end of the axis moves inwards by up to half of its
+ * width, so it needs that room, too. */
+static bool labels_fit(const drawing *d, int64_t tick)
+{
+    char *longest = tick_text(d->last, tick, unit_of(d, tick).ns);
+    int64_t width = diagram_text_width(longest, TEXT_SIZE, false);
+    g_free(longest);
+    return diagram_x(d, d->last) - diagram_x(d, d->last - tick) >= width * 3 / 2;
+}
+
 static void draw_time(const drawing *d)
 {
     int64_t span = MAX(d->last - d->first, 1);
-    int64_t tick = tick_of(span, CLAMP((d->right - d->left) / TICK_WIDTH, 2, 8));
+    int64_t count = CLAMP((d->right - d->left) / TICK_WIDTH, 2, 8);
+    while (count > 1 && !labels_fit(d, tick_of(span, count))) {
+        count--;
+    }
+    int64_t tick = tick_of(span, count);
     time_unit unit = unit_of(d, tick);
     diagram_write(d, TEXT_SMALL, DIAGRAM_END, d->left - 80, d->bottom + LINE, unit.title);
     /* The time of the tick after the last one can be too large for an integer. */
@@ -231,7 +250,9 @@ static void draw_time(const drawing *d)
         int64_t x = diagram_x(d, at);
         char *text = tick_text(at, tick, unit.ns);
         diagram_line(d, DIAGRAM_GRID, &(segment){x, d->top, x, d->bottom});
-        diagram_write(d, TEXT_SMALL, DIAGRAM_MIDDLE, x, d->bottom + LINE, text);
+        int64_t half = diagram_text_width(text, TEXT_SIZE, false) / 2;
+        diagram_write(d, TEXT_SMALL, DIAGRAM_MIDDLE,
+                      CLAMP(x, d->left - 20 + half, d->out->width - half), d->bottom + LINE, text);
         g_free(text);
     }
 }
@@ -407,6 +428,9 @@ static int64_t draw_legend(drawing *d)
             add_entry(&l, 0, "grey: only messages to and from the selected nodes");
             break;
         }
+    }
+    if (d->has_group_numbers) {
+        add_sign(&l, DIAGRAM_PARTITIONED, "partition (number of the group)");
     }
     add_count(&l, d->unmarked, "violation", "left out");
     if (d->sheet->has_messages) {

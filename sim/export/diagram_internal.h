@@ -98,6 +98,7 @@ typedef struct drawing {
     const char *types[4]; /* of messages, if colours show them; the last one can mean all others */
     bool needs_legend[DIAGRAM_STYLES]; /* no text in the diagram says what these mean */
     bool has_numbers;                  /* some bars contain only the number of their resource */
+    bool has_group_numbers;            /* some groups of a partition have only their number */
 } drawing;
 
 enum {
@@ -112,6 +113,8 @@ const char *diagram_name(const picture *p, uint32_t node, uint32_t process, uint
 /* diagram_frame.c */
 diagram_drawing *diagram_arrange(const picture *p, const diagram_sheet *sheet);
 int64_t diagram_x(const drawing *d, int64_t at);
+/* The same, but time goes on before `first` and after `last`, up to the ends of the lines. */
+int64_t diagram_x_with_margins(const drawing *d, int64_t at);
 int64_t diagram_y(const drawing *d, uint32_t node);
 void diagram_line(const drawing *d, diagram_style style, const segment *s);
 void diagram_rectangle(const drawing *d, diagram_style style, const box *b);
