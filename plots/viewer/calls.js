@@ -151,6 +151,14 @@ function systemAt(run, index) {
     return advance(run, run.system, index);
 }
 
+/* The story tells these calls at their request, so the stage shows there what they have done. */
+const CHANGES_DESCRIPTORS = ['CLOSE', 'DETACH', 'FORK', 'PIPE', 'SOCKET'];
+
+function systemShownAt(run, index) {
+    const call = run.calls.get(index);
+    return systemAt(run, call?.isRequest && CHANGES_DESCRIPTORS.includes(call.name) && call.partner === index + 1 ? call.partner : index);
+}
+
 function advance(run, system, index) {
     for (let i = system.index + 1; i <= index; i++) {
         const call = run.calls.get(i), asked = run.kind[i] === KIND.TIMER ? run.calls.get(run.cause[i]) : null;

@@ -76,8 +76,11 @@ function write(pen, text, x, y, colour, font = '11px system-ui, sans-serif', ali
     pen.fillText(text, x, y);
 }
 
-/* Returns true and reserves the rectangle if no other text is there. */
+/* Returns true and reserves the rectangle if neither another text nor the ruler is there. */
 function takeRoom(chart, x, y, width, height) {
+    if (y < RULER) {
+        return false;
+    }
     for (const box of chart.taken) {
         if (x < box.x + box.width && box.x < x + width && y < box.y + box.height && box.y < y + height) {
             return false;

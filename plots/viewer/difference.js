@@ -105,11 +105,14 @@ function stateDifferences(index) {
         return found;
     }
     for (let node = 0; node < Math.min(a.nodes, b.nodes); node++) {
-        const first = stateAt(a, node, Math.min(index, a.count - 1)), second = stateAt(b, node, Math.min(index, b.count - 1));
+        const sides = [a, b].map((run) => {
+            const last = Math.min(index, run.count - 1);
+            return { state: stateAt(run, node, last), isUp: hasVolatileState(run, node, last) };
+        });
         for (const field of a.fields) {
             for (let i = 0; i < field.count; i++) {
                 const slot = field.slot + i;
-                const values = [slotValue(field, slot, first), slotValue(field, slot, second)];
+                const values = sides.map(({ state, isUp }) => (isUp || field.isStable ? slotValue(field, slot, state) : 'down'));
                 if (values[0] !== values[1] && found.length <= DIFFERENCES_LISTED_MAX) {
                     found.push([`n${node} ${field.name}${field.array ? `[${i}]` : ''}`, ...values]);
                 }

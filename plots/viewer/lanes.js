@@ -307,23 +307,27 @@ function nameOfCall(run, span) {
     return isKnown ? run.what[run.whatOf[first]].label : '';
 }
 
+/* A label stands above its line, or below it if the ruler would cover it there. */
+const topOfLabel = (y, distance) => (y - distance < RULER ? y + 3 : y - distance);
+
 /* The resource if there are several, and the client if its node has several. */
 function nameBar(chart, i, kind, left, right, y, thick) {
     const { pen, run } = chart, spans = run.spans;
     const start = Math.max(left, GUTTER) + 3;
     right = Math.min(right, chart.width);
     if (kind === 'leads') {
-        if (right - start > 46 && chart.lane >= 26 && takeRoom(chart, start, y - 13, 38, 12)) {
-            write(pen, 'leader', start, y - 8, colours.leader, '10px system-ui, sans-serif');
+        const top = topOfLabel(y, 13);
+        if (right - start > 46 && chart.lane >= 26 && takeRoom(chart, start, top, 38, 12)) {
+            write(pen, 'leader', start, top + 5, colours.leader, '10px system-ui, sans-serif');
         }
         return;
     }
     if (kind === 'call' || kind === 'ask') {
         const name = nameOfCall(run, i);
         pen.font = '10px system-ui, sans-serif';
-        const width = pen.measureText(name).width + 8;
-        if (name && right - start > width && takeRoom(chart, start, y - 15, width, 12)) {
-            write(pen, name, start + 4, y - 9, colours.ink, '10px system-ui, sans-serif');
+        const width = pen.measureText(name).width + 8, top = topOfLabel(y, 15);
+        if (name && right - start > width && takeRoom(chart, start, top, width, 12)) {
+            write(pen, name, start + 4, top + 6, colours.ink, '10px system-ui, sans-serif');
         }
         return;
     }

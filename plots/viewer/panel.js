@@ -98,19 +98,26 @@ function vectorOf(run, vector, own) {
 
 /* -------------------------------------------------------------------------------------- state */
 
+/* The same as changedAt(), but a node that starts had no volatile values before. */
+function changesShown(run, node, index) {
+    const changed = changedAt(run, node, index);
+    const isStable = (slot) => run.fields.some((field) => field.isStable && field.slot <= slot && slot < field.slot + field.count);
+    return hasVolatileState(run, node, index - 1) ? changed : new Map([...changed].filter(([slot]) => isStable(slot)));
+}
+
 function stateTables(run, index) {
     const node = run.node[index];
     if (node < 0 || run.slots === 0) {
         return [];
     }
-    const state = stateAt(run, node, index), changed = changedAt(run, node, index);
-    const parts = [];
+    const state = stateAt(run, node, index), changed = changesShown(run, node, index);
+    const isUp = hasVolatileState(run, node, index), parts = [];
     for (const component of run.about.stack) {
         for (const isStable of [false, true]) {
             const fields = run.fields.filter((f) => f.component === component.name && f.isStable === isStable);
             if (fields.length > 0) {
                 parts.push(h('h2', `${isStable ? 'Stable storage' : 'State'} of n${node} · ${component.name}`),
-                    h('table.state', fields.map((field) => h('tr', { title: field.help },
+                    !isStable && !isUp ? h('p.quiet', 'None: the node is down.') : h('table.state', fields.map((field) => h('tr', { title: field.help },
                         h('th', field.name), h('td.mono', fieldValue(run, field, state, changed))))));
             }
         }
@@ -212,9 +219,10 @@ function nodesTable(run, index) {
         ...waiting.filter((s) => s.node === n).map((s) => `waits${run.about.resources > 1 ? ` ${s.resource}` : ''}`)]
         .filter(Boolean).slice(0, 5).fill('…', 4).join(', ') || 'up';
     const rows = shown.map((n) => {
-        const state = stateAt(run, n, index), changed = n === run.node[index] ? changedAt(run, n, index) : new Map();
+        const state = stateAt(run, n, index), changed = n === run.node[index] ? changesShown(run, n, index) : new Map();
+        const isUp = hasVolatileState(run, n, index);
         return h(n === run.node[index] ? 'tr.here' : 'tr', { 'data-node': n }, h('th', `n${n}`), h('td', doing(n)),
-            fields.map((field) => h('td.mono', fieldValue(run, field, state, changed))));
+            fields.map((field) => h('td.mono', isUp || field.isStable ? fieldValue(run, field, state, changed) : '')));
     });
     return [h('h2', 'All nodes at this moment'),
         h('div.scroll', h('table.every', h('thead', h('tr', h('th', ''), h('th', 'status'),

@@ -339,7 +339,7 @@ function drawCall(pen, run, area, system, boxes, index, taken) {
 /* -------------------------------------------------------------------------------------- frame */
 
 function drawProcessStage(pen, run, width, height, moment) {
-    const { index } = placeInRun(run, moment), system = systemAt(run, index), size = stageTextSize(width, height);
+    const { index } = placeInRun(run, moment), system = systemShownAt(run, index), size = stageTextSize(width, height);
     const violations = violationsNow(run, index), named = violations.map((violation) => violation.reason ?? '');
     const areas = Array.from({ length: run.nodes }, (_, node) => layOutProcesses(run, node, width, height, size)), taken = [];
     for (const area of areas) {

@@ -78,9 +78,12 @@ function wrongAt(run, index, holders) {
 /* Short texts below a node: its copies of shared objects; for an algorithm of the scenario, the value that
  * changed last. */
 function factsAt(run, node, index) {
+    if (!hasVolatileState(run, node, index)) {
+        return [];
+    }
     const component = run.about.stack[run.about.stack.length - 1];
     if (component.service === 'memory') {
-        return isDown(run, node, index) ? [] : copiesAt(run, node, index);
+        return copiesAt(run, node, index);
     }
     const isOfScenario = [...component.state, ...component.stable].every((field) => !field.help);
     return isOfScenario ? lastChange(run, component, node, index) : [];

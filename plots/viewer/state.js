@@ -87,6 +87,12 @@ function isDown(run, node, index) {
         (f.lasts || index < f.to));
 }
 
+/* A node that is down, or has not started yet, has only its stable storage. Its other fields are 0, which means nothing. */
+function hasVolatileState(run, node, index) {
+    const first = run.events[run.eventStart[node]], startsLater = run.node[first] === node && first > index && run.kind[first] === KIND.BOOT;
+    return !startsLater && !isDown(run, node, index);
+}
+
 function isPaused(run, node, index) {
     return run.faults.some((f) => f.what === 'paused' && f.node === node && f.from <= index &&
         (f.lasts || index < f.to));

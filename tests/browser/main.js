@@ -95,6 +95,12 @@ async function wordsAreFilledIn(browser, name) {
     await page.close();
 }
 
+async function labelsAreWhole(browser, name) {
+    const page = await open(browser, once('raft', () => record('raft', 'scenarios/textbook/raft_figure_8.lua')).html);
+    await moving.labelsAvoidTheRuler(page, name);
+    await page.close();
+}
+
 /* Two runs that go together for a while, two that do not, and two that are the same. */
 async function compareTwo(browser, name) {
     const a = largeRun('one', '--set', 'entries=2'), b = largeRun('longer', '--set', 'entries=3');
@@ -113,6 +119,7 @@ const GROUPS = {
         test(browser, words, once(`edited ${name}`, () => record(name, ...EDITED[name] ?? EDITED.others))) }])),
     ...Object.fromEntries(Object.entries({ ...lua, ...story, ...claims, ...stage, ...worker }).map(([name, test]) => [`text ${name}`, { test, only: 'chromium' }])), /* without a browser */
     moving: { test: (browser, words) => moveOne(browser, words, runOf('partition')) },
+    labels: { test: labelsAreWhole },
     keys: { test: (browser, words) => moving.keysStep(browser, words, runOf('partition')) },
     schemes: { test: (browser, words) => moving.schemesDiffer(browser, words, runOf('partition')), only: 'chromium' },
     plurals: { test: countsAgree, only: 'chromium' },

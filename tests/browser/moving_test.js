@@ -103,6 +103,17 @@ async function savesSvg(page, name) {
     claim(!sound.error && sound.texts > 10 && sound.paths > 10 && text.includes('>n0<'), `${name}: s saves the window as SVG`, sound);
 }
 
+/* In a low diagram, the bar of a leader in the first lane touches the ruler. */
+async function labelsAvoidTheRuler(page, name) {
+    const ruler = 26, heights = await page.evaluate(`(() => {
+        const pen = document.createElement('canvas').getContext('2d'), heights = [], { run } = viewer.app;
+        pen.fillText = (text, x, y) => text === 'leader' && heights.push(y - ${ruler});
+        viewer.drawChart(pen, viewer.layOut(run, 1200, ${ruler} + 40 * run.nodes));
+        return heights;
+    })()`);
+    claim(Math.min(...heights) >= 5 && Math.min(...heights) < 20, `${name}: the label of the first leader is below the ruler`, heights);
+}
+
 async function plays(page, name) {
     await page.evaluate('viewer.goTo(0)');
     await page.click('#play');
@@ -127,4 +138,4 @@ async function schemesDiffer(browser, name, run) {
     equal(body, `rgb(${dark.join(', ')})`, `${name}: the chart and the page have one colour`);
 }
 
-module.exports = { keysStep, violationsAreFound, wheelKeepsTime, nodesHideAndMove, listIsLinked, savesSvg, plays, schemesDiffer };
+module.exports = { labelsAvoidTheRuler, keysStep, violationsAreFound, wheelKeepsTime, nodesHideAndMove, listIsLinked, savesSvg, plays, schemesDiffer };
