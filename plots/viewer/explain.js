@@ -94,14 +94,19 @@ function nodesNamed(run, text) {
     return [...new Set(found)];
 }
 
-/* Has this write ended before the record at `index`? */
-function isWritten(run, { node, value, object, record }, index) {
-    for (let i = Math.max(indexOfRecord(run, record), 0); i < index; i++) {
-        if (run.node[i] === node && run.what[run.whatOf[i]].label === 'WRITE_DONE' && fieldOf(run, i, 'object') === object && fieldOf(run, i, 'value') === value) {
-            return true;
-        }
-    }
-    return false;
+/* The indices of the first and the last record of an access; -1: the page lacks it. A reason names the request of a write, and
+ * the answer to a read. */
+function recordsOfAccess(run, { node, does, value, object, record }) {
+    const index = indexOfRecord(run, record), events = run.events.subarray(run.eventStart[node], run.eventStart[node + 1]);
+    const is = (i, label) => run.what[run.whatOf[i]].label === label && run.kind[i] === (does === 'read' ? KIND.REQUEST : KIND.INDICATION) && fieldOf(run, i, 'object') === object;
+    return does === 'read' ? [events.findLast((i) => i < index && is(i, 'READ')) ?? -1, index]
+        : [index, events.find((i) => run.number[i] > record && is(i, 'WRITE_DONE') && fieldOf(run, i, 'value') === value) ?? -1];
+}
+
+/* Has the first access ended before the second one began? Accesses of two nodes at the same time have no order. */
+function precedes(run, first, second) {
+    const [, end] = recordsOfAccess(run, first), [start] = recordsOfAccess(run, second);
+    return end >= 0 && end < start && (run.at[end] < run.at[start] || first.node === second.node);
 }
 
 /* The accesses of a kind, 'read' or 'write', that the reason of a violation lists. "its read" is one of the node before. */
@@ -128,25 +133,32 @@ function accessesInWords(run, index, object) {
     return ofNodes.flatMap((accesses, node) => (accesses.length > 0 ? [`node ${node} ${accesses.join(', ')}`] : [])).join('; ');
 }
 
-/* The sentence for a read that no order of the accesses explains, or null. The reason lists accesses; the
- * last write of another value to the object of the read is the value that was expected. If that write has not ended,
- * it counts only because a node has read its value. An old value violates only linearizability: the other
+/* The sentence for a read that no order of the accesses explains, or null. An old value violates only linearizability: the other
  * properties ignore real time. */
 function oldValueInWords(run, { index, property }, reason) {
-    const read = /^(node \d+) read (\S+) from object (\d+)/.exec(reason);
+    const read = /^node (\d+) read (\S+) from object (\d+)/.exec(reason);
     if (!read || !reason.includes('no order of')) {
         return null;
     }
-    const [, node, value, object] = read;
-    if (property !== 'linearizable') {
-        const accesses = !isPartOfRun(run) && accessesInWords(run, index, property === 'coherent' ? object : undefined);
-        return accesses ? `No single order explains these accesses: ${accesses}` : `${capitalised(node)} read ${value} from object ${object}, but no order of the accesses explains this`;
+    const [, node, value, object] = read, what = `Node ${node} read ${value} from object ${object}`, isTimed = property === 'linearizable';
+    const newer = isTimed && newerValueInWords(run, { node: Number(node), does: 'read', value, object, record: run.number[index] }, reason);
+    if (newer) {
+        return `${what}, although ${newer}`;
     }
-    const others = (kind) => accessesNamed(reason, kind).filter((access) => access.object === object && access.value !== value);
-    const written = others('write').findLast((write) => isWritten(run, write, index)), seen = others('read').findLast(({ record }) => record < run.number[index]);
-    const why = written ? `although node ${written.node} had already written ${written.value}`
-        : seen ? `although node ${seen.node} had already read ${seen.value}` : 'but no order of the accesses explains this';
-    return `${capitalised(node)} read ${value} from object ${object}, ${why}`;
+    const accesses = !isPartOfRun(run) && accessesInWords(run, index, reason.includes('to this object') ? object : undefined);
+    const limit = isTimed ? ' that respects real time' : '';
+    return accesses ? `No single order${limit} explains these accesses: ${accesses}` : `${what}, but no order of the accesses${limit} explains this`;
+}
+
+/* The access that shows that the value of the read had been replaced, or null. It must lie between the write of that value and
+ * the read: two writes at the same time can take effect in any order. The first value of an object has no write. */
+function newerValueInWords(run, read, reason) {
+    const named = (kind) => accessesNamed(reason, kind).filter(({ object }) => object === read.object);
+    const source = named('write').find(({ value }) => value === read.value);
+    const isBetween = (access) => access.value !== read.value && precedes(run, access, read) && (source ? precedes(run, source, access) : !reason.includes('a cycle of'));
+    const written = named('write').findLast(isBetween), seen = named('read').findLast(isBetween);
+    return written ? `node ${written.node} had already written ${written.value}`
+        : seen ? `node ${seen.node} had already read ${seen.value}${source ? ` after node ${source.node} had written ${source.value}` : ''}` : null;
 }
 
 /* Of the property granted_in_order. */
@@ -169,6 +181,9 @@ const nodesOfProcess = (run, name) => [...run.processNames].filter(([, names]) =
 
 const beginsWithProcess = (run, reason) => [...run.processNames.values()].some((names) => names.some(({ name }) => reason.startsWith(`${name} `)));
 
+/* "node 2 has not", "only node 1 does": such a reason takes its verb from the statement of the property. */
+const ELLIPSIS = /(?:\b(?:not|cannot|never|do|does|did|has|have|had|is|are|was|were|can|will)|n't)(?: yet| either| too| so)?$/;
+
 /* The reason that the property gives, without the name of the property and the time that the story shows beside it. */
 function reasonInWords(run, violation) {
     const property = /^"(.*?)" is false/.exec(violation.reason ?? '');
@@ -177,7 +192,7 @@ function reasonInWords(run, violation) {
         .replace(/^".*?" is false (?:at the end of the run|at [^:]*)(?:: |$)/, '')
         .replace(/^at (\d[\d.]* [nµum]?s) /, withoutOwnTime).replace(/(?<! last) at (\d[\d.]* [nµum]?s)$/, withoutOwnTime)
         .replace(/; from \d[\d.]*(?: [nµum]?s)? on, (?:none of them|it) can(?:not)? continue(?=;|$)/g, '');
-    if (property && / (?:does|do) not$/.test(reason)) {
+    if (property && ELLIPSIS.test(reason)) {
         return `${capitalised(property[1])}, but ${reason}`;
     }
     const isClause = reason.split(' ').length > 2, begins = beginsWithProcess(run, reason) ? `Process ${reason}` : capitalised(reason);

@@ -5,7 +5,11 @@
  * - A message counts if it is about the nodes of the violation: one of them received it or should have done so, or
  *   it had not arrived when a node in the causal past of the violation acted without it.
  * - A message that was only slow or still in flight, but not delayed, must also have a sender with a part in the violation,
- *   or go to one of its nodes.
+ *   or go to one of its nodes. If the violation is one between several nodes, such a message, also a delayed one, must
+ *   have led to the violation, or follow from what one of these nodes did. An access that the property names, or the
+ *   node that was overtaken, is the only such origin of a message that is missing.
+ * - A message about another resource or object does not count.
+ * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
  * - A fault counts if it is in the causal past of the violation, or kept such a message away.
  * - A crash, pause or lost message that the property itself names comes first. So does the crash in which a node
  *   has forgotten the request that is granted later.
@@ -18,7 +22,7 @@
  */
 
 /* How much each kind of reason explains: the highest one is named. */
-const WEIGHTS = { named: 200, changed: 95, twice: 95, clock: 94, late: 90, overtaken: 90, violation: 88, dropped: 85, pause: 80, partition: 72, cut: 70, crash: 60, inFlight: 40 };
+const WEIGHTS = { named: 200, suspicion: 110, changed: 95, twice: 95, clock: 94, late: 90, overtaken: 90, violation: 88, dropped: 85, pause: 80, partition: 72, cut: 70, crash: 60, inFlight: 40 };
 
 const FORGOTTEN = -50; /* what befell a message before a crash then comes after the crash, and an old message after a later fault */
 const LATE = 1.5; /* a message is late if it takes at least so many times the usual latency */
@@ -32,6 +36,9 @@ const LATE = 1.5; /* a message is late if it takes at least so many times the us
  * anchors     the events from which the nodes concluded that they may act; pasts: how far the past of each of them reaches
  * reach       [node]: the last event of the node in the causal past of the violation
  * operations  the records of the requests that the property is about
+ * subjects    [field, values]: the resources and objects that a violation of safety names
+ * steps       the records that have led directly to the anchors
+ * overtaken   the node that others have passed while it waited, if the property is about that; or -1
  * losses      the records of lost messages
  * isElection  is the property about leaders? Then a message of a lock that is still in flight explains nothing
  * hasHolders  are the anchors grants of a resource?
@@ -54,11 +61,30 @@ function sceneOf(run, violation, { nodes, anchors }) {
     return {
         index, named, nodes, anchors, pasts, reach, isLasting, losses, isWaiting: LASTING.includes(violation.property), isElection: ELECTIONS.includes(violation.property),
         operations: [...(violation.reason ?? '').matchAll(/\(record (\d+)/g)].map(([, number]) => indexOfRecord(run, Number(number))),
+        subjects: isLasting ? [] : ['resource', 'object'].map((field) => [field, numbersAfter(field, violation.reason ?? '')]).filter(([, values]) => values.length > 0),
+        overtaken: Number(/node (\d+) (?:still waits|has waited)/.exec(ORDERS.includes(violation.property) ? violation.reason : '')?.[1] ?? -1),
+        steps: anchors.flatMap((anchor) => stepsTo(run, anchor)),
         hasHolders: ['mutual_exclusion', 'fencing_safe'].includes(violation.property),
         hasTimedOut: anchors.some((anchor) => chainOf(run, anchor, 2).some(isTimer)),
         lastTimer: run.kind.findLastIndex((kind, i) => isTimer(i) && i <= reach[run.node[i]]),
     };
 }
+
+const numbersAfter = (word, text) => [...text.matchAll(new RegExp(`\\b${word} (\\d+)`, 'g'))].map(([, number]) => number);
+
+/* The record and its causes, back to the timer or the request of a client with which they began. */
+function stepsTo(run, index) {
+    const steps = [];
+    for (let i = index; i >= 0; i = run.cause[i]) {
+        steps.push(i);
+        if (run.kind[i] === KIND.TIMER || (run.kind[i] === KIND.REQUEST && ['mutex', 'memory'].includes(serviceOf(run, i)))) {
+            break;
+        }
+    }
+    return steps;
+}
+
+const ORDERS = ['granted_in_order', 'bounded_bypass'];
 
 const ELECTIONS = ['one_leader_per_term', 'agreement_on_leader'];
 
@@ -85,6 +111,31 @@ function concerns(run, scene, m) {
     }
     const hasWaited = scene.isLasting || (scene.hasTimedOut && anchors.some((anchor) => run.node[anchor] === from && run.at[sent] < run.at[anchor]));
     return hasWaited && nodes.includes(from);
+}
+
+function hasOtherSubject(run, scene, m) {
+    return run.messageEnd[m] !== scene.named && scene.subjects.some(([field, values]) => {
+        const value = fieldOf(run, run.messageSend[m], field);
+        return value !== undefined && !values.includes(value);
+    });
+}
+
+/* Many messages are slow or in flight at any moment. Is this one known to have a part in the violation? If the property names
+ * only one node, the page does not know the other parties. */
+function isInvolved(run, scene, m) {
+    const { nodes, overtaken } = scene, sent = run.messageSend[m], end = run.messageEnd[m];
+    const accesses = scene.operations.filter((i) => i >= 0 && serviceOf(run, i) === 'memory');
+    const followsFrom = (isOrigin) => stepsTo(run, sent).some(isOrigin);
+    if (overtaken >= 0) {
+        return followsFrom((i) => run.node[i] === overtaken);
+    }
+    if (scene.isLasting || scene.steps.includes(sent)) {
+        return true;
+    }
+    if (accesses.length > 0 && (end < 0 || end > scene.index)) {
+        return followsFrom((i) => accesses.includes(i));
+    }
+    return nodes.length < 2 || followsFrom((i) => nodes.includes(run.node[i]));
 }
 
 /* Has the node that the message concerns lost its state after the message had arrived or been lost? That node is the
@@ -223,7 +274,7 @@ function oddMessages(run, scene) {
     for (let m = 0; m < run.messageSend.length && run.messageSend[m] <= index; m++) {
         const sent = run.messageSend[m], end = run.messageEnd[m], from = run.node[sent], to = run.peer[sent];
         const isUnknown = end < 0 && isPartOfRun(run); /* it can have arrived in a record that is not in the page */
-        if (to < 0 || from === to || isUnknown || isBackground(run, sent) || !concerns(run, scene, m)) {
+        if (to < 0 || from === to || isUnknown || isBackground(run, sent) || !concerns(run, scene, m) || hasOtherSubject(run, scene, m)) {
             continue;
         }
         const isOver = end >= 0 && end <= index, what = end >= 0 ? run.what[run.whatOf[end]] : null;
@@ -252,9 +303,9 @@ function oddMessages(run, scene) {
             found.push({ kind: 'overtaken', m, by, index: end, weight: WEIGHTS.overtaken + 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : 0), at: run.at[end] });
         } else if (own === 0 && scene.reach[from] < 0 && !isDelayed(run, m, latency)) {
             continue;
-        } else if (latency > late && !isPausedBetween(run, to, sent, end >= 0 ? end : index)) {
+        } else if (latency > late && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
             add('late', Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20));
-        } else if (!isOver && isAbsent && !(scene.isElection && serviceOf(run, sent) === 'mutex')) {
+        } else if (!isOver && isAbsent && !(scene.isElection && serviceOf(run, sent) === 'mutex') && isInvolved(run, scene, m)) {
             add('inFlight', scene.hasTimedOut ? 35 : 0);
         }
     }
@@ -334,13 +385,32 @@ function oddFaults(run, violation, scene) {
     return found;
 }
 
+/* A node has acted while it suspected another node of the violation, which was up. If one of the `faults` can have
+ * caused the suspicion, that fault says more. */
+function wrongSuspicions(run, scene, faults) {
+    const isOfThirdNode = ({ kind, fault }) => kind === 'crash' && !scene.nodes.includes(fault.node);
+    if (scene.isLasting || !faults.every(isOfThirdNode)) {
+        return [];
+    }
+    return scene.anchors.filter((anchor) => isEvent(run, anchor)).flatMap((anchor) => {
+        const node = run.node[anchor], events = run.events.subarray(run.eventStart[node], run.eventStart[node] + run.ordinal[anchor]);
+        return scene.nodes.flatMap((peer) => {
+            const index = events.findLast((i) => run.kind[i] === KIND.BOOT ||
+                (run.kind[i] === KIND.INDICATION && serviceOf(run, i) === 'failure_detector' && fieldOf(run, i, 'peer') === `n${peer}`));
+            const isWrong = index !== undefined && run.what[run.whatOf[index]].label === 'SUSPECT' &&
+                !run.faults.some((fault) => fault.what === 'down' && fault.node === peer && fault.from < anchor);
+            return isWrong ? [{ kind: 'suspicion', peer, index, weight: WEIGHTS.suspicion + (anchor === Math.max(...scene.anchors) ? 1 : 0), at: run.at[index] }] : [];
+        });
+    });
+}
+
 /* The time that the sentence of the reason names. */
 const timeOfReason = (run, { kind, m, at, arrivals }) => arrivals?.at(-1) ?? (kind === 'dropped' ? run.at[run.messageEnd[m]] : at);
 
 /* The reasons of a violation, the best one first. */
 function reasonsOf(run, violation, happened) {
-    const scene = sceneOf(run, violation, happened);
-    return [...oddMessages(run, scene), ...oddFaults(run, violation, scene)]
+    const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
+    return [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i).slice(0, REASONS_MAX);
@@ -444,6 +514,7 @@ function reasonText(run, reason, violation) {
     case 'pause': return `node ${fault.node} was paused ${fault.lasts ? `from ${formatDuration(fault.fromAt)} on` : `from ${formatDuration(fault.fromAt)} to ${formatDuration(fault.toAt)}`}`;
     case 'partition': return `the network was split ${at} into ${listWords(groupsInWords(run, fault.groups))}`;
     case 'cut': return `${linkInWords(fault.node, fault.peer)} ${fault.node < 0 || fault.peer < 0 ? 'were' : 'was'} cut ${at}`;
+    case 'suspicion': return `node ${run.node[reason.index]} began to suspect node ${reason.peer} ${at}, although node ${reason.peer} had not crashed`;
     case 'clock': return clockReason(run, reason, violation);
     case 'violation': return leadersReason(run, reason, violation);
     default: return messageReason(run, reason, violation);

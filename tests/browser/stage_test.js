@@ -9,7 +9,7 @@ const { claim, equal } = require('./tap');
 const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
-    'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames');
+    'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames', 'systemShownAt', 'hasVolatileState', 'changesShown');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
@@ -51,6 +51,46 @@ function onlyEndedWritesAreCalledWritten() {
         workload = programs { [0] = { write(0, 7) }, [1] = { wait("2ms"), read(0) }, [2] = { wait("3ms"), read(0) } }`);
     const text = explanationOf(run, 'linearizable');
     claim(text.startsWith('Node 2 read 0 from object 0, although node 1 had already read 7.'), 'a write in progress counts because of a read', text);
+}
+
+/* Nodes 1 and 2 write at the same time, so each of the two reads would be legal without the other one. */
+function legalReadsAreNotBlamed() {
+    const reads = (second) => explanationOf(runOfKeys(`nodes = 5, run = memory.write_update {}, workload = programs { [1] = { write(0, 1) }, [2] = { write(0, 2) },
+        [3] = { wait("10ms"), read(0) }, [4] = { wait("${second}"), read(0) } },
+        faults = { delay({ sent = "UPDATE", to = 4 }, nth(1), "20ms"), delay({ sent = "UPDATE", to = 3 }, nth(2), "20ms") }`), 'linearizable').split('.')[0];
+    equal(reads('15ms'), 'Node 4 read 2 from object 0, although node 3 had already read 1 after node 2 had written 2', 'a concurrent write makes no value old');
+    equal(reads('10ms'), 'No single order that respects real time explains these accesses: node 1 wrote 1; node 2 wrote 2; node 3 read 1; node 4 read 2',
+        'neither does a read at the same time');
+}
+
+function unrelatedMessagesAreNoReasons() {
+    const memory = runOfKeys(`nodes = 2, objects = 2, run = memory.write_update {}, workload = programs {
+        [0] = { write(0, 1), wait("1500us"), write(1, 5) }, [1] = { wait("500us"), write(0, 2), wait("1200us"), read(0) } }`);
+    equal(explanationOf(memory, 'linearizable'), 'Node 1 read 1 from object 0, although node 1 had already written 2.', 'an update of another object is no reason');
+    const run = runOfKeys(`nodes = 3, run = mutex.ricart_agrawala { failure_detector = failure_detector.heartbeat { interval = "5ms", timeout = "20ms" } },
+        faults = { delay({ sent = "HEARTBEAT", from = 0, to = 2 }, nth(1, 20), "100ms"), delay({ sent = "REQUEST", from = 1, to = 2 }, nth(1), "100ms") },
+        processes = { process(0, function(p) p:lock(0) p:sleep("50ms") p:unlock(0) end), process(1, function(p) p:sleep("30500us") p:lock(0) p:unlock(0) end),
+            process(2, function(p) p:sleep("29ms") p:lock(0) p:unlock(0) end) }`);
+    const explanation = viewer.explain(run, run.violations.find(({ property }) => property === 'mutual_exclusion'));
+    claim(/^node 2 began to suspect node 0 at .*, although node 0 had not crashed$/.test(explanation.before), 'a wrong suspicion explains two holders', explanation.before);
+    equal(explanation.reasons.filter(({ text }) => text.includes('from node 1')), [], 'the request of a third node does not');
+}
+
+function shortReasonsHaveTheirStatement() {
+    for (const reason of ['node 0 has not', "node 0 didn't", 'only node 1 is']) {
+        const run = runOfKeys(`nodes = 2, run = election.bully {}, duration = (function()
+            property("ready", "all nodes are ready", function() return "${reason}" end) return "1ms" end)()`);
+        equal(explanationOf(run, 'ready'), `All nodes are ready, but ${reason}.`, `'${reason}' does not stand alone`);
+    }
+}
+
+function downNodesHaveNoVolatileState() {
+    const run = runOfKeys('nodes = 3, run = mutex.coordinator { coordinator = 2 }, duration = "9ms", faults = { at("5ms", crash(2, { lasts = "2ms" })) }');
+    equal([0, 1, 2, 3, 4].map((index) => viewer.hasVolatileState(run, 2, index)), [false, false, true, false, true], 'a node has volatile state only while it is up');
+    equal([2, 4].map((index) => viewer.changesShown(run, 2, index).size), [0, 0], 'a node that starts had no values before');
+    const own = runOfKeys(`nodes = 1, duration = "9ms", faults = { at("1ms", request(0, "SET")), at("5ms", crash(0)) },
+        run = algorithm { name = "own", provides = "own", requests = { SET = {} }, state = { value = 0 }, on_request = { SET = function(me) me.value = 7 end } } {}`);
+    equal(nodesAt(own)[0].facts, [], 'the stage shows no field of a node that is down');
 }
 
 function reasonsFitTheirViolation() {
@@ -96,6 +136,9 @@ function pipesHaveTheirBytes() {
     const content = (body) => objectsAt(runOfProcesses('pipe', body)).map(({ bytes, chunks }) => [bytes, chunks.map(({ text }) => text).join('')])[0];
     equal(content('local r, w = p:pipe() p:write(w, "größe") p:read(r, 3)'), [4, '·ße'], 'a pipe counts bytes, not characters');
     equal(content('p:mkfifo("q") p:write(p:open("q", "rw"), "old")'), [0, ''], 'a named pipe loses its data with its last descriptor');
+    const closed = runOfProcesses('pipe', 'p:mkfifo("q") local d = p:open("q", "rw") p:write(d, "old") p:close(d) p:sleep("1s")');
+    const { from } = viewer.entriesOf(closed).find(({ all }) => viewer.tellRecords(closed, all).text.startsWith('closes'));
+    equal(viewer.systemShownAt(closed, from).objects[0].bytes, 0, 'the stage shows that when the story tells the close');
     equal(content(`local r, w = p:pipe() p:write(w, ("x"):rep(65536)) p:write(w, "no room", { timeout = "1ms" }) p:read(r, 65536) p:write(w, "new")`), [3, 'new'],
         'what a write has not written is not in the pipe');
 }
@@ -186,6 +229,7 @@ function slidersFitTheScenario() {
     equal(['loss = loss', 'latency = "1ms"'].map((key) => canAddLoss(`return scenario { links = { ${key} } }`)), [false, true], 'no slider writes a second key loss');
 }
 
-module.exports = { copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
+module.exports = { legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
+    copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
     framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario,
     fileLocksBelongToDescriptors, pipesShowWhatIsKnown, namesAreNoData, endedProcessesStayEnded, killersDoNotWait, rowsNameAllChildren };

@@ -50,7 +50,7 @@ const EXPLANATIONS = {
 
 /* Runs with a fault that matters, and others that do not: the page names only the first one. */
 const CAUSES = {
-    concurrent_writes: /^Node \d read (\d+) from object 0, although node \d had already written (?!\1)\d+\./,
+    concurrent_writes: /^Node 2 read 2000000001 from object 0, but no order of the accesses that respects real time explains this\.$/,
     lost_terms: /term 1 has two leaders: node 1 \(elected at 180 ms\) and node 0 \(elected at 562 ms\)\.$/,
     no_link: /^Node 1 sends a message to node 0, but the topology has no link between them\./,
     clock_and_crash: /never get it\. Before that, node 0, the coordinator, crashed at 20\.0 ms\.$/,
