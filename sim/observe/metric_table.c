@@ -153,7 +153,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "from the request of an entry to its grant, if the entry has ended, also by a loss or a crash",
      DURATION, LESS, .read = waiting},
     {"synchronisation_delay_ns", "synchronisation delay",
-     "from a release to the next grant, if a client is waiting at the release", DURATION, LESS,
+     "from a release to the next grant, if clients wait all this time", DURATION, LESS,
      .read = synchronisation},
     {"holding_ns", "holding time", "from the grant of an entry to its release", DURATION, LESS,
      .read = holding},
@@ -204,7 +204,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      .read = not_recovered},
     {"leaders_declared", "leaders declared",
      "how often a node declared itself leader, until the clients had finished or the duration "
-     "ended",
+     "ended; an election that is in progress then counts until the nodes agree",
      COUNT, LESS, .line = LINE_ALWAYS, .read = leaders_declared},
     {"time_to_agree_ns", "time to agree",
      "from the moment when the live nodes start or disagree about the leader until they agree, "

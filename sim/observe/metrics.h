@@ -5,8 +5,8 @@
  * message to a crashed node counts as sent. Only completed entries count: granted and released. The
  * waiting time is the time from ACQUIRE to GRANTED; a process also waits for the other processes of
  * its node, whose request comes first. The synchronisation delay is the time from a RELEASE to the
- * next GRANTED of the resource, if a client was waiting at the RELEASE; a reader does not wait for
- * a reader. Messages count until the end of the work, see measured_work.h.
+ * next GRANTED of the resource, if clients wait for it all this time; a reader does not wait for
+ * a reader, and a grant that the node refuses is none. Messages count until the end of the work, see measured_work.h.
  *
  * If clients acquire several resources together, these are one entry, which counts if the client
  * held all of them: it waits until it has the last one, and holds them until it releases the first.
@@ -41,7 +41,7 @@ typedef struct delay_range {
 typedef struct metrics {
     /* Messages to other nodes, of all components. */
     uint64_t sent, received, lost;
-    uint64_t sent_later;            /* after the `duration`, and not counted */
+    uint64_t sent_later; /* not counted: after `work_ends_at`, if a `duration` ended it */
     uint64_t lost_by[REASON_KINDS]; /* by record_reason */
     histogram *delay;               /* from SEND to the first RECEIVE */
 
@@ -113,12 +113,13 @@ typedef struct metrics {
     map *waits;            /* process, if a RECORD_CLIENT says since when it waits -> this time */
     map *paused;           /* see paused_requests.h */
     map *queued;           /* node and resource -> processes that wait, if the node has several */
-    uint64_t all_waiters;  /* the sum of `waiters` */
-    uint32_t *waiters;     /* by resource: requests that are not granted */
+    uint64_t all_waiters;  /* requests that are not granted */
+    uint32_t *waiters;     /* by resource: those of them that are not abandoned, plus `queued` */
     int64_t *freed;        /* by resource: time of a release for which a client waits; -1: none */
     bool *freed_by_reader; /* by resource: that release was of a shared lock */
     int64_t handed_over_from, handed_over_at; /* from `freed` to the last grant, until it counts in
                                                * `synchronisation`; from -1: it does, or is none */
+    bool is_between_readers;                  /* that release and that grant were of shared locks */
     uint64_t *fences; /* by resource: the highest fencing token that it has seen */
 
     GArray *timed_requests; /* NULL, or an array of the caller that receives each timed_request */

@@ -22,6 +22,7 @@ typedef struct lock_use {
     int64_t waiting_from; /* of the process that holds it, if that is known; otherwise -1 */
     uint64_t token;       /* for fencing */
     bool is_shared;
+    bool is_abandoned; /* a client has quit; only `queued` can say that others wait for it */
 } lock_use;
 
 static uint64_t client_of(const metrics *m, uint32_t node, uint32_t resource)
@@ -33,6 +34,15 @@ static uint64_t client_of(const metrics *m, uint32_t node, uint32_t resource)
 static int64_t entry_requested_at(const metrics *m, uint32_t node, const lock_use *use)
 {
     return m->together > 1 ? m->requests_of[node].since : use->requested_at;
+}
+
+/* A time in which no client waits is no part of a synchronisation delay. */
+static void count_waiters(metrics *m, uint32_t resource, int64_t change)
+{
+    m->waiters[resource] += (uint32_t)change;
+    if (m->waiters[resource] == 0) {
+        m->freed[resource] = -1;
+    }
 }
 
 static void on_acquire(metrics *m, const record *r, uint32_t resource, int64_t made_at)
@@ -53,7 +63,7 @@ static void on_acquire(metrics *m, const record *r, uint32_t resource, int64_t m
             m->requests_of[r->node].since = made_at;
             m->requests_of[r->node].is_counted = false;
         }
-        *use = (lock_use){made_at, -1, -1, 0, r->type == DASIM_ACQUIRE_SHARED};
+        *use = (lock_use){made_at, -1, -1, 0, r->type == DASIM_ACQUIRE_SHARED, false};
         early_messages_request(m->early, r, resource, entry_requested_at(m, r->node, use));
         m->waiters[resource]++;
         m->all_waiters++;
@@ -86,9 +96,22 @@ static void count_queued(metrics *m, uint32_t node, const client_body *body, int
     }
     uint64_t key = client_of(m, node, body->resource);
     int64_t *count = map_at(m->queued, key);
-    *count += change;
-    if (*count <= 0) {
+    if (*count + change >= 0) {
+        *count += change;
+        count_waiters(m, body->resource, change);
+    }
+    if (*count == 0) {
         map_take(m->queued, key, NULL);
+    }
+}
+
+/* The request of a node remains when its client quits, and the client can wait for it again. */
+static void set_abandoned(metrics *m, uint32_t node, uint32_t resource, bool is_abandoned)
+{
+    lock_use *use = map_find(&m->uses, client_of(m, node, resource));
+    if (use && use->granted_at < 0 && use->is_abandoned != is_abandoned) {
+        use->is_abandoned = is_abandoned;
+        count_waiters(m, resource, is_abandoned ? -1 : 1);
     }
 }
 
@@ -96,7 +119,7 @@ static void count_queued(metrics *m, uint32_t node, const client_body *body, int
  * to count the delay. */
 static void count_handover(metrics *m)
 {
-    if (m->handed_over_from >= 0) {
+    if (m->handed_over_from >= m->warm_up && !m->is_between_readers) {
         histogram_add(m->synchronisation, m->handed_over_at - m->handed_over_from);
     }
     m->handed_over_from = -1;
@@ -114,13 +137,12 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
     use->token = ((const dasim_lock *)r->body)->fencing;
     m->fences[resource] = MAX(m->fences[resource], use->token);
     take_wait(m, use, only_client_of(r->node));
-    m->waiters[resource]--;
+    m->waiters[resource] -= !use->is_abandoned;
     m->all_waiters--;
     count_handover(m);
-    if (m->freed[resource] >= m->warm_up && !(use->is_shared && m->freed_by_reader[resource])) {
-        m->handed_over_from = m->freed[resource];
-        m->handed_over_at = r->at;
-    }
+    m->handed_over_from = m->freed[resource];
+    m->handed_over_at = r->at;
+    m->is_between_readers = use->is_shared && m->freed_by_reader[resource];
     m->freed[resource] = -1;
 }
 
@@ -151,8 +173,8 @@ static void cancel(metrics *m, uint32_t node, uint32_t resource)
     m->requests_of[node].held -= held;
     m->requests_of[node].open -= requested;
     m->all_waiters -= requested && !held;
-    if (requested && !held && --m->waiters[resource] == 0) {
-        m->freed[resource] = -1;
+    if (requested && !held && !use.is_abandoned) {
+        count_waiters(m, resource, -1);
     }
 }
 
@@ -183,8 +205,7 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     }
     const lock_use use = *open;
     map_take(&m->uses, client, NULL);
-    bool is_awaited = m->waiters[resource] > 0 || map_find(m->queued, client);
-    m->freed[resource] = is_awaited ? r->at : -1;
+    m->freed[resource] = m->waiters[resource] > 0 ? r->at : -1;
     m->freed_by_reader[resource] = use.is_shared;
     node_requests *of_node = &m->requests_of[r->node];
     if (r->at >= m->warm_up && (m->together == 1 || of_node->held == m->together)) {
@@ -201,16 +222,6 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     of_node->held--;
 }
 
-static bool has_waited_since(const metrics *m, uint32_t resource, int64_t time)
-{
-    bool has = false;
-    for (uint32_t node = 0; node < m->nodes && !has; node++) {
-        const lock_use *use = map_find(&m->uses, client_of(m, node, resource));
-        has = use && use->requested_at <= time;
-    }
-    return has;
-}
-
 /* No client of the node wants this grant any more: that is no entry, and others still wait. So does
  * the client of the node, if it has requested something else in the meantime. */
 static void on_refused(metrics *m, uint32_t node, uint32_t resource)
@@ -220,9 +231,7 @@ static void on_refused(metrics *m, uint32_t node, uint32_t resource)
         map_put(m->waits, only_client_of(node), use->waiting_from);
     }
     cancel(m, node, resource);
-    if (m->handed_over_from >= 0 && has_waited_since(m, resource, m->handed_over_from)) {
-        m->freed[resource] = m->handed_over_from;
-    }
+    m->freed[resource] = m->handed_over_from;
     m->handed_over_from = -1;
 }
 
@@ -231,7 +240,10 @@ static void on_crash(metrics *m, uint32_t node)
     for (uint32_t r = 0; map_count(&m->uses) + map_count(m->queued) > 0 && r < m->resources; r++) {
         count_waiting(m, node, map_find(&m->uses, client_of(m, node, r)));
         cancel(m, node, r);
-        map_take(m->queued, client_of(m, node, r), NULL);
+        int64_t queued;
+        if (map_take(m->queued, client_of(m, node, r), &queued)) {
+            count_waiters(m, r, -queued);
+        }
     }
     map_take(m->waits, only_client_of(node), NULL);
 }
@@ -247,6 +259,7 @@ static void on_client(metrics *m, const record *r)
     case CLIENT_WAITS:
         map_put(m->waits, client, r->at);
         count_queued(m, r->node, body, 1);
+        set_abandoned(m, r->node, body->resource, false);
         break;
     case CLIENT_HOLDS:
         if (take_wait(m, map_find(&m->uses, client_of(m, r->node, body->resource)), client)) {
@@ -256,6 +269,7 @@ static void on_client(metrics *m, const record *r)
     case CLIENT_QUITS:
         map_take(m->waits, client, NULL);
         count_queued(m, r->node, body, -1);
+        set_abandoned(m, r->node, body->resource, true);
         m->waits_given_up += r->at >= m->warm_up;
         break;
     case CLIENT_REFUSES:

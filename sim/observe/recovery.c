@@ -61,6 +61,7 @@ struct recovery {
     bool is_overtaken;      /* the last answer was local, and other clients went on waiting */
     GArray *unconfirmed;    /* closed_fault */
     uint64_t *last_request; /* by node: number of the record; known only after a fault */
+    int64_t *resumed_at;    /* by node: the end of its last pause; the same */
     histogram *confirmed;
     histogram *all; /* room for recovery_time() */
 };
@@ -192,6 +193,14 @@ static void on_answer(recovery *y, const record *r, uint64_t waiting)
     y->stalled_since = r->at;
 }
 
+/* Clients that wait for a holder do not wait because of a fault, unless the holder was paused. */
+static void on_release(recovery *y, const record *r)
+{
+    if (!y->is_overtaken && y->resumed_at[r->node] <= y->stalled_since) {
+        y->stalled_since = r->at;
+    }
+}
+
 /* A time in which no client waits does not count for the open faults. */
 static void skip_idle_time(recovery *y, int64_t now, uint64_t waiting)
 {
@@ -307,8 +316,10 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
         y->last_request[r->node] = r->number;
         y->stalled_since = y->waiting == 0 ? r->at : y->stalled_since;
         y->is_overtaken &= y->waiting > 0;
-    } else if (waiting == y->waiting && is_release(y, r) && !y->is_overtaken) {
-        y->stalled_since = r->at;
+    } else if (waiting == y->waiting && is_release(y, r)) {
+        on_release(y, r);
+    } else if (r->kind == RECORD_RESUME) {
+        y->resumed_at[r->node] = r->at;
     }
     skip_idle_time(y, r->at, waiting);
     y->waiting = waiting;
@@ -342,6 +353,7 @@ recovery *recovery_new(const world *w, int64_t warm_up)
     y->unconfirmed = g_array_new(FALSE, FALSE, sizeof(closed_fault));
     y->nodes = world_config_of(w)->nodes;
     y->last_request = g_new0(uint64_t, y->nodes);
+    y->resumed_at = g_new0(int64_t, y->nodes);
     y->all = histogram_new();
     y->confirmed = histogram_new();
     for (service_kind i = SERVICE_LOCK; y->service == SERVICE_NONE && i <= SERVICE_ELECTION; i++) {
@@ -362,6 +374,7 @@ void recovery_free(recovery *y)
     map_clear(&y->stopped);
     map_clear(&y->own_messages);
     g_free(y->last_request);
+    g_free(y->resumed_at);
     histogram_free(y->all);
     histogram_free(y->confirmed);
     leadership_free(y->election);

@@ -19,10 +19,11 @@
  *
  * A fault can also stop the service later: a token is used once more before it reaches the failed
  * node. So the watch goes on until as many requests from after the fault are answered as there are
- * nodes, or until the next fault. If clients wait longer in this period, without any answer or
- * release, then that is the time to recover. An answer that a client on the same node has caused
- * (the node has the token, or a copy) does not count for this watch. If other clients wait, neither
- * do the releases that follow it.
+ * nodes, or until the next fault. If clients wait longer for an answer in this period, then that is
+ * the time to recover. This wait begins again at each answer. It also begins again at a release,
+ * unless the node of the holder was paused during the wait. An answer that a client on the same
+ * node has caused (the node has the token, or a copy) does not count for this watch. If other
+ * clients wait, neither do the releases that follow it.
  *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the

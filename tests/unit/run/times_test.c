@@ -90,6 +90,40 @@ Test (times, a_process_behind_the_holder_on_its_node_has_a_synchronisation_delay
             "synchronisation_delay_ns", "2000000");
 }
 
+/* Node 1 releases at 52 ms. Node 2 has given up at 10 ms, but its request remains. */
+#define AFTER_TIMEOUT(rest)                                                                        \
+    "return scenario { nodes = 4, run = mutex.read_write {}, preempt = false, processes = { "      \
+    "process(1, function(p) p:lock(0) p:sleep('50ms') p:unlock(0) end), "                          \
+    "process(2, function(p) p:sleep('5ms') p:lock(0, { timeout = '5ms', shared = " rest            \
+    " end) } }"
+
+Test (times, a_client_that_has_given_up_does_not_wait_at_a_release) {
+    outcome o = perform(AFTER_TIMEOUT("false }) p:sleep('43ms') p:lock(0) p:unlock(0)"), 1, NULL);
+    cr_expect_eq(o.result->metrics->entries, 2);
+    cr_expect_eq(histogram_count(o.result->metrics->synchronisation), 0);
+    outcome_clear(&o);
+}
+
+Test (times, a_synchronisation_delay_goes_on_after_a_refused_grant) {
+    run_has(AFTER_TIMEOUT("true }) p:lock(0) p:unlock(0)"), "synchronisation_delay_ns", "4000000");
+    run_has(AFTER_TIMEOUT("true }) end), process(2, function(p) p:sleep('12ms') "
+                          "p:lock(0) p:unlock(0)"),
+            "synchronisation_delay_ns", "4000000");
+}
+
+/* A second reader is granted the resource after the fault. The writer waits from 20 ms on. */
+#define BEHIND_READER(holds, paused)                                                               \
+    "return scenario { nodes = 4, run = mutex.read_write {}, preempt = false, processes = { "      \
+    "process(1, function(p) p:lock(0, { shared = true }) p:sleep('" holds "') p:unlock(0) end), "  \
+    "process(2, function(p) p:sleep('15ms') p:lock(0, { shared = true }) p:unlock(0) end), "       \
+    "process(3, function(p) p:sleep('20ms') p:lock(0) p:unlock(0) end) }, "                        \
+    "faults = { at('10ms', pause(" paused ")) } }"
+
+Test (times, the_wait_for_a_holder_is_a_time_to_recover_only_if_it_is_paused) {
+    run_has(BEHIND_READER("20ms", "1, { lasts = '400ms' }"), "time_to_recover_ns", "392000000");
+    run_has(BEHIND_READER("400ms", "1, { lasts = '1ms' }"), "time_to_recover_ns", "2000000");
+}
+
 #define PAUSED "duration = '1s', faults = { at('1ms', pause(1, { lasts = '100ms' })), "
 
 Test (times, include_the_pause_for_which_a_request_waits) {
