@@ -2,6 +2,7 @@
  * then a table of durations. */
 #include "run/summary_internal.h"
 
+#include "base/duration.h"
 #include "base/plural.h"
 #include "observe/measured_work.h"
 #include "observe/metric_table.h"
@@ -275,7 +276,12 @@ static void put_later_messages(page *p, const metrics *m)
     if (m->sent_later > 0) {
         put_label(p, "not counted");
         append_count(p->text, m->sent_later, "message", "messages");
-        g_string_append(p->text, " after the end of `duration`\n");
+        if (m->work_ends_at > m->duration) {
+            g_string_append_printf(p->text, " after %s, when work from the `duration` had ended\n",
+                                   duration_format(m->work_ends_at).text);
+        } else {
+            g_string_append(p->text, " after the end of `duration`\n");
+        }
     }
 }
 

@@ -345,7 +345,8 @@ Test (explanations, a_full_log_is_no_crash) {
 }
 
 Test (explanations, heartbeats_after_the_duration_are_named_as_not_counted) {
-    expect_words(MEMORY(RAFT, ""), "messages after the end of `duration`", true);
+    expect_words(MEMORY(RAFT, ""),
+                 "240 messages after 602 ms, when work from the `duration` had ended", true);
 }
 
 /* Each node decides its own value: at the answer, or at its timeout if that is earlier. */

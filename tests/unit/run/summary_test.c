@@ -732,3 +732,13 @@ Test (summary, says_that_counts_do_not_cover_the_epilogue) {
                 "return scenario { nodes = 2, run = a {}, duration = '1s' }",
                 "only property() and measure() see the run after 1.00 s");
 }
+
+#define ELECTION_AT(time)                                                                          \
+    "return scenario { nodes = 3, duration = '1s', links = { latency = '40ms' }, "                 \
+    "run = election.bully { announce_every = '100ms' }, faults = { "                               \
+    "at('" time "', crash(2), elect(0)) } }"
+
+Test (summary, says_from_when_messages_are_not_counted) {
+    summary_has(ELECTION_AT("100ms"), "messages after the end of `duration`");
+    summary_has(ELECTION_AT("950ms"), "after 1.13 s, when work from the `duration` had ended");
+}
