@@ -18,7 +18,7 @@ static void append_call(GString *out, int64_t *now, int64_t at, const char *call
         write_quantity(out, DIMENSION_DURATION, at - *now);
         g_string_append_c(out, ')');
     }
-    *now = at;
+    *now = MAX(*now, at);
     g_string_append_printf(out, " p:%s(%" G_GUINT32_FORMAT "%s)", call, resource,
                            reads ? ", { shared = true }" : "");
 }
@@ -58,6 +58,7 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
         if (a && (a->acquires || a->releases)) {
             append_call(out, &now, t->at[i], a->releases ? "unlock" : "lock", a->resource,
                         client_action_reads(a));
+            now = schedule_handled_at(x, t, i); /* the node can pause until then */
             acts = true;
             uint32_t bit = UINT32_C(1) << a->resource;
             bool owes = a->acquires && releases_later(&x->clients[node], input_action(s->input));

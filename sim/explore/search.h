@@ -142,12 +142,14 @@ typedef struct search_step {
     bool is_ignored;     /* the message or the request finds its node down */
     bool crashes;        /* the node crashes within the step */
     search_crash crash;
-    bool has_own;     /* messages of the node to itself wait afterwards */
-    bool is_first;    /* those of any node do, so the next step happens at the same instant */
-    bool is_of_start; /* it happens at the instant at which the nodes start */
-    bool is_granted;  /* the client of the node receives a resource */
-    bool is_answered; /* it receives the answer to a request */
-    uint32_t action;  /* index in its program: what it does, or which answer it receives */
+    bool has_own;          /* messages of the node to itself wait afterwards */
+    bool is_first;         /* those of any node do, so the next step happens at the same instant */
+    bool is_of_start;      /* it happens at the instant at which the nodes start */
+    bool is_granted;       /* the client of the node receives a resource */
+    uint32_t stray;        /* a bit for each resource that it is granted without a request */
+    bool is_granted_twice; /* it is granted a resource that it already has */
+    bool is_answered;      /* it receives the answer to a request */
+    uint32_t action;       /* index in its program: what it does, or which answer it receives */
     /* Of a process; see process_steps.h. */
     bool is_call;     /* it makes a call, or ends */
     uint32_t process; /* its index, ... */

@@ -32,10 +32,10 @@ static const client_action *action_of(const exploration *x, const search_step *s
     return &x->clients[step->node].actions[step->action];
 }
 
-static void append_resource(const exploration *x, const client_action *a, GString *text)
+static void append_resource(const exploration *x, uint32_t resource, GString *text)
 {
     if (x->config.resources > 1) {
-        g_string_append_printf(text, "resource %" PRIu32, a->resource);
+        g_string_append_printf(text, "resource %" PRIu32, resource);
     } else {
         g_string_append(text, "the lock");
     }
@@ -47,7 +47,7 @@ static void append_action(const exploration *x, const client_action *a, uint32_t
     g_string_append_printf(text, "the client of node %" PRIu32 " %s ", node,
                            a->releases ? "releases" : "requests");
     if (a->acquires || a->releases) {
-        append_resource(x, a, text);
+        append_resource(x, a->resource, text);
         g_string_append(text, client_action_reads(a) ? " as a reader" : "");
         return;
     }
@@ -100,6 +100,27 @@ static void append_crash(uint32_t node, const search_crash *crash, GString *text
     }
 }
 
+static void append_grants(const exploration *x, const search_step *step, bool is_action,
+                          GString *text)
+{
+    bool is_granted = step->is_granted && !x->options.processes; /* processes say more */
+    if (is_granted && is_action) {
+        g_string_append(text, " and receives it");
+    } else if (is_granted) {
+        g_string_append(text, ", and its client now holds ");
+        append_resource(x, action_of(x, step)->resource, text);
+    }
+    for (uint32_t stray = step->stray; stray != 0; stray &= stray - 1) {
+        g_string_append_printf(text, "; node %" PRIu32 " is granted ", step->node);
+        append_resource(x, (uint32_t)__builtin_ctz(stray), text);
+        g_string_append(text, " without a request");
+    }
+    if (step->is_granted_twice) {
+        g_string_append_printf(text, "; node %" PRIu32 " is granted %s that it already has",
+                               step->node, x->config.resources > 1 ? "a resource" : "the lock");
+    }
+}
+
 static void append_step(const exploration *x, const search_step *step, bool has_lines,
                         GString *text)
 {
@@ -142,15 +163,7 @@ static void append_step(const exploration *x, const search_step *step, bool has_
         append_visible(text, scenario_process_name(x->scenario, (uint32_t)__builtin_ctz(woken)));
         g_string_append(text, " can continue");
     }
-    if (step->is_granted && x->options.processes) {
-        return; /* the processes say more */
-    }
-    if (step->is_granted && is_action) {
-        g_string_append(text, " and receives it");
-    } else if (step->is_granted) {
-        g_string_append(text, ", and its client now holds ");
-        append_resource(x, action_of(x, step), text);
-    }
+    append_grants(x, step, is_action, text);
 }
 
 /* What is wrong while the rest of the steps repeats. */

@@ -223,7 +223,8 @@ static void tell_step(story *s, const origin *o)
     for (uint32_t i = 0; i < s->n; i++) {
         step.is_of_start |= node_steps_view(s->steps, s->nodes[i])->takes_own == OWN_OF_START;
     }
-    const uint32_t held = before->held;
+    const uint32_t held = before->held, stray = before->stray;
+    const bool was_granted_twice = before->is_granted_twice;
     const bool waited = before->waits || input_action(o->input) != UINT32_MAX;
     step.action = input_action(o->input) != UINT32_MAX ? input_action(o->input) : before->current;
     if (step.is_message) {
@@ -273,6 +274,8 @@ static void tell_step(story *s, const origin *o)
         }
         const node_view *after = node_steps_view(s->steps, s->nodes[o->node]);
         step.is_granted = index != 0 && (after->held & ~held) != 0;
+        step.stray = after->stray & ~stray;
+        step.is_granted_twice = after->is_granted_twice && !was_granted_twice;
         step.is_answered = index != 0 && waited && after->is_up && !after->waits;
         step.has_own = index != 0 && after->has_own && o->input != INPUT_OWN;
     }

@@ -107,3 +107,16 @@ Test (counterexample, shows_runs_in_which_timers_expire_at_the_same_time) {
                           "  run = beats {}, duration = '1s' }",
                           "loss 1"));
 }
+
+/* The request must come before the message that the node sends itself at the release. */
+Test (counterexample, shows_a_release_and_a_request_at_the_same_instant) {
+    cr_expect(is_repeated(
+        "local a = algorithm { name = 'a', provides = 'mutex', messages = { DONE = 'done' },\n"
+        "  state = { leaves = false }, on_message = { DONE = function(me) me.leaves = false end "
+        "},\n"
+        "  on_request = { RELEASE = function(me) me.leaves = true me:send(me.id, 'DONE') end,\n"
+        "    ACQUIRE = function(me) me:check(not me.leaves, 'left') me:indicate('GRANTED') end } "
+        "}\n"
+        "return scenario { nodes = 1, run = a {}, workload = lock_clients { entries = 2 } }",
+        NULL));
+}
