@@ -243,11 +243,10 @@ static int read_raw(lua_State *lua)
     return safe_call_wrapped(lua);
 }
 
-/* See SANDBOX_CHECK_IPAIRS. */
 static int checked_ipairs(lua_State *lua)
 {
     luaL_checkany(lua, 1);
-    luaL_callmeta(lua, 1, SANDBOX_CHECK_IPAIRS);
+    safe_check_list(lua, "ipairs");
     lua_settop(lua, 1);
     return safe_call_wrapped(lua);
 }

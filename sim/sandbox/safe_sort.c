@@ -84,6 +84,7 @@ static void push_elements(lua_State *lua, lua_Integer n)
 
 int safe_sort(lua_State *lua)
 {
+    safe_check_list(lua, "table.sort");
     if (luaL_getmetafield(lua, TABLE, "__len") == LUA_TNIL)
         luaL_checktype(lua, TABLE, LUA_TTABLE);
     else

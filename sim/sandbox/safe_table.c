@@ -18,6 +18,15 @@ static void check_list(lua_State *lua, int argument)
     }
 }
 
+void safe_check_list(lua_State *lua, const char *function)
+{
+    if (lua_gettop(lua) > 0 && luaL_getmetafield(lua, 1, SANDBOX_CHECK_LIST) != LUA_TNIL) {
+        lua_pushvalue(lua, 1);
+        lua_pushstring(lua, function);
+        lua_call(lua, 2, 0);
+    }
+}
+
 static lua_Integer length_of(lua_State *lua)
 {
     check_list(lua, 1);
@@ -48,6 +57,7 @@ static bool push_copy(lua_State *lua, lua_Integer position)
 
 static int insert(lua_State *lua)
 {
+    safe_check_list(lua, "table.insert");
     lua_Integer size = length_of(lua);
     lua_Integer end = (lua_Integer)((lua_Unsigned)size + 1), position = end;
     lua_settop(lua, MIN(lua_gettop(lua), 4));
@@ -79,6 +89,7 @@ static int insert(lua_State *lua)
 
 static int remove_at(lua_State *lua)
 {
+    safe_check_list(lua, "table.remove");
     lua_Integer size = length_of(lua);
     lua_Integer position = luaL_optinteger(lua, 2, size);
     lua_settop(lua, 2);
@@ -130,6 +141,8 @@ static int move(lua_State *lua)
 
 static int concat(lua_State *lua)
 {
+    if (lua_isnoneornil(lua, 4))
+        safe_check_list(lua, "table.concat");
     lua_Integer size = length_of(lua);
     size_t separator_size;
     const char *separator = luaL_optlstring(lua, 2, "", &separator_size);
@@ -155,6 +168,8 @@ static int concat(lua_State *lua)
 
 static int unpack(lua_State *lua)
 {
+    if (lua_isnoneornil(lua, 3))
+        safe_check_list(lua, "table.unpack");
     lua_Integer first = luaL_optinteger(lua, 2, 1);
     lua_Integer last = lua_isnoneornil(lua, 3) ? luaL_len(lua, 1) : luaL_checkinteger(lua, 3);
     if (first > last)

@@ -129,8 +129,9 @@ bool sandbox_open_constant(lua_State *lua, int index);
 void sandbox_open_constants(lua_State *lua); /* the same for all arguments of a C function */
 /* If the value at `index` is an iterator of pairs(), replaces it by its table. */
 void sandbox_open_pairs(lua_State *lua, int index);
-/* A metamethod that ipairs() calls first, with its argument. It can raise an error. */
-#define SANDBOX_CHECK_IPAIRS "__check_ipairs"
+/* A metamethod that functions call first if they take a value for a list that begins at 1. It gets
+ * the value and the name of the function, such as "table.insert", and can raise an error. */
+#define SANDBOX_CHECK_LIST "__check_list"
 /* Hides the metatable on top of the stack from scripts. rawset() refuses tables that have it. */
 void sandbox_protect(lua_State *lua);
 /* Is the table constant, or does it have such a metatable? */

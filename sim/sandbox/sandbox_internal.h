@@ -134,6 +134,9 @@ int safe_gmatch(lua_State *lua);
 int safe_gsub(lua_State *lua);
 int safe_sort(lua_State *lua);
 
+/* Calls SANDBOX_CHECK_LIST of argument 1, if it has one. */
+void safe_check_list(lua_State *lua, const char *function);
+
 /* Adds functions to the table on top of the stack that raise "NAME is not available: WHY". */
 void safe_absent(lua_State *lua, const char *library, const char *const *names, const char *why);
 

@@ -466,10 +466,10 @@ const operation_entry *run_record(lua_State *L, int index)
     return is ? history_at(script_of(L)->history, part_at(L, index).index) : NULL;
 }
 
-static int check_ipairs(lua_State *L)
+static int check_as_list(lua_State *L)
 {
     judging(L);
-    return part_at(L, 1).kind == PART_NODES ? value_refuse_ipairs(L) : 0;
+    return part_at(L, 1).kind == PART_NODES ? value_refuse_as_list(L) : 0;
 }
 
 /* All light userdata have the same metatable. Scripts have no others. */
@@ -484,7 +484,7 @@ void run_open(lua_State *L)
                                        {"__sub", refuse_as_number},
                                        {"__pairs", entries},
                                        {"__tostring", as_text},
-                                       {SANDBOX_CHECK_IPAIRS, check_ipairs},
+                                       {SANDBOX_CHECK_LIST, check_as_list},
                                        {NULL, NULL}};
     part_push(L, PART_RUN, 0);
     lua_newtable(L);

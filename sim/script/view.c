@@ -441,8 +441,8 @@ void view_prepare(lua_State *L, shape *s, const blocks *current)
     if (s->kind == SHAPE_ROW) {
         lua_pushcfunction(L, row_is_at_most);
         lua_setfield(L, -2, "__le");
-        lua_pushcfunction(L, value_refuse_ipairs);
-        lua_setfield(L, -2, SANDBOX_CHECK_IPAIRS);
+        lua_pushcfunction(L, value_refuse_as_list);
+        lua_setfield(L, -2, SANDBOX_CHECK_LIST);
     }
     lua_pushcfunction(L, is_equal);
     lua_setfield(L, -2, "__eq");

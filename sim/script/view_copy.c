@@ -137,10 +137,17 @@ static void push_record(lua_State *L, const shape *s, const unsigned char *bytes
     lua_setmetatable(L, -2);
 }
 
-int value_refuse_ipairs(lua_State *L)
+int value_refuse_as_list(lua_State *L)
 {
+    const char *function = lua_tostring(L, 2);
+    if (g_strcmp0(function, "ipairs") == 0) {
+        fail_at(L, line_of_caller(L),
+                "ipairs() begins at 1, but nodes and resources are numbered from 0; write pairs()");
+    }
     fail_at(L, line_of_caller(L),
-            "ipairs() begins at 1, but nodes and resources are numbered from 0; write pairs()");
+            "%s() needs a list, but this has one value for each node or resource, as a per_node() "
+            "has; use an index or pairs(), or declare a list()",
+            function);
 }
 
 /* __len: the number of values, as for me.votes and run.nodes. */
@@ -232,7 +239,7 @@ static int get_missing_from_zero(lua_State *L)
 
 void value_mark_from_zero(lua_State *L, bool has_nodes)
 {
-    static const luaL_Reg functions[] = {{SANDBOX_CHECK_IPAIRS, value_refuse_ipairs},
+    static const luaL_Reg functions[] = {{SANDBOX_CHECK_LIST, value_refuse_as_list},
                                          {"__len", count_from_zero},
                                          {"__le", is_at_most},
                                          {NULL, NULL}};
