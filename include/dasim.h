@@ -117,7 +117,8 @@ enum {
 };
 typedef struct dasim_access {
     uint32_t object; /* 0 .. resources-1 */
-    uint32_t tag;    /* the client chooses it; the indication has the tag of its request */
+    uint32_t tag;    /* the indication has the tag of its request. Pending accesses of a node differ
+                      * in it, but the next access of a client can have the same */
     uint64_t value;  /* WRITE: the new value; READ_DONE: the value that was read. Scenarios and
                       * traces have it with a sign, so declare such fields as DASIM_I64 */
 } dasim_access;

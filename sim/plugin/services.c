@@ -58,13 +58,13 @@ static const dasim_field peer_fields[] = {
 static const dasim_field access_fields[] = {
     ACCESS_FIELD(object, DASIM_U32, "its number"),
     ACCESS_FIELD(value, DASIM_I64, "the value written or read"),
-    ACCESS_FIELD(tag, DASIM_U32, "identifies the access among those of its client"),
+    ACCESS_FIELD(tag, DASIM_U32, "identifies the access among the pending ones of its node"),
     {0},
 };
 
 static const dasim_field read_fields[] = {
     ACCESS_FIELD(object, DASIM_U32, "its number"),
-    ACCESS_FIELD(tag, DASIM_U32, "identifies the access among those of its client"),
+    ACCESS_FIELD(tag, DASIM_U32, "identifies the access among the pending ones of its node"),
     {0},
 };
 

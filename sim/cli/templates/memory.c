@@ -5,7 +5,7 @@ enum message { GET, PUT, VALUE, STORED };
 
 static const dasim_field access_fields[] = {
     {"object", DASIM_U32, offsetof(dasim_access, object)},
-    {"tag", DASIM_U32, offsetof(dasim_access, tag), .help = "tells the client which access it is"},
+    {"tag", DASIM_U32, offsetof(dasim_access, tag), .help = "names the client on its node"},
     {"value", DASIM_I64, offsetof(dasim_access, value)},
     {0},
 };

@@ -5,7 +5,8 @@ local new_name = algorithm {
   promises = { "linearizable", "every_access_completed" }, -- dasim checks them in every run
   assumes = { "reliable", "no_duplicates", "no_crash" },
 
-  -- The texts are for the HTML page. The tag tells a client which of its accesses is complete.
+  -- The texts are for the HTML page. An answer needs the tag of its request. The tag names a
+  -- client of the node, not an access: a client takes a late copy of an answer for its next one.
   messages = {
     GET    = { "what is in {object}?", object = 0, tag = 0 },
     PUT    = { "put {value} into {object}", object = 0, tag = 0, value = 0 },
