@@ -5,8 +5,9 @@
  * message to a crashed node counts as sent. Only completed entries count: granted and released. The
  * waiting time is the time from ACQUIRE to GRANTED; a process also waits for the other processes of
  * its node, whose request comes first. The synchronisation delay is the time from a RELEASE to the
- * next GRANTED of the resource, if clients wait for it all this time; a reader does not wait for
- * a reader, and a grant that the node refuses is none. Messages count until the end of the work, see measured_work.h.
+ * next GRANTED of the resource, if clients wait for it all this time; a reader does not wait for a
+ * reader, and a grant that the node refuses is none. Messages count until the end of the work, see
+ * measured_work.h.
  *
  * If clients acquire several resources together, these are one entry, which counts if the client
  * held all of them: it waits until it has the last one, and holds them until it releases the first.
