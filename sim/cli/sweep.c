@@ -282,7 +282,8 @@ static int run_sweep(const sweep_options *o, const display *d)
     sweep_run(o, &s);
     end_display(d);
     int status = sweep_exit_status(&s);
-    if (status != EXIT_USAGE && s.store && s.cells->len > 0 && !d->quiet) {
+    bool is_complete = s.progress.skipped + s.progress.finished == s.progress.total;
+    if ((status != EXIT_USAGE || is_complete) && s.store && s.cells->len > 0 && !d->quiet) {
         fine = print_summary(&s, o, d);
     }
     if (!sweep_close(&s) || !fine) {

@@ -18,6 +18,37 @@ static bool was_stopped(const sweep *s)
     return s->interrupted || s->status != 0;
 }
 
+/* Returns true if --precision needs a value that no run of the cell has (sweep/precision.h). */
+static bool lacks_values(const analysis *a, const sweep_options *o, guint cell)
+{
+    bool has_any = false, lacks_own = false;
+    for (guint i = 0; i < a->metrics->len; i++) {
+        const analysis_metric *m = a->metrics->pdata[i];
+        if (g_strv_contains(sweep_precise_metrics(o), m->kind->name)) {
+            bool has_values = analysis_has_values(&m->cells[cell]);
+            has_any |= has_values;
+            lacks_own |= !has_values && metric_is_own(m->kind);
+        }
+    }
+    return !has_any || lacks_own;
+}
+
+/* Names the first cell that lacks values. */
+static void append_unmeasured(const analysis *a, const sweep_options *o, GString *text)
+{
+    for (guint cell = 0; cell < a->cells->len; cell++) {
+        const analysis_cell *c = a->cells->pdata[cell];
+        if (lacks_values(a, o, cell)) {
+            g_string_append_printf(text, "\nprecision of %g %% not reached: no %s in %u run%s%s%s\n",
+                                   o->precision_ppm / 1e4,
+                                   o->metrics ? "value of a --metric" : "times of clients",
+                                   c->seeds->len, plural_s(c->seeds->len), *c->label ? " of " : "",
+                                   c->label);
+            return;
+        }
+    }
+}
+
 /* --seeds can end before --precision is reached. Names the widest interval. A mean of 0 has no
  * relative width; it is named only if all other means are precise enough. */
 static void append_imprecise(const sweep *s, const analysis *a, const sweep_options *o,
@@ -28,7 +59,11 @@ static void append_imprecise(const sweep *s, const analysis *a, const sweep_opti
     guint worst_cell = 0;
     double width = wanted * 1.000001;
     bool is_zero = false;
-    for (guint i = 0; o->precision_ppm > 0 && !was_stopped(s) && i < a->metrics->len; i++) {
+    if (o->precision_ppm == 0 || was_stopped(s)) {
+        return;
+    }
+    append_unmeasured(a, o, text);
+    for (guint i = 0; i < a->metrics->len; i++) {
         const analysis_metric *m = a->metrics->pdata[i];
         for (guint cell = 0; cell < a->cells->len; cell++) {
             if (!analysis_has_values(&m->cells[cell]) ||

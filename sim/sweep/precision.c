@@ -37,10 +37,9 @@ static bool is_own(const char *name)
 
 bool precision_is_enough(void *context, uint32_t cell, uint64_t count)
 {
-    precision *p = context;
+    const precision *p = context;
     GArray *values = g_array_new(FALSE, FALSE, sizeof(observation));
     bool enough = true, has_values = false;
-    p->looks++;
     for (const char *const *name = p->metrics; enough && *name; name++) {
         g_array_set_size(values, 0);
         read_values(p, cell, count, *name, values);
@@ -49,6 +48,18 @@ bool precision_is_enough(void *context, uint32_t cell, uint64_t count)
         enough = values->len == 0 ? !is_own(*name) : precision_is_reached(mean, p->ppm);
     }
     g_array_free(values, TRUE);
-    p->has_values |= has_values;
-    return enough && (has_values || !p->are_chosen);
+    return enough && has_values;
+}
+
+bool precision_has_values(const precision *p, uint32_t cells)
+{
+    GArray *values = g_array_new(FALSE, FALSE, sizeof(observation));
+    for (uint32_t cell = 0; values->len == 0 && cell < cells; cell++) {
+        for (const char *const *name = p->metrics; *name; name++) {
+            read_values(p, cell, UINT64_MAX, *name, values);
+        }
+    }
+    bool has_values = values->len > 0;
+    g_array_free(values, TRUE);
+    return has_values;
 }

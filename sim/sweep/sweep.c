@@ -185,7 +185,6 @@ static void set_precision(execution *x)
             .work = x->work,
             .cells = (const int64_t *)(const void *)x->sweep->cells->data,
             .metrics = sweep_precise_metrics(x->options),
-            .are_chosen = x->options->metrics != NULL,
             .ppm = x->options->precision_ppm,
         };
         work_in_steps(x->work, precision_is_enough, &x->precision);
@@ -325,11 +324,12 @@ static bool run_all(execution *x)
     return true;
 }
 
-/* Without any value, all cells have ended, but nothing is precise. */
+/* If no run has a value, the metric is wrong. But a system that fails can lack values, too: then
+ * the verdicts determine the status. */
 static void check_precision(execution *x)
 {
-    const precision *p = &x->precision;
-    if (p->looks > 0 && !p->has_values && work_failures(x->work) == 0 && !x->sweep->interrupted) {
+    if (x->options->precision_ppm > 0 && sweep_exit_status(x->sweep) == EXIT_AS_EXPECTED &&
+        !precision_has_values(&x->precision, x->sweep->cells->len)) {
         fail(x->sweep, EXIT_USAGE,
              g_strdup(x->options->metrics
                           ? "--precision: no run has a value of this --metric; choose another one"
