@@ -65,6 +65,16 @@ static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault 
     return is;
 }
 
+int faults_line(const faults *f, uint32_t index)
+{
+    const faults_config *c = &f->config;
+    uint32_t planned = c->fault_count + c->rule_count;
+    return index < c->fault_count ? c->faults[index].line
+           : index < planned
+               ? c->rules[index - c->fault_count].line
+               : g_array_index(f->action_lines, action_line, index - planned).fault.line;
+}
+
 bool faults_missed(const faults *f, const world *w, uint32_t *next, missed_fault *out)
 {
     uint32_t count = f->config.fault_count + f->config.rule_count + f->action_lines->len;

@@ -6,20 +6,46 @@
 #include <sqlite3.h>
 #include <string.h>
 
-enum { LINE, CELLS, FIRST_CELL, MISSED, RUNS, SEED, TEXT }; /* columns of the query */
+/* Columns of the query. FAULTS: how many faults of the line were missed. RANK: 1 for the one that
+ * was missed most often. */
+enum { LINE, CELLS, FIRST_CELL, MISSED, RUNS, SEED, TEXT, NTH, FAULTS, RANK };
+
+#define RANK_MAX 5 /* a loop can make hundreds of faults in one line */
 
 static uint64_t number_at(sqlite3_stmt *row, int column)
 {
     return (uint64_t)sqlite3_column_int64(row, column);
 }
 
+/* "line 7", or "line 7, fault 2" */
+static char *fault_name(sqlite3_stmt *row)
+{
+    uint64_t line = number_at(row, LINE), nth = number_at(row, NTH);
+    return nth == 1 && number_at(row, FAULTS) == 1
+               ? g_strdup_printf("line %" PRIu64, line)
+               : g_strdup_printf("line %" PRIu64 ", fault %" PRIu64, line, nth);
+}
+
+static void add_other_faults(text_table *t, sqlite3_stmt *row)
+{
+    text_table_take(t, g_strdup_printf("line %" PRIu64 ", %" PRIu64 " more", number_at(row, LINE),
+                                       number_at(row, FAULTS) - RANK_MAX));
+    for (int column = 1; column < 4; column++) {
+        text_table_add(t, "-");
+    }
+}
+
 static void add_fault(text_table *t, const analysis *a, sqlite3_stmt *row)
 {
+    if (number_at(row, RANK) > RANK_MAX) {
+        add_other_faults(t, row);
+        return;
+    }
     const analysis_cell *first = a->cells->pdata[number_at(row, FIRST_CELL)];
     uint64_t cells = number_at(row, CELLS), runs = number_at(row, RUNS);
     const char *text = (const char *)sqlite3_column_text(row, TEXT);
     const char *reason = text ? strstr(text, ": ") : NULL;
-    text_table_take(t, g_strdup_printf("line %" PRIu64, number_at(row, LINE)));
+    text_table_take(t, fault_name(row));
     if (cells == 1) {
         text_table_add(t, report_cell_name(first->label));
     } else if (cells == a->cells->len) {
@@ -41,14 +67,23 @@ bool report_append_missed_faults(store *s, const analysis *a, text_table_style s
 {
     static const query_table table = {
         "WITH counts AS ("
-        "  SELECT m.line, l.key AS cell, m.runs AS missed, m.seed, m.text, "
+        "  SELECT m.line, m.nth, l.key AS cell, m.runs AS missed, m.seed, m.text, "
         "         (SELECT count(*) FROM runs r WHERE r.cell = l.value) AS runs "
         "  FROM json_each(?1) l JOIN missed_faults m ON m.cell = l.value), "
+        "totals AS ("
+        "  SELECT *, sum(missed) OVER fault AS total, "
+        "         iif(missed = runs AND sum(missed = runs) OVER fault < json_array_length(?1), "
+        "             cell, NULL) AS own "
+        "  FROM counts WINDOW fault AS (PARTITION BY line, nth)), "
+        "ranks AS ("
+        "  SELECT *, dense_rank() OVER (PARTITION BY line ORDER BY total DESC, nth) AS rank "
+        "  FROM totals), "
         "parts AS ("
-        "  SELECT *, iif(missed = runs AND sum(missed = runs) OVER (PARTITION BY line) < "
-        "                json_array_length(?1), cell, NULL) AS own FROM counts) "
-        "SELECT line, count(*), min(cell), sum(missed), sum(runs), seed, text FROM parts "
-        "GROUP BY line, own ORDER BY sum(missed) < sum(runs), line, own",
+        "  SELECT *, max(rank) OVER (PARTITION BY line) AS faults, "
+        "         rank > " G_STRINGIFY(RANK_MAX) " AS is_other FROM ranks) "
+        "SELECT line, count(*), min(cell), sum(missed), sum(runs), seed, text, nth, faults, rank "
+        "FROM parts GROUP BY line, iif(is_other, 0, nth), iif(is_other, NULL, own) "
+        "ORDER BY is_other, sum(missed) < sum(runs), line, nth, own",
         "llrl",
         {"fault", "cell", "did not happen in runs", "first of these runs", NULL},
         add_fault,
@@ -60,7 +95,8 @@ bool report_append_missed_faults_json(store *s, int64_t cell, GString *out, GErr
 {
     return report_append_cell_query(
         s,
-        "SELECT json_group_array(json_object('line', line, 'runs', runs, 'seed', seed)) "
-        "FROM (SELECT line, runs, seed FROM missed_faults WHERE cell = ?1 ORDER BY line)",
+        "SELECT json_group_array(json(iif(nth = 1, json_remove(fault, '$.nth'), fault))) FROM ("
+        "  SELECT nth, json_object('line', line, 'nth', nth, 'runs', runs, 'seed', seed) AS fault "
+        "  FROM missed_faults WHERE cell = ?1 ORDER BY line, nth)",
         cell, out, error);
 }

@@ -9,7 +9,7 @@
 
 enum {
     SCHEMA_APPLICATION = 0x64617369, /* "dasi"; the command `file` shows it */
-    SCHEMA_VERSION = 11              /* increase it after every change of the tables */
+    SCHEMA_VERSION = 12              /* increase it after every change of the tables */
 };
 
 /* Appends the statements that create everything. */
