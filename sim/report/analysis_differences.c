@@ -119,9 +119,65 @@ static void find_varied(analysis *a)
     g_hash_table_destroy(seen);
 }
 
+/* The same text for "1s" and "1000ms", and for "0" and "0%". */
+static char *values_of(const analysis_cell *c)
+{
+    GString *text = g_string_new(NULL);
+    for (guint i = 0; i < c->parameters->len; i++) {
+        char buffer[32];
+        g_string_append_printf(text, "%s\n", quantity_spelling(c->parameters->pdata[i], buffer));
+    }
+    return g_string_free(text, FALSE);
+}
+
+/* The set of values_of() that several cells have in different spellings. */
+static GHashTable *find_twins(const analysis *a)
+{
+    GHashTable *twins = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    GHashTable *spellings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    for (guint i = 0; i < a->cells->len; i++) {
+        char *values = values_of(a->cells->pdata[i]);
+        char *spelling = analysis_other_parameters(a->cells->pdata[i], NULL);
+        const char *before = g_hash_table_lookup(spellings, values);
+        if (before && !g_str_equal(before, spelling)) {
+            g_hash_table_add(twins, g_strdup(values));
+        }
+        g_hash_table_insert(spellings, values, spelling);
+    }
+    g_hash_table_destroy(spellings);
+    return twins;
+}
+
+/* One sweep can have think=1s and another think=1000ms. Their cells can only be compared if they
+ * have the same text, so each value gets its first spelling. Twins keep theirs: nothing else
+ * distinguishes them. */
+static void unify_spellings(analysis *a)
+{
+    GHashTable *twins = find_twins(a);
+    GHashTable *first = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint i = 0; i < a->cells->len; i++) {
+        const analysis_cell *c = a->cells->pdata[i];
+        char **texts = (char **)c->parameters->pdata, *values = values_of(c), buffer[32];
+        bool is_twin = g_hash_table_contains(twins, values);
+        for (guint k = 0; k + 1 < c->parameters->len; k += 2) {
+            char *key = g_strconcat(texts[k], "=", quantity_spelling(texts[k + 1], buffer), NULL);
+            char *spelling = g_hash_table_lookup(first, key);
+            if (spelling && !is_twin) {
+                g_free(texts[k + 1]);
+                texts[k + 1] = g_strdup(spelling);
+            }
+            g_hash_table_insert(first, key, spelling ? spelling : texts[k + 1]);
+        }
+        g_free(values);
+    }
+    g_hash_table_destroy(first);
+    g_hash_table_destroy(twins);
+}
+
 void analysis_find_differences(analysis *a)
 {
     add_chaos(a);
+    unify_spellings(a);
     add_old_modules(a);
     find_varied(a);
     for (guint i = 0; i < a->cells->len; i++) {
@@ -132,17 +188,6 @@ void analysis_find_differences(analysis *a)
             c->label = g_strdup("defaults");
         }
     }
-}
-
-/* The same text for "1s" and "1000ms", and for "0" and "0%". */
-static char *values_of(const analysis_cell *c)
-{
-    GString *text = g_string_new(NULL);
-    for (guint i = 0; i < c->parameters->len; i++) {
-        char buffer[32];
-        g_string_append_printf(text, "%s\n", quantity_spelling(c->parameters->pdata[i], buffer));
-    }
-    return g_string_free(text, FALSE);
 }
 
 void analysis_explain_equal_cells(const analysis *a, GString *out)
