@@ -89,21 +89,22 @@ typedef struct published {
     GString *rows;
 } published;
 
-/* Rows of x and the value of the formula. */
-static void append_formula(const plot_frame *f, const plot_series *series, const dasim_cost *cost,
+/* Rows of x and the value of the formula. Returns their number. */
+static guint append_formula(const plot_frame *f, const plot_series *series, const dasim_cost *cost,
                            GString *rows, bounds *b)
 {
     bool is_saturated = strcmp(cost->when, "saturated") == 0;
     bool is_isolated = strcmp(cost->when, "isolated") == 0;
     formula *parsed = formula_new(cost->formula, NULL);
-    guint count = series->points->len, third = (count + 2) / 3;
+    guint count = series->points->len, third = MAX((count + 2) / 3, 2); /* a line needs two points */
+    guint added = 0;
     double value;
     for (guint i = 0; parsed && i < count; i++) {
         const plot_point *point = &g_array_index(series->points, plot_point, i);
         const analysis_cell *c = f->analysis->cells->pdata[point->cell];
         /* Over the think time, a system is saturated at the left end, isolated at the right end. */
         bool applies = f->is_over_nodes || !(is_saturated || is_isolated) ||
-                       (is_saturated ? i < third : i >= count - third);
+                       (is_saturated ? i < third : i + third >= count);
         /* A client that waits for one of its resources does not compete for the others. */
         applies &= !is_saturated || c->together == 1;
         if (applies && c->nodes > 0 && formula_value(parsed, c->nodes, 1, 0, &value, NULL)) {
@@ -113,9 +114,11 @@ static void append_formula(const plot_frame *f, const plot_series *series, const
             plot_append(rows, value);
             g_string_append_c(rows, '\n');
             widen(b, value);
+            added++;
         }
     }
     formula_free(parsed);
+    return added;
 }
 
 /* Only numbers of messages: times also depend on delays that the formula does not fix. */
@@ -137,10 +140,9 @@ static GArray *published_costs(const plot_frame *f, const analysis_metric *m, bo
             *series->algorithm ? catalogue_load(f->choice->modules, series->algorithm, NULL) : NULL;
         for (const dasim_cost *cost = a ? a->costs : NULL; cost && cost->metric; cost++) {
             published line = {i + 1, cost->when, g_string_new(NULL)};
-            if (fits(f, cost, m)) {
-                append_formula(f, series, cost, line.rows, b);
-            }
-            if (line.rows->len > 0) {
+            bounds wider = *b;
+            if (fits(f, cost, m) && append_formula(f, series, cost, line.rows, &wider) > 1) {
+                *b = wider;
                 g_array_append_val(all, line);
             } else {
                 g_string_free(line.rows, TRUE);
