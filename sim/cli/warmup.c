@@ -44,6 +44,19 @@ static void append_mean(GString *text, const char *words, estimate e)
     g_string_append_c(text, '\n');
 }
 
+/* The reader sees from the means whether the times grow, fall, or are long only for a while. */
+static void append_change(GString *text, const warm_up_result *r)
+{
+    g_string_append_printf(text,
+                           "  the times do not become stable in these runs\n"
+                           "  means of requests %zu to %zu, in %d equal parts: ",
+                           r->cut + 1, r->requests, WARM_UP_PARTS);
+    for (size_t i = 0; i < WARM_UP_PARTS; i++) {
+        append_duration(text, (int64_t)r->parts[i].value);
+        g_string_append(text, i + 1 < WARM_UP_PARTS ? ", " : "\n");
+    }
+}
+
 static void append_result(const char *file, const grid *g, const warm_up_result *r,
                           const char *early_end, GString *text)
 {
@@ -88,8 +101,8 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
         g_string_append(text, "  the runs are too short, or the times never become stable\n");
         return;
     }
-    if (r->grows) {
-        g_string_append(text, "  the times grow until the end of the runs, so no warm-up helps\n");
+    if (r->changes) {
+        append_change(text, r);
         return;
     }
     append_mean(text, "of all requests", r->all);
@@ -143,7 +156,7 @@ static int find_warm_up(const arguments *a, const grid *g)
         warm_up_find(w, &r);
         append_result(a->words->pdata[0], g, &r, warm_up_early_end(w), text);
         status = !cli_print(text)                 ? EXIT_FILE
-                 : r.cut == r.requests || r.grows ? EXIT_INCONCLUSIVE
+                 : r.cut == r.requests || r.changes ? EXIT_INCONCLUSIVE
                                                   : EXIT_AS_EXPECTED;
         g_string_free(text, TRUE);
     }

@@ -167,18 +167,24 @@ static estimate mean_between(const warm_up *w, size_t first, size_t end)
     return moments_estimate(&m);
 }
 
-/* At least half as long again, and not by chance. */
-static bool is_much_longer(estimate a, estimate b)
+/* The halves of a steady change differ much less than its ends, and MSER-5 does not notice it. With
+ * several runs, the intervals show that even a tenth more is not by chance. */
+static bool is_longer(estimate a, estimate b)
 {
-    return a.value > 1.5 * b.value && (a.runs == 1 || a.low > b.high);
+    return a.runs == 1 ? a.value > 1.5 * b.value : a.value > 1.1 * b.value && a.low > b.high;
 }
 
-/* The halves of a steady increase differ much less than its ends, and MSER-5 does not notice it.
- * With several runs, the intervals show that even a tenth more is not by chance. */
-static bool has_grown(estimate early, estimate late)
+/* Compares the two halves of the requests after the cut. */
+static void find_change(const warm_up *w, warm_up_result *result)
 {
-    return is_much_longer(late, early) ||
-           (late.runs > 1 && late.value > 1.1 * early.value && late.low > early.high);
+    size_t first = result->cut, count = result->requests - first;
+    estimate early = mean_between(w, first, first + count / 2);
+    estimate late = mean_between(w, first + count / 2, first + count);
+    result->changes = is_longer(early, late) || is_longer(late, early);
+    for (size_t i = 0; i < WARM_UP_PARTS; i++) {
+        result->parts[i] = mean_between(w, first + count * i / WARM_UP_PARTS,
+                                        first + count * (i + 1) / WARM_UP_PARTS);
+    }
 }
 
 /* The time by which every run has made its first `cut` requests. Later requests can be at the same
@@ -212,14 +218,10 @@ void warm_up_find(const warm_up *w, warm_up_result *result)
     result->cut = warm_up_length(means, result->requests);
     result->all = mean_from(w, INT64_MIN);
     if (result->cut < result->requests) {
-        size_t middle = (result->cut + result->requests) / 2;
-        estimate early = mean_between(w, result->cut, middle);
-        estimate late = mean_between(w, middle, result->requests);
-        result->grows = has_grown(early, late);
+        find_change(w, result);
         result->until = time_after(w, result->cut);
         result->rest = mean_from(w, result->until);
-        /* MSER-5 does not notice a warm-up that ends in the second half. */
-        if (is_much_longer(early, late) || result->rest.runs < result->runs) {
+        if (result->rest.runs < result->runs) {
             result->cut = result->requests;
         }
     }

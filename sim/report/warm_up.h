@@ -26,6 +26,8 @@ bool warm_up_add_run(warm_up *w, scenario *s, uint64_t seed,
 /* The first run that ended before its workload was complete, and why; NULL: there is none. */
 const char *warm_up_early_end(const warm_up *w);
 
+enum { WARM_UP_PARTS = 4 };
+
 typedef struct warm_up_result {
     size_t runs;
     size_t requests; /* in the run with the fewest */
@@ -34,7 +36,8 @@ typedef struct warm_up_result {
     size_t cut;      /* number of requests to exclude; == requests: too short, or not stable */
     int64_t until;   /* ns: every run has made these requests by then; rounded up to two digits */
     estimate all, rest;       /* mean times, ns: of all requests, and of those from `until` on */
-    bool grows;               /* the times still grow after `cut`, which MSER-5 does not notice */
+    bool changes;             /* the times still change after `cut`, which MSER-5 does not notice */
+    estimate parts[WARM_UP_PARTS]; /* mean times, ns, of equal parts of the requests after `cut` */
     size_t inconclusive;      /* runs with such a verdict, for example because a limit ended them */
     size_t unexpected;        /* runs with a verdict that is not as expected */
     uint64_t unexpected_seed; /* of the first of them */
