@@ -63,6 +63,7 @@ static void take_cell(void *into, guint cell, sqlite3_stmt *row)
     c->algorithm = text_of(row, 6);
     c->limited = (uint64_t)sqlite3_column_int64(row, 7);
     c->together = (uint32_t)sqlite3_column_int64(row, 8);
+    c->has_defaults = sqlite3_column_int(row, 9) != 0;
     c->parameters = g_ptr_array_new_with_free_func(g_free);
     c->seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     c->failed_seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
@@ -242,7 +243,8 @@ _Static_assert(RUN_LIMIT == 1, "select_cells counts the runs with this status");
 static const char select_cells[] =
     "SELECT c.id, c.settings, c.nodes, s.unexpected, s.inconclusive, s.failed, (SELECT algorithm "
     "FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1), "
-    "(SELECT count(*) FROM runs WHERE cell = c.id AND status = 1), c.together "
+    "(SELECT count(*) FROM runs WHERE cell = c.id AND status = 1), c.together, "
+    "(SELECT has_defaults FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1) "
     "FROM cells c JOIN summary s ON s.cell = c.id WHERE c.sweep = ?1 ORDER BY c.id";
 static const char select_set_names[] = "SELECT name FROM parameters WHERE cell = ?1 AND is_set";
 static const char select_parameters[] =

@@ -22,6 +22,7 @@ typedef struct analysis_cell {
      * the results of newer modules. */
     GPtrArray *parameters;
     char *algorithm; /* that the clients use: the top of the stack */
+    bool has_defaults; /* of its parameters, so its published costs apply */
     uint32_t nodes;
     uint32_t together;    /* resources that a client acquires for one entry */
     GArray *seeds;        /* uint64_t, ascending: the runs that have a result */

@@ -98,6 +98,7 @@ void cell_facts_put(GByteArray *out, const cell_facts *facts)
         frame_put_text(out, m->service);
         frame_put_text(out, m->algorithm);
         put_digest(out, m->digest);
+        frame_put_number(out, m->has_defaults);
     }
     put_texts(out, facts->measures);
 }
@@ -126,6 +127,7 @@ bool cell_facts_take(frame *f, cell_facts *facts)
         m.service = g_strdup(frame_take_text(f));
         m.algorithm = g_strdup(frame_take_text(f));
         m.digest = take_digest(f);
+        m.has_defaults = frame_take_number(f) > 0;
         g_array_append_val(facts->modules, m);
     }
     take_texts(f, facts->measures);
@@ -259,6 +261,16 @@ static char *property_names(const scenario *s, bool (*is_wanted)(const property 
     return g_string_free(names, FALSE);
 }
 
+static bool has_defaults(const scenario_layer *layer)
+{
+    const dasim_param *params = layer->algorithm->params;
+    bool all = true;
+    for (size_t i = 0; params && params[i].name; i++) {
+        all &= params[i].unit == DASIM_ID || layer->params[i] == params[i].value;
+    }
+    return all;
+}
+
 static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GError **error)
 {
     bool fine = true;
@@ -284,6 +296,7 @@ static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GErro
     for (uint32_t i = 0; fine && i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->stack[i].algorithm;
         cell_module m = {.service = g_strdup(a->provides), .algorithm = g_strdup(a->name)};
+        m.has_defaults = has_defaults(&s->stack[i]);
         if (s->stack[i].file[0]) {
             fine = module_digest(l, s->stack[i].file, &m.digest, error);
         } else { /* an algorithm of the scenario */

@@ -18,6 +18,7 @@ typedef struct cell_parameter {
 typedef struct cell_module {
     char *service, *algorithm;
     digest_value digest; /* of the module's file */
+    bool has_defaults;   /* all its parameters have their defaults, except the IDs of nodes */
 } cell_module;
 
 /* "0.1.0+1a2b3c4d": the version of dasim, and a checksum of the sources that determine results. */

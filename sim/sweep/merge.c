@@ -39,8 +39,8 @@ static const char names[] =
 static const char rows[] =
     "INSERT OR IGNORE INTO main.parameters SELECT c.ours, name, value, is_set, position "
     "FROM other.parameters p JOIN cell_map c ON c.theirs = p.cell;"
-    "INSERT OR IGNORE INTO main.modules SELECT c.ours, layer, service, algorithm, digest "
-    "FROM other.modules m JOIN cell_map c ON c.theirs = m.cell;"
+    "INSERT OR IGNORE INTO main.modules SELECT c.ours, layer, service, algorithm, digest, "
+    "has_defaults FROM other.modules m JOIN cell_map c ON c.theirs = m.cell;"
     "INSERT INTO main.runs SELECT n.cell, r.seed, %s, hash FROM new_runs n "
     "JOIN other.runs r ON r.cell = n.their_cell AND r.seed = n.seed;"
     "INSERT INTO main.verdicts SELECT n.cell, v.seed, p.ours, verdict, expected, as_expected, "

@@ -42,6 +42,7 @@ static const char tables[] =
     "  service   TEXT NOT NULL,\n"
     "  algorithm TEXT NOT NULL,\n"
     "  digest    BLOB NOT NULL, -- of the module's file\n"
+    "  has_defaults INTEGER NOT NULL, -- 1: no parameter was changed, except IDs of nodes\n"
     "  PRIMARY KEY (cell, layer)\n"
     ") STRICT, WITHOUT ROWID;\n"
     "CREATE TABLE properties ( -- that runs were checked for\n"
@@ -201,7 +202,7 @@ const schema_hash schema_hashes[HASHED_TABLES] = {
          "label, settings, nodes, together, liveness, replaced, "
          "(SELECT rows_hash(name, value, is_set, position) "
          "FROM parameters WHERE cell = cells.id), (SELECT rows_hash(layer, service, algorithm, "
-         "digest) FROM modules WHERE cell = cells.id))",
+         "digest, has_defaults) FROM modules WHERE cell = cells.id))",
          "'the cell ' || label", "id = ?1"},
     [HASHED_FAILURES] = {"failures",
                          "row_hash((SELECT key FROM cells WHERE id = cell), seed, kind, reason)",

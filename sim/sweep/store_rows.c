@@ -92,7 +92,7 @@ static bool add_details(store *s, int64_t cell, const cell_facts *facts, GError 
 {
     static const char parameter_sql[] =
         "INSERT OR IGNORE INTO parameters VALUES (?1, ?2, ?3, ?4, ?5)";
-    static const char module_sql[] = "INSERT OR IGNORE INTO modules VALUES (?1, ?2, ?3, ?4, ?5)";
+    static const char module_sql[] = "INSERT OR IGNORE INTO modules VALUES (?1, ?2, ?3, ?4, ?5, ?6)";
     sqlite3_stmt *add = store_statement(s, parameter_sql);
     bool fine = true;
     sqlite3_bind_int64(add, 1, cell);
@@ -112,6 +112,7 @@ static bool add_details(store *s, int64_t cell, const cell_facts *facts, GError 
         bind_text(add, 3, m->service);
         bind_text(add, 4, m->algorithm);
         bind_digest(add, 5, m->digest);
+        sqlite3_bind_int(add, 6, m->has_defaults);
         fine = store_execute(s, add, error);
     }
     return fine;
