@@ -101,23 +101,28 @@ static void take_seed(void *into, guint cell, sqlite3_stmt *row)
 }
 
 /* The rows of a run follow each other. */
-typedef struct stalled_runs {
-    uint64_t count, last_seed;
-} stalled_runs;
+typedef struct violations {
+    uint64_t stalled, last_seed; /* runs that violate a liveness property, and the last of them */
+    GPtrArray *others;           /* char *: the names of other violated properties */
+} violations;
 
 static void take_violation(void *into, guint cell, sqlite3_stmt *row)
 {
-    stalled_runs *stalled = into;
+    violations *found = into;
     (void)cell;
+    const char *name = (const char *)sqlite3_column_text(row, 0);
     bool is_replaced = sqlite3_column_int(row, 3) > 0;
     const property *violated =
-        is_replaced ? NULL : property_find((const char *)sqlite3_column_text(row, 0));
+        is_replaced ? NULL : property_find(name);
     uint64_t seed = (uint64_t)sqlite3_column_int64(row, 1);
     bool is_liveness = sqlite3_column_int(row, 2) > 0 ||
                        (violated && violated->liveness && !violated->checks_answers);
-    if (is_liveness && (stalled->count == 0 || seed != stalled->last_seed)) {
-        stalled->count++;
-        stalled->last_seed = seed;
+    if (is_liveness && (found->stalled == 0 || seed != found->last_seed)) {
+        found->stalled++;
+        found->last_seed = seed;
+    }
+    if (!is_liveness && !g_ptr_array_find_with_equal_func(found->others, name, g_str_equal, NULL)) {
+        g_ptr_array_add(found->others, g_strdup(name));
     }
 }
 
@@ -259,7 +264,7 @@ static const char select_violations[] =
     "WHERE v.cell = ?1 AND v.verdict = 1 AND (p.name <> 'agreement_on_leader' OR NOT EXISTS ("
     "  SELECT 1 FROM measurements m JOIN metrics k ON k.id = m.metric WHERE m.cell = v.cell "
     "  AND m.seed = v.seed AND k.name = 'not_agreed' AND m.numerator = 0 AND m.denominator > 0)) "
-    "ORDER BY v.seed";
+    "ORDER BY v.seed, p.name";
 static const char select_metrics[] =
     "SELECT k.name, seed, numerator, denominator FROM measurements m "
     "JOIN metrics k ON k.id = m.metric WHERE cell = ?1";
@@ -275,6 +280,7 @@ static void cell_free(void *data)
     g_array_free(c->seeds, TRUE);
     g_array_free(c->failed_seeds, TRUE);
     g_free(c->algorithm);
+    g_free(c->violated);
     g_free(c->label);
     g_free(c->settings);
     g_free(c);
@@ -330,13 +336,18 @@ static bool read_cells(store *s, analysis *a, GError **error)
     }
     for (guint i = 0; fine && i < a->cells->len; i++) {
         analysis_cell *c = a->cells->pdata[i];
-        stalled_runs stalled = {0};
+        violations found = {.others = g_ptr_array_new_with_free_func(g_free)};
         fine = each_row(s, &r, i, select_parameters, c->id, take_parameter, error) &&
                each_row(s, c->seeds, i, select_seeds, c->id, take_seed, error) &&
                each_row(s, c->failed_seeds, i, select_failed, c->id, take_seed, error) &&
-               each_row(s, &stalled, i, select_violations, c->id, take_violation, error);
+               each_row(s, &found, i, select_violations, c->id, take_violation, error);
         g_array_sort(c->seeds, ascending);
-        c->stalled = stalled.count;
+        c->stalled = found.stalled;
+        if (found.others->len > 0) {
+            g_ptr_array_add(found.others, NULL);
+            c->violated = g_strjoinv(", ", (char **)found.others->pdata);
+        }
+        g_ptr_array_free(found.others, TRUE);
     }
     g_hash_table_destroy(r.set);
     return fine;

@@ -32,6 +32,9 @@ typedef struct analysis_cell {
      * wait forever. What never ended is in no mean, so the fewer requests were granted, the shorter
      * the waiting times can seem. */
     uint64_t stalled;
+    /* The other properties that a run violates, expected or not: "mutual_exclusion, bounded_bypass".
+     * NULL: none. */
+    char *violated;
     uint64_t limited;                   /* runs that a limit has ended, for example `events` */
     uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
     uint64_t unanswered;                /* runs that have left a request without an answer */

@@ -469,8 +469,22 @@ void report_explain_pairs(GString *out)
         "the means.\n");
 }
 
+static void explain_violated(const analysis *a, GString *out)
+{
+    for (guint i = 0; i < a->cells->len; i++) {
+        const analysis_cell *c = a->cells->pdata[i];
+        if (c->violated && !analysis_excluded(c, NULL)) {
+            g_string_append(out, "\nviolates: the cell takes part, because the scenario allows this "
+                                 "violation. It may be the best\njust because it does not keep "
+                                 "the property.\n");
+            return;
+        }
+    }
+}
+
 void report_explain_missing(const analysis *a, GString *out)
 {
+    explain_violated(a, out);
     if (report_has_excluded(a, "failed")) {
         g_string_append(out,
                         "\nfailed: cells with failed runs take no part in comparisons, because "
@@ -501,7 +515,13 @@ static void add_compared_value(text_table *t, const analysis *a, const analysis_
         return;
     }
     char *value = mean_text(a, m, cell, mean, unit);
-    const char *excluded = analysis_excluded(a->cells->pdata[cell], m);
+    const analysis_cell *c = a->cells->pdata[cell];
+    const char *excluded = analysis_excluded(c, m);
+    if (excluded == NULL && c->violated) {
+        char *marked = g_strconcat(value, " violates ", c->violated, NULL);
+        g_free(value);
+        value = marked;
+    }
     if (excluded && g_str_has_suffix(value, excluded)) { /* "7.6, 19 % unanswered" */
         excluded = NULL;
     }
