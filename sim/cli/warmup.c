@@ -155,9 +155,9 @@ static int find_warm_up(const arguments *a, const grid *g)
         GString *text = g_string_new(NULL);
         warm_up_find(w, &r);
         append_result(a->words->pdata[0], g, &r, warm_up_early_end(w), text);
-        status = !cli_print(text)                 ? EXIT_FILE
+        status = !cli_print(text)                   ? EXIT_FILE
                  : r.cut == r.requests || r.changes ? EXIT_INCONCLUSIVE
-                                                  : EXIT_AS_EXPECTED;
+                                                    : EXIT_AS_EXPECTED;
         g_string_free(text, TRUE);
     }
     warm_up_free(w);

@@ -112,8 +112,7 @@ static void take_violation(void *into, guint cell, sqlite3_stmt *row)
     (void)cell;
     const char *name = (const char *)sqlite3_column_text(row, 0);
     bool is_replaced = sqlite3_column_int(row, 3) > 0;
-    const property *violated =
-        is_replaced ? NULL : property_find(name);
+    const property *violated = is_replaced ? NULL : property_find(name);
     uint64_t seed = (uint64_t)sqlite3_column_int64(row, 1);
     bool is_liveness = sqlite3_column_int(row, 2) > 0 ||
                        (violated && violated->liveness && !violated->checks_answers);

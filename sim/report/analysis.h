@@ -21,7 +21,7 @@ typedef struct analysis_cell {
      * ANALYSIS_CHAOS has the value of this option, ANALYSIS_MODULES is "old" if a later cell has
      * the results of newer modules. */
     GPtrArray *parameters;
-    char *algorithm; /* that the clients use: the top of the stack */
+    char *algorithm;   /* that the clients use: the top of the stack */
     bool has_defaults; /* of its parameters, so its published costs apply */
     uint32_t nodes;
     uint32_t together;    /* resources that a client acquires for one entry */

@@ -80,10 +80,12 @@ bool report_append_missed_faults(store *s, const analysis *a, text_table_style s
         "  FROM totals), "
         "parts AS ("
         "  SELECT *, max(rank) OVER (PARTITION BY line) AS faults, "
-        "         rank > " G_STRINGIFY(RANK_MAX) " AS is_other FROM ranks) "
-        "SELECT line, count(*), min(cell), sum(missed), sum(runs), seed, text, nth, faults, rank "
-        "FROM parts GROUP BY line, iif(is_other, 0, nth), iif(is_other, NULL, own) "
-        "ORDER BY is_other, sum(missed) < sum(runs), line, nth, own",
+        "         rank > " G_STRINGIFY(
+            RANK_MAX) " AS is_other FROM ranks) "
+                      "SELECT line, count(*), min(cell), sum(missed), sum(runs), seed, text, nth, "
+                      "faults, rank "
+                      "FROM parts GROUP BY line, iif(is_other, 0, nth), iif(is_other, NULL, own) "
+                      "ORDER BY is_other, sum(missed) < sum(runs), line, nth, own",
         "llrl",
         {"fault", "cell", "did not happen in runs", "first of these runs", NULL},
         add_fault,

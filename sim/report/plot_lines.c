@@ -91,12 +91,13 @@ typedef struct published {
 
 /* Rows of x and the value of the formula. Returns their number. */
 static guint append_formula(const plot_frame *f, const plot_series *series, const dasim_cost *cost,
-                           GString *rows, bounds *b)
+                            GString *rows, bounds *b)
 {
     bool is_saturated = strcmp(cost->when, "saturated") == 0;
     bool is_isolated = strcmp(cost->when, "isolated") == 0;
     formula *parsed = formula_new(cost->formula, NULL);
-    guint count = series->points->len, third = MAX((count + 2) / 3, 2); /* a line needs two points */
+    guint count = series->points->len,
+          third = MAX((count + 2) / 3, 2); /* a line needs two points */
     guint added = 0;
     double value;
     for (guint i = 0; parsed && i < count; i++) {

@@ -39,7 +39,8 @@ static void append_unmeasured(const analysis *a, const sweep_options *o, GString
     for (guint cell = 0; cell < a->cells->len; cell++) {
         const analysis_cell *c = a->cells->pdata[cell];
         if (lacks_values(a, o, cell)) {
-            g_string_append_printf(text, "\nprecision of %g %% not reached: no %s in %u run%s%s%s\n",
+            g_string_append_printf(text,
+                                   "\nprecision of %g %% not reached: no %s in %u run%s%s%s\n",
                                    o->precision_ppm / 1e4,
                                    o->metrics ? "value of a --metric" : "times of clients",
                                    c->seeds->len, plural_s(c->seeds->len), *c->label ? " of " : "",

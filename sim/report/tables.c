@@ -474,9 +474,10 @@ static void explain_violated(const analysis *a, GString *out)
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];
         if (c->violated && !analysis_excluded(c, NULL)) {
-            g_string_append(out, "\nviolates: the cell takes part, because the scenario allows this "
-                                 "violation. It may be the best\njust because it does not keep "
-                                 "the property.\n");
+            g_string_append(out,
+                            "\nviolates: the cell takes part, because the scenario allows this "
+                            "violation. It may be the best\njust because it does not keep "
+                            "the property.\n");
             return;
         }
     }

@@ -35,8 +35,8 @@ typedef struct warm_up_result {
     size_t most;     /* requests in the run with the most */
     size_t cut;      /* number of requests to exclude; == requests: too short, or not stable */
     int64_t until;   /* ns: every run has made these requests by then; rounded up to two digits */
-    estimate all, rest;       /* mean times, ns: of all requests, and of those from `until` on */
-    bool changes;             /* the times still change after `cut`, which MSER-5 does not notice */
+    estimate all, rest; /* mean times, ns: of all requests, and of those from `until` on */
+    bool changes;       /* the times still change after `cut`, which MSER-5 does not notice */
     estimate parts[WARM_UP_PARTS]; /* mean times, ns, of equal parts of the requests after `cut` */
     size_t inconclusive;      /* runs with such a verdict, for example because a limit ended them */
     size_t unexpected;        /* runs with a verdict that is not as expected */

@@ -92,7 +92,8 @@ static bool add_details(store *s, int64_t cell, const cell_facts *facts, GError 
 {
     static const char parameter_sql[] =
         "INSERT OR IGNORE INTO parameters VALUES (?1, ?2, ?3, ?4, ?5)";
-    static const char module_sql[] = "INSERT OR IGNORE INTO modules VALUES (?1, ?2, ?3, ?4, ?5, ?6)";
+    static const char module_sql[] =
+        "INSERT OR IGNORE INTO modules VALUES (?1, ?2, ?3, ?4, ?5, ?6)";
     sqlite3_stmt *add = store_statement(s, parameter_sql);
     bool fine = true;
     sqlite3_bind_int64(add, 1, cell);
