@@ -254,7 +254,7 @@ typedef struct missed_fault {
 
 /* Finds the next one. Begin with *next = 0. */
 bool faults_missed(const faults *f, const world *w, uint32_t *next, missed_fault *out);
-/* The line of a fault, missed or not. The one that faults_missed() has found has index *next - 1. */
+/* The line of any fault. The fault that faults_missed() has found has the index *next - 1. */
 int faults_line(const faults *f, uint32_t index);
 
 /* Performs an action now, for callbacks of the scenario. Only from on_post() or on_alarm() of a

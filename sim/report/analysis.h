@@ -32,7 +32,7 @@ typedef struct analysis_cell {
      * wait forever. What never ended is in no mean, so the fewer requests were granted, the shorter
      * the waiting times can seem. */
     uint64_t stalled;
-    /* The other properties that a run violates, expected or not: "mutual_exclusion, bounded_bypass".
+    /* The other properties that a run violates, expected or not, with commas between them.
      * NULL: none. */
     char *violated;
     uint64_t limited;                   /* runs that a limit has ended, for example `events` */
