@@ -21,7 +21,8 @@ typedef struct analysis_cell {
      * ANALYSIS_CHAOS has the value of this option, ANALYSIS_MODULES is "old" if a later cell has
      * the results of newer modules. */
     GPtrArray *parameters;
-    char *algorithm; /* that the clients use: the top of the stack */
+    char *algorithm;   /* that the clients use: the top of the stack */
+    bool has_defaults; /* of its parameters, so its published costs apply */
     uint32_t nodes;
     uint32_t together;    /* resources that a client acquires for one entry */
     GArray *seeds;        /* uint64_t, ascending: the runs that have a result */
@@ -31,6 +32,9 @@ typedef struct analysis_cell {
      * wait forever. What never ended is in no mean, so the fewer requests were granted, the shorter
      * the waiting times can seem. */
     uint64_t stalled;
+    /* The other properties that a run violates, expected or not, with commas between them.
+     * NULL: none. */
+    char *violated;
     uint64_t limited;                   /* runs that a limit has ended, for example `events` */
     uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
     uint64_t unanswered;                /* runs that have left a request without an answer */

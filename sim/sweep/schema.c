@@ -42,6 +42,7 @@ static const char tables[] =
     "  service   TEXT NOT NULL,\n"
     "  algorithm TEXT NOT NULL,\n"
     "  digest    BLOB NOT NULL, -- of the module's file\n"
+    "  has_defaults INTEGER NOT NULL, -- 1: no parameter was changed, except IDs of nodes\n"
     "  PRIMARY KEY (cell, layer)\n"
     ") STRICT, WITHOUT ROWID;\n"
     "CREATE TABLE properties ( -- that runs were checked for\n"
@@ -154,12 +155,13 @@ static const char views[] =
     "         min(CASE WHEN k.type <> 'null' THEN r.seed END) AS seed\n"
     "  FROM runs r JOIN cells c ON c.id = r.cell, json_each(r.reached) k\n"
     "  GROUP BY r.cell, k.key;\n"
-    "CREATE VIEW missed_faults AS -- runs without a fault of this line, and the first of them\n"
-    "  SELECT c.sweep, r.cell, c.label, l.value AS line, count(DISTINCT r.seed) AS runs,\n"
-    "         min(r.seed) AS seed, t.value AS text\n"
+    "CREATE VIEW missed_faults AS -- runs without the nth fault of a line, and the first of them\n"
+    "  SELECT c.sweep, r.cell, c.label, l.value AS line, ifnull(n.value, 1) AS nth,\n"
+    "         count(*) AS runs, min(r.seed) AS seed, t.value AS text\n"
     "  FROM runs r JOIN cells c ON c.id = r.cell, json_each(r.missed_faults) k,\n"
     "       json_each(k.value, '$.line') l, json_each(k.value, '$.text') t\n"
-    "  GROUP BY r.cell, l.value;\n"
+    "       LEFT JOIN json_each(k.value, '$.nth') n\n"
+    "  GROUP BY r.cell, l.value, n.value;\n"
     "CREATE VIEW remarks AS -- runs whose remarks differ only in numbers, and the first of them\n"
     "  SELECT c.sweep, r.cell, c.label, k.value AS kind, l.value AS remark_label,\n"
     "         count(DISTINCT r.seed) AS runs, min(r.seed) AS seed, t.value AS text,\n"
@@ -200,7 +202,7 @@ const schema_hash schema_hashes[HASHED_TABLES] = {
          "label, settings, nodes, together, liveness, replaced, "
          "(SELECT rows_hash(name, value, is_set, position) "
          "FROM parameters WHERE cell = cells.id), (SELECT rows_hash(layer, service, algorithm, "
-         "digest) FROM modules WHERE cell = cells.id))",
+         "digest, has_defaults) FROM modules WHERE cell = cells.id))",
          "'the cell ' || label", "id = ?1"},
     [HASHED_FAILURES] = {"failures",
                          "row_hash((SELECT key FROM cells WHERE id = cell), seed, kind, reason)",
