@@ -296,9 +296,8 @@ void world_end_quality(world *w, uint32_t id)
 
 uint32_t link_certain_faults(const link_quality *q)
 {
-    bool has_bursts = q->burst.enter > 0;
-    bool bursts_lose_all = has_bursts && q->burst.loss == UINT64_MAX;
-    return (q->loss == UINT64_MAX && has_bursts == bursts_lose_all ? LINK_BIT(LINK_LOSS) : 0) |
+    bool bursts_lose_all = q->burst.enter > 0 && q->burst.loss == UINT64_MAX;
+    return (q->loss == UINT64_MAX ? LINK_BIT(LINK_LOSS) : 0) |
            (bursts_lose_all && q->burst.leave == 0 ? LINK_BIT(LINK_BURST) : 0) |
            (q->corrupt == UINT64_MAX ? LINK_BIT(LINK_CORRUPT) : 0);
 }

@@ -169,13 +169,14 @@ static bool is_lost(const transmission *t)
 {
     const link_quality *quality = &t->rule->quality;
     uint64_t probability = quality->loss;
-    if (has(t, LINK_BURST)) {
+    bool has_bursts = has(t, LINK_BURST) && probability < UINT64_MAX; /* a total loss is total */
+    if (has_bursts) {
         bool *bad = &t->pair->in_burst;
         *bad ^= happens(t, PURPOSE_BURST, *bad ? quality->burst.leave : quality->burst.enter);
         probability = *bad ? quality->burst.loss : quality->loss;
     }
     return strikes(t, PURPOSE_LOSS, probability,
-                   has(t, LINK_BURST) || (probability > 0 && probability < UINT64_MAX));
+                   has_bursts || (probability > 0 && probability < UINT64_MAX));
 }
 
 /* Limited rates: sets the time at which the last byte leaves the sender. If a queue is full,

@@ -473,7 +473,12 @@ Test (settle, a_loss_that_is_certain_and_has_no_end_stays) {
     expect_termination("at(0, set_links { corrupt = '100%' })", VERDICT_VIOLATED);
     expect_termination(BURST("leave = 0, loss = '100%' }"), VERDICT_VIOLATED);
     expect_termination(BURST("leave = '1%', loss = '100%' }"), VERDICT_HOLDS);
-    expect_termination(BURST("leave = '1%', loss = '99%' }, loss = '100%'"), VERDICT_HOLDS);
+    expect_termination(BURST("leave = '1%', loss = '99%' }, loss = '99%'"), VERDICT_HOLDS);
+}
+
+Test (settle, a_burst_neither_interrupts_nor_ends_a_total_loss) {
+    expect_termination(BURST("leave = '1%', loss = '99%' }, loss = '100%'"), VERDICT_VIOLATED);
+    expect_termination(BURST("leave = '1%', loss = 0 }, loss = '100%'"), VERDICT_VIOLATED);
 }
 
 #define PAUSED "at(0, pause(1), pause(2), pause(3)), "
