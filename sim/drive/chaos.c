@@ -192,21 +192,28 @@ static uint64_t crashes_left(const world_config *config, const GArray *planned)
     return left;
 }
 
+/* The time of slow() replaces `service_time`, so it must not be shorter. */
+static int64_t slow_time(drawn d, const world_config *config)
+{
+    return MAX(d.amount / 10, distribution_sample(&config->service_time, UINT64_MAX / 100 * 99));
+}
+
 /* A fault that repeats, each time with a random node or link. */
-static void add_repeated(uint32_t kind, drawn d, int64_t end, uint64_t times, GArray *out)
+static void add_repeated(uint32_t kind, drawn d, int64_t end, const world_config *config,
+                         GArray *out)
 {
     fault f = {.trigger = TRIGGER_EVERY,
                .until = end,
                .draw_first = true,
                .in_handlers = d.in_handlers,
-               .times = times,
+               .times = d.is_counted ? crashes_left(config, out) : UINT64_MAX,
                .every = {DISTRIBUTION_EXPONENTIAL, d.every, 0, 1, INT64_MAX, NULL}};
     f.action = (action){.kind = actions[kind],
                         .who.kind = TARGET_RANDOM,
                         .whom.kind = TARGET_RANDOM,
                         .lasts = d.lasts,
                         .tests_disk = d.tests_disk,
-                        .amount = kind == CHAOS_SLOW ? d.amount / 10 : 0};
+                        .amount = kind == CHAOS_SLOW ? slow_time(d, config) : 0};
     g_array_append_val(out, f);
 }
 
@@ -255,39 +262,6 @@ static GArray *own_settings(link_key_id key, const network_config *network, cons
     return settings;
 }
 
-static uint64_t probability_in(const link_quality *q, link_key_id key)
-{
-    return key == LINK_LOSS        ? q->loss
-           : key == LINK_DUPLICATE ? q->duplicate
-                                   : q->reorder.probability;
-}
-
-/* Losses, duplicates or reordering until `end`. Faults must not make a link better, so each link
- * keeps its own probability if that is higher. */
-static void add_chance(link_key_id key, drawn d, int64_t end, const network_config *network,
-                       GArray *out)
-{
-    const uint64_t p = probability_of_ppb(d.ratio);
-    const link_quality faulty = {.loss = p,
-                                 .duplicate = p,
-                                 .reorder = {p,
-                                             {DISTRIBUTION_EXPONENTIAL, d.lasts, 0, 0, INT64_MAX,
-                                              NULL}}};
-    GArray *settings = own_settings(key, network, out);
-    bool has_higher = false;
-    for (guint i = 0; i < settings->len; i++) {
-        action links = g_array_index(settings, action, i);
-        bool is_higher = probability_in(&links.quality, key) > p;
-        links.quality = is_higher ? links.quality : faulty;
-        has_higher |= is_higher;
-        if (i == 0 || has_higher) {
-            links.lasts = links.lasts > 0 ? MIN(links.lasts, end) : end;
-            add_quality(&links, key, out);
-        }
-    }
-    g_array_free(settings, TRUE);
-}
-
 /* Raises the minimum of `faulty` until none of its quantiles is below that of `own`. Returns false
  * if `own` has longer delays in its upper half: a minimum there would hide their variation. */
 static bool raise_above(distribution *faulty, const distribution *own)
@@ -304,6 +278,60 @@ static bool raise_above(distribution *faulty, const distribution *own)
            distribution_sample(faulty, UINT64_MAX) >= distribution_sample(own, UINT64_MAX);
 }
 
+/* Replaces `own` by `faulty`, raised so that it is not shorter. Returns false if `own` is worse;
+ * then it stays, unless it is a table: dasim shrink could not write a fault that restores one. */
+static bool lengthen(distribution *own, distribution faulty)
+{
+    bool is_longer = raise_above(&faulty, own);
+    if (is_longer) {
+        *own = faulty;
+    } else if (own->kind == DISTRIBUTION_EMPIRICAL) {
+        faulty.min = distribution_sample(own, UINT64_MAX);
+        *own = faulty;
+    }
+    return is_longer;
+}
+
+static uint64_t probability_in(const link_quality *q, link_key_id key)
+{
+    return key == LINK_LOSS        ? q->loss
+           : key == LINK_DUPLICATE ? q->duplicate
+                                   : q->reorder.probability;
+}
+
+/* Losses, duplicates or reordering until `end`. Faults must not make a link better, so each link
+ * keeps its own probability if that is higher, and holds messages back at least as long as
+ * before. */
+static void add_chance(link_key_id key, drawn d, int64_t end, const network_config *network,
+                       GArray *out)
+{
+    const uint64_t p = probability_of_ppb(d.ratio);
+    const link_quality faulty = {.loss = p,
+                                 .duplicate = p,
+                                 .reorder = {p,
+                                             {DISTRIBUTION_EXPONENTIAL, d.lasts, 0, 0, INT64_MAX,
+                                              NULL}}};
+    GArray *settings = own_settings(key, network, out);
+    bool has_own = false;
+    for (guint i = 0; i < settings->len; i++) {
+        action links = g_array_index(settings, action, i);
+        const uint64_t own = probability_in(&links.quality, key);
+        const bool reorders = key == LINK_REORDER && own > 0;
+        if (own <= p && reorders) {
+            links.quality.reorder.probability = p;
+            lengthen(&links.quality.reorder.by, faulty.reorder.by);
+        } else if (own <= p) {
+            links.quality = faulty;
+        }
+        has_own |= own > p || reorders;
+        if (i == 0 || has_own) {
+            links.lasts = links.lasts > 0 ? MIN(links.lasts, end) : end;
+            add_quality(&links, key, out);
+        }
+    }
+    g_array_free(settings, TRUE);
+}
+
 /* Longer delays, for ever. A link keeps its own if they are worse. */
 static void add_delays(drawn d, const network_config *network, GArray *out)
 {
@@ -312,14 +340,7 @@ static void add_delays(drawn d, const network_config *network, GArray *out)
     for (guint i = 0; i < settings->len; i++) {
         action links = g_array_index(settings, action, i);
         distribution faulty = {DISTRIBUTION_EXPONENTIAL, d.amount / 10, 0, 0, INT64_MAX, NULL};
-        if (raise_above(&faulty, &links.quality.delay)) {
-            links.quality.delay = faulty;
-            has_changes = true;
-        } else if (links.quality.delay.kind == DISTRIBUTION_EMPIRICAL) {
-            /* dasim shrink could not write a fault that restores a table */
-            faulty.min = distribution_sample(&links.quality.delay, UINT64_MAX);
-            links.quality.delay = faulty;
-        }
+        has_changes |= lengthen(&links.quality.delay, faulty);
         if (has_changes) {
             add_quality(&links, LINK_LATENCY, out);
         }
@@ -358,26 +379,41 @@ uint32_t chaos_on(uint32_t kinds, uint64_t seed)
     return on;
 }
 
-void chaos_draw(uint32_t kinds, uint64_t seed, const world_config *config, GArray *out)
+static void add_kind(uint32_t kind, drawn d, uint64_t seed, const world_config *config, GArray *out)
 {
     static const link_key_id keys[] = {[CHAOS_LOSS] = LINK_LOSS,
                                        [CHAOS_DUPLICATE] = LINK_DUPLICATE,
                                        [CHAOS_REORDER] = LINK_REORDER};
     int64_t end = draw_end(seed);
-    uint32_t on = chaos_on(kinds, seed);
+    if (kind < CHAOS_LOSS) {
+        add_repeated(kind, d, end, config, out);
+    } else if (kind == CHAOS_DRIFT) {
+        add_drifts(seed, end, out);
+    } else if (kind == CHAOS_DELAY) {
+        add_delays(d, &config->network, out);
+    } else {
+        add_chance(keys[kind], d, end, &config->network, out);
+    }
+}
+
+/* The times and targets of a fault depend on its index. So the faults of a kind keep the index that
+ * they have in the run with all kinds, if they occur there. */
+void chaos_draw(uint32_t kinds, uint64_t seed, const world_config *config, GArray *out)
+{
+    const uint32_t on = chaos_on(kinds, seed), with_all = chaos_on(CHAOS_ALL, seed);
+    const uint32_t counted = on & with_all ? with_all : on;
+    uint32_t omitted = 0;
     for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
-        drawn d = draw_kind(kinds, seed, kind);
-        if (!(on >> kind & 1)) {
-            continue;
+        const guint first = out->len;
+        if (counted >> kind & 1) {
+            add_kind(kind, draw_kind(kinds, seed, kind), seed, config, out);
         }
-        if (kind < CHAOS_LOSS) {
-            add_repeated(kind, d, end, d.is_counted ? crashes_left(config, out) : UINT64_MAX, out);
-        } else if (kind == CHAOS_DRIFT) {
-            add_drifts(seed, end, out);
-        } else if (kind == CHAOS_DELAY) {
-            add_delays(d, &config->network, out);
-        } else {
-            add_chance(keys[kind], d, end, &config->network, out);
+        if (!(on >> kind & 1)) {
+            omitted += out->len - first;
+            g_array_set_size(out, first);
+        } else if (out->len > first) {
+            g_array_index(out, fault, first).omitted_before = omitted;
+            omitted = 0;
         }
     }
 }

@@ -253,12 +253,16 @@ static bool sort_by_kind(faults *f)
 
 static void number_faults(faults *f)
 {
-    uint32_t count = f->config.fault_count, next = 0;
+    uint32_t count = f->config.fault_count, omitted = 0, next = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        omitted += f->config.faults[i].omitted_before;
+    }
     f->numbers = g_new(uint32_t, count + 1u);
-    f->with_number = g_new(uint32_t, count + 1u);
+    f->with_number = g_new(uint32_t, count + omitted + 1u);
     for (int calls = 0; calls < 2; calls++) {
         for (uint32_t i = 0; i < count; i++) {
             if ((f->config.faults[i].action.kind == ACTION_CALL) == calls) {
+                next += f->config.faults[i].omitted_before;
                 f->numbers[i] = next;
                 f->with_number[next++] = i;
             }

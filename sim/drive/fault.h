@@ -120,6 +120,9 @@ typedef struct fault {
     /* Only for the crashes of drive/chaos.h: until `until`, a node also tries to crash within a
      * handler, at one of so many instants at which it is active. 0: never. */
     uint32_t in_handlers;
+    /* Only for drive/chaos.h: so many faults before this one were left out. It has the random draws
+     * that it would have with them. */
+    uint32_t omitted_before;
     int line; /* in the scenario, for messages */
 } fault;
 

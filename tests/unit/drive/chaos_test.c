@@ -124,6 +124,29 @@ Test (chaos, the_draws_of_a_kind_do_not_depend_on_the_others) {
     }
 }
 
+Test (chaos, a_slow_node_is_not_faster_than_its_service_time) {
+    const world_config config = {.service_time = {DISTRIBUTION_FIXED, 20000000, .max = INT64_MAX}};
+    for (uint64_t seed = 1; seed <= 50; seed++) {
+        GArray *out = g_array_new(FALSE, FALSE, sizeof(fault));
+        chaos_draw(1u << CHAOS_SLOW, seed, &config, out);
+        cr_expect_geq(g_array_index(out, fault, 0).action.amount, config.service_time.a);
+        g_array_free(out, TRUE);
+    }
+}
+
+Test (chaos, a_link_holds_messages_back_as_often_and_as_long_as_before) {
+    const link_reorder own = {UINT64_MAX / 100, {DISTRIBUTION_FIXED, 5000000000, .max = INT64_MAX}};
+    const world_config config = {.network.usual.reorder = own};
+    for (uint64_t seed = 1; seed <= 50; seed++) {
+        GArray *out = g_array_new(FALSE, FALSE, sizeof(fault));
+        chaos_draw(1u << CHAOS_REORDER, seed, &config, out);
+        const link_reorder *faulty = &g_array_index(out, fault, 0).action.quality.reorder;
+        cr_expect_geq(faulty->probability, own.probability);
+        cr_expect_geq(distribution_sample(&faulty->by, 0), own.by.a);
+        g_array_free(out, TRUE);
+    }
+}
+
 Test (chaos, the_text_has_durations_with_fitting_units) {
     for (uint64_t seed = 1; seed <= 100; seed++) {
         char *words = chaos_words(CHAOS_ALL, seed);
