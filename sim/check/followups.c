@@ -18,7 +18,8 @@ typedef struct recent_record {
     request_id request;
     uint32_t component;
     bool is_request;
-    bool is_delayed; /* a timer was in between */
+    bool is_delayed;  /* a timer was in between */
+    bool has_arrived; /* a message, or one of its copies */
 } recent_record;
 
 /* The last messages that arrived or timers that expired because of a request, and after which their
@@ -81,7 +82,8 @@ static request_id request_before(const followups *f, uint64_t number)
 
 static void remember(followups *f, const record *r)
 {
-    const recent_record *cause = &f->recent[r->cause % RECENT];
+    recent_record *cause = &f->recent[r->cause % RECENT];
+    cause->has_arrived |= r->kind == RECORD_RECEIVE && cause->number == r->cause;
     bool is_request = r->kind == RECORD_REQUEST;
     bool is_first = is_request && (cause->number != r->cause || !cause->is_request ||
                                    cause->component <= r->component);
@@ -94,7 +96,7 @@ static void remember(followups *f, const record *r)
         is_delayed = true;
     }
     f->recent[r->number % RECENT] =
-        (recent_record){r->number, request, r->component, is_request, is_delayed};
+        (recent_record){r->number, request, r->component, is_request, is_delayed, false};
 }
 
 static uint64_t key_of(request_id request)
@@ -183,6 +185,13 @@ request_id followups_request(followups *f, uint64_t number)
 {
     followups_evaluate(f);
     return request_before(f, number);
+}
+
+bool followups_has_arrived(followups *f, uint64_t send)
+{
+    followups_evaluate(f);
+    const recent_record *r = &f->recent[send % RECENT];
+    return r->number == send && r->has_arrived;
 }
 
 uint64_t followups_last_message(followups *f, uint32_t node)

@@ -53,6 +53,8 @@ void followups_evaluate(followups *f);
 
 /* The request that led to one of the latest records. */
 request_id followups_request(followups *f, uint64_t number);
+/* Has a copy of the message with this SEND arrived? False if the SEND is too old. */
+bool followups_has_arrived(followups *f, uint64_t send);
 /* The record of the last message that the node sent or was sent; 0: none. */
 uint64_t followups_last_message(followups *f, uint32_t node);
 /* The last message or timer because of the request, if its node then sent nothing. It has no body.

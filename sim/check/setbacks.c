@@ -138,19 +138,32 @@ COLD static void on_fault(setbacks *s, const record *r)
         s->partition = r->reason == REASON_PARTITION ? r->number : s->partition;
     } else if (r->kind != RECORD_LOST) {
         on_stop(s, r);
-    } else if (s->below >> r->component & 1) {
+    } else if (s->below >> r->component & 1 && !followups_has_arrived(s->followups, r->cause)) {
         on_lost(s, r);
     }
 }
 
-/* The message can replace lost ones that were sent before it. */
+/* If this message was among the lost ones, only a copy of it was lost. */
+static void forget_copy(setbacks *s, const setback *loss, const record *arrival)
+{
+    const setback *first = map_find(&s->first_losses, loss->fault);
+    if (first && first->record.cause == arrival->cause) {
+        map_take(&s->first_losses, loss->fault, NULL);
+    }
+}
+
+/* The message can replace its own copies, and lost messages that were sent before it. */
 static NOINLINE void on_receive_after_loss(setbacks *s, const record *r)
 {
     uint64_t way = way_of(s, r, r->peer, r->node);
     losses *lost = map_find(&s->lost, way);
-    if (lost && r->cause > lost->last.record.cause) { /* the causes are the records SEND */
+    if (lost) {
+        forget_copy(s, &lost->first, r);
+        forget_copy(s, &lost->last, r);
+    }
+    if (lost && r->cause >= lost->last.record.cause) { /* the causes are the records SEND */
         map_take(&s->lost, way, NULL);
-    } else if (lost && r->cause > lost->first.record.cause) {
+    } else if (lost && r->cause >= lost->first.record.cause) {
         *lost = (losses){.first = lost->last, .last = lost->last};
     }
     followups_add(s->followups, r);

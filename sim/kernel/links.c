@@ -155,6 +155,30 @@ const record *world_first_duplicate(const world *w, uint32_t component)
     return &w->duplicates[component];
 }
 
+/* The last messages that were duplicated. The low bits of the number of the SEND are the slot. */
+enum { COPIED_KEPT = 1 << 12 };
+
+typedef struct copied_message {
+    uint64_t send;
+    uint32_t copies;
+} copied_message;
+
+uint32_t world_copies(const world *w, uint64_t send)
+{
+    const copied_message *known = w->copied ? &w->copied[send % COPIED_KEPT] : NULL;
+    return known && known->send == send ? known->copies : 1;
+}
+
+static void count_copy(world *w, uint64_t send)
+{
+    const copied_message counted = {send, world_copies(w, send) + 1};
+    if (w->copied == NULL) {
+        w->copied = calloc(COPIED_KEPT, sizeof *w->copied);
+        NEED_MEMORY(w->copied != NULL);
+    }
+    w->copied[send % COPIED_KEPT] = counted;
+}
+
 /* For misfortunes of a message: does it happen? `is_random`: the answer can be another one for the
  * next message. */
 static bool strikes(const transmission *t, uint32_t purpose, uint64_t probability, bool is_random)
@@ -418,6 +442,7 @@ static void pass_link(transmission *t, const event *head, const void *body,
         transmission copy = *t;
         for (uint64_t i = 0; i == 0 || i < by_drivers->duplicate; i++) {
             copy.n = ~t->n ^ (i << 29); /* each copy has its own random draws */
+            count_copy(t->w, head->cause);
             schedule_arrival(&copy, head, body, duration_after(leaves, by_drivers->copy_delay[i]));
         }
     }

@@ -123,6 +123,7 @@ void world_free(world *w)
         }
     }
     rules_free(w);
+    free(w->copied);
     map_clear(&w->pairs);
     map_clear(&w->held);
     map_clear(&w->transmitters);

@@ -10,6 +10,8 @@
 
 /* More links need too much memory; then the order of messages is no longer followed. */
 enum { LINKS_MAX = 1 << 20 };
+/* The same for duplicated messages that have lost a copy; then each lost copy counts. */
+enum { COPIED_MAX = 1 << 20 };
 
 typedef struct component_breaches {
     uint64_t losses, crashes;
@@ -17,7 +19,7 @@ typedef struct component_breaches {
     uint64_t first_timer;          /* number of the record; 0: no timer has expired */
     bool needs_order, is_detector, is_channel, has_request;
     bool needs_receiver; /* its parameters let it survive crashes, but not their lost messages */
-    bool hides_timeouts; /* it has timers and assumes timely messages, but declares no timeout */
+    bool has_timeouts;   /* it has timers, and assumes timely messages */
     map links;           /* from and to -> record of the last SEND that has arrived */
     map calls;           /* of a channel: node and process -> its call in progress, or 0 */
 } component_breaches;
@@ -26,9 +28,10 @@ struct breaches {
     const dasim_algorithm *algorithms[STACK_MAX];
     component_breaches components[STACK_MAX];
     uint32_t count, nodes;
-    GArray *timing; /* timing_fault */
-    map lasting;    /* kind and node -> index in `timing` of the fault that has not ended */
-    map drifts;     /* node and direction -> size of the largest drift */
+    GArray *timing;  /* timing_fault */
+    map lasting;     /* kind and node -> index in `timing` of the fault that has not ended */
+    map drifts;      /* node and direction -> size of the largest drift */
+    map lost_copies; /* SEND of a duplicated message -> how many of its copies were lost */
     disturbances others;
 };
 
@@ -61,6 +64,7 @@ breaches *breaches_new(const world *w)
     b->timing = g_array_new(FALSE, FALSE, sizeof(timing_fault));
     map_init(&b->lasting, sizeof(int64_t));
     map_init(&b->drifts, sizeof(int64_t));
+    map_init(&b->lost_copies, sizeof(uint64_t));
     for (uint32_t node = 0; node < b->nodes; node++) {
         add_drift(b, w, node, (moment_of_run){0});
     }
@@ -70,10 +74,9 @@ breaches *breaches_new(const world *w)
         b->components[i].is_detector = algorithm_provides(b->algorithms[i], DASIM_DETECTOR);
         b->components[i].needs_receiver =
             b->algorithms[i]->assumes & ~component_assumes(&config->stack[i]) & DASIM_NO_CRASH;
-        b->components[i].hides_timeouts =
-            b->algorithms[i]->assumes & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY) &&
-            b->algorithms[i]->timers && b->algorithms[i]->timers[0] &&
-            component_timeout(&config->stack[i]) == 0;
+        b->components[i].has_timeouts =
+            component_assumes(&config->stack[i]) & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY) &&
+            b->algorithms[i]->timers && b->algorithms[i]->timers[0];
         b->components[i].is_channel =
             algorithm_provides(b->algorithms[i], DASIM_CHANNEL) && world_is_heard(w, i);
         map_init(&b->components[i].links, sizeof(uint64_t));
@@ -92,6 +95,7 @@ void breaches_free(breaches *b)
         g_array_free(b->timing, TRUE);
         map_clear(&b->lasting);
         map_clear(&b->drifts);
+        map_clear(&b->lost_copies);
     }
     g_free(b);
 }
@@ -146,6 +150,14 @@ void breaches_end(breaches *b, const world *w)
     world_each_undelivered(w, on_undelivered, &(gap_search){b, w});
 }
 
+/* A duplicated message is lost only if all its copies are. */
+static bool is_last_copy(breaches *b, const world *w, const record *lost)
+{
+    const uint32_t copies = world_copies(w, lost->cause);
+    return copies == 1 || map_count(&b->lost_copies) >= COPIED_MAX ||
+           ++*(uint64_t *)map_at(&b->lost_copies, lost->cause) >= copies;
+}
+
 /* A message to a node that is down is no loss of its own, if the crash is a breach already or the
  * algorithm is made for crashes. */
 static void on_lost(breaches *b, const world *w, const record *r)
@@ -159,7 +171,8 @@ static void on_lost(breaches *b, const world *w, const record *r)
                           .component = r->component,
                           .type = r->type,
                           .kind = RECORD_SEND});
-    } else if (++c->losses > b->algorithms[r->component]->losses_max) {
+    } else if (c->loss.number == 0 && is_last_copy(b, w, r) &&
+               ++c->losses > b->algorithms[r->component]->losses_max) {
         keep(&c->loss, r);
     }
 }
@@ -312,7 +325,7 @@ observer breaches_observer(breaches *b)
                        RECORDS(RECORD_REQUEST) | RECORDS(RECORD_NOTE);
     for (uint32_t i = 0; i < b->count; i++) {
         records |= b->components[i].needs_order ? RECORDS(RECORD_RECEIVE) : 0;
-        records |= b->components[i].hides_timeouts ? RECORDS(RECORD_TIMER) : 0;
+        records |= b->components[i].has_timeouts ? RECORDS(RECORD_TIMER) : 0;
         records |= b->components[i].is_detector || b->components[i].is_channel
                        ? RECORDS(RECORD_INDICATION)
                        : 0;
@@ -328,7 +341,7 @@ bool breaches_has_request(const breaches *b, uint32_t component)
 bool breaches_had_no_timeout(const breaches *b, uint32_t component, uint64_t until)
 {
     const component_breaches *c = &b->components[component];
-    return c->hides_timeouts && (c->first_timer == 0 || c->first_timer > until);
+    return c->has_timeouts && (c->first_timer == 0 || c->first_timer > until);
 }
 
 uint32_t breaches_broken(const breaches *b, const world *w)

@@ -26,8 +26,8 @@ bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record 
 /* Those of these flags, and DASIM_NO_DUPLICATES, that are assumed and that the run has broken. */
 uint32_t breaches_broken(const breaches *b, const world *w);
 
-/* For a component whose parameters show no timeout: returns true if it has timers, but none of them
- * has expired up to the record `until`. */
+/* Returns true if the component assumes timely messages and has timers, but none of them has
+ * expired up to the record `until`. */
 bool breaches_had_no_timeout(const breaches *b, uint32_t component, uint64_t until);
 
 /* Returns true if the component has received a request, from a client or from another component. */

@@ -18,6 +18,10 @@ void summary_append_verdicts(const GArray *verdicts, run_status status, const ch
  * shell. */
 void summary_append_command(const scenario *s, uint64_t seed, bool is_untrusted, GString *text);
 
+/* Returns true if a slow message, a pause or a clock can have made a timeout of an algorithm wrong
+ * until this moment. The summary says so if a property is violated. */
+bool summary_doubts_timing(const run_result *r, moment_of_run until);
+
 /* The value of run_result.remarks. To be freed. */
 char *summary_remarks_json(const scenario *s, const run_result *r);
 

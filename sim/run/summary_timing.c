@@ -3,6 +3,7 @@
  * the violation is a possible cause if it is large enough and its node was not idle. The latest
  * ones are named, and then the slowest message, unless a pause explains its delay.
  */
+#include "run/summary.h"
 #include "run/summary_internal.h"
 
 #include "base/duration.h"
@@ -16,7 +17,8 @@ enum { FAULTS_NAMED_MAX = 3 };
 typedef struct timing {
     int64_t timeout;     /* 0: the declaration of the component shows none */
     int64_t slowest;     /* delay of a message */
-    const char *period;  /* to which `slowest` belongs, if it is not the maximum of the summary */
+    int64_t fastest;     /* the same */
+    const char *period;  /* of `slowest`, if the run or its metrics have another maximum */
     int64_t slack;       /* a shorter pause is harmless */
     int64_t clock_slack; /* and so is a smaller error of a clock */
     bool is_monotonic;   /* the component only measures durations */
@@ -34,20 +36,31 @@ static bool has_lease(const component_config *c)
     return false;
 }
 
+static const char *period_of(const metrics *m, slow_message slowest)
+{
+    if (slowest.delay < metrics_slowest_until(m, INT64_MAX).delay) {
+        return "until the violation, ";
+    }
+    if (slowest.delay <= histogram_max(m->delay)) {
+        return "";
+    }
+    return slowest.sent_at < m->warm_up ? "in the warm-up, "
+                                        : "after the measured part of the run, ";
+}
+
 static timing timing_of(const component_config *c, const run_result *r, int64_t until)
 {
-    timing t = {.timeout = component_timeout(c)};
-    const delay_range delays = metrics_all_delays(r->metrics);
-    t.slowest = MIN(delays.max, metrics_slowest_until(r->metrics, until).delay);
-    t.period = t.slowest < delays.max                         ? "until the violation, "
-               : t.slowest > histogram_max(r->metrics->delay) ? "in the warm-up, "
-                                                              : "";
-    int64_t half = t.timeout / 2, fastest = delays.min;
-    int64_t delay = t.slowest < half ? t.slowest : fastest; /* a pause can have delayed it */
+    const slow_message slowest = metrics_slowest_until(r->metrics, until);
+    timing t = {.timeout = component_timeout(c),
+                .slowest = slowest.delay,
+                .fastest = metrics_all_delays(r->metrics).min,
+                .period = period_of(r->metrics, slowest)};
+    int64_t half = t.timeout / 2;
+    int64_t delay = t.slowest < half ? t.slowest : t.fastest; /* a pause can have delayed it */
     /* At most half of the timeout, because it can be meant for more than two messages. */
     t.slack = delay < half ? MIN(half, t.timeout - 2 * delay) : half;
     /* Two clocks measure a lease, and only a message lies between their ends. */
-    t.clock_slack = has_lease(c) ? MIN(t.slack, fastest) : t.slack;
+    t.clock_slack = has_lease(c) ? MIN(t.slack, t.fastest) : t.slack;
     t.is_monotonic = c->algorithm->assumes & DASIM_MONOTONIC_CLOCK;
     t.sees_steps = !t.is_monotonic || world_config_of(r->world)->clocks.lacks_monotonic;
     return t;
@@ -168,9 +181,12 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
     was_in_time |= breaches_had_no_timeout(r->breaches, component, until.record);
     if (delay > 0 && !was_in_time) {
         bool is_alone = text->len == 0;
+        bool can_be_in_time = t.slowest < t.timeout - t.fastest; /* with a fast answer */
         g_string_append_printf(text, "%s%sthe slowest message took %s",
-                               is_alone ? "" : "; " ALSO_POSSIBLE, t.period,
-                               duration_format(t.slowest).text);
+                               !is_alone        ? "; " ALSO_POSSIBLE
+                               : can_be_in_time ? POSSIBLE_CAUSE
+                                                : "",
+                               t.period, duration_format(t.slowest).text);
         append_timeout(text, is_alone ? t.timeout : 0);
         if (!append_slow(text, r, metrics_slowest_until(r->metrics, until.at)) && is_alone &&
             t.timeout > 0) {
@@ -178,4 +194,18 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
         }
     }
     return g_string_free(text, text->len == 0);
+}
+
+bool summary_doubts_timing(const run_result *r, moment_of_run until)
+{
+    const world_config *config = world_config_of(r->world);
+    bool doubts = false;
+    for (uint32_t i = 0; i < config->stack_size && !doubts; i++) {
+        if (component_assumes(&config->stack[i]) & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY)) {
+            char *words = timing_words(i, r, until);
+            doubts = words != NULL;
+            g_free(words);
+        }
+    }
+    return doubts;
 }

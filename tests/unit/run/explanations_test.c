@@ -445,6 +445,42 @@ Test (explanations, the_slowest_message_has_its_period_if_it_is_not_the_maximum)
     expect_words(SLOWER("500ms", ""), "in the warm-up, the slowest message took 6.00", true);
 }
 
+Test (explanations, the_slowest_message_can_arrive_after_the_measured_part) {
+    expect_words("return scenario { nodes = 3, run = election.bully { timeout = '10ms' }, "
+                 "duration = '100ms', expect = { one_leader_per_term = 'holds' }, faults = { "
+                 "at('1ms', elect(1)), delay('ELECTION', nth(1), '300ms'), "
+                 "drop('COORDINATOR', each(), { from = 2 }) } }",
+                 "after the measured part of the run, the slowest message took 301 ms", true);
+}
+
+#define ONE_LATE(first)                                                                            \
+    ELECTION("bully { timeout = '10ms' }",                                                         \
+             "faults = { " first "at('20ms', elect(0)), "                                          \
+             "delay('ELECTION', nth(1), '5ms'), at('100ms', crash(leader())) }")
+
+Test (explanations, a_slow_message_breaks_no_declared_timeout_if_no_timer_expires) {
+    expect_words(ONE_LATE(""), "the slowest message", false);
+}
+
+Test (explanations, a_slow_message_whose_answer_can_be_in_time_is_only_a_possible_cause) {
+    expect_words(ONE_LATE("at('1ms', crash(2)), "), "possible cause: the slowest message took 6.00",
+                 true);
+}
+
+#define COPIED(faults)                                                                             \
+    "return scenario { nodes = 2, run = mutex.coordinator {}, workload = lock_clients { "          \
+    "clients = { 1 }, think = '5ms', hold = '20ms', entries = 2 }, faults = { " faults             \
+    ", at('30ms', pause(0)) } }"
+#define CUT_AT(time) "at('" time "', cut(0, 1, { lasts = '1ms' }))"
+
+Test (explanations, a_message_is_lost_only_if_all_its_copies_are) {
+#define COPY "duplicate('GRANT', nth(1), '3ms'), "
+    expect_words(COPIED(COPY CUT_AT("9500us")), "was lost", false);
+    expect_words(COPIED(COPY CUT_AT("6500us")), "was lost", false);
+    expect_words(COPIED(COPY CUT_AT("6500us") ", " CUT_AT("9500us")),
+                 "every message arrives; GRANT from node 0 to node 1 was lost at 10.0 ms", true);
+}
+
 Test (explanations, the_loss_of_stable_storage_is_a_possible_cause) {
     expect_words(MEMORY(RAFT, "at('300ms', crash(0, { lasts = '50ms', stable = 'lost' }))"),
                  "node 0 crashed and lost its stable storage at 300 ms", true);
