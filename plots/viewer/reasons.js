@@ -6,6 +6,7 @@
  *   it had not arrived when a node in the causal past of the violation acted without it.
  * - A message that was only slow or still in flight, but not delayed, must also have a sender with a part in the violation,
  *   or go to one of its nodes.
+ * - A message is not late if even the fastest one would have arrived after the violation.
  * - A fault counts if it is in the causal past of the violation, or kept such a message away.
  * - A crash, pause or lost message that the property itself names comes first. So does the crash in which a node
  *   has forgotten the request that is granted later.
@@ -219,7 +220,7 @@ function arrivalsOf(run, sent, index) {
 
 /* Messages that were late, lost, changed or overtaken before the violation, or that are in flight at that moment. */
 function oddMessages(run, scene) {
-    const { index, named } = scene, found = [], late = lateLatency(run), overtaking = findOvertaking(run);
+    const { index, named } = scene, found = [], late = lateLatency(run), fastest = latencyAt(run, 0), overtaking = findOvertaking(run);
     for (let m = 0; m < run.messageSend.length && run.messageSend[m] <= index; m++) {
         const sent = run.messageSend[m], end = run.messageEnd[m], from = run.node[sent], to = run.peer[sent];
         const isUnknown = end < 0 && isPartOfRun(run); /* it can have arrived in a record that is not in the page */
@@ -246,13 +247,13 @@ function oddMessages(run, scene) {
             }
             continue;
         }
-        const isAbsent = isMissing(run, scene, m);
+        const isAbsent = isMissing(run, scene, m), couldArrive = isOver || run.at[index] - run.at[sent] >= fastest;
         const by = overtaking[m] >= 0 && run.messageEnd[overtaking[m]] <= index ? overtaking[m] : -1;
         if (by >= 0) {
             found.push({ kind: 'overtaken', m, by, index: end, weight: WEIGHTS.overtaken + 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : 0), at: run.at[end] });
         } else if (own === 0 && scene.reach[from] < 0 && !isDelayed(run, m, latency)) {
             continue;
-        } else if (latency > late && !isPausedBetween(run, to, sent, end >= 0 ? end : index)) {
+        } else if (latency > late && couldArrive && !isPausedBetween(run, to, sent, end >= 0 ? end : index)) {
             add('late', Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20));
         } else if (!isOver && isAbsent && !(scene.isElection && serviceOf(run, sent) === 'mutex')) {
             add('inFlight', scene.hasTimedOut ? 35 : 0);

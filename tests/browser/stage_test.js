@@ -62,6 +62,8 @@ function reasonsFitTheirViolation() {
     claim(/During the wait, REQUEST .* twice, the second time at 184 ms/.test(later), 'a fault after the place of the violation is not before it', later);
     const grant = explanationOf(runOf('scenarios/lecture/36_readers_together.lua', '--chaos', 'all', '--seed', '101'), 'every_request_granted');
     claim(/at 7\.92 s without a request.* Before that, node 3 crashed/.test(grant), 'the reason of a grant without a request precedes it', grant);
+    const early = explanationOf(runOf('scenarios/lecture/47_a_failure_detector.lua', '--chaos', 'all', '--seed', '3'), 'mutual_exclusion');
+    claim(!/REQUEST .*from node 1/.test(early), 'a message that could not have arrived yet is not late', early);
     const leaders = explanationOf(runOf('scenarios/lecture/67_two_coordinators_one_lock.lua'), 'one_leader_per_term');
     claim(/Before that, ELECTION .* from node 0 had not reached node 1 yet/.test(leaders), 'no message of the lock explains two leaders', leaders);
 }
