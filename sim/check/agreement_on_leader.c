@@ -28,7 +28,7 @@ typedef struct leader_agreement {
     moment_of_run last; /* a node changed its leader, started or crashed */
     uint64_t *changed;  /* by node: the record with which it did so */
     GArray *relapses;   /* relapse, since the last fault or call of an election */
-    bool has_begun;     /* an election was called, has sent messages, or named a leader */
+    uint64_t active;    /* the last record of a call, a message or a result of the election */
     record unnoticed;   /* the last start or crash; number 0: the election has been active since */
 } leader_agreement;
 
@@ -66,7 +66,7 @@ static void on_record(void *state, const world *w, const record *r)
         r->kind == RECORD_REQUEST && r->type == DASIM_ELECT && is_election(w, r->component);
     if (is_call || step == LEADER_NAMED ||
         (r->kind == RECORD_SEND && is_election(w, r->component))) {
-        self->has_begun = true;
+        self->active = r->number;
         self->unnoticed.number = 0;
     } else if (step != LEADER_OTHER) {
         self->unnoticed = *r;
@@ -192,7 +192,7 @@ static void append_missing_call(GString *reason, const leader_agreement *self, c
 {
     const record *r = &self->unnoticed;
     bool is_top = is_election(w, world_config_of(w)->stack_size - 1); /* elect() needs this */
-    if (!self->has_begun) {
+    if (self->active == 0) {
         g_string_append(reason, is_top ? "; nobody has called an election, for example with "
                                          "at(\"1ms\", elect(0)) in `faults`"
                                        : "; the algorithm above has not called an election");
@@ -205,6 +205,15 @@ static void append_missing_call(GString *reason, const leader_agreement *self, c
                                "write join(%" PRIu32 "), elect(%" PRIu32 ")",
                                r->node, r->node, r->node);
     }
+}
+
+/* Has the election done nothing since the leader of this node crashed, or since a node started? */
+static bool lacks_call(const leader_agreement *self, const world *w, uint32_t wrong)
+{
+    uint32_t leader = leadership_of(self->history, wrong);
+    bool is_down = leader < world_nodes(w) && !leadership_lives(self->history, leader);
+    return self->active == 0 || (is_down && self->changed[leader] > self->active) ||
+           (self->unnoticed.number > 0 && self->unnoticed.kind == RECORD_BOOT);
 }
 
 static void judge(void *state, const world *w, run_end end, finding *result)
@@ -242,6 +251,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         append_missing_call(reason, self, w, wrong);
     }
     *result = finding_at_end(end, since.record, since.at, reason);
+    result->lacks_request = lacks_call(self, w, wrong);
 }
 
 static void destroy(void *state)

@@ -32,6 +32,7 @@ typedef struct finding {
     uint64_t blamed; /* the record of an earlier fault that has caused the violation; 0: unknown */
     char *parts[REASON_PARTS]; /* NULL: the reason has no such part */
     bool is_ambiguous;         /* inconclusive, because an answer can belong to several requests */
+    bool lacks_request;        /* violated, because no client has made the request that is needed */
 } finding;
 
 /* Frees the reason and its parts. */

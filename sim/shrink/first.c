@@ -378,16 +378,6 @@ static bool can_write(const shrink_options *o, const first_run *run, GError **er
     return wrong == NULL;
 }
 
-static bool is_valid(trial *t, const candidate *c)
-{
-    char *text = candidate_text(c);
-    scenario *s = text ? trial_load(t, text, NULL) : NULL;
-    bool is = s != NULL;
-    scenario_free(s);
-    g_free(text);
-    return is;
-}
-
 /* Why does the candidate not fail? The file can have replaced a function such as slow(). */
 static void explain_refusal(const shrink_options *o, trial *t, const candidate *c, GError **error)
 {
@@ -428,10 +418,11 @@ static bool find_candidate(const shrink_options *o, trial *t, const char *text, 
     if (fails_with_plan(run, true, t, pool, out) || fails_with_plan(run, false, t, pool, out)) {
         return true;
     }
-    /* A fault of when() happens directly after its record, which no fixed time can say. */
+    /* A fault of when() happens directly after its record, which no fixed time can say. And
+     * every() can cause more faults than a file has room for. */
     candidate written = candidate_copy(out);
     run->keeps_random = true;
-    if (is_valid(t, out) && fails_with_plan(run, false, t, pool, &written)) {
+    if (fails_with_plan(run, false, t, pool, &written)) {
         candidate_clear(out);
         *out = written;
         return true;

@@ -33,6 +33,16 @@ static guint requests_in(const candidate *c)
     return count;
 }
 
+/* Does the text have the failure, for whatever reason? */
+static bool fails_anyhow(search *s, const char *text, uint64_t seed)
+{
+    s->trial.seed = seed;
+    s->trial.any_reason = true;
+    bool fails = trial_fails(&s->trial, text, NULL);
+    s->trial.any_reason = false;
+    return fails;
+}
+
 /* Does the scenario fail even if no fault happens? Requests stay. */
 static bool fails_without_faults(search *s, const candidate *c)
 {
@@ -43,8 +53,7 @@ static bool fails_without_faults(search *s, const candidate *c)
         }
     }
     char *text = candidate_text(&calm);
-    s->trial.seed = calm.seed;
-    bool fails = text && trial_fails(&s->trial, text, NULL);
+    bool fails = text && fails_anyhow(s, text, calm.seed);
     g_free(text);
     candidate_clear(&calm);
     return fails;
@@ -57,8 +66,7 @@ static bool works_sometimes(search *s, const candidate *c)
     char *text = candidate_text(c);
     bool works = false;
     for (uint64_t seed = 1; text && seed <= SEEDS && !works; seed++) {
-        s->trial.seed = seed;
-        works = !trial_fails(&s->trial, text, NULL);
+        works = !fails_anyhow(s, text, seed);
     }
     g_free(text);
     return works;
@@ -79,12 +87,18 @@ static bool has_enough_requests(search *s, const candidate *c)
                        : count > 0 && (works_sometimes(s, c) || !works_sometimes(s, &s->best));
 }
 
-/* An algorithm or a property can be written for a fixed number of nodes. With fewer nodes, it then
- * fails without any fault: that is another failure. */
-static bool has_enough_nodes(search *s, const candidate *c)
+static bool has_links(const candidate *c)
 {
-    bool can_differ =
-        c->nodes < s->best.nodes && c->clients == NULL && s->best.plan->len > requests_in(&s->best);
+    return draft_line(c->text, "links") > 0;
+}
+
+/* An algorithm or a property can be written for a fixed number of nodes, and a timeout for fast
+ * links. Without them, it then fails without any fault: that is another failure. */
+static bool still_needs_fault(search *s, const candidate *c)
+{
+    bool can_differ = s->best.plan->len > requests_in(&s->best) &&
+                      ((c->nodes < s->best.nodes && c->clients == NULL) ||
+                       (has_links(&s->best) && !has_links(c)));
     return !can_differ || !fails_without_faults(s, c) || fails_without_faults(s, &s->best);
 }
 
@@ -131,7 +145,7 @@ bool search_try(search *s, candidate c)
     /* A file that draws random numbers can be another scenario with another seed. */
     fails = fails && nodes <= s->nodes && s->trial.expected == s->expected;
     fails = fails && !hides_lost_work(s) && !has_new_outage(s, &c, permanent) &&
-            has_enough_requests(s, &c) && has_enough_nodes(s, &c);
+            has_enough_requests(s, &c) && still_needs_fault(s, &c);
     fails = fails && !is_over(s); /* a run that was left out does not show that a draft works */
     g_free(text);
     if (fails) {

@@ -2,6 +2,7 @@
 
 #include "observe/breaches.h"
 #include "run/session.h"
+#include "run/summary.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -112,6 +113,24 @@ static bool has_race(const run_result *result)
     return has;
 }
 
+/* The assumptions that the run has broken. Timeouts count only until the violation `v`, which can
+ * be NULL. */
+static uint32_t broken_assumptions(const run_result *result, const run_verdict *v)
+{
+    bool is_dated = v && !v->property->liveness && v->finding.record > 0;
+    moment_of_run until = is_dated ? (moment_of_run){v->finding.record, v->finding.at}
+                                   : (moment_of_run){UINT64_MAX, INT64_MAX};
+    return breaches_broken(result->breaches, result->world) |
+           (summary_doubts_timing(result, until) ? DASIM_TIMELY : 0);
+}
+
+/* Does the run fail for a reason that the first run has not had? */
+static bool has_new_reason(const trial *t, const run_result *result, const run_verdict *v)
+{
+    return (t->kept & broken_assumptions(result, v)) ||
+           (t->has_requests && v && v->finding.lacks_request);
+}
+
 bool trial_learn(trial *t, const run_result *result, const char *wanted)
 {
     const run_verdict *unexpected = first_violation(result->verdicts, wanted, false);
@@ -132,7 +151,8 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->decided_at = is_early ? v->finding.at : INT64_MAX;
     t->events = EVENTS_TIMES * needed + EVENTS_MORE;
     t->has_race = has_race(result);
-    t->kept = ~breaches_broken(result->breaches, result->world);
+    t->kept = ~broken_assumptions(result, has_failed ? NULL : v);
+    t->has_requests = has_failed || !v->finding.lacks_request;
     t->has_error = result->status == RUN_CALLBACK;
     take(t, result, has_failed ? NULL : v);
     return true;
@@ -153,16 +173,25 @@ static bool is_same_reason(const char *a, const char *b)
     }
 }
 
-static bool fails_again(trial *t, const run_result *result)
+typedef enum draft_outcome { DRAFT_FAILS, DRAFT_WORKS, DRAFT_HAS_NEW_REASON } draft_outcome;
+
+/* The run has the failure of the first one. */
+static draft_outcome take_unless_new(trial *t, const run_result *result, const run_verdict *v)
+{
+    if (!t->any_reason && has_new_reason(t, result, v)) {
+        return DRAFT_HAS_NEW_REASON;
+    }
+    take(t, result, v);
+    return DRAFT_FAILS;
+}
+
+static draft_outcome outcome_of(trial *t, const run_result *result)
 {
     if (t->is_of_function && (result->status == RUN_CALLBACK || has_process_asserted(result))) {
-        return true;
+        return DRAFT_FAILS;
     }
     if (result->status == RUN_CALLBACK && !t->has_error) { /* it can name a node that was removed */
-        return false;
-    }
-    if (t->kept & breaches_broken(result->breaches, result->world)) {
-        return false;
+        return DRAFT_WORKS;
     }
     if (t->property == NULL) {
         const module_failure *failure = world_failure(result->world);
@@ -170,21 +199,17 @@ static bool fails_again(trial *t, const run_result *result)
                                            is_same_reason(result->explanation, t->reason) &&
                                            (!t->has_race || has_race(result))
                                      : failure && is_same_module_failure(failure, &t->module);
-        if (same) {
-            take(t, result, NULL);
-        }
-        return same;
+        return same ? take_unless_new(t, result, NULL) : DRAFT_WORKS;
     }
     for (guint i = 0; i < result->verdicts->len && (!t->has_race || has_race(result)); i++) {
         const run_verdict *v = &g_array_index(result->verdicts, run_verdict, i);
         const char *reason = v->finding.reason ? v->finding.reason : "";
         if (v->finding.verdict == VERDICT_VIOLATED && strcmp(v->property->name, t->property) == 0 &&
             (!t->same_words || is_same_reason(reason, t->reason))) {
-            take(t, result, v);
-            return true;
+            return take_unless_new(t, result, v);
         }
     }
-    return false;
+    return DRAFT_WORKS;
 }
 
 bool trial_fails(trial *t, const char *text, const run_options *options)
@@ -192,7 +217,9 @@ bool trial_fails(trial *t, const char *text, const run_options *options)
     run_options choices = options ? *options : (run_options){0};
     bool interrupted = t->interrupted && *t->interrupted;
     char *key = g_strdup_printf("%" PRIu64 " %s", t->seed, text);
-    if (t->runs >= t->runs_max || interrupted || g_hash_table_contains(t->refused, key)) {
+    int known = GPOINTER_TO_INT(g_hash_table_lookup(t->refused, key));
+    bool is_refused = known == DRAFT_WORKS || (known == DRAFT_HAS_NEW_REASON && !t->any_reason);
+    if (t->runs >= t->runs_max || interrupted || is_refused) {
         g_free(key);
         return false;
     }
@@ -200,7 +227,8 @@ bool trial_fails(trial *t, const char *text, const run_options *options)
     choices.events = t->events;
     choices.interrupted = t->interrupted;
     run_result *result = s ? run_scenario(s, t->seed, &choices, NULL) : NULL;
-    bool fails = result && fails_again(t, result);
+    draft_outcome outcome = result ? outcome_of(t, result) : DRAFT_WORKS;
+    bool fails = outcome == DRAFT_FAILS;
     t->runs += result != NULL;
     g_free(t->error);
     t->error =
@@ -208,7 +236,7 @@ bool trial_fails(trial *t, const char *text, const run_options *options)
     if (fails) {
         g_free(key);
     } else {
-        g_hash_table_add(t->refused, key);
+        g_hash_table_replace(t->refused, key, GINT_TO_POINTER(outcome));
     }
     run_result_free(result);
     scenario_free(s);

@@ -2,7 +2,8 @@
  * Runs drafts of a scenario, and says whether they still fail in the same way as the first run: the
  * same property is violated, or a module or an assertion of a process fails in the same way. If the
  * first run has a data race, this is probably the reason, so drafts must have one, too. And
- * a draft must not break an assumption of an algorithm that the first run has kept.
+ * a draft must not break an assumption of an algorithm that the first run has kept, or fail for
+ * lack of a request if the first run does not.
  */
 #ifndef DASIM_SHRINK_TRIAL_H
 #define DASIM_SHRINK_TRIAL_H
@@ -25,9 +26,11 @@ typedef struct trial {
     module_failure module; /* how it fails, without a property */
     char *reason;          /* what happened, in words */
     bool same_words;       /* drafts must fail with the same first sentence of the reason */
+    bool any_reason;       /* drafts can break further assumptions, or lack a request */
     bool has_error;        /* a function of the scenario fails in the first run, too */
     bool has_race;         /* the first run has a data race */
-    uint32_t kept;         /* assumptions that it has not broken, see breaches_broken() */
+    bool has_requests;     /* it does not fail for lack of a request */
+    uint32_t kept;         /* assumptions that it has not broken: DASIM_FIFO, DASIM_TIMELY, ... */
     int64_t at;            /* simulated time of the violation; -1: it has none */
     bool is_long;          /* the run goes on for more than `events` after the violation */
     int64_t decided_at; /* nothing after this time matters in the first run; INT64_MAX: all does */
@@ -44,7 +47,7 @@ typedef struct trial {
                   * message; NULL: it was not */
 
     scenario_files *files; /* private */
-    GHashTable *refused;   /* private: seeds and drafts that do not fail, char * */
+    GHashTable *refused;   /* private: seeds and drafts that were refused, char * -> why */
 } trial;
 
 void trial_begin(trial *t);
