@@ -10,7 +10,7 @@
  * was missed most often. */
 enum { LINE, CELLS, FIRST_CELL, MISSED, RUNS, SEED, TEXT, NTH, FAULTS, RANK };
 
-#define RANK_MAX 5 /* a loop can make hundreds of faults in one line */
+enum { RANK_MAX = 5 }; /* a loop can make hundreds of faults in one line */
 
 static uint64_t number_at(sqlite3_stmt *row, int column)
 {
@@ -65,6 +65,7 @@ static void add_fault(text_table *t, const analysis *a, sqlite3_stmt *row)
 bool report_append_missed_faults(store *s, const analysis *a, text_table_style style, GString *out,
                                  GError **error)
 {
+    _Static_assert(RANK_MAX == 5, "the query has this number");
     static const query_table table = {
         "WITH counts AS ("
         "  SELECT m.line, m.nth, l.key AS cell, m.runs AS missed, m.seed, m.text, "
@@ -80,12 +81,10 @@ bool report_append_missed_faults(store *s, const analysis *a, text_table_style s
         "  FROM totals), "
         "parts AS ("
         "  SELECT *, max(rank) OVER (PARTITION BY line) AS faults, "
-        "         rank > " G_STRINGIFY(
-            RANK_MAX) " AS is_other FROM ranks) "
-                      "SELECT line, count(*), min(cell), sum(missed), sum(runs), seed, text, nth, "
-                      "faults, rank "
-                      "FROM parts GROUP BY line, iif(is_other, 0, nth), iif(is_other, NULL, own) "
-                      "ORDER BY is_other, sum(missed) < sum(runs), line, nth, own",
+        "         rank > 5 AS is_other FROM ranks) "
+        "SELECT line, count(*), min(cell), sum(missed), sum(runs), seed, text, nth, faults, rank "
+        "FROM parts GROUP BY line, iif(is_other, 0, nth), iif(is_other, NULL, own) "
+        "ORDER BY is_other, sum(missed) < sum(runs), line, nth, own",
         "llrl",
         {"fault", "cell", "did not happen in runs", "first of these runs", NULL},
         add_fault,

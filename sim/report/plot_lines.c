@@ -96,8 +96,8 @@ static guint append_formula(const plot_frame *f, const plot_series *series, cons
     bool is_saturated = strcmp(cost->when, "saturated") == 0;
     bool is_isolated = strcmp(cost->when, "isolated") == 0;
     formula *parsed = formula_new(cost->formula, NULL);
-    guint count = series->points->len,
-          third = MAX((count + 2) / 3, 2); /* a line needs two points */
+    guint count = series->points->len;
+    guint third = MAX((count + 2) / 3, 2); /* a line needs two points */
     guint added = 0;
     double value;
     for (guint i = 0; parsed && i < count; i++) {
