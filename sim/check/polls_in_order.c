@@ -124,9 +124,16 @@ static void destroy(void *state)
     g_free(self);
 }
 
+/* Would a violation at this message be the first one of those that were found so far? */
+static bool is_earliest(const streams *self, const message *m)
+{
+    return self->wrong.record == 0 || m->record < self->wrong.record;
+}
+
 static void report(streams *self, const message *m, char *reason)
 {
-    if (self->wrong.record == 0) {
+    if (is_earliest(self, m)) {
+        finding_clear(&self->wrong);
         self->wrong = (finding){VERDICT_VIOLATED, m->record, m->at, reason, false};
     } else {
         g_free(reason);
@@ -345,21 +352,46 @@ static void check_committed(streams *self)
     }
 }
 
-/* A value has at most one offset for each of its SENDs. */
+/* The offsets of a value in the order in which they became known. */
+static int by_value_and_record(const void *a, const void *b)
+{
+    const message *x = a, *y = b;
+    bool is_same = x->stream == y->stream && x->value == y->value;
+    return is_same && x->record != y->record ? compare((int64_t)x->record, (int64_t)y->record)
+                                             : by_value(a, b);
+}
+
+/* Of equal messages, only the first one remains. */
+static void remove_repetitions(GArray *all)
+{
+    message *each = (message *)(void *)all->data;
+    guint kept = MIN(all->len, 1);
+    g_array_sort(all, by_value);
+    for (guint i = 1; i < all->len; i++) {
+        const message *a = &each[kept - 1], *b = &each[i];
+        if (a->stream != b->stream || a->value != b->value || a->offset != b->offset) {
+            each[kept++] = *b;
+        }
+    }
+    g_array_set_size(all, kept);
+}
+
+/* A value has at most one offset for each of its SENDs. `all` has no repetitions. */
 static void check_duplicates(streams *self, GArray *all)
 {
     guint earlier = 0; /* offsets of the same value */
-    g_array_sort(all, by_value);
+    g_array_sort(all, by_value_and_record);
     g_array_sort(self->sent, by_value);
     for (guint i = 1; i < all->len; i++) {
         const message *a = &g_array_index(all, message, i - 1), *b = a + 1;
         if (a->stream != b->stream || a->value != b->value) {
             earlier = 0;
-        } else if (a->offset != b->offset && !find_send(self->sent, b, ++earlier)) {
-            report(self, a->record > b->record ? a : b,
+        } else if (!find_send(self->sent, b, ++earlier)) {
+            report(self, b,
                    g_strdup_printf("duplicate: message %" PRId64 " has the offsets %" PRId64
                                    " and %" PRId64 " of stream %" PRId64,
-                                   a->value, a->offset, b->offset, a->stream));
+                                   a->value, MIN(a->offset, b->offset), MAX(a->offset, b->offset),
+                                   a->stream));
         }
     }
 }
@@ -403,7 +435,7 @@ static int64_t offset_before(const streams *self, const poll *p, guint index, bo
 
 static void check_order(streams *self, const poll *p)
 {
-    for (guint i = p->first; i < p->first + p->count; i++) {
+    for (guint i = p->first; i < p->first + p->count && is_earliest(self, MESSAGE(self, i)); i++) {
         bool is_first;
         int64_t before = offset_before(self, p, i, &is_first);
         const message *m = MESSAGE(self, i);
@@ -420,7 +452,7 @@ static void check_order(streams *self, const poll *p)
 
 static void check_omissions(streams *self, const GArray *all, const poll *p)
 {
-    for (guint i = p->first; i < p->first + p->count && self->wrong.record == 0; i++) {
+    for (guint i = p->first; i < p->first + p->count && is_earliest(self, MESSAGE(self, i)); i++) {
         bool is_first;
         const message *m = MESSAGE(self, i);
         const message *next = first_after(all, m->stream, offset_before(self, p, i, &is_first));
@@ -464,7 +496,7 @@ static bool was_sent(const GArray *sent, const message *m)
 /* Each message was sent to its stream before. */
 static void check_origins(streams *self)
 {
-    for (guint i = 0; i < self->messages->len && self->wrong.record == 0; i++) {
+    for (guint i = 0; i < self->messages->len && is_earliest(self, MESSAGE(self, i)); i++) {
         const message *m = MESSAGE(self, i);
         if (!was_sent(self->sent, m)) {
             report(self, m, words_on_unsent(self->sent, m));
@@ -478,10 +510,11 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     (void)w, (void)end;
     GArray *all = g_array_new(FALSE, FALSE, sizeof(message));
     g_array_append_vals(all, self->messages->data, self->messages->len);
+    remove_repetitions(all);
     check_committed(self);
     check_duplicates(self, all);
     check_offsets(self, all);
-    for (guint i = 0; i < self->polls->len && self->wrong.record == 0; i++) {
+    for (guint i = 0; i < self->polls->len; i++) {
         check_order(self, &g_array_index(self->polls, poll, i));
         check_omissions(self, all, &g_array_index(self->polls, poll, i));
     }
