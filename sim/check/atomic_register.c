@@ -5,7 +5,8 @@
  * If the requests have a field `key`, each key is a register of its own.
  * observe/pairing.h says which request an answer ends. If it could be that of another request, a
  * violation counts only if it remains with every pairing; otherwise the verdict is inconclusive.
- * After a declared answer with an unknown name, the operation can take effect or not.
+ * After a declared answer with an unknown name, the operation can take effect or not; if there is
+ * no violation then, the verdict is inconclusive.
  * A READ_OK without such a request is a violation, unless it repeats the last one, or a READ of
  * the node has ended without a result.
  */
@@ -70,6 +71,7 @@ typedef struct registers {
     map last_reads;      /* read_key() -> the value of the last READ_OK */
     bool *has_lost_read; /* by node */
     finding unrequested; /* the first such READ_OK; record 0: none */
+    finding unjudged; /* the first answer that cannot be judged; record 0: none */
     bool has_result;     /* of a READ or CAS */
 } registers;
 
@@ -290,12 +292,14 @@ static void on_answer(registers *self, const record *r, const operation_reader *
 
 static void on_other_indication(registers *self, const world *w, const record *r)
 {
+    static const char *const known[] = {"READ_OK", "WRITE_OK", "CAS_OK", "CAS_FAILED", NULL};
     const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
     for (uint32_t kind = UNCERTAIN_WRITE; kind < KINDS; kind++) {
         operation_reader reader = self->readers[kind];
         if (r->component == reader.component &&
             operation_completes(a, r->type, reader.request_op)) {
             reader.indication = operation_of(a, false, r->type);
+            operations_check_answer(w, r, known, &self->unjudged);
             on_answer(self, r, &reader, kind, 0);
         }
     }
@@ -394,6 +398,7 @@ static void judge(void *state, const world *w, run_end run, finding *result)
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason = g_strdup("there are too many possible orders");
     }
+    operations_apply_doubt(&self->unjudged, result);
 }
 
 static void destroy(void *state)
@@ -410,6 +415,7 @@ static void destroy(void *state)
     map_clear(&self->last_reads);
     g_free(self->has_lost_read);
     finding_clear(&self->unrequested);
+    finding_clear(&self->unjudged);
     instant_free(self->instant);
     g_array_free(self->open, TRUE);
     g_free(self);

@@ -63,6 +63,7 @@ typedef struct final_reads {
     uint64_t last_done;   /* record of the very last one */
     int64_t last_done_at;
     node_state *of_node; /* [node] */
+    finding unjudged; /* see operations_check_answer() */
 
     /* Unless an acknowledgement has shown that it does not repeat the added value. */
     bool names_values;
@@ -108,6 +109,7 @@ static void destroy(void *state)
         g_array_free(self->of_node[node].values, TRUE);
     }
     value_texts_clear(&self->texts);
+    finding_clear(&self->unjudged);
     map_clear(&self->latest);
     instant_free(self->instant);
     stragglers_free(self->stragglers);
@@ -211,8 +213,9 @@ static void end_change(final_reads *self, const record *r, bool is_acknowledged)
     n->change = --n->changes_open > 0 ? n->change : 0;
 }
 
-static void on_indication(final_reads *self, const record *r)
+static void on_indication(final_reads *self, const world *w, const record *r)
 {
+    static const char *const known[] = {"READ_OK", "BROADCAST_OK", "INSERT_OK", "ADD_OK", NULL};
     node_state *n = &self->of_node[r->node];
     if (r->type == self->reader.indication_op && n->read_since > 0) {
         n->last_began = n->began;
@@ -223,18 +226,19 @@ static void on_indication(final_reads *self, const record *r)
         g_array_set_size(n->values, 0);
         operations_values(&self->reader, r, &self->texts, n->values);
     } else if (n->read_since > 0 && operation_completes(self->algorithm, r->type, self->read)) {
+        operations_check_answer(w, r, known, &self->unjudged);
         n->read_since = --n->reads_open > 0 ? n->read_since : 0;
     } else if (n->change > 0 && acknowledges(self->algorithm, r->type, self->reader.request_op)) {
         end_change(self, r, true);
     } else if (n->change > 0 &&
                operation_completes(self->algorithm, r->type, self->reader.request_op)) {
+        operations_check_answer(w, r, known, &self->unjudged);
         end_change(self, r, false);
     }
 }
 
 static void on_record(void *state, const world *w, const record *r)
 {
-    (void)w;
     final_reads *self = state;
     stragglers_record(self->stragglers, r);
     if (RECORDS(r->kind) & INSTANT_RECORDS) {
@@ -245,7 +249,7 @@ static void on_record(void *state, const world *w, const record *r)
     } else if (r->component == self->reader.component && r->kind == RECORD_REQUEST) {
         on_request(self, r);
     } else if (r->component == self->reader.component && r->kind == RECORD_INDICATION) {
-        on_indication(self, r);
+        on_indication(self, w, r);
     }
 }
 
@@ -321,6 +325,10 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
                                           "no node has read after the last change");
     }
     result->is_empty = !has_read;
+    /* These properties say nothing about a change without an acknowledgement: a remark is enough. */
+    if (has_read && result->verdict == VERDICT_HOLDS) {
+        result->reason = g_strdup(self->unjudged.reason);
+    }
 }
 
 /* The first value that the node has read but should not have; NULL: there is none. */

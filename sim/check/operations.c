@@ -440,3 +440,42 @@ void operations_doubt(const record *overlap, finding *result)
                       .is_ambiguous = true};
     }
 }
+
+/* CAS_OK belongs to CAS. Returns the rest of the name, or NULL. */
+static const char *ending_of(const char *answer, const char *request)
+{
+    size_t length = strlen(request);
+    return strncmp(answer, request, length) == 0 && answer[length] == '_' ? answer + length : NULL;
+}
+
+void operations_check_answer(const world *w, const record *indication, const char *const *known,
+                             finding *doubt)
+{
+    const dasim_algorithm *a = world_config_of(w)->stack[indication->component].algorithm;
+    const dasim_message *o = operation_of(a, false, indication->type);
+    if (doubt->record > 0 || o == NULL || o->answers == NULL || g_strv_contains(known, o->name) ||
+        g_strcmp0(ending_of(o->name, o->answers), "_UNCERTAIN") == 0) {
+        return;
+    }
+    GString *names = g_string_new(NULL);
+    for (; *known; known++) {
+        if (ending_of(*known, o->answers)) {
+            g_string_append_printf(names, "%s%s", names->len > 0 ? ", " : "", *known);
+        }
+    }
+    if (names->len > 0) {
+        *doubt = (finding){VERDICT_INCONCLUSIVE, indication->number, indication->at,
+                           g_strdup_printf("the answer %s is not judged: the property knows only "
+                                           "%s and %s_UNCERTAIN (it can have taken effect or not)",
+                                           o->name, names->str, o->answers)};
+    }
+    g_string_free(names, TRUE);
+}
+
+void operations_apply_doubt(const finding *doubt, finding *result)
+{
+    if (doubt->record > 0 && result->verdict == VERDICT_HOLDS) {
+        finding_clear(result);
+        *result = (finding){VERDICT_INCONCLUSIVE, doubt->record, doubt->at, g_strdup(doubt->reason)};
+    }
+}

@@ -102,4 +102,12 @@ bool operations_can_end(const world *w, const record *indication, uint32_t op);
  * Otherwise no verdict is certain. */
 void operations_doubt(const record *overlap, finding *result);
 
+/* `known`: the answers that a property reads, such as CAS_OK and CAS_FAILED; ends with NULL. For
+ * their requests, it also knows NAME_UNCERTAIN. If this indication is another declared answer to
+ * one of them, the property cannot judge it: sets `doubt`, unless that has a record already. */
+void operations_check_answer(const world *w, const record *indication, const char *const *known,
+                             finding *doubt);
+/* A property that holds becomes inconclusive if `doubt` has a record. */
+void operations_apply_doubt(const finding *doubt, finding *result);
+
 #endif

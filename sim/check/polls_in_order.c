@@ -70,6 +70,7 @@ typedef struct streams {
     instant *instant;
     stragglers *stragglers;
     finding wrong;
+    finding unjudged; /* see operations_check_answer() */
     bool has_polled; /* a poll has returned a message */
 } streams;
 
@@ -121,6 +122,7 @@ static void destroy(void *state)
     instant_free(self->instant);
     stragglers_free(self->stragglers);
     finding_clear(&self->wrong);
+    finding_clear(&self->unjudged);
     g_free(self);
 }
 
@@ -268,6 +270,8 @@ static void on_indication(streams *self, const world *w, const record *r, const 
     } else if (r->type == self->committed) {
         add_committed(self, r, list);
     } else {
+        static const char *const known[] = {"SEND_OK", "POLL_OK", "COMMITTED_OK", NULL};
+        operations_check_answer(w, r, known, &self->unjudged);
         last->send_waits &= !operations_can_end(w, r, self->reader.request_op);
         last->poll_waits &= !operations_can_end(w, r, self->poll);
     }
@@ -524,6 +528,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
     result->is_empty = !self->has_polled;
+    operations_apply_doubt(&self->unjudged, result);
     operations_doubt(&self->overlap, result);
 }
 
@@ -577,6 +582,7 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
             self->stragglers, w, end,
             "after the last acknowledgement, no client has polled until its node returned nothing");
     }
+    operations_apply_doubt(&self->unjudged, result);
     operations_doubt(&self->overlap, result);
 }
 

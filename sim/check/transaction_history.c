@@ -21,6 +21,7 @@ void transactions_clear(transaction_history *h)
         g_array_free(arrays[i], TRUE);
     }
     instant_free(h->instant);
+    finding_clear(&h->unjudged);
     g_free(h->open);
 }
 
@@ -92,6 +93,7 @@ void transactions_record(transaction_history *h, const world *w, const record *r
             h->open[r->node] = 0;
         } else if (operations_can_end(w, r, reader->request_op)) {
             transaction_at(h, h->open[r->node] - 1)->is_given_up = true;
+            operations_check_answer(w, r, (const char *const[]){"TXN_OK", NULL}, &h->unjudged);
         }
     }
 }

@@ -34,6 +34,7 @@ typedef struct transaction_history {
     operation_reader reader;
     instant *instant;
     record overlap; /* see operations_doubt() */
+    finding unjudged; /* see operations_check_answer() */
 } transaction_history;
 
 void transactions_init(transaction_history *h, const operation_names *names, const world *w);

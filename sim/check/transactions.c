@@ -511,6 +511,7 @@ static void judge(transactions *self, const world *w, unsigned kinds, finding *r
     *result = self->wrong;
     self->wrong.reason = NULL;
     result->is_empty = !has_read;
+    operations_apply_doubt(&self->history.unjudged, result);
     operations_doubt(&self->history.overlap, result);
 }
 

@@ -21,6 +21,7 @@ typedef struct ids {
     operation_reader reader;
     map known;     /* ID -> generated */
     finding wrong; /* the first ID that was there before */
+    finding unjudged; /* see operations_check_answer() */
 } ids;
 
 static void *make(const property *p, const world *w)
@@ -33,8 +34,10 @@ static void *make(const property *p, const world *w)
 
 static void on_record(void *state, const world *w, const record *r)
 {
-    (void)w;
     ids *self = state;
+    if (r->kind == RECORD_INDICATION && r->component == self->reader.component) {
+        operations_check_answer(w, r, answers, &self->unjudged);
+    }
     operation_step s = operations_read(&self->reader, r, NULL);
     if (s.direction != DIRECTION_INDICATION || self->wrong.record > 0) {
         return;
@@ -62,12 +65,14 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
     result->is_empty = map_count(&self->known) == 0;
+    operations_apply_doubt(&self->unjudged, result);
 }
 
 static void destroy(void *state)
 {
     ids *self = state;
     finding_clear(&self->wrong);
+    finding_clear(&self->unjudged);
     map_clear(&self->known);
     g_free(self);
 }

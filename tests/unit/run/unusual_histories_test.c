@@ -244,3 +244,25 @@ Test (unusual_histories, a_broadcast_among_100000_nodes_does_not_exhaust_the_mem
     expect_verdict(text, "no_creation", VERDICT_HOLDS);
     expect_verdict(text, "fifo_order", VERDICT_INCONCLUSIVE);
 }
+
+#define ANSWERED(request, fields, answer)                                                          \
+    "answers = { " request " = { '" request "_OK', '" answer "' } } "                              \
+    "step(0, '" request "', " fields ") step(0, '" answer "', {}) "
+
+Test (unusual_histories, an_answer_with_an_unknown_name_gives_no_silent_holds) {
+    judge("atomic_register", "CAS = { from = 0, to = 0 }", "CAS_OK = {}, CAS_FAIL = {}",
+          ANSWERED("CAS", "{}", "CAS_FAIL"), VERDICT_INCONCLUSIVE,
+          "CAS_FAIL is not judged: the property knows only CAS_OK, CAS_FAILED and CAS_UNCERTAIN");
+    judge("serializable", LISTS, ANSWERED("TXN", "v{ 1, 1 }", "UNSURE"), VERDICT_INCONCLUSIVE,
+          "only TXN_OK and TXN_UNCERTAIN");
+    judge("polls_in_order", "SEND = v(0)", "SEND_OK = v(0), FULL = {}",
+          ANSWERED("SEND", "v(1)", "FULL"), VERDICT_INCONCLUSIVE, "only SEND_OK and");
+    judge("unique_ids", "GENERATE = {}", "GENERATE_OK = v(0), OLD = {}",
+          ANSWERED("GENERATE", "{}", "OLD"), VERDICT_INCONCLUSIVE, "only GENERATE_OK and");
+    judge("exact_sum", COUNTERS, UNSURE(1, 2) READS(2), VERDICT_HOLDS, "UNSURE is not judged");
+}
+
+Test (unusual_histories, an_uncertain_answer_is_known) {
+    judge("serializable", "TXN = v(list(8, 0))", "TXN_OK = v(list(8, 0)), TXN_UNCERTAIN = {}",
+          ANSWERED("TXN", "v{ 1, 1 }", "TXN_UNCERTAIN"), VERDICT_HOLDS, NULL);
+}
