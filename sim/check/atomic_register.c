@@ -245,19 +245,31 @@ static void on_unrequested_read(registers *self, const record *r, int64_t key, i
 }
 
 /* What any pairing shows: a READ has begun with its batch or later, and a WRITE has ended with it.
- * The result of a CAS, or of a READ with an unknown key, shows nothing. */
+ * The result of a CAS, or of a READ with an unknown key, shows nothing. Nor does an answer with
+ * another key: then `b` is NULL. */
 static void add_doubt(registers *self, const open_request *request, const record *r, const batch *b)
 {
     const operation_reader *reads = &self->readers[READ];
     doubt new = {request->of, {request->operation, request->made}};
     if (request->kind == WRITE) {
         new.until = b;
-    } else if (request->kind == READ && (operations_has_field(reads->indication, "key") ||
+    } else if (b && request->kind == READ && (operations_has_field(reads->indication, "key") ||
                                          !operations_has_field(reads->request, "key"))) {
         new.known.request = b->first;
         new.known.answer = (moment_of_run){r->number, r->at};
     }
     g_array_append_val(self->doubts, new);
+}
+
+static void on_other_key(registers *self, const record *r, const operation_reader *reader)
+{
+    if (self->unjudged.record == 0) {
+        self->unjudged = (finding){VERDICT_INCONCLUSIVE, r->number, r->at,
+                                   g_strdup_printf("node %" PRIu32 " has %s with another `key` "
+                                                   "than the %s that waits for an answer",
+                                                   r->node, reader->indication->name,
+                                                   reader->request->name)};
+    }
 }
 
 static void on_answer(registers *self, const record *r, const operation_reader *reader,
@@ -270,12 +282,17 @@ static void on_answer(registers *self, const record *r, const operation_reader *
         if (kind == READ) {
             on_unrequested_read(self, r, key, value);
         }
+        if (found.has_other_key) {
+            on_other_key(self, r, reader);
+        }
         return;
     }
     batch *b = *batch_of(self, r->node, answered[kind]);
-    if (found.has_rival || (b->has_timeout && !found.is_caused)) {
+    if (found.has_rival || ((b->has_timeout || found.has_other_key) && !found.is_caused)) {
         b->doubted = r->number;
     }
+    /* The right answer can still come. */
+    self->has_lost_read[r->node] |= found.has_other_key && kind == READ;
     if (--b->missing == 0) {
         b->last = (moment_of_run){r->number, r->at};
     }
@@ -283,7 +300,7 @@ static void on_answer(registers *self, const record *r, const operation_reader *
     const open_request request =
         end_request(self, found.request, r, is_uncertain, kind == READ ? value : kind == CAS);
     if (b->doubted > found.request && !is_uncertain) {
-        add_doubt(self, &request, r, b);
+        add_doubt(self, &request, r, found.has_other_key ? NULL : b);
     }
     if (kind == READ) {
         *(int64_t *)map_at(&self->last_reads, read_key(r->node, key)) = value;

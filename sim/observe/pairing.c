@@ -275,14 +275,17 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
                       asked ? asked->fields : NULL};
     request_queue *q = queue_of(p, r, op);
     guint none = q->open->len, first = find_like(&a, q->open, 0, OTHER_VALUES);
-    bool has_client = q->awaited > 0 && none == 1;
-    guint found = has_client ? first : find_likely(p, q, &a);
+    bool has_client = q->awaited > 0 && (none == 1 || first == none);
+    guint found = has_client ? find_number(q->open, q->awaited) : find_likely(p, q, &a);
+    bool has_other_key = none > 0 && first == none;
     q->awaited = 0;
     if (found == none) {
-        return (paired){0};
+        has_other_key = has_other_key && (find_number(q->open, p->origin.request) < none ||
+                                          find_like(&a, q->ended, 0, OTHER_VALUES) == q->ended->len);
+        return (paired){.has_other_key = has_other_key};
     }
     q->has_results |= !has_client && compare(&a, request_at(q->open, found)) == OTHER_VALUES;
     bool has_rival = find_like(&a, q->open, first + 1, OTHER_VALUES) < none;
     uint64_t number = end_request(q, found, true);
-    return (paired){number, has_rival, number == p->origin.request};
+    return (paired){number, has_rival, number == p->origin.request, has_other_key};
 }

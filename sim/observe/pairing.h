@@ -9,7 +9,7 @@
  * likely: of the requests with the values of the answer, or else of all, it is the one that led to
  * the answer, or else the oldest one.
  *
- * An answer never ends a request with another `key`. A crash ends all requests of its node.
+ * An answer never ends a request() with another `key`. A crash ends all requests of its node.
  */
 #ifndef DASIM_OBSERVE_PAIRING_H
 #define DASIM_OBSERVE_PAIRING_H
@@ -22,6 +22,9 @@ typedef struct paired {
     uint64_t request; /* number of its record; 0: there is none */
     bool has_rival;   /* another request in progress could have this answer, too */
     bool is_caused;   /* the request led to the answer */
+    /* The answer has another `key` than the request. Without a request: than all that are in
+     * progress, and it does not seem to be for one that has ended. */
+    bool has_other_key;
 } paired;
 
 /* `skips_late`: if no client waits, an answer that seems to be for a request that has ended belongs

@@ -106,3 +106,38 @@ Test (pairing, a_violation_must_remain_with_every_pairing) {
     judge("atomic_register", REGISTER, TWO_WRITES "step(0, 'WRITE_OK', {}) read(2) read(1)",
           VERDICT_VIOLATED, "reads 1");
 }
+
+/* Node 0 has two registers; a round trip takes 10 ms. `written`: the fields of WRITE_OK. */
+#define KEYS(store, written, rest)                                                                 \
+    "local e = { key = 0, value = 0 } local a = algorithm { name = 'a', "                          \
+    "promises = { 'atomic_register' }, requests = { READ = { key = 0 }, WRITE = e },\n"            \
+    "indications = { READ_OK = e, WRITE_OK = { key = 0 } }, state = { x = per_node(0) },\n"        \
+    "answers = { READ = 'READ_OK', WRITE = 'WRITE_OK' }, messages = { Q = e, R = e },\n"           \
+    "on_request = { READ = function(me, m) me:send(0, 'Q', { key = m.key }) end,\n"                \
+    "WRITE = function(me, m) " store " me:indicate('WRITE_OK', " written ") end },\n"              \
+    "on_message = { R = function(me, m) me:indicate('READ_OK', m) end, Q = function(me, m)\n"      \
+    "me:send(m.from, 'R', { key = m.key, value = me.x[m.key] }) end } }\n"                         \
+    "return scenario { nodes = 2, run = a {}, links = { latency = '5ms' }, " rest " }"
+
+Test (pairing, a_client_takes_an_answer_with_another_key) {
+    const char *text = KEYS(
+        "", "{}", CLIENT("", "p:ask('WRITE', { key = 1, value = 5 }) p:ask('READ', { key = 1 })"));
+    expect_register(text, VERDICT_VIOLATED);
+    run_has(text, "unanswered", "0");
+}
+
+Test (pairing, a_late_answer_with_another_key_is_no_violation) {
+    expect_register(KEYS("me.x[m.key] = m.value", "{ key = m.key }",
+                         "faults = { at('0ms', request(0, 'WRITE', { key = 1, value = 5 })) }, "
+                         "processes = { process(1, function(p) p:sleep('1ms') p:ask('READ', "
+                         "{ key = 0 }, { timeout = '2ms' }) p:ask('READ', { key = 1 }) "
+                         "p:sleep('1s') end) }"),
+                    VERDICT_INCONCLUSIVE);
+}
+
+Test (pairing, a_register_does_not_hold_because_its_answers_have_a_wrong_key) {
+    expect_register(KEYS("", "{}",
+                         "duration = '1s', faults = { at('1ms', request(1, 'WRITE', { key = 1, "
+                         "value = 5 })), at('2ms', request(1, 'READ', { key = 1 })) }"),
+                    VERDICT_INCONCLUSIVE);
+}
