@@ -127,7 +127,7 @@ static void append_verdicts(const exploration *x, GString *text)
             verdicts_is_optional(x->world, p, named, x->scenario->expectations->len)) {
             continue;
         }
-        if (reason) {
+        if (reason && g_strcmp0(p->name, explore_violated(x)) != 0) {
             g_string_append_printf(text, "  %-23s not checked: %s\n", p->name, reason);
         } else {
             append_verdict(x, p->name, judge_is_final(x->options.judge, i), &x->first, text);

@@ -225,6 +225,17 @@ static void note_tested(const exploration *x, const run_result *r)
     }
 }
 
+/* The search knows that a final read is missing only in runs that end by themselves. */
+static void note_undecided(const exploration *x, const run_result *r)
+{
+    for (guint i = 0; r && x->tested && r->status == RUN_DONE && i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (v->property->operations && v->finding.verdict == VERDICT_INCONCLUSIVE) {
+            judge_note_run(x->options.judge, v->property, &v->finding);
+        }
+    }
+}
+
 /* The first of the random runs that violates this property; `wanted` is NULL: any. Returns its
  * description, or NULL if there is none. `detail` can be NULL; it gets a copy of detail_of(). */
 static char *violating_run(exploration *x, catalogue *modules, const char *wanted,
@@ -248,6 +259,7 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
         }
         note_cases(x, r);
         note_tested(x, r);
+        note_undecided(x, r);
         run_result_free(r);
         if (!s->serves_all_seeds) {
             scenario_free(s);

@@ -21,14 +21,14 @@ enum {
 enum { UNSEEN_RECORDS = RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_RESUME) };
 
 /* What is known of a property and a past, whatever the nodes are. */
-enum { HOLDS_SO_FAR = 1, HOLDS_AT_END = 2 };
+enum { HOLDS_SO_FAR = 1, HOLDS_AT_END = 2, UNDECIDED_AT_END = 4 };
 
 typedef struct judged {
     const property *property;
     void *check;
     char *reason;                /* why it cannot be decided; NULL: it can */
     bool is_tested;              /* a past has contained its subject */
-    bool is_ambiguous;           /* in a past, see `finding`; another one can still violate it */
+    char *doubt; /* why a run has no verdict; another one can still violate it. NULL: none */
     bool is_final;               /* it was false in a state after which it can become true */
     bool has_doubt;              /* a run can end without a verdict */
     operation_reader operations; /* of a generic property */
@@ -140,6 +140,7 @@ void judge_free(property_judge *j)
         hide(j);
         for (guint i = 0; i < j->all->len; i++) {
             g_free(at(j, i)->reason);
+            g_free(at(j, i)->doubt);
         }
         g_free(j->words);
         past_free(j->past);
@@ -389,13 +390,40 @@ static property_needs needs_of(property_judge *j, judged *each)
     return read;
 }
 
+static void note_doubt(judged *each, const finding *f)
+{
+    if (each->doubt == NULL) {
+        const char *reason = f->is_ambiguous
+                                 ? "an answer does not show to which request it belongs"
+                                 : f->reason;
+        each->doubt = g_strconcat("in some runs, ", reason ? reason : "it is inconclusive", NULL);
+    }
+}
+
+/* A safety property that is inconclusive stays so. For a liveness property, this counts only if the
+ * run ends here. The scenario and the locks have their own rules: needs_of(), `has_doubt`. */
+static void note_inconclusive(property_judge *j, judged *each, const finding *f, bool is_end)
+{
+    const property *p = each->property;
+    if (scenario_owns(p) || g_strcmp0(p->service, DASIM_MUTEX) == 0) {
+        return;
+    }
+    if (f->is_ambiguous || !p->liveness) {
+        note_doubt(each, f);
+    } else if (is_end) {
+        *known_of(j, j->shown, (uint32_t)(each - at(j, 0))) |= UNDECIDED_AT_END;
+    }
+}
+
 static bool is_violated(property_judge *j, judged *each, bool is_end)
 {
     finding f = {0};
     each->property->judge(each->check, j->world, (run_end){.settled = is_end}, &f);
     bool is = f.verdict == VERDICT_VIOLATED;
     each->is_tested |= f.verdict != VERDICT_HOLDS || !f.is_empty;
-    each->is_ambiguous |= f.is_ambiguous;
+    if (f.verdict == VERDICT_INCONCLUSIVE) {
+        note_inconclusive(j, each, &f, is_end);
+    }
     /* A doubt with a record is about the edge of a reader, see check/wait_case.h. */
     bool is_of_reader =
         f.record > 0 && (each->property == &no_deadlock || each->property == &no_phantom_deadlock);
@@ -463,6 +491,29 @@ const property *judge_state(property_judge *j, uint32_t number, bool is_end)
     return first_false(j, number, is_end, NULL, NULL);
 }
 
+void judge_note_end(property_judge *j, uint32_t number)
+{
+    for (guint i = 0; i < j->all->len; i++) {
+        judged *each = at(j, i);
+        if (each->doubt == NULL && *known_of(j, number, i) & UNDECIDED_AT_END) {
+            finding f = {0};
+            show_past(j, number);
+            each->property->judge(each->check, j->world, (run_end){.settled = true}, &f);
+            note_doubt(each, &f);
+            finding_clear(&f);
+        }
+    }
+}
+
+void judge_note_run(property_judge *j, const property *p, const finding *f)
+{
+    for (uint32_t i = 0; i < judge_count(j); i++) {
+        if (at(j, i)->property == p) {
+            note_doubt(at(j, i), f);
+        }
+    }
+}
+
 const property *judge_possible_end(property_judge *j, uint32_t number, const property *after,
                                    bool *fails)
 {
@@ -511,9 +562,7 @@ uint32_t judge_count(const property_judge *j)
 const property *judge_property(const property_judge *j, uint32_t i, const char **reason)
 {
     const judged *each = at(j, i);
-    *reason = each->reason || !each->is_ambiguous
-                  ? each->reason
-                  : "in some runs, an answer does not show to which request it belongs";
+    *reason = each->reason ? each->reason : each->doubt;
     return each->property;
 }
 

@@ -40,7 +40,12 @@ bool judge_needs_nodes(const property_judge *j, uint32_t number, bool is_end);
 /* The first property that is violated in a run to this state; NULL: none. The world contains the
  * nodes. `is_end`: nothing can happen any more. */
 const property *judge_state(property_judge *j, uint32_t number, bool is_end);
-/* The same if the run ended here, although it can go on. So a function of the scenario may fail:
+/* A run ends with this past, which has been judged. A property that is inconclusive there does not
+ * hold in all runs. */
+void judge_note_end(property_judge *j, uint32_t number);
+/* Nor does one that is inconclusive in a random run. `j` can be NULL. */
+void judge_note_run(property_judge *j, const property *p, const finding *f);
+/* As judge_state() if the run ended here, although it can go on. So a function of the scenario may fail:
  * then it returns this property, too, and sets `fails`. `after`: only later ones count;
  * NULL: all. */
 const property *judge_possible_end(property_judge *j, uint32_t number, const property *after,

@@ -77,6 +77,9 @@ static search_end judge_run(search *x, bool is_end)
         load_nodes(x);
         x->steps.violated = judge_state(j, number, is_end);
     }
+    if (j && is_end) {
+        judge_note_end(j, number);
+    }
     return must_begin_again(x) ? SEARCH_AGAIN : x->steps.violated ? SEARCH_JUDGED : SEARCH_COMPLETE;
 }
 
