@@ -71,7 +71,7 @@ typedef struct registers {
     map last_reads;      /* read_key() -> the value of the last READ_OK */
     bool *has_lost_read; /* by node */
     finding unrequested; /* the first such READ_OK; record 0: none */
-    finding unjudged; /* the first answer that cannot be judged; record 0: none */
+    finding unjudged;    /* the first answer that cannot be judged; record 0: none */
     bool has_result;     /* of a READ or CAS */
 } registers;
 
@@ -253,8 +253,9 @@ static void add_doubt(registers *self, const open_request *request, const record
     doubt new = {request->of, {request->operation, request->made}};
     if (request->kind == WRITE) {
         new.until = b;
-    } else if (b && request->kind == READ && (operations_has_field(reads->indication, "key") ||
-                                         !operations_has_field(reads->request, "key"))) {
+    } else if (b && request->kind == READ &&
+               (operations_has_field(reads->indication, "key") ||
+                !operations_has_field(reads->request, "key"))) {
         new.known.request = b->first;
         new.known.answer = (moment_of_run){r->number, r->at};
     }
@@ -264,11 +265,11 @@ static void add_doubt(registers *self, const open_request *request, const record
 static void on_other_key(registers *self, const record *r, const operation_reader *reader)
 {
     if (self->unjudged.record == 0) {
-        self->unjudged = (finding){VERDICT_INCONCLUSIVE, r->number, r->at,
-                                   g_strdup_printf("node %" PRIu32 " has %s with another `key` "
-                                                   "than the %s that waits for an answer",
-                                                   r->node, reader->indication->name,
-                                                   reader->request->name)};
+        self->unjudged =
+            (finding){VERDICT_INCONCLUSIVE, r->number, r->at,
+                      g_strdup_printf("node %" PRIu32 " has %s with another `key` "
+                                      "than the %s that waits for an answer",
+                                      r->node, reader->indication->name, reader->request->name)};
     }
 }
 

@@ -63,7 +63,7 @@ typedef struct final_reads {
     uint64_t last_done;   /* record of the very last one */
     int64_t last_done_at;
     node_state *of_node; /* [node] */
-    finding unjudged; /* see operations_check_answer() */
+    finding unjudged;    /* see operations_check_answer() */
 
     /* Unless an acknowledgement has shown that it does not repeat the added value. */
     bool names_values;
@@ -325,7 +325,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
                                           "no node has read after the last change");
     }
     result->is_empty = !has_read;
-    /* These properties say nothing about a change without an acknowledgement: a remark is enough. */
+    /* A change without an acknowledgement may count or not, so a remark is enough. */
     if (has_read && result->verdict == VERDICT_HOLDS) {
         result->reason = g_strdup(self->unjudged.reason);
     }

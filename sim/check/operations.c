@@ -476,6 +476,7 @@ void operations_apply_doubt(const finding *doubt, finding *result)
 {
     if (doubt->record > 0 && result->verdict == VERDICT_HOLDS) {
         finding_clear(result);
-        *result = (finding){VERDICT_INCONCLUSIVE, doubt->record, doubt->at, g_strdup(doubt->reason)};
+        *result =
+            (finding){VERDICT_INCONCLUSIVE, doubt->record, doubt->at, g_strdup(doubt->reason)};
     }
 }

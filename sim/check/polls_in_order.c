@@ -71,7 +71,7 @@ typedef struct streams {
     stragglers *stragglers;
     finding wrong;
     finding unjudged; /* see operations_check_answer() */
-    bool has_polled; /* a poll has returned a message */
+    bool has_polled;  /* a poll has returned a message */
 } streams;
 
 #define MESSAGE(self, index) (&g_array_index((self)->messages, message, index))

@@ -33,7 +33,7 @@ typedef struct transaction_history {
     GArray *ended; /* guint: indices of transactions, in the order of their ends */
     operation_reader reader;
     instant *instant;
-    record overlap; /* see operations_doubt() */
+    record overlap;   /* see operations_doubt() */
     finding unjudged; /* see operations_check_answer() */
 } transaction_history;
 

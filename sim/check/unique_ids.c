@@ -19,8 +19,8 @@ typedef struct generated {
 
 typedef struct ids {
     operation_reader reader;
-    map known;     /* ID -> generated */
-    finding wrong; /* the first ID that was there before */
+    map known;        /* ID -> generated */
+    finding wrong;    /* the first ID that was there before */
     finding unjudged; /* see operations_check_answer() */
 } ids;
 

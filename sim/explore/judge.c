@@ -26,11 +26,11 @@ enum { HOLDS_SO_FAR = 1, HOLDS_AT_END = 2, UNDECIDED_AT_END = 4 };
 typedef struct judged {
     const property *property;
     void *check;
-    char *reason;                /* why it cannot be decided; NULL: it can */
-    bool is_tested;              /* a past has contained its subject */
-    char *doubt; /* why a run has no verdict; another one can still violate it. NULL: none */
-    bool is_final;               /* it was false in a state after which it can become true */
-    bool has_doubt;              /* a run can end without a verdict */
+    char *reason;   /* why it cannot be decided; NULL: it can */
+    bool is_tested; /* a past has contained its subject */
+    char *doubt;    /* why a run has no verdict; another one can still violate it. NULL: none */
+    bool is_final;  /* it was false in a state after which it can become true */
+    bool has_doubt; /* a run can end without a verdict */
     operation_reader operations; /* of a generic property */
 } judged;
 
@@ -393,9 +393,8 @@ static property_needs needs_of(property_judge *j, judged *each)
 static void note_doubt(judged *each, const finding *f)
 {
     if (each->doubt == NULL) {
-        const char *reason = f->is_ambiguous
-                                 ? "an answer does not show to which request it belongs"
-                                 : f->reason;
+        const char *reason =
+            f->is_ambiguous ? "an answer does not show to which request it belongs" : f->reason;
         each->doubt = g_strconcat("in some runs, ", reason ? reason : "it is inconclusive", NULL);
     }
 }

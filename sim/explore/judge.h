@@ -45,8 +45,8 @@ const property *judge_state(property_judge *j, uint32_t number, bool is_end);
 void judge_note_end(property_judge *j, uint32_t number);
 /* Nor does one that is inconclusive in a random run. `j` can be NULL. */
 void judge_note_run(property_judge *j, const property *p, const finding *f);
-/* As judge_state() if the run ended here, although it can go on. So a function of the scenario may fail:
- * then it returns this property, too, and sets `fails`. `after`: only later ones count;
+/* As judge_state() if the run ended here, although it can go on. So a function of the scenario may
+ * fail: then it returns this property, too, and sets `fails`. `after`: only later ones count;
  * NULL: all. */
 const property *judge_possible_end(property_judge *j, uint32_t number, const property *after,
                                    bool *fails);

@@ -280,8 +280,9 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
     bool has_other_key = none > 0 && first == none;
     q->awaited = 0;
     if (found == none) {
-        has_other_key = has_other_key && (find_number(q->open, p->origin.request) < none ||
-                                          find_like(&a, q->ended, 0, OTHER_VALUES) == q->ended->len);
+        has_other_key =
+            has_other_key && (find_number(q->open, p->origin.request) < none ||
+                              find_like(&a, q->ended, 0, OTHER_VALUES) == q->ended->len);
         return (paired){.has_other_key = has_other_key};
     }
     q->has_results |= !has_client && compare(&a, request_at(q->open, found)) == OTHER_VALUES;

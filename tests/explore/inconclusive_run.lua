@@ -21,5 +21,8 @@ local counter = algorithm {
 
 return scenario {
   nodes = 1, duration = "1s", run = counter {},
-  faults = { at(param("read", "1ms"), request(0, "READ")), at("2ms", request(0, "ADD", { value = 1 })) },
+  faults = {
+    at(param("read", "1ms"), request(0, "READ")),
+    at("2ms", request(0, "ADD", { value = 1 })),
+  },
 }

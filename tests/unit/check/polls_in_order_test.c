@@ -131,6 +131,8 @@ Test (polls_in_order, only_the_last_poll_must_catch_up) {
 Test (polls_in_order, the_earliest_violation_counts_whatever_its_kind) {
     judge("0s05 0o1 1p0 1=017 1p0 1=025",
           "lost write: offset 1 of stream 0 has the messages 5 and 7");
-    judge("1p0 1=015 1k1", "node 1 returns message 5 in stream 0, but no client has sent it before");
-    judge("0s05 0o3 1p0 1=025 1p0 1=015", "duplicate: message 5 has the offsets 2 and 3 of stream 0");
+    judge("1p0 1=015 1k1",
+          "node 1 returns message 5 in stream 0, but no client has sent it before");
+    judge("0s05 0o3 1p0 1=025 1p0 1=015",
+          "duplicate: message 5 has the offsets 2 and 3 of stream 0");
 }

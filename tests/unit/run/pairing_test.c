@@ -120,8 +120,9 @@ Test (pairing, a_violation_must_remain_with_every_pairing) {
     "return scenario { nodes = 2, run = a {}, links = { latency = '5ms' }, " rest " }"
 
 Test (pairing, a_client_takes_an_answer_with_another_key) {
-    const char *text = KEYS(
-        "", "{}", CLIENT("", "p:ask('WRITE', { key = 1, value = 5 }) p:ask('READ', { key = 1 })"));
+    const char *text =
+        KEYS("", "{}",
+             CLIENT("", "p:ask('WRITE', { key = 1, value = 5 }) p:ask('READ', { key = 1 })"));
     expect_register(text, VERDICT_VIOLATED);
     run_has(text, "unanswered", "0");
 }
