@@ -5,7 +5,8 @@
  * If the requests have a field `key`, each key is a register of its own.
  * observe/pairing.h says which request an answer ends. If it could be that of another request, a
  * violation counts only if it remains with every pairing; otherwise the verdict is inconclusive.
- * After a declared answer with an unknown name, the operation can take effect or not.
+ * After a declared answer with an unknown name, the operation can take effect or not; if there is
+ * no violation then, the verdict is inconclusive.
  * A READ_OK without such a request is a violation, unless it repeats the last one, or a READ of
  * the node has ended without a result.
  */
@@ -70,6 +71,7 @@ typedef struct registers {
     map last_reads;      /* read_key() -> the value of the last READ_OK */
     bool *has_lost_read; /* by node */
     finding unrequested; /* the first such READ_OK; record 0: none */
+    finding unjudged;    /* the first answer that cannot be judged; record 0: none */
     bool has_result;     /* of a READ or CAS */
 } registers;
 
@@ -243,19 +245,32 @@ static void on_unrequested_read(registers *self, const record *r, int64_t key, i
 }
 
 /* What any pairing shows: a READ has begun with its batch or later, and a WRITE has ended with it.
- * The result of a CAS, or of a READ with an unknown key, shows nothing. */
+ * The result of a CAS, or of a READ with an unknown key, shows nothing. Nor does an answer with
+ * another key: then `b` is NULL. */
 static void add_doubt(registers *self, const open_request *request, const record *r, const batch *b)
 {
     const operation_reader *reads = &self->readers[READ];
     doubt new = {request->of, {request->operation, request->made}};
     if (request->kind == WRITE) {
         new.until = b;
-    } else if (request->kind == READ && (operations_has_field(reads->indication, "key") ||
-                                         !operations_has_field(reads->request, "key"))) {
+    } else if (b && request->kind == READ &&
+               (operations_has_field(reads->indication, "key") ||
+                !operations_has_field(reads->request, "key"))) {
         new.known.request = b->first;
         new.known.answer = (moment_of_run){r->number, r->at};
     }
     g_array_append_val(self->doubts, new);
+}
+
+static void on_other_key(registers *self, const record *r, const operation_reader *reader)
+{
+    if (self->unjudged.record == 0) {
+        self->unjudged =
+            (finding){VERDICT_INCONCLUSIVE, r->number, r->at,
+                      g_strdup_printf("node %" PRIu32 " has %s with another `key` "
+                                      "than the %s that waits for an answer",
+                                      r->node, reader->indication->name, reader->request->name)};
+    }
 }
 
 static void on_answer(registers *self, const record *r, const operation_reader *reader,
@@ -268,12 +283,17 @@ static void on_answer(registers *self, const record *r, const operation_reader *
         if (kind == READ) {
             on_unrequested_read(self, r, key, value);
         }
+        if (found.has_other_key) {
+            on_other_key(self, r, reader);
+        }
         return;
     }
     batch *b = *batch_of(self, r->node, answered[kind]);
-    if (found.has_rival || (b->has_timeout && !found.is_caused)) {
+    if (found.has_rival || ((b->has_timeout || found.has_other_key) && !found.is_caused)) {
         b->doubted = r->number;
     }
+    /* The right answer can still come. */
+    self->has_lost_read[r->node] |= found.has_other_key && kind == READ;
     if (--b->missing == 0) {
         b->last = (moment_of_run){r->number, r->at};
     }
@@ -281,7 +301,7 @@ static void on_answer(registers *self, const record *r, const operation_reader *
     const open_request request =
         end_request(self, found.request, r, is_uncertain, kind == READ ? value : kind == CAS);
     if (b->doubted > found.request && !is_uncertain) {
-        add_doubt(self, &request, r, b);
+        add_doubt(self, &request, r, found.has_other_key ? NULL : b);
     }
     if (kind == READ) {
         *(int64_t *)map_at(&self->last_reads, read_key(r->node, key)) = value;
@@ -290,12 +310,14 @@ static void on_answer(registers *self, const record *r, const operation_reader *
 
 static void on_other_indication(registers *self, const world *w, const record *r)
 {
+    static const char *const known[] = {"READ_OK", "WRITE_OK", "CAS_OK", "CAS_FAILED", NULL};
     const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
     for (uint32_t kind = UNCERTAIN_WRITE; kind < KINDS; kind++) {
         operation_reader reader = self->readers[kind];
         if (r->component == reader.component &&
             operation_completes(a, r->type, reader.request_op)) {
             reader.indication = operation_of(a, false, r->type);
+            operations_check_answer(w, r, known, &self->unjudged);
             on_answer(self, r, &reader, kind, 0);
         }
     }
@@ -394,6 +416,7 @@ static void judge(void *state, const world *w, run_end run, finding *result)
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason = g_strdup("there are too many possible orders");
     }
+    operations_apply_doubt(&self->unjudged, result);
 }
 
 static void destroy(void *state)
@@ -410,6 +433,7 @@ static void destroy(void *state)
     map_clear(&self->last_reads);
     g_free(self->has_lost_read);
     finding_clear(&self->unrequested);
+    finding_clear(&self->unjudged);
     instant_free(self->instant);
     g_array_free(self->open, TRUE);
     g_free(self);
