@@ -210,24 +210,22 @@ static void begin_step(const processes *self, world *w, uint32_t id, const opera
     process_count_step(self, w, id, only_looks(o));
 }
 
-/* It holds a resource, and can need another process before it releases it. */
-static bool holder_needs_others(const process *p)
+bool process_holds_and_waits(const processes *self, const world *w, uint32_t id)
 {
-    return p->holds > 0 && (p->phase == PHASE_STOPPED ||
-                            (p->phase == PHASE_WAITING &&
-                             (p->kind == OPERATION_CALL || p->kind == OPERATION_AWAIT ||
-                              p->kind == OPERATION_HEAR)));
+    const process *p = &process_state_of(self, w)->processes[id];
+    bool needs_process =
+        p->kind == OPERATION_CALL || p->kind == OPERATION_AWAIT || p->kind == OPERATION_HEAR;
+    return p->holds > 0 &&
+           (p->phase == PHASE_STOPPED || (p->phase == PHASE_WAITING && needs_process));
 }
 
-uint32_t processes_needy_holder(const processes *self, const world *w)
+static bool has_waiting_holder(const processes *self, const world *w)
 {
-    const process_state *s = process_state_of(self, w);
-    for (uint32_t i = 0; self->mutex < STACK_MAX && i < self->count; i++) {
-        if (holder_needs_others(&s->processes[i])) {
-            return i;
-        }
+    bool has = false;
+    for (uint32_t i = 0; self->mutex < STACK_MAX && i < self->count && !has; i++) {
+        has = process_holds_and_waits(self, w, i);
     }
-    return NOBODY;
+    return has;
 }
 
 /* After drain(), a process goes on only to release its resources, or to let a holder do so. */
@@ -238,7 +236,7 @@ static bool must_stop(const processes *self, world *w, uint32_t id, const operat
         return true;
     }
     return s->processes[id].holds == 0 && o->kind != OPERATION_SLEEP &&
-           (o->kind == OPERATION_LOCK || processes_needy_holder(self, w) == NOBODY);
+           (o->kind == OPERATION_LOCK || !has_waiting_holder(self, w));
 }
 
 static void block(const processes *self, world *w, uint32_t id, const operation *o)
@@ -452,11 +450,6 @@ bool processes_have_left_request(const processes *self, const world *w)
 bool processes_have_stopped(const processes *self, const world *w)
 {
     return process_state_of(self, w)->stopped > 0;
-}
-
-bool process_has_stopped(const processes *self, const world *w, uint32_t id)
-{
-    return process_state_of(self, w)->processes[id].phase == PHASE_STOPPED;
 }
 
 bool processes_await_grant(const processes *self, const world *w)

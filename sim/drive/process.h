@@ -251,10 +251,9 @@ uint32_t processes_busy(const processes *p, const world *w);
 bool processes_have_left_request(const processes *p, const world *w);
 /* Does a process stand still only because the workload has ended? */
 bool processes_have_stopped(const processes *p, const world *w);
-bool process_has_stopped(const processes *p, const world *w, uint32_t process);
-/* A process that holds a resource and can need another process before it releases it; NOBODY: there
- * is none. */
-uint32_t processes_needy_holder(const processes *p, const world *w);
+/* Does it hold a resource, and wait for something that another process can cause, or stand still
+ * in a loop? */
+bool process_holds_and_waits(const processes *p, const world *w, uint32_t process);
 /* Has a node requested a resource that is not granted yet? */
 bool processes_await_grant(const processes *p, const world *w);
 

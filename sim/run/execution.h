@@ -12,11 +12,9 @@
 /* How far a run goes on after the end of all clients. The properties, the metrics and the clients
  * each need one of these, and the run goes to the furthest. Each includes those before it. */
 typedef enum horizon {
-    /* Until no planned fault can give the clients new work. */
+    /* Until no planned fault can give the clients new work. If an algorithm does not declare its
+     * costs, also until the messages have arrived that follow from the last request. */
     HORIZON_CLIENTS,
-    /* Until the messages in flight have arrived, and those that follow from them. They are a part
-     * of the costs of an algorithm that does not declare its costs. */
-    HORIZON_MESSAGES,
     /* For ROUNDS_AFTER_CLIENTS rounds (see blocked.h), at most for `settle`: a late timer can
      * violate a safety property with `outlives_clients` (check/property.h). */
     HORIZON_ROUNDS,
@@ -46,6 +44,7 @@ typedef struct execution {
     map *stages; /* see progress_watch_gives_up() */
     horizon horizon;
     int64_t settles_until; /* the latest end of the second phase, if that has begun */
+    int64_t slow_arrival;  /* of the last message that has taken much of the default `settle` */
     bool was_complete;     /* the workload, when the world stopped the last time */
     int64_t completed_at;  /* when the workload became complete, the last time */
     bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
@@ -86,7 +85,9 @@ horizon horizon_at_start(const execution *x);
 horizon horizon_after_clients(const execution *x);
 /* The simulated time until which the first phase goes on although all clients have ended. */
 int64_t horizon_last_work(const execution *x);
-/* Runs to HORIZON_MESSAGES or HORIZON_ROUNDS if no second phase will follow. Faults do not stop.
+/* Sets `slow_arrival`. To be called between rounds. */
+void execution_note_slow_message(execution *x);
+/* Runs to HORIZON_CLIENTS or HORIZON_ROUNDS if no second phase will follow. Faults do not stop.
  * Returns false if the run must end now. */
 bool execution_follow_clients(execution *x);
 

@@ -61,7 +61,6 @@ horizon horizon_at_start(const execution *x)
 {
     return property_outlives_clients(x, true)    ? HORIZON_ENDLESS_FAULTS
            : property_outlives_clients(x, false) ? HORIZON_ROUNDS
-           : measures_costs(x)                   ? HORIZON_MESSAGES
                                                  : HORIZON_CLIENTS;
 }
 
@@ -108,34 +107,56 @@ static bool ends_with_clients(const execution *x)
            (become_idle || session_is_idle(x->session));
 }
 
-/* The end of the next step towards the horizon, after `steps` earlier ones; -1: it is reached. */
-static int64_t next_step(const execution *x, uint32_t steps, int64_t end_of_rounds)
+void execution_note_slow_message(execution *x)
 {
-    enum { HOPS_MAX = 100 }; /* a token circulates for ever */
-    world_outlook next = world_look_ahead(x->session->world);
-    int64_t now = world_now(x->session->world);
-    if (x->horizon == HORIZON_MESSAGES && steps < HOPS_MAX && next.last_message >= now) {
-        return next.last_message;
+    enum { PARTS = 4 }; /* a message is slow if it takes longer than one such part of `settle` */
+    const world *w = x->session->world;
+    if (!x->scenario->has_settle && (x->horizon >= HORIZON_ROUNDS || has_election(x->scenario))) {
+        int64_t last = world_look_ahead(w).last_message;
+        if (last - world_now(w) > x->scenario->settle / PARTS) {
+            x->slow_arrival = MAX(x->slow_arrival, last);
+        }
     }
-    if (x->horizon == HORIZON_ROUNDS && steps < ROUNDS_AFTER_CLIENTS && now < end_of_rounds &&
-        next.last_step >= 0) {
-        return MIN(end_of_rounds, settling_round_end(x->session));
-    }
-    return -1;
 }
 
-bool execution_follow_clients(execution *x)
+/* Returns false if the run must end now. */
+static bool follow_messages(execution *x)
 {
-    const int64_t end_of_rounds = duration_after(world_now(x->session->world), x->scenario->settle);
-    if (!ends_with_clients(x)) {
-        return true;
-    }
+    enum { HOPS_MAX = 100 }; /* a token circulates for ever */
     world_status status;
-    int64_t until;
-    for (uint32_t steps = 0; (until = next_step(x, steps, end_of_rounds)) >= 0; steps++) {
-        if (!execution_run_until(x, until, &status)) {
+    for (uint32_t hops = 0; hops < HOPS_MAX; hops++) {
+        int64_t last = world_look_ahead(x->session->world).last_message;
+        if (last < world_now(x->session->world)) {
+            break;
+        }
+        if (!execution_run_until(x, last, &status)) {
             return false;
         }
     }
     return true;
+}
+
+/* The same. */
+static bool follow_rounds(execution *x)
+{
+    world_status status;
+    const int64_t end = duration_after(world_now(x->session->world), x->scenario->settle);
+    for (uint32_t i = 0; i < ROUNDS_AFTER_CLIENTS && world_now(x->session->world) < end &&
+                         world_look_ahead(x->session->world).last_step >= 0;
+         i++) {
+        execution_note_slow_message(x);
+        if (!execution_run_until(x, MIN(end, settling_round_end(x->session)), &status)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool execution_follow_clients(execution *x)
+{
+    if (x->horizon >= HORIZON_QUIET || !ends_with_clients(x)) {
+        return true;
+    }
+    return (!measures_costs(x) || follow_messages(x)) &&
+           (x->horizon < HORIZON_ROUNDS || follow_rounds(x));
 }

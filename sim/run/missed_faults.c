@@ -66,12 +66,12 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, int
             g_string_append(text, ", but the workload ended at ");
             append_duration(text, worked_until);
         }
+    } else if (stopped_at > worked_until) {
+        g_string_append(text, ": faults stopped before it, at ");
+        append_duration(text, stopped_at);
     } else if (worked_until >= 0) { /* its first period had not ended */
         g_string_append(text, ": the workload ended before it, at ");
         append_duration(text, worked_until);
-    } else if (stopped_at >= 0) {
-        g_string_append(text, ": faults stopped before it, at ");
-        append_duration(text, stopped_at);
     }
 }
 

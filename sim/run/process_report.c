@@ -65,7 +65,8 @@ static bool was_paused(const unseen *u, uint32_t node)
 static uint32_t common_future(const session *s, const unseen *u, int64_t recently)
 {
     bool has_fault = faults_follow(s->faults, u->from, recently) ||
-                     faults_next_repair(s->faults, recently) || session_acting_line(s) > 0;
+                     faults_next_repair(s->faults, recently) ||
+                     faults_late_repair(s->faults).line > 0 || session_acting_line(s) > 0;
     return (has_fault ? FUTURE_FAULT : 0) |
            (u->is_short || processes_await_event(s->processes, s->world) ? FUTURE_EVENT : 0);
 }

@@ -92,6 +92,7 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
     /* Once clients are quiet, longer rounds save time. They must still show a late progress. */
     const int64_t long_round = (end - world_now(x->session->world)) / LONG_ROUNDS;
     for (*rounds = 0; !is_idle(x, *rounds) && world_now(x->session->world) < end;) {
+        execution_note_slow_message(x);
         if (!execution_run_until(x, MIN(end, round_end), &status)) {
             return false;
         }
@@ -241,27 +242,28 @@ static void correct_words_about_loops(execution *x)
     }
 }
 
-/* A message that has been in flight for all of the default `settle` can still violate a property
- * that holds. If clients wait, run_settling() has said so. `since`: the end of the first phase. */
-static void judge_late_message(execution *x, int64_t since, int64_t arrives_at)
+/* A slow message that is still in flight can violate a property that holds. If clients wait,
+ * run_settling() has said so. `since`: the end of the first phase. */
+static void judge_slow_message(execution *x, int64_t since)
 {
     const scenario *s = x->scenario;
     int64_t now = world_now(x->session->world);
     bool is_judged = x->result->status == RUN_DONE || x->result->status == RUN_SHORT;
-    if (is_judged && !s->has_settle && (x->horizon >= HORIZON_ROUNDS || has_election(s)) &&
-        arrives_at > now && now - since >= s->settle && session_is_idle(x->session)) {
+    execution_note_slow_message(x);
+    if (is_judged && x->slow_arrival > now && now - since >= s->settle &&
+        session_is_idle(x->session)) {
         execution_end_early(
             x, RUN_LIMIT,
             g_strdup_printf("stopped after the default `settle` of %s, but a message is in flight "
                             "until %s: set a `settle` that includes it",
-                            duration_format(s->settle).text, duration_format(arrives_at).text));
+                            duration_format(s->settle).text,
+                            duration_format(x->slow_arrival).text));
     }
 }
 
 void execution_settle(execution *x)
 {
     int64_t since = world_now(x->session->world);
-    int64_t last_message = world_look_ahead(x->session->world).last_message;
     x->progress.budget.next_check = 0; /* `settle` limits the rest */
     if (execution_follow_clients(x)) {
         bool has_cut_loops = x->is_blocked && x->result->status == RUN_LIMIT;
@@ -270,7 +272,7 @@ void execution_settle(execution *x)
             correct_words_about_loops(x);
         }
         judge_guess(x);
-        judge_late_message(x, since, last_message);
+        judge_slow_message(x, since);
         /* Processes in endless loops have no events only because they were stopped. */
         x->result->no_events_left &= !x->is_blocked;
     }

@@ -130,24 +130,71 @@ static bool can_answer_later(const execution *x)
            !repetition_is_shown(&x->repetition, s, components);
 }
 
-/* dasim has stopped a process after the `duration`. It could still let a holder release its
- * resource. Unless it is meant to go on, a property of the whole run can need the rest of its work,
- * too. NOBODY: there is no such process. */
-static uint32_t missed_process(const execution *x)
+static uint32_t process_count(const session *s)
+{
+    return s->processes ? s->scenario->process_count + s->scenario->child_count : 0;
+}
+
+static process_step step_of(const session *s, uint32_t process)
+{
+    process_status status;
+    return process_status_of(s->processes, s->world, process, &status) ? status.step
+                                                                       : PROCESS_ENDED;
+}
+
+/* Only a process of the same node can end this wait. */
+static bool wait_is_local(const session *s, const process_status *status)
+{
+    if (status->awaits != AWAITS_ANSWER) {
+        return status->awaits == AWAITS_NODE || status->awaits == AWAITS_CHILD;
+    }
+    const dasim_algorithm *channel = s->scenario->world.stack[status->object].algorithm;
+    return channel->messages == NULL && channel->uses == NULL;
+}
+
+/* Can a step of another process let this holder of a resource continue? */
+static bool holder_needs_others(const session *s, uint32_t holder)
+{
+    process_status status;
+    if (!process_holds_and_waits(s->processes, s->world, holder) ||
+        !process_status_of(s->processes, s->world, holder, &status) ||
+        status.awaits == AWAITS_NOTHING) {
+        return false;
+    }
+    uint32_t node = scenario_process_node(s->scenario, holder);
+    bool needs = !wait_is_local(s, &status);
+    for (uint32_t i = 0; i < process_count(s) && !needs; i++) {
+        needs = i != holder && step_of(s, i) != PROCESS_ENDED &&
+                scenario_process_node(s->scenario, i) == node;
+    }
+    return needs;
+}
+
+/* The `duration` has ended the work of processes that could go on. Such a process could still let a
+ * holder release its resource. Unless it is meant to go on, a property of the whole run can need
+ * the rest of its work, too. */
+static char *why_process_can_matter(const execution *x)
 {
     const session *s = x->session;
-    if (s->processes == NULL || x->is_blocked || !processes_have_stopped(s->processes, s->world)) {
-        return NOBODY;
+    if (x->scenario->duration < 0 || x->is_blocked) {
+        return NULL;
     }
-    uint32_t holder = processes_needy_holder(s->processes, s->world);
+    uint32_t holder = 0;
+    while (holder < process_count(s) && !holder_needs_others(s, holder)) {
+        holder++;
+    }
+    bool is_needed = holder < process_count(s);
     bool needs_all = x->horizon >= HORIZON_QUIET || clients_use(s->world, DASIM_ELECTION);
-    for (uint32_t i = 0; i < s->scenario->process_count + s->scenario->child_count; i++) {
-        if (i != holder && process_has_stopped(s->processes, s->world, i) &&
-            (holder != NOBODY || (needs_all && !scenario_process_serves(s->scenario, i)))) {
-            return i;
+    for (uint32_t i = 0; (is_needed || needs_all) && i < process_count(s); i++) {
+        if (i != holder && step_of(s, i) == PROCESS_CONTINUES &&
+            (is_needed || !scenario_process_serves(s->scenario, i))) {
+            return g_strdup_printf("dasim has stopped %s after the `duration`, and its next steps "
+                                   "can still matter: set a longer `duration`%s",
+                                   scenario_process_name(s->scenario, i),
+                                   is_needed ? "" : ", or call p:serve() if it is meant to go on");
         }
     }
-    return NOBODY;
+    return NULL;
 }
 
 char *execution_why_still_at_work(const execution *x)
@@ -159,7 +206,9 @@ char *execution_why_still_at_work(const execution *x)
             "the %s() in line %d is still to come%s: set a `duration` that includes %s",
             repair->trigger == TRIGGER_WHEN ? "when" : action_name(repair->action.kind),
             repair->line, repair->trigger == TRIGGER_WHEN ? "" : " and can lead to a repair",
-            repair->trigger == TRIGGER_EVERY ? "its `until_`" : "it");
+            repair->trigger != TRIGGER_EVERY ? "it"
+            : repair->until < INT64_MAX      ? "its `until_`"
+                                             : "its end, and give it one with `until_`");
     }
     late_action late = faults_late_repair(s->faults);
     if (late.line > 0) {
@@ -167,11 +216,9 @@ char *execution_why_still_at_work(const execution *x)
                                "lead to a repair: set a `duration` that includes it",
                                late.line, duration_format(late.at).text);
     }
-    uint32_t stopped = x->scenario->duration >= 0 ? missed_process(x) : NOBODY;
-    if (stopped != NOBODY) {
-        return g_strdup_printf("dasim has stopped %s after the `duration`, and its next steps can "
-                               "still matter: set a longer `duration`",
-                               scenario_process_name(s->scenario, stopped));
+    char *stopped = why_process_can_matter(x);
+    if (stopped) {
+        return stopped;
     }
     int acting = session_acting_line(s);
     if (acting > 0 && (x->is_blocked || !execution_has_settling_left(x))) {

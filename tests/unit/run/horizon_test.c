@@ -4,11 +4,11 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-static void expect_end(const char *text, uint64_t seed, const char *property, verdict expected,
+static void expect_end(const char *text, uint64_t seed, const char *name, verdict expected,
                        const char *explanation)
 {
     outcome o = perform(text, seed, NULL);
-    cr_expect_eq(verdict_of(&o, property)->finding.verdict, expected, "%s", text);
+    cr_expect_eq(verdict_of(&o, name)->finding.verdict, expected, "%s", text);
     cr_expect(explanation == NULL ||
                   (o.result->explanation && strstr(o.result->explanation, explanation)),
               "%s", o.result->explanation);
@@ -52,6 +52,49 @@ Test (horizon, a_holder_that_needs_a_stopped_process_is_no_violation) {
                VERDICT_VIOLATED, NULL);
 }
 
+#define NEVER_RELEASES(holder, other)                                                              \
+    "return scenario { nodes = 3, resources = 2, duration = '1s', run = { mutex.coordinator {}, "  \
+    "channel.mailbox {}, channel.shared_memory {} }, processes = { "                               \
+    "process(1, function(p) p:lock(0) " holder " end), "                                           \
+    "process(2, function(p) p:sleep('10ms') p:lock(0) p:unlock(0) end), "                          \
+    "process(0, function(p) p:serve() while true do p:sleep('50ms') " other " end end) } }"
+
+Test (horizon, a_process_that_cannot_help_a_holder_hides_no_violation) {
+    static const char *const texts[] = {
+        NEVER_RELEASES("p:serve() while true do p:sleep('50ms') end", "p:lock(1) p:unlock(1)"),
+        NEVER_RELEASES("p:wait(p:semaphore('s', 0))", "p:lock(1) p:unlock(1)"),
+        NEVER_RELEASES("p:receive()", ""),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        expect_end(texts[i], 1, "every_request_granted", VERDICT_VIOLATED, NULL);
+    }
+}
+
+Test (horizon, a_process_that_only_watches_hides_no_violation) {
+    expect_end("return scenario { nodes = 3, duration = '1s', run = election.chang_roberts {}, "
+               "processes = { process(0, function(p) while true do p:sleep('100ms') p:leader() end "
+               "end) }, faults = { at('1ms', crash(2)), at('2ms', elect(0)) } }",
+               1, "agreement_on_leader", VERDICT_VIOLATED, NULL);
+}
+
+#define SLOW_SECOND_HOP(more)                                                                      \
+    "local a = algorithm { name = 'a', provides = 'c', promises = { 'agreement' }, "               \
+    "requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } }, "           \
+    "messages = { P = 'p', Q = 'q' }, on_request = { PROPOSE = function(me) "                      \
+    "me:indicate('DECIDE', { value = 1 }) me:send(1, 'P') end }, on_message = { "                  \
+    "P = function(me) me:send(2, 'Q') end, "                                                       \
+    "Q = function(me) me:indicate('DECIDE', { value = 2 }) end } } "                               \
+    "return scenario { nodes = 3, run = a {}, " more                                               \
+    " links = { link(1, 2, { latency = '60s' }) }, "                                               \
+    "processes = { process(0, function(p) p:sleep('999500us') "                                    \
+    "p:ask('PROPOSE', { value = 1 }) end) } }"
+
+Test (horizon, a_slow_message_that_is_sent_after_the_clients_counts) {
+    expect_end(SLOW_SECOND_HOP(""), 1, "agreement", VERDICT_VIOLATED, NULL);
+    expect_end(SLOW_SECOND_HOP("duration = '1s',"), 1, "agreement", VERDICT_INCONCLUSIVE,
+               "in flight until 61.0 s");
+}
+
 /* Node 1 decides when it hears from node 0. `request`: what PROPOSE does. */
 #define CONSENSUS(request, more)                                                                   \
     "local function decide(me) if not me.done then me.done = true "                                \
@@ -61,16 +104,18 @@ Test (horizon, a_holder_that_needs_a_stopped_process_is_no_violation) {
     "messages = { M = 'm' }, state = { done = false }, on_message = { M = decide }, "              \
     "on_request = { PROPOSE = function(me) " request " end }, " more " } "
 
+#define SENDS_ONCE CONSENSUS("decide(me) me:broadcast('M')", "")
+#define ATTEMPTS(pause, more)                                                                      \
+    SENDS_ONCE "return scenario { nodes = 2, run = a {}, duration = '1s', " more ", "              \
+               "processes = { process(0, function(p) for _ = 1, 20 do "                            \
+               "p:ask('PROPOSE', { value = 1 }) p:sleep('" pause "') end end) } }"
+
 Test (horizon, a_process_that_is_stopped_before_its_next_attempt_is_no_violation) {
-    expect_end(
-        CONSENSUS(
-            "decide(me) me:broadcast('M')",
-            "") "return scenario { nodes = 2, "
-                "run = a {}, duration = '1s', settle = '400s', processes = { process(0, "
-                "function(p) "
-                "for _ = 1, 20 do p:ask('PROPOSE', { value = 1 }) p:sleep('110ms') end end) }, "
-                "faults = { at(0, cut(0, 1, { lasts = '1s' })) } }",
-        1, "termination", VERDICT_INCONCLUSIVE, "dasim has stopped p1");
+    expect_end(ATTEMPTS("110ms",
+                        "settle = '400s', faults = { at(0, cut(0, 1, { lasts = '1s' })) }"),
+               1, "termination", VERDICT_INCONCLUSIVE, "dasim has stopped p1");
+    expect_end(ATTEMPTS("1h", "faults = { drop('M', nth(1)) }"), 1, "termination",
+               VERDICT_INCONCLUSIVE, "dasim has stopped p1");
 }
 
 #define REPEATS "on_timer = { t = function(me) me:broadcast('M') me:arm('t', '100ms') end }"
