@@ -45,6 +45,7 @@ typedef struct node_memory {
 
 typedef struct racing {
     bool is_channel[STACK_MAX]; /* by component */
+    bool shows_ends[STACK_MAX]; /* a process can notice there that another one has ended */
     uint32_t memory;            /* the shared memory; STACK_MAX: there is none */
     map *indexes;               /* node -> index in `memories` */
     GArray *memories;
@@ -93,6 +94,7 @@ static void start(void *state, const world *w)
         self->memory < STACK_MAX && !has_spurious_wakeups(&config->stack[self->memory]);
     for (uint32_t i = 0; i < config->stack_size && i < STACK_MAX; i++) {
         self->is_channel[i] = algorithm_provides(config->stack[i].algorithm, DASIM_CHANNEL);
+        self->shows_ends[i] = strcmp(config->stack[i].algorithm->name, "mailbox") != 0;
     }
     self->indexes = map_new();
     self->memories = g_array_new(FALSE, TRUE, sizeof(node_memory));
@@ -242,7 +244,7 @@ static bool on_call(racing *self, const record *r, finding *v)
     bool violated = false;
     node_memory *m = memory_of(self, r->node);
     if (r->component != self->memory) {
-        race_node_channel(m->order, r);
+        race_node_channel(m->order, r, self->shows_ends[r->component]);
     } else if (race_node_memory(m->order, r, &access)) {
         self->has_access = true;
         violated = on_access(m, r, &access, v);

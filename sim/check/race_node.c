@@ -38,7 +38,8 @@ typedef struct descriptor {
 typedef struct process {
     uint32_t id; /* in the process order; ORDER_NONE: this index was never used */
     bool is_alive;
-    uint32_t op; /* the operation for whose answer it waits; 0: none */
+    bool end_is_seen; /* it, or its parent before the fork, has used a channel that shows ends */
+    uint32_t op;      /* the operation for whose answer it waits; 0: none */
     dasim_call call;
     char *text;
     int64_t expected; /* by a compare-and-swap */
@@ -83,6 +84,7 @@ static process *live_process_at(race_node *n, uint32_t index)
     process *p = process_at(n, index);
     if (!p->is_alive) {
         p->is_alive = true;
+        p->end_is_seen = false;
         p->signals = ORDER_NONE;
         p->id = process_order_begin(n->order, n->initial);
     }
@@ -257,6 +259,7 @@ static void fork_process(race_node *n, uint32_t parent, uint32_t child)
     process *to = process_at(n, child); /* first, because it may move the parent */
     const process *from = live_process_at(n, parent);
     to->is_alive = true;
+    to->end_is_seen = from->end_is_seen;
     to->op = 0;
     to->signals = ORDER_NONE;
     to->id = process_order_fork(n->order, from->id);
@@ -426,7 +429,7 @@ bool race_node_memory(race_node *n, const record *r, race_access *out)
     return false;
 }
 
-void race_node_channel(race_node *n, const record *r)
+void race_node_channel(race_node *n, const record *r, bool shows_ends)
 {
     const dasim_call *call = call_of(r);
     if (call == NULL || r->type == DASIM_FORK || r->type == DASIM_ATTACH) {
@@ -435,7 +438,7 @@ void race_node_channel(race_node *n, const record *r)
     if (r->type == DASIM_EXIT) { /* it closes its descriptors; others may notice, for example by the
                                   * end of a pipe. The shared memory may already have its EXIT */
         const process *ended = process_at(n, call->process);
-        if (ended->id != ORDER_NONE) {
+        if (ended->end_is_seen) {
             release(n, ended, &n->outside);
         }
         return;
@@ -443,7 +446,9 @@ void race_node_channel(race_node *n, const record *r)
     if (r->kind == RECORD_REQUEST) {
         release(n, live_process_at(n, call->process), &n->outside);
     } else if (process_at(n, call->process)->is_alive) {
-        acquire(n, live_process_at(n, call->process), n->outside);
+        process *p = process_at(n, call->process);
+        acquire(n, p, n->outside);
+        p->end_is_seen |= shows_ends && call->value >= 0;
     }
 }
 

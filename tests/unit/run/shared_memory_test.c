@@ -361,6 +361,26 @@ Test (shared_memory, the_place_of_the_memory_among_the_channels_does_not_matter)
     }
 }
 
+/* The reader receives the text after the end of the writer, but cannot notice this end. */
+Test (shared_memory, an_end_that_closes_nothing_hides_no_race) {
+    static const char *const others[] = {"channel.mailbox {}",
+                                         "channel.pipe {}, channel.mailbox {}"};
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+        char *text = g_strdup_printf(
+            "local function writer(p) p:send('reader', 'x') p:write(p:attach('a', 'rw'), 0, 1) end "
+            "local function reader(p) p:sleep('10ms') p:receive() p:read(p:attach('a', 'r'), 0) "
+            "end return scenario { nodes = 1, run = { %s, channel.shared_memory {} }, "
+            "processes = { process(0, writer), process(0, { name = 'reader' }, reader) }, "
+            "expect = { race_free = 'violated' } }",
+            others[i]);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, "race_free")->finding.verdict, VERDICT_VIOLATED, "%s",
+                     others[i]);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
+
 /* A process that ends closes its end of the pipe; who reads the end of the data comes after it. */
 Test (shared_memory, the_end_of_a_process_orders_the_accesses) {
     outcome o = perform("local function body(p) local m = p:attach('a', 'rw') "
