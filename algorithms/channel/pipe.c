@@ -395,7 +395,7 @@ static int64_t attempt(dasim_node *self, const dasim_call *call)
         continue_write(self, p);
     }
     continue_all(self, p);
-    its->wake = call->flags & DASIM_CALL_WAKE_FIRST;
+    its->wake = its->blocked ? call->flags & DASIM_CALL_WAKE_FIRST : 0;
     return LATER;
 }
 

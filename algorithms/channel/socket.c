@@ -532,7 +532,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
         wait *stored = &socket_state(self)->waits[process];
         stored->wake = 0;
         settle(self);
-        stored->wake = w.call.flags & DASIM_CALL_WAKE_FIRST;
+        stored->wake = stored->op ? w.call.flags & DASIM_CALL_WAKE_FIRST : 0;
         return;
     }
     if (op == DASIM_EXIT) { /* this call has no answer */

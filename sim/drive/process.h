@@ -261,4 +261,8 @@ bool processes_await_grant(const processes *p, const world *w);
 /* Returns false if the process has not started. */
 bool process_status_of(const processes *p, const world *w, uint32_t process, process_status *out);
 
+/* May calls to this channel have DASIM_CALL_WAKE_FIRST? Not if it uses another channel: it could
+ * pass a call on with its flags, but not DASIM_WAKE. */
+bool process_channel_can_wake(const dasim_algorithm *a);
+
 #endif

@@ -40,15 +40,14 @@ static bool can_be_woken(const process *p)
             p->call == DASIM_ACCEPT || p->call == DASIM_WAIT);
 }
 
-/* Such a module could pass a call on with its flags, but not DASIM_WAKE. */
-static bool uses_channel(const dasim_algorithm *a)
+bool process_channel_can_wake(const dasim_algorithm *a)
 {
     for (const dasim_use *use = a->uses; use && use->service; use++) {
         if (strcmp(use->service, DASIM_CHANNEL) == 0) {
-            return true;
+            return false;
         }
     }
-    return false;
+    return true;
 }
 
 static void take_answer(const processes *self, world *w, uint32_t id, const dasim_call *reply)
@@ -82,7 +81,8 @@ void process_call(const processes *self, world *w, uint32_t id, const operation 
     p->known |= 1u << o->object;
     p->loop.has_descriptor = o->descriptor >= 0;
     p->loop.needs_room = dasim_needs_room(o->call, o->text, o->size);
-    if (can_be_woken(p) && !uses_channel(world_config_of(w)->stack[o->object].algorithm)) {
+    if (can_be_woken(p) &&
+        process_channel_can_wake(world_config_of(w)->stack[o->object].algorithm)) {
         call.flags |= process_wake_flag(self, w, id);
     }
     if (!process_send(self, w, process_node(self, s, id), o->object, o->call, call, o->text)) {

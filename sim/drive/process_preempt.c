@@ -19,8 +19,8 @@
  * a while.
  *
  * With both, a process whose wait ends must run before it takes its data or lock (DASIM_WAKE), so
- * others can overtake it. A given order and a search do not need this: to be overtaken has the same
- * effect as to make the call later.
+ * others can overtake it. A given order and a search need this only for a write, which can wait
+ * when it is half done. Otherwise, to be overtaken has the same effect as to make the call later.
  *
  * PREEMPT_ORDER: a list names the process that makes each step; after it, nothing is preempted. A
  * step is everything until the next call has its effect, or until the process must wait for others.
@@ -98,7 +98,12 @@ uint32_t process_wake_flag(const processes *self, world *w, uint32_t id)
 {
     enum { CROWD = 10 };
     preempt_kind kind = self->config.preempt.kind;
-    if (kind == PREEMPT_PRIORITIES && process_state_of(self, w)->counts.unfinished < CROWD) {
+    const process_state *s = process_state_of(self, w);
+    if (kind == PREEMPT_ORDER) {
+        bool is_listed = s->steps <= self->config.preempt.steps;
+        return is_listed && s->processes[id].call == DASIM_OUTPUT ? DASIM_CALL_WAKE_FIRST : 0;
+    }
+    if (kind == PREEMPT_PRIORITIES && s->counts.unfinished < CROWD) {
         return DASIM_CALL_WAKE_FIRST;
     }
     bool wakes = (kind == PREEMPT_RANDOM || kind == PREEMPT_PRIORITIES) &&
@@ -212,9 +217,9 @@ static int64_t time_before_others(const processes *self, const world *w, uint32_
 static int64_t step_left(const processes *self, const world *w, uint32_t id, int64_t next)
 {
     const process *p = &process_state_of(self, w)->processes[id];
-    return p->phase == PHASE_SLEEPING  ? MAX(1, p->until - world_now(w))
-           : p->phase == PHASE_WAITING ? time_before_others(self, w, id, next)
-                                       : 0;
+    return p->phase == PHASE_SLEEPING                  ? MAX(1, p->until - world_now(w))
+           : p->phase == PHASE_WAITING && !p->is_woken ? time_before_others(self, w, id, next)
+                                                       : 0;
 }
 
 static bool can_step(const processes *self, const world *w, uint32_t id)

@@ -98,7 +98,7 @@ void node_steps_take_answer(node_steps *s, world *w, uint32_t component, uint32_
     if (algorithm_provides(a, DASIM_CHANNEL) && op != DASIM_EXIT && size >= sizeof(dasim_call)) {
         const dasim_call *reply = arg;
         uint32_t process = process_steps_find(s->processes, s->client.id, reply->process);
-        if (s->doubts && process != UINT32_MAX) {
+        if (s->doubts && process != UINT32_MAX && op != DASIM_WAKE) {
             follow_call(s->doubts, process, op, reply);
         }
         give(s, process, process_steps_answer(s->processes, op, reply, size));
@@ -128,6 +128,16 @@ static bool request(node_steps *s, uint32_t component, uint32_t op, const void *
         steps_request(s->world, s->client.id, component, op, arg, size, node_steps_take_message, s);
     s->clock_readers |= steps_clock_readers(s->world);
     return fine && node_steps_handle_own(s, false, 0);
+}
+
+/* Is one of the answers from index `first` on for this process? */
+static bool has_answer(const node_steps *s, guint first, uint32_t process)
+{
+    bool has = false;
+    for (guint i = first; i < s->answers->len; i++) {
+        has |= g_array_index(s->answers, node_answer, i).process == process;
+    }
+    return has;
 }
 
 /* A channel needs some time for a call, and then the call has its effect at one instant. Until then
@@ -170,6 +180,9 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
     }
     if (s->answers->len == answers && c->op != DASIM_EXIT) {
         node_steps_omit(s, OMITS_OVERTAKING_CYCLE);
+    }
+    if (c->converts && !has_answer(s, answers, process)) {
+        node_steps_omit(s, OMITS_CONVERSION);
     }
     return fine;
 }

@@ -37,6 +37,8 @@ typedef enum omission {
     OMITS_OVERTAKING_CYCLE = 1 << 19,
     /* A handler in Lua calculates with old times, and only some of their ages were tried. */
     OMITS_AGES = 1 << 20,
+    /* Others overtake a process that has released the lock of a file to get the other kind. */
+    OMITS_CONVERSION = 1 << 21,
 } omission;
 
 #endif

@@ -82,6 +82,12 @@ static const open_object *lock_of(const process_steps *p, uint32_t objects, cons
     return o && (kind_of(o) == DASIM_ATTACH_MUTEX || kind_of(o) == DASIM_ATTACH_FILE) ? o : NULL;
 }
 
+bool process_converts_lock(const process_steps *p, uint32_t objects, const process_call *c)
+{
+    const open_object *o = c->op == DASIM_WAIT ? lock_of(p, objects, c) : NULL;
+    return o && kind_of(o) == DASIM_ATTACH_FILE && o->depth > 0;
+}
+
 uint32_t process_improvised(process_steps *p, uint32_t objects, const process_call *c)
 {
     bool is_access = dasim_is_access(c->op);
@@ -641,8 +647,8 @@ void process_steps_describe(const process_steps *p, uint32_t number, uint32_t gi
         append_name(p, &new, text);
         g_string_append(text, a && a->call.value < 0 ? ", which fails" : "");
     } else {
-        g_string_append_printf(text, "calls %s",
-                               g_array_index(p->positions, position, number / 2).words);
+        const position *at = &g_array_index(p->positions, position, number / 2);
+        g_string_append_printf(text, "%s %s", at->woken_at ? "continues" : "calls", at->words);
         if (c->op == DASIM_OUTPUT) {
             append_output(c, text);
         }

@@ -209,7 +209,12 @@ static uint32_t number_call(process_steps *p, uint32_t process, const operation 
                                   .value = (int64_t)o->value,
                                   .flags = is_channel || ends ? o->flags : o->object,
                                   .size = (uint32_t)o->size}};
+    if (is_channel && o->call == DASIM_OUTPUT && o->descriptor >= 0 &&
+        process_channel_can_wake(p->scenario->world.stack[o->object].algorithm)) {
+        call.call.flags |= DASIM_CALL_WAKE_FIRST;
+    }
     call.improvised = process_improvised(p, objects, &call);
+    call.converts = process_converts_lock(p, objects, &call);
     return process_number(p, p->calls, &call, sizeof call, o->text, o->size);
 }
 
@@ -321,9 +326,36 @@ uint32_t process_steps_start(process_steps *p, uint32_t process)
     return p->first[process];
 }
 
+/* The position itself, or the one at which a woken writer has made its call. */
+static uint32_t position_of_call(const process_steps *p, uint32_t number)
+{
+    uint32_t woken_at = position_at(p, number / 2)->woken_at;
+    return woken_at ? woken_at : number / 2;
+}
+
+/* The process as a number, after it was woken in the call of this position. */
+static uint32_t wake(process_steps *p, uint32_t index)
+{
+    uint32_t number = numbers_of(p->identities, &index, sizeof index);
+    if (number == p->positions->len) {
+        position woken = *position_at(p, index);
+        woken.woken_at = index;
+        woken.words = g_strdup(woken.words);
+        g_array_append_val(p->positions, woken);
+    }
+    return number * 2;
+}
+
+uint32_t process_steps_after_call(const process_steps *p, uint32_t number)
+{
+    bool calls = process_steps_view(p, number)->next == PROCESS_CALLS;
+    return calls ? position_of_call(p, number) * 2 + 1 : 0;
+}
+
 int64_t process_steps_slept(process_steps *p, uint32_t process, uint32_t number, uint32_t given)
 {
-    const int64_t *slept = map_find(&p->sleeps, sleep_key(process, number / 2, given));
+    const int64_t *slept =
+        map_find(&p->sleeps, sleep_key(process, position_of_call(p, number), given));
     return slept ? *slept : 0;
 }
 
@@ -342,11 +374,11 @@ bool process_steps_is_kill(const process_steps *p, uint32_t given)
 
 uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t given)
 {
-    uint32_t index = number / 2, size;
+    uint32_t index = position_of_call(p, number), size;
     if (process_steps_is_kill(p, given)) {
         return 0;
     }
-    if (!process_waits(number)) {
+    if (!process_waits(number) && index == number / 2) {
         return number;
     }
     const uint64_t key = (uint64_t)index << 32 | given;
@@ -358,7 +390,11 @@ uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t given)
         bool is_access = c->kind == PROCESS_READS || c->kind == PROCESS_WRITES;
         bool is_meant = a->kind == c->kind && (a->kind != PROCESS_MAKES_CALL || a->op == c->op) &&
                         (!is_access || a->call.flags == c->call.flags);
-        uint64_t next = is_meant ? advance(p, now->process, index, given) : number;
+        bool wakes = a->kind == PROCESS_MAKES_CALL && a->op == DASIM_WAKE;
+        if (!is_meant && !wakes) {
+            return number;
+        }
+        uint64_t next = wakes ? wake(p, index) : advance(p, now->process, index, given);
         *(uint64_t *)map_at(&p->after, key) = next;
         return (uint32_t)next;
     }
@@ -489,9 +525,26 @@ const process_call *process_steps_call(const process_steps *p, uint32_t call, ui
     return c;
 }
 
+/* The request with which a woken process attempts this call again. */
+static uint32_t number_attempt(process_steps *p, uint32_t call)
+{
+    uint32_t size;
+    const process_call *c = process_steps_call(p, call, &size);
+    const process_call attempt = {.node = c->node,
+                                  .op = DASIM_WAKE,
+                                  .components = c->components,
+                                  .call = {.process = c->call.process,
+                                           .descriptor = -1,
+                                           .flags = DASIM_CALL_WAKE_FIRST}};
+    return process_number(p, p->calls, &attempt, sizeof attempt, NULL, 0);
+}
+
 uint32_t process_steps_next_call(process_steps *p, const uint32_t *all, uint32_t process)
 {
     uint32_t size, call = process_steps_view(p, all[process])->call;
+    if (position_at(p, all[process] / 2)->woken_at) {
+        return number_attempt(p, call);
+    }
     const process_call *c = p->killer > 0 ? process_steps_call(p, call, &size) : NULL;
     bool is_late =
         c && c->kind == PROCESS_KILLS && c->call.flags < p->count && all[c->call.flags] == 0;

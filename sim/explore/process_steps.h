@@ -10,6 +10,10 @@
  *
  * In a state, a process is a number: twice its position, plus 1 while it waits for the answer to
  * its call. 0: it is over.
+ *
+ * A write can wait when a part of its bytes is already written, so to be overtaken is not the same
+ * as to make the call later. Therefore a writer is only woken (DASIM_WAKE). It is then at a copy of
+ * its position, and its next step attempts the call again.
  */
 #ifndef DASIM_EXPLORE_PROCESS_STEPS_H
 #define DASIM_EXPLORE_PROCESS_STEPS_H
@@ -72,7 +76,7 @@ typedef struct process_call {
     uint32_t components; /* a bit for each component that receives it */
     uint32_t kind;       /* process_call_kind */
     uint32_t improvised; /* the semaphore or atomic word that it uses: a number; 0: none */
-    uint32_t zero;       /* instead of padding: calls are compared as bytes */
+    uint32_t converts;   /* 1: it locks a file whose lock it holds, and releases that one first */
     dasim_call call;
 } process_call;
 
@@ -99,6 +103,8 @@ const process_call *process_steps_call(const process_steps *p, uint32_t call, ui
 /* The number of the call that the process makes next. `all`: each process as a number; it matters
  * whether the victim of a kill is alive. */
 uint32_t process_steps_next_call(process_steps *p, const uint32_t *all, uint32_t process);
+/* What the process becomes when it makes that call, before any answer. */
+uint32_t process_steps_after_call(const process_steps *p, uint32_t number);
 
 /* The number of an answer of a component. */
 uint32_t process_steps_answer(process_steps *p, uint32_t op, const dasim_call *answer, size_t size);

@@ -14,6 +14,7 @@ typedef struct position {
     uint32_t before, answer; /* the position and the answer that first led here; 0: the start */
     uint32_t opened;         /* on this way, the latest position after a new descriptor; 0: none */
     uint32_t known;          /* a bit for each component that the process has called */
+    uint32_t woken_at;       /* it is a copy of this position, for a woken writer; 0: no copy */
     process_view view;
     char *words; /* "p:open("fifo")"; PROCESS_FAILS: the error; else NULL */
 } position;
@@ -84,5 +85,7 @@ void process_find_access(process_steps *p, process_view *v);
 
 /* See `improvised` of process_call. */
 uint32_t process_improvised(process_steps *p, uint32_t objects, const process_call *c);
+/* See `converts` of process_call. */
+bool process_converts_lock(const process_steps *p, uint32_t objects, const process_call *c);
 
 #endif

@@ -172,7 +172,7 @@ static void begin_call(story *s, uint32_t node, uint32_t call, search_step *step
     uint32_t *number = &s->numbers_of_processes[step->process];
     step->was = *number;
     step->slept = s->slept[step->process];
-    *number = process_steps_view(s->processes, *number)->next == PROCESS_CALLS ? *number + 1 : 0;
+    *number = process_steps_after_call(s->processes, *number);
 }
 
 static void tell_answers(story *s, const node_result *r, search_step *step)

@@ -423,11 +423,11 @@ static void step_process(successors *s, uint32_t process)
 {
     uint32_t place = row_processes(&s->row) + process, number = s->row.numbers[place];
     if (number != 0 && !process_waits(number) && !is_over(s)) {
-        const process_view *v = process_steps_view(s->options->processes, number);
         s->node = s->from = process_steps_node(s->options->processes, process);
         uint32_t call = process_steps_next_call(s->options->processes,
                                                 &s->row.numbers[row_processes(&s->row)], process);
-        take_input(s, INPUT_CALL + call, place, v->next == PROCESS_CALLS ? number + 1 : 0);
+        take_input(s, INPUT_CALL + call, place,
+                   process_steps_after_call(s->options->processes, number));
     }
 }
 
