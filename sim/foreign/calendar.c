@@ -6,6 +6,17 @@
 #include <string.h>
 #include <time.h>
 
+struct tm *__gmtime_r(const time_t *seconds, struct tm *date); /* of the machine */
+
+/* The function of the machine holds a lock. After a crash in it, the next run would wait for ever.
+ * So it receives no pointer of the module. */
+struct tm *gmtime_r(const time_t *restrict seconds, struct tm *restrict date)
+{
+    const time_t given = *seconds;
+    struct tm result = {0};
+    return __gmtime_r(&given, &result) ? memcpy(date, &result, sizeof result) : NULL;
+}
+
 struct tm *localtime_r(const time_t *restrict seconds, struct tm *restrict date)
 {
     return gmtime_r(seconds, date);

@@ -22,7 +22,7 @@ static const char allowed[] =
     " __ctype_b_loc __ctype_tolower_loc __ctype_toupper_loc"
     /* the rest */
     " qsort qsort_r bsearch abs labs llabs div ldiv lldiv rand_r ffs ffsl ffsll"
-    " htonl htons ntohl ntohs inet_pton inet_ntop gmtime_r timegm difftime"
+    " htonl htons ntohl ntohs inet_pton inet_ntop gmtime_r __gmtime_r timegm difftime"
     " setjmp _setjmp __sigsetjmp longjmp _longjmp __errno_location"
     /* exact on every machine */
     " sqrt sqrtf floor floorf ceil ceilf trunc truncf round roundf rint lround llround fabs fabsf"

@@ -10,6 +10,7 @@
 #include "run/calls.h"
 
 #include <inttypes.h>
+#include <pthread.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -31,7 +32,30 @@ static struct sigaction before[CAUGHT]; /* how the signals were handled */
 bool crashes_in_debugger;
 static const volatile sig_atomic_t *is_interrupted;
 
+#ifdef __GLIBC__
+void _pthread_cleanup_pop(struct _pthread_cleanup_buffer *last, int runs_it);
+#endif
+
+/* A signal can interrupt a module inside the C library. There, a function can have registered work
+ * for longjmp(), and that of sscanf() crashes: it unlocks a stream that has no lock. Modules have
+ * no real streams, so the list of this work is emptied first. */
+_Noreturn static void abandon(module_error error, const char *text)
+{
+#ifdef __GLIBC__
+    _pthread_cleanup_pop(&(struct _pthread_cleanup_buffer){0}, false);
+#endif
+    module_abandon(error, text);
+}
+
 /* --------------------------------------------------------------------------------- crashes */
+
+static bool is_foreign_running(void)
+{
+    const world *w = modules_world();
+    module_failure last;
+    return world_last_handler(w, &last) &&
+           world_config_of(w)->stack[last.component].algorithm->foreign;
+}
 
 /* The stack is full if the address is far below its beginning. A large local array can begin far
  * below its limit, too. NULL: the address has nothing to do with the stack. */
@@ -99,7 +123,8 @@ static void describe_access(const siginfo_t *info, void *context, char *text, si
     } else if (info->si_code == SEGV_ACCERR) {
         snprintf(text, size,
                  "it wrote to a constant; a module may write only to its state, its "
-                 "stable storage and its local variables");
+                 "stable storage%s and its local variables",
+                 is_foreign_running() ? ", its heap, its static variables" : "");
     } else {
         snprintf(text, size, "it read or wrote an address where there is no memory");
     }
@@ -211,7 +236,7 @@ static void on_crash(int number, siginfo_t *info, void *context)
         } else {
             describe(number, info, context, text, sizeof text);
         }
-        module_abandon(MODULE_CRASH, text);
+        abandon(MODULE_CRASH, text);
     }
     if (had_flags_of_module(context)) {
         end_with(EXIT_VIOLATED,
@@ -248,7 +273,7 @@ static void on_tick(int number)
     last_job = modules_job();
     if (ticks >= TICKS || (ticks >= 1 && is_interrupted && *is_interrupted)) {
         ticks = 0;
-        module_abandon(MODULE_LOOP, "is there an endless loop?");
+        abandon(MODULE_LOOP, "is there an endless loop?");
     }
 }
 
