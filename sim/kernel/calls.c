@@ -123,7 +123,8 @@ static void call_handle(world *w, const component_call *call, const void *arg)
         crash_after_indications(w, call->node);
     }
     if (UNLIKELY(w->is_selective)) {
-        node_wake(w, call->node, c); /* perhaps it now accepts a message that waits */
+        wait_set_refused(w, c, SLAB_NONE); /* perhaps it now accepts a message that waits */
+        node_wake(w, call->node, c);
     }
 }
 

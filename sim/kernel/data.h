@@ -116,7 +116,8 @@ typedef struct event {
     uint32_t size; /* of the body */
     union {
         uint32_t generation;
-        uint32_t position; /* EVENT_DOWNLINK, EVENT_RELAY */
+        uint32_t position;     /* EVENT_DOWNLINK, EVENT_RELAY */
+        uint32_t last_refused; /* a message that waits: see waiting.c */
     };
     uint16_t type;
     uint8_t kind;

@@ -209,7 +209,8 @@ static bool is_on_the_way(const event *e)
 static void hash_event(const world *w, digest *d, int64_t at, uint32_t slot)
 {
     const event *e = event_at(w, slot);
-    uint32_t generation = e->kind == EVENT_TIMER ? 0 : e->generation;
+    bool is_message = (e->kind & ~EVENT_FLAGS) == EVENT_MESSAGE; /* `last_refused` is a slot */
+    uint32_t generation = e->kind == EVENT_TIMER || is_message ? 0 : e->generation;
     if (is_on_the_way(e)) {
         digest_add(d, &e->number, sizeof e->number);
     }

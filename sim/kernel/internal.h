@@ -38,6 +38,8 @@ void wait_add(world *w, core *c, uint32_t node, uint32_t slot); /* adds one, whi
 /* Does an alarm wait? Alarms pass the messages that wait at a slow node, but not each other. */
 bool wait_has_alarm(const world *w, core *c);
 void wait_put(world *w, core *c, uint32_t slot); /* adds a message that must wait */
+/* The node has refused all messages up to this slot. SLAB_NONE: it is asked about all again. */
+void wait_set_refused(world *w, const core *c, uint32_t slot);
 /* Removes the first event that can be handled and returns its slot. SLAB_NONE: there is none, or
  * its service time begins only now. */
 uint32_t wait_take(world *w, core *c, wake_kind kind);

@@ -310,6 +310,7 @@ static void renumber_waiting(world *w, const uint32_t *moved)
         }
         c->wait_head = moved[c->wait_head];
         c->wait_tail = moved[c->wait_tail];
+        wait_set_refused(w, c, SLAB_NONE);
         for (uint32_t slot = c->wait_head; slot != SLAB_NONE; slot = event_at(w, slot)->next) {
             event *e = event_at(w, slot);
             e->next = e->next == SLAB_NONE ? SLAB_NONE : moved[e->next];

@@ -2,6 +2,9 @@
  * Events that wait at their node: because it is paused or slow, or because an algorithm does not
  * accept a message yet. They are handled in the order in which they arrived, but a message that is
  * not accepted lets the others pass. It is offered again after each handler of the node.
+ *
+ * Until then, the answers cannot change. So if the first event of the list is a message, its
+ * `last_refused` is the slot after which the next search begins; SLAB_NONE: at the beginning.
  */
 #include "kernel/events.h"
 
@@ -34,6 +37,20 @@ static void begin_service(world *w, uint32_t node, core *c)
     int64_t synced = disk_busy_until(w, node);
     int64_t start = service > 0 && synced > w->g.now ? synced : w->g.now;
     wake_later(w, node, c, duration_after(start, service > 0 ? service : 0), WAKE_SERVED);
+}
+
+/* The slot up to which all events are refused messages; SLAB_NONE: none is known. */
+static uint32_t last_refused(const world *w, const core *c)
+{
+    const event *first = c->wait_head != SLAB_NONE ? event_at(w, c->wait_head) : NULL;
+    return first && is_message(first) ? first->last_refused : SLAB_NONE;
+}
+
+void wait_set_refused(world *w, const core *c, uint32_t slot)
+{
+    if (c->wait_head != SLAB_NONE && is_message(event_at(w, c->wait_head))) {
+        event_at(w, c->wait_head)->last_refused = slot;
+    }
 }
 
 /* If messages can be refused, only wait_take() finds out which event is the next one. */
@@ -91,6 +108,9 @@ int64_t world_backlog(const world *w)
 void wait_put(world *w, core *c, uint32_t slot)
 {
     event_at(w, slot)->next = SLAB_NONE;
+    if (is_message(event_at(w, slot))) {
+        event_at(w, slot)->last_refused = SLAB_NONE;
+    }
     if (c->wait_head == SLAB_NONE) {
         c->wait_head = slot;
     } else {
@@ -136,19 +156,22 @@ static bool overtakes(const world *w, const core *c, uint32_t slot)
 
 uint32_t wait_take(world *w, core *c, wake_kind kind)
 {
-    uint32_t before = SLAB_NONE, slot = c->wait_head;
+    uint32_t before = last_refused(w, c);
+    uint32_t slot = before == SLAB_NONE ? c->wait_head : event_at(w, before)->next;
     while (w->is_selective && slot != SLAB_NONE &&
            (overtakes(w, c, slot) || !event_is_accepted(w, slot))) {
         before = slot;
         slot = event_at(w, slot)->next;
     }
     if (slot == SLAB_NONE) {
+        wait_set_refused(w, c, before);
         return SLAB_NONE;
     }
     if (kind != WAKE_SERVED && needs_service(w, c, event_at(w, slot))) {
         begin_service(w, event_at(w, slot)->node, c);
         return SLAB_NONE;
     }
+    wait_set_refused(w, c, SLAB_NONE); /* a handler follows */
     uint32_t next = event_at(w, slot)->next;
     if (before == SLAB_NONE) {
         c->wait_head = next;

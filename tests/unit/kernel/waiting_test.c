@@ -106,3 +106,33 @@ Test (waiting, a_saved_world_contains_them) {
     free(image);
     world_free(w);
 }
+
+enum { REFUSED = 200 };
+static int questions;
+
+static bool refuses(dasim_node *self, const dasim_envelope *m)
+{
+    (void)self, (void)m;
+    questions++;
+    return false;
+}
+
+static void send_next(dasim_node *self, uint32_t op, const void *arg, size_t size)
+{
+    (void)op, (void)arg, (void)size;
+    send_number(self, 1, 9);
+}
+
+Test (waiting, an_arrival_does_not_offer_the_refused_messages_again) {
+    world_config c = selective();
+    algorithms[0].accepts = refuses;
+    algorithms[0].on_request = send_next;
+    world *w = begin(&c);
+    for (int i = 0; i < REFUSED; i++) {
+        request_top(w, 0, 1, 0);
+        run_all(w);
+    }
+    cr_expect_geq(questions, REFUSED);
+    cr_expect_lt(questions, 2 * REFUSED);
+    world_free(w);
+}
