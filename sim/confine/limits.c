@@ -92,10 +92,30 @@ bool confine_memory_is_scarce(void)
     return confine_memory_is_limited() && !confine_memory_has_room(memory_limit / 4);
 }
 
+/* ITIMER_PROF gives each tick of the system to the process that runs at this moment. On a busy
+ * machine, it expires up to a fifth too early. Returns false if there is no exact timer. */
+static bool set_exact_timer(int64_t first_ms, int64_t more_ms)
+{
+    static timer_t timer;
+    static pid_t owner; /* a child has no timer */
+    static bool exists;
+    if (owner != getpid()) {
+        struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGPROF};
+        exists = timer_create(CLOCK_PROCESS_CPUTIME_ID, &event, &timer) == 0;
+        owner = getpid();
+    }
+    const struct itimerspec times = {.it_value = {first_ms / 1000, first_ms % 1000 * 1000000},
+                                     .it_interval = {more_ms / 1000, more_ms % 1000 * 1000000}};
+    return exists && timer_settime(timer, 0, &times, NULL) == 0;
+}
+
 void confine_time(int64_t cpu_ms)
 {
     time_limit_ms = cpu_ms;
     int64_t more_ms = cpu_ms / 4;
+    if (set_exact_timer(cpu_ms, more_ms)) {
+        return;
+    }
     struct itimerval timer = {
         .it_value = {cpu_ms / 1000, (int)(cpu_ms % 1000 * 1000)},
         .it_interval = {more_ms / 1000, (int)(more_ms % 1000 * 1000)},

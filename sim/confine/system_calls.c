@@ -117,6 +117,8 @@ static const rule rules[] = {
     {SYS_restart_syscall},
     {SYS_sched_yield},
     {SYS_setitimer},
+    {SYS_timer_create},
+    {SYS_timer_settime},
 #ifdef SYS_alarm
     {SYS_alarm},
 #endif
