@@ -8,6 +8,7 @@
 #include "cli/helper.h"
 #include "cli/launcher.h"
 #include "cli/page.h"
+#include "cli/seal.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -255,8 +256,10 @@ static const char *work_in(const char *file, output_kind kind)
         return "is source code, which would be lost";
     }
     if (kind == OUTPUT_SCENARIO) {
-        bool is_other = status.st_size > 0 && !cli_runs_as_scenario(file);
-        return is_other ? "is not a scenario, and would be lost" : NULL;
+        return status.st_size == 0 || seal_is_intact(file) ? NULL
+               : cli_runs_as_scenario(file)
+                   ? "is a scenario that somebody wrote or edited, which would be lost"
+                   : "is not a scenario, and would be lost";
     }
     if (cli_is_scenario(file)) {
         return "is a scenario, which would be lost";

@@ -2,6 +2,7 @@
 #include "cli/late_output.h"
 
 #include "cli/helper.h"
+#include "cli/seal.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -177,9 +178,12 @@ static int ask_helper(const char *text, request r, int *number)
 int late_output_write(const char *text, size_t size, uint64_t variant, char **name)
 {
     int number = 1;
-    const request r = {size, .variant = variant};
+    char *sealed = usual_name ? seal_add(text, size) : NULL;
+    const request r = {sealed ? strlen(sealed) : size, .variant = variant};
+    text = sealed ? sealed : text;
     int status = helper < 0 ? write_here(text, r, &number) : ask_helper(text, r, &number);
     *name = status == EXIT_AS_EXPECTED ? name_of(variant, number) : NULL;
+    g_free(sealed);
     return status;
 }
 

@@ -1,0 +1,43 @@
+/* A seal is intact if sealing the text again changes nothing. */
+#include "cli/seal.h"
+
+#include "base/digest.h"
+
+#include <glib.h>
+#include <glib/gstdio.h>
+#include <string.h>
+
+#define SEAL "-- dasim may replace this file until somebody edits it (digest "
+
+char *seal_add(const char *text, size_t size)
+{
+    GString *sealed = g_string_new_len(text, (gssize)size);
+    if (!g_str_has_suffix(sealed->str, "\n")) {
+        g_string_append_c(sealed, '\n');
+    }
+    const char *old = g_strrstr(sealed->str, "\n" SEAL);
+    if (old && strchr(old + 1, '\n') == sealed->str + sealed->len - 1) {
+        g_string_truncate(sealed, (gsize)(old + 1 - sealed->str));
+    }
+    char digits[33];
+    digest_text(digest_of(sealed->str, sealed->len), digits);
+    g_string_append_printf(sealed, SEAL "%.8s).\n", digits);
+    return g_string_free(sealed, FALSE);
+}
+
+bool seal_is_intact(const char *file)
+{
+    enum { BYTES_MAX = 64 << 20 }; /* far more than a scenario can have */
+    GStatBuf status;
+    char *text;
+    gsize size;
+    if (g_stat(file, &status) != 0 || status.st_size > BYTES_MAX ||
+        !g_file_get_contents(file, &text, &size, NULL)) {
+        return false;
+    }
+    char *sealed = seal_add(text, size);
+    bool is_intact = strlen(sealed) == size && memcmp(sealed, text, size) == 0;
+    g_free(sealed);
+    g_free(text);
+    return is_intact;
+}

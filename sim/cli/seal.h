@@ -1,0 +1,13 @@
+/* The last line of a scenario that dasim writes is its seal: a comment with the digest of the lines
+ * before it. A file whose seal is intact contains no work of a user, so dasim may replace it. */
+#ifndef DASIM_CLI_SEAL_H
+#define DASIM_CLI_SEAL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+/* The text with a seal, which replaces an earlier one at its end. For g_free(). */
+char *seal_add(const char *text, size_t size);
+bool seal_is_intact(const char *file);
+
+#endif
