@@ -157,6 +157,8 @@ int output_open_as(output *o, const char *name, output_kind kind);
 int output_open(output *o, const char *name); /* as OUTPUT_OTHER */
 bool output_close(output *o); /* false: an error was printed, and there is no file */
 void output_drop(output *o);  /* removes the unfinished file */
+/* True if a write has failed. Then the file is emptied, so that other outputs have room. */
+bool output_has_failed(const output *o);
 /* For a helper: removes the unfinished files that a process has left in a folder. */
 void output_remove_unfinished(const char *folder, pid_t process);
 
@@ -190,6 +192,8 @@ void cli_catch_signals(void);
 /* While a command loads its scenario, it has no results to keep: then a signal ends it
  * immediately. */
 void cli_set_starting(bool is);
+/* All work is done. So SIGXCPU, which only warns that time is short, no longer ends the process. */
+void cli_set_complete(void);
 void cli_raise_again(void); /* ends the process if a signal was caught */
 
 #endif

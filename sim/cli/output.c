@@ -25,7 +25,7 @@
 volatile sig_atomic_t cli_signal;
 
 /* Incomplete files, which a process must remove before a signal ends it. */
-enum { UNFINISHED_MAX = 32, REMOVE = 128 /* in a request to the helper */ };
+enum { UNFINISHED_MAX = 32, EMPTY = 64, REMOVE = 128 /* in a request to the helper */ };
 static struct {
     const char *volatile unfinished; /* the temporary name; NULL: a free entry */
     const char *name;
@@ -114,6 +114,15 @@ static int finish(int i, bool keep)
     return code;
 }
 
+/* Returns 0 or an errno. No confined process has truncate(). */
+static int empty_here(int i)
+{
+    int fd = open(unfinished_files[i].unfinished, O_WRONLY | O_NOFOLLOW | O_NONBLOCK);
+    int code = fd >= 0 && ftruncate(fd, 0) == 0 ? 0 : errno;
+    close(fd);
+    return code;
+}
+
 static void remove_unfinished(void)
 {
     for (int i = 0; i < UNFINISHED_MAX; i++) {
@@ -128,9 +137,11 @@ static void finish_for_other_process(int socket)
 {
     unsigned char request;
     while (helper_next(socket, &request, 1)) {
-        int i = request % REMOVE;
+        int i = request % EMPTY;
         bool known = i < UNFINISHED_MAX && unfinished_files[i].unfinished;
-        helper_answer(socket, known ? finish(i, request < REMOVE) : EINVAL);
+        helper_answer(socket, !known            ? EINVAL
+                              : request & EMPTY ? empty_here(i)
+                                                : finish(i, request < REMOVE));
     }
     remove_unfinished();
 }
@@ -394,6 +405,17 @@ bool output_close(output *o)
     return code == 0;
 }
 
+bool output_has_failed(const output *o)
+{
+    bool has_failed = ferror(o->file);
+    if (has_failed && o->unfinished) {
+        int i = find_unfinished(o->unfinished); /* output_close() removes it in any case */
+        const unsigned char request = (unsigned char)(i | EMPTY);
+        (void)(unfinished_files[i].by_helper ? helper_ask(helper, &request, 1) : empty_here(i));
+    }
+    return has_failed;
+}
+
 void output_drop(output *o)
 {
     if (o->file != stdout) {
@@ -549,9 +571,20 @@ void cli_catch_signals(void)
     confine_leave_time();
 }
 
+static bool is_complete;
+
+void cli_set_complete(void)
+{
+    is_complete = true;
+}
+
 void cli_raise_again(void)
 {
-    int number = cli_signal;
+    int number = cli_signal == SIGXCPU && is_complete ? 0 : cli_signal;
+    if (number == SIGXCPU) { /* nobody has sent it, so the user needs the reason */
+        complain("little of the processor time that \"ulimit -t\" allows is left, so the command "
+                 "ends with the signal SIGXCPU");
+    }
     if (number != 0 && number != SIGPROF) { /* a limit of dasim itself is no signal */
         launcher_end();
         helper_end_all();

@@ -173,6 +173,9 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
         return EXIT_USAGE;
     }
     r->is_untrusted = o->is_untrusted;
+    if (cli_signal == 0) {
+        cli_set_complete();
+    }
     int status = write_result(s, r, o) ? r->exit_status : EXIT_FILE;
     if (r->status == RUN_CALLBACK) {
         complain("%s", r->explanation);

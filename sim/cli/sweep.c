@@ -283,6 +283,9 @@ static int run_sweep(const sweep_options *o, const display *d)
     end_display(d);
     int status = sweep_exit_status(&s);
     bool is_complete = s.progress.skipped + s.progress.finished == s.progress.total;
+    if (s.store && !s.interrupted) {
+        cli_set_complete();
+    }
     if ((status != EXIT_USAGE || is_complete) && s.store && s.cells->len > 0 && !d->quiet) {
         fine = print_summary(&s, o, d);
     }

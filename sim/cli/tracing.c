@@ -1,5 +1,6 @@
 /* Exporters work in the same way for live runs and for traces. This file describes a live run to
  * them as a trace would. */
+#define _GNU_SOURCE /* ferror_unlocked() */
 #include "cli/tracing.h"
 
 #include "base/hints.h"
@@ -197,6 +198,10 @@ void writing_end(writing *x, const world *w, const export_end *how)
 {
     x->as->end(x->self, w, how);
     x->self = NULL;
+    if (x->out.unfinished) { /* before the next exporter needs room for its end */
+        fflush(x->out.file);
+        output_has_failed(&x->out);
+    }
 }
 
 bool writing_close(writing *x)
@@ -331,7 +336,7 @@ static const char *failed_output(const void *context)
     const outputs *o = context;
     for (size_t i = 0; i < o->count; i++) {
         const writing *x = &o->all[i];
-        if (ferror(x->out.file)) {
+        if (output_has_failed(&x->out)) {
             return "another output can no longer be written";
         }
         if (x->is_page && x->as->size(x->self) >= x->limit) {
@@ -418,28 +423,28 @@ static void begin_live(void *self, const scenario *s, const world *w, uint64_t s
 }
 
 /* A pipe has no size; its reader decides how much it takes. */
-static NOINLINE void write_and_check_size(writing *x, const world *w, const record *r)
+static NOINLINE void check_size(writing *x, const world *w)
 {
-    writing_record(x, w, r);
     x->unchecked = 0;
     off_t size = x->as->size ? (off_t)x->as->size(x->self) : ftello(x->out.file);
-    x->is_full = ferror(x->out.file) || (size >= 0 && (uint64_t)size >= x->limit);
+    x->is_full = output_has_failed(&x->out) || (size >= 0 && (uint64_t)size >= x->limit);
     if (x->is_full) {
         world_halt(w);
     }
 }
 
-/* Checks the size of the file only when much can have been written. */
+/* Checks the size of the file only when much can have been written. But a full disk must be noticed
+ * immediately, before the next trace fails, too. */
 static void write_live(void *self, const world *w, const record *r)
 {
     enum { RECORD_SIZE = 512, BYTE_SIZE = 6 }; /* at most, in any format */
     enum { CHECK_EVERY = 1 << 16 };
     writing *x = self;
     x->unchecked += RECORD_SIZE + r->size * BYTE_SIZE;
-    if (x->unchecked < CHECK_EVERY) {
-        writing_record(x, w, r);
-    } else {
-        write_and_check_size(x, w, r);
+    writing_record(x, w, r);
+    bool writes_here = x->as->size == NULL; /* the others have a thread, or write at the end */
+    if (x->unchecked >= CHECK_EVERY || (writes_here && ferror_unlocked(x->out.file))) {
+        check_size(x, w);
     }
 }
 
