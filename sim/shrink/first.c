@@ -204,7 +204,9 @@ static bool fails_with_plan(const first_run *run, bool with_messages, trial *t, 
     }
     plan_sort(c->plan);
     char *text = candidate_text(c);
+    t->is_replay = true;
     bool fails = text && trial_fails(t, text, NULL);
+    t->is_replay = false;
     g_free(text);
     return fails;
 }

@@ -73,12 +73,17 @@ static void count_requests(trial *t, const run_result *result)
     }
 }
 
+static int64_t time_of(const run_verdict *v)
+{
+    return v && v->finding.record > 0 ? v->finding.at : -1;
+}
+
 static void take(trial *t, const run_result *result, const run_verdict *v)
 {
     const char *reason = v ? v->finding.reason : result->explanation;
     g_free(t->reason);
     t->reason = g_strdup(reason ? reason : "");
-    t->at = v && v->finding.record > 0 ? v->finding.at : -1;
+    t->at = time_of(v);
     t->is_long = result->status == RUN_LIMIT;
     t->expected = v ? v->expected : EXPECT_HOLDS;
     t->nodes = world_nodes(result->world);
@@ -178,6 +183,11 @@ typedef enum draft_outcome { DRAFT_FAILS, DRAFT_WORKS, DRAFT_HAS_NEW_REASON } dr
 /* The run has the failure of the first one. */
 static draft_outcome take_unless_new(trial *t, const run_result *result, const run_verdict *v)
 {
+    /* A replay lacks the faults after the violation, so it can break further assumptions: a message
+     * that a later crash has destroyed now arrives late. That is no new reason. */
+    if (t->is_replay && time_of(v) == t->at) {
+        t->kept &= ~broken_assumptions(result, v);
+    }
     if (!t->any_reason && has_new_reason(t, result, v)) {
         return DRAFT_HAS_NEW_REASON;
     }

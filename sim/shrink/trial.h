@@ -27,6 +27,7 @@ typedef struct trial {
     char *reason;          /* what happened, in words */
     bool same_words;       /* drafts must fail with the same first sentence of the reason */
     bool any_reason;       /* drafts can break further assumptions, or lack a request */
+    bool is_replay;        /* drafts are meant to repeat the first run up to its failure */
     bool has_error;        /* a function of the scenario fails in the first run, too */
     bool has_race;         /* the first run has a data race */
     bool has_requests;     /* it does not fail for lack of a request */
