@@ -140,6 +140,7 @@ typedef struct message_rule {
     interception what;
     body_change change;
     int line;
+    uint32_t faults_before; /* the scenario lists so many of faults_config.faults before it */
 } message_rule;
 
 typedef struct faults_config {
@@ -265,8 +266,9 @@ typedef struct missed_fault {
 
 /* Finds the next one. Begin with *next = 0. */
 bool faults_missed(const faults *f, const world *w, uint32_t *next, missed_fault *out);
-/* The line of any fault. The fault that faults_missed() has found has the index *next - 1. */
-int faults_line(const faults *f, uint32_t index);
+/* For each fault, missed or not: 1 if the scenario lists it first in its line, then 2, ... The one
+ * that faults_missed() has found has index *next - 1. To be freed. */
+uint32_t *faults_numbers_in_lines(const faults *f);
 
 /* Performs an action now, for callbacks of the scenario. Only from on_post() or on_alarm() of a
  * driver. */

@@ -65,14 +65,35 @@ static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault 
     return is;
 }
 
-int faults_line(const faults *f, uint32_t index)
+/* Counts one more fault in this line, and returns how many it has now. */
+static guint count_fault(GHashTable *counts, int line)
+{
+    guint count = GPOINTER_TO_UINT(g_hash_table_lookup(counts, GINT_TO_POINTER(line))) + 1;
+    g_hash_table_insert(counts, GINT_TO_POINTER(line), GUINT_TO_POINTER(count));
+    return count;
+}
+
+uint32_t *faults_numbers_in_lines(const faults *f)
 {
     const faults_config *c = &f->config;
     uint32_t planned = c->fault_count + c->rule_count;
-    return index < c->fault_count ? c->faults[index].line
-           : index < planned
-               ? c->rules[index - c->fault_count].line
-               : g_array_index(f->action_lines, action_line, index - planned).fault.line;
+    uint32_t *numbers = g_new(uint32_t, planned + f->action_lines->len);
+    GHashTable *counts = g_hash_table_new(NULL, NULL);
+    for (uint32_t i = 0, k = 0; i + k < planned;) { /* merges the faults and the rules */
+        if (k < c->rule_count && MIN(c->rules[k].faults_before, c->fault_count) <= i) {
+            numbers[c->fault_count + k] = count_fault(counts, c->rules[k].line);
+            k++;
+        } else {
+            numbers[i] = count_fault(counts, c->faults[i].line);
+            i++;
+        }
+    }
+    for (guint i = 0; i < f->action_lines->len; i++) {
+        int line = g_array_index(f->action_lines, action_line, i).fault.line;
+        numbers[planned + i] = count_fault(counts, line);
+    }
+    g_hash_table_destroy(counts);
+    return numbers;
 }
 
 bool faults_missed(const faults *f, const world *w, uint32_t *next, missed_fault *out)

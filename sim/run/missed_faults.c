@@ -133,25 +133,15 @@ char *missed_fault_words(const missed_fault *missed, const run_result *r)
     return g_string_free(text, FALSE);
 }
 
-/* Counts one more fault in this line, and returns how many it has now. */
-static guint count_fault(GHashTable *counts, int line)
-{
-    guint count = GPOINTER_TO_UINT(g_hash_table_lookup(counts, GINT_TO_POINTER(line))) + 1;
-    g_hash_table_insert(counts, GINT_TO_POINTER(line), GUINT_TO_POINTER(count));
-    return count;
-}
-
 char *missed_faults_json(const run_result *r)
 {
     missed_fault missed;
     const faults *all = r->session->faults;
-    GHashTable *counts = g_hash_table_new(NULL, NULL);
+    uint32_t *numbers = NULL;
     GString *out = g_string_new("[");
-    for (uint32_t next = 0, counted = 0; faults_missed(all, r->world, &next, &missed);) {
-        guint nth = 0;
-        while (counted < next) {
-            nth = count_fault(counts, faults_line(all, counted++));
-        }
+    for (uint32_t next = 0; faults_missed(all, r->world, &next, &missed);) {
+        numbers = numbers ? numbers : faults_numbers_in_lines(all);
+        guint nth = numbers[next - 1];
         char *text = missed_fault_words(&missed, r);
         g_string_append_printf(out, "%s{\"line\":%d,", out->len > 1 ? "," : "", missed.line);
         if (nth > 1) {
@@ -162,7 +152,7 @@ char *missed_faults_json(const run_result *r)
         g_string_append_c(out, '}');
         g_free(text);
     }
-    g_hash_table_destroy(counts);
+    g_free(numbers);
     g_string_append_c(out, ']');
     return g_string_free(out, FALSE);
 }

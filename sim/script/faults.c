@@ -326,7 +326,9 @@ static void append(lua_State *L, const fault_handle *h, scenario *out)
         g_array_append_val(out->faults, f);
     }
     for (uint32_t i = 0; i < h->rule_count; i++) {
-        message_rule rule = {.what = h->rules[i].what, .line = h->head.line};
+        message_rule rule = {.what = h->rules[i].what,
+                             .line = h->head.line,
+                             .faults_before = out->faults->len};
         pattern_resolve(L, &h->rules[i].pattern, &rule.event);
         if (h->rules[i].changes) {
             script_of(L)->line = h->head.line;
