@@ -204,6 +204,11 @@ const char *quantity_spelling(const char *text, char buffer[32])
     return q.value == 0 ? "0" : quantity_format(q, buffer);
 }
 
+const char *unit_name(size_t i)
+{
+    return i < UNITS ? units[i].name : NULL;
+}
+
 const char *dimension_expected(dimension d)
 {
     static const char *const texts[DIMENSIONS] = {

@@ -53,6 +53,8 @@ const char *dimension_expected(dimension d);
 
 /* The unit that is probably meant, for example "Mbit/s" for "Mbps"; NULL: it is not clear. */
 const char *unit_meant(const char *found, dimension d);
+/* Iterates over all units: begin with i = 0. NULL: end. */
+const char *unit_name(size_t i);
 /* Iterates over the units that are also constants, as in 5 * ms: begin with i = 0 and pass the
  * result. */
 size_t unit_constant(size_t i, const char **name, quantity *q); /* 0: end */

@@ -180,15 +180,27 @@ static char *decimal_text(int64_t value, const decimal *like)
     return g_string_free(text, FALSE);
 }
 
-/* Like decimal_text(), but in the unit of `last` if that is larger and the value is a whole number
- * of it. So 100ms..1s*10 ends with 1s, which is the same cell as in a list. */
-static char *value_text(int64_t value, const decimal *like, const amount *last)
+static bool counts_bits(const amount *a)
 {
-    int64_t ratio = unit_ratio(last, &like->digits);
-    if (ratio > 1 && value != 0 && shift(&ratio, like->decimals) && value % ratio == 0) {
-        return decimal_text(value / ratio, &(decimal){*last, 0});
+    return g_strstr_len(a->unit, (gssize)a->unit_size, "bit") != NULL;
+}
+
+/* Like decimal_text(), but in the largest unit of which the value is a whole number. The spelling
+ * identifies a cell, so it must not depend on the end of the range: 1000ms is always 1s. */
+static char *value_text(int64_t value, const decimal *like)
+{
+    amount best = like->digits;
+    int64_t divisor = 1;
+    for (size_t i = 0; value != 0 && unit_name(i); i++) {
+        amount unit = {1, unit_name(i), strlen(unit_name(i))};
+        int64_t ratio = unit_ratio(&unit, &like->digits);
+        if (ratio > 1 && counts_bits(&unit) == counts_bits(&like->digits) &&
+            shift(&ratio, like->decimals) && ratio > divisor && value % ratio == 0) {
+            best = unit;
+            divisor = ratio;
+        }
     }
-    return decimal_text(value, like);
+    return decimal_text(value / divisor, divisor > 1 ? &(decimal){best, 0} : like);
 }
 
 /* Parses the two ends and the step or factor. A step without a unit has that of the ends. */
@@ -222,9 +234,8 @@ static bool add_range(grid_axis *axis, const char *text, const char *dots, GErro
     static const char expected[] =
         "a range such as 1..9, 1..9+2, 2..64*2, 0..1%+0.25% or 1ms..1s*10";
     const char *sign = dots + 2 + strcspn(dots + 2, "+*");
-    decimal range[3], last;
-    if (!parse_range(text, dots, sign, range) ||
-        !parse_decimal(dots + 2, (size_t)(sign - dots - 2), &last)) {
+    decimal range[3];
+    if (!parse_range(text, dots, sign, range)) {
         return fail("--grid", text, expected, error);
     }
     amount from = range[0].digits, to = range[1].digits, by = range[2].digits;
@@ -235,7 +246,7 @@ static bool add_range(grid_axis *axis, const char *text, const char *dots, GErro
         return fail("--grid", text, "a step that makes the first value greater", error);
     }
     for (int64_t value = from.value; value <= to.value;) {
-        if (!add_value(axis, value_text(value, &range[0], &last.digits), error)) {
+        if (!add_value(axis, value_text(value, &range[0]), error)) {
             return false;
         }
         if (!step(value, *sign, by.value, &value)) {

@@ -42,6 +42,8 @@ Test (grid, values_are_lists_and_ranges) {
         {"a=100ppm..1%*10", "a 100ppm 1000ppm 1%"},
         {"a=30s..2min*2", "a 30s 1min 2min"},
         {"a=1kB..4KiB*2", ""},
+        {"a=500ms..1500ms+500ms", "a 500ms 1s 1500ms"},
+        {"a=125kB/s..250kB/s*2", "a 125kB/s 250kB/s"},
         {"think=0..1s+500ms", "think 0ms 500ms 1s"},
         {"think=1ms..5ms+2", "think 1ms 3ms 5ms"},
         {"think=0..2ms", "think 0ms 1ms 2ms"},
