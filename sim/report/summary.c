@@ -18,19 +18,27 @@ static bool was_stopped(const sweep *s)
     return s->interrupted || s->status != 0;
 }
 
+static bool has_values_of(const analysis *a, const char *name, guint cell)
+{
+    for (guint i = 0; i < a->metrics->len; i++) {
+        const analysis_metric *m = a->metrics->pdata[i];
+        if (g_str_equal(m->kind->name, name)) {
+            return analysis_has_values(&m->cells[cell]);
+        }
+    }
+    return false;
+}
+
 /* Returns true if --precision needs a value that no run of the cell has (sweep/precision.h). */
 static bool lacks_values(const analysis *a, const sweep_options *o, guint cell)
 {
-    bool has_any = false, lacks_own = false;
-    for (guint i = 0; i < a->metrics->len; i++) {
-        const analysis_metric *m = a->metrics->pdata[i];
-        if (g_strv_contains(sweep_precise_metrics(o), m->kind->name)) {
-            bool has_values = analysis_has_values(&m->cells[cell]);
-            has_any |= has_values;
-            lacks_own |= !has_values && metric_is_own(m->kind);
-        }
+    bool has_any = false, has_all = true;
+    for (const char *const *name = sweep_precise_metrics(o); *name; name++) {
+        bool has_values = has_values_of(a, *name, cell);
+        has_any |= has_values;
+        has_all &= has_values;
     }
-    return !has_any || lacks_own;
+    return o->metrics ? !has_all : !has_any;
 }
 
 /* Names the first cell that lacks values. */

@@ -29,12 +29,6 @@ static void read_values(const precision *p, uint32_t cell, uint64_t count, const
     sqlite3_finalize(rows);
 }
 
-static bool is_own(const char *name)
-{
-    const metric_kind *kind = metric_find(name);
-    return kind && metric_is_own(kind);
-}
-
 bool precision_is_enough(void *context, uint32_t cell, uint64_t count)
 {
     const precision *p = context;
@@ -45,7 +39,7 @@ bool precision_is_enough(void *context, uint32_t cell, uint64_t count)
         read_values(p, cell, count, *name, values);
         has_values |= values->len > 0;
         estimate mean = observations_estimate((const void *)values->data, values->len);
-        enough = values->len == 0 ? !is_own(*name) : precision_is_reached(mean, p->ppm);
+        enough = values->len == 0 ? !p->are_chosen : precision_is_reached(mean, p->ppm);
     }
     g_array_free(values, TRUE);
     return enough && has_values;

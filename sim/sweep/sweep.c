@@ -185,6 +185,7 @@ static void set_precision(execution *x)
             .work = x->work,
             .cells = (const int64_t *)(const void *)x->sweep->cells->data,
             .metrics = sweep_precise_metrics(x->options),
+            .are_chosen = x->options->metrics != NULL,
             .ppm = x->options->precision_ppm,
         };
         work_in_steps(x->work, precision_is_enough, &x->precision);
