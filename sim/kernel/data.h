@@ -385,9 +385,10 @@ struct world {
     chooser choose;
     void *choose_context;
     const volatile sig_atomic_t *interrupt;
-    uint64_t late_effort;          /* since the interrupt: see world_allows_effort() */
-    uint64_t late_check;           /* the same for world_allows_check() */
-    record duplicates[STACK_MAX];  /* see world_first_duplicate() */
+    uint64_t late_effort;                      /* since the interrupt: see world_allows_effort() */
+    uint64_t late_check;                       /* the same for world_allows_check() */
+    record duplicates[STACK_MAX];              /* see world_first_duplicate() */
+    struct later_duplicates *later_duplicates; /* [component], see world_duplicate(); or NULL */
     struct copied_message *copied; /* see world_copies(); NULL: no message was duplicated */
     record damaged;                /* see world_last_damaged() */
     uint32_t kept_unsynced;        /* 1 + world_kept_unsynced(); 0: none */

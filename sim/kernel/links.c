@@ -155,6 +155,45 @@ const record *world_first_duplicate(const world *w, uint32_t component)
     return &w->duplicates[component];
 }
 
+enum { LATER_DUPLICATES_KEPT = 255 };
+
+typedef struct later_duplicates {
+    uint32_t count;
+    record sends[LATER_DUPLICATES_KEPT];
+} later_duplicates;
+
+const record *world_duplicate(const world *w, uint32_t component, uint32_t index)
+{
+    if (index == 0) {
+        return w->duplicates[component].number > 0 ? &w->duplicates[component] : NULL;
+    }
+    const later_duplicates *later = w->later_duplicates ? &w->later_duplicates[component] : NULL;
+    return later && index <= later->count ? &later->sends[index - 1] : NULL;
+}
+
+static void keep_duplicate(world *w, record send)
+{
+    if (w->duplicates[send.component].number == 0) {
+        w->duplicates[send.component] = send;
+        return;
+    }
+    if (w->later_duplicates == NULL) {
+        w->later_duplicates = calloc(world_config_of(w)->stack_size, sizeof *w->later_duplicates);
+        NEED_MEMORY(w->later_duplicates != NULL);
+    }
+    later_duplicates *later = &w->later_duplicates[send.component];
+    if (later->count < LATER_DUPLICATES_KEPT) {
+        later->sends[later->count++] = send;
+    }
+}
+
+/* The duplicate that keep_duplicate() has kept last. */
+static record *last_duplicate(world *w, uint32_t component)
+{
+    later_duplicates *later = w->later_duplicates ? &w->later_duplicates[component] : NULL;
+    return later && later->count > 0 ? &later->sends[later->count - 1] : &w->duplicates[component];
+}
+
 /* The last messages that were duplicated. The low bits of the number of the SEND are the slot. */
 enum { COPIED_KEPT = 1 << 12 };
 
@@ -429,16 +468,13 @@ static void pass_link(transmission *t, const event *head, const void *body,
     }
     schedule_arrival(t, head, body, duration_after(leaves, by_drivers->delay));
     if (by_drivers->duplicate || happens(t, PURPOSE_DUPLICATE, t->rule->quality.duplicate)) {
-        record *first = &t->w->duplicates[head->component];
-        if (first->number == 0) {
-            *first = (record){.number = head->cause,
-                              .kind = RECORD_SEND,
-                              .at = t->w->g.now,
-                              .node = head->peer,
-                              .peer = head->node,
-                              .type = head->type,
-                              .component = head->component};
-        }
+        keep_duplicate(t->w, (record){.number = head->cause,
+                                      .kind = RECORD_SEND,
+                                      .at = t->w->g.now,
+                                      .node = head->peer,
+                                      .peer = head->node,
+                                      .type = head->type,
+                                      .component = head->component});
         transmission copy = *t;
         for (uint64_t i = 0; i == 0 || i < by_drivers->duplicate; i++) {
             copy.n = ~t->n ^ (i << 29); /* each copy has its own random draws */
@@ -501,8 +537,9 @@ static void depart(world *w, event head, const void *body)
     head.kind = EVENT_MESSAGE | (head.kind & EVENT_FLAGS);
     transmission t = first_link(w, &head, held.n);
     pass_link(&t, &head, body, &by_drivers);
-    if (w->duplicates[head.component].number == head.cause) {
-        w->duplicates[head.component].at = held.sent_at;
+    record *duplicate = last_duplicate(w, head.component);
+    if (duplicate->number == head.cause) {
+        duplicate->at = held.sent_at;
     }
 }
 

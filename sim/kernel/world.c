@@ -124,6 +124,7 @@ void world_free(world *w)
     }
     rules_free(w);
     free(w->copied);
+    free(w->later_duplicates);
     map_clear(&w->pairs);
     map_clear(&w->held);
     map_clear(&w->transmitters);

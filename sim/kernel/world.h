@@ -329,6 +329,8 @@ int64_t world_timer_drew_at(const world *w);
 /* The SEND, without its body, of the first message of the component that a link or a fault has
  * duplicated; its number is 0 if there is none. */
 const record *world_first_duplicate(const world *w, uint32_t component);
+/* The same for the first few hundred: index 0 is the first one. NULL: no further one is known. */
+const record *world_duplicate(const world *w, uint32_t component, uint32_t index);
 /* How many copies of the message with this SEND have been in flight: 1 if it was not duplicated.
  * The world can forget a message after thousands of records; then the result is 1, too. */
 uint32_t world_copies(const world *w, uint64_t send);

@@ -24,6 +24,13 @@ typedef struct component_breaches {
     map calls;           /* of a channel: node and process -> its call in progress, or 0 */
 } component_breaches;
 
+/* Of a duplicated message. */
+typedef struct lost_copies {
+    uint32_t copies, lost;
+    uint32_t losses;  /* those of the lost ones that are a loss of their own, see on_lost() */
+    int64_t first_at; /* of these losses */
+} lost_copies;
+
 struct breaches {
     const dasim_algorithm *algorithms[STACK_MAX];
     component_breaches components[STACK_MAX];
@@ -31,7 +38,7 @@ struct breaches {
     GArray *timing;  /* timing_fault */
     map lasting;     /* kind and node -> index in `timing` of the fault that has not ended */
     map drifts;      /* node and direction -> size of the largest drift */
-    map lost_copies; /* SEND of a duplicated message -> how many of its copies were lost */
+    map lost_copies; /* SEND of a duplicated message -> lost_copies */
     disturbances others;
 };
 
@@ -64,7 +71,7 @@ breaches *breaches_new(const world *w)
     b->timing = g_array_new(FALSE, FALSE, sizeof(timing_fault));
     map_init(&b->lasting, sizeof(int64_t));
     map_init(&b->drifts, sizeof(int64_t));
-    map_init(&b->lost_copies, sizeof(uint64_t));
+    map_init(&b->lost_copies, sizeof(lost_copies));
     for (uint32_t node = 0; node < b->nodes; node++) {
         add_drift(b, w, node, (moment_of_run){0});
     }
@@ -150,12 +157,25 @@ void breaches_end(breaches *b, const world *w)
     world_each_undelivered(w, on_undelivered, &(gap_search){b, w});
 }
 
-/* A duplicated message is lost only if all its copies are. */
-static bool is_last_copy(breaches *b, const world *w, const record *lost)
+/* NULL: the message has no other copy. */
+static lost_copies *count_lost_copy(breaches *b, const world *w, const record *lost)
 {
     const uint32_t copies = world_copies(w, lost->cause);
-    return copies == 1 || map_count(&b->lost_copies) >= COPIED_MAX ||
-           ++*(uint64_t *)map_at(&b->lost_copies, lost->cause) >= copies;
+    lost_copies *known = copies > 1 && map_count(&b->lost_copies) < COPIED_MAX
+                             ? map_at(&b->lost_copies, lost->cause)
+                             : map_find(&b->lost_copies, lost->cause);
+    if (known) {
+        known->copies = MAX(known->copies, copies);
+        known->lost++;
+    }
+    return known;
+}
+
+/* A duplicated message is lost only if all its copies are. */
+static bool is_last_copy(lost_copies *of, const record *lost)
+{
+    of->first_at = of->losses == 0 ? lost->at : of->first_at;
+    return ++of->losses >= of->copies;
 }
 
 /* A message to a node that is down is no loss of its own, if the crash is a breach already or the
@@ -163,6 +183,7 @@ static bool is_last_copy(breaches *b, const world *w, const record *lost)
 static void on_lost(breaches *b, const world *w, const record *r)
 {
     component_breaches *c = &b->components[r->component];
+    lost_copies *copies = count_lost_copy(b, w, r);
     if (r->reason == REASON_DOWN && !c->needs_receiver) {
         find_gap(b, w,
                  (record){.number = r->cause,
@@ -171,9 +192,10 @@ static void on_lost(breaches *b, const world *w, const record *r)
                           .component = r->component,
                           .type = r->type,
                           .kind = RECORD_SEND});
-    } else if (c->loss.number == 0 && is_last_copy(b, w, r) &&
+    } else if (c->loss.number == 0 && (copies == NULL || is_last_copy(copies, r)) &&
                ++c->losses > b->algorithms[r->component]->losses_max) {
         keep(&c->loss, r);
+        c->loss.at = copies ? copies->first_at : r->at; /* verdicts name the first copy, too */
     }
 }
 
@@ -344,6 +366,17 @@ bool breaches_had_no_timeout(const breaches *b, uint32_t component, uint64_t unt
     return c->has_timeouts && (c->first_timer == 0 || c->first_timer > until);
 }
 
+const record *breaches_first_duplicate(const breaches *b, const world *w, uint32_t component)
+{
+    for (uint32_t i = 0;; i++) {
+        const record *send = world_duplicate(w, component, i);
+        const lost_copies *known = send ? map_find(&b->lost_copies, send->number) : NULL;
+        if (known == NULL || known->lost + 1 < known->copies) {
+            return send;
+        }
+    }
+}
+
 uint32_t breaches_broken(const breaches *b, const world *w)
 {
     uint32_t broken = 0;
@@ -352,7 +385,7 @@ uint32_t breaches_broken(const breaches *b, const world *w)
         const uint32_t happened = (c->crash.number ? DASIM_NO_CRASH : 0) |
                                   (c->loss.number ? DASIM_RELIABLE : 0) |
                                   (c->overtaken.number ? DASIM_FIFO : 0) |
-                                  (world_first_duplicate(w, i)->number ? DASIM_NO_DUPLICATES : 0);
+                                  (breaches_first_duplicate(b, w, i) ? DASIM_NO_DUPLICATES : 0);
         broken |= happened & component_assumes(&world_config_of(w)->stack[i]);
     }
     return broken;

@@ -1,6 +1,6 @@
 /*
  * Which assumptions of the algorithms a run has broken: an algorithm keeps its promises only if its
- * assumptions are true. The world itself knows the duplicates: world_first_duplicate().
+ * assumptions are true.
  */
 #ifndef DASIM_OBSERVE_BREACHES_H
 #define DASIM_OBSERVE_BREACHES_H
@@ -22,6 +22,10 @@ void breaches_end(breaches *b, const world *w); /* after the last record of the 
  * a CRASH, or the RECEIVE of a message that another one has overtaken. If an overtaken message is
  * never delivered, it is its SEND, with the time of its loss or of the end of the run. */
 bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record *first);
+
+/* The SEND of the first duplicated message of the component that has at least two copies which are
+ * not lost. NULL: none of those that world_duplicate() knows. */
+const record *breaches_first_duplicate(const breaches *b, const world *w, uint32_t component);
 
 /* Those of these flags, and DASIM_NO_DUPLICATES, that are assumed and that the run has broken. */
 uint32_t breaches_broken(const breaches *b, const world *w);

@@ -97,8 +97,8 @@ static char *breach_words(const run_result *r, uint32_t component, uint32_t flag
         flag = DASIM_RELIABLE;
     }
     if (flag == DASIM_NO_DUPLICATES) {
-        const record *copied = world_first_duplicate(r->world, component);
-        return is_until(copied, until) ? copy_words(r->world, copied) : NULL;
+        const record *copied = breaches_first_duplicate(r->breaches, r->world, component);
+        return copied && is_until(copied, until) ? copy_words(r->world, copied) : NULL;
     }
     if (!breaches_find(r->breaches, component, flag, &first) || !is_until(&first, until)) {
         return NULL;

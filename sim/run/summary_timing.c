@@ -1,7 +1,8 @@
 /*
  * What can have made a timeout wrong? One run cannot prove it. So each pause, step and drift before
  * the violation is a possible cause if it is large enough and its node was not idle. The latest
- * ones are named, and then the slowest message, unless a pause explains its delay.
+ * ones are named, and then the slowest message, unless a pause explains its delay. A drift that
+ * fits a wrong suspicion comes first.
  */
 #include "run/summary.h"
 #include "run/summary_internal.h"
@@ -25,15 +26,16 @@ typedef struct timing {
     bool sees_steps;
 } timing;
 
-static bool has_lease(const component_config *c)
+/* 0: the component has no such parameter. */
+static int64_t duration_named(const component_config *c, const char *name)
 {
     const dasim_param *params = c->algorithm->params;
     for (uint32_t i = 0; params && c->params && params[i].name; i++) {
-        if (g_str_equal(params[i].name, "lease")) {
-            return c->params[i] > 0;
+        if (g_str_equal(params[i].name, name)) {
+            return c->params[i];
         }
     }
-    return false;
+    return 0;
 }
 
 static const char *period_of(const metrics *m, slow_message slowest)
@@ -60,7 +62,12 @@ static timing timing_of(const component_config *c, const run_result *r, int64_t 
     /* At most half of the timeout, because it can be meant for more than two messages. */
     t.slack = delay < half ? MIN(half, t.timeout - 2 * delay) : half;
     /* Two clocks measure a lease, and only a message lies between their ends. */
-    t.clock_slack = has_lease(c) ? MIN(t.slack, t.fastest) : t.slack;
+    t.clock_slack = duration_named(c, "lease") > 0 ? MIN(t.slack, t.fastest) : t.slack;
+    /* The interval between two heartbeats uses up a part of the timeout. */
+    int64_t rest = t.timeout - duration_named(c, "interval");
+    if (rest > 0 && algorithm_provides(c->algorithm, DASIM_DETECTOR)) {
+        t.clock_slack = MIN(t.clock_slack, rest);
+    }
     t.is_monotonic = c->algorithm->assumes & DASIM_MONOTONIC_CLOCK;
     t.sees_steps = !t.is_monotonic || world_config_of(r->world)->clocks.lacks_monotonic;
     return t;
@@ -121,15 +128,23 @@ static void append_fault(GString *text, const timing *t, const timing_fault *f)
     }
 }
 
+/* A node suspects too early if its own clock is fast, or that of the other node is slow. */
+static bool fits_suspicion(const timing_fault *f, const disturbances *d)
+{
+    return f->kind == TIMING_DRIFT && f->since.record < d->suspicion.number &&
+           f->node == (f->amount > 0 ? d->suspicion.node : d->suspected);
+}
+
 /* Returns the length of the longest pause that is a possible cause and has ended. */
 static int64_t append_faults(GString *text, const timing *t, const breaches *b, moment_of_run until)
 {
     uint32_t count, found = 0;
     int64_t longest = 0;
     const timing_fault *all = breaches_timing_faults(b, &count);
-    for (uint32_t i = count; i-- > 0;) {
-        const timing_fault *f = &all[i];
-        if (f->since.at > until.at || !is_possible(t, f)) {
+    for (uint32_t i = 2 * count; i-- > 0;) { /* two passes: first the faults that fit */
+        const timing_fault *f = &all[i % count];
+        if (fits_suspicion(f, breaches_disturbances(b)) != (i >= count) || f->since.at > until.at ||
+            !is_possible(t, f)) {
             continue;
         }
         if (f->kind == TIMING_PAUSE && f->amount < INT64_MAX) {

@@ -479,7 +479,23 @@ Test (explanations, a_message_is_lost_only_if_all_its_copies_are) {
     expect_words(COPIED(COPY CUT_AT("9500us")), "was lost", false);
     expect_words(COPIED(COPY CUT_AT("6500us")), "was lost", false);
     expect_words(COPIED(COPY CUT_AT("6500us") ", " CUT_AT("9500us")),
-                 "every message arrives; GRANT from node 0 to node 1 was lost at 10.0 ms", true);
+                 "every message arrives; GRANT from node 0 to node 1 was lost at 7.00 ms", true);
+}
+
+Test (explanations, a_message_arrives_twice_only_if_two_copies_are_not_lost) {
+    expect_words(COPIED(COPY CUT_AT("9500us")), "arrives twice", false);
+    expect_words(COPIED(COPY CUT_AT("6500us") ", " CUT_AT("9500us")), "arrives twice", false);
+    expect_words(COPIED(COPY CUT_AT("9500us") ", duplicate('RELEASE', nth(1))"),
+                 "arrives twice; RELEASE from node 1", true);
+}
+
+Test (explanations, the_clock_that_makes_a_detector_suspect_a_node_is_named_first) {
+    expect_words("return scenario { nodes = 3, run = mutex.ricart_agrawala { failure_detector = "
+                 "failure_detector.heartbeat { interval = '10ms', timeout = '13ms' } }, "
+                 "processes = { process(1, function(p) p:lock(0) p:sleep('99ms') p:unlock(0) end), "
+                 "process(0, function(p) p:sleep('15ms') p:lock(0) p:unlock(0) end) }, "
+                 "faults = { at(0, set_drift(0, '50%')), at(0, set_drift(2, '-50%')) } }",
+                 "node 0 shortens a timeout of 13.0 ms to 8.67 ms; also possible: the slow", true);
 }
 
 Test (explanations, the_loss_of_stable_storage_is_a_possible_cause) {
