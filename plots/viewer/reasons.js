@@ -8,6 +8,7 @@
  *   or go to one of its nodes. If the violation is one between several nodes, such a message, also a delayed one, must
  *   have led to the violation, or follow from what one of these nodes did. An access that the property names, or the
  *   node that was overtaken, is the only such origin of a message that is missing.
+ * - A message that has only queued behind another reason on its link comes after that one.
  * - A message about another resource or object does not count.
  * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
  * - A fault counts if it is in the causal past of the violation, or kept such a message away.
@@ -37,7 +38,7 @@ const LATE = 1.5; /* a message is late if it takes at least so many times the us
  * reach       [node]: the last event of the node in the causal past of the violation
  * operations  the records of the requests that the property is about
  * subjects    [field, values]: the resources and objects that a violation of safety names
- * steps       the records that have led directly to the anchors
+ * steps       the records that have led to the anchors, also through earlier holders
  * overtaken   the node that others have passed while it waited, if the property is about that; or -1
  * losses      the records of lost messages
  * isElection  is the property about leaders? Then a message of a lock that is still in flight explains nothing
@@ -63,7 +64,7 @@ function sceneOf(run, violation, { nodes, anchors }) {
         operations: [...(violation.reason ?? '').matchAll(/\(record (\d+)/g)].map(([, number]) => indexOfRecord(run, Number(number))),
         subjects: isLasting ? [] : ['resource', 'object'].map((field) => [field, numbersAfter(field, violation.reason ?? '')]).filter(([, values]) => values.length > 0),
         overtaken: Number(/node (\d+) (?:still waits|has waited)/.exec(ORDERS.includes(violation.property) ? violation.reason : '')?.[1] ?? -1),
-        steps: anchors.flatMap((anchor) => stepsTo(run, anchor)),
+        steps: anchors.flatMap((anchor) => stepsTo(run, anchor, true)),
         hasHolders: ['mutual_exclusion', 'fencing_safe'].includes(violation.property),
         hasTimedOut: anchors.some((anchor) => chainOf(run, anchor, 2).some(isTimer)),
         lastTimer: run.kind.findLastIndex((kind, i) => isTimer(i) && i <= reach[run.node[i]]),
@@ -72,12 +73,13 @@ function sceneOf(run, violation, { nodes, anchors }) {
 
 const numbersAfter = (word, text) => [...text.matchAll(new RegExp(`\\b${word} (\\d+)`, 'g'))].map(([, number]) => number);
 
-/* The record and its causes, back to the timer or the request of a client with which they began. */
-function stepsTo(run, index) {
-    const steps = [];
+/* The record and its causes, back to the timer or the request of a client with which they began. `passesHolders`: a
+ * release is no beginning, because its time depends on that of the grant. */
+function stepsTo(run, index, passesHolders = false) {
+    const steps = [], isPassed = (i) => passesHolders && run.what[run.whatOf[i]].label === 'RELEASE';
     for (let i = index; i >= 0; i = run.cause[i]) {
         steps.push(i);
-        if (run.kind[i] === KIND.TIMER || (run.kind[i] === KIND.REQUEST && ['mutex', 'memory'].includes(serviceOf(run, i)))) {
+        if (run.kind[i] === KIND.TIMER || (run.kind[i] === KIND.REQUEST && ['mutex', 'memory'].includes(serviceOf(run, i)) && !isPassed(i))) {
             break;
         }
     }
@@ -127,7 +129,7 @@ function isInvolved(run, scene, m) {
     const accesses = scene.operations.filter((i) => i >= 0 && serviceOf(run, i) === 'memory');
     const followsFrom = (isOrigin) => stepsTo(run, sent).some(isOrigin);
     if (overtaken >= 0) {
-        return followsFrom((i) => run.node[i] === overtaken);
+        return followsFrom((i) => run.node[i] === overtaken) || (scene.steps.includes(sent) && isDelayed(run, m, run.at[end] - run.at[sent]));
     }
     if (scene.isLasting || scene.steps.includes(sent)) {
         return true;
@@ -309,7 +311,21 @@ function oddMessages(run, scene) {
             add('inFlight', scene.hasTimedOut ? 35 : 0);
         }
     }
-    return found;
+    return withQueuesInOrder(run, found);
+}
+
+/* A link that keeps the order delivers a message together with an earlier one that is late. That one then explains more. */
+function withQueuesInOrder(run, reasons) {
+    const heads = new Map();
+    for (const reason of reasons.filter(({ kind, m }) => ['late', 'twice'].includes(kind) && run.messageEnd[m] >= 0)) {
+        const sent = run.messageSend[reason.m], arrival = `${run.node[sent]},${run.peer[sent]},${run.at[run.messageEnd[reason.m]]}`, head = heads.get(arrival);
+        if (!head) {
+            heads.set(arrival, reason);
+        } else if (reason.kind === 'late' && head.at < reason.at && head.weight <= reason.weight) {
+            head.weight = reason.weight + 0.5;
+        }
+    }
+    return reasons;
 }
 
 const separates = (fault, nodes) => fault.what === 'partition' && new Set(nodes.map((node) => fault.groups[node])).size > 1;
@@ -386,10 +402,10 @@ function oddFaults(run, violation, scene) {
 }
 
 /* A node has acted while it suspected another node of the violation, which was up. If one of the `faults` can have
- * caused the suspicion, that fault says more. */
+ * caused the suspicion, that fault says more. A later fault cannot, and neither can one of a third node. */
 function wrongSuspicions(run, scene, faults) {
-    const isOfThirdNode = ({ kind, fault }) => kind === 'crash' && !scene.nodes.includes(fault.node);
-    if (scene.isLasting || !faults.every(isOfThirdNode)) {
+    const canCause = ({ kind, index }, suspicion, parties) => index < suspicion && (!['crash', 'pause', 'clock'].includes(kind) || parties.includes(run.node[index]));
+    if (scene.isLasting) {
         return [];
     }
     return scene.anchors.filter((anchor) => isEvent(run, anchor)).flatMap((anchor) => {
@@ -399,7 +415,7 @@ function wrongSuspicions(run, scene, faults) {
                 (run.kind[i] === KIND.INDICATION && serviceOf(run, i) === 'failure_detector' && fieldOf(run, i, 'peer') === `n${peer}`));
             const isWrong = index !== undefined && run.what[run.whatOf[index]].label === 'SUSPECT' &&
                 !run.faults.some((fault) => fault.what === 'down' && fault.node === peer && fault.from < anchor);
-            return isWrong ? [{ kind: 'suspicion', peer, index, weight: WEIGHTS.suspicion + (anchor === Math.max(...scene.anchors) ? 1 : 0), at: run.at[index] }] : [];
+            return isWrong && !faults.some((fault) => canCause(fault, index, [node, peer])) ? [{ kind: 'suspicion', peer, index, weight: WEIGHTS.suspicion + (anchor === Math.max(...scene.anchors) ? 1 : 0), at: run.at[index] }] : [];
         });
     });
 }

@@ -76,6 +76,24 @@ function unrelatedMessagesAreNoReasons() {
     equal(explanation.reasons.filter(({ text }) => text.includes('from node 1')), [], 'the request of a third node does not');
 }
 
+function theFaultThatMattersIsNamed() {
+    const before = (keys, name) => {
+        const run = runOfKeys(keys);
+        return viewer.explain(run, run.violations.find(({ property }) => property === name)).before;
+    };
+    const token = before(`nodes = 4, run = mutex.suzuki_kasami {}, resources = 2, faults = { delay("TOKEN", nth(1), "45ms", { from = 3, to = 0 }) },
+        workload = lock_clients { think = exponential("20ms"), hold = "8ms", entries = 5, pick = "random" }`, 'granted_in_order');
+    claim(/^TOKEN.* from node 3 was delayed/.test(token), 'a delay on the way to an earlier holder explains a wrong order', token);
+    const suspicion = before(`nodes = 3, run = mutex.ricart_agrawala { failure_detector = failure_detector.heartbeat { interval = "10ms", timeout = "25ms" } },
+        processes = { process(1, function(p) p:lock(0) p:sleep("100ms") p:unlock(0) end), process(0, function(p) p:sleep("15ms") p:lock(0) p:unlock(0) end) },
+        faults = { drop("HEARTBEAT", nth(2, 8), { from = 1, to = 0 }), at("12ms", pause(2, { lasts = "1ms" })) }`, 'mutual_exclusion');
+    claim(suspicion.startsWith('node 0 began to suspect node 1'), 'the pause of a third node does not explain a suspicion', suspicion);
+    const copy = before(`nodes = 3, run = mutex.coordinator {}, links = { latency = "1ms", fifo = true }, faults = { duplicate("RELEASE", nth(1), "12ms") },
+        processes = { process(1, function(p) p:lock(0) p:sleep("5ms") p:unlock(0) p:sleep("2ms") p:lock(0) p:unlock(0) end),
+            process(2, function(p) p:sleep("15ms") p:lock(0) p:sleep("20ms") p:unlock(0) end) }`, 'mutual_exclusion');
+    claim(/^RELEASE.* twice/.test(copy), 'a copy explains more than the message that queues behind it', copy);
+}
+
 function shortReasonsHaveTheirStatement() {
     for (const reason of ['node 0 has not', "node 0 didn't", 'only node 1 is']) {
         const run = runOfKeys(`nodes = 2, run = election.bully {}, duration = (function()
@@ -231,7 +249,7 @@ function slidersFitTheScenario() {
     equal(['loss = loss', 'latency = "1ms"'].map((key) => canAddLoss(`return scenario { links = { ${key} } }`)), [false, true], 'no slider writes a second key loss');
 }
 
-module.exports = { legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
+module.exports = { legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, theFaultThatMattersIsNamed, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
     copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
     framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario,
     fileLocksBelongToDescriptors, pipesShowWhatIsKnown, namesAreNoData, endedProcessesStayEnded, killersDoNotWait, rowsNameAllChildren };
