@@ -228,6 +228,9 @@ void world_begin_quality(world *w, uint32_t id, uint32_t from, uint32_t to, uint
     ALWAYS(is_pattern(w, from) && is_pattern(w, to));
     /* A copy, because `changes` may point into the rules, which move. */
     apply_and_keep(w, &(quality_change){from, to, mask, id, *changes});
+    if (mask & LINK_BIT(LINK_FIFO)) {
+        wait_forget_refused(w);
+    }
     links_changed(w, from, to, REASON_QUALITY);
 }
 
@@ -290,6 +293,9 @@ void world_end_quality(world *w, uint32_t id)
         apply_history(w);
     } else {
         h->rule_count = 0;
+    }
+    if (c.mask & LINK_BIT(LINK_FIFO)) {
+        wait_forget_refused(w);
     }
     links_changed(w, c.from, c.to, REASON_QUALITY);
 }

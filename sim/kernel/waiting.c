@@ -53,6 +53,13 @@ void wait_set_refused(world *w, const core *c, uint32_t slot)
     }
 }
 
+void wait_forget_refused(world *w)
+{
+    for (uint32_t node = 0; w->is_selective && node < w->config.nodes; node++) {
+        wait_set_refused(w, core_of(w, node), SLAB_NONE);
+    }
+}
+
 /* If messages can be refused, only wait_take() finds out which event is the next one. */
 void node_wake(world *w, uint32_t node, core *c)
 {

@@ -85,8 +85,10 @@ horizon horizon_at_start(const execution *x);
 horizon horizon_after_clients(const execution *x);
 /* The simulated time until which the first phase goes on although all clients have ended. */
 int64_t horizon_last_work(const execution *x);
-/* Sets `slow_arrival`. To be called between rounds. */
+/* Sets `slow_arrival` from the messages that are in flight or wait at a slow node. */
 void execution_note_slow_message(execution *x);
+/* As execution_run_until(), for a round after the clients. It notes the slow messages. */
+bool execution_run_round(execution *x, int64_t limit, world_status *status);
 /* Runs to HORIZON_CLIENTS or HORIZON_ROUNDS if no second phase will follow. Faults do not stop.
  * Returns false if the run must end now. */
 bool execution_follow_clients(execution *x);

@@ -111,10 +111,24 @@ void execution_note_slow_message(execution *x)
 {
     enum { PARTS = 4 }; /* a message is slow if it takes longer than one such part of `settle` */
     const world *w = x->session->world;
-    if (!x->scenario->has_settle && (x->horizon >= HORIZON_ROUNDS || has_election(x->scenario))) {
-        int64_t last = world_look_ahead(w).last_message;
-        if (last - world_now(w) > x->scenario->settle / PARTS) {
+    if (!x->scenario->has_settle &&
+        (x->horizon >= HORIZON_ROUNDS || clients_use(w, DASIM_ELECTION))) {
+        int64_t now = world_now(w);
+        int64_t last = MAX(world_look_ahead(w).last_message, duration_after(now, world_backlog(w)));
+        if (last - now > x->scenario->settle / PARTS) {
             x->slow_arrival = MAX(x->slow_arrival, last);
+        }
+    }
+}
+
+bool execution_run_round(execution *x, int64_t limit, world_status *status)
+{
+    for (;;) { /* the receiver of a slow message can send the next one */
+        execution_note_slow_message(x);
+        bool is_awaited = x->slow_arrival > world_now(x->session->world) && x->slow_arrival < limit;
+        bool goes_on = execution_run_until(x, is_awaited ? x->slow_arrival : limit, status);
+        if (!goes_on || !is_awaited || *status != WORLD_LIMIT) {
+            return goes_on;
         }
     }
 }
@@ -144,8 +158,7 @@ static bool follow_rounds(execution *x)
     for (uint32_t i = 0; i < ROUNDS_AFTER_CLIENTS && world_now(x->session->world) < end &&
                          world_look_ahead(x->session->world).last_step >= 0;
          i++) {
-        execution_note_slow_message(x);
-        if (!execution_run_until(x, MIN(end, settling_round_end(x->session)), &status)) {
+        if (!execution_run_round(x, MIN(end, settling_round_end(x->session)), &status)) {
             return false;
         }
     }

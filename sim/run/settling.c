@@ -92,8 +92,7 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
     /* Once clients are quiet, longer rounds save time. They must still show a late progress. */
     const int64_t long_round = (end - world_now(x->session->world)) / LONG_ROUNDS;
     for (*rounds = 0; !is_idle(x, *rounds) && world_now(x->session->world) < end;) {
-        execution_note_slow_message(x);
-        if (!execution_run_until(x, MIN(end, round_end), &status)) {
+        if (!execution_run_round(x, MIN(end, round_end), &status)) {
             return false;
         }
         if (status == WORLD_IDLE) {
@@ -254,8 +253,8 @@ static void judge_slow_message(execution *x, int64_t since)
         session_is_idle(x->session)) {
         execution_end_early(
             x, RUN_LIMIT,
-            g_strdup_printf("stopped after the default `settle` of %s, but a message is in flight "
-                            "until %s: set a `settle` that includes it",
+            g_strdup_printf("stopped after the default `settle` of %s, but a message can need "
+                            "until %s to arrive and be handled: set a `settle` that includes it",
                             duration_format(s->settle).text,
                             duration_format(x->slow_arrival).text));
     }

@@ -152,6 +152,16 @@ static bool wait_is_local(const session *s, const process_status *status)
     return channel->messages == NULL && channel->uses == NULL;
 }
 
+/* dasim has stopped this holder of a resource in a loop. Has something happened since then that
+ * can end the loop? */
+static bool holder_can_continue(const execution *x, uint32_t holder)
+{
+    const session *s = x->session;
+    process_step step = step_of(s, holder);
+    return process_holds_and_waits(s->processes, s->world, holder) &&
+           (step == PROCESS_CONTINUES || (step == PROCESS_REPEATS && x->unseen.event));
+}
+
 /* Can a step of another process let this holder of a resource continue? */
 static bool holder_needs_others(const session *s, uint32_t holder)
 {
@@ -170,28 +180,35 @@ static bool holder_needs_others(const session *s, uint32_t holder)
     return needs;
 }
 
-/* The `duration` has ended the work of processes that could go on. Such a process could still let a
- * holder release its resource. Unless it is meant to go on, a property of the whole run can need
- * the rest of its work, too. */
+static char *stopped_words(const session *s, uint32_t process, const char *more)
+{
+    return g_strdup_printf("dasim has stopped %s after the `duration`, and its next steps can "
+                           "still matter: set a longer `duration`%s",
+                           scenario_process_name(s->scenario, process), more);
+}
+
+/* The `duration` has ended the work of processes that could go on. Such a process could still
+ * release a resource, or let a holder do so. Unless it is meant to go on, a property of the whole
+ * run can need the rest of its work, too. */
 static char *why_process_can_matter(const execution *x)
 {
     const session *s = x->session;
     if (x->scenario->duration < 0 || x->is_blocked) {
         return NULL;
     }
-    uint32_t holder = 0;
-    while (holder < process_count(s) && !holder_needs_others(s, holder)) {
-        holder++;
+    bool is_needed = false;
+    for (uint32_t i = 0; i < process_count(s); i++) {
+        if (holder_can_continue(x, i)) {
+            return stopped_words(s, i, "");
+        }
+        is_needed = is_needed || holder_needs_others(s, i);
     }
-    bool is_needed = holder < process_count(s);
     bool needs_all = x->horizon >= HORIZON_QUIET || clients_use(s->world, DASIM_ELECTION);
     for (uint32_t i = 0; (is_needed || needs_all) && i < process_count(s); i++) {
-        if (i != holder && step_of(s, i) == PROCESS_CONTINUES &&
+        if (step_of(s, i) == PROCESS_CONTINUES &&
             (is_needed || !scenario_process_serves(s->scenario, i))) {
-            return g_strdup_printf("dasim has stopped %s after the `duration`, and its next steps "
-                                   "can still matter: set a longer `duration`%s",
-                                   scenario_process_name(s->scenario, i),
-                                   is_needed ? "" : ", or call p:serve() if it is meant to go on");
+            return stopped_words(s, i,
+                                 is_needed ? "" : ", or call p:serve() if it is meant to go on");
         }
     }
     return NULL;

@@ -140,3 +140,18 @@ Test (busy_nodes, the_response_time_includes_the_wait_for_the_node) {
     expect_longest_response(SLOW_DISK "at('1ms', go, go, go)", 40);
     expect_longest_response("at('1ms', go, go, go, pause(0, { lasts = '7ms' }))", 7);
 }
+
+Test (busy_nodes, a_message_that_has_waited_comes_first_when_a_link_stops_keeping_the_order) {
+    char *text = notes_of(
+        "local a = algorithm { name = 'a', provides = 'c', requests = { GO = { k = 0 } }, "
+        "messages = { A = 'a', B = { k = 0 } }, accepts = { A = function() return false end }, "
+        "on_request = { GO = function(me, m) if m.k == 1 then me:send(1, 'A') end "
+        "me:send(1, 'B', m) end }, on_message = { A = function() end, "
+        "B = function(me, m) me:note('B' .. m.k) end } } "
+        "return scenario { nodes = 2, run = a {}, duration = '50ms', links = { fifo = true }, "
+        "service_time = '1ms', faults = { at('1ms', request(0, 'GO', { k = 1 })), "
+        "at('10ms', set_links { fifo = false }), at('20ms', request(0, 'GO', { k = 2 })) } }",
+        0, false);
+    cr_expect_str_eq(text, "B1;B2;");
+    g_free(text);
+}

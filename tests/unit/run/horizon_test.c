@@ -70,6 +70,40 @@ Test (horizon, a_process_that_cannot_help_a_holder_hides_no_violation) {
     }
 }
 
+Test (horizon, a_holder_that_is_stopped_in_a_loop_that_could_end_is_no_violation) {
+    static const char *const texts[] = {
+        NEVER_RELEASES("local child = p:fork(function(c) c:sleep('3s') end) while not "
+                       "p:wait(child, { timeout = 0 }) do p:sleep('10ms') end p:unlock(0)",
+                       ""),
+        "return scenario { nodes = 3, resources = 2, run = mutex.coordinator {}, duration = '1s', "
+        "processes = { process(1, function(p) p:lock(0) while not p:lock(1, { timeout = '10ms' }) "
+        "do end p:unlock(1) p:unlock(0) end), process(2, function(p) p:sleep('5ms') p:lock(0) "
+        "p:unlock(0) end) }, faults = { delay('GRANT', nth(2), '3s') } }",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        expect_end(texts[i], 1, "every_request_granted", VERDICT_INCONCLUSIVE, "has stopped p1");
+    }
+}
+
+#define RELAY(more)                                                                                \
+    "local a = algorithm { name = 'a', provides = 'c', promises = { 'nodes_agree' }, "             \
+    "requests = { GO = {} }, messages = { M = { hops = 0 } }, "                                    \
+    "on_boot = function(me) me:agree(1, 'v') end, "                                                \
+    "on_request = { GO = function(me) me:send(1, 'M', { hops = 5 }) end }, "                       \
+    "on_message = { M = function(me, m) if m.hops == 0 then me:agree(2, 'v') else "                \
+    "me:send(m.from, 'M', { hops = m.hops - 1 }) end end } } "                                     \
+    "return scenario { nodes = 2, run = a {}, duration = '1s', " more ", "                         \
+    "faults = { at('10ms', request(0, 'GO')) } }"
+
+Test (horizon, each_slow_hop_of_a_chain_counts) {
+    static const char *const texts[] = {RELAY("links = { latency = '18s' }"),
+                                        RELAY("links = { latency = '35s' }"),
+                                        RELAY("service_time = '100s'")};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        expect_end(texts[i], 1, "nodes_agree", VERDICT_INCONCLUSIVE, "a message can need until");
+    }
+}
+
 Test (horizon, a_process_that_only_watches_hides_no_violation) {
     expect_end("return scenario { nodes = 3, duration = '1s', run = election.chang_roberts {}, "
                "processes = { process(0, function(p) while true do p:sleep('100ms') p:leader() end "
@@ -92,7 +126,7 @@ Test (horizon, a_process_that_only_watches_hides_no_violation) {
 Test (horizon, a_slow_message_that_is_sent_after_the_clients_counts) {
     expect_end(SLOW_SECOND_HOP(""), 1, "agreement", VERDICT_VIOLATED, NULL);
     expect_end(SLOW_SECOND_HOP("duration = '1s',"), 1, "agreement", VERDICT_INCONCLUSIVE,
-               "in flight until 61.0 s");
+               "until 61.0 s");
 }
 
 /* Node 1 decides when it hears from node 0. `request`: what PROPOSE does. */
