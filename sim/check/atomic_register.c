@@ -5,10 +5,11 @@
  * If the requests have a field `key`, each key is a register of its own.
  * observe/pairing.h says which request an answer ends. If it could be that of another request, a
  * violation counts only if it remains with every pairing; otherwise the verdict is inconclusive.
+ * That includes a request with another key, if it led to the answer and never gets one of its own.
  * After a declared answer with an unknown name, the operation can take effect or not; if there is
  * no violation then, the verdict is inconclusive.
  * A READ_OK without such a request is a violation, unless it repeats the last one, or a READ of
- * the node has ended without a result.
+ * the node has ended without a result. If a READ with another key waits, it is inconclusive.
  */
 #include "check/register_orders.h"
 
@@ -55,6 +56,7 @@ typedef struct doubt {
     const register_orders *of;
     doubtful_operation known;
     const batch *until; /* a WRITE has ended with this batch; otherwise NULL */
+    uint64_t suspect;   /* if not 0, the doubt counts only while this request is in `suspects` */
 } doubt;
 
 typedef struct registers {
@@ -67,12 +69,13 @@ typedef struct registers {
     pairing *pairing;
     batch **batches; /* [node][register_kind]: the last one, or NULL */
     GPtrArray *all_batches;
-    GArray *doubts;      /* doubt */
-    map last_reads;      /* read_key() -> the value of the last READ_OK */
-    bool *has_lost_read; /* by node */
-    finding unrequested; /* the first such READ_OK; record 0: none */
-    finding unjudged;    /* the first answer that cannot be judged; record 0: none */
-    bool has_result;     /* of a READ or CAS */
+    GArray *doubts;       /* doubt */
+    GHashTable *suspects; /* unanswered requests that led to an answer with another key */
+    map last_reads;       /* read_key() -> the value of the last READ_OK */
+    bool *has_lost_read;  /* by node */
+    finding unrequested;  /* the first such READ_OK; record 0: none */
+    finding unjudged;     /* the first answer that cannot be judged; record 0: none */
+    bool has_result;      /* of a READ or CAS */
 } registers;
 
 /* Operations with these names in other components are not those of the register. */
@@ -151,6 +154,7 @@ static void *make(const property *p, const world *w)
     self->batches = g_new0(batch *, (gsize)world_nodes(w) * (CAS + 1));
     self->all_batches = g_ptr_array_new_with_free_func(g_free);
     self->doubts = g_array_new(FALSE, FALSE, sizeof(doubt));
+    self->suspects = g_hash_table_new_full(int64_hash, g_int64_equal, g_free, NULL);
     map_init(&self->last_reads, sizeof(int64_t));
     self->has_lost_read = g_new0(bool, world_nodes(w));
     return self;
@@ -230,10 +234,35 @@ static uint64_t read_key(uint32_t node, int64_t key)
     return operation_key((int64_t)digest_of(pair, sizeof pair).low);
 }
 
+static void on_other_key(registers *self, const record *r, const operation_reader *reader)
+{
+    if (self->unjudged.record == 0) {
+        self->unjudged =
+            (finding){VERDICT_INCONCLUSIVE, r->number, r->at,
+                      g_strdup_printf("node %" PRIu32 " has %s with another `key` "
+                                      "than the %s that waits for an answer",
+                                      r->node, reader->indication->name, reader->request->name)};
+    }
+}
+
+static bool has_open_read(const registers *self, uint32_t node)
+{
+    bool has = false;
+    for (guint i = 0; i < self->open->len && !has; i++) {
+        const open_request *each = &g_array_index(self->open, open_request, i);
+        has = each->node == node && each->kind == READ;
+    }
+    return has;
+}
+
 static void on_unrequested_read(registers *self, const record *r, int64_t key, int64_t value)
 {
     const int64_t *last = map_find(&self->last_reads, read_key(r->node, key));
     if (self->unrequested.record > 0 || self->has_lost_read[r->node] || (last && *last == value)) {
+        return;
+    }
+    if (has_open_read(self, r->node)) {
+        on_other_key(self, r, &self->readers[READ]);
         return;
     }
     self->unrequested =
@@ -260,17 +289,6 @@ static void add_doubt(registers *self, const open_request *request, const record
         new.known.answer = (moment_of_run){r->number, r->at};
     }
     g_array_append_val(self->doubts, new);
-}
-
-static void on_other_key(registers *self, const record *r, const operation_reader *reader)
-{
-    if (self->unjudged.record == 0) {
-        self->unjudged =
-            (finding){VERDICT_INCONCLUSIVE, r->number, r->at,
-                      g_strdup_printf("node %" PRIu32 " has %s with another `key` "
-                                      "than the %s that waits for an answer",
-                                      r->node, reader->indication->name, reader->request->name)};
-    }
 }
 
 static void on_answer(registers *self, const record *r, const operation_reader *reader,
@@ -302,6 +320,12 @@ static void on_answer(registers *self, const record *r, const operation_reader *
         end_request(self, found.request, r, is_uncertain, kind == READ ? value : kind == CAS);
     if (b->doubted > found.request && !is_uncertain) {
         add_doubt(self, &request, r, found.has_other_key ? NULL : b);
+    }
+    g_hash_table_remove(self->suspects, &found.request);
+    if (found.other_cause > 0 && !is_uncertain) {
+        const doubt new = {request.of, {request.operation, request.made}, NULL, found.other_cause};
+        g_array_append_val(self->doubts, new);
+        g_hash_table_add(self->suspects, g_memdup2(&new.suspect, sizeof new.suspect));
     }
     if (kind == READ) {
         *(int64_t *)map_at(&self->last_reads, read_key(r->node, key)) = value;
@@ -375,7 +399,8 @@ static finding confirm(const registers *self, const world *w, const register_ord
         if (each.until && !each.until->has_failure) {
             each.known.answer = each.until->last;
         }
-        if (each.of == of) {
+        if (each.of == of &&
+            (each.suspect == 0 || g_hash_table_contains(self->suspects, &each.suspect))) {
             g_array_append_val(doubts, each.known);
         }
     }
@@ -408,8 +433,9 @@ static void judge(void *state, const world *w, run_end run, finding *result)
     if (result->record == 0 && likely) {
         *result = (finding){VERDICT_INCONCLUSIVE, likely->record, likely->at, .is_ambiguous = true};
         result->reason =
-            g_strdup_printf("%s, unless an answer belongs to another request of its node",
-                            likely->reason);
+            g_strdup_printf("%s, unless an answer belongs to another request of its node%s",
+                            likely->reason,
+                            g_hash_table_size(self->suspects) > 0 ? " and has a wrong `key`" : "");
     }
     result->is_empty = !self->has_result;
     if (result->record == 0 && is_too_large) {
@@ -429,6 +455,7 @@ static void destroy(void *state)
     g_free(self->batches);
     g_ptr_array_free(self->all_batches, TRUE);
     g_array_free(self->doubts, TRUE);
+    g_hash_table_destroy(self->suspects);
     map_clear(&self->by_key);
     map_clear(&self->last_reads);
     g_free(self->has_lost_read);

@@ -287,6 +287,10 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
     }
     q->has_results |= !has_client && compare(&a, request_at(q->open, found)) == OTHER_VALUES;
     bool has_rival = find_like(&a, q->open, first + 1, OTHER_VALUES) < none;
+    guint cause = find_number(q->open, p->origin.request);
+    bool is_other =
+        cause < none && cause != found && compare(&a, request_at(q->open, cause)) == OTHER_KEY;
     uint64_t number = end_request(q, found, true);
-    return (paired){number, has_rival, number == p->origin.request, has_other_key};
+    return (paired){number, has_rival, number == p->origin.request, has_other_key,
+                    is_other ? p->origin.request : 0};
 }

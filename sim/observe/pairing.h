@@ -25,6 +25,8 @@ typedef struct paired {
     /* The answer has another `key` than the request. Without a request: than all that are in
      * progress, and it does not seem to be for one that has ended. */
     bool has_other_key;
+    /* A request in progress that has another `key`, but led to the answer; 0: there is none. */
+    uint64_t other_cause;
 } paired;
 
 /* `skips_late`: if no client waits, an answer that seems to be for a request that has ended belongs

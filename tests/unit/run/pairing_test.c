@@ -136,6 +136,32 @@ Test (pairing, a_late_answer_with_another_key_is_no_violation) {
                     VERDICT_INCONCLUSIVE);
 }
 
+Test (pairing, a_read_with_a_wrong_key_is_no_violation) {
+    judge("atomic_register", "READ = { key = 0 }, WRITE = { key = 0, value = 0 }",
+          "READ_OK = { key = 0, value = 0 }, WRITE_OK = {}",
+          "step(0, 'READ', { key = 1 }) step(0, 'READ_OK', { value = 5 })", VERDICT_INCONCLUSIVE,
+          "READ_OK with another `key`");
+}
+
+/* No write has an effect. That of key 1 leads to an answer with key 0, and then to `more`. */
+#define ANSWERS_KEY_0(more)                                                                        \
+    "local e = { key = 0, value = 0 } local a = algorithm { name = 'a', promises = { "             \
+    "'atomic_register' },\n"                                                                       \
+    "requests = { READ = { key = 0 }, WRITE = e }, indications = { READ_OK = e, WRITE_OK = { key " \
+    "= 0 } },\n"                                                                                   \
+    "answers = { READ = 'READ_OK', WRITE = 'WRITE_OK' }, on_request = {\n"                         \
+    "READ = function(me) me:indicate('READ_OK') end,\n"                                            \
+    "WRITE = function(me, m) if m.key == 1 then me:indicate('WRITE_OK') " more " end end } }\n"    \
+    "return scenario { nodes = 1, run = a {}, duration = '1s', faults = {\n"                       \
+    "at('1ms', request(0, 'WRITE', { value = 5 })), at('2ms', request(0, 'WRITE', { key = 1 "      \
+    "})),\n"                                                                                       \
+    "at('3ms', request(0, 'READ')) } }"
+
+Test (pairing, an_answer_is_doubted_until_the_request_that_led_to_it_has_its_own) {
+    expect_register(ANSWERS_KEY_0(""), VERDICT_INCONCLUSIVE);
+    expect_register(ANSWERS_KEY_0("me:indicate('WRITE_OK', { key = 1 })"), VERDICT_VIOLATED);
+}
+
 Test (pairing, a_register_does_not_hold_because_its_answers_have_a_wrong_key) {
     expect_register(KEYS("", "{}",
                          "duration = '1s', faults = { at('1ms', request(1, 'WRITE', { key = 1, "
