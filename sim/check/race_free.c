@@ -45,9 +45,9 @@ typedef struct node_memory {
 
 typedef struct racing {
     bool is_channel[STACK_MAX]; /* by component */
-    bool shows_ends[STACK_MAX]; /* a process can notice there that another one has ended */
-    uint32_t memory;            /* the shared memory; STACK_MAX: there is none */
-    map *indexes;               /* node -> index in `memories` */
+    visible_ends ends[STACK_MAX];
+    uint32_t memory; /* the shared memory; STACK_MAX: there is none */
+    map *indexes;    /* node -> index in `memories` */
     GArray *memories;
     bool signals_order; /* no wait for a condition can end without a signal */
     bool is_full, has_access;
@@ -85,6 +85,14 @@ static const char *missing(const world_config *config)
     return "the property checks only the accesses to channel.shared_memory";
 }
 
+static visible_ends ends_in(const char *channel)
+{
+    if (g_str_equal(channel, "pipe") || g_str_equal(channel, "socket")) {
+        return ENDS_WITH_DESCRIPTOR;
+    }
+    return g_str_equal(channel, "mailbox") ? ENDS_NEVER : ENDS_AFTER_USE;
+}
+
 static void start(void *state, const world *w)
 {
     const world_config *config = world_config_of(w);
@@ -94,7 +102,7 @@ static void start(void *state, const world *w)
         self->memory < STACK_MAX && !has_spurious_wakeups(&config->stack[self->memory]);
     for (uint32_t i = 0; i < config->stack_size && i < STACK_MAX; i++) {
         self->is_channel[i] = algorithm_provides(config->stack[i].algorithm, DASIM_CHANNEL);
-        self->shows_ends[i] = strcmp(config->stack[i].algorithm->name, "mailbox") != 0;
+        self->ends[i] = ends_in(config->stack[i].algorithm->name);
     }
     self->indexes = map_new();
     self->memories = g_array_new(FALSE, TRUE, sizeof(node_memory));
@@ -244,7 +252,7 @@ static bool on_call(racing *self, const record *r, finding *v)
     bool violated = false;
     node_memory *m = memory_of(self, r->node);
     if (r->component != self->memory) {
-        race_node_channel(m->order, r, self->shows_ends[r->component]);
+        race_node_channel(m->order, r, self->ends[r->component]);
     } else if (race_node_memory(m->order, r, &access)) {
         self->has_access = true;
         violated = on_access(m, r, &access, v);

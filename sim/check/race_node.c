@@ -38,7 +38,9 @@ typedef struct descriptor {
 typedef struct process {
     uint32_t id; /* in the process order; ORDER_NONE: this index was never used */
     bool is_alive;
-    bool end_is_seen; /* it, or its parent before the fork, has used a channel that shows ends */
+    bool end_is_seen; /* it, or its parent before the fork, has used a channel of ENDS_AFTER_USE */
+    int64_t open;     /* descriptors in channels of ENDS_WITH_DESCRIPTOR; never too few */
+    int32_t opening;  /* how its last call to another channel changes `open`, if it succeeds */
     uint32_t op;      /* the operation for whose answer it waits; 0: none */
     dasim_call call;
     char *text;
@@ -85,6 +87,7 @@ static process *live_process_at(race_node *n, uint32_t index)
     if (!p->is_alive) {
         p->is_alive = true;
         p->end_is_seen = false;
+        p->open = 0;
         p->signals = ORDER_NONE;
         p->id = process_order_begin(n->order, n->initial);
     }
@@ -260,6 +263,7 @@ static void fork_process(race_node *n, uint32_t parent, uint32_t child)
     const process *from = live_process_at(n, parent);
     to->is_alive = true;
     to->end_is_seen = from->end_is_seen;
+    to->open = from->open;
     to->op = 0;
     to->signals = ORDER_NONE;
     to->id = process_order_fork(n->order, from->id);
@@ -429,7 +433,26 @@ bool race_node_memory(race_node *n, const record *r, race_access *out)
     return false;
 }
 
-void race_node_channel(race_node *n, const record *r, bool shows_ends)
+/* The number of descriptors that a successful call opens; -1: it closes one. */
+static int32_t descriptors_opened(uint32_t op, const dasim_call *call)
+{
+    switch (op) {
+    case DASIM_PIPE:
+        return 2;
+    case DASIM_SOCKET:
+        return call->flags & DASIM_CALL_PAIR ? 2 : 1;
+    case DASIM_OPEN:
+    case DASIM_ACCEPT:
+    case DASIM_DUP:
+        return 1;
+    case DASIM_CLOSE:
+        return call->descriptor >= 0 ? -1 : 0;
+    default:
+        return 0;
+    }
+}
+
+void race_node_channel(race_node *n, const record *r, visible_ends ends)
 {
     const dasim_call *call = call_of(r);
     if (call == NULL || r->type == DASIM_FORK || r->type == DASIM_ATTACH) {
@@ -438,17 +461,20 @@ void race_node_channel(race_node *n, const record *r, bool shows_ends)
     if (r->type == DASIM_EXIT) { /* it closes its descriptors; others may notice, for example by the
                                   * end of a pipe. The shared memory may already have its EXIT */
         const process *ended = process_at(n, call->process);
-        if (ended->end_is_seen) {
+        if (ended->end_is_seen || ended->open > 0) {
             release(n, ended, &n->outside);
         }
         return;
     }
     if (r->kind == RECORD_REQUEST) {
-        release(n, live_process_at(n, call->process), &n->outside);
+        process *p = live_process_at(n, call->process);
+        release(n, p, &n->outside);
+        p->opening = descriptors_opened(r->type, call);
     } else if (process_at(n, call->process)->is_alive) {
         process *p = process_at(n, call->process);
         acquire(n, p, n->outside);
-        p->end_is_seen |= shows_ends && call->value >= 0;
+        p->end_is_seen |= ends == ENDS_AFTER_USE && call->value >= 0;
+        p->open += ends == ENDS_WITH_DESCRIPTOR && call->value >= 0 ? p->opening : 0;
     }
 }
 

@@ -18,7 +18,7 @@
  * memory) count as synchronisation by one common object. This can order more than the calls really
  * do, so that a race is not found; but no race is reported that is none.
  * The end of a process counts as such a call only if it can close something: if the process has
- * used a channel other than the mailbox.
+ * a pipe or socket open, or has used a channel of a user.
  */
 #ifndef DASIM_CHECK_RACE_NODE_H
 #define DASIM_CHECK_RACE_NODE_H
@@ -29,6 +29,13 @@
 #include <dasim.h>
 
 typedef struct race_node race_node;
+
+/* When can a process notice in a channel that another one has ended? */
+typedef enum visible_ends {
+    ENDS_NEVER,
+    ENDS_WITH_DESCRIPTOR, /* if that one had a descriptor open */
+    ENDS_AFTER_USE        /* if that one has used the channel */
+} visible_ends;
 
 typedef struct race_access {
     moment when;
@@ -45,9 +52,8 @@ void race_node_free(race_node *n);
 bool race_node_memory(race_node *n, const record *r, race_access *out);
 /* The time of the call of this process to the shared memory has passed. Only for signals. */
 void race_node_step(race_node *n, uint32_t index);
-/* A call to another channel, or its answer. `shows_ends`: in this channel, a process can notice
- * that another one has ended. */
-void race_node_channel(race_node *n, const record *r, bool shows_ends);
+/* A call to another channel, or its answer. */
+void race_node_channel(race_node *n, const record *r, visible_ends ends);
 /* A request to another service, or an indication from it. */
 void race_node_outside(race_node *n, bool is_indication);
 /* A process has waited for the end of its child. */

@@ -381,6 +381,19 @@ Test (shared_memory, an_end_that_closes_nothing_hides_no_race) {
     }
 }
 
+Test (shared_memory, an_end_after_the_last_close_hides_no_race) {
+    outcome o = perform("local function first(p) local r, w = p:pipe() p:close(r) p:close(w) "
+                        "p:write(p:attach('a', 'rw'), 0, 1) end "
+                        "local function second(p) p:sleep('5ms') p:pipe() "
+                        "p:write(p:attach('a', 'rw'), 0, 2) end "
+                        "return scenario { nodes = 1, expect = { race_free = 'violated' }, "
+                        "run = { channel.shared_memory {}, channel.pipe {} }, "
+                        "processes = { process(0, first), process(0, second) } }",
+                        1, NULL);
+    cr_expect_eq(verdict_of(&o, "race_free")->finding.verdict, VERDICT_VIOLATED);
+    outcome_clear(&o);
+}
+
 /* A process that ends closes its end of the pipe; who reads the end of the data comes after it. */
 Test (shared_memory, the_end_of_a_process_orders_the_accesses) {
     outcome o = perform("local function body(p) local m = p:attach('a', 'rw') "
