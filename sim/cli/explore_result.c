@@ -132,6 +132,10 @@ static void append_verdicts(const exploration *x, GString *text)
         } else {
             append_verdict(x, p->name, judge_is_final(x->options.judge, i), &x->first, text);
         }
+        const char *remark = judge_remark(x->options.judge, i);
+        if (remark && g_strcmp0(p->name, explore_violated(x)) != 0) {
+            g_string_append_printf(text, "      %s\n", remark);
+        }
         if (property_replaces(p)) {
             g_string_append_printf(text, "      %s is defined by the scenario, not by dasim\n",
                                    p->name);

@@ -29,6 +29,7 @@ typedef struct judged {
     char *reason;   /* why it cannot be decided; NULL: it can */
     bool is_tested; /* a past has contained its subject */
     char *doubt;    /* why a run has no verdict; another one can still violate it. NULL: none */
+    char *remark;   /* of the first run in which it holds with a remark; NULL: none */
     bool is_final;  /* it was false in a state after which it can become true */
     bool has_doubt; /* a run can end without a verdict */
     operation_reader operations; /* of a generic property */
@@ -141,6 +142,7 @@ void judge_free(property_judge *j)
         for (guint i = 0; i < j->all->len; i++) {
             g_free(at(j, i)->reason);
             g_free(at(j, i)->doubt);
+            g_free(at(j, i)->remark);
         }
         g_free(j->words);
         past_free(j->past);
@@ -422,6 +424,8 @@ static bool is_violated(property_judge *j, judged *each, bool is_end)
     each->is_tested |= f.verdict != VERDICT_HOLDS || !f.is_empty;
     if (f.verdict == VERDICT_INCONCLUSIVE) {
         note_inconclusive(j, each, &f, is_end);
+    } else if (f.verdict == VERDICT_HOLDS && each->remark == NULL) {
+        each->remark = g_steal_pointer(&f.reason);
     }
     /* A doubt with a record is about the edge of a reader, see check/wait_case.h. */
     bool is_of_reader =
@@ -563,6 +567,11 @@ const property *judge_property(const property_judge *j, uint32_t i, const char *
     const judged *each = at(j, i);
     *reason = each->reason ? each->reason : each->doubt;
     return each->property;
+}
+
+const char *judge_remark(const property_judge *j, uint32_t i)
+{
+    return at(j, i)->remark;
 }
 
 bool judge_is_tested(const property_judge *j, uint32_t i)

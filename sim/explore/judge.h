@@ -62,6 +62,8 @@ bool judge_lacks_operations(const property_judge *j);
 /* The properties, and why one cannot be decided; NULL: it can. */
 uint32_t judge_count(const property_judge *j); /* `j` can be NULL */
 const property *judge_property(const property_judge *j, uint32_t i, const char **reason);
+/* The remark with which the property holds in some run; NULL: there is none. */
+const char *judge_remark(const property_judge *j, uint32_t i);
 /* False if no run of the search has contained the subject of the property. */
 bool judge_is_tested(const property_judge *j, uint32_t i);
 /* Does the property say what must happen in the end? Then runs that never end matter. */
