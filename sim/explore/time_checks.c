@@ -487,6 +487,10 @@ bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, cons
     c->tries_all = values <= ALL_VALUES_MAX && s->tried_numbers < ALL_VALUES_RUNS;
     bool is_complete = c->tries_all;
     for (c->sample = 1; c->sample < (c->tries_all ? values : CHOICE_SAMPLES) && same; c->sample++) {
+        if (s->must_stop && s->must_stop(s->stop_context)) {
+            c->sample = 0;
+            return false;
+        }
         same = acts_the_same(s, node, input, r, STEPS_NOW, &none, &none, &then) && then == r->node;
         is_complete &= c->large_values == values;
         s->tried_numbers++;
