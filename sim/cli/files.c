@@ -258,7 +258,7 @@ static const char *work_in(const char *file, output_kind kind)
     if (kind == OUTPUT_SCENARIO) {
         return status.st_size == 0 || seal_is_intact(file) ? NULL
                : cli_runs_as_scenario(file)
-                   ? "is a scenario that somebody wrote or edited, which would be lost"
+                   ? "is a scenario that may contain your work, which would be lost"
                    : "is not a scenario, and would be lost";
     }
     if (cli_is_scenario(file)) {
@@ -310,7 +310,10 @@ int cli_check_output(const char *file, output_kind kind)
     const char *work = work_in(real ? real : file, kind), *reason = why_unwritable(file);
     free(real);
     if (work) {
-        complain("%s: this file %s; choose another file for this output", file, work);
+        complain("%s: this file %s; choose another file for this output%s", file, work,
+                 kind == OUTPUT_SCENARIO && cli_runs_as_scenario(file)
+                     ? ", or remove this one if you do not need it"
+                     : "");
     } else if (reason) {
         complain("%s: cannot be written: %s", file, reason);
     }
