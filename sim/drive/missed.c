@@ -2,6 +2,8 @@
  * than its reader thinks. */
 #include "drive/fault_internal.h"
 
+#include "base/map.h"
+
 static bool rule_is_missed(const message_rule *rule, const fault_progress *p, missed_fault *out)
 {
     *out = (missed_fault){.line = rule->line, .event = &rule->event, .seen = p->count};
@@ -66,11 +68,9 @@ static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault 
 }
 
 /* Counts one more fault in this line, and returns how many it has now. */
-static guint count_fault(GHashTable *counts, int line)
+static uint32_t count_fault(map *counts, int line)
 {
-    guint count = GPOINTER_TO_UINT(g_hash_table_lookup(counts, GINT_TO_POINTER(line))) + 1;
-    g_hash_table_insert(counts, GINT_TO_POINTER(line), GUINT_TO_POINTER(count));
-    return count;
+    return (uint32_t)++ * (int64_t *)map_at(counts, (uint64_t)line);
 }
 
 uint32_t *faults_numbers_in_lines(const faults *f)
@@ -78,7 +78,7 @@ uint32_t *faults_numbers_in_lines(const faults *f)
     const faults_config *c = &f->config;
     uint32_t planned = c->fault_count + c->rule_count;
     uint32_t *numbers = g_new(uint32_t, planned + f->action_lines->len);
-    GHashTable *counts = g_hash_table_new(NULL, NULL);
+    map *counts = map_new();
     for (uint32_t i = 0, k = 0; i + k < planned;) { /* merges the faults and the rules */
         if (k < c->rule_count && MIN(c->rules[k].faults_before, c->fault_count) <= i) {
             numbers[c->fault_count + k] = count_fault(counts, c->rules[k].line);
@@ -92,7 +92,7 @@ uint32_t *faults_numbers_in_lines(const faults *f)
         int line = g_array_index(f->action_lines, action_line, i).fault.line;
         numbers[planned + i] = count_fault(counts, line);
     }
-    g_hash_table_destroy(counts);
+    map_free(counts);
     return numbers;
 }
 
