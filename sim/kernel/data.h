@@ -388,7 +388,7 @@ struct world {
     const volatile sig_atomic_t *interrupt;
     uint64_t late_effort;                      /* since the interrupt: see world_allows_effort() */
     uint64_t late_check;                       /* the same for world_allows_check() */
-    record duplicates[STACK_MAX];              /* see world_first_duplicate() */
+    record duplicates[STACK_MAX];              /* the first ones, see world_duplicate() */
     struct later_duplicates *later_duplicates; /* [component], see world_duplicate(); or NULL */
     struct copied_message *copied; /* see world_copies(); NULL: no message was duplicated */
     record damaged;                /* see world_last_damaged() */

@@ -150,11 +150,6 @@ message_luck world_luck(const world *w)
     return w->g.luck;
 }
 
-const record *world_first_duplicate(const world *w, uint32_t component)
-{
-    return &w->duplicates[component];
-}
-
 enum { LATER_DUPLICATES_KEPT = 255 };
 
 typedef struct later_duplicates {

@@ -326,10 +326,8 @@ typedef struct message_luck {
 message_luck world_luck(const world *w);
 /* The last time at which the handler of a timer drew one of several random values; 0: never. */
 int64_t world_timer_drew_at(const world *w);
-/* The SEND, without its body, of the first message of the component that a link or a fault has
- * duplicated; its number is 0 if there is none. */
-const record *world_first_duplicate(const world *w, uint32_t component);
-/* The same for the first few hundred: index 0 is the first one. NULL: no further one is known. */
+/* The SEND, without its body, of one of the first few hundred messages of the component that a link
+ * or a fault has duplicated; index 0 is the first one. NULL: no further one is known. */
 const record *world_duplicate(const world *w, uint32_t component, uint32_t index);
 /* How many copies of the message with this SEND have been in flight: 1 if it was not duplicated.
  * The world can forget a message after thousands of records; then the result is 1, too. */

@@ -135,7 +135,7 @@ static void find_gap(breaches *b, const world *w, record send)
                     (c->overtaken.kind == RECORD_SEND && send.number < c->overtaken.number);
     if (last && send.number < *last && is_first && b->algorithms[send.component]->losses_max == 0 &&
         component_assumes(&world_config_of(w)->stack[send.component]) & DASIM_RELIABLE &&
-        world_first_duplicate(w, send.component)->number == 0) {
+        world_duplicate(w, send.component, 0) == NULL) {
         c->overtaken = send;
         c->overtaken.at = world_now(w);
     }

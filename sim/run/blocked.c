@@ -97,7 +97,7 @@ static bool only_servers_are_left(const session *s, bool may_wait)
         const load_counts *counts = world_driver_state(s->world, s->loads[i]->driver);
         only = s->loads[i] == processes_load(s->processes) || counts->unfinished == 0;
     }
-    for (uint32_t i = 0; only && i < s->scenario->process_count + s->scenario->child_count; i++) {
+    for (uint32_t i = 0; only && i < session_process_count(s); i++) {
         process_status status;
         only = !process_status_of(s->processes, s->world, i, &status) ||
                status.step == PROCESS_ENDED ||
@@ -312,7 +312,7 @@ static bool only_processes_work(const session *s, int64_t since)
 static bool sees_new_stage(map *stages, const session *s)
 {
     uint64_t known = map_count(stages);
-    for (uint32_t i = 0; i < s->scenario->process_count + s->scenario->child_count; i++) {
+    for (uint32_t i = 0; i < session_process_count(s); i++) {
         process_status status;
         bool works = process_status_of(s->processes, s->world, i, &status) &&
                      status.step != PROCESS_ENDED && !scenario_process_serves(s->scenario, i);
@@ -385,7 +385,7 @@ static void append_waiting(const session *s, GString *text)
 /* The last time at which a process that cannot continue began to wait, or ended. */
 static int64_t last_wait(const session *s)
 {
-    uint32_t count = s->processes ? s->scenario->process_count + s->scenario->child_count : 0;
+    uint32_t count = session_process_count(s);
     int64_t last = 0;
     for (uint32_t i = 0; i < count; i++) {
         process_status status;
@@ -401,7 +401,7 @@ static int64_t last_wait(const session *s)
  * most of the time without progress does not go on. */
 static bool all_loops_serve(const session *s)
 {
-    uint32_t count = s->processes ? s->scenario->process_count + s->scenario->child_count : 0;
+    uint32_t count = session_process_count(s);
     int64_t progress = session_last_progress(s);
     int64_t middle = progress + (world_now(s->world) - progress) / 2;
     bool all = true;

@@ -116,7 +116,7 @@ static void report(const session *s, uint32_t process, const process_status *sta
 
 void report_processes(const session *s, const unseen *u, bool is_at_rest)
 {
-    uint32_t count = s->processes ? s->scenario->process_count + s->scenario->child_count : 0;
+    uint32_t count = session_process_count(s);
     process_status status;
     bool all_have_ended = true;
     for (uint32_t i = 0; i < count && all_have_ended; i++) {
@@ -167,7 +167,7 @@ static bool is_victim(const process_status *status, uint32_t cause)
 
 void report_before_death(const session *s, uint32_t node, uint32_t cause)
 {
-    uint32_t count = s->scenario->process_count + s->scenario->child_count;
+    uint32_t count = session_process_count(s);
     process_status status;
     bool victim_waits = false;
     for (uint32_t i = 0; i < count && !victim_waits; i++) {

@@ -281,6 +281,11 @@ bool session_is_complete(const session *s)
     return complete;
 }
 
+uint32_t session_process_count(const session *s)
+{
+    return s->processes ? s->scenario->process_count + s->scenario->child_count : 0;
+}
+
 bool session_is_idle(const session *s)
 {
     bool idle = true;

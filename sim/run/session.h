@@ -33,6 +33,8 @@ typedef struct session {
 session *session_new(scenario *s, uint64_t seed, uint32_t chaos, const char **error);
 void session_free(session *s); /* NULL is allowed */
 
+/* The number of processes, with the slots for their children; 0 without processes. */
+uint32_t session_process_count(const session *s);
 /* Returns true if all clients have completed their work; false if there are no clients. */
 bool session_is_complete(const session *s);
 /* Returns true if no client waits for anything or holds anything. */

@@ -130,11 +130,6 @@ static bool can_answer_later(const execution *x)
            !repetition_is_shown(&x->repetition, s, components);
 }
 
-static uint32_t process_count(const session *s)
-{
-    return s->processes ? s->scenario->process_count + s->scenario->child_count : 0;
-}
-
 static process_step step_of(const session *s, uint32_t process)
 {
     process_status status;
@@ -173,7 +168,7 @@ static bool holder_needs_others(const session *s, uint32_t holder)
     }
     uint32_t node = scenario_process_node(s->scenario, holder);
     bool needs = !wait_is_local(s, &status);
-    for (uint32_t i = 0; i < process_count(s) && !needs; i++) {
+    for (uint32_t i = 0; i < session_process_count(s) && !needs; i++) {
         needs = i != holder && step_of(s, i) != PROCESS_ENDED &&
                 scenario_process_node(s->scenario, i) == node;
     }
@@ -197,14 +192,14 @@ static char *why_process_can_matter(const execution *x)
         return NULL;
     }
     bool is_needed = false;
-    for (uint32_t i = 0; i < process_count(s); i++) {
+    for (uint32_t i = 0; i < session_process_count(s); i++) {
         if (holder_can_continue(x, i)) {
             return stopped_words(s, i, "");
         }
         is_needed = is_needed || holder_needs_others(s, i);
     }
     bool needs_all = x->horizon >= HORIZON_QUIET || clients_use(s->world, DASIM_ELECTION);
-    for (uint32_t i = 0; (is_needed || needs_all) && i < process_count(s); i++) {
+    for (uint32_t i = 0; (is_needed || needs_all) && i < session_process_count(s); i++) {
         if (step_of(s, i) == PROCESS_CONTINUES &&
             (is_needed || !scenario_process_serves(s->scenario, i))) {
             return stopped_words(s, i,

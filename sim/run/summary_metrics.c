@@ -290,7 +290,7 @@ static void put_duplicates(page *p, const run_result *r)
 {
     bool has_copies = false;
     for (uint32_t i = 0; i < world_config_of(r->world)->stack_size; i++) {
-        has_copies |= world_first_duplicate(r->world, i)->number > 0;
+        has_copies |= world_duplicate(r->world, i, 0) != NULL;
     }
     if (has_copies && r->metrics->lost > 0) {
         put_label(p, "duplicated messages");
