@@ -193,8 +193,8 @@ lecture: all ## all lessons in one page, lecture.html, and those of the textbook
 MPI_TESTED := $(if $(strip $(INSTRUMENTS)),,$(if $(filter test,$(goals)),$(if \
     $(shell command -v mpicc && command -v mpirun),$(BUILD_DIR)/dasim-mpi)))
 
-# A simulator for pages that was built before must be as new as dasim.
-test: all $(if $(wildcard $(LIVE_FILE)),live) $(MPI_TESTED) $(UNIT_TESTS) $(BENCH_MODULES) $(SOAK) $(FUZZ) ## build and run all tests; the last line counts the checks
+# If this machine has compiled the simulator for pages, it must link and be as new as dasim.
+test: all $(if $(wildcard $(LIVE_OBJECTS)),live) $(MPI_TESTED) $(UNIT_TESTS) $(BENCH_MODULES) $(SOAK) $(FUZZ) ## build and run all tests; the last line counts the checks
 	$(Q)env -u MAKEFLAGS -u MFLAGS -u MAKELEVEL BUILD_DIR='$(abspath $(BUILD_DIR))' \
 	    DASIM='$(abspath $(BUILD_DIR))/dasim' SRC='$(CURDIR)' CC='$(CC)' CFLAGS='$(CFLAGS)' \
 	    SANITIZE='$(SANITIZE)' COVERAGE='$(COVERAGE)' LIVE_SOURCES='$(LIVE_SOURCES)' tests/run $(UNIT_TESTS)
