@@ -74,8 +74,21 @@ static int64_t sleep_of(const operation *o)
     return CLAMP(distribution_sample(&o->time, 0), 0, SLEEP_MAX);
 }
 
-/* Gives the process an answer, 0 to start it, and continues it until its next call. */
-static operation resume(process_steps *p, uint32_t process, uint32_t given)
+/* Others could read such a variable whenever the process stops, also in a sleep. */
+static void refuse_changed_variables(process_steps *p, uint32_t process)
+{
+    uint64_t now = scenario_process_variables(p->scenario, process);
+    if (now == 0 || now != p->variables[process]) {
+        process_steps_refuse(
+            p, process,
+            "changes a variable outside of its function, which a search cannot follow; use a "
+            "word of p:attach() instead");
+    }
+}
+
+/* Gives the process an answer, 0 to start it, and continues it until its next call. `is_new`: it
+ * has not received this answer at this position before. */
+static operation resume(process_steps *p, uint32_t process, uint32_t given, bool is_new)
 {
     answer last = {.kind = given ? ANSWER_DONE : ANSWER_START};
     operation next;
@@ -94,6 +107,9 @@ static operation resume(process_steps *p, uint32_t process, uint32_t given)
         last = (answer){.kind = ANSWER_DONE};
         p->slept += next.kind == OPERATION_SLEEP ? sleep_of(&next) : 0;
         p->slept = MIN(p->slept, SLEEP_MAX);
+        if (is_new && next.kind == OPERATION_SLEEP && p->error[0] == '\0') {
+            refuse_changed_variables(p, process);
+        }
     } while ((next.kind == OPERATION_SLEEP || next.kind == OPERATION_NOTE) && ++rests < RESTS_MAX);
     if (p->actions->len > 0 || scenario_process_surprises(p->scenario, process) > 0) {
         process_steps_refuse(p, process, "uses the time, random numbers, state() or act()");
@@ -120,7 +136,7 @@ void process_go_to(process_steps *p, uint32_t index)
     p->repeated += path->len;
     p->live[process] = index;
     for (guint i = path->len; i-- > 0 && p->error[0] == '\0';) {
-        resume(p, process, g_array_index(path, uint32_t, i));
+        resume(p, process, g_array_index(path, uint32_t, i), false);
     }
     g_array_free(path, TRUE);
 }
@@ -218,13 +234,6 @@ static uint32_t number_call(process_steps *p, uint32_t process, const operation 
     return process_number(p, p->calls, &call, sizeof call, o->text, o->size);
 }
 
-/* The process changes something that others could read, and that stays when it runs again. */
-static bool changes_variables(const process_steps *p, uint32_t process)
-{
-    uint64_t now = scenario_process_variables(p->scenario, process);
-    return now == 0 || now != p->variables[process];
-}
-
 /* Such an end violates no property, but the process leaves out all its later assertions. */
 static void note_broken_pipe(process_steps *p, uint32_t process, const operation *o,
                              uint32_t before)
@@ -295,17 +304,14 @@ static uint32_t advance(process_steps *p, uint32_t process, uint32_t before, uin
     if (p->error[0] != '\0') {
         return 0;
     }
-    const operation next = resume(p, process, given);
+    const operation next = resume(p, process, given, true);
     if (p->slept > 0) {
         *(int64_t *)map_at(&p->sleeps, sleep_key(process, before, given)) = p->slept;
     }
     if (p->positions->len > POSITIONS_MAX) {
         process_steps_refuse(p, process, "can do too many different things");
-    } else if (p->error[0] == '\0' && changes_variables(p, process)) {
-        process_steps_refuse(
-            p, process,
-            "changes a variable outside of its function, which a search cannot follow; use a "
-            "word of p:attach() instead");
+    } else if (p->error[0] == '\0') {
+        refuse_changed_variables(p, process);
     }
     if (p->error[0] != '\0') {
         return 0;
