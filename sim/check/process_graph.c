@@ -297,6 +297,28 @@ bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_cert
     return false;
 }
 
+/* Workers can take turns: each takes a lock, waits for a request, and releases the lock. But this
+ * one has made the call in which the holder waits after its own last release. */
+static bool has_request_without_lock(const process_graph *g, const process *p,
+                                     const process *holder)
+{
+    if (!p->blocked.has_object || holder->body.awaits != AWAITS_ANSWER) {
+        return false;
+    }
+    const descriptors *d = g->descriptors;
+    const caller *idle = find_caller(d, holder->node, holder->body.object, holder->body.index);
+    const caller *same = find_caller(d, p->node, holder->body.object, p->body.index);
+    const caller *waiting = find_caller(d, p->node, p->body.object, p->body.index);
+    const open_end *lock = waiting ? end_at(waiting, waiting->call.descriptor) : NULL;
+    if (idle == NULL || same == NULL || lock == NULL) {
+        return false;
+    }
+    uint64_t request = idle->op == DASIM_INPUT    ? same->last_input
+                       : idle->op == DASIM_ACCEPT ? same->last_accept
+                                                  : 0;
+    return request > use_of(waiting, lock->object).last_post;
+}
+
 bool waits_for_idle_holder(const process_graph *g, const process *p)
 {
     if (p->continues) {
@@ -304,7 +326,7 @@ bool waits_for_idle_holder(const process_graph *g, const process *p)
     }
     const process *holder = holder_for(g, p);
     return holder ? (holder->blocked.has_object && holder->blocked.scope == BLOCKED_BY_NODE) ||
-                        holder->blocked.reads_socket
+                        holder->blocked.reads_socket || has_request_without_lock(g, p, holder)
                   : p->blocked.is_taken;
 }
 

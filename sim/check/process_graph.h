@@ -114,7 +114,7 @@ const process *ended_holder(const process_graph *g, const process *p);
  * semaphore counts if it is used as a lock. `is_certain`: no other process could post it. */
 bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_certain);
 /* It waits for such a lock, and the holder has ended, or waits for a semaphore, a condition or the
- * other end of a connection. */
+ * other end of a connection, or for a request although this process has already taken one. */
 bool waits_for_idle_holder(const process_graph *g, const process *p);
 /* It is a server that has waited for a lock or for room during the second half of the run, and the
  * processes that could end the wait only repeat the same steps. `all_repeat`: the result of the

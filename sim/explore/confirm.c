@@ -292,7 +292,7 @@ static const char *gap_of(const exploration *x)
                  "seed were tried"
            : r->omissions & OMITS_FURTHER_CLIENTS
                ? "servers can end up in a deadlock with a semaphore, a condition, a socket, a "
-                 "named pipe, a pipe of their own or a polled word, "
+                 "named pipe, a pipe of their own, a polled word or the lock of an idle server, "
                  "which only a further client could end, in a loop that finds only the end of a "
                  "stream, an error or no room, or behind a process that goes on for ever; "
                  "without p:serve(), and with loops that end, the search shows such a run"

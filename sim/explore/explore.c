@@ -318,7 +318,8 @@ static bool adapt_times(exploration *x, GError **error)
                 x->options.times.is_free
                     ? "what a node does depends on the time, which a search of such processes does "
                       "not know; for sockets, try time_wait = 0"
-                    : "what its processes do depends on the answers that they get; use --untimed");
+                    : "what a node does depends on the time, and what the processes do depends on "
+                      "the answers that they get; use --untimed, and for sockets time_wait = 0");
         }
         if (x->options.times.is_free) {
             bool is_implied = x->options.keeps || x->options.is_anonymous;

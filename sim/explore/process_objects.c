@@ -348,6 +348,24 @@ bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32
     return holds;
 }
 
+bool process_steps_has_request(const process_steps *p, uint32_t number, uint32_t holder)
+{
+    uint32_t size;
+    const process_call *idle = process_steps_call(p, process_steps_view(p, holder)->call, &size);
+    if (!process_waits(holder) || idle->kind != PROCESS_MAKES_CALL ||
+        (idle->op != DASIM_INPUT && idle->op != DASIM_ACCEPT) ||
+        process_steps_waits_in(p, number, PROCESS_LOCKS)) {
+        return false;
+    }
+    for (uint32_t i = number / 2; i != 0; i = g_array_index(p->positions, position, i).before) {
+        const process_call *c = process_steps_call(p, process_steps_view(p, i * 2)->call, &size);
+        if (c->kind == idle->kind && c->op == idle->op && c->components == idle->components) {
+            return !process_steps_is_blocked_by(p, number, i * 2);
+        }
+    }
+    return false;
+}
+
 bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_t other)
 {
     uint32_t size, objects = process_steps_view(p, other)->objects;

@@ -275,6 +275,21 @@ static uint32_t waiters_for_loops(const process_steps *p, const uint32_t *number
     return out;
 }
 
+/* Of the `holders` of the lock that a process wants: those that wait for a request, although it has
+ * already taken one. */
+static uint32_t idle_holders(const process_steps *p, const uint32_t *numbers, uint32_t process,
+                             uint32_t holders)
+{
+    uint32_t idle = 0;
+    bool waits = process_steps_waits_for_lock(p, numbers[process]);
+    for (uint32_t k = 0; waits && k < process_steps_count(p); k++) {
+        idle |= (uint32_t)((holders >> k & 1) && numbers[k] != 0 &&
+                           process_steps_has_request(p, numbers[process], numbers[k]))
+                << k;
+    }
+    return idle;
+}
+
 uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const uint32_t *row,
                                 uint32_t n)
 {
@@ -290,6 +305,7 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
         if (numbers[i] != 0) {
             const node_doubts *d = node_steps_doubts(s, row[process_steps_node(p, i)]);
             holders[i] = holders_for(p, d, numbers, i);
+            idle |= idle_holders(p, numbers, i, holders[i]);
             futile |= (uint32_t)(d->is_futile[i] && !process_waits(numbers[i])) << i;
             servers |= (uint32_t)process_steps_view(p, numbers[i])->serves << i;
             users[i] = holders[i] == 0 ? users_of_polled(p, s, row, numbers, i) : 0;

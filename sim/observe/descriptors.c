@@ -252,7 +252,7 @@ static void end_process(descriptors *d, caller *c, const record *r)
     }
     map_clear(&c->uses);
     c->op = c->failed_op = 0;
-    c->looks = 0;
+    c->looks = c->last_input = c->last_accept = 0;
     note_leaving(d, NODE_BIT | c->node, r);
     note_leaving(d, NODE_BIT | NOBODY, r);
 }
@@ -488,7 +488,9 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
         break;
     case DASIM_POST:
         if (end) {
-            ((object_use *)map_at(&c->uses, end->object))->posts++;
+            object_use *use = map_at(&c->uses, end->object);
+            use->posts++;
+            use->last_post = r->number;
         }
         if (end && c->call.size == 0) {
             unlock(d, end->object, end->kind == DASIM_ATTACH_MUTEX ? 0 : end->opened);
@@ -594,6 +596,8 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
                 : call_listens(r->type, call, has_text ? call + 1 : NULL)) {
         c->listened_at = r->at;
     }
+    c->last_input = r->type == DASIM_INPUT ? r->number : c->last_input;
+    c->last_accept = r->type == DASIM_ACCEPT ? r->number : c->last_accept;
     g_free(c->text);
     c->text = NULL;
     if (has_text) {

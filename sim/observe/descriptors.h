@@ -61,6 +61,7 @@ typedef struct open_end {
 /* What one process has done with a semaphore or a monitor. To signal or to leave is to post. */
 typedef struct object_use {
     uint64_t posts, takes; /* takes: of a semaphore; of a named pipe, how often it has opened it */
+    uint64_t last_post;    /* the record of its answer; to unlock is to post, too. 0: none */
 } object_use;
 
 typedef struct call_target {
@@ -87,6 +88,7 @@ typedef struct caller {
     bool has_stepped;    /* the timer with its index has expired since the call */
     bool is_woken;       /* its wait for a condition has ended, but it needs the mutex again */
     int64_t listened_at; /* its last call by which a request can arrive; 0: there was none */
+    uint64_t last_input, last_accept; /* the records of these calls; 0: there was none */
     dasim_call call;
     char *text;
     moment_of_run since;

@@ -103,7 +103,8 @@ static bool only_servers_are_left(const session *s, bool may_wait)
                status.step == PROCESS_ENDED ||
                ((scenario_process_serves(s->scenario, i) || status.is_of_round) &&
                 (may_wait || status.step == PROCESS_CONTINUES || status.kind == OPERATION_CALL ||
-                 status.kind == OPERATION_FORK || status.kind == OPERATION_AWAIT));
+                 status.kind == OPERATION_SLEEP || status.kind == OPERATION_FORK ||
+                 status.kind == OPERATION_AWAIT));
     }
     return only;
 }

@@ -200,11 +200,11 @@ static bool is_unknown(const call_state *c)
            (value == -DASIM_ENOSYS || (value == -DASIM_ENOENT && has_name));
 }
 
-/* Programs expect some errors: the call has only not happened yet. */
+/* Programs expect some errors: the call has only not happened yet. With EOWNERDEAD, it has. */
 static bool is_usual(int64_t value)
 {
     return value == -DASIM_EAGAIN || value == -DASIM_EINPROGRESS || value == -DASIM_EALREADY ||
-           value == -DASIM_ETIMEDOUT;
+           value == -DASIM_ETIMEDOUT || value == -DASIM_EOWNERDEAD;
 }
 
 /* Errors of a call that is wrong, whatever the other processes do: a descriptor that is closed or

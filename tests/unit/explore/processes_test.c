@@ -564,3 +564,46 @@ Test (processes, steps_show_only_the_beginning_of_a_long_text) {
                  "  3  p1 calls p:read(pipe 3): " SHORTENED "\n"
                  "  4  p1 calls p:read(pipe 3), but must wait\n");
 }
+
+Test (processes, may_not_change_an_outer_variable_for_the_time_of_a_sleep) {
+    scenario *s = load_text("local inside = 0\n"
+                            "local function f(p) p:read(p:attach('m', 'r'), 0)\n"
+                            "  inside = inside + 1 assert(inside == 1)\n"
+                            "  p:sleep('1ms') inside = inside - 1 end\n"
+                            "return scenario { nodes = 1, run = channel.shared_memory {},\n"
+                            "  processes = { process(0, f), process(0, f) } }",
+                            1);
+    exploration x = {0};
+    GError *error = NULL;
+    cr_assert_not(explore_prepare(&x, s, &error) && explore_run(&x, &error));
+    cr_expect(strstr(error->message, "changes a variable outside"), "%s", error->message);
+    g_error_free(error);
+    explore_clear(&x);
+    scenario_free(s);
+}
+
+static bool doubts_workers(const char *first, const char *second)
+{
+    char *text = g_strdup_printf(
+        "local function worker(name, step) return process(0, { name = name }, function(p)\n"
+        "  p:serve() local m = p:mutex('m') while true do step(p, m) end end) end\n"
+        "return scenario { nodes = 1, run = { channel.mailbox {}, channel.shared_memory {} },\n"
+        "processes = { worker('a', function(p, m) %s end), worker('b', function(p, m) %s end),\n"
+        "  process(0, function(p) p:send('a', 'x') p:send('b', 'y') end) } }",
+        first, second);
+    scenario *s = load_text(text, 1);
+    exploration x = {0};
+    GError *error = NULL;
+    cr_assert(explore_prepare(&x, s, &error) && explore_run(&x, &error), "%s", text);
+    bool doubts = (x.result.omissions & OMITS_FURTHER_CLIENTS) != 0;
+    explore_clear(&x);
+    scenario_free(s);
+    g_free(text);
+    return doubts;
+}
+
+Test (processes, that_have_a_request_do_not_wait_for_the_lock_of_an_idle_server) {
+    static const char in_turn[] = "p:lock(m) p:receive() p:unlock(m)";
+    cr_expect(doubts_workers("p:receive() p:lock(m)", "p:receive() p:lock(m) p:unlock(m)"));
+    cr_expect_not(doubts_workers(in_turn, in_turn));
+}

@@ -673,3 +673,24 @@ Test (servers, may_wait_for_clients_at_their_named_pipes) {
         expect_verdict("", lists[i], VERDICT_HOLDS, "serving");
     }
 }
+
+Test (servers, that_have_a_request_do_not_wait_for_the_lock_of_an_idle_server) {
+#define WORKER(step) SERVES_ON(0, "local m = p:mutex('m') while true do " step " end")
+#define THREE_REQUESTS ON(1, "for _ = 1, 3 do p:sleep('5ms') p:send(0, 'x') end")
+#define IN_TURN WORKER("p:lock(m) p:receive() p:unlock(m)")
+    expect_verdict("",
+                   SERVES_ON(0, "p:lock(p:mutex('m')) p:sleep('1s') p:receive()")
+                       WORKER("p:receive() p:lock(m) p:unlock(m)") ON(1, "p:send(0, 'x')"),
+                   VERDICT_INCONCLUSIVE, "unless a further client");
+    expect_verdict("", IN_TURN IN_TURN THREE_REQUESTS, VERDICT_HOLDS, "serving");
+}
+
+Test (servers, that_sleep_between_their_timeouts_are_serving) {
+    expect_verdict("preempt = false,",
+                   SERVES_ON(0, "local m = p:monitor('m') while true do p:broadcast(m, 'c') "
+                                "p:enter(m) p:wait(m, 'c', { timeout = '100s' }) p:leave(m) "
+                                "p:sleep('1s') end")
+                       SERVES_ON(0, "local s = p:semaphore('s', 0) while true do "
+                                    "p:wait(s, { timeout = '100ms' }) p:sleep('1s') end"),
+                   VERDICT_HOLDS, "serving");
+}

@@ -547,3 +547,13 @@ Test (shared_memory, a_signal_orders_nothing_if_the_woken_process_is_killed_in_i
     cr_expect_eq(verdict_of(&o, "race_free")->finding.verdict, VERDICT_VIOLATED);
     outcome_clear(&o);
 }
+
+Test (shared_memory, a_robust_mutex_whose_owner_has_ended_is_no_failed_call) {
+    outcome o = perform("local function f(p) p:lock(p:mutex('m', { robust = true })) end\n"
+                        "return scenario { nodes = 1, run = channel.shared_memory {},\n"
+                        "processes = { process(0, f), process(0, f) } }",
+                        1, NULL);
+    cr_expect_null(scenario_process_failure(o.scenario, 0, false, 0));
+    cr_expect_null(scenario_process_failure(o.scenario, 1, false, 0));
+    outcome_clear(&o);
+}
