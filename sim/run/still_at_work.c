@@ -184,7 +184,7 @@ static char *stopped_words(const session *s, uint32_t process, const char *more)
 
 /* The `duration` has ended the work of processes that could go on. Such a process could still
  * release a resource, or let a holder do so. Unless it is meant to go on, a property of the whole
- * run can need the rest of its work, too. */
+ * run can need the rest of its work, too, and so can a holder that polls a variable of Lua. */
 static char *why_process_can_matter(const execution *x)
 {
     const session *s = x->session;
@@ -192,13 +192,15 @@ static char *why_process_can_matter(const execution *x)
         return NULL;
     }
     bool is_needed = false;
+    bool needs_all = x->horizon >= HORIZON_QUIET || clients_use(s->world, DASIM_ELECTION);
     for (uint32_t i = 0; i < session_process_count(s); i++) {
         if (holder_can_continue(x, i)) {
             return stopped_words(s, i, "");
         }
         is_needed = is_needed || holder_needs_others(s, i);
+        needs_all |=
+            process_holds_and_waits(s->processes, s->world, i) && step_of(s, i) == PROCESS_REPEATS;
     }
-    bool needs_all = x->horizon >= HORIZON_QUIET || clients_use(s->world, DASIM_ELECTION);
     for (uint32_t i = 0; (is_needed || needs_all) && i < session_process_count(s); i++) {
         if (step_of(s, i) == PROCESS_CONTINUES &&
             (is_needed || !scenario_process_serves(s->scenario, i))) {

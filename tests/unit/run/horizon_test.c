@@ -75,6 +75,10 @@ Test (horizon, a_holder_that_is_stopped_in_a_loop_that_could_end_is_no_violation
         NEVER_RELEASES("local child = p:fork(function(c) c:sleep('3s') end) while not "
                        "p:wait(child, { timeout = 0 }) do p:sleep('10ms') end p:unlock(0)",
                        ""),
+        "return scenario { nodes = 2, run = mutex.coordinator {}, duration = '50ms', processes = { "
+        "process(0, function(p) p:lock(0) local done = false p:fork(function(c) c:sleep('60ms') "
+        "c:fork(function() end) done = true end) while not done do p:sleep('10ms') end p:unlock(0) "
+        "end), process(1, function(p) p:sleep('5ms') p:lock(0) p:unlock(0) end) } }",
         "return scenario { nodes = 3, resources = 2, run = mutex.coordinator {}, duration = '1s', "
         "processes = { process(1, function(p) p:lock(0) while not p:lock(1, { timeout = '10ms' }) "
         "do end p:unlock(1) p:unlock(0) end), process(2, function(p) p:sleep('5ms') p:lock(0) "
