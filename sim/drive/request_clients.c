@@ -204,10 +204,10 @@ static void think(request_clients *self, world *w, uint32_t node, int64_t after)
     load_wake(&self->load, w, node, after, c->turns);
 }
 
-/* `final_read`; it counts from the arrival of a message that would still be in flight then. */
+/* `final_read`; it counts from the delivery of a message that would still be pending then. */
 static int64_t time_to_last_read(const request_clients *self, const world *w)
 {
-    int64_t arrival = world_look_ahead(w).last_message - world_now(w);
+    int64_t arrival = world_last_delivery(w, world_records(w)) - world_now(w);
     int64_t usual = MAX(self->config.final_read, 1); /* the last instant of the work is measured */
     return arrival > 0 && arrival >= usual ? duration_after(arrival, usual) : usual;
 }

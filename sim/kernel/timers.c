@@ -188,7 +188,7 @@ typedef struct looking {
     world_outlook result;
 } looking;
 
-static uint64_t cause_of(const world *w, const event *e)
+uint64_t event_cause(const world *w, const event *e)
 {
     return e->kind == EVENT_TIMER ? slot_of(w, core_of(w, e->node), e->component, e->type)->cause
                                   : e->cause;
@@ -204,12 +204,16 @@ static void look_at(void *context, const queue_entry *entry)
         return;
     }
     world_outlook *result = &l->result;
-    int64_t at = kind == EVENT_DEPARTURE ? link_usual_arrival(l->w, e, entry->at) : entry->at;
+    int64_t at = entry->at;
+    if (kind == EVENT_DEPARTURE) {
+        at = duration_after(duration_after(at, link_held_delay(l->w, e)),
+                            world_usual_latency(l->w, e->peer, e->node));
+    }
     result->last = at > result->last ? at : result->last;
     if (kind != EVENT_ALARM) {
         result->next = entry->at < result->next ? entry->at : result->next;
         result->last_step = at > result->last_step ? at : result->last_step;
-        uint64_t cause = cause_of(l->w, e);
+        uint64_t cause = event_cause(l->w, e);
         result->oldest = cause < result->oldest ? cause : result->oldest;
     }
     if ((kind == EVENT_TIMER || kind == EVENT_ALARM) && entry->at > result->last_planned) {

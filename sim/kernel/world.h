@@ -302,7 +302,8 @@ uint32_t world_end_of_time(const world *w, int64_t *end);
 /* When the last event will happen that is pending now and will have an effect (without the changes
  * of clocks): of any kind, and of messages only. Times before now if there is none. `next`,
  * `last_step`: when the first and the last timer or message will reach a component; INT64_MAX and
- * -1 if there is none. `oldest`: the first record that led to one of them; UINT64_MAX: none. */
+ * -1 if there is none. `oldest`: the first record that led to one of them; UINT64_MAX: none. Of
+ * a message, these times cover only the present link or queue: see world_last_delivery(). */
 typedef struct world_outlook {
     int64_t last, last_message, next, last_step;
     bool has_timers;
@@ -311,6 +312,10 @@ typedef struct world_outlook {
     int64_t last_planned; /* the last timer or alarm; -1: there is none */
 } world_outlook;
 world_outlook world_look_ahead(const world *w);
+/* Estimates when the last of the messages in flight will be delivered or lost, after all its links
+ * and queues. Events that wait at a busy node count, too. Only those count that were sent or caused
+ * up to `last_record`; -1 if none of them is left. It can cost as much as their events. */
+int64_t world_last_delivery(const world *w, uint64_t last_record);
 /* Estimates for nodes that are slow or have a slow disk, in ns; 0 if there are none. The time that
  * all nodes together need for one event each, and the longest time that a node needs for the events
  * that wait at it now. */

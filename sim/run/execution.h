@@ -44,7 +44,7 @@ typedef struct execution {
     map *stages; /* see progress_watch_gives_up() */
     horizon horizon;
     int64_t settles_until; /* the latest end of the second phase, if that has begun */
-    int64_t slow_arrival;  /* of the last message that has taken much of the default `settle` */
+    uint64_t slow_record;  /* the last record when a slow message was last seen; 0: never */
     bool was_complete;     /* the workload, when the world stopped the last time */
     int64_t completed_at;  /* when the workload became complete, the last time */
     bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
@@ -85,8 +85,10 @@ horizon horizon_at_start(const execution *x);
 horizon horizon_after_clients(const execution *x);
 /* The simulated time until which the first phase goes on although all clients have ended. */
 int64_t horizon_last_work(const execution *x);
-/* Sets `slow_arrival` from the messages that are in flight or wait at a slow node. */
-void execution_note_slow_message(execution *x);
+/* A message is slow if it needs much of the default `settle`. It stays so until it is delivered,
+ * even if that is later than estimated. Returns when the last one will be delivered; -1: none is
+ * left. */
+int64_t execution_slow_delivery(execution *x);
 /* As execution_run_until(), for a round after the clients. It notes the slow messages. */
 bool execution_run_round(execution *x, int64_t limit, world_status *status);
 /* Runs to HORIZON_CLIENTS or HORIZON_ROUNDS if no second phase will follow. Faults do not stop.

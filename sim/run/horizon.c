@@ -107,26 +107,28 @@ static bool ends_with_clients(const execution *x)
            (become_idle || session_is_idle(x->session));
 }
 
-void execution_note_slow_message(execution *x)
+int64_t execution_slow_delivery(execution *x)
 {
     enum { PARTS = 4 }; /* a message is slow if it takes longer than one such part of `settle` */
     const world *w = x->session->world;
-    if (!x->scenario->has_settle &&
-        (x->horizon >= HORIZON_ROUNDS || clients_use(w, DASIM_ELECTION))) {
-        int64_t now = world_now(w);
-        int64_t last = MAX(world_look_ahead(w).last_message, duration_after(now, world_backlog(w)));
-        if (last - now > x->scenario->settle / PARTS) {
-            x->slow_arrival = MAX(x->slow_arrival, last);
-        }
+    if (x->scenario->has_settle ||
+        (x->horizon < HORIZON_ROUNDS && !clients_use(w, DASIM_ELECTION))) {
+        return -1;
     }
+    int64_t last = world_last_delivery(w, world_records(w));
+    if (last - world_now(w) > x->scenario->settle / PARTS) {
+        x->slow_record = world_records(w);
+        return last;
+    }
+    return x->slow_record > 0 ? world_last_delivery(w, x->slow_record) : -1;
 }
 
 bool execution_run_round(execution *x, int64_t limit, world_status *status)
 {
     for (;;) { /* the receiver of a slow message can send the next one */
-        execution_note_slow_message(x);
-        bool is_awaited = x->slow_arrival > world_now(x->session->world) && x->slow_arrival < limit;
-        bool goes_on = execution_run_until(x, is_awaited ? x->slow_arrival : limit, status);
+        int64_t slow = execution_slow_delivery(x);
+        bool is_awaited = slow > world_now(x->session->world) && slow < limit;
+        bool goes_on = execution_run_until(x, is_awaited ? slow : limit, status);
         if (!goes_on || !is_awaited || *status != WORLD_LIMIT) {
             return goes_on;
         }
