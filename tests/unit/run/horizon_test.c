@@ -104,6 +104,45 @@ Test (horizon, each_slow_hop_of_a_chain_counts) {
     }
 }
 
+/* Node 0 sends two messages to the last node, which disagrees when it has both. */
+#define TWO_MESSAGES(more)                                                                         \
+    "local a = algorithm { name = 'a', provides = 'c', promises = { 'nodes_agree' }, "             \
+    "requests = { GO = {} }, messages = { M = 'm' }, state = { got = 0 }, "                        \
+    "on_boot = function(me) me:agree(1, 'v') end, on_request = { GO = function(me) "               \
+    "me:send(9, 'M') me:send(9, 'M') end }, "                                                      \
+    "on_message = { M = function(me) me.got = me.got + 1 me:agree(me.got, 'v') end } } "           \
+    "return scenario { nodes = 10, run = a {}, duration = '1s', " more ", "                        \
+    "faults = { at(0, request(0, 'GO')) } }"
+#define ON_A_LINE "topology = line(), routing = 'shortest', "
+
+Test (horizon, a_message_is_slow_if_all_its_stages_together_are) {
+    static const char *const cases[][2] = {
+        {TWO_MESSAGES(ON_A_LINE "links = { latency = '10s' }"), "until 90.0 s"},
+        {TWO_MESSAGES(ON_A_LINE "links = { bandwidth = '10B/s', header = '100B' }"), "until 100 s"},
+        {TWO_MESSAGES("links = { uplink = '10B/s', bandwidth = '10B/s', downlink = '10B/s', "
+                      "header = '400B' }"),
+         "until 160 s"},
+        {TWO_MESSAGES("links = { latency = '100s' }, service_time = '30s'"), "until 160 s"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        expect_end(cases[i][0], 1, "nodes_agree", VERDICT_INCONCLUSIVE, cases[i][1]);
+    }
+}
+
+Test (horizon, a_slow_message_counts_although_it_is_later_than_estimated) {
+    for (uint64_t seed = 1; seed <= 30; seed++) {
+        outcome o =
+            perform(TWO_MESSAGES(ON_A_LINE "links = { latency = exponential('7s') }"), seed, NULL);
+        cr_expect_neq(verdict_of(&o, "nodes_agree")->finding.verdict, VERDICT_HOLDS);
+        outcome_clear(&o);
+    }
+}
+
+Test (horizon, a_message_that_a_later_link_will_lose_is_not_slow) {
+    expect_end(TWO_MESSAGES(ON_A_LINE "links = { latency = '10s', link(2, 3, { loss = '100%' }) }"),
+               1, "nodes_agree", VERDICT_HOLDS, NULL);
+}
+
 Test (horizon, a_process_that_only_watches_hides_no_violation) {
     expect_end("return scenario { nodes = 3, duration = '1s', run = election.chang_roberts {}, "
                "processes = { process(0, function(p) while true do p:sleep('100ms') p:leader() end "
