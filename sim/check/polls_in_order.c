@@ -571,7 +571,7 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
         if (text) {
             const moment_of_run began = {self->last[node].poll_began,
                                          self->last[node].poll_began_at};
-            finding found = stragglers_judge(self->stragglers, w, end, began, answer, text);
+            finding found = stragglers_judge(self->stragglers, w, end, node, began, answer, text);
             if (stragglers_keep_worse(result, found)) {
                 break;
             }

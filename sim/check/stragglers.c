@@ -98,16 +98,24 @@ void stragglers_acknowledge(stragglers *s, const record *r)
 
 typedef struct search {
     const stragglers *of;
+    uint32_t reader; /* NOBODY: unknown */
     moment_of_run read;
-    const chained_message *oldest; /* NULL: none yet */
+    const chained_message *best; /* NULL: none yet */
 } search;
+
+static bool explains_better(const search *s, const chained_message *m, const chained_message *other)
+{
+    bool is_to_reader = m->to == s->reader;
+    return is_to_reader != (other->to == s->reader) ? is_to_reader
+                                                    : m->sent.record < other->sent.record;
+}
 
 static void consider(search *s, const chained_message *m)
 {
     bool is_missed = m->delivery > 0 ? m->delivery > s->read.record : !s->of->is_paused[m->to];
     if (is_missed && m->began.record < s->read.record && is_old(s->of, m, s->read.at) &&
-        (s->oldest == NULL || m->sent.record < s->oldest->sent.record)) {
-        s->oldest = m;
+        (s->best == NULL || explains_better(s, m, s->best))) {
+        s->best = m;
     }
 }
 
@@ -119,15 +127,15 @@ static void consider_undelivered(void *context, uint64_t send, int64_t unused)
 }
 
 /* Appends "; the M that node 0 sent to node 1 at 5.00 ms", and then `end`. */
-static bool append_oldest(const stragglers *s, const world *w, moment_of_run read, const char *end,
+static bool append_straggler(const stragglers *s, const world *w, uint32_t reader, moment_of_run read, const char *end,
                           GString *reason)
 {
-    search found = {s, read, NULL};
+    search found = {s, reader, read, NULL};
     map_each(&s->undelivered, consider_undelivered, &found);
     for (guint i = 0; i < s->late->len; i++) {
         consider(&found, &g_array_index(s->late, chained_message, i));
     }
-    const chained_message *m = found.oldest;
+    const chained_message *m = found.best;
     if (m) {
         const record send = {.kind = RECORD_SEND, .type = m->type, .component = m->component};
         g_string_append_printf(reason,
@@ -138,10 +146,10 @@ static bool append_oldest(const stragglers *s, const world *w, moment_of_run rea
     return m != NULL;
 }
 
-finding stragglers_judge(const stragglers *s, const world *w, run_end end, moment_of_run read,
+finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader, moment_of_run read,
                          moment_of_run answer, GString *reason)
 {
-    if (!append_oldest(s, w, read, "was not delivered yet: read later (`final_read`)", reason)) {
+    if (!append_straggler(s, w, reader, read, "was not delivered yet: read later (`final_read`)", reason)) {
         return finding_at_end(end, answer.record, answer.at, reason);
     }
     return (finding){VERDICT_INCONCLUSIVE, answer.record, answer.at, g_string_free(reason, FALSE)};
@@ -164,7 +172,7 @@ finding stragglers_without_read(const stragglers *s, const world *w, run_end end
 {
     GString *text = g_string_new(reason);
     if (end.is_short) {
-        append_oldest(s, w, (moment_of_run){UINT64_MAX, world_now(w)}, "is not delivered yet",
+        append_straggler(s, w, NOBODY, (moment_of_run){UINT64_MAX, world_now(w)}, "is not delivered yet",
                       text);
     }
     return (finding){.verdict = VERDICT_INCONCLUSIVE, .reason = g_string_free(text, FALSE)};

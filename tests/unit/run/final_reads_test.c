@@ -50,6 +50,11 @@ Test (final_reads, wait_for_a_message_that_has_yet_to_pass_a_downlink) {
     expect_reads("exact_sum", 1, "links = { downlink = '1B/s' }", VERDICT_VIOLATED, NULL);
 }
 
+Test (final_reads, name_a_message_to_the_node_that_has_read) {
+    expect_reads("exact_sum", 2, "links = { latency = '6s' }", VERDICT_INCONCLUSIVE,
+                 "the M that node 2 sent to node 0");
+}
+
 Test (final_reads, are_wrong_if_no_message_is_left_or_if_messages_circulate) {
     expect_reads("exact_sum", 1, "links = { latency = '6s' }", VERDICT_VIOLATED, NULL);
     expect_reads("exact_sum", 1000000, "links = { latency = '20ms' }", VERDICT_VIOLATED, NULL);
