@@ -174,7 +174,7 @@ static bool is_readable(dasim_node *self, const void *bytes, size_t size)
 void handler_needs_link(world *w, uint32_t to)
 {
     const handler *h = &w->handler;
-    if (w->stack[h->component].algorithm->assumes & DASIM_RELIABLE) {
+    if (component_assumes(&w->config.stack[h->component]) & DASIM_RELIABLE) {
         module_fail(w, MODULE_NO_LINK, "a link to the receiver", 0, to);
     }
 }

@@ -200,3 +200,14 @@ Test (network, a_fifo_link_adds_no_time_to_shuffled_ties) {
     cr_expect_str_eq(times, "1ms;1ms;1ms;1ms;");
     g_free(times);
 }
+
+Test (network, a_missing_link_does_not_end_a_run_whose_parameters_tolerate_losses) {
+    outcome o = perform("return scenario { nodes = 3, topology = line(), "
+                        "run = mutex.coordinator { request_timeout = '20ms' }, "
+                        "workload = lock_clients { hold = '1ms', entries = 1 } }",
+                        1, NULL);
+    const finding *f = &verdict_of(&o, "every_request_granted")->finding;
+    cr_expect_eq(o.result->status, RUN_DONE);
+    cr_expect(f->verdict == VERDICT_VIOLATED && strstr(f->reason, "no link"), "%s", f->reason);
+    outcome_clear(&o);
+}
