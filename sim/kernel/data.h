@@ -331,6 +331,7 @@ typedef struct globals {
     uint64_t cuts;       /* number of cuts */
     message_luck luck;
     int64_t timer_drew_at;             /* see world_timer_drew_at() */
+    int64_t queue_lost_at;             /* see world_queue_lost_at() */
     uint32_t fully_checked, unchecked; /* handlers that had a full check; that will have none */
     uint64_t background; /* pending events of clocks; a world is idle if only these remain */
     uint32_t partitioned, stopped, started;

@@ -150,6 +150,11 @@ message_luck world_luck(const world *w)
     return w->g.luck;
 }
 
+int64_t world_queue_lost_at(const world *w)
+{
+    return w->g.queue_lost_at;
+}
+
 enum { LATER_DUPLICATES_KEPT = 255 };
 
 typedef struct later_duplicates {
@@ -394,6 +399,9 @@ void link_lose(world *w, const event *head, const void *body, record_reason reas
                 .reason = (uint8_t)reason,
                 .component = head->component,
                 .body = body};
+    if (reason == REASON_QUEUE) {
+        w->g.queue_lost_at = w->g.now;
+    }
     if (w->forwards && to != NOBODY && (from != r.node || to != r.peer)) {
         r.hop = (route_hop){(uint16_t)from, (uint16_t)to};
     }

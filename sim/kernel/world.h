@@ -331,6 +331,8 @@ typedef struct message_luck {
 message_luck world_luck(const world *w);
 /* The last time at which the handler of a timer drew one of several random values; 0: never. */
 int64_t world_timer_drew_at(const world *w);
+/* The last time at which a full queue lost a message; 0: never, or only at the start. */
+int64_t world_queue_lost_at(const world *w);
 /* The SEND, without its body, of one of the first few hundred messages of the component that a link
  * or a fault has duplicated; index 0 is the first one. NULL: no further one is known. */
 const record *world_duplicate(const world *w, uint32_t component, uint32_t index);

@@ -37,13 +37,17 @@ static bool reaches_majority(const world *w, uint32_t node, int64_t patience)
     return count > world_nodes(w) / 2;
 }
 
+/* Has it happened in the last half of `settle`? `at`: the last time; 0: never. */
+static bool still_happens(const execution *x, int64_t at)
+{
+    return at > 0 && world_now(x->session->world) - at <= x->scenario->settle / 2;
+}
+
 /* Timers still expire and draw their next time, as those of candidates do after a split vote. */
 static bool repeats_elections(const execution *x)
 {
     const world *w = x->session->world;
-    int64_t drew_at = world_timer_drew_at(w);
-    return has_election(x->scenario) && world_look_ahead(w).has_timers && drew_at > 0 &&
-           world_now(w) - drew_at <= x->scenario->settle / 2;
+    return has_election(x->scenario) && world_look_ahead(w).has_timers && still_happens(x, world_timer_drew_at(w));
 }
 
 /* Is the node, or one that it is connected with, able to win an election? `winners`: by node; 0:
@@ -120,14 +124,31 @@ static bool can_be_lucky(const execution *x)
     return false;
 }
 
-/* An algorithm of the user can count its timers or read its clock, and answer at any later time. */
+/* Whether messages collide in a queue depends on the distances between the timers of their senders.
+ * If clocks have different rates, later rounds have distances that no earlier round has tried. */
+static bool collisions_can_end(const execution *x)
+{
+    const world *w = x->session->world;
+    int64_t slowest = INT64_MAX, fastest = INT64_MIN;
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        if (is_active(w, node)) {
+            slowest = MIN(slowest, world_clock_drift(w, node));
+            fastest = MAX(fastest, world_clock_drift(w, node));
+        }
+    }
+    return !x->scenario->has_settle && slowest < fastest &&
+           still_happens(x, world_queue_lost_at(w));
+}
+
+/* Do the rounds so far fail to show what later ones do? An algorithm of the user can count its
+ * timers or read its clock, and answer at any later time. */
 static bool can_answer_later(const execution *x)
 {
     const session *s = x->session;
     uint32_t components = repetition_needed(s);
-    return components != 0 && session_clients_wait(s) &&
-           world_look_ahead(s->world).last_step >= 0 &&
-           !repetition_is_shown(&x->repetition, s, components);
+    return session_clients_wait(s) && world_look_ahead(s->world).last_step >= 0 &&
+           (collisions_can_end(x) ||
+            (components != 0 && !repetition_is_shown(&x->repetition, s, components)));
 }
 
 static process_step step_of(const session *s, uint32_t process)

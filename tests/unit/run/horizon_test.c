@@ -230,3 +230,14 @@ Test (horizon, endless_crashes_after_the_clients_do_not_fill_the_log_of_raft) {
                "expect = { reliable_delivery = 'holds' } }",
                1, "reliable_delivery", VERDICT_HOLDS, NULL);
 }
+
+#define COLLISIONS(more)                                                                           \
+    "return scenario { nodes = 8, run = mutex.ricart_agrawala { request_timeout = '50ms' }, "      \
+    "links = { downlink = '10kB/s', queue = '48B' }, " more                                        \
+    "workload = lock_clients { think = '5ms', hold = '2ms', entries = 5 } }"
+
+Test (horizon, collisions_that_a_drift_can_end_are_no_violation) {
+    expect_end(COLLISIONS("clocks = { drift = uniform('-50ppm', '50ppm') }, "), 1,
+               "every_request_granted", VERDICT_INCONCLUSIVE, "can still change");
+    expect_end(COLLISIONS(""), 1, "every_request_granted", VERDICT_VIOLATED, NULL);
+}
