@@ -46,6 +46,7 @@ Test (final_reads, that_come_before_a_forwarded_or_waiting_message_are_inconclus
     expect_reads("every_value_read", 2, "service_time = '6s'", VERDICT_INCONCLUSIVE, "the M that");
 }
 
+/* One node never gets the change. A read that comes too early could not show that. */
 Test (final_reads, wait_for_a_message_that_has_yet_to_pass_a_downlink) {
     expect_reads("exact_sum", 1, "links = { downlink = '1B/s' }", VERDICT_VIOLATED, NULL);
 }

@@ -2,6 +2,7 @@
 #include "test_run.h"
 
 #include <criterion/criterion.h>
+#include <string.h>
 
 #define LOCK "workload = lock_clients { entries = 1 }"
 
