@@ -312,9 +312,9 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
         if (text) {
             const moment_of_run read = {n->last_began, n->last_began_at};
             const moment_of_run answer = {n->last_read, n->last_read_at};
-            finding found =
-                can_lag ? stragglers_judge(self->stragglers, self->world, end, node, read, answer, text)
-                        : finding_at_end(end, answer.record, answer.at, text);
+            finding found = can_lag ? stragglers_judge(self->stragglers, self->world, end, node,
+                                                       read, answer, text)
+                                    : finding_at_end(end, answer.record, answer.at, text);
             if (stragglers_keep_worse(result, found)) {
                 return;
             }

@@ -127,8 +127,8 @@ static void consider_undelivered(void *context, uint64_t send, int64_t unused)
 }
 
 /* Appends "; the M that node 0 sent to node 1 at 5.00 ms", and then `end`. */
-static bool append_straggler(const stragglers *s, const world *w, uint32_t reader, moment_of_run read, const char *end,
-                          GString *reason)
+static bool append_straggler(const stragglers *s, const world *w, uint32_t reader,
+                             moment_of_run read, const char *end, GString *reason)
 {
     search found = {s, reader, read, NULL};
     map_each(&s->undelivered, consider_undelivered, &found);
@@ -146,10 +146,11 @@ static bool append_straggler(const stragglers *s, const world *w, uint32_t reade
     return m != NULL;
 }
 
-finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader, moment_of_run read,
-                         moment_of_run answer, GString *reason)
+finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader,
+                         moment_of_run read, moment_of_run answer, GString *reason)
 {
-    if (!append_straggler(s, w, reader, read, "was not delivered yet: read later (`final_read`)", reason)) {
+    if (!append_straggler(s, w, reader, read, "was not delivered yet: read later (`final_read`)",
+                          reason)) {
         return finding_at_end(end, answer.record, answer.at, reason);
     }
     return (finding){VERDICT_INCONCLUSIVE, answer.record, answer.at, g_string_free(reason, FALSE)};
@@ -172,8 +173,8 @@ finding stragglers_without_read(const stragglers *s, const world *w, run_end end
 {
     GString *text = g_string_new(reason);
     if (end.is_short) {
-        append_straggler(s, w, NOBODY, (moment_of_run){UINT64_MAX, world_now(w)}, "is not delivered yet",
-                      text);
+        append_straggler(s, w, NOBODY, (moment_of_run){UINT64_MAX, world_now(w)},
+                         "is not delivered yet", text);
     }
     return (finding){.verdict = VERDICT_INCONCLUSIVE, .reason = g_string_free(text, FALSE)};
 }

@@ -35,8 +35,8 @@ void stragglers_acknowledge(stragglers *s, const record *r);
 /* The finding about a final read that misses a change, as finding_at_end() makes it. But if the
  * read has a straggler, it is inconclusive and names the oldest one, if possible of those to the
  * node `reader`. Frees `reason`. */
-finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader, moment_of_run read,
-                         moment_of_run answer, GString *reason);
+finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader,
+                         moment_of_run read, moment_of_run answer, GString *reason);
 
 /* An excused read must not hide a wrong one of another node. Takes `found`, and keeps it unless
  * `result` is as bad already. Returns true if it is a violation. */

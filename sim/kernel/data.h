@@ -415,8 +415,8 @@ struct world {
     uint32_t quality_count, quality_capacity;
     map quality_index; /* pattern -> index of its rule */
     quality_history quality_history;
-    map pairs;            /* pair -> pair_state */
-    map held;             /* sender and `number` of an EVENT_DEPARTURE -> held_message */
+    map pairs; /* pair -> pair_state */
+    map held;  /* sender and `number` of an EVENT_DEPARTURE -> held_message */
     transmitters transmitters;
     uint32_t **routes;    /* see routes.c; NULL: full mesh */
     bool forwards;        /* nodes forward messages along the routes */

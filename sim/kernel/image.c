@@ -281,8 +281,12 @@ static void hash_rules(digest *d, const quality_rule *rules, uint32_t count)
 
 static void hash_links(const world *w, digest *d)
 {
-    uint64_t maps[6] = {map_hash(&w->pairs), map_hash(&w->transmitters.by_key), map_hash(&w->transmitters.waiting),
-                        map_hash(&w->cuts),  map_hash(&w->held),         w->g.partitioned};
+    uint64_t maps[6] = {map_hash(&w->pairs),
+                        map_hash(&w->transmitters.by_key),
+                        map_hash(&w->transmitters.waiting),
+                        map_hash(&w->cuts),
+                        map_hash(&w->held),
+                        w->g.partitioned};
     digest_add(d, maps, sizeof maps);
     const quality_history *h = &w->quality_history;
     hash_rules(d, w->qualities, w->quality_count);

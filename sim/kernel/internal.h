@@ -210,8 +210,8 @@ int64_t link_held_delay(const world *w, const event *head);
 void link_continue(world *w, const event *head, const void *body);
 /* Gives a message of `size` bytes to a transmitter at time `at`. Returns the time at which its last
  * byte leaves, or -1 if there is no room for it to wait. */
-int64_t transmit(transmitters *all, uint64_t key, uint64_t rate, const link_quality *quality, int64_t at,
-                 uint32_t size);
+int64_t transmit(transmitters *all, uint64_t key, uint64_t rate, const link_quality *quality,
+                 int64_t at, uint32_t size);
 void transmitters_init(transmitters *all);
 void transmitters_copy(transmitters *copy, const transmitters *original); /* initialises `copy` */
 void transmitters_clear(transmitters *all);

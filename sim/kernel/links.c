@@ -249,7 +249,8 @@ static bool leave(const transmission *t, uint32_t size, int64_t *leaves)
     const link_quality *quality = &t->rule->quality;
     int64_t at = *leaves = t->w->g.now;
     if (has(t, LINK_UPLINK)) {
-        at = transmit(&t->w->transmitters, pair_key(t->from, NOBODY), quality->uplink, quality, at, size);
+        at = transmit(&t->w->transmitters, pair_key(t->from, NOBODY), quality->uplink, quality, at,
+                      size);
     }
     if (has(t, LINK_BANDWIDTH) && at >= 0) {
         uint64_t key = pair_key(t->from, t->to);
@@ -605,7 +606,8 @@ void link_continue(world *w, const event *head, const void *body)
     const link_quality *quality = &rule_of(w, from, to)->quality;
     int64_t at = w->g.now;
     if (quality->downlink > 0) {
-        at = transmit(&w->transmitters, pair_key(NOBODY, to), quality->downlink, quality, at, head->size);
+        at = transmit(&w->transmitters, pair_key(NOBODY, to), quality->downlink, quality, at,
+                      head->size);
     }
     if (at < 0) {
         link_lose(w, head, body, REASON_QUEUE, from, to);

@@ -73,8 +73,8 @@ static int64_t transmission_time(transmitter *t, uint64_t bytes, uint64_t rate)
     return (int64_t)whole;
 }
 
-int64_t transmit(transmitters *all, uint64_t key, uint64_t rate, const link_quality *quality, int64_t at,
-                 uint32_t size)
+int64_t transmit(transmitters *all, uint64_t key, uint64_t rate, const link_quality *quality,
+                 int64_t at, uint32_t size)
 {
     const uint64_t bytes = size + quality->header_bytes;
     transmitter *t = map_at(&all->by_key, key);

@@ -107,12 +107,20 @@ static bool ends_with_clients(const execution *x)
            (become_idle || session_is_idle(x->session));
 }
 
+/* An election below another algorithm matters only if the scenario expects a verdict about it. */
+static bool election_matters(const execution *x)
+{
+    const GArray *all = x->scenario->expectations;
+    const expectation *e = expectation_find((const expectation *)(const void *)all->data, all->len,
+                                            "agreement_on_leader");
+    return clients_use(x->session->world, DASIM_ELECTION) || (e && e->verdict != EXPECT_ANY);
+}
+
 int64_t execution_slow_delivery(execution *x)
 {
     enum { PARTS = 4 }; /* a message is slow if it takes longer than one such part of `settle` */
     const world *w = x->session->world;
-    if (x->scenario->has_settle ||
-        (x->horizon < HORIZON_ROUNDS && !clients_use(w, DASIM_ELECTION))) {
+    if (x->scenario->has_settle || (x->horizon < HORIZON_ROUNDS && !election_matters(x))) {
         return -1;
     }
     int64_t last = world_last_delivery(w, world_records(w));

@@ -249,14 +249,12 @@ static void judge_slow_message(execution *x, int64_t since)
     int64_t now = world_now(x->session->world);
     bool is_judged = x->result->status == RUN_DONE || x->result->status == RUN_SHORT;
     int64_t slow = is_judged ? execution_slow_delivery(x) : -1;
-    if (slow > now && now - since >= s->settle &&
-        session_is_idle(x->session)) {
+    if (slow > now && now - since >= s->settle && session_is_idle(x->session)) {
         execution_end_early(
             x, RUN_LIMIT,
             g_strdup_printf("stopped after the default `settle` of %s, but a message can need "
                             "until %s to arrive and be handled: set a `settle` that includes it",
-                            duration_format(s->settle).text,
-                            duration_format(slow).text));
+                            duration_format(s->settle).text, duration_format(slow).text));
     }
 }
 

@@ -47,7 +47,8 @@ static bool still_happens(const execution *x, int64_t at)
 static bool repeats_elections(const execution *x)
 {
     const world *w = x->session->world;
-    return has_election(x->scenario) && world_look_ahead(w).has_timers && still_happens(x, world_timer_drew_at(w));
+    return has_election(x->scenario) && world_look_ahead(w).has_timers &&
+           still_happens(x, world_timer_drew_at(w));
 }
 
 /* Is the node, or one that it is connected with, able to win an election? `winners`: by node; 0:

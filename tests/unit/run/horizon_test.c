@@ -15,14 +15,24 @@ static void expect_end(const char *text, uint64_t seed, const char *name, verdic
     outcome_clear(&o);
 }
 
-#define LATE_LEADER(more)                                                                          \
-    "return scenario { nodes = 3, run = election.bully {}, duration = '2s', " more " faults = { "  \
-    "at(0, crash(2, { lasts = '1s' })), at('1ms', elect(0)), "                                     \
+#define LATE_LEADER_IN(run, start, more)                                                           \
+    "return scenario { nodes = 3, run = " run ", duration = '2s', " more " faults = { "            \
+    "at(0, crash(2, { lasts = '1s' })), " start ", "                                               \
     "delay('COORDINATOR', nth(1), '15s') } }"
+#define LATE_LEADER(more) LATE_LEADER_IN("election.bully {}", "at('1ms', elect(0))", more)
+#define BELOW_A_LOCK(more)                                                                         \
+    LATE_LEADER_IN("mutex.coordinator { election = election.bully {} }",                           \
+                   "at(0, crash(1, { lasts = '1ms' }))", more)
 
 Test (horizon, a_message_that_is_in_flight_for_all_of_settle_prevents_holds) {
     expect_end(LATE_LEADER(""), 1, "agreement_on_leader", VERDICT_INCONCLUSIVE, "until 15.1");
     expect_end(LATE_LEADER("settle = '20s',"), 1, "agreement_on_leader", VERDICT_VIOLATED, NULL);
+}
+
+Test (horizon, a_slow_message_counts_for_an_election_below_a_lock_if_its_verdict_is_expected) {
+    expect_end(BELOW_A_LOCK("expect = { agreement_on_leader = 'holds' },"), 1,
+               "agreement_on_leader", VERDICT_INCONCLUSIVE, "until 15.1");
+    expect_end(BELOW_A_LOCK(""), 1, "mutual_exclusion", VERDICT_HOLDS, NULL);
 }
 
 #define WITH_SERVER(server, clients)                                                               \
