@@ -24,8 +24,9 @@ typedef struct client {
 
 /* The state of the driver contains no pointers. */
 typedef struct clients_state {
-    load_counts counts; /* first */
-    client clients[];   /* by node */
+    load_counts counts;    /* first */
+    int64_t last_delivery; /* see time_to_last_read() */
+    client clients[];      /* by node */
 } clients_state;
 
 typedef struct request_clients {
@@ -204,10 +205,16 @@ static void think(request_clients *self, world *w, uint32_t node, int64_t after)
     load_wake(&self->load, w, node, after, c->turns);
 }
 
-/* `final_read`; it counts from the delivery of a message that would still be pending then. */
-static int64_t time_to_last_read(const request_clients *self, const world *w)
+/* `final_read`; it counts from the delivery of a message that would still be pending then. An
+ * estimate of all stages for each client would cost much more than the run. So the clients share
+ * one until its time has passed; of newer messages, only the present stage counts. */
+static int64_t time_to_last_read(request_clients *self, world *w)
 {
-    int64_t arrival = world_last_delivery(w, world_records(w)) - world_now(w);
+    clients_state *s = state_of(self, w);
+    if (s->last_delivery <= world_now(w)) {
+        s->last_delivery = world_last_delivery(w, world_records(w));
+    }
+    int64_t arrival = MAX(s->last_delivery, world_look_ahead(w).last_message) - world_now(w);
     int64_t usual = MAX(self->config.final_read, 1); /* the last instant of the work is measured */
     return arrival > 0 && arrival >= usual ? duration_after(arrival, usual) : usual;
 }
