@@ -316,6 +316,11 @@ typedef struct transmitter {
     uint32_t spare; /* 2^-32 ns by which busy_until was rounded up */
 } transmitter;
 
+typedef struct transmitters {
+    map by_key;  /* pair, with NOBODY for an uplink or downlink -> transmitter */
+    map waiting; /* transmitter and index -> waiting_message */
+} transmitters;
+
 /* All single values that can change. */
 typedef struct globals {
     int64_t now;
@@ -326,6 +331,7 @@ typedef struct globals {
     uint64_t cuts;       /* number of cuts */
     message_luck luck;
     int64_t timer_drew_at;             /* see world_timer_drew_at() */
+    int64_t queue_lost_at;             /* see world_queue_lost_at() */
     uint32_t fully_checked, unchecked; /* handlers that had a full check; that will have none */
     uint64_t background; /* pending events of clocks; a world is idle if only these remain */
     uint32_t partitioned, stopped, started;
@@ -409,10 +415,9 @@ struct world {
     uint32_t quality_count, quality_capacity;
     map quality_index; /* pattern -> index of its rule */
     quality_history quality_history;
-    map pairs;            /* pair -> pair_state */
-    map held;             /* sender and `number` of an EVENT_DEPARTURE -> held_message */
-    map transmitters;     /* pair, with NOBODY for an uplink or downlink */
-    map waiting;          /* transmitter and index -> waiting_message */
+    map pairs; /* pair -> pair_state */
+    map held;  /* sender and `number` of an EVENT_DEPARTURE -> held_message */
+    transmitters transmitters;
     uint32_t **routes;    /* see routes.c; NULL: full mesh */
     bool forwards;        /* nodes forward messages along the routes */
     uint32_t route_links; /* with `forwards`: see world_route_links() */

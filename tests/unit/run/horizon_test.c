@@ -15,14 +15,24 @@ static void expect_end(const char *text, uint64_t seed, const char *name, verdic
     outcome_clear(&o);
 }
 
-#define LATE_LEADER(more)                                                                          \
-    "return scenario { nodes = 3, run = election.bully {}, duration = '2s', " more " faults = { "  \
-    "at(0, crash(2, { lasts = '1s' })), at('1ms', elect(0)), "                                     \
+#define LATE_LEADER_IN(run, start, more)                                                           \
+    "return scenario { nodes = 3, run = " run ", duration = '2s', " more " faults = { "            \
+    "at(0, crash(2, { lasts = '1s' })), " start ", "                                               \
     "delay('COORDINATOR', nth(1), '15s') } }"
+#define LATE_LEADER(more) LATE_LEADER_IN("election.bully {}", "at('1ms', elect(0))", more)
+#define BELOW_A_LOCK(more)                                                                         \
+    LATE_LEADER_IN("mutex.coordinator { election = election.bully {} }",                           \
+                   "at(0, crash(1, { lasts = '1ms' }))", more)
 
 Test (horizon, a_message_that_is_in_flight_for_all_of_settle_prevents_holds) {
     expect_end(LATE_LEADER(""), 1, "agreement_on_leader", VERDICT_INCONCLUSIVE, "until 15.1");
     expect_end(LATE_LEADER("settle = '20s',"), 1, "agreement_on_leader", VERDICT_VIOLATED, NULL);
+}
+
+Test (horizon, a_slow_message_counts_for_an_election_below_a_lock_if_its_verdict_is_expected) {
+    expect_end(BELOW_A_LOCK("expect = { agreement_on_leader = 'holds' },"), 1,
+               "agreement_on_leader", VERDICT_INCONCLUSIVE, "until 15.1");
+    expect_end(BELOW_A_LOCK(""), 1, "mutual_exclusion", VERDICT_HOLDS, NULL);
 }
 
 #define WITH_SERVER(server, clients)                                                               \
@@ -106,6 +116,45 @@ Test (horizon, each_slow_hop_of_a_chain_counts) {
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         expect_end(texts[i], 1, "nodes_agree", VERDICT_INCONCLUSIVE, "a message can need until");
     }
+}
+
+/* Node 0 sends two messages to the last node, which disagrees when it has both. */
+#define TWO_MESSAGES(more)                                                                         \
+    "local a = algorithm { name = 'a', provides = 'c', promises = { 'nodes_agree' }, "             \
+    "requests = { GO = {} }, messages = { M = 'm' }, state = { got = 0 }, "                        \
+    "on_boot = function(me) me:agree(1, 'v') end, on_request = { GO = function(me) "               \
+    "me:send(9, 'M') me:send(9, 'M') end }, "                                                      \
+    "on_message = { M = function(me) me.got = me.got + 1 me:agree(me.got, 'v') end } } "           \
+    "return scenario { nodes = 10, run = a {}, duration = '1s', " more ", "                        \
+    "faults = { at(0, request(0, 'GO')) } }"
+#define ON_A_LINE "topology = line(), routing = 'shortest', "
+
+Test (horizon, a_message_is_slow_if_all_its_stages_together_are) {
+    static const char *const cases[][2] = {
+        {TWO_MESSAGES(ON_A_LINE "links = { latency = '10s' }"), "until 90.0 s"},
+        {TWO_MESSAGES(ON_A_LINE "links = { bandwidth = '10B/s', header = '100B' }"), "until 100 s"},
+        {TWO_MESSAGES("links = { uplink = '10B/s', bandwidth = '10B/s', downlink = '10B/s', "
+                      "header = '400B' }"),
+         "until 160 s"},
+        {TWO_MESSAGES("links = { latency = '100s' }, service_time = '30s'"), "until 160 s"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        expect_end(cases[i][0], 1, "nodes_agree", VERDICT_INCONCLUSIVE, cases[i][1]);
+    }
+}
+
+Test (horizon, a_slow_message_counts_although_it_is_later_than_estimated) {
+    for (uint64_t seed = 1; seed <= 30; seed++) {
+        outcome o =
+            perform(TWO_MESSAGES(ON_A_LINE "links = { latency = exponential('7s') }"), seed, NULL);
+        cr_expect_neq(verdict_of(&o, "nodes_agree")->finding.verdict, VERDICT_HOLDS);
+        outcome_clear(&o);
+    }
+}
+
+Test (horizon, a_message_that_a_later_link_will_lose_is_not_slow) {
+    expect_end(TWO_MESSAGES(ON_A_LINE "links = { latency = '10s', link(2, 3, { loss = '100%' }) }"),
+               1, "nodes_agree", VERDICT_HOLDS, NULL);
 }
 
 Test (horizon, a_process_that_only_watches_hides_no_violation) {
@@ -194,4 +243,15 @@ Test (horizon, endless_crashes_after_the_clients_do_not_fill_the_log_of_raft) {
                "crash(random_node(), { lasts = '200ms' })) }, "
                "expect = { reliable_delivery = 'holds' } }",
                1, "reliable_delivery", VERDICT_HOLDS, NULL);
+}
+
+#define COLLISIONS(more)                                                                           \
+    "return scenario { nodes = 8, run = mutex.ricart_agrawala { request_timeout = '50ms' }, "      \
+    "links = { downlink = '10kB/s', queue = '48B' }, " more                                        \
+    "workload = lock_clients { think = '5ms', hold = '2ms', entries = 5 } }"
+
+Test (horizon, collisions_that_a_drift_can_end_are_no_violation) {
+    expect_end(COLLISIONS("clocks = { drift = uniform('-50ppm', '50ppm') }, "), 1,
+               "every_request_granted", VERDICT_INCONCLUSIVE, "can still change");
+    expect_end(COLLISIONS(""), 1, "every_request_granted", VERDICT_VIOLATED, NULL);
 }

@@ -2,6 +2,7 @@
 #include "test_run.h"
 
 #include <criterion/criterion.h>
+#include <string.h>
 
 #define LOCK "workload = lock_clients { entries = 1 }"
 
@@ -199,4 +200,15 @@ Test (network, a_fifo_link_adds_no_time_to_shuffled_ties) {
                  0, false);
     cr_expect_str_eq(times, "1ms;1ms;1ms;1ms;");
     g_free(times);
+}
+
+Test (network, a_missing_link_does_not_end_a_run_whose_parameters_tolerate_losses) {
+    outcome o = perform("return scenario { nodes = 3, topology = line(), "
+                        "run = mutex.coordinator { request_timeout = '20ms' }, "
+                        "workload = lock_clients { hold = '1ms', entries = 1 } }",
+                        1, NULL);
+    const finding *f = &verdict_of(&o, "every_request_granted")->finding;
+    cr_expect_eq(o.result->status, RUN_DONE);
+    cr_expect(f->verdict == VERDICT_VIOLATED && strstr(f->reason, "no link"), "%s", f->reason);
+    outcome_clear(&o);
 }
