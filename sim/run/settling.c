@@ -160,8 +160,10 @@ static void run_settling(execution *x)
     if (execution_has_unawaited_request(x)) {
         x->horizon = MAX(x->horizon, HORIZON_QUIET);
     }
-    /* Processes on paused nodes count as idle, but some of these pauses end now. */
-    bool takes_place = !is_idle(x, rounds) || x->unseen.paused->len > 0;
+    /* Processes on paused nodes count as idle, and so do clients that are down before their final
+     * read. But some of these faults end now. */
+    bool takes_place =
+        !is_idle(x, rounds) || x->unseen.paused->len > 0 || has_final_reads(x->scenario);
     if (takes_place && !x->result->settled) { /* otherwise the epilogue continues this phase */
         x->settles_until = end_of_settling(x);
     }

@@ -91,3 +91,34 @@ Test (final_reads, an_empty_poll_is_wrong_only_if_no_old_message_is_in_flight) {
     expect_poll(2, VERDICT_INCONCLUSIVE, "the M that node 1 sent to node 2 at 6.00 s was not");
     expect_poll(1, VERDICT_VIOLATED, "node 2 returns nothing from offset 0");
 }
+
+/* A counter on node 0, with clients on other nodes. It has no stable storage. */
+static void expect_sum(const char *rest, verdict expected)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'exact_sum' },\n"
+        "  requests = { ADD = { value = 0 }, READ = {} }, state = { sum = 0 },\n"
+        "  indications = { ADD_OK = {}, READ_OK = { value = 0 } },\n"
+        "  answers = { ADD = 'ADD_OK', READ = 'READ_OK' },\n"
+        "  messages = { A = { value = 0 }, DONE = {}, R = {}, SUM = { value = 0 } },\n"
+        "  on_request = { ADD = function(me, m) me:send(0, 'A', m) end,\n"
+        "    READ = function(me) me:send(0, 'R') end }, on_message = {\n"
+        "    A = function(me, m) me.sum = me.sum + m.value me:send(m.from, 'DONE') end,\n"
+        "    R = function(me, m) me:send(m.from, 'SUM', { value = me.sum }) end,\n"
+        "    DONE = function(me) me:indicate('ADD_OK') end,\n"
+        "    SUM = function(me, m) me:indicate('READ_OK', m) end } }\n"
+        "return scenario { nodes = 3, run = a {}, duration = '1s', %s,\n"
+        "  workload = request_clients { clients = { 1, 2 }, think = '100ms' } }",
+        rest);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "exact_sum")->finding;
+    cr_expect_eq(f->verdict, expected, "%s: %s", rest, f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (final_reads, take_place_if_all_clients_are_down_at_the_end_of_the_duration) {
+    expect_sum("faults = { at('950ms', crash(all(), { lasts = '1s' })) }", VERDICT_VIOLATED);
+    expect_sum("faults = { at('950ms', crash(1), crash(2)), at('2s', recover(1)) }", VERDICT_HOLDS);
+    expect_sum("faults = { at('950ms', crash(all())) }", VERDICT_INCONCLUSIVE);
+}
