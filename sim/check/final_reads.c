@@ -285,7 +285,8 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
         if (!n->up) {
             continue;
         }
-        if (n->read_since > 0 || n->change > 0) {
+        /* A missing answer is no wrong one. But in a longer run, it could still come. */
+        if ((n->read_since > 0 || n->change > 0) && (!end.settled || end.is_short)) {
             const change *c = change_at(self, n->change);
             bool reads = n->read_since > 0;
             GString *text = begin(node);
@@ -592,7 +593,8 @@ static bool applies_to_counters(const world_config *config)
 #define FINAL_READ                                                                                 \
     "The last read of a node is final if it begins after the last acknowledgement, and the node\n" \
     "does not crash afterwards. Other reads are not checked. A change without an\n"                \
-    "acknowledgement may count or not.\n" STRAGGLER_WORDS
+    "acknowledgement may count or not. Missing answers are the subject of\n"                       \
+    "every_request_answered.\n" STRAGGLER_WORDS
 #define MAELSTROM "Maelstrom, doc/workloads.md, "
 #define RECORDS_OF_READS                                                                           \
     (RECORDS(RECORD_BOOT) | RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) |                      \

@@ -75,7 +75,7 @@ struct property {
      * judge() sets `is_empty` if it is missing. NULL: every run counts as a test. */
     const char *subject;
     bool liveness;
-    bool checks_answers; /* a wrong answer violates it, too, so the run need not have stalled */
+    bool checks_answers; /* a wrong answer violates it, so the run need not have stalled */
     bool
         outlives_clients; /* its verdict can change after all clients have ended: the run goes on */
     bool reads_state;     /* it needs world_state(), not only records */

@@ -41,9 +41,9 @@ local set = algorithm {
   state = { known = list(100, 0) },
   on_request = {
     BROADCAST = function(me, m)
-      me.known:add(m.value)
+      if bug ~= "loses" or m.value < 20 then me.known:add(m.value) end
       if bug ~= "forgets" or m.value ~= 7 then me:broadcast("NEWS", { value = m.value }) end
-      if bug ~= "deaf" or m.value < 20 then me:indicate("BROADCAST_OK", { value = m.value }) end
+      me:indicate("BROADCAST_OK", { value = m.value })
     end,
     READ = function(me) me:indicate("READ_OK", { values = me.known }) end,
   },

@@ -59,5 +59,5 @@ generic polls_catch_up truncates selfish
 generic read_committed splits
 generic serializable splits misses
 generic strictly_serializable splits misses
-generic every_value_read deaf forgets forges repeats
+generic every_value_read loses forgets forges repeats
 generic exact_sum selfish adds

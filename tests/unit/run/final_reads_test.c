@@ -122,3 +122,12 @@ Test (final_reads, take_place_if_all_clients_are_down_at_the_end_of_the_duration
     expect_sum("faults = { at('950ms', crash(1), crash(2)), at('2s', recover(1)) }", VERDICT_HOLDS);
     expect_sum("faults = { at('950ms', crash(all())) }", VERDICT_INCONCLUSIVE);
 }
+
+Test (final_reads, are_judged_although_another_request_has_no_answer) {
+    expect_sum("faults = { drop('DONE', nth(3)) }", VERDICT_HOLDS);
+    expect_sum("faults = { drop('A', nth(3)) }", VERDICT_HOLDS);
+    expect_sum("faults = { drop('SUM', nth(1)) }", VERDICT_HOLDS);
+    expect_sum("faults = { drop('SUM', each()) }", VERDICT_INCONCLUSIVE);
+    expect_sum("faults = { drop('DONE', nth(3)), at('950ms', crash(0, { lasts = '1ms' })) }",
+               VERDICT_VIOLATED);
+}

@@ -11,6 +11,13 @@
     "run = algorithm { name = 'a', promises = { " promise " }, requests = { READ = {}, " request   \
     " = { value = 0 } }, indications = { " indications " }, on_request = { READ = function() "     \
     "end, " request " = function() end } } {}, faults = { at('1ms', request(0, '" request "')), "
+/* The node acknowledges a change and forgets it. It sends nothing, either. */
+#define FORGETS(promise, request, read)                                                            \
+    "run = algorithm { name = 'a', promises = { " promise " }, requests = { READ = {}, " request   \
+    " = { value = 0 } }, indications = { " request "_OK = {}, READ_OK = { value = " read " } }, "  \
+    "on_request = { READ = function(me) me:indicate('READ_OK') end, " request " = function(me) "   \
+    "me:indicate('" request "_OK') end } } {}, faults = { at('1ms', request(0, '" request          \
+    "', { value = 7 })), at('2ms', request(0, 'READ')), "
 #define LOCKS(first, second) "function(p) p:lock(" first ") p:sleep('5ms') p:lock(" second ") end"
 
 static const struct {
@@ -20,9 +27,8 @@ static const struct {
     {"reliable_delivery", SILENT("'reliable_delivery'", "BROADCAST", "DELIVER = { value = 0 }")},
     {"uniform_delivery", SILENT("'uniform_delivery'", "BROADCAST", "DELIVER = { value = 0 }")},
     {"echo_repeats", SILENT("'echo_repeats'", "ECHO", "ECHO_OK = { value = 0 }")},
-    {"exact_sum", SILENT("'exact_sum'", "ADD", "ADD_OK = {}, READ_OK = { value = 0 }")},
-    {"every_value_read",
-     SILENT("'every_value_read'", "INSERT", "INSERT_OK = {}, READ_OK = { value = list(4, 0) }")},
+    {"exact_sum", FORGETS("'exact_sum'", "ADD", "0")},
+    {"every_value_read", FORGETS("'every_value_read'", "INSERT", "list(4, 0)")},
     {"own", SILENT("", "GO", "DONE = {}")},
     {"every_request_answered", "run = algorithm { name = 'a', requests = { GENERATE = {} }, "
                                "indications = { DONE = {} }, answers = "
