@@ -112,8 +112,17 @@ void costs_end(costs *c, bool have_finished, bool has_faults, uint32_t uncertain
 
 /* -------------------------------------------------------------------------------------- results */
 
+/* Do the early requests and their messages count, too? */
+static bool counts_whole_time(const costs *c)
+{
+    return c->has_faults && c->is_uncertain && c->completed > 0;
+}
+
 uint64_t costs_completed(const costs *c)
 {
+    if (counts_whole_time(c)) {
+        return c->ended;
+    }
     return c->from ? c->until->ended - c->from->ended : c->completed;
 }
 
@@ -144,6 +153,9 @@ costs_rate costs_rate_of(const costs *c, int64_t total)
 
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent)
 {
+    if (counts_whole_time(c)) {
+        return sent[message].measured + sent[message].measured_early;
+    }
     return c->from ? c->until->sent[message] - c->from->sent[message] : sent[message].measured;
 }
 

@@ -23,7 +23,8 @@
  * serve as cuts, if at most one round of requests follows.
  *
  * A run with faults has no cuts, because a fault can have its effect in the parts that cuts leave
- * out. Its rate is for the whole time after the warm-up, and owners decide about its messages.
+ * out. Its rate is for the whole time after the warm-up. So are its messages if their owners are
+ * uncertain: early requests that wait during an outage would otherwise take all its messages.
  */
 #ifndef DASIM_OBSERVE_COSTS_H
 #define DASIM_OBSERVE_COSTS_H
@@ -34,9 +35,10 @@
 typedef struct message_count {
     uint32_t component, type;
     uint64_t sent, received, lost, bytes; /* bytes: of the bodies */
-    uint64_t measured; /* sent before the end of the measured part, and not early */
-    uint64_t early;    /* of `sent`: they belong to requests from the warm-up */
-    uint64_t unowned;  /* of `sent`: they will belong to the next completed request */
+    uint64_t measured;       /* sent before the end of the measured part, and not early */
+    uint64_t early;          /* of `sent`: they belong to requests from the warm-up */
+    uint64_t measured_early; /* of `early`: sent before the end of the measured part */
+    uint64_t unowned;        /* of `sent`: they will belong to the next completed request */
     /* Since the completion of an entry or access with the number `completion`: all messages, and
      * those that follow from what clients did. */
     uint64_t completion, since, following;
@@ -73,7 +75,7 @@ typedef struct costs {
     int64_t early_end;     /* of the first completed request, if it is from the warm-up; else 0 */
     costs_cut first, last; /* before the first request, and the last one with as many others */
     uint64_t others;       /* requests in progress at these two */
-    const costs_cut *from, *until; /* between which messages count; NULL: their owners decide */
+    const costs_cut *from, *until; /* between which messages count; NULL: there are no cuts */
 } costs;
 
 /* `messages`: number of message types; `duration`: -1 or INT64_MAX: none. */

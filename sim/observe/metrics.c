@@ -46,6 +46,7 @@ static NOINLINE void on_send(metrics *m, const record *r)
     m->following += !m->is_of_timer;
     if (UNLIKELY(m->owner == OWNER_EARLY)) {
         count->early++;
+        count->measured_early += r->at <= m->end;
     } else {
         count->unowned += m->owner == OWNER_NONE;
         count->measured += r->at <= m->end;
@@ -67,6 +68,13 @@ static void follow_early(metrics *m, const record *r)
     }
 }
 
+/* The measured part lasts at least until now. */
+static void measure_all(message_count *count)
+{
+    count->measured = count->sent - count->early;
+    count->measured_early = count->early;
+}
+
 void metrics_complete(metrics *m, costs *c, int64_t at, bool is_early)
 {
     costs_complete(c, at, is_early);
@@ -74,7 +82,7 @@ void metrics_complete(metrics *m, costs *c, int64_t at, bool is_early)
         message_count *count = &m->messages[i];
         count->early += is_early ? count->unowned : 0;
         count->unowned = 0;
-        count->measured = count->sent - count->early;
+        measure_all(count);
     }
     m->end = MAX(m->end, at);
     m->completed_at = at;
@@ -552,7 +560,7 @@ void metrics_end(metrics *m, int64_t worked_until)
     /* Clients can have gone on after their last entry, with requests that timed out. */
     for (uint32_t i = 0; have_ended && worked_until > m->completed_at && i < m->message_total;
          i++) {
-        m->messages[i].measured = m->messages[i].sent - m->messages[i].early;
+        measure_all(&m->messages[i]);
     }
 }
 

@@ -294,6 +294,20 @@ Test (measured_part, messages_per_entry_contain_a_fault_near_either_end) {
     }
 }
 
+/* During the outage, only accesses from the warm-up are in progress. */
+Test (measured_part, contains_the_messages_of_an_outage_that_begins_in_the_warm_up) {
+    outcome o =
+        perform("return scenario { nodes = 3, run = memory.replicated { log = log.raft {} }, "
+                "duration = '3s', warm_up = '1s', workload = memory_clients { think = '10ms' }, "
+                "faults = { at('900ms', partition({ 0 }, { 1 }, { 2 })), at('2s', heal()) } }",
+                1, NULL);
+    const metrics *m = o.result->metrics;
+    metric_value value = metric_read(metric_find("messages_per_access"), m);
+    cr_expect_eq(value.numerator, m->sent);
+    cr_expect_eq(value.denominator, m->completions);
+    outcome_clear(&o);
+}
+
 /* All clients request about once in a second. The last tenth begins within such a group of
  * requests, and contains no other group. */
 Test (measured_part, does_not_end_within_a_group_of_requests) {
