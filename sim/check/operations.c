@@ -194,6 +194,12 @@ char *operations_missing(const world_config *config, const operation_names *name
         return g_strdup_printf("the property can read at most %d fields of %s and %s", PARTS_MAX,
                                r.request->name, r.indication->name);
     }
+    if (r.request && r.indication && names->only_indications) {
+        value_fields value;
+        bool has_value = operations_find_value(r.indication, &value) && value.parts != 0;
+        return g_strdup_printf("the property needs a field `value` in %s",
+                               has_value ? r.request->name : r.indication->name);
+    }
     if (r.request && r.indication) {
         return g_strdup_printf("the property cannot compare the values of %s and %s; each needs a "
                                "field `value` of the same kind",

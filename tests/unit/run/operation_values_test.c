@@ -85,6 +85,17 @@ Test (operation_values, values_that_cannot_be_compared_completely_are_inconclusi
     cannot_compare("one_of('commit', 'abort')", "0", "cannot compare the values");
 }
 
+Test (operation_values, agreement_asks_only_for_the_value_of_the_decision) {
+    outcome o = perform("return scenario { nodes = 2, duration = '1s', run = algorithm { "
+                        "name = 'a', promises = { 'agreement' }, requests = { BEGIN = {} }, "
+                        "on_request = { BEGIN = function() end }, "
+                        "indications = { DECIDED = { commit = false, reason = 0 } } } {} }",
+                        1, NULL);
+    cr_expect_str_eq(verdict_of(&o, "agreement")->finding.reason,
+                     "the property needs a field `value` in DECIDED");
+    outcome_clear(&o);
+}
+
 Test (operation_values, names_are_compared_and_shown_instead_of_their_numbers) {
     const char *const names[] = {"one_of('a', 'b')", "one_of('b', 'a')"};
     const char *const nodes[] = {"nobody", "nobody"};
