@@ -5,6 +5,7 @@
  * If it writes a NOTE "answers ..." together with a wrong answer, this says more than the values: a
  * program answers with texts.
  */
+#include "check/lasting_faults.h"
 #include "check/operations.h"
 
 #include "observe/names.h"
@@ -25,6 +26,7 @@ typedef struct echoes {
     bool has_answer; /* to a request */
     uint64_t noted;  /* the cause of the last such NOTE ... */
     char *note;      /* ... and its text; NULL: none yet */
+    waiting_requests deferred;
     uint32_t nodes;
     GArray *of_node[]; /* [node]: pending_echo, the oldest first; NULL: no request yet */
 } echoes;
@@ -34,6 +36,7 @@ static void *make(const property *p, const world *w)
     echoes *self = g_malloc0(sizeof *self + world_nodes(w) * sizeof(GArray *));
     self->nodes = world_nodes(w);
     operations_find(world_config_of(w), p->operations, &self->reader);
+    waiting_requests_init(&self->deferred, self->reader.component);
     return self;
 }
 
@@ -80,6 +83,7 @@ static void on_record(void *state, const world *w, const record *r)
 {
     (void)w;
     echoes *self = state;
+    waiting_requests_record(&self->deferred, r);
     if (r->kind == RECORD_NOTE) {
         take_note(self, r);
         return;
@@ -118,6 +122,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     }
     result->verdict = result->record > 0 ? result->verdict : VERDICT_HOLDS;
     result->is_empty = !self->has_answer;
+    lasting_faults_judge_waiting(&self->deferred, w, end, result);
 }
 
 static void destroy(void *state)
@@ -126,6 +131,7 @@ static void destroy(void *state)
     for (uint32_t node = 0; node < self->nodes; node++) {
         g_clear_pointer(&self->of_node[node], g_array_unref);
     }
+    waiting_requests_clear(&self->deferred);
     finding_clear(&self->wrong);
     value_texts_clear(&self->texts);
     g_free(self->note);

@@ -27,6 +27,7 @@ typedef struct completion {
     GArray *pending;    /* pending_access, oldest first; there are only few at any time */
     uint64_t served;    /* see endless_wait */
     setbacks *setbacks;
+    waiting_requests deferred;
 } completion;
 
 static void *make(const property *p, const world *w)
@@ -36,6 +37,7 @@ static void *make(const property *p, const world *w)
     self->component = world_component(w, DASIM_MEMORY);
     self->pending = g_array_new(FALSE, FALSE, sizeof(pending_access));
     self->setbacks = setbacks_new(w, DASIM_MEMORY);
+    waiting_requests_init(&self->deferred, self->component);
     return self;
 }
 
@@ -83,6 +85,7 @@ static void on_record(void *state, const world *w, const record *r)
     (void)w;
     completion *self = state;
     setbacks_record(self->setbacks, r);
+    waiting_requests_record(&self->deferred, r);
     if (r->kind == RECORD_CRASH) {
         on_crash(self, r->node);
         return;
@@ -139,12 +142,14 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         moment_of_run since = setbacks_find(self->setbacks, w, &wait, reason);
         *result = finding_at_end(end, since.record, since.at, reason);
     }
+    lasting_faults_judge_waiting(&self->deferred, w, end, result);
 }
 
 static void destroy(void *state)
 {
     completion *self = state;
     g_array_free(self->pending, TRUE);
+    waiting_requests_clear(&self->deferred);
     setbacks_free(self->setbacks);
     g_free(self);
 }
@@ -158,7 +163,7 @@ const property every_access_completed = {
     .service = DASIM_MEMORY,
     .make = make,
     .on_record = on_record,
-    .records = SETBACK_RECORDS | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
+    .records = SETBACK_RECORDS | WAITING_REQUEST_RECORDS | RECORDS(RECORD_INDICATION),
     .judge = judge,
     .destroy = destroy,
 };

@@ -27,6 +27,7 @@ typedef struct answers {
     pending_request *pending; /* [node][kind] */
     uint64_t served;          /* see endless_wait */
     setbacks *setbacks;
+    waiting_requests deferred;
 } answers;
 
 static bool applies(const world_config *config)
@@ -46,6 +47,7 @@ static void *make(const property *p, const world *w)
     }
     self->pending = g_new0(pending_request, (gsize)self->nodes * self->kinds);
     self->setbacks = setbacks_new(w, NULL);
+    waiting_requests_init(&self->deferred, self->component);
     return self;
 }
 
@@ -55,6 +57,7 @@ static void on_record(void *state, const world *w, const record *r)
     answers *self = state;
     bool is_call = r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION;
     setbacks_record(self->setbacks, r);
+    waiting_requests_record(&self->deferred, r);
     if (r->kind != RECORD_CRASH && !(is_call && r->component == self->component)) {
         return;
     }
@@ -94,6 +97,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     }
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = self->served == 0};
     if (count == 0) {
+        lasting_faults_judge_waiting(&self->deferred, w, end, result);
         return;
     }
     pending_request oldest = self->pending[first];
@@ -120,6 +124,7 @@ static void destroy(void *state)
 {
     answers *self = state;
     g_free(self->pending);
+    waiting_requests_clear(&self->deferred);
     setbacks_free(self->setbacks);
     g_free(self);
 }
@@ -133,7 +138,7 @@ const property every_request_answered = {
     .applies = applies,
     .make = make,
     .on_record = on_record,
-    .records = SETBACK_RECORDS | RECORDS(RECORD_INDICATION),
+    .records = SETBACK_RECORDS | WAITING_REQUEST_RECORDS | RECORDS(RECORD_INDICATION),
     .judge = judge,
     .destroy = destroy,
 };

@@ -34,6 +34,7 @@ typedef struct granting {
     uint64_t unasked_crash; /* the entry of `erased` for its node at that time */
     uint64_t *erased; /* by node: the record of the crash that has ended its last wait; 0: none */
     setbacks *setbacks;
+    waiting_requests deferred;
     wait_graph *graph;
     map paused; /* node -> moment_of_run */
     map ended;  /* client of `graph`, a process that has ended -> moment_of_run */
@@ -51,6 +52,7 @@ static void *make(const property *p, const world *w)
     map_init(&self->paused, sizeof(moment_of_run));
     map_init(&self->ended, sizeof(moment_of_run));
     self->setbacks = setbacks_new(w, DASIM_MUTEX);
+    waiting_requests_init(&self->deferred, self->component);
     self->graph = wait_graph_new(w);
     self->erased = g_new0(uint64_t, world_nodes(w));
     return self;
@@ -115,6 +117,7 @@ static void on_step(granting *self, const record *r)
         on_stop(self, r);
         on_client(self, r);
     }
+    waiting_requests_record(&self->deferred, r);
     wait_graph_record(self->graph, r);
     switch (lock_step_of(self->component, self->resources, r, &resource)) {
     case LOCK_ACQUIRE:
@@ -319,6 +322,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         *result = finding_at_end(end, first.record, first.since, reason);
     }
     g_array_free(requests, TRUE);
+    lasting_faults_judge_waiting(&self->deferred, w, end, result);
 }
 
 static void destroy(void *state)
@@ -328,6 +332,7 @@ static void destroy(void *state)
     map_clear(&self->waiting);
     map_clear(&self->paused);
     map_clear(&self->ended);
+    waiting_requests_clear(&self->deferred);
     setbacks_free(self->setbacks);
     wait_graph_free(self->graph);
     g_free(self->erased);
@@ -345,7 +350,7 @@ const property every_request_granted = {
     .make = make,
     .on_record = on_record,
     .observe_messages = observe_messages,
-    .records = SETBACK_RECORDS | WAIT_RECORDS | RECORDS(RECORD_PROCESS),
+    .records = SETBACK_RECORDS | WAIT_RECORDS | WAITING_REQUEST_RECORDS | RECORDS(RECORD_PROCESS),
     .judge = judge,
     .destroy = destroy,
 };

@@ -133,3 +133,24 @@ void lasting_faults_complete(const world *w, reason_notes *notes, finding *viola
     }
     g_string_free(missing, TRUE);
 }
+
+void lasting_faults_judge_waiting(const waiting_requests *waiting, const world *w, run_end end,
+                                  finding *result)
+{
+    waiting_request oldest;
+    uint64_t note = waiting_requests_oldest(waiting, &oldest);
+    if (note == 0 || result->verdict != VERDICT_HOLDS) {
+        return;
+    }
+    uint32_t node = (uint32_t)oldest.node;
+    bool is_paused = world_is_paused(w, node);
+    GString *reason = g_string_new(NULL);
+    g_string_printf(reason, "node %" PRIu32 " is still %s, and a request has waited there since %s",
+                    node, is_paused ? "paused" : "busy", duration_format(oldest.since).text);
+    if (is_paused) {
+        lasting_faults_note(end.notes, LASTING_PAUSE, node);
+    }
+    end.is_short |= !is_paused;
+    finding_clear(result);
+    *result = finding_at_end(end, note, oldest.since, reason);
+}

@@ -9,6 +9,7 @@
 #include "check/property.h"
 
 #include "base/map.h"
+#include "observe/paused_requests.h"
 
 typedef enum lasting_fault {
     LASTING_CRASH,
@@ -37,6 +38,11 @@ void lasting_faults_note_record(reason_notes *notes, const record *r);
 
 /* ", the link from node 1 to node 2 is still cut"; nothing if no link is cut. */
 void lasting_faults_append_cuts(const world *w, GString *text);
+
+/* For a property that demands an answer to each request, at the end of judge(). It cannot hold
+ * while a request() still waits at its node. Only a pause makes this wait endless. */
+void lasting_faults_judge_waiting(const waiting_requests *waiting, const world *w, run_end end,
+                                  finding *result);
 
 /* Adds those that the reason does not name yet: "; at the end, node 2 is still paused".
  * Moves the other notes into the violation. */

@@ -104,7 +104,7 @@ void fault_request(const faults *f, world *w, uint32_t node, const client_reques
     uint64_t data = (uint64_t)CLIENT_REQUEST << 2 * ID_BITS | (uint64_t)node << ID_BITS;
     data |= number - 1;
     if (is_timed(w, r)) {
-        world_request_alarm(w, f->driver, node, data);
+        world_request_alarm(w, f->driver, node, r->component, data);
     } else {
         world_alarm(w, f->driver, world_now(w), node, data);
     }

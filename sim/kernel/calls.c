@@ -254,8 +254,9 @@ void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uin
     add_alarm(w, driver_index, at, node, data);
 }
 
-void world_request_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_t data)
+void world_request_alarm(world *w, uint32_t driver_index, uint32_t node, uint32_t component,
+                         uint64_t data)
 {
     uint32_t slot = add_alarm(w, driver_index, w->g.now, node, data);
-    event_at(w, slot)->is_request = true;
+    event_at(w, slot)->asked = component + 1;
 }

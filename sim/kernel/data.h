@@ -108,10 +108,10 @@ typedef struct event {
     uint64_t cause; /* number of the record that led to it; for a message, its SEND */
     uint32_t node, peer;
     union {
-        uint32_t next;       /* in the list of waiting events */
-        uint32_t number;     /* EVENT_DOWNLINK, EVENT_RELAY, EVENT_DEPARTURE: n of the sender */
-        uint32_t full_at;    /* EVENT_RELAY to a full queue: the node that has this queue */
-        uint32_t is_request; /* EVENT_ALARM, until it waits: see world_request_alarm() */
+        uint32_t next;    /* in the list of waiting events */
+        uint32_t number;  /* EVENT_DOWNLINK, EVENT_RELAY, EVENT_DEPARTURE: n of the sender */
+        uint32_t full_at; /* EVENT_RELAY to a full queue: the node that has this queue */
+        uint32_t asked;   /* EVENT_ALARM, until it waits: 1 + component of world_request_alarm() */
     };
     uint32_t size; /* of the body */
     union {

@@ -191,7 +191,7 @@ COLD static void note_waiting_request(world *w, const core *c, uint32_t slot)
     }
     const char *text = c->flags & CORE_PAUSED ? "a request waits for the end of the pause"
                                               : "a request waits because the node is busy";
-    w->cause = emit(w, RECORD_NOTE, 0, e.node, NOBODY, NOBODY, e.cause, text,
+    w->cause = emit(w, RECORD_NOTE, e.asked - 1, e.node, NOBODY, NOBODY, e.cause, text,
                     (uint32_t)strlen(text), REASON_WAITS);
     event_at(w, slot)->cause = w->cause;
 }
@@ -209,7 +209,7 @@ static void alarm(world *w, uint32_t slot)
     } else if ((c->flags & CORE_PAUSED) ||
                (c->flags & (CORE_WAITING | CORE_SLOW)) == CORE_WAITING || wait_has_alarm(w, c)) {
         uint32_t node = e->node; /* a record can move the events */
-        if (e->is_request) {
+        if (e->asked > 0) {
             note_waiting_request(w, c, slot);
         }
         c->flags |= CORE_ALARMS;

@@ -470,9 +470,10 @@ void world_process(world *w, uint32_t node, process_step step, uint64_t cause, c
 /* Calls on_alarm(node, data) at simulated time `at`. An alarm of a node is dropped if the node
  * crashes, and waits while the node is paused. With NOBODY it always arrives. */
 void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uint64_t data);
-/* The same for an alarm that is due now and makes a request. If it must wait because the node is
- * paused or busy, a note with REASON_WAITS becomes its cause. */
-void world_request_alarm(world *w, uint32_t driver_index, uint32_t node, uint64_t data);
+/* The same for an alarm that is due now and makes a request to `component`. If it must wait because
+ * the node is paused or busy, a note with REASON_WAITS and this component becomes its cause. */
+void world_request_alarm(world *w, uint32_t driver_index, uint32_t node, uint32_t component,
+                         uint64_t data);
 /* Up to so many alarms have become stale, or do so in this event; they must not prolong the run.
  * At a crash, the kernel itself counts one, for a client of the workload. */
 void world_count_stale(world *w, uint32_t alarms);

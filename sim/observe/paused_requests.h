@@ -19,4 +19,38 @@ static inline int64_t paused_requests_record(map *paused, const record *r)
     return since;
 }
 
+/* The requests to one component that wait now. */
+typedef struct waiting_requests {
+    uint32_t component;
+    map notes; /* number of the note -> waiting_request */
+} waiting_requests;
+
+typedef struct waiting_request {
+    int64_t node, since;
+} waiting_request;
+
+#define WAITING_REQUEST_RECORDS                                                                    \
+    (RECORDS(RECORD_NOTE) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_CRASH))
+
+void waiting_requests_init(waiting_requests *self, uint32_t component);
+void waiting_requests_clear(waiting_requests *self);
+/* Private to the next function. */
+void waiting_requests_change(waiting_requests *self, const record *r);
+
+static inline uint64_t waiting_requests_count(const waiting_requests *self)
+{
+    return map_count(&self->notes);
+}
+
+/* Needs WAITING_REQUEST_RECORDS, and ignores other kinds. A crash ends the requests of its node. */
+static inline void waiting_requests_record(waiting_requests *self, const record *r)
+{
+    if (r->reason == REASON_WAITS || waiting_requests_count(self) > 0) {
+        waiting_requests_change(self, r);
+    }
+}
+
+/* The number of the note of the oldest one; 0: no request waits. */
+uint64_t waiting_requests_oldest(const waiting_requests *self, waiting_request *oldest);
+
 #endif

@@ -10,6 +10,7 @@
 #include "observe/recovery.h"
 
 #include "observe/leadership.h"
+#include "observe/paused_requests.h"
 
 #include "base/map.h"
 #include "plugin/plugin.h"
@@ -46,6 +47,7 @@ struct recovery {
     uint64_t waiting;      /* after the last record */
     int64_t stalled_since; /* the last answer, release or first request; known only after a fault */
     int64_t needed_until;  /* the last time at which a client has waited */
+    waiting_requests deferred;
     leadership *election;
     int64_t agreed_at;  /* the last time at which an agreement on a leader closed faults */
     bool is_unmeasured; /* the disagreement before it began after the measured work */
@@ -80,6 +82,13 @@ static bool is_release(const recovery *y, const record *r)
 {
     return y->service == SERVICE_LOCK && r->kind == RECORD_REQUEST &&
            r->component == y->component && r->type == DASIM_RELEASE;
+}
+
+/* A request() that must wait at its node begins with a note. */
+static bool is_deferred_request(const recovery *y, const record *r)
+{
+    return r->kind == RECORD_NOTE && r->reason == REASON_WAITS && r->node != NOBODY &&
+           r->component == y->component;
 }
 
 static bool is_needed(const recovery *y)
@@ -289,7 +298,7 @@ static void begin_log(recovery *y)
 uint32_t recovery_records(const recovery *y)
 {
     const uint32_t faults = RECORDS(RECORD_CRASH) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_LINKS);
-    return y->election ? faults | ELECTION_RECORDS : faults;
+    return faults | RECORDS(RECORD_NOTE) | (y->election ? ELECTION_RECORDS : 0);
 }
 
 bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t waiting,
@@ -303,8 +312,12 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
     } else {
         y->origin = r->number;
     }
-    if (y->service == SERVICE_ELECTION && waiting > 0 && r->kind == RECORD_REQUEST &&
-        r->component == y->component && r->type >= DASIM_OWN) {
+    waiting_requests_record(&y->deferred, r);
+    waiting += waiting_requests_count(&y->deferred);
+    bool is_own_request =
+        r->kind == RECORD_REQUEST && r->component == y->component && r->type >= DASIM_OWN;
+    if (y->service == SERVICE_ELECTION && waiting > 0 &&
+        (is_own_request || is_deferred_request(y, r))) {
         begin_log(y);
     }
     if (y->service == SERVICE_ELECTION) {
@@ -312,7 +325,7 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
         on_election(y, w, r, work_ends_at);
     } else if (waiting < y->waiting && is_answer(y, r)) {
         on_answer(y, r, waiting);
-    } else if (waiting > y->waiting && r->kind == RECORD_REQUEST) {
+    } else if (waiting > y->waiting && (r->kind == RECORD_REQUEST || is_deferred_request(y, r))) {
         y->last_request[r->node] = r->number;
         y->stalled_since = y->waiting == 0 ? r->at : y->stalled_since;
         y->is_overtaken &= y->waiting > 0;
@@ -332,7 +345,8 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
         g_array_append_val(y->open, y->latent);
         y->has_latent = false;
     }
-    return is_watching(y) || (y->service == SERVICE_ELECTION && leadership_is_idle(y->election));
+    return is_watching(y) || waiting_requests_count(&y->deferred) > 0 ||
+           (y->service == SERVICE_ELECTION && leadership_is_idle(y->election));
 }
 
 /* --------------------------------------------------------------------------------- new, free */
@@ -363,6 +377,7 @@ recovery *recovery_new(const world *w, int64_t warm_up)
             y->component = component;
         }
     }
+    waiting_requests_init(&y->deferred, y->component);
     y->election = y->service == SERVICE_ELECTION ? leadership_new(w) : NULL;
     return y;
 }
@@ -373,6 +388,7 @@ void recovery_free(recovery *y)
     g_array_free(y->unconfirmed, TRUE);
     map_clear(&y->stopped);
     map_clear(&y->own_messages);
+    waiting_requests_clear(&y->deferred);
     g_free(y->last_request);
     g_free(y->resumed_at);
     histogram_free(y->all);

@@ -4,7 +4,8 @@
  * A fault is the beginning of a crash, a pause, a cut or a partition. Faults that begin at the same
  * time count as one. The time to recover begins with the fault or, if no client needs the service
  * then, when one does. It ends when the service works again:
- *  - Lock: clients need it while one of them waits. It works again at the next grant.
+ *  - Lock: clients need it while a request is not granted, even if its client has given up. It
+ *    works again at the next grant.
  *  - Shared memory: clients need it while an access is in progress. It works again when the next
  *    access completes.
  *  - Replicated log: clients need it while a request has no answer. It works again at the next one.
@@ -15,7 +16,7 @@
  * An answer (a grant, a completed access) counts only if a message that was sent after the fault
  * caused it, or a timer, or if no other client waits. A message of a node to itself is none: what
  * caused that message counts. If all waiting clients crash, the time until the next request does
- * not count.
+ * not count. A request() at a paused or busy node waits from its call on (paused_requests.h).
  *
  * A fault can also stop the service later: a token is used once more before it reaches the failed
  * node. So the watch goes on until as many requests from after the fault are answered as there are

@@ -111,7 +111,7 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
         break;
     case EFFECT_IS_PENDING:
         if (missed->action->kind == ACTION_REQUEST) {
-            g_string_append(text, ": the node stayed paused or crashed, or the run ended before");
+            g_string_append(text, " completely: the request was still waiting at its node");
             break;
         }
         sends = missed->action->sends;

@@ -345,9 +345,9 @@ Test (summary, a_fault_that_changes_nothing_is_named) {
     "faults = { at('1ms', " fault "), at('2ms', request(1, 'ACQUIRE')) } }"
 
 Test (summary, a_request_on_a_paused_node_is_made_when_the_pause_ends_or_is_named) {
-    summary_has(REQUEST_AFTER("pause(1, { lasts = '2s' })"), "time to recover          2.00 ms");
+    summary_has(REQUEST_AFTER("pause(1, { lasts = '2s' })"), "time to recover           1.00 s");
     cr_expect(all_faults_happen(REQUEST_AFTER("pause(1, { lasts = '2s' })")));
-    summary_has(REQUEST_AFTER("pause(1)"), DID_NOT "the node stayed paused or crashed");
+    summary_has(REQUEST_AFTER("pause(1)"), "completely: the request was still waiting at its node");
     summary_has(REQUEST_AFTER("crash(1)"), DID_NOT "the node was down\n");
 }
 
@@ -356,7 +356,7 @@ Test (summary, a_lost_request_is_named_although_another_fault_has_the_same_actio
                 "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '1s',\n"
                 "faults = { at('1ms', pause(1)), at('2ms', r), at('3ms', crash(1)),\n"
                 "at('4ms', recover(1)), at('5ms', r) } }",
-                DID_NOT "the node stayed paused or crashed");
+                "completely: the request was still waiting at its node");
 }
 
 #define READS_OF_A_FUNCTION(node, fault)                                                           \

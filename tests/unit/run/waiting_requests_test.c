@@ -1,0 +1,74 @@
+/* A request() that waits at a paused node counts from its call on. */
+#include "test_run.h"
+
+#include "observe/recovery.h"
+
+#include <criterion/criterion.h>
+
+#define LOCK "run = mutex.coordinator {}"
+#define MEMORY "run = memory.write_invalidate {}"
+#define ECHOES                                                                                     \
+    "run = algorithm { name = 'a', provides = 's', promises = { 'echo_repeats' }, "                \
+    "requests = { ECHO = { value = 0 } }, indications = { ECHO_OK = { value = 0 } }, "             \
+    "answers = { ECHO = 'ECHO_OK' }, "                                                             \
+    "on_request = { ECHO = function(me, m) me:indicate('ECHO_OK', m) end } } {}, "                 \
+    "workload = request_clients { clients = { 0 }, requests = 1 }"
+
+/* Node 1 is paused at 1 s, and gets the request at 1.1 s. `more`: further faults. */
+static outcome request_in_pause(const char *run, const char *request, const char *more)
+{
+    char *text = g_strdup_printf("return scenario { nodes = 3, %s, duration = '4s', faults = { "
+                                 "at('1s', pause(1)), at('1100ms', request(1, '%s')), %s } }",
+                                 run, request, more);
+    outcome o = perform(text, 1, NULL);
+    g_free(text);
+    return o;
+}
+
+static void expect_verdict(const char *run, const char *request, const char *more, const char *name,
+                           verdict expected)
+{
+    outcome o = request_in_pause(run, request, more);
+    const finding *f = &verdict_of(&o, name)->finding;
+    cr_expect_eq(f->verdict, expected, "%s, %s: %s", name, more, f->reason);
+    outcome_clear(&o);
+}
+
+Test (waiting_requests, violate_liveness_only_if_the_pause_never_ends) {
+    static const char *const cases[][3] = {
+        {LOCK, "ACQUIRE", "every_request_granted"},
+        {MEMORY, "WRITE", "every_access_completed"},
+        {"run = memory.replicated { log = log.raft {} }", "WRITE", "every_access_completed"},
+        {ECHOES, "ECHO", "every_request_answered"},
+        {ECHOES, "ECHO", "echo_repeats"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        const char *const *c = cases[i];
+        expect_verdict(c[0], c[1], "", c[2], VERDICT_VIOLATED);
+        expect_verdict(c[0], c[1], "at('9s', resume(1))", c[2], VERDICT_HOLDS);
+        expect_verdict(c[0], c[1], "at('2s', crash(1))", c[2], VERDICT_HOLDS);
+    }
+}
+
+Test (waiting_requests, count_only_for_their_own_service) {
+    const char *both = "run = { mutex.coordinator {}, memory.write_invalidate {} }";
+    expect_verdict(both, "ACQUIRE", "", "every_access_completed", VERDICT_HOLDS);
+    expect_verdict(both, "WRITE", "", "every_access_completed", VERDICT_VIOLATED);
+    expect_verdict(both, "WRITE", "", "every_request_granted", VERDICT_HOLDS);
+}
+
+Test (waiting_requests, count_for_the_time_to_recover) {
+    static const char *const cases[][2] = {{LOCK, "ACQUIRE"},
+                                           {MEMORY, "WRITE"},
+                                           {"run = log.raft {}", "APPEND"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = request_in_pause(cases[i][0], cases[i][1], "at('3s', resume(1))");
+        const histogram *times = recovery_time(o.result->metrics->recovery);
+        cr_expect_eq(histogram_count(times), 1, "%s", cases[i][0]);
+        cr_expect_geq(histogram_min(times), INT64_C(1900000000), "%s", cases[i][0]);
+        outcome_clear(&o);
+        o = request_in_pause(cases[i][0], cases[i][1], "");
+        cr_expect_eq(recovery_missing(o.result->metrics->recovery), 1, "%s", cases[i][0]);
+        outcome_clear(&o);
+    }
+}
