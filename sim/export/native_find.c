@@ -66,7 +66,7 @@ bool native_find(native_trace *t, uint64_t number, record *r)
     *r = *found;
     if (!is_told(r->kind, r->reason)) {
         const record *message = r->cause > 0 ? read_at(t, &t->sends, r->cause) : NULL;
-        if (message == NULL || message->kind != RECORD_SEND) {
+        if (message == NULL || message->kind != RECORD_SEND || message->component != r->component) {
             return false;
         }
         r->node = message->peer;

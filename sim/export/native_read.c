@@ -226,23 +226,57 @@ static bool is_message(const record *r)
     return r->kind == RECORD_SEND || r->kind == RECORD_RECEIVE || r->kind == RECORD_LOST;
 }
 
+static bool is_valid_client(const world_config *config, const record *r)
+{
+    client_body body;
+    if (r->size != sizeof body || r->type < CLIENT_WAITS || r->type > CLIENT_REFUSES) {
+        return false;
+    }
+    memcpy(&body, r->body, sizeof body);
+    return body.client >= -1 && body.client < CLIENTS_MAX &&
+           body.resource < (r->type == CLIENT_JOINS ? CLIENTS_MAX : config->resources);
+}
+
+static bool is_process_or_none(uint32_t process)
+{
+    return process < CLIENTS_MAX || process == NOBODY;
+}
+
+/* `object` can be left from an earlier call of the process, so each reader must check it. */
+static bool is_valid_process(const record *r)
+{
+    process_body body;
+    if (r->size < sizeof body || r->type > PROCESS_ENDED) {
+        return false;
+    }
+    memcpy(&body, r->body, sizeof body);
+    return body.since >= 0 && body.since <= r->at && body.process < CLIENTS_MAX &&
+           body.index < CLIENTS_MAX && is_process_or_none(body.parent) &&
+           is_process_or_none(body.holder) && body.awaits <= AWAITS_ROOM;
+}
+
+/* Observers can rely on the fields that dasim itself writes. Other bodies come from modules and can
+ * contain anything in a live run, too: an observer checks such a field before it uses it. */
+static bool has_valid_content(const native_trace *t, const record *r)
+{
+    const world_config *config = &t->head->config;
+    if (is_message(r)) {
+        return r->type < t->messages[r->component] &&
+               r->size <= config->stack[r->component].algorithm->messages[r->type].size &&
+               r->hop.from < config->nodes && r->hop.to < config->nodes;
+    }
+    return r->kind == RECORD_CLIENT    ? is_valid_client(config, r)
+           : r->kind == RECORD_PROCESS ? is_valid_process(r)
+                                       : true;
+}
+
 bool native_is_valid(const native_trace *t, const record *r)
 {
     const world_config *config = &t->head->config;
     bool has_node = r->node < config->nodes, has_peer = r->peer < config->nodes;
-    bool fits = r->component < config->stack_size &&
-                (has_node || (r->node == NOBODY && r->kind == RECORD_LINKS)) &&
-                (has_peer || (r->peer == NOBODY && !is_message(r)));
-    if (fits && is_message(r)) {
-        fits = r->type < t->messages[r->component] &&
-               r->size <= config->stack[r->component].algorithm->messages[r->type].size;
-    }
-    if (fits && r->kind == RECORD_CLIENT && r->size >= sizeof(client_body)) {
-        client_body body;
-        memcpy(&body, r->body, sizeof body);
-        fits = body.client < CLIENTS_MAX;
-    }
-    return fits;
+    return r->component < config->stack_size &&
+           (has_node || (r->node == NOBODY && r->kind == RECORD_LINKS)) &&
+           (has_peer || (r->peer == NOBODY && !is_message(r))) && has_valid_content(t, r);
 }
 
 static void keep_sent(native_trace *t, const record *r)
@@ -411,14 +445,14 @@ void native_end_at(native_trace *t, int64_t last)
 }
 
 /* The verdicts and the digest in the file are not those of the records that were replayed. */
-static void end_early(native_trace *t, const char *reason)
+export_end native_early_end(const world *w, const char *reason)
 {
-    t->head->end = (export_end){.ended_at = world_now(t->world),
-                                .records = world_records(t->world),
-                                .digest = "",
-                                .status = RUN_INTERRUPTED,
-                                .explanation = reason,
-                                .worked_until = -1};
+    return (export_end){.ended_at = world_now(w),
+                        .records = world_records(w),
+                        .digest = "",
+                        .status = RUN_INTERRUPTED,
+                        .explanation = reason,
+                        .worked_until = -1};
 }
 
 bool native_replay(native_trace *t, GError **error)
@@ -429,12 +463,13 @@ bool native_replay(native_trace *t, GError **error)
     for (guint i = 1; i < t->frames.all->len; i++) {
         const char *reason = t->reason_to_stop ? t->reason_to_stop(t->stop_context) : NULL;
         if (reason) {
-            end_early(t, reason);
+            t->head->end = native_early_end(t->world, reason);
             return true;
         }
         if (native_header(t, i)->kind == FRAME_OF_RECORDS && !show_frame(t, i)) {
             native_set_invalid(i, world_records(t->world) + 1, error);
-            end_early(t, "the trace is incomplete: the next record is invalid");
+            t->head->end =
+                native_early_end(t->world, "the trace is incomplete: the next record is invalid");
             return false;
         }
     }

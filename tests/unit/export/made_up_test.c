@@ -3,7 +3,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "recorded_run.h"
 
-#include "export/native_format.h"
+#include "export/native_columns.h"
 #include "observe/metrics.h"
 #include "run/verdicts.h"
 
@@ -210,4 +210,74 @@ Test (made_up, a_digest_that_is_not_one_is_refused) {
     cr_expect_not(read_with_all(live.file));
     frames_clear(frames);
     recording_clear(&live);
+}
+
+/* Returns true if a trace is accepted whose records are all like this one. */
+static bool is_accepted(record forged)
+{
+    recording live = record_run(RECORD_SHORT_RUN | RECORD_NO_STATE);
+    GArray *frames = take_apart(live.file);
+    forged_frame *f = &g_array_index(frames, forged_frame, 1);
+    columns *c = columns_new(false);
+    for (forged.number = 1; forged.number <= f->header.count; forged.number++) {
+        columns_add_record(c, &forged);
+    }
+    f->raw.size = 0;
+    columns_frame(c, &f->raw);
+    columns_free(c);
+    put_together(frames, live.file);
+    bool accepted = read_with_all(live.file);
+    frames_clear(frames);
+    recording_clear(&live);
+    return accepted;
+}
+
+static bool accepts_client(uint32_t step, client_body body)
+{
+    return is_accepted((record){.kind = RECORD_CLIENT,
+                                .type = step,
+                                .peer = NOBODY,
+                                .size = sizeof body,
+                                .body = &body});
+}
+
+static bool accepts_process(uint32_t step, process_body body)
+{
+    return is_accepted((record){.kind = RECORD_PROCESS,
+                                .type = step,
+                                .peer = NOBODY,
+                                .size = sizeof body,
+                                .body = &body});
+}
+
+Test (made_up, a_client_with_an_impossible_field_is_refused) {
+    cr_expect(accepts_client(CLIENT_WAITS, (client_body){2, 1}));
+    cr_expect(accepts_client(CLIENT_JOINS, (client_body){2, 1000}));
+    cr_expect_not(accepts_client(CLIENT_WAITS, (client_body){2, 1000}));
+    cr_expect_not(accepts_client(CLIENT_WAITS, (client_body){-2, 1}));
+    cr_expect_not(accepts_client(CLIENT_REFUSES + 1, (client_body){2, 1}));
+}
+
+Test (made_up, a_process_with_an_impossible_field_is_refused) {
+    cr_expect(accepts_process(PROCESS_WAITS, (process_body){.parent = NOBODY, .holder = NOBODY}));
+    cr_expect_not(accepts_process(PROCESS_ENDED + 1, (process_body){0}));
+    cr_expect_not(accepts_process(PROCESS_WAITS, (process_body){.since = 1}));
+    cr_expect_not(accepts_process(PROCESS_WAITS, (process_body){.process = NOBODY}));
+    cr_expect_not(accepts_process(PROCESS_WAITS, (process_body){.awaits = AWAITS_ROOM + 1}));
+}
+
+/* Not every component has messages. */
+static bool accepts_loss(route_hop hop)
+{
+    bool accepted = false;
+    for (uint8_t component = 0; component < STACK_MAX && !accepted; component++) {
+        accepted = is_accepted(
+            (record){.kind = RECORD_LOST, .component = component, .peer = 2, .hop = hop});
+    }
+    return accepted;
+}
+
+Test (made_up, a_loss_on_a_link_to_an_unknown_node_is_refused) {
+    cr_expect(accepts_loss((route_hop){0, 1}));
+    cr_expect_not(accepts_loss((route_hop){0, 60000}));
 }
