@@ -138,6 +138,9 @@ typedef enum output_kind { OUTPUT_OTHER, OUTPUT_SCENARIO, OUTPUT_DTRACE } output
 /* Can this output be written without destroying the work of a user? It changes nothing, so call it
  * before long work. Returns EXIT_AS_EXPECTED, or the exit status after an error was printed. */
 int cli_check_output(const char *file, output_kind kind);
+/* Only one output can use standard output. A test that runs several commands in one process calls
+ * this between them. */
+void cli_release_stdout(void);
 char *cli_folder_of(const char *file); /* after following links; for g_free() */
 bool cli_is_special(const char *file); /* it exists, but is no regular file */
 bool cli_is_stdout(const char *file);  /* "-" */

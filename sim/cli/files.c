@@ -200,6 +200,11 @@ char *cli_writes(const char *file)
     return path;
 }
 
+void cli_release_stdout(void)
+{
+    has_stdout_user = false;
+}
+
 bool cli_is_special(const char *file)
 {
     struct stat status; /* a link that is still there leads nowhere; writing creates its target */
