@@ -1,6 +1,8 @@
 /* dasim export: converts a native trace to other formats. */
 #include "cli/page.h"
 
+#include "cli/memory_watch.h"
+
 #include <string.h>
 
 static const option options[] = {
@@ -31,20 +33,66 @@ static bool open_outputs(const arguments *a, const window *seen, writings *x, in
     return x->count > 0;
 }
 
+typedef struct exporting {
+    writings *outputs;
+    const world *world;
+    memory_watch *memory;
+    const char **cut; /* why a page has ended early; NULL: none has */
+} exporting;
+
+/* Only a page has a limit here, because all of it stays in memory. NULL: it has room. */
+static const char *limit_of(const writing *x, memory_watch *memory)
+{
+    if (x->is_page && x->as->size(x->self) >= x->limit) {
+        return page_is_full;
+    }
+    return x->is_page && memory_watch_look(memory) ? memory_is_full : NULL;
+}
+
+/* Ends each page that is full. The replay goes on as long as another output needs it. */
+static const char *end_full_pages(const void *context)
+{
+    const exporting *e = context;
+    bool is_needed = false;
+    for (size_t i = 0; i < e->outputs->count; i++) {
+        writing *x = &e->outputs->all[i];
+        const char *limit = x->is_full ? NULL : limit_of(x, e->memory);
+        if (limit) {
+            const export_end how = native_early_end(e->world, limit);
+            writing_end(x, e->world, &how);
+            x->is_full = true;
+            *e->cut = limit;
+        }
+        is_needed |= !x->is_full;
+    }
+    return is_needed ? writing_failure(e->outputs->all, e->outputs->count) : *e->cut;
+}
+
+static void write_unless_full(void *self, const world *w, const record *r)
+{
+    if (!((const writing *)self)->is_full) {
+        writing_record(self, w, r);
+    }
+}
+
 static int write_all(native_trace *t, const char *file, world *w, writings *x)
 {
     for (size_t i = 0; i < x->count; i++) {
         x->all[i].without_state |= !native_has_states(t);
-        world_observe(w, &(observer){&x->all[i], writing_record});
+        world_observe(w, &(observer){&x->all[i], write_unless_full});
         writing_begin(&x->all[i], w, *native_about(t));
     }
-    int status = reading_replay(t, file, x->all, x->count);
-    if (status == EXIT_AS_EXPECTED && reading_limit(t)) {
-        complain("%s: %s", file, reading_limit(t));
+    const char *cut = NULL;
+    const exporting e = {x, w, &(memory_watch){0}, &cut};
+    int status = reading_replay_until(t, file, end_full_pages, &e);
+    if (status == EXIT_AS_EXPECTED && cut) {
+        complain("%s: %s", file, cut);
         status = EXIT_INCONCLUSIVE;
     }
     for (size_t i = 0; i < x->count; i++) {
-        writing_end(&x->all[i], w, native_end(t));
+        if (!x->all[i].is_full) {
+            writing_end(&x->all[i], w, native_end(t));
+        }
     }
     return writings_close(x) ? status : EXIT_FILE;
 }

@@ -324,34 +324,30 @@ int reading_replay_until(native_trace *t, const char *file,
 typedef struct outputs {
     const writing *all;
     size_t count;
-    memory_watch *memory;
 } outputs;
 
 const char page_is_full[] = "the page has reached its size limit: select a part of the run, "
                             "use --no-state, or set --trace-limit";
 
-/* Only a page has a limit here, because all of it stays in memory. */
-static const char *failed_output(const void *context)
+const char *writing_failure(const writing *all, size_t count)
 {
-    const outputs *o = context;
-    for (size_t i = 0; i < o->count; i++) {
-        const writing *x = &o->all[i];
-        if (output_has_failed(&x->out)) {
+    for (size_t i = 0; i < count; i++) {
+        if (output_has_failed(&all[i].out)) {
             return "another output can no longer be written";
-        }
-        if (x->is_page && x->as->size(x->self) >= x->limit) {
-            return page_is_full;
-        }
-        if (x->is_page && memory_watch_look(o->memory)) {
-            return memory_is_full;
         }
     }
     return NULL;
 }
 
+static const char *failed_output(const void *context)
+{
+    const outputs *o = context;
+    return writing_failure(o->all, o->count);
+}
+
 int reading_replay(native_trace *t, const char *file, const writing *all, size_t count)
 {
-    return reading_replay_until(t, file, failed_output, &(outputs){all, count, &(memory_watch){0}});
+    return reading_replay_until(t, file, failed_output, &(outputs){all, count});
 }
 
 const char *reading_limit(const native_trace *t)
@@ -458,9 +454,10 @@ static char *why_full(void *self)
         return g_strdup_printf("the trace %s can no longer be written", x->out.name);
     }
     return g_strdup_printf("the trace %s has reached %" G_GUINT64_FORMAT
-                           " bytes%s: write a part of the run with --until, or set --trace-limit",
+                           " bytes%s: %sset --trace-limit",
                            x->out.name, x->limit,
-                           x->as == export_find("html") ? " before compression" : "");
+                           x->as == export_find("html") ? " before compression" : "",
+                           x->as->is_whole ? "" : "write a part of the run with --until, or ");
 }
 
 static void end_live(void *self, const scenario *s, const run_result *r)

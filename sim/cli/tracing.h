@@ -66,6 +66,8 @@ void writing_end(writing *x, const world *w, const export_end *how);
 /* Returns false after an error, which it has reported; then there is no file. */
 bool writing_close(writing *x);
 void writing_drop(writing *x); /* leaves no file; does nothing if none is open */
+/* A reason to end a replay if one of these files can no longer be written; otherwise NULL. */
+const char *writing_failure(const writing *all, size_t count);
 
 /* Several files that are written at the same time. */
 typedef struct writings {
@@ -85,7 +87,7 @@ void writings_drop(writings *x);
 native_trace *reading_open(const char *file, world **w, int *status);
 /* Replays all valid records. If the trace is damaged, it reports the error and does not return
  * EXIT_AS_EXPECTED. It ends early after a signal, or if one of the `count` outputs can no longer be
- * written; writing_close() reports that. It also ends when a page is full. */
+ * written; writing_close() reports that. */
 int reading_replay(native_trace *t, const char *file, const writing *outputs, size_t count);
 /* The same, but it ends early after a signal, or when `reason` returns a text. */
 int reading_replay_until(native_trace *t, const char *file,

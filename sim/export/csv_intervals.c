@@ -30,6 +30,8 @@ static void add_row(void *self, const interval *ended, const char *lock)
     const table *t = self;
     csv *c = t->csv;
     bool is_lock = ended->kind == INTERVAL_WAITING || ended->kind == INTERVAL_HOLDING;
+    /* Calls count the processes of the node, a lock service those of the scenario. */
+    uint32_t client = ended->client < 0 ? NOBODY : (uint32_t)ended->client;
     if (!is_selected(t, ended)) {
         return;
     }
@@ -37,13 +39,14 @@ static void add_row(void *self, const interval *ended, const char *lock)
     csv_node(c, ended->node);
     csv_node(c, ended->kind == INTERVAL_CUT ? ended->peer : NOBODY);
     csv_node(c, is_lock && lock == NULL ? ended->resource : NOBODY);
-    csv_node(c, ended->client < 0 ? NOBODY : (uint32_t)ended->client);
+    csv_node(c, lock ? client : NOBODY);
     csv_time(c, ended->from);
     csv_time(c, ended->to);
     csv_record(c, ended->first);
     csv_record(c, ended->last);
     csv_node(c, ended->kind == INTERVAL_PARTITIONED ? ended->resource : NOBODY);
     csv_text(c, lock ? lock : "");
+    csv_node(c, lock ? NOBODY : client);
     csv_row(c);
 }
 
@@ -55,7 +58,7 @@ static void on_interval(void *self, const interval *ended)
 /* The interval can end at any time, so there must be room for the longest one. */
 static uint64_t row_size(const void *self, const interval *open)
 {
-    enum { ROW_SIZE = 96 }; /* if the interval begins within 10 s */
+    enum { ROW_SIZE = 97 }; /* if the interval begins within 10 s */
     uint64_t size = ROW_SIZE;
     for (int64_t seconds = open->from / 1000000000; seconds >= 10; seconds /= 10) {
         size += 2; /* a digit in from_ns and in from_s */
@@ -67,7 +70,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
 {
     table *t = g_new0(table, 1);
     t->csv = csv_new(file, "kind,node,peer,resource,process,from_ns,from_s,to_ns,to_s,first_record,"
-                           "last_record,node_group,lock");
+                           "last_record,node_group,lock,client");
     t->window = about->window;
     t->intervals = intervals_new(w, on_interval, t);
     intervals_pair_answers(t->intervals, w);
