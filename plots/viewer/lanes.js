@@ -126,8 +126,9 @@ function drawPartition(chart, fault, left, right) {
     if (right - left < 60) {
         return;
     }
-    if (left + 72 < chart.width && takeRoom(chart, left + 16, RULER + 3, 54, 13)) {
-        write(pen, 'partition', left + 16, RULER + 10, colours.lost, 'bold 11px system-ui, sans-serif');
+    /* At the lower edge: the bar of a leader lies above its line. */
+    if (left + 72 < chart.width && takeRoom(chart, left + 16, height - 14, 54, 13)) {
+        write(pen, 'partition', left + 16, height - 7, colours.lost, 'bold 11px system-ui, sans-serif');
     }
     shown.forEach((node, i) => {
         const group = fault.groups[node];
