@@ -11,10 +11,7 @@
 
 #include <string.h>
 
-enum {
-    SPACE_TIME_MAX = 64, /* nodes that a space-time diagram has room for */
-    SHORTEST = 1000      /* time that a figure shows, in ns */
-};
+enum { SHORTEST = 1000 }; /* time that a figure shows, in ns */
 
 typedef struct trace_figures {
     plot_job *job;
@@ -81,12 +78,12 @@ static void draw_in_flight(const trace_figures *t)
     g_string_append_printf(s, "set ylabel '%smessages in flight'\n", is_part ? "selected " : "");
     g_string_append_printf(s,
                            "set datafile separator ','\nflight = '" GNUPLOT_TABLE "'\n"
-                           "set xlabel 'simulated time (%s)'\nscale = %d\nset xrange [scale * ",
+                           "set xlabel 'simulated time (%s)'\nscale = %d\nfirst = scale * ",
                            is_short ? "ms" : "s", is_short ? 1000 : 1);
     append_seconds(s, MAX(t->seen.from, 0));
-    g_string_append(s, ":scale * ");
+    g_string_append(s, "\nlast = scale * ");
     append_seconds(s, t->seen.until);
-    g_string_append_printf(s, "]\n\n%s", built_in_text("in_flight.gp"));
+    g_string_append_printf(s, "\n\n%s", built_in_text("in_flight.gp"));
     plot_draw(t->job, "in_flight", job->paper->height, s->str, NULL);
     g_free(details);
     g_string_free(s, TRUE);
@@ -131,9 +128,7 @@ static void draw_all(const trace_figures *t)
     const char *only = arguments_value(job->arguments, "figure");
     for (size_t i = 0; i < G_N_ELEMENTS(figures) && job->status == EXIT_AS_EXPECTED && !cli_signal;
          i++) {
-        bool is_useful = figures[i].draw == draw_space_time
-                             ? diagram_nodes(t->diagram) <= SPACE_TIME_MAX
-                             : figures[i].draw != draw_in_flight || t->has_messages;
+        bool is_useful = figures[i].draw != draw_in_flight || t->has_messages;
         if (only ? strcmp(only, figures[i].name) == 0 : is_useful) {
             figures[i].draw(t);
         } else if (only == NULL) {

@@ -171,7 +171,7 @@ diagram *diagram_new(const world *w, const export_about *about)
     return d;
 }
 
-uint32_t diagram_nodes(const diagram *d)
+static uint32_t count_lanes(const diagram *d)
 {
     uint32_t count = 0;
     for (uint32_t node = 0; node < d->picture.nodes; node++) {
@@ -184,7 +184,7 @@ uint32_t diagram_nodes(const diagram *d)
 static bool has_lane(diagram *d, uint32_t node)
 {
     lane_kind *lane = &d->picture.lanes[node];
-    if (*lane == LANE_NONE && !window_has_node(d->window, node) && diagram_nodes(d) < NODES_MAX) {
+    if (*lane == LANE_NONE && !window_has_node(d->window, node) && count_lanes(d) < NODES_MAX) {
         *lane = LANE_OF_PEER;
     }
     return *lane != LANE_NONE;

@@ -101,7 +101,6 @@ diagram *diagram_new(const world *w, const export_about *about);
 void diagram_record(diagram *d, const world *w, const record *r, bool selected);
 void diagram_end(diagram *d, const world *w, const export_end *how);
 void diagram_free(diagram *d);
-uint32_t diagram_nodes(const diagram *d); /* that have a line */
 
 /* Can be called several times after diagram_end(). */
 diagram_drawing *diagram_draw(diagram *d, const diagram_sheet *sheet);

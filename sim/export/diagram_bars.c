@@ -9,7 +9,9 @@ enum {
     BAR_WIDTH = 20,      /* at least, so that it can be seen between arrows */
     PARTITION_GAP = 30,  /* shows where one partition ends and the next one begins */
     GROUP_PADDING = 120, /* keeps heads of arrows and crosses away from the name of a group */
-    ROWS_MAX = 8         /* bars of a node beside each other */
+    ROW_WITH_TEXT = 170, /* height of a bar that has room for a text, with its share of the gap */
+    GROUP_ROOM = 2 * TEXT_SIZE, /* for the name of a group below the bars, and as much above */
+    ROWS_MAX = 32               /* bars of a node beside each other */
 };
 
 typedef struct bar {
@@ -42,13 +44,26 @@ typedef struct bar_row {
     int32_t client;
 } bar_row;
 
-/* Bars of one node that overlap in time, or belong to different processes, lie in different
- * rows. */
-static GArray *assign_rows(const drawing *d, int64_t *rows)
+/* Bars of one node that overlap in time lie in different rows. So do those of different processes,
+ * until the node has ROWS_MAX rows. `count`: its rows so far. Returns ROWS_MAX if none is free. */
+static int64_t find_row(const bar_row *rows, int64_t count, const interval *i)
+{
+    int64_t first_free = ROWS_MAX;
+    for (int64_t row = 0; row < count; row++) {
+        if (rows[row].end <= i->from && rows[row].client == client_of(i)) {
+            return row;
+        }
+        first_free = rows[row].end <= i->from ? MIN(first_free, row) : first_free;
+    }
+    return count < ROWS_MAX ? count : first_free;
+}
+
+/* Adds the number of bars that find no row to `left_out`. */
+static GArray *assign_rows(const drawing *d, int64_t *rows, uint64_t *left_out)
 {
     const picture *p = d->picture;
     GArray *bars = g_array_new(FALSE, FALSE, sizeof(bar));
-    bar_row *taken = g_new0(bar_row, (gsize)p->nodes * ROWS_MAX);
+    bar_row *taken = g_new0(bar_row, (gsize)d->lanes * ROWS_MAX);
     for (guint k = 0; k < p->intervals->len; k++) {
         bar next = {.interval = g_array_index(p->intervals, interval, k)};
         uint32_t node = next.interval.node;
@@ -57,15 +72,15 @@ static GArray *assign_rows(const drawing *d, int64_t *rows)
         if (is_of_links || next.interval.to < d->first || next.interval.from > d->last) {
             continue;
         }
-        bar_row *row = &taken[node * ROWS_MAX];
-        int32_t client = client_of(&next.interval);
-        while (next.row < ROWS_MAX - 1 && next.row < rows[node] &&
-               (row->end > next.interval.from || row->client != client)) {
-            next.row++;
-            row++;
+        bar_row *own = &taken[d->lane_of[node] * ROWS_MAX];
+        next.row = find_row(own, rows[node], &next.interval);
+        if (next.row == ROWS_MAX) {
+            ++*left_out;
+            continue;
         }
         /* A bar of the last instant is drawn up to the edge, like those that go on. */
-        *row = (bar_row){next.interval.last ? next.interval.to : INT64_MAX, client};
+        own[next.row] =
+            (bar_row){next.interval.last ? next.interval.to : INT64_MAX, client_of(&next.interval)};
         rows[node] = MAX(rows[node], next.row + 1);
         g_array_append_val(bars, next);
     }
@@ -73,15 +88,40 @@ static GArray *assign_rows(const drawing *d, int64_t *rows)
     return bars;
 }
 
-int64_t diagram_most_rows(const drawing *d)
+static int64_t most_rows(const drawing *d)
 {
     int64_t *rows = g_new0(int64_t, d->picture->nodes), most = 1;
-    g_array_free(assign_rows(d, rows), TRUE);
+    g_array_free(assign_rows(d, rows, &(uint64_t){0}), TRUE);
     for (uint32_t node = 0; node < d->picture->nodes; node++) {
         most = MAX(most, rows[node]);
     }
     g_free(rows);
     return most;
+}
+
+static bool shows_partition(const drawing *d, const interval *i)
+{
+    return i->kind == INTERVAL_PARTITIONED && i->from <= d->last && i->to >= d->first;
+}
+
+static bool has_partition(const drawing *d)
+{
+    bool has = false;
+    for (guint k = 0; k < d->picture->intervals->len && !has; k++) {
+        has = shows_partition(d, &g_array_index(d->picture->intervals, interval, k));
+    }
+    return has;
+}
+
+/* The distance of two nodes at which all bars have room for a text. */
+static int64_t step_for_bars(const drawing *d)
+{
+    return MAX(260, most_rows(d) * ROW_WITH_TEXT);
+}
+
+int64_t diagram_gantt_step(const drawing *d)
+{
+    return step_for_bars(d) + (has_partition(d) ? GROUP_ROOM : 0);
 }
 
 /* An interval that began before the diagram, or goes on after it, has its true length as far as the
@@ -99,12 +139,13 @@ static int64_t right_of(const drawing *d, const interval *i)
 GArray *diagram_plan_bars(drawing *d)
 {
     int64_t *rows = g_new0(int64_t, d->picture->nodes);
-    GArray *bars = assign_rows(d, rows);
-    int64_t room = d->sheet->has_messages ? d->step * 2 / 5 : d->step * 4 / 5;
+    GArray *bars = assign_rows(d, rows, &d->without_row);
+    int64_t step = has_partition(d) ? MIN(d->step, step_for_bars(d)) : d->step;
+    int64_t room = d->sheet->has_messages ? d->step * 2 / 5 : step * 4 / 5;
     for (guint k = 0; k < bars->len; k++) {
         bar *b = &g_array_index(bars, bar, k);
         const interval *i = &b->interval;
-        int64_t count = rows[i->node], height = MIN(room, BAR_HEIGHT * count) / count;
+        int64_t count = rows[i->node], height = CLAMP(room / count, 1, BAR_HEIGHT);
         int64_t left = left_of(d, i), right = right_of(d, i);
         int64_t top = diagram_y(d, i->node) - height * count / 2 + height * b->row;
         int64_t least = d->sheet->has_messages ? BAR_WIDTH : 1;
@@ -272,8 +313,8 @@ void diagram_draw_instants(drawing *d)
 }
 
 /* At the lower edge of `area`, between the arrows: "group 1", or else "1". If there is no room for
- * that either, the number covers the arrows. */
-static void name_group(drawing *d, const box *area, uint32_t group)
+ * that either, the number covers the arrows. But it never covers one of the earlier `names`. */
+static void name_group(drawing *d, const box *area, uint32_t group, GArray *names)
 {
     char *name = group == NOBODY ? g_strdup("group ?") : g_strdup_printf("group %" PRIu32, group);
     const char *number = strchr(name, ' ') + 1, *const texts[] = {name, number}, *text = NULL;
@@ -287,8 +328,18 @@ static void name_group(drawing *d, const box *area, uint32_t group)
         place = strip;
         g_array_append_val(d->taken, place);
     }
-    diagram_write(d, text ? TEXT_SMALL : TEXT_LABEL, DIAGRAM_MIDDLE, (place.left + place.right) / 2,
-                  area->bottom - 30, text ? text : number);
+    int64_t middle = (place.left + place.right) / 2;
+    int64_t half = diagram_text_width(text ? text : number, TEXT_SIZE, false) / 2 + PARTITION_GAP;
+    const box letters = {middle - half, strip.top, middle + half, strip.bottom};
+    bool is_free = true;
+    for (guint i = 0; i < names->len && is_free; i++) {
+        is_free = !diagram_overlap(&g_array_index(names, box, i), &letters);
+    }
+    if (is_free) {
+        diagram_write(d, text ? TEXT_SMALL : TEXT_LABEL, DIAGRAM_MIDDLE, middle, area->bottom - 30,
+                      text ? text : number);
+        g_array_append_val(names, letters);
+    }
     d->has_group_numbers |= text != name;
     if (!d->sheet->has_messages) { /* so the text of a bar stands beside it */
         segment line = {place.left, place.top + 10, place.right, place.top + 10};
@@ -299,10 +350,11 @@ static void name_group(drawing *d, const box *area, uint32_t group)
 
 void diagram_draw_partitions(drawing *d)
 {
+    GArray *names = g_array_new(FALSE, FALSE, sizeof(box));
     const picture *p = d->picture;
     for (guint k = 0; k < p->intervals->len; k++) {
         const interval *i = &g_array_index(p->intervals, interval, k);
-        if (i->kind == INTERVAL_PARTITIONED && i->from <= d->last && i->to >= d->first) {
+        if (shows_partition(d, i)) {
             int64_t y = diagram_y(d, i->node) - d->step / 2;
             box place = {left_of(d, i), MAX(y, d->top), right_of(d, i),
                          MIN(y + d->step, d->bottom)};
@@ -310,9 +362,10 @@ void diagram_draw_partitions(drawing *d)
                 place.right -= PARTITION_GAP;
             }
             diagram_rectangle(d, DIAGRAM_PARTITIONED, &place);
-            name_group(d, &place, i->resource);
+            name_group(d, &place, i->resource, names);
         }
     }
+    g_array_free(names, TRUE);
 }
 
 /* A strip beside the line of `node`, on the side of `other`. `direction`: "to" or "from". */

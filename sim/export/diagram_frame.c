@@ -6,9 +6,8 @@
 #include <inttypes.h>
 
 enum {
-    INSET = 120,         /* from the ends of the lines of nodes to the first and the last event */
-    LINE = 150,          /* height of a line of text */
-    BAR_WITH_TEXT = 170, /* height of a bar that has room for a text, with its share of the gap */
+    INSET = 120, /* from the ends of the lines of nodes to the first and the last event */
+    LINE = 150,  /* height of a line of text */
     TITLE_LINE = 200,
     TICK_WIDTH = 750, /* of the label of a time, with some room */
     LANE_EDGE = 260,  /* from the first and the last node to the edge of the diagram, at most */
@@ -440,9 +439,8 @@ static int64_t draw_legend(drawing *d)
     if (d->picture->instant_count > INSTANTS_MAX) {
         add_entry(&l, 0, "local accesses and jumps of clocks are left out");
     }
-    if (d->picture->left_out_from <= d->last) {
-        add_count(&l, d->picture->left_out_bars, "bar", "left out");
-    }
+    uint64_t late_bars = d->picture->left_out_from <= d->last ? d->picture->left_out_bars : 0;
+    add_count(&l, late_bars + d->without_row, "bar", "left out");
     add_count(&l, d->picture->left_out_nodes, "node", "left out");
     return l.y + (l.x > d->sheet->margin ? 40 : -180) + d->sheet->margin;
 }
@@ -456,7 +454,7 @@ static int64_t step_of(const drawing *d)
     int64_t nodes = d->lanes, room = d->sheet->height - foot - d->top;
     int64_t usual = nodes <= 4 ? 960 : nodes <= 8 ? 640 : nodes <= 20 ? 400 : 220;
     usual = d->sheet->has_messages ? usual * CLAMP(d->out->width, 4800, USUAL_WIDTH) / USUAL_WIDTH
-                                   : MAX(260, diagram_most_rows(d) * BAR_WITH_TEXT);
+                                   : diagram_gantt_step(d);
     if (d->sheet->height == 0) {
         return usual;
     }

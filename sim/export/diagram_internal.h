@@ -77,6 +77,11 @@ typedef struct box {
     int64_t left, top, right, bottom;
 } box;
 
+static inline bool diagram_overlap(const box *a, const box *b)
+{
+    return a->left < b->right && b->left < a->right && a->top < b->bottom && b->top < a->bottom;
+}
+
 typedef struct segment {
     int64_t x1, y1, x2, y2;
 } segment;
@@ -95,6 +100,7 @@ typedef struct drawing {
     int64_t usual_delay;  /* the median of the messages that arrived */
     uint64_t unnamed;     /* messages for whose names there was no room */
     uint64_t unmarked;    /* violations that have no box */
+    uint64_t without_row; /* bars that are left out, because all rows of their node are taken */
     const char *types[4]; /* of messages, if colours show them; the last one can mean all others */
     bool needs_legend[DIAGRAM_STYLES]; /* no text in the diagram says what these mean */
     bool has_numbers;                  /* some bars contain only the number of their resource */
@@ -131,8 +137,8 @@ void diagram_write(const drawing *d, text_kind kind, diagram_anchor anchor, int6
                    const char *text);
 
 /* diagram_bars.c */
-/* The largest number of bars of a node beside each other. */
-int64_t diagram_most_rows(const drawing *d);
+/* The distance of two nodes that a Gantt chart needs for all its texts. */
+int64_t diagram_gantt_step(const drawing *d);
 GArray *diagram_plan_bars(drawing *d); /* adds their places to d->taken */
 void diagram_draw_bars(const drawing *d, const GArray *bars);
 void diagram_name_bars(drawing *d, const GArray *bars);

@@ -76,11 +76,6 @@ GPtrArray *diagram_wrap(const char *text, int size, bool is_bold, int64_t width,
     return lines;
 }
 
-static bool overlap(const box *a, const box *b)
-{
-    return a->left < b->right && b->left < a->right && a->top < b->bottom && b->top < a->bottom;
-}
-
 /* On which side of the segment the point lies: -1, 1, or 0 on the line itself. */
 static int side_of(const segment *s, int64_t x, int64_t y)
 {
@@ -97,7 +92,7 @@ static box extent_of(const segment *s)
 static bool crosses(const segment *s, const box *b)
 {
     box extent = extent_of(s);
-    if (!overlap(&extent, b)) {
+    if (!diagram_overlap(&extent, b)) {
         return false;
     }
     int side = side_of(s, b->left, b->top);
@@ -116,12 +111,12 @@ static surroundings surroundings_of(const drawing *d, const box *area)
                          g_array_new(FALSE, FALSE, sizeof(box))};
     for (guint i = 0; i < d->segments->len; i++) {
         box extent = extent_of(&g_array_index(d->segments, segment, i));
-        if (overlap(&extent, area)) {
+        if (diagram_overlap(&extent, area)) {
             g_array_append_val(near.segments, g_array_index(d->segments, segment, i));
         }
     }
     for (guint i = 0; i < d->taken->len; i++) {
-        if (overlap(&g_array_index(d->taken, box, i), area)) {
+        if (diagram_overlap(&g_array_index(d->taken, box, i), area)) {
             g_array_append_val(near.taken, g_array_index(d->taken, box, i));
         }
     }
@@ -136,7 +131,8 @@ static int crossings(const surroundings *near, const box *limits, bool is_bar, c
                      place->top >= limits->top && place->bottom <= limits->bottom;
     int count = is_inside ? 0 : CROSSINGS_MAX + 1;
     for (guint i = 0; i < near->taken->len && !is_bar && count <= CROSSINGS_MAX; i++) {
-        count += overlap(&g_array_index(near->taken, box, i), place) ? CROSSINGS_MAX + 1 : 0;
+        count +=
+            diagram_overlap(&g_array_index(near->taken, box, i), place) ? CROSSINGS_MAX + 1 : 0;
     }
     for (guint i = 0; i < near->segments->len && count <= CROSSINGS_MAX; i++) {
         count += crosses(&g_array_index(near->segments, segment, i), place);

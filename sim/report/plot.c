@@ -105,6 +105,15 @@ static void add_ticks(plot *p, const char *axis, double min, double max)
     }
 }
 
+/* On a narrow range, labels with gnuplot's six digits can be equal. Longer ones need fewer ticks. */
+static void set_long_labels(plot *p, const char *axis, double span)
+{
+    double power = pow(10, floor(log10(span)));
+    g_string_append_printf(p->settings, "set format %s '%%.9g'\nset %stics ", axis, axis);
+    plot_append(p->settings, power * (span < 2 * power ? 0.5 : span < 4 * power ? 1 : 2));
+    g_string_append_c(p->settings, '\n');
+}
+
 void plot_set_range(plot *p, const char *axis, double min, double max, bool is_logarithmic)
 {
     double margin = fabs(max) * 1e-5;
@@ -117,6 +126,9 @@ void plot_set_range(plot *p, const char *axis, double min, double max, bool is_l
     g_string_append_c(p->settings, ':');
     plot_append(p->settings, max);
     g_string_append(p->settings, "]\n");
+    if (max - min < fabs(max) * 1e-3 && max > min) {
+        set_long_labels(p, axis, max - min);
+    }
     if (is_logarithmic) {
         g_string_append_printf(p->settings, "set logscale %s\n", axis);
         add_ticks(p, axis, min, max);
