@@ -105,7 +105,7 @@ static void add_ticks(plot *p, const char *axis, double min, double max)
     }
 }
 
-/* On a narrow range, labels with gnuplot's six digits can be equal. Longer ones need fewer ticks. */
+/* On a narrow range, labels with six digits can be equal. Longer ones need fewer ticks. */
 static void set_long_labels(plot *p, const char *axis, double span)
 {
     double power = pow(10, floor(log10(span)));

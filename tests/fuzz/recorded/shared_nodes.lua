@@ -1,6 +1,8 @@
 -- Processes share nodes, give up, fork, and wait forever: records of the kinds CLIENT and PROCESS.
 local function takes(first, second)
-  return function(p) p:lock(first) p:sleep("5ms") p:lock(second) p:unlock(second) p:unlock(first) end
+  return function(p)
+    p:lock(first) p:sleep("5ms") p:lock(second) p:unlock(second) p:unlock(first)
+  end
 end
 local function mutexes(first, second)
   return function(p) p:lock(p:mutex(first)) p:sleep("1ms") p:lock(p:mutex(second)) end
