@@ -47,7 +47,7 @@ static char *words_of(const world *w, const record *r)
 /* The reason of a loss, unless that is chance or a rule; or what became of a message. */
 static const char *fault_of(const record *r)
 {
-    return r->kind == RECORD_SEND           ? " and is still in flight"
+    return r->kind == RECORD_SEND           ? " and is not delivered yet"
            : r->kind != RECORD_LOST         ? ""
            : r->reason == REASON_CUT        ? ", because the link was cut"
            : r->reason == REASON_PARTITION  ? ", because of a partition"

@@ -39,7 +39,7 @@ Test (aftermath, the_verdict_names_a_message_that_is_still_in_flight) {
     outcome o = perform(FLOOD("not me.knows", "nodes = 2, duration = '1s', "
                                               "faults = { delay('M', nth(1), '5min') }" RELIABLE),
                         1, NULL);
-    cr_expect(strstr(verdict_of(&o, "reliable_delivery")->finding.reason, "still in flight"));
+    cr_expect(strstr(verdict_of(&o, "reliable_delivery")->finding.reason, "not delivered yet"));
     outcome_clear(&o);
 }
 

@@ -56,10 +56,10 @@ Test (explanations, a_link_that_loses_everything_is_named) {
 
 Test (explanations, a_delayed_message_that_is_still_in_flight_is_named) {
     expect_words(LOCK("coordinator {}", "delay('GRANT', nth(1), '100000h')"),
-                 "the GRANT from node 0 to node 1 was sent at 55.0 ms and is still in flight; ",
+                 "the GRANT from node 0 to node 1 was sent at 55.0 ms and is not delivered yet; ",
                  true);
-    expect_words(LOCK("coordinator {}", "drop('GRANT', nth(1))"), "in flight", false);
-    expect_words(LOCK("coordinator {}", "at('1ms', pause(0))"), "in flight", false);
+    expect_words(LOCK("coordinator {}", "drop('GRANT', nth(1))"), "not delivered", false);
+    expect_words(LOCK("coordinator {}", "at('1ms', pause(0))"), "not delivered", false);
 }
 
 Test (explanations, a_broken_promise_names_what_the_algorithm_relied_on) {

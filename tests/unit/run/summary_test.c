@@ -586,6 +586,18 @@ Test (summary, names_a_message_that_is_never_accepted) {
     g_free(text);
 }
 
+Test (summary, a_message_that_waits_for_accepts_is_not_in_flight) {
+    char *text = summary_of(
+        "local a = algorithm { name = 'shy', provides = 'mutex', messages = { ASK = {} },\n"
+        "  promises = { 'every_request_granted' }, accepts = { ASK = function() end },\n"
+        "  on_request = { ACQUIRE = function(me) me:send(1, 'ASK') end, RELEASE = print },\n"
+        "  on_message = { ASK = function(me, m) end } }\n"
+        "return scenario { nodes = 2, run = a {},\n"
+        "  workload = lock_clients { clients = { 0 }, entries = 1 } }");
+    cr_expect(!strstr(text, "flight") && strstr(text, "nothing"), "%s", text);
+    g_free(text);
+}
+
 /* Records of locks contain the number of a process in the scenario, not its index on the node. */
 Test (summary, names_the_processes_of_a_deadlock) {
     char *text = summary_of(
