@@ -19,6 +19,11 @@ char *seal_add(const char *text, size_t size)
     if (old && strchr(old + 1, '\n') == sealed->str + sealed->len - 1) {
         g_string_truncate(sealed, (gsize)(old + 1 - sealed->str));
     }
+    /* Text was added after these seals. Their lines stay, because reasons name line numbers. */
+    for (gsize from = 0; (old = strstr(sealed->str + from, "\n" SEAL));) {
+        from = (gsize)(old + 1 - sealed->str);
+        g_string_erase(sealed, (gssize)from, (gssize)strcspn(old + 1, "\n"));
+    }
     char digits[33];
     digest_text(digest_of(sealed->str, sealed->len), digits);
     g_string_append_printf(sealed, SEAL "%.8s).\n", digits);

@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* The text with a seal, which replaces an earlier one at its end. For g_free(). */
+/* The text with a seal, which replaces all earlier ones. For g_free(). */
 char *seal_add(const char *text, size_t size);
 bool seal_is_intact(const char *file);
 

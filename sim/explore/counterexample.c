@@ -327,6 +327,7 @@ static const char *heading_of(const exploration *x, uint32_t attempt)
                         : "One step in each millisecond";
 }
 
+/* One comment without empty lines, so that `dasim shrink` replaces all of it. */
 static char *comment_of(const exploration *x, const scenario *s, uint32_t attempt)
 {
     char *base = g_path_get_basename(s->file), *name = visible_text(base);
@@ -335,7 +336,7 @@ static char *comment_of(const exploration *x, const scenario *s, uint32_t attemp
     char *question = visible_text(v.question);
     GString *out = g_string_new(NULL);
     g_string_printf(out,
-                    "-- How can %s? The shortest run of %s, found by `dasim explore`.\n\n"
+                    "-- How can %s? The shortest run of %s, found by `dasim explore`.\n--\n"
                     "-- %s:\n",
                     question, name, heading_of(x, attempt));
     explore_append_steps(x, "-- ", false, out);

@@ -127,6 +127,32 @@ static bool has_new_outage(const search *s, const candidate *c, const GArray *pe
     return has;
 }
 
+/* Do more than half of the nodes work, on the side of node 0 or on the other side of a split? */
+static bool has_majority(const GArray *permanent, uint32_t nodes)
+{
+    enum { IS_SPLIT = 1, IS_STOPPED = 2 };
+    guint8 *marks = g_new0(guint8, nodes);
+    uint32_t count[(IS_SPLIT | IS_STOPPED) + 1] = {0};
+    for (guint i = 0; i < permanent->len; i++) {
+        const outage *o = &g_array_index(permanent, outage, i);
+        if (o->kind <= OUTAGE_SPLIT && o->node < nodes) {
+            marks[o->node] |= o->kind == OUTAGE_SPLIT ? IS_SPLIT : IS_STOPPED;
+        }
+    }
+    for (uint32_t node = 0; node < nodes; node++) {
+        count[marks[node]]++;
+    }
+    g_free(marks);
+    return MAX(count[0], count[IS_SPLIT]) > nodes / 2;
+}
+
+/* The same faults are worse for fewer nodes: one crash of two nodes leaves no majority. */
+static bool loses_majority(const search *s, const GArray *permanent, uint32_t nodes)
+{
+    return s->trial.needs_majority && has_majority(s->permanent, s->nodes) &&
+           !has_majority(permanent, nodes);
+}
+
 /* A request to a node that is down does not happen, but it does in the run without faults. There it
  * would replace the work that the candidate has lost. So missed requests must be removed first. */
 static bool hides_lost_work(const search *s)
@@ -145,7 +171,8 @@ bool search_try(search *s, candidate c)
     /* A file that draws random numbers can be another scenario with another seed. */
     fails = fails && nodes <= s->nodes && s->trial.expected == s->expected;
     fails = fails && !hides_lost_work(s) && !has_new_outage(s, &c, permanent) &&
-            has_enough_requests(s, &c) && still_needs_fault(s, &c);
+            !loses_majority(s, permanent, nodes) && has_enough_requests(s, &c) &&
+            still_needs_fault(s, &c);
     fails = fails && !is_over(s); /* a run that was left out does not show that a draft works */
     g_free(text);
     if (fails) {

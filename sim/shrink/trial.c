@@ -157,6 +157,8 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->events = EVENTS_TIMES * needed + EVENTS_MORE;
     t->has_race = has_race(result);
     t->kept = ~broken_assumptions(result, has_failed ? NULL : v);
+    t->needs_majority = !has_failed && (v->property->liveness || scenario_owns(v->property)) &&
+                        (t->kept & DASIM_NO_CRASH);
     t->has_requests = has_failed || !v->finding.lacks_request;
     t->has_error = result->status == RUN_CALLBACK;
     take(t, result, has_failed ? NULL : v);

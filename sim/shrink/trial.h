@@ -31,6 +31,7 @@ typedef struct trial {
     bool has_error;        /* a function of the scenario fails in the first run, too */
     bool has_race;         /* the first run has a data race */
     bool has_requests;     /* it does not fail for lack of a request */
+    bool needs_majority;   /* a right algorithm may have the failure, too, if no majority is left */
     uint32_t kept;         /* assumptions that it has not broken: DASIM_FIFO, DASIM_TIMELY, ... */
     int64_t at;            /* simulated time of the violation; -1: it has none */
     bool is_long;          /* the run goes on for more than `events` after the violation */
