@@ -255,7 +255,8 @@ static void append_end(const exploration *x, GString *text)
             g_string_append(text, ", but no time or memory was left for runs that never end");
         }
     } else {
-        g_string_append(text, "up to the first violation");
+        g_string_append(text, x->doubt[0] ? "up to the first suspected violation"
+                                          : "up to the first violation");
     }
 }
 
@@ -303,7 +304,10 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     if (r->steps) {
         violation v;
         explore_violation(x, &v);
-        g_string_append_printf(text, "\nThe shortest run that %s:\n", v.run);
+        g_string_append_printf(text,
+                               x->doubt[0] ? "\nThe search suspects a run that %s:\n"
+                                           : "\nThe shortest run that %s:\n",
+                               v.run);
         explore_append_steps(x, "  ", true, text);
     }
     if (r->end == SEARCH_FAILED) {

@@ -31,7 +31,8 @@ typedef struct judged {
     char *doubt;    /* why a run has no verdict; another one can still violate it. NULL: none */
     char *remark;   /* of the first run in which it holds with a remark; NULL: none */
     bool is_final;  /* it was false in a state after which it can become true */
-    bool has_doubt; /* a run can end without a verdict */
+    early_violation early;
+    bool has_doubt;              /* a run can end without a verdict */
     operation_reader operations; /* of a generic property */
 } judged;
 
@@ -479,6 +480,7 @@ static const property *first_false(property_judge *j, uint32_t number, bool is_e
             *fails = is_false = true;
         }
         is_false &= is_end || !reads_nodes || !scenario_has_moments(each->property);
+        is_false &= is_end || each->early != EARLY_PASSES;
         if (!reads_nodes && !is_false) {
             *known_of(j, number, i) |= is_end ? HOLDS_AT_END | HOLDS_SO_FAR : HOLDS_SO_FAR;
         }
@@ -492,6 +494,40 @@ static const property *first_false(property_judge *j, uint32_t number, bool is_e
 const property *judge_state(property_judge *j, uint32_t number, bool is_end)
 {
     return first_false(j, number, is_end, NULL, NULL);
+}
+
+static judged *judged_of(const property_judge *j, const property *p)
+{
+    guint i = 0;
+    while (at(j, i)->property != p) {
+        i++;
+    }
+    return at(j, i);
+}
+
+bool judge_can_pass(const property_judge *j, const property *p)
+{
+    return scenario_owns(p) && judged_of(j, p)->early == EARLY_UNKNOWN;
+}
+
+bool judge_holds(property_judge *j, uint32_t number, const property *p)
+{
+    finding f = {0};
+    if (!j->is_showing || j->shown != number) {
+        show_past(j, number);
+    }
+    scenario_set_phase(j->scenario, PHASE_TRIES);
+    p->judge(judged_of(j, p)->check, j->world, (run_end){0}, &f);
+    bool holds = f.verdict == VERDICT_HOLDS;
+    finding_clear(&f);
+    return holds;
+}
+
+void judge_note_early(property_judge *j, const property *p, early_violation early)
+{
+    judged *each = judged_of(j, p);
+    each->early = early;
+    each->is_final |= early == EARLY_PASSES;
 }
 
 void judge_note_end(property_judge *j, uint32_t number)

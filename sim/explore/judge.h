@@ -40,6 +40,21 @@ bool judge_needs_nodes(const property_judge *j, uint32_t number, bool is_end);
 /* The first property that is violated in a run to this state; NULL: none. The world contains the
  * nodes. `is_end`: nothing can happen any more. */
 const property *judge_state(property_judge *j, uint32_t number, bool is_end);
+
+/* A property() that returns a record says that no rest of the run can undo its violation. That can
+ * be wrong, and a run calls the function only at its end. */
+typedef enum early_violation {
+    EARLY_UNKNOWN,
+    EARLY_STAYS, /* a violation before the end of a run counts */
+    EARLY_PASSES /* it does not: the property can become true again */
+} early_violation;
+
+/* judge_state() has returned `p` before the end of a run. Must the search test whether it stays? */
+bool judge_can_pass(const property_judge *j, const property *p);
+/* Does `p` hold after this past? The world contains the nodes. */
+bool judge_holds(property_judge *j, uint32_t number, const property *p);
+void judge_note_early(property_judge *j, const property *p, early_violation early);
+
 /* A run ends with this past, which has been judged. A property that is inconclusive there does not
  * hold in all runs. */
 void judge_note_end(property_judge *j, uint32_t number);

@@ -3,6 +3,7 @@
 #include "explore/instants.h"
 #include "explore/judge.h"
 #include "explore/numbers.h"
+#include "explore/sequels.h"
 #include "explore/state_checks.h"
 #include "explore/step_relay.h"
 #include "explore/successors.h"
@@ -33,6 +34,7 @@ typedef struct search {
     search_end cut;     /* the same for a limit that is reached within a state */
     recent_steps *recent;
     bool judges_endless; /* it notes all steps, so runs that never end can be judged */
+    bool is_spoilt;      /* a handler has failed in a run that was only tried, see sequels.h */
     bool has_end;        /* some run has ended */
     numbers *unmets;     /* of `unmet` */
     GArray *unmet_in;    /* uint32_t, by state: one of these numbers; 0: none */
@@ -64,7 +66,7 @@ static void look_for_cases(search *x, uint32_t state)
 static bool must_begin_again(const search *x)
 {
     const process_steps *p = x->options->processes;
-    return (x->options->judge && judge_lacks_operations(x->options->judge)) ||
+    return x->is_spoilt || (x->options->judge && judge_lacks_operations(x->options->judge)) ||
            (p && process_steps_must_begin_again(p));
 }
 
@@ -81,6 +83,30 @@ static search_end judge_run(search *x, bool is_end)
         judge_note_end(j, number);
     }
     return must_begin_again(x) ? SEARCH_AGAIN : x->steps.violated ? SEARCH_JUDGED : SEARCH_COMPLETE;
+}
+
+/* The same if the run goes on. A property that can become true again is only for its end. */
+static search_end judge_run_so_far(search *x, uint32_t state)
+{
+    property_judge *j = x->options->judge;
+    search_end end;
+    while ((end = judge_run(x, false)) == SEARCH_JUDGED && judge_can_pass(j, x->steps.violated)) {
+        const sequel_result sequel = sequels_follow(&x->steps, state);
+        const char *text;
+        int64_t need;
+        if (must_begin_again(x) || sequel == SEQUEL_STAYS_FALSE) {
+            return must_begin_again(x) ? SEARCH_AGAIN : SEARCH_JUDGED;
+        }
+        if (sequel == SEQUEL_BECOMES_TRUE) {
+            judge_note_early(j, g_steal_pointer(&x->steps.violated), EARLY_PASSES);
+        } else if (node_steps_problem(x->steps.nodes, &need, &text) == STEP_FAILED) {
+            judge_note_early(j, x->steps.violated, EARLY_STAYS);
+            x->is_spoilt = true;
+        } else {
+            return SEARCH_PROBLEM;
+        }
+    }
+    return end;
 }
 
 /* Notes the properties that would be violated if nothing else happened. Returns true if one can be
@@ -269,7 +295,7 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
     }
     b->end =
         state_violation(x->options, x->steps.nodes, x->steps.channels, x->steps.row.numbers, x->n);
-    b->end = b->end == SEARCH_COMPLETE && can_end ? judge_run(x, false) : b->end;
+    b->end = b->end == SEARCH_COMPLETE && can_end ? judge_run_so_far(x, state) : b->end;
     b->violating = state;
     if (b->end != SEARCH_COMPLETE) {
         return;
