@@ -26,7 +26,9 @@ typedef enum fact_kind {
     /* Compares the global variable `name` itself, or uses it as a condition. `upvalue` is _ENV. */
     FACT_COMPARES_GLOBAL,
     FACT_ASSERTS_CONSTANT, /* the condition of assert() is a text or a number, as it is written */
-    FACT_ASSERTS_RESULT,   /* it is the result of an operator such as -, # or .. */
+    FACT_ASSERTS_RESULT,   /* it is the result of an operator such as -, # or .., or of count() */
+    FACT_ASSERTS_FUNCTION, /* that of assert() or me:check() is a local function */
+    FACT_FINDS,            /* calls find(`text`) of a field; `path` leads to an entry of it */
     FACT_CALLS_METHOD,     /* calls the method `name` of `object` */
     FACT_DISCARDS          /* calls the global function `name`, and does not use its result */
 } fact_kind;
@@ -49,6 +51,7 @@ typedef enum compared {
 /* Why the code tests whether a value exists: with COMPARED_NIL and COMPARED_AS_CONDITION. */
 typedef enum test_purpose {
     PURPOSE_DECISION,      /* if not a.x then return "no" end */
+    PURPOSE_ASSERTION,     /* assert(a.x), me:check(a.x) */
     PURPOSE_GUARDS_CODE,   /* if a.x then use(a.x) end */
     PURPOSE_GUARDS_OPERAND /* a.x or {}, a.x and a.x[1], not a.x or #a.x == 0 */
 } test_purpose;
@@ -73,6 +76,7 @@ typedef struct fact {
     const char *name, *text; /* valid during the call */
     compared with;           /* FACT_COMPARES; COMPARED_TEXT: with `text` */
     test_purpose purpose;
+    bool is_up;             /* the code runs only if `up` is true in the table that has the field */
     const value_path *path; /* FACT_COMPARES */
     const value_path *outer_path;
     /* The local variable or parameter that has the method; NULL: another. */

@@ -88,11 +88,14 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
     if (name == NULL && (with == COMPARED_NUMBER || with == COMPARED_TEXT)) {
         read_compared_result(in, f, from, other);
     }
-    if (name == NULL || (with == COMPARED_AS_CONDITION && flow_chooses_value(b, n))) {
+    const bool is_test = f.purpose != PURPOSE_ASSERTION;
+    if (name == NULL || (with == COMPARED_AS_CONDITION && is_test && flow_chooses_value(b, n))) {
         return;
     }
-    if (f.kind == FACT_COMPARES && (with == COMPARED_NIL || with == COMPARED_AS_CONDITION)) {
+    if (f.kind == FACT_COMPARES && is_test &&
+        (with == COMPARED_NIL || with == COMPARED_AS_CONDITION)) {
         f.purpose = flow_purpose(b, n);
+        f.is_up = flow_follows_up(b, n, from);
     }
     report_name(in, f, (text){name, strlen(name)}, other, (text){.size = 0});
 }
@@ -126,17 +129,52 @@ static void read_comparison_with(const input *in, const body *b, size_t n, uint3
     }
 }
 
+/* Instruction n calls assert() or me:check() with the condition in this register. */
+static void read_condition(const input *in, const body *b, size_t n, uint32_t condition)
+{
+    const text none = {.size = 0};
+    if (origin_instruction(flow_origin(b, n, condition)).operation == OP_CLOSURE) {
+        in->report(in->context, &(fact){.kind = FACT_ASSERTS_FUNCTION, .line = b->lines[n]});
+    }
+    report_comparison(in, b, n, condition,
+                      (fact){.with = COMPARED_AS_CONDITION, .purpose = PURPOSE_ASSERTION}, none);
+}
+
+/* Instruction n is a call. It counts if it is field:find("text"). */
+static void read_find(const input *in, const body *b, size_t n)
+{
+    const decoded method = decode(b, n - 2);
+    if (method.operation != OP_SELF || !method.k || method.a != decode(b, n).a ||
+        !text_is(b->constants[method.c], "find")) {
+        return;
+    }
+    value_path path;
+    flow_path(flow_origin(b, n - 2, method.b), &path);
+    const text wanted = constant_in(b, n, method.a + 2);
+    if (wanted.bytes && path.count > 0 && path.count < PATH_STEPS_MAX) {
+        const char *name = path.steps[path.count - 1];
+        fact f = {.kind = FACT_FINDS, .line = b->lines[n], .with = COMPARED_TEXT, .path = &path};
+        path.steps[path.count++][0] = '\0';
+        report_name(in, f, (text){name, strlen(name)}, wanted, (text){.size = 0});
+    }
+}
+
 /* Instruction n calls assert(), whose first argument is in this register. */
 static void read_assertion(const input *in, const body *b, size_t n, uint32_t condition)
 {
     origin from = flow_origin(b, n, condition);
     uint32_t made = origin_instruction(from).operation;
-    bool is_constant = made >= OP_LOADI && made <= OP_LOADK;
-    bool is_result = made >= OP_ADDI && made <= OP_CONCAT && made != OP_NOT;
-    if ((is_constant || is_result) && is_written_out(b, n, condition, from)) {
-        fact_kind kind = is_constant ? FACT_ASSERTS_CONSTANT : FACT_ASSERTS_RESULT;
-        in->report(in->context, &(fact){.kind = kind, .line = b->lines[n]});
+    fact f = {.kind = FACT_ASSERTS_RESULT, .line = b->lines[n]};
+    if (made >= OP_LOADI && made <= OP_LOADK && is_written_out(b, n, condition, from)) {
+        f.kind = FACT_ASSERTS_CONSTANT;
+        in->report(in->context, &f);
+    } else if (flow_is_computed(b, n, condition)) {
+        in->report(in->context, &f);
+    } else if (text_is(flow_callee(from), "count")) {
+        f.name = "count";
+        in->report(in->context, &f);
     }
+    read_condition(in, b, n, condition);
 }
 
 /* The field that the next instruction reads from the result of instruction n, if nothing else can
@@ -204,7 +242,8 @@ static void read_use(const input *in, const body *b, size_t n, const variable *u
 void bytecode_report(const input *in, const body *code, const variable *variables)
 {
     const text none = {.size = 0};
-    text called[256] = {{.size = 0}}; /* by register: the global that it contains */
+    const text check = {"me:check", strlen("me:check")};
+    text called[256] = {{.size = 0}}; /* by register: the global that it contains, or `check` */
     for (size_t n = 0; n < code->count; n++) {
         uint32_t i = instruction(code, n);
         uint32_t a = i >> 7 & 0xFF, b = i >> 16 & 0xFF, c = i >> 24;
@@ -246,6 +285,10 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             if (c == 1 && b != 1 && text_is(before, "assert")) { /* B: 1 + that of arguments */
                 read_assertion(in, code, n, a + 1);
             }
+            if (b != 2 && text_is(before, check.bytes)) {
+                read_condition(in, code, n, a + 2);
+            }
+            read_find(in, code, n);
             break;
         case OP_EQK:
             if (b < code->constant_count &&
@@ -261,8 +304,10 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             break;
         case OP_SELF: /* after 256 constants, the name is in a register */
             f.kind = FACT_CALLS_METHOD;
-            report_name(in, f, decode(code, n).k ? code->constants[c] : constant_in(code, n, c),
-                        none, local_in(code, b, n));
+            text method = decode(code, n).k ? code->constants[c] : constant_in(code, n, c);
+            text object = local_in(code, b, n);
+            report_name(in, f, method, none, object);
+            called[a] = text_is(object, "me") && text_is(method, "check") ? check : none;
             break;
         case OP_EQ:
             read_comparison_with(in, code, n, a, b);

@@ -218,6 +218,66 @@ void flow_path(origin of, value_path *path)
     }
 }
 
+static bool is_operator(decoded i)
+{
+    return i.operation >= OP_ADDI && i.operation <= OP_CONCAT && i.operation != OP_NOT;
+}
+
+static bool is_constant(decoded i)
+{
+    return i.operation >= OP_LOADI && i.operation <= OP_LOADK;
+}
+
+bool flow_is_computed(const body *b, size_t n, uint32_t value)
+{
+    origin from = direct_origin(b, n, value);
+    if (origin_instruction(from).operation != OP_MOVE) {
+        return is_operator(origin_instruction(from));
+    }
+    value = origin_instruction(from).b;
+    const local *held = flow_local(b, value, n);
+    if (held == NULL || value < b->parameter_count || b->is_assigned[value] || b->is_outermost) {
+        return false; /* at the top of a file, this can be the test of a setting */
+    }
+    const size_t first = last_write(b, held->first, value);
+    bool is_computed = false;
+    if (first == held->first || decode(b, first).a != value ||
+        jumps_into(b, first, first + 1, held->first)) {
+        return false;
+    }
+    charge(b, held->end - first);
+    for (size_t at = first; at < held->end; at++) {
+        const decoded i = decode(b, at);
+        if (flow_writes(i, value) && !is_operator(i) && !is_constant(i)) {
+            return false;
+        }
+        is_computed |= flow_writes(i, value) && is_operator(i);
+    }
+    return is_computed;
+}
+
+bool flow_follows_up(const body *b, size_t n, origin read)
+{
+    if (read.in != b || origin_instruction(read).operation != OP_GETFIELD) {
+        return false;
+    }
+    const origin table = flow_origin(b, read.at, origin_instruction(read).b);
+    charge(b, n);
+    for (size_t at = 0; table.in && at + 2 < n; at++) {
+        const decoded get = decode(b, at), test = decode(b, at + 1);
+        if (get.operation != OP_GETFIELD || !text_is(b->constants[get.c], "up") ||
+            test.operation != OP_TEST || test.a != get.a || test.k || jump_target(b, at + 2) <= n) {
+            continue;
+        }
+        const origin tested = flow_origin(b, at, get.b);
+        if (tested.in == table.in && tested.at == table.at && tested.parameter == table.parameter &&
+            !jumps_into(b, at, at + 1, n)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* ------------------------------------------------------------------------------------ purposes */
 
 /* Is the code that the jump after the test leaves out the other operand of `and` or `or`? Then it

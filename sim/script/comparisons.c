@@ -13,7 +13,9 @@ typedef struct judgement {
     lua_State *L;
     const fact *fact;
     bool is_copy;       /* the value comes from `run`: it can be nil, and nested values are flat */
+    bool exists;        /* ... but this one is not nil */
     bool is_own;        /* it is a field of `me` */
+    bool is_nobody;     /* it is compared with nobody */
     const shape *wrong; /* a declaration for which the comparison is a mistake */
     bool can_be_right;
 } judgement;
@@ -39,6 +41,9 @@ static bool can_test_presence(const judgement *j, shape_kind kind)
     if (kind == SHAPE_SWITCH && f->with == COMPARED_AS_CONDITION) {
         return true;
     }
+    if (f->purpose == PURPOSE_ASSERTION || (j->is_copy && f->purpose == PURPOSE_DECISION)) {
+        return false;
+    }
     if (j->is_own && (f->path->count == 1 || kind == SHAPE_SWITCH)) {
         return f->purpose == PURPOSE_GUARDS_OPERAND && kind != SHAPE_NODE;
     }
@@ -48,8 +53,9 @@ static bool can_test_presence(const judgement *j, shape_kind kind)
 static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil)
 {
     switch (j->fact->with) {
-    case COMPARED_TEXT:
-        return value->kind == SHAPE_CHOICE && g_strv_contains(value->values, j->fact->text);
+    case COMPARED_TEXT: /* find() takes "5ms" for a duration, and refuses other types itself */
+        return value->kind == SHAPE_CHOICE ? g_strv_contains(value->values, j->fact->text)
+                                           : j->fact->kind == FACT_FINDS;
     case COMPARED_NUMBER:
         return value->kind == SHAPE_NUMBER || value->kind == SHAPE_NODE;
     case COMPARED_NEGATIVE:
@@ -62,16 +68,33 @@ static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil
         return j->is_copy && !shape_is_leaf(value);
     case COMPARED_SUB:
     case COMPARED_OUTER:
-        return j->is_copy || shape_is_leaf(value);
+        return j->is_nobody ? value->kind == SHAPE_NODE : j->is_copy || shape_is_leaf(value);
     case COMPARED_PARAMETER: /* in a handler, this is `me` itself */
         return j->is_copy;
     default:
-        return j->is_copy || can_be_nil || can_test_presence(j, value->kind);
+        return (j->is_copy && !j->exists) || can_be_nil || can_test_presence(j, value->kind);
     }
 }
 
 /* Stands for me.votes.count, which has no declaration. */
 static const shape count_method = {.kind = SHAPE_RECORD};
+
+/* A copy has a field for each leaf: log_term for log = list(9, { term = 0 }). Returns the leaf in
+ * `of` that has this name, or NULL. Sets `is_table` if the field has several values. */
+static const shape *flat_field(lua_State *L, const shape *of, const char *name, bool *is_table)
+{
+    const shape *found = shape_is_leaf(of) && name[0] == '\0' ? of : NULL;
+    sandbox_charge(L, 1 + shape_part_count(of));
+    for (uint32_t i = 0; i < shape_part_count(of) && !found; i++) {
+        const char *part = of->kind == SHAPE_RECORD ? of->parts[i].name : "";
+        const size_t size = strlen(part);
+        if (strncmp(name, part, size) == 0 && (size == 0 || strchr("_", name[size]))) {
+            found = flat_field(L, &of->parts[i], name + size + (size > 0 && name[size]), is_table);
+        }
+    }
+    *is_table |= found && (of->kind == SHAPE_LIST || of->kind == SHAPE_ROW);
+    return found;
+}
 
 /* Follows the path from step `first` on, which is a member of the record `value`. */
 static void judge(judgement *j, const shape *value, int first)
@@ -80,7 +103,12 @@ static void judge(judgement *j, const shape *value, int first)
     bool can_be_nil = false;
     for (int i = first; value && i < path->count; i++) {
         can_be_nil = value->kind == SHAPE_LIST;
-        if (value->kind == SHAPE_RECORD) {
+        if (j->is_copy && i == first && !shape_member(value, path->steps[i])) {
+            bool is_table = false;
+            value = path->steps[i][0] ? flat_field(j->L, value, path->steps[i], &is_table) : NULL;
+            i += is_table;
+            value = i == path->count - 1 && !(is_table && path->steps[i][0]) ? value : NULL;
+        } else if (value->kind == SHAPE_RECORD) {
             sandbox_charge(j->L, 1 + value->count);
             value = shape_member(value, path->steps[i]);
         } else if (value->kind == SHAPE_ROW && strcmp(path->steps[i], "count") == 0 &&
@@ -100,12 +128,12 @@ static void judge(judgement *j, const shape *value, int first)
     }
 }
 
-/* A field that dasim provides, such as me.id. A test of its presence is always accepted. */
+/* A field that dasim provides, such as me.id. A test for nil or nobody is always accepted. */
 static void judge_built_in(judgement *j, shape_kind kind)
 {
     static const shape of_kind[] =
         {[SHAPE_NUMBER] = {.kind = SHAPE_NUMBER}, [SHAPE_SWITCH] = {.kind = SHAPE_SWITCH}};
-    if (can_be_right(j, &of_kind[kind], true)) {
+    if (j->is_nobody || can_be_right(j, &of_kind[kind], true)) {
         j->can_be_right = true;
     } else {
         j->wrong = &of_kind[kind];
@@ -146,8 +174,10 @@ static const char *push_path(lua_State *L, const value_path *path)
     return lua_tostring(L, -1);
 }
 
-G_GNUC_NORETURN static void refuse(lua_State *L, const fact *f, const shape *value)
+G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
 {
+    lua_State *L = j->L;
+    const fact *f = j->fact;
     static const char *const kinds[] =
         {[SHAPE_NUMBER] = "a number",           [SHAPE_SWITCH] = "true or false",
          [SHAPE_TIME] = "a duration",           [SHAPE_NODE] = "a node or nobody",
@@ -175,6 +205,11 @@ G_GNUC_NORETURN static void refuse(lua_State *L, const fact *f, const shape *val
     if (f->with == COMPARED_NOT) {
         fail_at(L, f->line, "%s is %s, but " NOT_COMES_FIRST, name, kinds[value->kind]);
     }
+    if (j->is_nobody) {
+        fail_at(L, f->line,
+                "%s is %s, so it is never nobody; only a field with the default nobody can be",
+                name, kinds[value->kind]);
+    }
     if (value == &count_method) {
         fail_at(L, f->line, "%s is a method, so it is never a number; write :count()", name);
     }
@@ -192,9 +227,11 @@ static bool is_mistake(const judgement *j)
 }
 
 /* The field can belong to any table, so only a text that resembles a right one counts. */
-static void check_spelling(lua_State *L, const lua_component *c, const fact *f)
+static void check_spelling(const judgement *j, const lua_component *c)
 {
-    if (f->with != COMPARED_TEXT) {
+    lua_State *L = j->L;
+    const fact *f = j->fact;
+    if (f->with != COMPARED_TEXT || f->kind == FACT_FINDS) {
         return;
     }
     char hint[96];
@@ -203,7 +240,7 @@ static void check_spelling(lua_State *L, const lua_component *c, const fact *f)
     if (field && field->kind == SHAPE_CHOICE && !g_strv_contains(field->values, f->text) &&
         !source_makes_text(&script_of(L)->text, f->text) &&
         did_you_mean(f->text, field->values, hint)[0]) {
-        refuse(L, f, field);
+        refuse(j, field);
     }
 }
 
@@ -244,12 +281,12 @@ static bool has_declared_input(const data_search *s, const lua_component *c)
     return has;
 }
 
-/* Can the steps from `step` on lead from the value on top of the stack to a table? Pops the value.
- * It visits all entries, because its cost must not depend on the order of lua_next(). */
-static bool leads_to_table(lua_State *L, const value_path *path, int step)
+/* Can the steps from `step` on lead from the value on top of the stack to one of this type? Pops
+ * the value. It visits all entries, so that its cost does not depend on their order. */
+static bool leads_to(lua_State *L, const value_path *path, int step, int type)
 {
     int index = lua_gettop(L);
-    bool leads = lua_istable(L, index) && step == path->count;
+    bool leads = lua_type(L, index) == type && step == path->count;
     luaL_checkstack(L, 6, "nested tables");
     sandbox_charge(L, 4);
     if (lua_istable(L, index) && step < path->count) {
@@ -257,10 +294,10 @@ static bool leads_to_table(lua_State *L, const value_path *path, int step)
         if (path->steps[step][0]) {
             lua_pushstring(L, path->steps[step]);
             lua_rawget(L, index);
-            leads = leads_to_table(L, path, step + 1);
+            leads = leads_to(L, path, step + 1, type);
         } else {
             for (lua_pushnil(L); lua_next(L, index);) {
-                leads |= leads_to_table(L, path, step + 1);
+                leads |= leads_to(L, path, step + 1, type);
             }
         }
     }
@@ -268,8 +305,9 @@ static bool leads_to_table(lua_State *L, const value_path *path, int step)
     return leads;
 }
 
-/* For COMPARED_OUTER. The variables that a handler reads do not change during the run. */
-static bool is_outer_table(const data_search *s, const value_path *path)
+/* Can a path from a variable outside of the function lead to a value of this type? The variables
+ * that a handler reads do not change during the run. */
+static bool is_outer(const data_search *s, const value_path *path, int type)
 {
     lua_State *L = s->L;
     if (!lua_getupvalue(L, s->object, path->upvalue)) {
@@ -280,7 +318,13 @@ static bool is_outer_table(const data_search *s, const value_path *path)
         lua_rawget(L, -2);
         lua_remove(L, -2);
     }
-    return leads_to_table(L, path, 0);
+    return leads_to(L, path, 0, type);
+}
+
+static bool compares_with_nobody(const fact *f)
+{
+    return f->with == COMPARED_OUTER && f->outer_path->count == 0 &&
+           strcmp(f->outer_path->global, "nobody") == 0;
 }
 
 static bool has_choice(lua_State *L, const shape *s, const char *name)
@@ -297,7 +341,7 @@ static bool has_choice(lua_State *L, const shape *s, const char *name)
 static bool can_be_of_variant(const judgement *j)
 {
     return j->wrong->kind == SHAPE_CHOICE && j->fact->with == COMPARED_TEXT &&
-           source_makes_text(&script_of(j->L)->text, j->fact->text);
+           source_can_declare_text(&script_of(j->L)->text, j->fact->text);
 }
 
 /* Is it the name of a message, or in a one_of() of this algorithm? */
@@ -320,7 +364,8 @@ static bool is_number_of_me(const value_path *path)
 
 static void check_field(const data_search *s, const lua_component *c, const fact *f)
 {
-    judgement j = {s->L, f, .is_own = strcmp(f->path->root, "me") == 0};
+    judgement j = {s->L, f, .is_own = strcmp(f->path->root, "me") == 0,
+                   .is_nobody = compares_with_nobody(f)};
     luaL_checkstack(s->L, 4, "functions of the scenario");
     if (f->with == COMPARED_SUB && source_defines(&script_of(s->L)->text, "sub")) {
         return;
@@ -335,15 +380,15 @@ static void check_field(const data_search *s, const lua_component *c, const fact
     }
     /* Other code can call the function with a table of its own. */
     if (is_mistake(&j) && (j.is_own || has_declared_input(s, c)) &&
-        (f->with != COMPARED_OUTER || is_outer_table(s, f->outer_path)) &&
+        (f->with != COMPARED_OUTER || j.is_nobody || is_outer(s, f->outer_path, LUA_TTABLE)) &&
         (!can_be_of_variant(&j) || declares(s->L, c, f->text)) &&
         !source_passes_other(&script_of(s->L)->text, f->line, f->path->root) &&
         (f->outer_path == NULL || f->with == COMPARED_OUTER ||
          variable_is_me(s->L, f->outer_path->root, f->line))) {
-        refuse(s->L, f, j.wrong);
+        refuse(&j, j.wrong);
     }
     if (!j.can_be_right) {
-        check_spelling(s->L, c, f);
+        check_spelling(&j, c);
     }
 }
 
@@ -396,6 +441,10 @@ static bool is_other_side_no_function(const data_search *s, const lua_component 
 
 void comparison_check_global(const data_search *s, const lua_component *c, const fact *f)
 {
+    luaL_checkstack(s->L, 4, "functions of the scenario");
+    if (f->purpose == PURPOSE_ASSERTION && is_outer(s, f->path, LUA_TFUNCTION)) {
+        fail_at(s->L, f->line, ASSERTS_FUNCTION);
+    }
     if (is_function_of_language(s, f) && is_other_side_no_function(s, c, f)) {
         fail_at(s->L, f->line,
                 "%s is a function of the language, so this test always has the same result; %s",
@@ -501,11 +550,20 @@ static void judge_operations(judgement *j, const char *list)
         (strcmp(list, "history") == 0 || is_operation(j->L, list))) {
         judge_built_in(j, SHAPE_NUMBER);
     }
+    const bool tests_presence =
+        j->fact->with == COMPARED_NIL || j->fact->with == COMPARED_AS_CONDITION;
     for (uint32_t i = 0; i < 2 * config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i / 2].algorithm;
         for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
-            const dasim_message *o = operation_of(config->stack[i / 2].algorithm, i % 2, op);
+            const dasim_message *o = operation_of(a, i % 2, op);
+            /* A module in C can leave fields out. */
+            j->exists = tests_presence && j->fact->path->count == 3 &&
+                        strcmp(list, "history") != 0 && op >= DASIM_OWN &&
+                        component_in_lua(script_of(j->L), a);
             if (o && (strcmp(list, "history") == 0 || strcmp(list, o->name) == 0)) {
-                judge(j, argument_shape(j->L, i / 2, i % 2, op), 2);
+                const shape *fields = argument_shape(j->L, i / 2, i % 2, op);
+                j->can_be_right |= j->exists && !shape_member(fields, field);
+                judge(j, fields, 2);
             }
         }
     }
@@ -518,6 +576,7 @@ static void judge_nodes(judgement *j)
     if (j->fact->path->count == 3 && strcmp(j->fact->path->steps[2], "up") == 0) {
         judge_built_in(j, SHAPE_SWITCH);
     }
+    j->exists = j->fact->is_up && j->fact->path->count == 3;
     for (guint i = 0; i < components->len; i++) {
         const lua_component *c = components->pdata[i];
         judge(j, &c->state, 2);
@@ -530,7 +589,7 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
     lua_State *L = s->L;
     const script *of = script_of(L);
     const value_path *path = f->path;
-    judgement j = {L, f, .is_copy = true};
+    judgement j = {L, f, .is_copy = true, .is_nobody = compares_with_nobody(f)};
     luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
     sandbox_charge(L, 2 * OPERATIONS_MAX * of->out->world.stack_size);
     bool is_run = strcmp(path->root, "run") == 0 || (path->argument == 1 && is_current(s, watcher));
@@ -542,10 +601,10 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
         judge_operations(&j, path->steps[0]);
     }
     if (is_mistake(&j) && !can_be_of_variant(&j)) {
-        refuse(L, f, j.wrong);
+        refuse(&j, j.wrong);
     }
     for (guint i = 0; i < of->components->len && !j.can_be_right; i++) {
-        check_spelling(L, of->components->pdata[i], f);
+        check_spelling(&j, of->components->pdata[i]);
     }
     if (f->with == COMPARED_TEXT && strcmp(path->steps[path->count - 1], "name") == 0) {
         check_operation_name(L, f, is_run);

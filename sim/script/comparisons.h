@@ -13,12 +13,15 @@
 #define NEVER_A_TABLE                                                                              \
     "never equal to a table; compare its parts, or use sub(1) for a copy of a list"
 #define NOT_COMES_FIRST "Lua reads `not a == b` as `(not a) == b`; write a ~= b"
+#define ASSERTS_FUNCTION                                                                           \
+    "the condition of this assertion is a function, which is always true; call it, as in "         \
+    "has_quorum(me)"
 
 /* `f` is a FACT_COMPARES of a function that the search has reached from a handler of `c`. */
 void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f);
 /* The same for a FACT_COMPARES_GLOBAL: `leader` instead of me.leader is a function of dasim. */
 void comparison_check_global(const data_search *s, const lua_component *c, const fact *f);
-/* A FACT_COMPARES of a function for property(), measure() or reach, whose reference is
+/* A FACT_COMPARES or FACT_FINDS of a function for property(), measure() or reach, whose reference is
  * `watcher`. */
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f);
 

@@ -103,7 +103,7 @@ static void on_fact(data_search *data, const fact *f)
                 "this function uses %s, through which it could change the variable %s, which an "
                 "algorithm reads; write `local %s`",
                 f->name, s->global, s->global);
-    } else if (s->watcher > 0 && f->kind == FACT_COMPARES) {
+    } else if (s->watcher > 0 && (f->kind == FACT_COMPARES || f->kind == FACT_FINDS)) {
         comparison_check_in_watcher(data, s->watcher, f);
     } else if (s->reader == NULL) {
         return;

@@ -7,6 +7,7 @@
  *   if delay == 0 then      the same, after local delay = param("delay", "5ms")
  *   if not a == 3 then      `not a` is true or false
  *   assert("text", ok)      a text or a number is always true
+ *   me:check(has_quorum)    so is a function that is not called
  *   faults = { ... }        outside of scenario { ... }, it is a variable that nothing reads
  *   { a = 1, a = 2 }        the first value is lost
  *   scenario(t) t.seed = 2  the change is too late
@@ -121,7 +122,8 @@ static void check_discarded(lua_State *L, const fact *f)
 static bool asserts_nothing(const source *text, const fact *f)
 {
     return (f->kind == FACT_ASSERTS_CONSTANT && !source_mentions(text, "const")) ||
-           (f->kind == FACT_ASSERTS_RESULT && !source_mentions(text, "setmetatable"));
+           (f->kind == FACT_ASSERTS_RESULT && !source_mentions(text, "setmetatable") &&
+            (f->name == NULL || !source_defines(text, f->name)));
 }
 
 /* What the file does with the global variables that have the names of scenario_keys. */
@@ -189,6 +191,9 @@ static void on_fact(void *context, const fact *f)
         fail_at(L, f->line,
                 "argument 1 of assert() is a text or a number, which is always true, even 0; write "
                 "a condition first: assert(count == 0, \"text\")");
+    }
+    if (f->kind == FACT_ASSERTS_FUNCTION) {
+        fail_at(L, f->line, ASSERTS_FUNCTION);
     }
     if (f->kind == FACT_COMPARES_NOT) {
         fail_at(L, f->line, "the result of `not` is never a text or a number: " NOT_COMES_FIRST);

@@ -339,28 +339,39 @@ bool source_counts_to(const source *s, unsigned number)
     return false;
 }
 
-static bool has_text(const source *s, const char *text, bool is_compared)
+enum { TEXT_COMPARED = 1, TEXT_RETURNED = 2, TEXT_ELSEWHERE = 4 };
+
+static bool has_text(const source *s, const char *text, unsigned places)
 {
     token t, last = {0};
     for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
         if (t.is_string && t.size == strlen(text) + 2 &&
-            memcmp(s->text + t.at + 1, text, t.size - 2) == 0 &&
-            is_comparison(s, &last) == is_compared) {
-            return true;
+            memcmp(s->text + t.at + 1, text, t.size - 2) == 0) {
+            unsigned place = is_comparison(s, &last) || is(s, &last, "find") ? TEXT_COMPARED
+                             : is(s, &last, "return")                        ? TEXT_RETURNED
+                                                                             : TEXT_ELSEWHERE;
+            if (places & place) {
+                return true;
+            }
         }
-        last = t;
+        last = is(s, &last, "find") && is(s, &t, "(") ? last : t;
     }
     return is_spent(s);
 }
 
 bool source_makes_text(const source *s, const char *text)
 {
-    return has_text(s, text, false);
+    return has_text(s, text, TEXT_RETURNED | TEXT_ELSEWHERE);
+}
+
+bool source_can_declare_text(const source *s, const char *text)
+{
+    return has_text(s, text, TEXT_ELSEWHERE);
 }
 
 bool source_compares_text(const source *s, const char *text)
 {
-    return has_text(s, text, true);
+    return has_text(s, text, TEXT_COMPARED);
 }
 
 bool source_mentions(const source *s, const char *name)

@@ -63,8 +63,10 @@ bool source_assigns(const source *s, const char *name);
 bool source_assigns_quantity(const source *s, const char *name);
 /* Returns true if the source compares a value with this number, or a loop ends at it. */
 bool source_counts_to(const source *s, unsigned number);
-/* Returns true if this string is in the source at another place than after == or ~=. */
+/* Returns true if this string is in the source at another place than after ==, ~= or find. */
 bool source_makes_text(const source *s, const char *text);
+/* The same, but not after `return` either, where a property has its reason. */
+bool source_can_declare_text(const source *s, const char *text);
 /* The same if it is after == or ~=. */
 bool source_compares_text(const source *s, const char *text);
 /* Returns true if this name is in the source, outside of strings and comments. */

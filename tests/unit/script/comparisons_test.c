@@ -9,13 +9,16 @@ static void check(const char *in_handler, const char *in_property, const char *e
     char *text = g_strdup_printf(
         "local OUTER, THREE = { list = { 1 }, n = 1 }, 3 GLOBAL = { 1 } NESTED = { lists = { { 1 } "
         "} } "
+        "local function near(me) return me.ok end function far(me) return me.ok end "
         "local VARIANT = one_of('idle', 'busy', 'prepared') "
         "local a = algorithm { name = 'a', provides = 'own',\n"
         "indications = { DONE = { value = 0 }, FAILED = { value = false } },\n"
         "messages = { M = { n = 0, ok = false, who = nobody, phase = one_of('one', 'two') } },\n"
         "state = { n = 0, ok = false, who = nobody, since = 0 * ms, log = list(4, 0),\n"
         "  votes = per_node(false), phase = one_of('idle', 'busy'), pair = { x = 0 },\n"
-        "  queue = list(2, nobody), logs = per_node(list(2, 0)) },\n"
+        "  queue = list(2, nobody), logs = per_node(list(2, 0)),\n"
+        "  steps = list(2, one_of('commit', 'abort')), marks = list(2, { kind = one_of('a', 'b') "
+        "}) },\n"
         "on_message = { M = function(me, m) %s end } }\n"
         "property('p', 'it holds', function(run) %s end)\n"
         "return scenario { nodes = 3, run = a {}, duration = '1s' }",
@@ -244,4 +247,65 @@ Test (comparisons, an_id_is_no_text_and_a_method_is_no_number) {
     check("if me.votes.count == 2 then return end", "", "write :count()");
     check("", "if run.nodes[0].votes.count == 2 then return 'no' end", "write :count()");
     check("print(me.id == 0, me.votes:count() == 2)", "", NULL);
+}
+
+Test (comparisons, only_a_node_can_be_nobody) {
+    check("me:check(me.n ~= nobody)", "", "me.n is a number, so it is never nobody");
+    check("print(nobody == m.ok)", "", "never nobody");
+    check("", "print(run.nodes[0].n == nobody)", "never nobody");
+    check("", "print(run.DONE[1].value == nobody)", "never nobody");
+    check("print(me.queue[1] == nobody, m.who == nobody) local nobody = 0 print(me.n == nobody)",
+          "print(run.nodes[0].who == nobody, run.nodes[0].queue[1] == nobody)", NULL);
+}
+
+Test (comparisons, a_field_of_an_operation_or_of_a_node_that_is_up_is_never_nil) {
+#define EACH(body) "for _, node in pairs(run.nodes) do " body " end"
+    check("", EACH("if node.up and node.who == nil then return 'no' end"), "never nil");
+    check("", EACH("if node.up then if not node.n then return 'no' end end"), "counts as true");
+    check("", "for _, e in ipairs(run.DONE) do if e.value == nil then return 'no' end end",
+          "never nil");
+    static const char *const bodies[] = {
+        EACH("if node.up or node.who == nil then return 'no' end"),
+        EACH("if not node.up and node.who == nil then return 'no' end"),
+        EACH("if node.up then print(1) elseif node.who == nil then return 'no' end"),
+        EACH("if node.up then print(1) end if node.who == nil then return 'no' end"),
+        EACH("if (node.ok or node.up) and node.who == nil then return 'no' end"),
+        EACH("local other = run.nodes[0] if other.up and node.who == nil then return 'no' end"),
+        EACH("if node.up and (node.log[1] == nil or not node.ok) then return 'no' end"),
+        EACH("if node.up then print(node.n or 0, node.log and #node.log) end"),
+        "for _, e in ipairs(run.history) do if e.value == nil then return 'no' end end",
+        "for _, e in ipairs(run.FAILED) do if not e.value then return 'no' end end",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        check("", bodies[i], NULL);
+    }
+}
+
+Test (comparisons, fields_of_records_and_arguments_of_find_have_a_type) {
+    check("", "print(run.nodes[0].marks_kind[1] == 'c')", "not one of its values");
+    check("", "print(run.nodes[0].pair_x == true)", "is a number");
+    check("", "if run.nodes[0].steps:find('aborted') then return 'aborted' end",
+          "did you mean 'abort'?");
+    check("", "print(run.nodes[0].marks_kind:find('c'))", "not one of its values");
+    check("",
+          "local n = run.nodes[0] print(n.marks_kind[1] == 'a', n.marks_kind == { 'a' }, "
+          "n.marks_kind[1] == nil, n.pair_x == 1, n.logs_count[0] == 1, n.steps:find('abort'), "
+          "n.log:find('5ms'), n.steps:find('prepared'), n.phase:find('bus'))",
+          NULL);
+}
+
+Test (comparisons, a_function_a_field_or_a_counter_is_no_condition_of_an_assertion) {
+    check("me:check(near, 'x')", "", "is a function, which is always true");
+    check("assert(far)", "", "is a function, which is always true");
+    check("me:check(me.votes, 'x')", "", "always counts as true");
+    check("me:check(me.phase, 'x')", "", "always counts as true");
+    check("assert(m.n)", "", "always counts as true");
+    check("assert(me.votes:count())", "", "a text or a number");
+    check("local n = #me.log assert(n)", "", "a text or a number");
+    check("local n = 0 for i = 1, 2 do n = n + i end assert(n)", "", "a text or a number");
+    check("me:check(near(me)) me:check(me.ok) me:check(me.votes[0]) me:check(me.steps[1]) "
+          "me:check(me.marks:find { kind = 'a' }) me:check(m.ok and me.log) assert(OUTER[m.phase]) "
+          "me:check(({ one = near })[m.phase]) local a if m.ok then a = m.n + 1 end assert(a) "
+          "local b = m.ok and m.n + 1 assert(b) local c = m.n + 1 c = me.log[c] assert(c)",
+          "", NULL);
 }
