@@ -1,6 +1,7 @@
 -- The answer comes after a timeout that is much longer than the latency.
 -- explore --untimed | 1 | The same as a scenario
 -- explore --untimed --set second=true | 3 | timers keep their durations
+-- explore --untimed --set second=true | 3 | ^The search suspects a run that fails
 local second = param("second", false) -- a longer timer takes the place of the answer
 
 local asker = algorithm {
