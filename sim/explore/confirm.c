@@ -307,6 +307,9 @@ static const char *gap_of(const exploration *x)
                ? "a handler divides the age of a stored time, or compares stored times with each "
                  "other, and only some ages were tried; compare an age with a duration, as in "
                  "me:clock() - me.since > 5 * ms"
+           : (r->omissions & OMITS_START) && (r->omissions & OMITS_BACKDATED)
+               ? "a handler stores a time minus a duration, which is negative early in a run, and "
+                 "a time is compared with 0; store the time itself, and subtract later"
            : r->omissions & OMITS_CONVERSION
                ? "a process waits in p:flock() to change the kind of its lock, and the runs in "
                  "which others overtake it then were not searched; unlock the file first"

@@ -350,6 +350,12 @@ static bool adapt_times(exploration *x, GError **error)
                    "of 0 means never, test that first",
                    duration_format(r->need).text);
         return refuse(x->scenario, error, "run", text);
+    case STEP_USES_START:
+        g_snprintf(text, sizeof text,
+                   "%s%s; a field that is still 0 means the start, so test that first, or store "
+                   "me:clock() in on_boot",
+                   depends_on_start, r->text);
+        return refuse(x->scenario, error, "run", text);
     case STEP_NEEDS_EARLY:
         g_snprintf(text, sizeof text,
                    "%s: it does something else if its clock shows %s; if a stored time of 0 means "

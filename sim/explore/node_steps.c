@@ -407,6 +407,11 @@ bool node_steps_are_selective(const node_steps *s)
     return s->is_selective;
 }
 
+bool node_steps_refuse_accepts(const node_steps *s)
+{
+    return s->is_selective && s->problem != STEP_FINE;
+}
+
 bool node_steps_accepts(node_steps *s, uint32_t node, uint32_t message)
 {
     if (!s->is_selective) {
@@ -419,8 +424,11 @@ bool node_steps_accepts(node_steps *s, uint32_t node, uint32_t message)
         *answer = node_steps_step_message(s, message, true) ? 2 : 1;
         s->readers_in_c |= steps_clock_readers(s->world) & s->times.in_c;
         const time_watch seen = node_steps_watch_times(s, false);
-        if (*answer == 1 && (seen.needs_age || seen.orders > 0 || seen.is_lost)) {
-            node_steps_omit(s, OMITS_AGES); /* there is no step that could be checked */
+        if (*answer == 1) { /* there is no step that could be checked */
+            if (node_steps_check_start(s, &seen) && seen.divides_time) {
+                node_steps_refuse(s, STEP_DIVIDES_TIME);
+            }
+            node_steps_omit(s, seen.needs_age || seen.orders > 0 || seen.is_lost ? OMITS_AGES : 0);
         }
     }
     return *answer == 2;

@@ -238,6 +238,8 @@ enum { TRIGGERS_CRASH = UINT8_MAX };
 uint32_t node_steps_take(node_steps *s, uint32_t node, uint32_t input);
 /* Can the node handle this message now? Only selective algorithms let some messages wait. */
 bool node_steps_accepts(node_steps *s, uint32_t node, uint32_t message);
+/* Can such an answer be wrong? Then node_steps_problem() says why. */
+bool node_steps_refuse_accepts(const node_steps *s);
 bool node_steps_are_selective(const node_steps *s);
 const node_result *node_steps_result(const node_steps *s, uint32_t index);
 const node_output *node_steps_output(const node_steps *s, uint32_t index);
@@ -276,6 +278,7 @@ typedef enum step_problem {
     STEP_NEEDS_MEMORY, /* it matters how long ago a time is that is older than `memory` */
     STEP_NEEDS_START,  /* it matters when the run has begun: the clock modulo a period */
     STEP_NEEDS_FIXED,  /* a handler compares its clock with `need`, a time since the start */
+    STEP_USES_START,   /* a handler uses a time as a duration; `text` names the line */
     STEP_NEEDS_EARLY,  /* a handler does something else if its clock shows `need` ns */
     STEP_DIVIDES_TIME, /* a handler divides a time since the start */
     STEP_ENDLESS,      /* the node sends messages to itself without end */

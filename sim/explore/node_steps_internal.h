@@ -147,6 +147,9 @@ node_view node_steps_look(node_steps *s);
 /* time_checks.c: returns what handlers in Lua have done with times since the last call. `is_on`: it
  * notes this for the next ones. */
 time_watch node_steps_watch_times(node_steps *s, bool is_on);
+/* The clocks of a search are not those of a run. Returns false, and sets the problem, if that
+ * matters for what a handler in Lua has done. */
+bool node_steps_check_start(node_steps *s, const time_watch *seen);
 /* Is the result `r` of a step right at any other time, too? If not, says why. */
 bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                             bool has_read_clock);

@@ -39,6 +39,10 @@ typedef enum omission {
     OMITS_AGES = 1 << 20,
     /* Others overtake a process that has released the lock of a file to get the other kind. */
     OMITS_CONVERSION = 1 << 21,
+    /* A handler in Lua compares a time with 0. In a run, a time can be 0, too. */
+    OMITS_START = 1 << 22,
+    /* It stores a time minus a duration. Early in a run, that is negative. */
+    OMITS_BACKDATED = 1 << 23,
 } omission;
 
 #endif

@@ -184,6 +184,7 @@ static void append_omissions(const exploration *x, GString *text)
         {OMITS_OLD_TERMS, "only the last 8 terms of each leader are compared"},
         {OMITS_LOST_GRANT, "a grant to a killed process does not count"},
         {OMITS_OFF_TICK, "clocks are read only at whole ticks"},
+        {OMITS_START, "no time that is compared with 0 is the very start of the run"},
         {OMITS_OVERLAP, "system calls do not overlap"},
         {OMITS_WEAK_SIGNAL,
          "unlike in POSIX, a process wakes only after a signal (unless `spurious` is set), and a "

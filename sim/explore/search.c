@@ -275,6 +275,9 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
         return;
     }
     successors_find(&x->steps, state);
+    if (b->end == SEARCH_COMPLETE && node_steps_refuse_accepts(x->steps.nodes)) {
+        b->end = SEARCH_PROBLEM;
+    }
     /* A waiting client must not depend on further requests, but a property() may. */
     can_end &= waiting != 0 || !x->steps.has_requests;
     if (x->options->processes && process_steps_error(x->options->processes)) {

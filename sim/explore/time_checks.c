@@ -181,8 +181,10 @@ time_watch node_steps_watch_times(node_steps *s, bool is_on)
     time_watch before = {0};
     if (s->times.watch) {
         before = *s->times.watch;
-        *s->times.watch =
-            (time_watch){.is_on = is_on, .tick = s->times.tick, .oldest = latest_old_time(s)};
+        *s->times.watch = (time_watch){.is_on = is_on,
+                                       .tick = s->times.tick,
+                                       .oldest = latest_old_time(s),
+                                       .ignores_timers = s->times.is_free};
     }
     return before;
 }
@@ -237,6 +239,19 @@ static void describe_difference(node_steps *s, const node_result *r, uint32_t ot
     }
 }
 
+/* A timer has no declaration: its duration depends on the clock. */
+static bool differs_in_timer(node_steps *s, const node_result *r, uint32_t other)
+{
+    bool differs = false;
+    for (uint32_t i = 0; i < steps_timers(s->world); i++) {
+        node_steps_load(s, r->node);
+        const int64_t left = steps_timer_left(s->world, s->client.id, i);
+        node_steps_load(s, other);
+        differs |= steps_timer_left(s->world, s->client.id, i) != left;
+    }
+    return differs;
+}
+
 /* All declared times and the clock are later by `by`: is the result the same, but later? */
 static bool moves_along(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                         int64_t by, uint32_t *then)
@@ -259,7 +274,8 @@ static bool has_declared_times(node_steps *s, uint32_t node, uint32_t input, con
             bool is_periodic =
                 world_failure(s->world) || moves_along(s, node, input, r, an_hour, &then);
             describe_difference(s, r, then);
-            s->problem = is_periodic ? STEP_NEEDS_START : STEP_HIDES_TIME;
+            s->problem =
+                is_periodic || differs_in_timer(s, r, then) ? STEP_NEEDS_START : STEP_HIDES_TIME;
             return false;
         }
     }
@@ -393,14 +409,17 @@ static bool knows_ages(node_steps *s, const time_watch *seen)
     return s->problem == STEP_FINE;
 }
 
-/* The clocks of a search are always later than a fixed time. */
-static bool has_no_fixed_time(node_steps *s, const time_watch *seen)
+bool node_steps_check_start(node_steps *s, const time_watch *seen)
 {
+    s->omissions |= (seen->meets_start ? OMITS_START : 0) | (seen->backdates ? OMITS_BACKDATED : 0);
     if (seen->fixed > 0) {
         s->need = seen->fixed;
         s->problem = STEP_NEEDS_FIXED;
+    } else if (seen->start_line > 0) {
+        g_snprintf(s->text, sizeof s->text, " (line %d)", seen->start_line);
+        s->problem = STEP_USES_START;
     }
-    return seen->fixed == 0;
+    return seen->fixed == 0 && seen->start_line == 0;
 }
 
 /* Can a comparison or a division change its result only at a whole tick? A difference as large as
@@ -424,7 +443,7 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
 {
     time_watch seen = node_steps_watch_times(s, false);
     const int64_t need = s->need;
-    if (!has_no_fixed_time(s, &seen)) {
+    if (!node_steps_check_start(s, &seen)) {
         return false;
     }
     if (s->problem == STEP_NEEDS_TICK) { /* a better reason is that no tick is right */
@@ -444,7 +463,7 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
             node_steps_omit(s, OMITS_OFF_TICK);
         }
         return has_declared_times(s, node, input, r, has_read_clock) &&
-               is_same_in_orders(s, node, input, r, &seen) && has_no_fixed_time(s, &seen) &&
+               is_same_in_orders(s, node, input, r, &seen) && node_steps_check_start(s, &seen) &&
                has_short_ticks(s, &seen) && knows_ages(s, &seen) &&
                has_long_memory(s, node, input, r, has_read_clock) &&
                (!can_see_start || ignores_start(s, node, input, r));

@@ -171,6 +171,7 @@ static int me_arm(lua_State *L)
     const location p = argument_of(L, "me:arm", 2);
     distribution after;
     take_distribution(L, 3, &p, DIMENSION_DURATION, true, &after);
+    time_use(L, 3, TIME_FOR_TIMER);
     effect *e = add(L, c, EFFECT_ARM);
     e->type = timer;
     e->after = after.kind == DISTRIBUTION_FIXED

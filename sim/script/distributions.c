@@ -52,6 +52,7 @@ static int64_t take_part(lua_State *L, int index, const location *p, dimension *
         wanted = is_ratio(L, index) ? DIMENSION_RATIO : DIMENSION_DURATION;
     }
     int64_t value = take_quantity(L, index, p, wanted, INT64_MIN, INT64_MAX);
+    time_use(L, index, TIME_FOR_TIMER);
     *d = value != 0 ? wanted : *d;
     return value;
 }

@@ -94,6 +94,53 @@ static time_terms terms_of(lua_State *L, int index, quantity q)
                                 : (time_terms){.constant = (double)q.value};
 }
 
+static void note_start(lua_State *L)
+{
+    time_watch *w = &script_of(L)->time_watch;
+    w->start_line = w->start_line > 0 ? w->start_line : line_of_caller(L);
+}
+
+/* `terms`: of a - b. */
+static void watch_comparison(lua_State *L, time_relation relation, int64_t a, int64_t b,
+                             time_terms terms)
+{
+    int64_t difference; /* a field can contain any value */
+    if (__builtin_sub_overflow(a, b, &difference) || difference == INT64_MIN) {
+        difference = a > b ? INT64_MAX : -INT64_MAX;
+    }
+    if (!time_watch_compare(&script_of(L)->time_watch, relation, difference, terms)) {
+        note_start(L);
+    }
+}
+
+static time_terms stored_terms(const time_watch *w, int64_t value)
+{
+    return steps_is_time(value) ? time_watch_read(w, value, true)
+                                : (time_terms){.constant = (double)value};
+}
+
+void time_compare_stored(lua_State *L, time_relation relation, int64_t a, int64_t b)
+{
+    const time_watch *w = &script_of(L)->time_watch;
+    if (w->is_on) {
+        watch_comparison(L, relation, a, b,
+                         time_terms_add(stored_terms(w, a), -1, stored_terms(w, b)));
+    }
+}
+
+void time_use(lua_State *L, int index, time_purpose purpose)
+{
+    if (is_watched(L, index) && handle_at(L, index, HANDLE_QUANTITY)) {
+        time_watch *w = &script_of(L)->time_watch;
+        const watched_handle *h = lua_touserdata(L, index);
+        const int64_t value = h->plain.quantity.value;
+        if (purpose == TIME_FOR_TIMER ? !time_watch_arm(w, value, h->terms)
+                                      : !time_watch_store(w, value, h->terms)) {
+            note_start(L);
+        }
+    }
+}
+
 /* ------------------------------------------------------------------------------- arithmetic */
 
 /* The operand as a quantity: a handle or a string with a unit; else an error. */
@@ -320,14 +367,9 @@ static int remainder_of(lua_State *L)
 static int compare(lua_State *L, time_relation relation)
 {
     quantity a, b;
-    time_watch *w = &script_of(L)->time_watch;
-    if (operands(L, &a, &b) == DIMENSION_DURATION && w->is_on) {
-        int64_t difference; /* a field can contain any value */
-        if (__builtin_sub_overflow(a.value, b.value, &difference) || difference == INT64_MIN) {
-            difference = a.value > b.value ? INT64_MAX : -INT64_MAX;
-        }
-        time_watch_compare(w, relation, difference,
-                           time_terms_add(terms_of(L, 1, a), -1, terms_of(L, 2, b)));
+    if (operands(L, &a, &b) == DIMENSION_DURATION && script_of(L)->time_watch.is_on) {
+        watch_comparison(L, relation, a.value, b.value,
+                         time_terms_add(terms_of(L, 1, a), -1, terms_of(L, 2, b)));
     }
     return (a.value > b.value) - (a.value < b.value);
 }

@@ -14,14 +14,21 @@ static bool is_zero(double factor)
 
 time_terms time_watch_read(const time_watch *w, int64_t time, bool is_stored)
 {
-    return (time_terms){.all = 1, .added = is_stored && time <= w->oldest};
+    const double age = (double)(STEPS_NOW - time);
+    return (time_terms){.all = 1,
+                        .added = is_stored && time <= w->oldest,
+                        .aged = age,
+                        .max_age = MAX(age, 0)};
 }
 
 time_terms time_terms_add(time_terms a, double factor, time_terms b)
 {
-    return (time_terms){a.constant + factor * b.constant, a.all + factor * b.all,
+    return (time_terms){a.constant + factor * b.constant,
+                        a.all + factor * b.all,
                         a.added + fabs(factor) * (factor > 0 ? b.added : b.subtracted),
-                        a.subtracted + fabs(factor) * (factor > 0 ? b.subtracted : b.added)};
+                        a.subtracted + fabs(factor) * (factor > 0 ? b.subtracted : b.added),
+                        a.aged + factor * b.aged,
+                        MAX(a.max_age, b.max_age)};
 }
 
 /* Does a comparison get another result if its difference grows, or shrinks, without a limit? */
@@ -33,22 +40,59 @@ static bool can_change(time_relation relation, int64_t difference, bool grows)
     return relation == TIME_EQUAL || grows == (relation == TIME_AT_MOST);
 }
 
-/* The difference is 0 at one time since the start. The clocks of a search are later than that, or
- * it is so late that it stands for "never". */
-static void compare_with_start(time_watch *w, time_terms terms)
+/* These terms depend on the start of the run. With the same ages, they are 0 if the oldest of their
+ * times is so long after the start. */
+static double time_of_zero(time_terms terms)
 {
-    const double time = -terms.constant / terms.all;
-    if (time >= 1 && time < (double)(STEPS_NOW / 4)) {
-        w->fixed = (int64_t)(time + 0.5);
-    }
+    return (terms.aged - terms.constant) / terms.all - terms.max_age;
 }
 
-void time_watch_compare(time_watch *w, time_relation relation, int64_t difference, time_terms terms)
+/* Can these terms get the other sign if old times are older, and the oldest one is the start? */
+static bool sign_needs_ages(time_terms terms)
+{
+    const double with = terms.all > 0 ? terms.added : terms.subtracted;
+    const double against = terms.all > 0 ? terms.subtracted : terms.added;
+    return against > 0 || (with > fabs(terms.all) && !is_zero(with - fabs(terms.all)));
+}
+
+bool time_watch_arm(const time_watch *w, int64_t value, time_terms terms)
+{
+    /* A timer for a time that is over in every run expires immediately. */
+    return w->ignores_timers || is_zero(terms.all) ||
+           (terms.all < 0 && value <= 0 && time_of_zero(terms) < 1 && !sign_needs_ages(terms));
+}
+
+bool time_watch_store(time_watch *w, int64_t value, time_terms terms)
+{
+    const bool is_time = is_zero(terms.all - 1);
+    w->backdates |= is_time && (double)(STEPS_NOW - value) >= terms.max_age + 1;
+    return is_time || is_zero(terms.all);
+}
+
+/* The difference has one sign early in a run, and can have the other one later. */
+static bool compare_with_start(time_watch *w, time_terms terms)
+{
+    const double fixed = -terms.constant / terms.all;
+    if (fabs(fixed) >= (double)(STEPS_NOW * 2)) { /* no clock reaches it: it stands for "never" */
+        return true;
+    }
+    if (fixed >= 1) {
+        w->fixed = (int64_t)(fixed + 0.5);
+        return true;
+    }
+    w->meets_start = true;
+    w->needs_age |= w->tick == 0 && sign_needs_ages(terms);
+    w->is_lost |= w->tick > 0 && sign_needs_ages(terms);
+    return time_of_zero(terms) < 1;
+}
+
+bool time_watch_compare(time_watch *w, time_relation relation, int64_t difference, time_terms terms)
 {
     const bool grows = terms.subtracted > 0, shrinks = terms.added > 0; /* with the ages */
     if (!is_zero(terms.all)) {
-        compare_with_start(w, terms);
-    } else if (w->tick == 0) {
+        return compare_with_start(w, terms);
+    }
+    if (w->tick == 0) {
         w->needs_age |= grows || shrinks;
     } else if (grows != shrinks) {
         w->needs_age |= can_change(relation, difference, grows);
@@ -59,6 +103,7 @@ void time_watch_compare(time_watch *w, time_relation relation, int64_t differenc
     } else if (difference % w->tick != 0) {
         w->uneven = w->uneven > 0 ? MIN(w->uneven, ABS(difference)) : ABS(difference);
     }
+    return true;
 }
 
 void time_watch_divide(time_watch *w, time_terms terms, int64_t divisor)

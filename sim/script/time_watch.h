@@ -12,23 +12,29 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* A duration as a constant plus multiples of times. The other members are sums of their factors. */
+/* A duration as a constant plus multiples of times. The next members are sums of their factors. */
 typedef struct time_terms {
     double constant;          /* ns */
     double all;               /* 1 for a time, 0 for a difference of times */
     double added, subtracted; /* the old times with a positive factor, and with a negative one */
+    double aged;              /* ns; the same sum of all factors, each times the age of its time */
+    double max_age;           /* ns; of these times. No run has an earlier clock */
 } time_terms;
 
 typedef struct time_watch {
     bool is_on;
-    int64_t tick;   /* ns; 0: the search has no times */
-    int64_t oldest; /* a stored time up to this one is old: it can be any earlier time, too */
+    int64_t tick;        /* ns; 0: the search has no times */
+    int64_t oldest;      /* a stored time up to this one is old: it can be any earlier time, too */
+    bool ignores_timers; /* they expire at any moment, whatever their durations are */
 
     /* What handlers have done since the search has set the members above: */
     int64_t uneven;    /* the smallest compared difference that is no multiple of `tick`; 0: none */
     int64_t divisor;   /* of an age, if it is no multiple of `tick`; 0: none */
     int64_t fixed;     /* a time since the start with which a time was compared; 0: none */
     bool divides_time; /* the result depends on the start of the run */
+    int start_line;    /* so does a timer, a field or a comparison in this line; 0: none */
+    bool meets_start;  /* a time was compared with the start of the run, or with an earlier time */
+    bool backdates;    /* a time was made earlier and stored: it can be before the start */
     bool needs_age;    /* a comparison has another result if an old time is older */
     uint32_t orders;   /* comparisons of one old time with another one */
     bool is_lost;      /* an age of old times was divided, or their distance was compared */
@@ -41,8 +47,15 @@ time_terms time_terms_add(time_terms a, double factor, time_terms b);
 
 typedef enum time_relation { TIME_EQUAL, TIME_LESS, TIME_AT_MOST } time_relation;
 
+/* The next three functions return false if the result depends on the start of the run. Then the
+ * caller sets `start_line`. */
+
+/* A handler arms a timer with this duration, or makes a distribution of it. */
+bool time_watch_arm(const time_watch *w, int64_t value, time_terms terms);
+/* A handler writes a duration to a field of its node, of a message or of an operation. */
+bool time_watch_store(time_watch *w, int64_t value, time_terms terms);
 /* A handler compares two durations. `difference` and `terms`: of the first minus the second one. */
-void time_watch_compare(time_watch *w, time_relation relation, int64_t difference,
+bool time_watch_compare(time_watch *w, time_relation relation, int64_t difference,
                         time_terms terms);
 /* A duration with these terms is an operand of /, // or % with two durations. */
 void time_watch_divide(time_watch *w, time_terms terms, int64_t divisor);

@@ -296,8 +296,12 @@ static int row_is_at_most(lua_State *L)
     bool holds = true;
     sandbox_charge(L, a->shape->count / 4);
     for (uint32_t i = 0; i < a->shape->count && holds; i++) {
-        holds = leaf_get(a->shape->parts, left, a->at * a->shape->count + i) <=
-                leaf_get(b->shape->parts, right, b->at * b->shape->count + i);
+        const int64_t first = leaf_get(a->shape->parts, left, a->at * a->shape->count + i);
+        const int64_t second = leaf_get(b->shape->parts, right, b->at * b->shape->count + i);
+        holds = first <= second;
+        if (a->shape->parts->kind == SHAPE_TIME) {
+            time_compare_stored(L, TIME_AT_MOST, first, second);
+        }
     }
     lua_pushboolean(L, holds);
     return 1;

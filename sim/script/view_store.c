@@ -53,6 +53,7 @@ int64_t leaf_take(lua_State *L, int index, const char *name, const shape *s, uin
     case SHAPE_TIME: {
         const reader me = {L, 0, line_of_caller(L), SOURCE_NOWHERE, "me"};
         const location p = {.table = &me, .name = name, .line = me.line};
+        time_use(L, index, TIME_FOR_FIELD);
         return take_quantity(L, index, &p, DIMENSION_DURATION, INT64_MIN, INT64_MAX);
     }
     case SHAPE_CHOICE:
