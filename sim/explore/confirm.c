@@ -117,7 +117,7 @@ static void add_election(const exploration *x, scenario *s)
 /* Takes from the scenario what the search has left out. `keeps_requests`: but no requests. */
 static void leave_out(const exploration *x, scenario *s, bool keeps_requests)
 {
-    links_leave_out(&s->world.network);
+    links_leave_out(&s->world);
     g_array_set_size(s->rules, 0);
     for (guint i = s->faults->len; i-- > 0;) {
         const fault *f = &g_array_index(s->faults, fault, i);

@@ -12,14 +12,24 @@ static uint32_t random_faults(void)
     return mask;
 }
 
-static bool loses_all(const link_quality *quality)
+/* The faults of the link that lose all its messages, from the first one on. */
+static uint32_t total_losses(const world_config *config, const link_quality *quality)
 {
-    return quality->loss == UINT64_MAX;
+    uint32_t mask = link_certain_faults(quality);
+    if (quality->burst.enter < UINT64_MAX) {
+        mask &= ~LINK_BIT(LINK_BURST);
+    }
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        if (config->stack[i].algorithm->assumes & DASIM_HANDLES_CORRUPTION) {
+            mask &= ~LINK_BIT(LINK_CORRUPT);
+        }
+    }
+    return mask;
 }
 
 /* The faults of the link that happen to some messages, but not to all. All fields begin with a
  * probability or a number. */
-static uint32_t faults_of(const link_quality *quality)
+static uint32_t faults_of(const world_config *config, const link_quality *quality)
 {
     uint32_t mask = 0;
     for (uint32_t i = 0; i < LINK_KEYS; i++) {
@@ -28,7 +38,7 @@ static uint32_t faults_of(const link_quality *quality)
             mask |= LINK_BIT(i);
         }
     }
-    return loses_all(quality) ? 0 : mask;
+    return mask & ~total_losses(config, quality);
 }
 
 static bool has_one_latency(const link_quality *quality)
@@ -47,32 +57,34 @@ link_view link_view_of(const world *w, GArray *rules)
         if (rule.from == rule.to) {
             continue;
         }
-        if (loses_all(quality)) {
+        if (total_losses(world_config_of(w), quality) != 0) {
             g_array_append_val(rules, rule);
+        } else {
+            view.left_out |= faults_of(world_config_of(w), quality);
         }
         links++;
         fifo += quality->fifo;
         view.keeps_order = view.keeps_order && has_one_latency(quality);
         view.has_instant |= !quality->use_matrix && bounds_of(&quality->delay).max == 0 &&
                             bounds_of(&quality->base).max == 0;
-        view.left_out |= faults_of(quality);
     }
     view.is_fifo = fifo == links;
     view.is_mixed = fifo > 0 && fifo < links;
     return view;
 }
 
-static void take_faults(link_quality *quality)
+static void take_faults(const world_config *config, link_quality *quality)
 {
     static const link_quality none = {0};
-    link_quality_merge(quality, faults_of(quality), &none);
+    link_quality_merge(quality, faults_of(config, quality), &none);
 }
 
-void links_leave_out(network_config *network)
+void links_leave_out(world_config *config)
 {
-    take_faults(&network->usual);
+    network_config *network = &config->network;
+    take_faults(config, &network->usual);
     for (uint32_t i = 0; i < network->rule_count; i++) {
-        take_faults(&((link_rule *)(uintptr_t)network->rules)[i].quality);
+        take_faults(config, &((link_rule *)(uintptr_t)network->rules)[i].quality);
     }
 }
 

@@ -23,7 +23,7 @@ typedef struct link_view {
 link_view link_view_of(const world *w, GArray *rules);
 
 /* Takes the faults of `left_out` from the links, for a run that the search contains. */
-void links_leave_out(network_config *network);
+void links_leave_out(world_config *config);
 
 /* "lost and duplicated messages": after the faults in the mask. */
 void links_append_faults(uint32_t mask, GString *text);
