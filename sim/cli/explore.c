@@ -23,7 +23,8 @@ static const option options[] = {
     {"bound", "FIELD=N", "leave out states in which a field of a node exceeds N; may be repeated"},
     {"entries", "N", "entries of each client (default: those of the scenario)"},
     {"for", "PARAMETER",
-     "find the value of this param() at which the scenario stops being safe: a duration or number"},
+     "find the value of this param() at which the scenario stops being safe: a duration or "
+     "integer"},
     {"in-flight", "N", "leave out states in which more than N messages are in flight on a link"},
     {"keep", NULL,
      "let each message arrive any number of times; implies --untimed without --timed"},

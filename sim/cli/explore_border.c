@@ -8,6 +8,7 @@
 #include "explore/confirm.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 typedef struct border_run {
     const exploration *options;
@@ -15,8 +16,9 @@ typedef struct border_run {
     catalogue *modules;
     const char *name; /* of the parameter */
     dimension dimension;
-    int64_t tick;  /* of the last search; 0: times do not matter */
-    GError *error; /* why the last value could not be explored */
+    bool has_fractions; /* it is a number that need not be whole */
+    int64_t tick;       /* of the last search; 0: times do not matter */
+    GError *error;      /* why the last value could not be explored */
     bool has_begun, is_written;
     bool has_unknown; /* a search was inconclusive */
     uint64_t states;  /* of the longest search */
@@ -177,13 +179,15 @@ static int64_t start_of(border_run *r, const scenario *s)
             number = q.value;
         } else {
             char *end;
+            r->has_fractions = strpbrk(p->fallback, ".eE") != NULL;
             number = g_ascii_strtoll(p->value, &end, 10);
             number = number <= INT32_MAX && (*end == '\0' || g_str_equal(end, ".0")) ? number : 0;
         }
         if (number <= 0) {
-            complain("--for %s: its value %s is neither a number above 0 nor a duration; set one "
-                     "with --set to begin with",
-                     r->name, p->value);
+            complain(
+                "--for %s: its value %s is neither a whole number above 0 nor a duration; set one "
+                "with --set to begin with",
+                r->name, p->value);
         }
         return MAX(number, 0);
     }
@@ -231,6 +235,7 @@ static void print_border(border_run *r, const border *found, bool is_found, bord
     char safe[32], violated[32];
     GString *text = g_string_new(r->assumption->str);
     g_string_append(text, text->len > 0 ? "\n\n" : "\n");
+    g_string_append(text, r->has_fractions ? "Only whole numbers were tried.\n" : "");
     if (is_found) {
         value_text(r, found->safe, safe);
         value_text(r, found->violated, violated);

@@ -42,6 +42,11 @@ time_bounds bounds_of(const distribution *d)
     default: /* any value */
         break;
     }
+    /* Such as normal("2ms", 0) or exponential(0): the first and the last draw have one value. */
+    if (d->kind != DISTRIBUTION_FIXED &&
+        distribution_sample(d, 0) == distribution_sample(d, UINT64_MAX)) {
+        b.min = b.max = distribution_sample(d, 0);
+    }
     return (time_bounds){limited(d, b.min), limited(d, b.max)};
 }
 

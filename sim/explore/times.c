@@ -114,8 +114,9 @@ static void add_params(times *t, const scenario *s)
 
 static bool is_zero(const distribution *d)
 {
-    return d->a == 0 &&
-           (d->kind == DISTRIBUTION_FIXED || (d->kind == DISTRIBUTION_UNIFORM && d->b == 0));
+    return d->kind == DISTRIBUTION_FIXED
+               ? d->a == 0
+               : distribution_sample(d, 0) == 0 && distribution_sample(d, UINT64_MAX) == 0;
 }
 
 /* A `base` without a limit is tried with a value that most timeouts do not reach. */
