@@ -48,6 +48,7 @@ typedef struct client_program {
     uint32_t again;   /* after the last action, it continues with this one, */
     uint32_t rounds;  /* and does so until it has come to the end this often; UINT32_MAX: always */
     bool has_entries; /* if it loses a resource, it begins the entry again; else it continues */
+    bool stops_early; /* it has a limit, but can think until the `duration` is over */
     bool reacts_to_loss;   /* then it does something else than `actions` */
     bool reads_token;      /* a fencing token changes its variables, or what it does */
     bool remembers_reads;  /* `reads` of its client lasts until the next request */

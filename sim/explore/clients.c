@@ -93,6 +93,12 @@ static void set_program(client_program *p, GArray *actions, uint32_t rounds)
     p->actions = (client_action *)(void *)g_array_free(actions, actions->len == 0);
 }
 
+/* `entries`: of --entries. Then the clients make all of them. */
+static bool can_think_to_the_end(const scenario *s, const distribution *think, uint32_t entries)
+{
+    return s->duration >= 0 && entries == 0 && bounds_of(think).max == INT64_MAX;
+}
+
 static GArray *new_actions(void)
 {
     return g_array_new(FALSE, FALSE, sizeof(client_action));
@@ -140,6 +146,7 @@ static const char *read_lock_clients(const scenario *s, const world *w, uint32_t
             set_program(&programs[i], entry_actions(w, c), rounds);
             programs[i].start = bounds_of(&c->start);
             programs[i].has_entries = true;
+            programs[i].stops_early = !is_endless && can_think_to_the_end(s, &c->think, entries);
             programs[i].returns = RETURN_TO_ENTRY;
         }
     }
@@ -206,6 +213,7 @@ static const char *read_memory_clients(const scenario *s, const world *w, uint32
                 }
             }
             set_program(&programs[i], actions, 1);
+            programs[i].stops_early = can_think_to_the_end(s, &c->think, accesses);
             programs[i].start = bounds_of(&c->start);
         }
     }

@@ -1,5 +1,6 @@
 #include "explore/confirm.h"
 
+#include "base/duration.h"
 #include "explore/clients.h"
 #include "explore/counterexample.h"
 #include "explore/judge.h"
@@ -7,6 +8,7 @@
 #include "explore/schedule.h"
 #include "run/run.h"
 #include "run/summary.h"
+#include "script/writer.h"
 #include "shrink/draft.h"
 #include "shrink/trial.h"
 
@@ -101,17 +103,25 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ch
 /* -------------------------------------------------------------------------------- random runs */
 
 /* In a search, the clients of all nodes call an election if there is no leader. */
-static void add_election(const exploration *x, scenario *s)
+static fault election_of(const exploration *x)
 {
     static const char no_argument[1];
-    const fault call = {.trigger = TRIGGER_AT,
-                        .times = 1,
-                        .action = {.kind = ACTION_REQUEST,
-                                   .who = {.kind = TARGET_ANY},
-                                   .request = {x->options.election, DASIM_ELECT, 0, no_argument}}};
-    if (x->options.elects && s->faults->len == 0) {
-        g_array_append_val(s->faults, call);
+    return (fault){.trigger = TRIGGER_AT,
+                   .times = 1,
+                   .action = {.kind = ACTION_REQUEST,
+                              .who = {.kind = TARGET_ANY},
+                              .request = {x->options.election, DASIM_ELECT, 0, no_argument}}};
+}
+
+/* Does a random run get this election? `keeps_requests`: see leave_out(). */
+static bool adds_election(const exploration *x, bool keeps_requests)
+{
+    bool has_requests = keeps_requests && x->leaves_out_requests;
+    for (guint i = 0; i < x->scenario->faults->len; i++) {
+        has_requests |=
+            client_programs_take(x->scenario, &g_array_index(x->scenario->faults, fault, i));
     }
+    return x->options.elects && !has_requests;
 }
 
 /* Takes from the scenario what the search has left out. `keeps_requests`: but no requests. */
@@ -126,7 +136,10 @@ static void leave_out(const exploration *x, scenario *s, bool keeps_requests)
             g_array_remove_index(s->faults, i);
         }
     }
-    add_election(x, s);
+    if (adds_election(x, keeps_requests)) {
+        const fault call = election_of(x);
+        g_array_append_val(s->faults, call);
+    }
 }
 
 /* With few --entries, no client can overtake often enough to violate bounded_bypass. The random
@@ -171,8 +184,15 @@ static const char *detail_of(const run_result *r, const char *violated)
 /* "`dasim run lock.lua --seed 4` violates mutual_exclusion" */
 static char *words_for(const exploration *x, uint64_t seed, const char *violated)
 {
-    bool is_changed = x->leaves_out_faults || x->links.left_out || x->options.elects;
-    GString *text = g_string_new(is_changed ? "without faults, `" : "`");
+    GString *text =
+        g_string_new(x->leaves_out_faults || x->links.left_out ? "without faults, " : "");
+    if (adds_election(x, false)) {
+        const fault call = election_of(x);
+        g_string_append(text, text->len > 0 ? "but with `faults = { " : "with `faults = { ");
+        write_fault(text, &call, &x->config);
+        g_string_append(text, " }`, ");
+    }
+    g_string_append_c(text, '`');
     summary_append_command(x->scenario, seed, false, text);
     if (violated == a_failure) {
         g_string_append(text, "` fails");
@@ -333,6 +353,65 @@ static bool can_lack_requests(exploration *x, catalogue *modules)
     return can;
 }
 
+/* When the step happens, in a search with times. */
+static int64_t time_of(const exploration *x, guint step)
+{
+    return step_at(x, step)->at * x->options.times.tick;
+}
+
+/* No run of the scenario goes on after this time. INT64_MAX: that is not known. */
+static int64_t end_of_runs(const exploration *x)
+{
+    const scenario *s = x->scenario;
+    bool can_settle = s->workload.make || s->process_count > 0 || s->faults->len > 0 ||
+                      x->options.election < STACK_MAX;
+    for (guint i = 0; i < x->expected->len; i++) {
+        const property *p = x->expected->pdata[i];
+        can_settle |= p->liveness || scenario_owns(p);
+    }
+    return s->has_settle ? duration_after(s->duration, s->settle)
+           : can_settle  ? INT64_MAX
+                         : s->duration;
+}
+
+/* Says why the run that was found is too long for the scenario; NULL: it is not. */
+static char *words_if_late(const exploration *x)
+{
+    const int64_t duration = x->scenario->duration;
+    for (guint i = 0; duration >= 0 && x->entries == 0 && i < x->result.repeats; i++) {
+        const search_step *s = step_at(x, i);
+        const uint32_t index = s->is_message ? UINT32_MAX : input_action(s->input);
+        const bool requests = index != UINT32_MAX && x->scenario->workload.make &&
+                              !x->clients[s->node].actions[index].releases;
+        const int64_t end = requests ? duration : end_of_runs(x);
+        if (time_of(x, i) > end) {
+            return g_strdup_printf("this run has a %s at %s, but %s at %s; try a longer `duration`",
+                                   requests ? "request" : "step",
+                                   duration_format(time_of(x, i)).text,
+                                   requests ? "the clients stop" : "the runs of the scenario end",
+                                   duration_format(end).text);
+        }
+    }
+    return NULL;
+}
+
+/* A search goes on after `duration`. A violation that needs this counts only if a run of the
+ * scenario has it, too. Otherwise this sets the doubt. */
+static bool is_too_late(exploration *x, catalogue *modules)
+{
+    const char *violated = explore_violated(x);
+    char *late = words_if_late(x);
+    char *words =
+        late ? violating_run(x, modules, violated ? violated : a_failure, false, NULL) : NULL;
+    const bool is = late && !words;
+    if (is) {
+        doubt(x, late);
+    }
+    g_free(words);
+    g_free(late);
+    return is;
+}
+
 static const char *why_not_repeated(const exploration *x)
 {
     return is_interrupted(x) ? "dasim was interrupted while it tried to repeat this run"
@@ -400,7 +479,7 @@ char *explore_confirm(exploration *x, catalogue *modules)
         return NULL;
     }
     if (x->result.steps) {
-        return repeat_violation(x, modules);
+        return is_too_late(x, modules) ? NULL : repeat_violation(x, modules);
     }
     if (x->result.end == SEARCH_COMPLETE) {
         look_for_gaps(x, modules);

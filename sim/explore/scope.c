@@ -166,6 +166,24 @@ static bool has_tied_requests(const exploration *x)
     return has;
 }
 
+/* A search does not know the time since the start, so it does not know when `duration` is over. */
+static void append_duration(const exploration *x, GString *text)
+{
+    bool has_limit = x->scenario->process_count > 0, stops_early = false;
+    for (uint32_t i = 0; i < x->config.nodes; i++) {
+        const client_program *p = &x->clients[i];
+        has_limit |= p->count > 0 && p->rounds != UINT32_MAX && !client_acts_apart(p);
+        stops_early |= p->stops_early;
+    }
+    if (x->scenario->duration >= 0) {
+        g_string_append(text, stops_early ? "; clients can stop early, at `duration`"
+                              : has_limit ? "; clients do not stop at `duration`"
+                                          : "");
+        g_string_append(text,
+                        x->options.cases > 0 ? "; cases also count after the end of a run" : "");
+    }
+}
+
 /* They limit what "all runs" means, so they do not matter after a violation. */
 static void append_omissions(const exploration *x, GString *text)
 {
@@ -245,6 +263,7 @@ void explore_append_bounds(const exploration *x, GString *text)
     if (has_tied_requests(x)) {
         g_string_append(text, "; requests of a node at the same time keep their order");
     }
+    append_duration(x, text);
     append_omissions(x, text);
     if (x->result.is_partial) {
         g_string_append(text, "; random numbers with more than 256 values are always 0");

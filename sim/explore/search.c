@@ -189,7 +189,7 @@ static bool needs_duration(const search *x, const GArray *cycle)
     for (guint i = 0; i < cycle->len; i++) {
         const origin *o = &g_array_index(cycle, origin, i);
         const uint32_t index = input_action(o->input);
-        needs |= index != UINT32_MAX && !origin_can_stop(o) &&
+        needs |= index != UINT32_MAX && !origin_can_stop(o, x->options->clients) &&
                  client_is_endless_request(&x->options->clients[o->node], index);
     }
     return needs;
@@ -433,7 +433,7 @@ static void judge_endless_runs(search *x, search_result *result, GArray *cycle)
 {
     found_states *f = &x->found;
     if (f->starvation == NULL && found_states_can_keep_steps(f)) {
-        f->starvation = starvation_new();
+        f->starvation = starvation_new(x->options->clients);
         x->judges_endless = true;
         explore_all(x);
     }
@@ -512,7 +512,7 @@ static void prepare(search *x, uint32_t component)
     x->found.memory_max = o->memory ? o->memory : UINT64_MAX;
     x->relay = step_relay_new(&x->found, o->jobs > 1);
     if (o->times.tick > 0) { /* some run nearly always returns to an earlier state */
-        x->found.starvation = starvation_new();
+        x->found.starvation = starvation_new(o->clients);
         x->judges_endless = true;
     }
     g_array_set_size(x->cases, o->cases);

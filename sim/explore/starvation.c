@@ -8,6 +8,7 @@
 enum { ACTION_TIME = ACTION_OPTIONAL + 1, ACTION_FIRST };
 
 struct starvation {
+    const client_program *clients;
     GArray *first;   /* uint64_t, by state: see state_graph */
     GArray *waiting; /* uint16_t, by state */
     GArray *edges;   /* graph_edge */
@@ -16,10 +17,11 @@ struct starvation {
     map numbers;     /* step -> its index in `steps` + 1 */
 };
 
-starvation *starvation_new(void)
+starvation *starvation_new(const client_program *clients)
 {
     starvation *s = g_new0(starvation, 1);
-    *s = (starvation){.first = g_array_new(FALSE, FALSE, sizeof(uint64_t)),
+    *s = (starvation){.clients = clients,
+                      .first = g_array_new(FALSE, FALSE, sizeof(uint64_t)),
                       .waiting = g_array_new(FALSE, FALSE, sizeof(uint16_t)),
                       .edges = g_array_new(FALSE, FALSE, sizeof(graph_edge)),
                       .taken = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
@@ -79,7 +81,7 @@ void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool i
 {
     if (g_array_index(s->waiting, uint16_t, s->waiting->len - 1) != 0) {
         uint32_t number = number_step(s, step);
-        bool is_optional = step->is_optional && !origin_can_stop(step);
+        bool is_optional = step->is_optional && !origin_can_stop(step, s->clients);
         graph_edge e = {to, is_optional                  ? ACTION_OPTIONAL
                             : is_alone                   ? ACTION_ALONE
                             : input_is_time(step->input) ? ACTION_TIME
@@ -91,8 +93,9 @@ void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool i
 
 static bool is_request(const starvation *s, guint edge)
 {
-    return origin_can_stop(
-        &g_array_index(s->steps, origin, g_array_index(s->taken, uint32_t, edge)));
+    return origin_can_stop(&g_array_index(s->steps, origin,
+                                          g_array_index(s->taken, uint32_t, edge)),
+                           s->clients);
 }
 
 static bool remove_requests(starvation *s)

@@ -9,7 +9,7 @@
 
 typedef struct starvation starvation;
 
-starvation *starvation_new(void);
+starvation *starvation_new(const client_program *clients);
 void starvation_free(starvation *s);
 
 /* Must be called before so many states and steps are noted. */

@@ -23,10 +23,12 @@ typedef struct origin {
     uint16_t is_optional : 1; /* a run can end, or go on for ever, without this step */
 } origin;
 
-/* Is it a request of a client without a limit of entries? All such requests stop together. */
-static inline bool origin_can_stop(const origin *o)
+/* Is it a request of a client without a limit of entries? All such requests stop together, at a
+ * late time. A client that `stops_early` can stop at any time: its request is optional, as a fault is. */
+static inline bool origin_can_stop(const origin *o, const client_program *clients)
 {
-    return o->is_optional && o->fate == FATE_ARRIVES && input_action(o->input) != UINT32_MAX;
+    return o->is_optional && o->fate == FATE_ARRIVES && input_action(o->input) != UINT32_MAX &&
+           !clients[o->node].stops_early;
 }
 
 /* What the search knows. */

@@ -19,18 +19,20 @@ static bool is_beyond(const successors *s)
     return beyond;
 }
 
-/* Is it a request that a client without a limit of entries can delay until the end of the run? */
-static bool is_endless_request(const successors *s, uint32_t action)
+/* Is it a request that its client can delay until the end of the run? */
+static bool is_optional_request(const successors *s, uint32_t action)
 {
     const client_program *p = &s->options->clients[s->node];
-    return client_is_endless_request(p, action) && p->actions[action].wait.max == INTERVAL_ENDLESS;
+    const client_action *a = &p->actions[action];
+    return (client_is_endless_request(p, action) || (p->stops_early && !a->releases)) &&
+           a->wait.max == INTERVAL_ENDLESS;
 }
 
 static bool is_optional(const successors *s, uint32_t input, fate f)
 {
     return f != FATE_ARRIVES || input == INPUT_CRASH || input == INPUT_PAUSE ||
            (input == INPUT_RESTART && s->can_stay_down) ||
-           (input_action(input) != UINT32_MAX && is_endless_request(s, input_action(input)));
+           (input_action(input) != UINT32_MAX && is_optional_request(s, input_action(input)));
 }
 
 static origin origin_of(const successors *s, uint32_t input, fate f, uint32_t choice)
@@ -61,7 +63,7 @@ static void finish_step(successors *s, uint32_t input, fate f, uint32_t choice)
         step_block_add(s->block, o, &s->row, is_left_out);
     }
     s->events += !o.is_optional;
-    s->has_requests |= origin_can_stop(&o);
+    s->has_requests |= origin_can_stop(&o, s->options->clients);
     row_undo(&s->row);
 }
 
