@@ -24,7 +24,7 @@ typedef struct origin {
 } origin;
 
 /* Is it a request of a client without a limit of entries? All such requests stop together, at a
- * late time. A client that `stops_early` can stop at any time: its request is optional, as a fault is. */
+ * late time. A client that `stops_early` can stop at any time, so its requests are like faults. */
 static inline bool origin_can_stop(const origin *o, const client_program *clients)
 {
     return o->is_optional && o->fate == FATE_ARRIVES && input_action(o->input) != UINT32_MAX &&
