@@ -412,6 +412,9 @@ static bool knows_ages(node_steps *s, const time_watch *seen)
 bool node_steps_check_start(node_steps *s, const time_watch *seen)
 {
     s->omissions |= (seen->meets_start ? OMITS_START : 0) | (seen->backdates ? OMITS_BACKDATED : 0);
+    if (seen->divides_time) { /* the caller refuses that, which is the better reason */
+        return true;
+    }
     if (seen->fixed > 0) {
         s->need = seen->fixed;
         s->problem = STEP_NEEDS_FIXED;
