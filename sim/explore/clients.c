@@ -42,6 +42,11 @@ time_bounds bounds_of(const distribution *d)
     default: /* any value */
         break;
     }
+    /* Such as normal("2ms", 0) or exponential(0): the first and the last draw have one value. */
+    if (d->kind != DISTRIBUTION_FIXED &&
+        distribution_sample(d, 0) == distribution_sample(d, UINT64_MAX)) {
+        b.min = b.max = distribution_sample(d, 0);
+    }
     return (time_bounds){limited(d, b.min), limited(d, b.max)};
 }
 
@@ -86,6 +91,12 @@ static void set_program(client_program *p, GArray *actions, uint32_t rounds)
 {
     *p = (client_program){.count = actions->len, .rounds = rounds};
     p->actions = (client_action *)(void *)g_array_free(actions, actions->len == 0);
+}
+
+/* `entries`: of --entries. Then the clients make all of them. */
+static bool can_think_to_the_end(const scenario *s, const distribution *think, uint32_t entries)
+{
+    return s->duration >= 0 && entries == 0 && bounds_of(think).max == INT64_MAX;
 }
 
 static GArray *new_actions(void)
@@ -135,6 +146,7 @@ static const char *read_lock_clients(const scenario *s, const world *w, uint32_t
             set_program(&programs[i], entry_actions(w, c), rounds);
             programs[i].start = bounds_of(&c->start);
             programs[i].has_entries = true;
+            programs[i].stops_early = !is_endless && can_think_to_the_end(s, &c->think, entries);
             programs[i].returns = RETURN_TO_ENTRY;
         }
     }
@@ -201,6 +213,7 @@ static const char *read_memory_clients(const scenario *s, const world *w, uint32
                 }
             }
             set_program(&programs[i], actions, 1);
+            programs[i].stops_early = can_think_to_the_end(s, &c->think, accesses);
             programs[i].start = bounds_of(&c->start);
         }
     }
