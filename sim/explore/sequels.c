@@ -5,9 +5,10 @@
 
 enum { RUNS = 4, STEPS_MAX = 256 };
 
-static bool is_usual(const found_step *step)
+static bool is_usual(const successors *s, const found_step *step)
 {
-    return step->fingerprint != 0 && (!step->origin.is_optional || origin_can_stop(&step->origin));
+    return step->fingerprint != 0 &&
+           (!step->origin.is_optional || origin_can_stop(&step->origin, s->options->clients));
 }
 
 /* Changes the row by one of the steps of the block, which `key` selects. False: there is none. */
@@ -16,7 +17,7 @@ static bool take_step(successors *s, uint32_t key)
     const step_block *b = s->block;
     uint32_t row[ROW_MAX], chosen = 0, count = 0;
     for (uint32_t i = 0; i < b->step_count; i++) {
-        if (is_usual(&b->steps[i]) && (row_part(i, key) >> 32) % ++count == 0) {
+        if (is_usual(s, &b->steps[i]) && (row_part(i, key) >> 32) % ++count == 0) {
             chosen = i;
         }
     }
