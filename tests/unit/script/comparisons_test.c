@@ -262,9 +262,11 @@ Test (comparisons, a_field_of_an_operation_or_of_a_node_that_is_up_is_never_nil)
 #define EACH(body) "for _, node in pairs(run.nodes) do " body " end"
     check("", EACH("if node.up and node.who == nil then return 'no' end"), "never nil");
     check("", EACH("if node.up then if not node.n then return 'no' end end"), "counts as true");
-    check("", "for _, e in ipairs(run.DONE) do if e.value == nil then return 'no' end end",
-          "never nil");
+    check("", "for _, e in ipairs(run.DONE) do if not e.value then return 'no' end end",
+          "counts as true");
     static const char *const bodies[] = {
+        "local e = run.DONE[1] if e == nil or e.value == nil then return 'no' end",
+        EACH("if node.up and node.n == nil then return 'no' end"),
         EACH("if node.up or node.who == nil then return 'no' end"),
         EACH("if not node.up and node.who == nil then return 'no' end"),
         EACH("if node.up then print(1) elseif node.who == nil then return 'no' end"),
