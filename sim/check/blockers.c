@@ -94,6 +94,7 @@ static void add_blockers(const descriptors *d, const caller *c, int32_t descript
         bool has_owner = !for_condition && end->kind != DASIM_ATTACH_SEMAPHORE;
         scope = has_owner ? BLOCKED_BY_OWNERS : BLOCKED_BY_NODE;
         out->has_object = true;
+        out->released = use_of(c, end->object).last_release;
         out->condition = for_condition ? g_strdup(c->text) : NULL;
         if (has_owner) {
             add_owners(d, c, end, out);
@@ -170,6 +171,7 @@ char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint
             const open_end *end = end_at(c, target->descriptor);
             *out = (blocked_call){.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
             out->failures = c->failures;
+            out->released = use_of(c, end->object).last_release;
             if (is_real_lock(c, end)) {
                 add_owners(d, c, end, out);
             } else {

@@ -40,6 +40,7 @@ typedef struct blocked_call {
     bool reads_socket;   /* it waits for data from one peer, perhaps for an answer */
     GArray *streams;     /* open_end: it waits only for these connections; NULL: for more */
     bool needs_room;     /* see dasim_needs_room() */
+    uint64_t released;   /* a record: the process has last released this lock; 0: never */
     uint64_t failures;   /* blockers_of_try(): attempts in a row */
     bool can_be_request; /* blockers_of_try(): it polls a semaphore, or only reads a word */
     moment_of_run since; /* it began to wait, or the last process that could have helped left */

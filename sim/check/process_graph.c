@@ -298,36 +298,61 @@ bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_cert
 }
 
 /* Workers can take turns: each takes a lock, waits for a request, and releases the lock. But this
- * one has made the call in which the holder waits after its own last release. */
+ * one has made the call by which the holder looks for requests after its own last release. */
 static bool has_request_without_lock(const process_graph *g, const process *p,
-                                     const process *holder)
+                                     const blocked_call *lock, const process *holder)
 {
-    if (!p->blocked.has_object || holder->body.awaits != AWAITS_ANSWER) {
+    bool has = false;
+    for (uint32_t component = 0; component < STACK_MAX && !has; component++) {
+        const caller *idle = find_caller(g->descriptors, p->node, component, holder->body.index);
+        const caller *own = find_caller(g->descriptors, p->node, component, p->body.index);
+        if (idle && own) {
+            bool listens = idle->op == DASIM_INPUT || idle->op == DASIM_ACCEPT ||
+                           idle->listened_at > g->reported_at / 2;
+            bool accepts = idle->last_accept > idle->last_input;
+            has = listens && (accepts ? own->last_accept : own->last_input) > lock->released;
+        }
+    }
+    return has;
+}
+
+/* The same for a server that has tried a lock while the holder has waited for half of the run. */
+static bool polls_idle_holder(const process_graph *g, const process *p)
+{
+    blocked_call attempt;
+    char *call = blockers_of_try(g->descriptors, p->node, p->body.index, 0, &attempt);
+    if (call == NULL) {
         return false;
     }
-    const descriptors *d = g->descriptors;
-    const caller *idle = find_caller(d, holder->node, holder->body.object, holder->body.index);
-    const caller *same = find_caller(d, p->node, holder->body.object, p->body.index);
-    const caller *waiting = find_caller(d, p->node, p->body.object, p->body.index);
-    const open_end *lock = waiting ? end_at(waiting, waiting->call.descriptor) : NULL;
-    if (idle == NULL || same == NULL || lock == NULL) {
-        return false;
-    }
-    uint64_t request = idle->op == DASIM_INPUT    ? same->last_input
-                       : idle->op == DASIM_ACCEPT ? same->last_accept
-                                                  : 0;
-    return request > use_of(waiting, lock->object).last_post;
+    const process *holder =
+        attempt.processes->len == 0
+            ? NULL
+            : find(g->processes, &g->by_index,
+                   key_of(p->node, g_array_index(attempt.processes, uint32_t, 0)));
+    bool polls = holder && holder->step == PROCESS_WAITS && !attempt.can_be_request &&
+                 holder->body.since <= g->reported_at / 2 &&
+                 has_request_without_lock(g, p, &attempt, holder);
+    blocked_call_clear(&attempt);
+    g_free(call);
+    return polls;
 }
 
 bool waits_for_idle_holder(const process_graph *g, const process *p)
 {
-    if (p->continues) {
-        return false;
+    if (p->failures > 1 && polls_idle_holder(g, p)) {
+        return true;
     }
     const process *holder = holder_for(g, p);
-    return holder ? (holder->blocked.has_object && holder->blocked.scope == BLOCKED_BY_NODE) ||
-                        holder->blocked.reads_socket || has_request_without_lock(g, p, holder)
-                  : p->blocked.is_taken;
+    if (holder == NULL) {
+        return !p->continues && p->blocked.is_taken;
+    }
+    bool has_request = p->blocked.has_object && has_request_without_lock(g, p, &p->blocked, holder);
+    if (p->continues) { /* the holder can wait for requests with a timeout */
+        return has_request && holder->body.serves && p->body.serves && p->step == PROCESS_WAITS &&
+               p->body.since <= g->reported_at / 2;
+    }
+    return has_request || holder->blocked.reads_socket ||
+           (holder->blocked.has_object && holder->blocked.scope == BLOCKED_BY_NODE);
 }
 
 /* A request can end a loop that looks for one. */
@@ -362,7 +387,9 @@ bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat)
     }
     process *blocker = holder_for(g, p);
     if (blocker || !p->blocked.needs_room) {
-        return blocker && only_repeats(g, blocker);
+        return blocker &&
+               (only_repeats(g, blocker) || (blocker->body.cycles && p->blocked.has_object &&
+                                             has_request_without_lock(g, p, &p->blocked, blocker)));
     }
     bool all = p->blocked.scope == BLOCKED_BY_ENDS;
     for (guint i = 0; all && nth_blocker(g, p, i, &blocker); i++) {

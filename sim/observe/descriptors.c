@@ -161,7 +161,7 @@ static improvised_lock *find_improvised(const descriptors *d, uint64_t object, u
 }
 
 /* `answer`: NULL for the request. */
-static void follow_improvised(descriptors *d, const caller *c, const open_end *end,
+static void follow_improvised(descriptors *d, caller *c, const open_end *end,
                               const dasim_call *answer)
 {
     if (end == NULL || end->kind > DASIM_ATTACH_SEMAPHORE ||
@@ -176,6 +176,9 @@ static void follow_improvised(descriptors *d, const caller *c, const open_end *e
     const improvised_lock after = {c->node,
                                    improvised_lock_after(before, is_other, c->op, answer),
                                    {.owner = c}};
+    if (after.state != before && improvised_lock_holder(before) >= 0 && !is_other) {
+        ((object_use *)map_at(&c->uses, end->object))->last_release = c->since.record;
+    }
     if (after.state != before && known) {
         *known = after;
     } else if (after.state != before) {
@@ -490,7 +493,7 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
         if (end) {
             object_use *use = map_at(&c->uses, end->object);
             use->posts++;
-            use->last_post = r->number;
+            use->last_release = r->number;
         }
         if (end && c->call.size == 0) {
             unlock(d, end->object, end->kind == DASIM_ATTACH_MUTEX ? 0 : end->opened);

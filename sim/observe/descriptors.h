@@ -61,7 +61,7 @@ typedef struct open_end {
 /* What one process has done with a semaphore or a monitor. To signal or to leave is to post. */
 typedef struct object_use {
     uint64_t posts, takes; /* takes: of a semaphore; of a named pipe, how often it has opened it */
-    uint64_t last_post;    /* the record of its answer; to unlock is to post, too. 0: none */
+    uint64_t last_release; /* the record of a post, an unlock, or the end of a spin lock; 0: none */
 } object_use;
 
 typedef struct call_target {

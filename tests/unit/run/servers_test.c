@@ -685,6 +685,30 @@ Test (servers, that_have_a_request_do_not_wait_for_the_lock_of_an_idle_server) {
     expect_verdict("", IN_TURN IN_TURN THREE_REQUESTS, VERDICT_HOLDS, "serving");
 }
 
+Test (servers, that_have_a_request_do_not_poll_the_lock_of_an_idle_server) {
+#define TRIES "while not p:try_lock(m)" PAUSES
+#define TAKES_WORD                                                                                 \
+    "local w = p:attach('w', 'rw', { atomic = true }) while p:test_and_set(w, 0) == 1" PAUSES
+#define LEAKS(takes, receives)                                                                     \
+    SERVES_ON(0, "local m = p:mutex('m') " takes " p:sleep('9ms') " receives)
+#define ONE_REQUEST ON(1, "p:send(0, 'x')")
+    static const char *const lists[] = {
+        LEAKS("p:lock(m)", "p:receive()") WORKER("p:receive() " TRIES) ONE_REQUEST,
+        LEAKS(TAKES_WORD, "p:receive()") SERVES_ON(0, "p:receive() " TAKES_WORD) ONE_REQUEST,
+        LEAKS("p:lock(m)", "while true do p:receive({ timeout = '10ms' }) end")
+            WORKER("p:receive() p:lock(m)") ONE_REQUEST,
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict(SHORT, lists[i], VERDICT_INCONCLUSIVE, "");
+    }
+#define TRIES_IN_TURN WORKER(TRIES " p:receive() p:unlock(m)")
+#define SPINS_IN_TURN                                                                              \
+    SERVES_ON(0, "local v = p:attach('w', 'rw', { atomic = true }) while true do "                 \
+                 "while p:test_and_set(v, 0) == 1" PAUSES " p:receive() p:write(v, 0, 0) end")
+    expect_verdict(SHORT, TRIES_IN_TURN TRIES_IN_TURN THREE_REQUESTS, VERDICT_HOLDS, "serving");
+    expect_verdict(SHORT, SPINS_IN_TURN SPINS_IN_TURN THREE_REQUESTS, VERDICT_HOLDS, "serving");
+}
+
 Test (servers, that_sleep_between_their_timeouts_are_serving) {
     expect_verdict("preempt = false,",
                    SERVES_ON(0, "local m = p:monitor('m') while true do p:broadcast(m, 'c') "
