@@ -145,8 +145,11 @@ void lasting_faults_judge_waiting(const waiting_requests *waiting, const world *
     uint32_t node = (uint32_t)oldest.node;
     bool is_paused = world_is_paused(w, node);
     GString *reason = g_string_new(NULL);
-    g_string_printf(reason, "node %" PRIu32 " is still %s, and a request has waited there since %s",
-                    node, is_paused ? "paused" : "busy", duration_format(oldest.since).text);
+    g_string_printf(reason,
+                    is_paused ? "node %" PRIu32
+                                " is still paused, and a request has waited there since %s"
+                              : "a request has waited at node %" PRIu32 " since %s",
+                    node, duration_format(oldest.since).text);
     if (is_paused) {
         lasting_faults_note(end.notes, LASTING_PAUSE, node);
     }
