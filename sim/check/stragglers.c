@@ -172,7 +172,7 @@ finding stragglers_without_read(const stragglers *s, const world *w, run_end end
                                 const char *reason)
 {
     GString *text = g_string_new(reason);
-    if (end.is_short) {
+    if (end.is_short || !end.settled) {
         append_straggler(s, w, NOBODY, (moment_of_run){UINT64_MAX, world_now(w)},
                          "is not delivered yet", text);
     }

@@ -24,9 +24,12 @@ typedef struct client {
 
 /* The state of the driver contains no pointers. */
 typedef struct clients_state {
-    load_counts counts;    /* first */
-    int64_t last_delivery; /* see time_to_last_read() */
-    client clients[];      /* by node */
+    load_counts counts;   /* first */
+    uint64_t last_record; /* last reads wait for the messages up to it; 0: all are delivered */
+    int64_t ended_at;     /* the time of this record */
+    int64_t reads_at;     /* last reads are postponed until then */
+    int64_t deadline;     /* see request_clients_set_deadline(); 0: none */
+    client clients[];     /* by node */
 } clients_state;
 
 typedef struct request_clients {
@@ -205,24 +208,38 @@ static void think(request_clients *self, world *w, uint32_t node, int64_t after)
     load_wake(&self->load, w, node, after, c->turns);
 }
 
-/* `final_read`; it counts from the delivery of a message that would still be pending then. An
- * estimate of all stages for each client would cost much more than the run. So the clients share
- * one until its time has passed; of newer messages, only the present stage counts. */
-static int64_t time_to_last_read(request_clients *self, world *w)
+/* At least 1 ns, because the last instant of the work is measured. */
+static int64_t time_to_last_read(const request_clients *self)
 {
+    return MAX(self->config.final_read, 1);
+}
+
+/* While a message of the other requests is pending, `final_read` counts again from the end of its
+ * present link or queue. The waits grow, so that a long queue needs few of them. They shrink before
+ * the deadline: a read misses it only if a message does. */
+static bool postpones_last_read(request_clients *self, world *w)
+{
+    enum { GROWTH = 8 };
     clients_state *s = state_of(self, w);
-    if (s->last_delivery <= world_now(w)) {
-        s->last_delivery = world_last_delivery(w, world_records(w));
+    int64_t now = world_now(w);
+    if (s->reads_at <= now && s->last_record > 0) {
+        int64_t until = world_deliveries(w, s->last_record).until;
+        if (until < 0) {
+            s->last_record = 0;
+            return false;
+        }
+        int64_t wait = MAX(time_to_last_read(self), (now - s->ended_at) / GROWTH);
+        wait = until < s->deadline ? MIN(wait, (s->deadline - until + 1) / 2) : wait;
+        s->reads_at = duration_after(until, wait);
     }
-    int64_t arrival = MAX(s->last_delivery, world_look_ahead(w).last_message) - world_now(w);
-    int64_t usual = MAX(self->config.final_read, 1); /* the last instant of the work is measured */
-    return arrival > 0 && arrival >= usual ? duration_after(arrival, usual) : usual;
+    return s->reads_at > now;
 }
 
 /* After the end of the other requests. */
-static void prepare_last_read(request_clients *self, world *w, uint32_t node, int64_t after)
+static void prepare_last_read(request_clients *self, world *w, uint32_t node)
 {
-    client *c = &state_of(self, w)->clients[node];
+    clients_state *s = state_of(self, w);
+    client *c = &s->clients[node];
     if (self->service.read == 0) {
         rest(self, w, node);
         return;
@@ -231,7 +248,9 @@ static void prepare_last_read(request_clients *self, world *w, uint32_t node, in
     c->phase = PHASE_THINKING;
     c->is_last = true;
     request_rewind(&c->memory);
-    load_wake(&self->load, w, node, after, c->turns);
+    s->last_record = world_records(w);
+    s->ended_at = world_now(w);
+    load_wake(&self->load, w, node, time_to_last_read(self), c->turns);
 }
 
 static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
@@ -240,6 +259,10 @@ static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
     clients_state *s = state_of(self, w);
     client *c = &s->clients[node];
     if (data != c->turns || c->phase != PHASE_THINKING) {
+        return;
+    }
+    if (c->is_last && postpones_last_read(self, w)) {
+        load_wake(&self->load, w, node, s->reads_at - world_now(w), c->turns);
         return;
     }
     const next_request r =
@@ -274,7 +297,7 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     } else if (c->is_last) {
         rest(self, w, node);
     } else if (s->counts.draining) {
-        prepare_last_read(self, w, node, time_to_last_read(self, w));
+        prepare_last_read(self, w, node);
     } else if (has_finished(self, c)) {
         c->phase = PHASE_RESTING;
     } else {
@@ -295,7 +318,7 @@ static void on_boot(void *context, world *w, uint32_t node, bool recovering)
     s->counts.busy++;
     s->counts.unfinished += !has_finished(self, c);
     if (s->counts.draining) {
-        prepare_last_read(self, w, node, time_to_last_read(self, w));
+        prepare_last_read(self, w, node);
     } else if (!has_finished(self, c)) {
         think(self, w, node,
               recovering ? 0 : load_draw(w, &self->config.start, PURPOSE_START, node, 0));
@@ -325,11 +348,10 @@ static void drain(client_load *load, world *w)
 {
     request_clients *self = (request_clients *)load;
     clients_state *s = state_of(self, w);
-    int64_t after = time_to_last_read(self, w);
     s->counts.draining = true;
     for (uint32_t node = 0; node < world_nodes(w); node++) {
         if (s->clients[node].phase == PHASE_THINKING || s->clients[node].phase == PHASE_RESTING) {
-            prepare_last_read(self, w, node, after);
+            prepare_last_read(self, w, node);
         }
     }
 }
@@ -377,6 +399,24 @@ client_load *request_clients_make(world *w, const void *config)
                                .driver = world_drive(w, &d),
                                .time_keys = self->config.requests == 0 ? "`think`" : NULL};
     return &self->load;
+}
+
+void request_clients_set_deadline(client_load *load, world *w, int64_t at)
+{
+    state_of((request_clients *)load, w)->deadline = at;
+}
+
+uint32_t request_clients_yet_to_read(const client_load *load, const world *w)
+{
+    const clients_state *s = state_of((const request_clients *)load, w);
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        const client *c = &s->clients[node];
+        if (c->is_last && c->phase == PHASE_THINKING && !c->memory.has_news &&
+            !world_is_paused(w, node)) {
+            return node;
+        }
+    }
+    return NOBODY;
 }
 
 bool request_clients_has_client(const void *config, uint32_t node)

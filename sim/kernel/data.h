@@ -316,11 +316,6 @@ typedef struct transmitter {
     uint32_t spare; /* 2^-32 ns by which busy_until was rounded up */
 } transmitter;
 
-typedef struct transmitters {
-    map by_key;  /* pair, with NOBODY for an uplink or downlink -> transmitter */
-    map waiting; /* transmitter and index -> waiting_message */
-} transmitters;
-
 /* All single values that can change. */
 typedef struct globals {
     int64_t now;
@@ -415,9 +410,10 @@ struct world {
     uint32_t quality_count, quality_capacity;
     map quality_index; /* pattern -> index of its rule */
     quality_history quality_history;
-    map pairs; /* pair -> pair_state */
-    map held;  /* sender and `number` of an EVENT_DEPARTURE -> held_message */
-    transmitters transmitters;
+    map pairs;            /* pair -> pair_state */
+    map held;             /* sender and `number` of an EVENT_DEPARTURE -> held_message */
+    map transmitters;     /* pair, with NOBODY for an uplink or downlink */
+    map waiting;          /* transmitter and index -> waiting_message */
     uint32_t **routes;    /* see routes.c; NULL: full mesh */
     bool forwards;        /* nodes forward messages along the routes */
     uint32_t route_links; /* with `forwards`: see world_route_links() */

@@ -134,8 +134,8 @@ static void walk(world *w, cursor *c)
     part_map(c, &w->quality_index);
     part_map(c, &w->pairs);
     part_map(c, &w->held);
-    part_map(c, &w->transmitters.by_key);
-    part_map(c, &w->transmitters.waiting);
+    part_map(c, &w->transmitters);
+    part_map(c, &w->waiting);
     part_map(c, &w->cuts);
     uint32_t qualities = (uint32_t)prefix(c, w->quality_count);
     rules_reserve(w, qualities);
@@ -281,12 +281,8 @@ static void hash_rules(digest *d, const quality_rule *rules, uint32_t count)
 
 static void hash_links(const world *w, digest *d)
 {
-    uint64_t maps[6] = {map_hash(&w->pairs),
-                        map_hash(&w->transmitters.by_key),
-                        map_hash(&w->transmitters.waiting),
-                        map_hash(&w->cuts),
-                        map_hash(&w->held),
-                        w->g.partitioned};
+    uint64_t maps[6] = {map_hash(&w->pairs), map_hash(&w->transmitters), map_hash(&w->waiting),
+                        map_hash(&w->cuts),  map_hash(&w->held),         w->g.partitioned};
     digest_add(d, maps, sizeof maps);
     const quality_history *h = &w->quality_history;
     hash_rules(d, w->qualities, w->quality_count);

@@ -33,8 +33,6 @@ void module_fail_later(world *w, module_error error, const char *text);
 /* ----------------------------------------------------------------------- waiting events */
 
 void node_wake(world *w, uint32_t node, core *c); /* continue with waiting events */
-/* The service time that nine of ten events need at most at this node. */
-int64_t node_service_time(const world *w, uint32_t node);
 void wake_later(world *w, uint32_t node, core *c, int64_t at, wake_kind kind);
 void wait_add(world *w, core *c, uint32_t node, uint32_t slot); /* adds one, which wakes the node */
 /* Does an alarm wait? Alarms pass the messages that wait at a slow node, but not each other. */
@@ -204,17 +202,15 @@ void links_changed(world *w, uint32_t from, uint32_t to, record_reason reason); 
 /* The component whose handler runs has sent a message to a node that it cannot reach: this ends the
  * run if it assumes that every message arrives. */
 void handler_needs_link(world *w, uint32_t to);
-/* The delay that drivers have given to the message of a pending EVENT_DEPARTURE. */
-int64_t link_held_delay(const world *w, const event *head);
+/* Estimates when the message of a pending EVENT_DEPARTURE arrives. */
+int64_t link_usual_arrival(const world *w, const event *head, int64_t departure);
 /* Handles EVENT_DEPARTURE, EVENT_DOWNLINK and EVENT_RELAY: a message continues on its way. */
 void link_continue(world *w, const event *head, const void *body);
 /* Gives a message of `size` bytes to a transmitter at time `at`. Returns the time at which its last
  * byte leaves, or -1 if there is no room for it to wait. */
-int64_t transmit(transmitters *all, uint64_t key, uint64_t rate, const link_quality *quality,
-                 int64_t at, uint32_t size);
-void transmitters_init(transmitters *all);
-void transmitters_copy(transmitters *copy, const transmitters *original); /* initialises `copy` */
-void transmitters_clear(transmitters *all);
+int64_t transmit(world *w, uint64_t key, uint64_t rate, const link_quality *quality, int64_t at,
+                 uint32_t size);
+void transmitters_init(world *w);
 /* The node after `from` on the shortest path to `to`, in any topology, whether or not messages are
  * forwarded. `to` if from == to; NOBODY if there is no path. */
 uint32_t route_next(const world *w, uint32_t from, uint32_t to);
@@ -245,8 +241,6 @@ void timer_arm(world *w, uint32_t node, core *c, uint32_t component, uint32_t ti
 void timer_disarm(world *w, core *c, uint32_t component, uint32_t timer);
 /* Was the timer neither disarmed nor armed again since this event was scheduled? */
 bool timer_is_valid(const world *w, const event *e);
-/* The record that has led to this event. */
-uint64_t event_cause(const world *w, const event *e);
 /* Will this pending event have no effect? */
 bool event_is_stale(const world *w, int64_t at, uint32_t slot);
 void events_remove_stale(world *w);

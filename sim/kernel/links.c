@@ -249,13 +249,12 @@ static bool leave(const transmission *t, uint32_t size, int64_t *leaves)
     const link_quality *quality = &t->rule->quality;
     int64_t at = *leaves = t->w->g.now;
     if (has(t, LINK_UPLINK)) {
-        at = transmit(&t->w->transmitters, pair_key(t->from, NOBODY), quality->uplink, quality, at,
-                      size);
+        at = transmit(t->w, pair_key(t->from, NOBODY), quality->uplink, quality, at, size);
     }
     if (has(t, LINK_BANDWIDTH) && at >= 0) {
         uint64_t key = pair_key(t->from, t->to);
         *leaves = at;
-        at = transmit(&t->w->transmitters, key, quality->bytes_per_second, quality, at, size);
+        at = transmit(t->w, key, quality->bytes_per_second, quality, at, size);
     }
     *leaves = at >= 0 ? at : *leaves;
     return at >= 0;
@@ -523,10 +522,11 @@ static NOINLINE bool hold_for_sync(const transmission *t, event head, const void
     return true;
 }
 
-int64_t link_held_delay(const world *w, const event *head)
+int64_t link_usual_arrival(const world *w, const event *head, int64_t departure)
 {
     const held_message *held = map_find(&w->held, pair_key(head->peer, head->number));
-    return held->delay;
+    int64_t latency = world_usual_latency(w, head->peer, head->node);
+    return duration_after(duration_after(departure, held->delay), latency);
 }
 
 static void depart(world *w, event head, const void *body)
@@ -606,8 +606,7 @@ void link_continue(world *w, const event *head, const void *body)
     const link_quality *quality = &rule_of(w, from, to)->quality;
     int64_t at = w->g.now;
     if (quality->downlink > 0) {
-        at = transmit(&w->transmitters, pair_key(NOBODY, to), quality->downlink, quality, at,
-                      head->size);
+        at = transmit(w, pair_key(NOBODY, to), quality->downlink, quality, at, head->size);
     }
     if (at < 0) {
         link_lose(w, head, body, REASON_QUEUE, from, to);

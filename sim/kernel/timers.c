@@ -188,7 +188,7 @@ typedef struct looking {
     world_outlook result;
 } looking;
 
-uint64_t event_cause(const world *w, const event *e)
+static uint64_t cause_of(const world *w, const event *e)
 {
     return e->kind == EVENT_TIMER ? slot_of(w, core_of(w, e->node), e->component, e->type)->cause
                                   : e->cause;
@@ -204,16 +204,12 @@ static void look_at(void *context, const queue_entry *entry)
         return;
     }
     world_outlook *result = &l->result;
-    int64_t at = entry->at;
-    if (kind == EVENT_DEPARTURE) {
-        at = duration_after(duration_after(at, link_held_delay(l->w, e)),
-                            world_usual_latency(l->w, e->peer, e->node));
-    }
+    int64_t at = kind == EVENT_DEPARTURE ? link_usual_arrival(l->w, e, entry->at) : entry->at;
     result->last = at > result->last ? at : result->last;
     if (kind != EVENT_ALARM) {
         result->next = entry->at < result->next ? entry->at : result->next;
         result->last_step = at > result->last_step ? at : result->last_step;
-        uint64_t cause = event_cause(l->w, e);
+        uint64_t cause = cause_of(l->w, e);
         result->oldest = cause < result->oldest ? cause : result->oldest;
     }
     if ((kind == EVENT_TIMER || kind == EVENT_ALARM) && entry->at > result->last_planned) {
@@ -234,6 +230,54 @@ world_outlook world_look_ahead(const world *w)
     looking l = {w, {-1, -1, INT64_MAX, -1, false, false, UINT64_MAX, -1}};
     queue_each(w->pending, look_at, &l);
     return l.result;
+}
+
+typedef struct delivery_search {
+    const world *w;
+    uint64_t last_record;
+    deliveries result;
+} delivery_search;
+
+static void note_delivery(delivery_search *s, const event *e, int64_t at, bool can_grow)
+{
+    if (event_carries_message(e) && e->cause <= s->last_record) {
+        s->result.until = at > s->result.until ? at : s->result.until;
+        s->result.can_grow |= can_grow;
+    }
+}
+
+/* The node continues at time `at`. A message that its algorithm can refuse can wait for ever while
+ * later events pass it, so it counts only if it is the last one. */
+static void look_at_waiting(delivery_search *s, const core *c, int64_t at)
+{
+    uint32_t slot = c->flags & CORE_PAUSED ? SLAB_NONE : c->wait_head;
+    for (; slot != SLAB_NONE; slot = event_at(s->w, slot)->next) {
+        const event *e = event_at(s->w, slot);
+        if (event_carries_message(e) &&
+            (slot == c->wait_tail || s->w->stack[e->component].algorithm->accepts == NULL)) {
+            note_delivery(s, e, at, slot != c->wait_head || c->wake_pending != WAKE_SERVED);
+        }
+    }
+}
+
+static void look_at_delivery(void *context, const queue_entry *entry)
+{
+    delivery_search *s = context;
+    const event *e = event_at(s->w, entry->item);
+    event_kind kind = e->kind & ~EVENT_FLAGS;
+    if (kind == EVENT_WAKE && !event_is_stale(s->w, entry->at, entry->item)) {
+        look_at_waiting(s, core_of(s->w, e->node), entry->at);
+    } else if (event_carries_message(e)) {
+        bool can_wait = core_of(s->w, e->node)->flags & CORE_SLOW;
+        note_delivery(s, e, entry->at, kind != EVENT_MESSAGE || can_wait);
+    }
+}
+
+deliveries world_deliveries(const world *w, uint64_t last_record)
+{
+    delivery_search s = {w, last_record, {-1, false}};
+    queue_each(w->pending, look_at_delivery, &s);
+    return s.result;
 }
 
 typedef struct alarm_search {

@@ -16,31 +16,10 @@ typedef struct waiting_message {
     uint64_t bytes;
 } waiting_message;
 
-void transmitters_init(transmitters *all)
+void transmitters_init(world *w)
 {
-    map_init(&all->by_key, sizeof(transmitter));
-    map_init(&all->waiting, sizeof(waiting_message));
-}
-
-void transmitters_clear(transmitters *all)
-{
-    map_clear(&all->by_key);
-    map_clear(&all->waiting);
-}
-
-static void copy_map(map *copy, const map *original)
-{
-    void *image = kernel_allocate(map_image_size(original));
-    map_save(original, image);
-    map_load(copy, image);
-    free(image);
-}
-
-void transmitters_copy(transmitters *copy, const transmitters *original)
-{
-    transmitters_init(copy);
-    copy_map(&copy->by_key, &original->by_key);
-    copy_map(&copy->waiting, &original->waiting);
+    map_init(&w->transmitters, sizeof(transmitter));
+    map_init(&w->waiting, sizeof(waiting_message));
 }
 
 static uint64_t waiting_key(const transmitter *t, uint32_t index)
@@ -48,17 +27,17 @@ static uint64_t waiting_key(const transmitter *t, uint32_t index)
     return (uint64_t)t->id << 32 | index;
 }
 
-static void forget_begun(transmitters *all, transmitter *t, int64_t at)
+static void forget_begun(world *w, transmitter *t, int64_t at)
 {
     while (t->first != t->end) {
         uint64_t key = waiting_key(t, t->first);
-        const waiting_message *message = map_find(&all->waiting, key);
+        const waiting_message *message = map_find(&w->waiting, key);
         if (message->begins > at) {
             return;
         }
         t->waiting_bytes -= message->bytes;
         t->first++;
-        map_take(&all->waiting, key, NULL);
+        map_take(&w->waiting, key, NULL);
     }
 }
 
@@ -73,19 +52,19 @@ static int64_t transmission_time(transmitter *t, uint64_t bytes, uint64_t rate)
     return (int64_t)whole;
 }
 
-int64_t transmit(transmitters *all, uint64_t key, uint64_t rate, const link_quality *quality,
-                 int64_t at, uint32_t size)
+int64_t transmit(world *w, uint64_t key, uint64_t rate, const link_quality *quality, int64_t at,
+                 uint32_t size)
 {
     const uint64_t bytes = size + quality->header_bytes;
-    transmitter *t = map_at(&all->by_key, key);
-    t->id = t->id ? t->id : all->by_key.count;
-    forget_begun(all, t, at);
+    transmitter *t = map_at(&w->transmitters, key);
+    t->id = t->id ? t->id : w->transmitters.count;
+    forget_begun(w, t, at);
     int64_t begins = t->busy_until > at ? t->busy_until : at;
     if (begins > at) {
         if (quality->queue_limit > 0 && t->waiting_bytes + bytes >= quality->queue_limit) {
             return -1;
         }
-        *(waiting_message *)map_at(&all->waiting, waiting_key(t, t->end++)) =
+        *(waiting_message *)map_at(&w->waiting, waiting_key(t, t->end++)) =
             (waiting_message){begins, bytes};
         t->waiting_bytes += bytes;
     }

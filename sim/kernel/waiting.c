@@ -89,12 +89,6 @@ static int64_t configured_service(const world *w)
     return service > 0 ? service : 0;
 }
 
-int64_t node_service_time(const world *w, uint32_t node)
-{
-    int64_t own = core_of(w, node)->service;
-    return own > 0 ? own : configured_service(w);
-}
-
 int64_t world_service_tour(const world *w)
 {
     int64_t sum = 0, configured = configured_service(w);

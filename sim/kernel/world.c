@@ -72,7 +72,7 @@ static const char *build(world *w)
     rules_init(w);
     map_init(&w->held, sizeof(held_message));
     map_init(&w->pairs, sizeof(pair_state));
-    transmitters_init(&w->transmitters);
+    transmitters_init(w);
     map_init(&w->cuts, sizeof(uint64_t));
     for (uint32_t i = 0; i < w->config.late_count; i++) {
         ALWAYS(w->config.late[i] < w->node_count);
@@ -127,7 +127,8 @@ void world_free(world *w)
     free(w->later_duplicates);
     map_clear(&w->pairs);
     map_clear(&w->held);
-    transmitters_clear(&w->transmitters);
+    map_clear(&w->transmitters);
+    map_clear(&w->waiting);
     routes_free(w);
     map_clear(&w->cuts);
     if (w->neighbours) {

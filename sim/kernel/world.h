@@ -303,7 +303,7 @@ uint32_t world_end_of_time(const world *w, int64_t *end);
  * of clocks): of any kind, and of messages only. Times before now if there is none. `next`,
  * `last_step`: when the first and the last timer or message will reach a component; INT64_MAX and
  * -1 if there is none. `oldest`: the first record that led to one of them; UINT64_MAX: none. Of
- * a message, these times cover only the present link or queue: see world_last_delivery(). */
+ * a message, these times cover only the present link or queue: see world_deliveries(). */
 typedef struct world_outlook {
     int64_t last, last_message, next, last_step;
     bool has_timers;
@@ -312,10 +312,13 @@ typedef struct world_outlook {
     int64_t last_planned; /* the last timer or alarm; -1: there is none */
 } world_outlook;
 world_outlook world_look_ahead(const world *w);
-/* Estimates when the last of the messages in flight will be delivered or lost, after all its links
- * and queues. Events that wait at a busy node count, too. Only those count that were sent or caused
- * up to `last_record`; -1 if none of them is left. It can cost as much as their events. */
-int64_t world_last_delivery(const world *w, uint64_t last_record);
+/* The messages that were sent up to `last_record`, and are in flight or wait at a busy node. Only
+ * their present link or queue is known; the run must go on to show the rest of their way. */
+typedef struct deliveries {
+    int64_t until; /* one of them is pending at least until then; -1: none is left */
+    bool can_grow; /* one of them can need longer */
+} deliveries;
+deliveries world_deliveries(const world *w, uint64_t last_record);
 /* Estimates for nodes that are slow or have a slow disk, in ns; 0 if there are none. The time that
  * all nodes together need for one event each, and the longest time that a node needs for the events
  * that wait at it now. */

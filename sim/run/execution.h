@@ -8,6 +8,7 @@
 #include "run/run.h"
 
 #include "observe/fault_hits.h"
+#include "observe/moment.h"
 
 /* How far a run goes on after the end of all clients. The properties, the metrics and the clients
  * each need one of these, and the run goes to the furthest. Each includes those before it. */
@@ -29,6 +30,10 @@ typedef enum horizon {
 
 enum { ROUNDS_AFTER_CLIENTS = 30 };
 
+/* A message is slow if it needs more than one of SLOW_PARTS parts of the default `settle`. Events
+ * do not store when they were sent. So the run sets MARKS_PER_PART marks in each part. */
+enum { SLOW_PARTS = 4, MARKS_PER_PART = 8, MARKS = MARKS_PER_PART + 2 };
+
 typedef struct execution {
     scenario *scenario;
     const run_options *options;
@@ -43,15 +48,15 @@ typedef struct execution {
     progress_watch progress;
     map *stages; /* see progress_watch_gives_up() */
     horizon horizon;
-    int64_t settles_until; /* the latest end of the second phase, if that has begun */
-    uint64_t slow_record;  /* the last record when a slow message was last seen; 0: never */
-    bool was_complete;     /* the workload, when the world stopped the last time */
-    int64_t completed_at;  /* when the workload became complete, the last time */
-    bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
-    bool leaves_servers;   /* it ended while only servers were still at work */
-    bool cuts_measures;    /* a limit has ended an epilogue that only measure() needs */
-    unseen unseen;         /* when the first phase ended */
-    bool is_at_rest;       /* clients have sent no new requests for a while */
+    int64_t settles_until;      /* the latest end of the second phase, if that has begun */
+    moment_of_run marks[MARKS]; /* the latest one first */
+    bool was_complete;          /* the workload, when the world stopped the last time */
+    int64_t completed_at;       /* when the workload became complete, the last time */
+    bool is_blocked;            /* the first phase ended because the clients seemed to be blocked */
+    bool leaves_servers;        /* it ended while only servers were still at work */
+    bool cuts_measures;         /* a limit has ended an epilogue that only measure() needs */
+    unseen unseen;              /* when the first phase ended */
+    bool is_at_rest;            /* clients have sent no new requests for a while */
     repetition repetition;
 } execution;
 
@@ -85,12 +90,12 @@ horizon horizon_at_start(const execution *x);
 horizon horizon_after_clients(const execution *x);
 /* The simulated time until which the first phase goes on although all clients have ended. */
 int64_t horizon_last_work(const execution *x);
-/* A message is slow if it needs much of the default `settle`. It stays so until it is delivered,
- * even if that is later than estimated. Returns when the last one will be delivered; -1: none is
- * left. */
-int64_t execution_slow_delivery(execution *x);
-/* As execution_run_until(), for a round after the clients. It notes the slow messages. */
+/* As execution_run_until(), for a round after the clients. It sets the marks. */
 bool execution_run_round(execution *x, int64_t limit, world_status *status);
+/* At the end of `settle`: runs on until it is known when the messages that are pending now will be
+ * delivered. If one of them is slow, sets `why` to an explanation, to be freed. Returns false if
+ * the run must end now. */
+bool execution_find_slow_message(execution *x, char **why);
 /* Runs to HORIZON_CLIENTS or HORIZON_ROUNDS if no second phase will follow. Faults do not stop.
  * Returns false if the run must end now. */
 bool execution_follow_clients(execution *x);

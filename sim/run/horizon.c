@@ -4,6 +4,8 @@
 #include "base/duration.h"
 #include "drive/request_clients.h"
 
+#include <string.h>
+
 bool has_election(const scenario *s)
 {
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
@@ -64,11 +66,19 @@ horizon horizon_at_start(const execution *x)
                                                  : HORIZON_CLIENTS;
 }
 
+/* A lock request counts for the time to recover even if its process has given up. */
+static bool recovery_is_pending(const session *s)
+{
+    return faults_first(s->faults) >= 0 && s->processes &&
+           processes_await_grant(s->processes, s->world);
+}
+
 /* Faults and losses must not stop while the nodes still work for clients that have ended. */
 static bool clients_have_left_work(const execution *x)
 {
     return execution_has_experiment_left(x) &&
-           (execution_has_unawaited_request(x) || clients_use(x->session->world, DASIM_ELECTION));
+           (execution_has_unawaited_request(x) || recovery_is_pending(x->session) ||
+            clients_use(x->session->world, DASIM_ELECTION));
 }
 
 /* Later events can still violate a safety property. But nothing is missing without them, so it
@@ -116,31 +126,86 @@ static bool election_matters(const execution *x)
     return clients_use(x->session->world, DASIM_ELECTION) || (e && e->verdict != EXPECT_ANY);
 }
 
-int64_t execution_slow_delivery(execution *x)
+static bool slow_messages_matter(const execution *x)
 {
-    enum { PARTS = 4 }; /* a message is slow if it takes longer than one such part of `settle` */
-    const world *w = x->session->world;
-    if (x->scenario->has_settle || (x->horizon < HORIZON_ROUNDS && !election_matters(x))) {
-        return -1;
-    }
-    int64_t last = world_last_delivery(w, world_records(w));
-    if (last - world_now(w) > x->scenario->settle / PARTS) {
-        x->slow_record = world_records(w);
-        return last;
-    }
-    return x->slow_record > 0 ? world_last_delivery(w, x->slow_record) : -1;
+    return !x->scenario->has_settle && (x->horizon >= HORIZON_ROUNDS || election_matters(x));
+}
+
+static void set_mark(execution *x)
+{
+    memmove(x->marks + 1, x->marks, sizeof x->marks - sizeof x->marks[0]);
+    x->marks[0] = (moment_of_run){world_records(x->session->world), world_now(x->session->world)};
 }
 
 bool execution_run_round(execution *x, int64_t limit, world_status *status)
 {
-    for (;;) { /* the receiver of a slow message can send the next one */
-        int64_t slow = execution_slow_delivery(x);
-        bool is_awaited = slow > world_now(x->session->world) && slow < limit;
-        bool goes_on = execution_run_until(x, is_awaited ? slow : limit, status);
-        if (!goes_on || !is_awaited || *status != WORLD_LIMIT) {
-            return goes_on;
+    const int64_t step = MAX(x->scenario->settle / SLOW_PARTS / MARKS_PER_PART, 1);
+    while (slow_messages_matter(x)) {
+        int64_t next = MAX(duration_after(x->marks[0].at, step), limit - step * MARKS);
+        if (next >= limit) {
+            break;
         }
+        if (next > world_now(x->session->world)) {
+            bool goes_on = execution_run_until(x, next, status);
+            if (!goes_on || *status != WORLD_LIMIT) {
+                return goes_on;
+            }
+        }
+        set_mark(x);
     }
+    return execution_run_until(x, limit, status);
+}
+
+static bool has_slow_message(const execution *x)
+{
+    bool has = false;
+    for (size_t i = 0; i < MARKS && !has; i++) {
+        int64_t until = world_deliveries(x->session->world, x->marks[i].record).until;
+        has = until - x->marks[i].at > x->scenario->settle / SLOW_PARTS;
+    }
+    return has;
+}
+
+static char *slow_words(const execution *x, deliveries left)
+{
+    int64_t until = MAX(left.until, world_now(x->session->world));
+    return g_strdup_printf(
+        left.can_grow ? "stopped after the default `settle` of %s, but a message needs more than "
+                        "%s to arrive and be handled: set a much longer `settle`"
+                      : "stopped after the default `settle` of %s, but a message can need until "
+                        "%s to arrive and be handled: set a `settle` that includes it",
+        duration_format(x->scenario->settle).text, duration_format(until).text);
+}
+
+bool execution_find_slow_message(execution *x, char **why)
+{
+    /* The search lasts at most for SETTLES times `settle`. Its steps grow, so that a long queue
+     * needs few of them. */
+    enum { SETTLES = 4, GROWTH = 8 };
+    if (!slow_messages_matter(x)) {
+        return true;
+    }
+    set_mark(x);
+    const moment_of_run end = x->marks[0];
+    deliveries left = world_deliveries(x->session->world, end.record);
+    bool is_slow = left.until >= 0 && has_slow_message(x);
+    while (left.can_grow && (left.until - end.at) / SETTLES <= x->scenario->settle) {
+        world_status status;
+        int64_t now = world_now(x->session->world);
+        int64_t limit = MAX(left.until, duration_after(now, (now - end.at) / GROWTH));
+        do {
+            if (!execution_run_until(x, limit, &status)) {
+                return false;
+            }
+        } while (status == WORLD_STOPPED);
+        if (status == WORLD_IDLE) {
+            return true;
+        }
+        left = world_deliveries(x->session->world, end.record);
+        is_slow = is_slow || has_slow_message(x);
+    }
+    *why = is_slow ? slow_words(x, left) : NULL;
+    return true;
 }
 
 /* Returns false if the run must end now. */

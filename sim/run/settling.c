@@ -4,6 +4,8 @@
 #include "base/duration.h"
 #include "drive/request_clients.h"
 
+#include <inttypes.h>
+
 /* Rounds (see blocked.h) of the second phase. After quiet_rounds_needed() quiet ones, a client
  * that waits will do so for ever; the rest of the phase then has at most LONG_ROUNDS rounds. With
  * properties that are about more than clients, the phase lasts for `settle` if the scenario gives
@@ -57,12 +59,14 @@ static int64_t longest_settling(const scenario *s)
 
 /* Clients that were blocked without any fault or loss are still so if nothing is lost. But a
  * process in an endless loop needs time to stop at the step that it repeats, and a call in
- * progress needs time for its answer. A clock that was set back can need more time, too. */
+ * progress needs time for its answer. A clock that was set back can need more time, too, and so do
+ * the final reads of other clients. */
 static int64_t end_of_settling(const execution *x)
 {
     const session *s = x->session;
     bool is_certain = x->is_blocked && x->progress.has_waited && load_set_back(s->world) == 0 &&
-                      !progress_watch_is_guess(&x->progress, s) && !progress_watch_sees_loop(s) &&
+                      !has_final_reads(x->scenario) && !progress_watch_is_guess(&x->progress, s) &&
+                      !progress_watch_sees_loop(s) &&
                       !(s->processes && processes_repeat(s->processes, s->world));
     int64_t length = MAX(longest_settling(x->scenario), settling_time(s));
     return duration_after(world_now(s->world), is_certain ? 0 : length);
@@ -81,6 +85,13 @@ static uint32_t quiet_rounds_needed(const execution *x)
     return world_look_ahead(x->session->world).has_timers ? ROUNDS_MIN : TOURS_MIN;
 }
 
+/* The world stops after the work of a client. Other events of the same instant can still follow. */
+static bool has_reached(const execution *x, int64_t end, world_status status)
+{
+    int64_t now = world_now(x->session->world);
+    return now > end || (now == end && status != WORLD_STOPPED);
+}
+
 /* Runs until `end`, or until nothing is left to wait for. Counts the complete rounds, and the quiet
  * ones: those since the last progress of a client at whose end no node is busy. Both are UINT32_MAX
  * if no events are left. Returns false if the run must end now. */
@@ -91,7 +102,7 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
     int64_t progress = session_last_progress(x->session);
     /* Once clients are quiet, longer rounds save time. They must still show a late progress. */
     const int64_t long_round = (end - world_now(x->session->world)) / LONG_ROUNDS;
-    for (*rounds = 0; !is_idle(x, *rounds) && world_now(x->session->world) < end;) {
+    for (*rounds = 0; !is_idle(x, *rounds) && !has_reached(x, end, status);) {
         if (!execution_run_round(x, MIN(end, round_end), &status)) {
             return false;
         }
@@ -153,8 +164,9 @@ static void stop_faults(execution *x)
     }
 }
 
-/* The second phase. Whether it takes place depends on the scenario alone, not on the observers. */
-static void run_settling(execution *x)
+/* The second phase. Whether it takes place depends on the scenario alone, not on the observers.
+ * `since`: the end of the first phase. Returns the words about a slow message, to be freed. */
+static char *run_settling(execution *x, int64_t since)
 {
     uint32_t rounds = 0, quiet = 0;
     if (execution_has_unawaited_request(x)) {
@@ -171,9 +183,12 @@ static void run_settling(execution *x)
     if (takes_place) {
         bool was_quiet = settling_has_been_quiet(x->session);
         stop_faults(x);
+        if (has_final_reads(x->scenario)) {
+            request_clients_set_deadline(x->session->load, x->session->world, end);
+        }
         session_drain(x->session);
         if (!settle(x, end, &rounds, &quiet)) {
-            return;
+            return NULL;
         }
         /* A round is also short just before the end of a long delay, for which a client can wait.
          * So one round must have passed if clients wait. */
@@ -181,6 +196,13 @@ static void run_settling(execution *x)
             session_is_idle(x->session) || (rounds > 0 && settling_has_been_quiet(x->session));
         quiet = was_quiet && is_quiet ? ROUNDS_AFTER_CLIENTS : quiet;
     }
+    char *slow = NULL;
+    int64_t progress = session_last_progress(x->session);
+    if (world_now(x->session->world) - since >= x->scenario->settle &&
+        !execution_find_slow_message(x, &slow)) {
+        return NULL;
+    }
+    quiet = session_last_progress(x->session) > progress ? 0 : quiet;
     x->is_at_rest = true;
     /* A watch that has given up has not counted its rounds. */
     bool has_had_rounds =
@@ -208,6 +230,7 @@ static void run_settling(execution *x)
         execution_end_early(x, RUN_SHORT, cut);
     }
     x->result->settled = takes_place;
+    return slow;
 }
 
 /* Were the clients blocked? If they have made progress after all, or if they have finished and more
@@ -243,20 +266,28 @@ static void correct_words_about_loops(execution *x)
     }
 }
 
-/* A slow message that is still in flight can violate a property that holds. If clients wait,
- * run_settling() has said so. `since`: the end of the first phase. */
-static void judge_slow_message(execution *x, int64_t since)
+/* To be freed; NULL: all clients have begun their final reads. */
+static char *why_read_is_missing(const execution *x)
 {
-    const scenario *s = x->scenario;
-    int64_t now = world_now(x->session->world);
-    bool is_judged = x->result->status == RUN_DONE || x->result->status == RUN_SHORT;
-    int64_t slow = is_judged ? execution_slow_delivery(x) : -1;
-    if (slow > now && now - since >= s->settle && session_is_idle(x->session)) {
-        execution_end_early(
-            x, RUN_LIMIT,
-            g_strdup_printf("stopped after the default `settle` of %s, but a message can need "
-                            "until %s to arrive and be handled: set a `settle` that includes it",
-                            duration_format(s->settle).text, duration_format(slow).text));
+    const session *s = x->session;
+    uint32_t node = has_final_reads(x->scenario) && !world_is_in_epilogue(s->world)
+                        ? request_clients_yet_to_read(s->load, s->world)
+                        : NOBODY;
+    return node == NOBODY
+               ? NULL
+               : g_strdup_printf("`settle` = %s is too short for the final read of node %" PRIu32,
+                                 duration_format(x->scenario->settle).text, node);
+}
+
+/* A slow message or a final read that is still to come can violate a property that holds. Takes
+ * `slow`. */
+static void judge_pending(execution *x, char *slow)
+{
+    char *why = slow ? slow : why_read_is_missing(x);
+    if (why && (x->result->status == RUN_DONE || x->result->status == RUN_SHORT)) {
+        execution_end_early(x, RUN_LIMIT, why);
+    } else {
+        g_free(why);
     }
 }
 
@@ -266,12 +297,12 @@ void execution_settle(execution *x)
     x->progress.budget.next_check = 0; /* `settle` limits the rest */
     if (execution_follow_clients(x)) {
         bool has_cut_loops = x->is_blocked && x->result->status == RUN_LIMIT;
-        run_settling(x);
+        char *slow = run_settling(x, since);
         if (has_cut_loops) {
             correct_words_about_loops(x);
         }
         judge_guess(x);
-        judge_slow_message(x, since);
+        judge_pending(x, slow);
         /* Processes in endless loops have no events only because they were stopped. */
         x->result->no_events_left &= !x->is_blocked;
     }

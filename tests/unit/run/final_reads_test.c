@@ -141,3 +141,80 @@ Test (final_reads, are_judged_although_another_request_has_no_answer) {
     expect_sum("faults = { drop('DONE', nth(3)), at('950ms', crash(0, { lasts = '1ms' })) }",
                VERDICT_VIOLATED);
 }
+
+/* Each change goes to all nodes, but node `deaf` ignores it. `rest`: more keys of the scenario. */
+static void expect_counter(int deaf, const char *rest, verdict expected, const char *explanation)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'exact_sum' },\n"
+        "  requests = { ADD = { value = 0 }, READ = {} }, state = { sum = 0 },\n"
+        "  indications = { ADD_OK = {}, READ_OK = { value = 0 } },\n"
+        "  answers = { ADD = 'ADD_OK', READ = 'READ_OK' }, messages = { M = { value = 0 } },\n"
+        "  on_request = { READ = function(me) me:indicate('READ_OK', { value = me.sum }) end,\n"
+        "    ADD = function(me, m)\n"
+        "      me.sum = me.sum + m.value me:broadcast('M', m) me:indicate('ADD_OK') end },\n"
+        "  on_message = { M = function(me, m)\n"
+        "    if me.id ~= %d then me.sum = me.sum + m.value end end } }\n"
+        "return scenario { run = a {}, %s }",
+        deaf, rest);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "exact_sum")->finding;
+    cr_expect_eq(f->verdict, expected, "%s: %s", rest, f->reason);
+    cr_expect(explanation == NULL ||
+                  (o.result->explanation && strstr(o.result->explanation, explanation)),
+              "%s", o.result->explanation);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (final_reads, wait_only_for_messages_that_are_really_pending) {
+    expect_counter(2,
+                   "nodes = 5, service_time = exponential('20ms'), "
+                   "workload = request_clients { requests = 500, final_read = '60s' }",
+                   VERDICT_VIOLATED, NULL);
+    expect_counter(-1,
+                   "nodes = 5, links = { latency = '100ms' }, "
+                   "faults = { at(0, disk(1, { slow = '100ms' })) }, "
+                   "workload = request_clients { requests = 200 }",
+                   VERDICT_HOLDS, NULL);
+    expect_counter(2,
+                   "nodes = 4, topology = star(), routing = 'shortest', "
+                   "links = { latency = '10ms', link(0, 3, { loss = '100%' }) }, "
+                   "faults = { at(0, slow(3, '1s')) }, "
+                   "workload = request_clients { clients = { 1, 2, 3 }, requests = 200 }",
+                   VERDICT_VIOLATED, NULL);
+}
+
+#define THREE_REQUESTS "workload = request_clients { requests = 3 }, nodes = 4, "
+#define ON_A_LINE THREE_REQUESTS "topology = line(), routing = 'shortest', "
+
+Test (final_reads, take_place_if_the_messages_are_delivered_within_settle) {
+    expect_counter(2, ON_A_LINE "links = { latency = '20s' }", VERDICT_VIOLATED, NULL);
+    expect_counter(-1, ON_A_LINE "links = { latency = '23s' }", VERDICT_HOLDS, NULL);
+    expect_counter(-1, THREE_REQUESTS "service_time = '7s'", VERDICT_HOLDS, NULL);
+}
+
+Test (final_reads, at_the_last_instant_all_take_place) {
+    expect_counter(2, THREE_REQUESTS "settle = 0", VERDICT_VIOLATED, NULL);
+}
+
+Test (final_reads, that_are_missing_prevent_holds) {
+    expect_counter(-1, THREE_REQUESTS "settle = '1s', links = { latency = '20s' }",
+                   VERDICT_INCONCLUSIVE, "too short for the final read of node 0");
+}
+
+Test (final_reads, take_place_although_a_client_is_blocked_while_timers_repeat) {
+    outcome o = perform(
+        "local function tick(me) me:arm('t', '100ms') end\n"
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'exact_sum' },\n"
+        "  requests = { ADD = { value = 0 }, READ = {} },\n"
+        "  answers = { ADD = 'ADD_OK', READ = 'READ_OK' },\n"
+        "  indications = { ADD_OK = {}, READ_OK = { value = 0 } }, on_boot = tick,\n"
+        "  on_timer = { t = tick }, on_request = {\n"
+        "    READ = function(me) me:indicate('READ_OK', { value = 777 }) end,\n"
+        "    ADD = function(me) if me.id > 0 then me:indicate('ADD_OK') end end } }\n"
+        "return scenario { nodes = 2, run = a {}, workload = request_clients { requests = 3 } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "exact_sum")->finding.verdict, VERDICT_VIOLATED);
+    outcome_clear(&o);
+}

@@ -152,6 +152,20 @@ Test (horizon, a_slow_message_counts_although_it_is_later_than_estimated) {
     }
 }
 
+Test (horizon, the_advice_names_no_time_that_is_too_early) {
+    expect_end(TWO_MESSAGES(ON_A_LINE "links = { latency = '100s' }"), 1, "nodes_agree",
+               VERDICT_INCONCLUSIVE, "set a much longer `settle`");
+}
+
+Test (horizon, a_waiting_client_hides_no_slow_message) {
+    expect_end("return scenario { nodes = 4, duration = '3s', run = mutex.coordinator { election = "
+               "election.bully { failure_detector = failure_detector.heartbeat {} } }, "
+               "workload = lock_clients { think = '50ms' }, "
+               "faults = { at('1s', crash(3)), delay('ELECTION', nth(1), '5min') }, "
+               "expect = { agreement_on_leader = 'holds' } }",
+               1, "agreement_on_leader", VERDICT_INCONCLUSIVE, "until 301 s");
+}
+
 Test (horizon, a_message_that_a_later_link_will_lose_is_not_slow) {
     expect_end(TWO_MESSAGES(ON_A_LINE "links = { latency = '10s', link(2, 3, { loss = '100%' }) }"),
                1, "nodes_agree", VERDICT_HOLDS, NULL);

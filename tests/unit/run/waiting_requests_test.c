@@ -72,3 +72,18 @@ Test (waiting_requests, count_for_the_time_to_recover) {
         outcome_clear(&o);
     }
 }
+
+Test (waiting_requests, are_made_if_the_pause_ends_at_the_last_instant) {
+    expect_verdict("run = mutex.coordinator { coordinator = 1 }, settle = 0", "ACQUIRE",
+                   "at('9s', resume(1))", "every_request_granted", VERDICT_HOLDS);
+}
+
+Test (waiting_requests, of_a_process_that_has_given_up_do_not_shorten_a_pause) {
+    outcome o = perform("return scenario { nodes = 3, run = mutex.coordinator { coordinator = 0 }, "
+                        "faults = { at('1ms', pause(0, { lasts = '100ms' })) }, processes = { "
+                        "process(1, function(p) p:sleep('5ms') p:lock(0, { timeout = '10ms' }) "
+                        "end) } }",
+                        1, NULL);
+    cr_expect_gt(histogram_min(recovery_time(o.result->metrics->recovery)), 96000000);
+    outcome_clear(&o);
+}
