@@ -523,11 +523,17 @@ bool judge_holds(property_judge *j, uint32_t number, const property *p)
     return holds;
 }
 
+const char judge_true_again[] =
+    "it is false for some time and then true again, so its verdict depends on when a run ends; if "
+    "only the end matters, give it `liveness = true`";
+
 void judge_note_early(property_judge *j, const property *p, early_violation early)
 {
     judged *each = judged_of(j, p);
     each->early = early;
-    each->is_final |= early == EARLY_PASSES;
+    if (early == EARLY_PASSES && each->doubt == NULL) {
+        each->doubt = g_strdup(judge_true_again);
+    }
 }
 
 void judge_note_end(property_judge *j, uint32_t number)

@@ -46,8 +46,11 @@ const property *judge_state(property_judge *j, uint32_t number, bool is_end);
 typedef enum early_violation {
     EARLY_UNKNOWN,
     EARLY_STAYS, /* a violation before the end of a run counts */
-    EARLY_PASSES /* it does not: the property can become true again */
+    EARLY_PASSES /* it does not; but a run can end there, so the property never holds in all runs */
 } early_violation;
+
+/* Why such a property has no verdict. */
+extern const char judge_true_again[];
 
 /* judge_state() has returned `p` before the end of a run. Must the search test whether it stays? */
 bool judge_can_pass(const property_judge *j, const property *p);

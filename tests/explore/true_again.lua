@@ -1,5 +1,6 @@
 -- A property that returns a record is false after the first offer, but true at the end of each run.
--- explore | 0 | ends_with_max +holds in all runs
+-- explore | 3 | ends_with_max +not checked: it is false for some time .* `liveness = true`
+-- explore --set liveness=true | 0 | ends_with_max +holds in all runs
 -- explore --set bug=forgets | 1 | ends_with_max +violated
 -- explore --set bug=fails | 1 | ends_with_max +violated
 local bug = param("bug", "none")
@@ -24,7 +25,7 @@ property("ends_with_max", "the last value that a node reports is 9", function(ru
   for i, e in pairs(last) do
     if e.value ~= 9 then return "node " .. i .. " ends with " .. e.value, e end
   end
-end)
+end, { liveness = param("liveness", false) })
 
 return scenario {
   nodes = 3, run = flood {}, duration = "1s", links = { latency = exponential("2ms") },
