@@ -515,6 +515,8 @@ char *draft_calls(const char *text, const char *code)
     return g_string_free(g_string_append(out, code + copied), FALSE);
 }
 
+enum { IDS_OF_GROUPS = 1 << 20 }; /* all numbers in the lists that follow */
+
 /* The number of IDs that follow `text`, which begins with a word of the file. */
 static int ids_after(const char *text)
 {
@@ -524,7 +526,7 @@ static int ids_after(const char *text)
     } words[] = {{"process(", 1},   {"crash(", 1},  {"recover(", 1}, {"join(", 1},
                  {"pause(", 1},     {"resume(", 1}, {"slow(", 1},    {"elect(", 1},
                  {"request(", 1},   {"cut(", 2},    {"mend(", 2},    {"step_clock(", 1},
-                 {"set_drift(", 1}, {"from = ", 1}, {"to = ", 1}};
+                 {"set_drift(", 1}, {"from = ", 1}, {"to = ", 1},    {"partition(", IDS_OF_GROUPS}};
     for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
         if (g_str_has_prefix(text, words[i].word)) {
             return words[i].ids;
@@ -557,7 +559,7 @@ char *draft_remove_node(const char *text, unsigned node)
             ids = next;
             continue;
         }
-        ids = strchr(" ,", *at) ? ids : 0; /* another argument */
+        ids = strchr(ids > 2 ? " ,{}" : " ,", *at) ? ids : 0; /* another argument */
         g_string_append_c(out, *at++);
     }
     return g_string_free(out, is_named);

@@ -78,17 +78,38 @@ static void find_ends(planned *p, target *ends[ENDS])
     ends[1] = is_rule ? &p->rule.event.to : is_fault && has_link ? &a->whom : NULL;
 }
 
+static bool acts_on(planned *p, uint32_t node)
+{
+    target *ends[ENDS];
+    bool acts = false;
+    find_ends(p, ends);
+    for (int end = 0; end < ENDS; end++) {
+        acts |= ends[end] && ends[end]->kind == TARGET_NODE && ends[end]->number == node;
+    }
+    return acts;
+}
+
 bool plan_has_node(const GArray *plan, uint32_t node)
 {
     bool has = false;
     for (guint i = 0; i < plan->len; i++) {
-        target *ends[ENDS];
-        find_ends(&g_array_index(plan, planned, i), ends);
-        for (int end = 0; end < ENDS; end++) {
-            has |= ends[end] && ends[end]->kind == TARGET_NODE && ends[end]->number == node;
-        }
+        has |= acts_on(&g_array_index(plan, planned, i), node);
     }
     return has;
+}
+
+bool plan_remove_faults_of(GArray *plan, uint32_t node)
+{
+    const guint before = plan->len;
+    for (guint i = before; i-- > 0;) {
+        planned *p = &g_array_index(plan, planned, i);
+        char *moved = p->kind == PLANNED_TEXT ? draft_remove_node(p->text, node) : NULL;
+        if (p->kind == PLANNED_TEXT ? !moved && !plan_is_request(p) : acts_on(p, node)) {
+            g_array_remove_index(plan, i);
+        }
+        g_free(moved);
+    }
+    return plan->len < before;
 }
 
 static void move_groups(action *a, uint32_t node, uint32_t nodes, GPtrArray *pool)

@@ -30,6 +30,8 @@ bool plan_is_request(const planned *p);
 
 /* Does a fault act on this node, or on its links? Partitions do not count. */
 bool plan_has_node(const GArray *plan, uint32_t node);
+/* Removes these faults, and those whose text names the node. Returns false if there are none. */
+bool plan_remove_faults_of(GArray *plan, uint32_t node);
 /* Nodes with higher IDs than `node`, which has no faults, move down. Returns false if the text of a
  * fault names the node. Partitions get new groups in `pool`. */
 bool plan_remove_node(GArray *plan, uint32_t node, uint32_t nodes, GPtrArray *pool);

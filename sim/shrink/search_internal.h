@@ -13,6 +13,7 @@ typedef struct search {
     GArray *permanent;         /* its outages without an end; no other candidate may have more */
     uint32_t nodes;            /* of its run: the file can compute another number than `best` has */
     int requests;              /* that have happened in its run */
+    majority majority;         /* of its run */
     expected_verdict expected; /* of the property that it violates */
     GPtrArray *pool;           /* memory of the plans */
 } search;

@@ -127,30 +127,12 @@ static bool has_new_outage(const search *s, const candidate *c, const GArray *pe
     return has;
 }
 
-/* Do more than half of the nodes work, on the side of node 0 or on the other side of a split? */
-static bool has_majority(const GArray *permanent, uint32_t nodes)
+/* The same faults are worse for fewer nodes: one crash of two nodes leaves no majority, and the
+ * other side of a split can become the larger one. */
+static bool loses_majority(const search *s, majority m)
 {
-    enum { IS_SPLIT = 1, IS_STOPPED = 2 };
-    guint8 *marks = g_new0(guint8, nodes);
-    uint32_t count[(IS_SPLIT | IS_STOPPED) + 1] = {0};
-    for (guint i = 0; i < permanent->len; i++) {
-        const outage *o = &g_array_index(permanent, outage, i);
-        if (o->kind <= OUTAGE_SPLIT && o->node < nodes) {
-            marks[o->node] |= o->kind == OUTAGE_SPLIT ? IS_SPLIT : IS_STOPPED;
-        }
-    }
-    for (uint32_t node = 0; node < nodes; node++) {
-        count[marks[node]]++;
-    }
-    g_free(marks);
-    return MAX(count[0], count[IS_SPLIT]) > nodes / 2;
-}
-
-/* The same faults are worse for fewer nodes: one crash of two nodes leaves no majority. */
-static bool loses_majority(const search *s, const GArray *permanent, uint32_t nodes)
-{
-    return s->trial.needs_majority && has_majority(s->permanent, s->nodes) &&
-           !has_majority(permanent, nodes);
+    return s->trial.needs_majority && s->majority.exists &&
+           (!m.exists || m.cut_off > s->majority.cut_off);
 }
 
 /* A request to a node that is down does not happen, but it does in the run without faults. There it
@@ -168,11 +150,11 @@ bool search_try(search *s, candidate c)
     GArray *permanent = g_steal_pointer(&s->trial.permanent);
     uint32_t nodes = s->trial.nodes;
     int requests = s->trial.requests;
+    const majority m = s->trial.majority;
     /* A file that draws random numbers can be another scenario with another seed. */
     fails = fails && nodes <= s->nodes && s->trial.expected == s->expected;
     fails = fails && !hides_lost_work(s) && !has_new_outage(s, &c, permanent) &&
-            !loses_majority(s, permanent, nodes) && has_enough_requests(s, &c) &&
-            still_needs_fault(s, &c);
+            !loses_majority(s, m) && has_enough_requests(s, &c) && still_needs_fault(s, &c);
     fails = fails && !is_over(s); /* a run that was left out does not show that a draft works */
     g_free(text);
     if (fails) {
@@ -180,6 +162,7 @@ bool search_try(search *s, candidate c)
         s->best = c;
         s->nodes = nodes;
         s->requests = requests;
+        s->majority = m;
         g_array_unref(s->permanent);
         s->permanent = g_steal_pointer(&permanent);
         c = before;
@@ -292,12 +275,14 @@ static bool reduce_parts(search *s)
     return before > 0 && s->best.parts->len < before;
 }
 
-static bool reduce_nodes(search *s)
+/* `with_faults`: a node disappears together with its faults. */
+static bool reduce_nodes(search *s, bool with_faults)
 {
     bool reduced = false;
     for (uint32_t node = s->best.nodes; node-- > 0;) {
         candidate c = candidate_copy(&s->best);
-        bool is_free = candidate_remove_node(&c, node, s->pool);
+        bool is_free = (!with_faults || plan_remove_faults_of(c.plan, node)) &&
+                       candidate_remove_node(&c, node, s->pool);
         reduced |= is_free && search_try_seeds(s, candidate_copy(&c), 2);
         candidate_clear(&c);
     }
@@ -338,7 +323,11 @@ static void reduce_all(search *s)
         reduced |= reduce_clients(s);
         reduced |= reduce_parts(s);
         reduced |= reduce_entries(s);
-        reduced |= reduce_nodes(s);
+        reduced |= reduce_nodes(s, false);
+        /* A majority can prevent that either a node or its crash is removed alone. */
+        if (!reduced && s->trial.needs_majority && s->permanent->len > 0) {
+            reduced = reduce_nodes(s, true);
+        }
     }
 }
 
@@ -559,6 +548,7 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
         s.permanent = g_steal_pointer(&s.trial.permanent);
         s.nodes = s.trial.nodes;
         s.requests = s.trial.requests;
+        s.majority = s.trial.majority;
         s.expected = s.trial.expected;
         shrink_all(&s);
         result->after = size_of(&s);

@@ -73,6 +73,43 @@ static void count_requests(trial *t, const run_result *result)
     }
 }
 
+static bool has_work(const scenario *s, uint32_t node)
+{
+    bool has = s->workload.has_client && s->workload.has_client(s->workload.config, node);
+    for (uint32_t i = 0; i < s->process_count; i++) {
+        has |= s->processes[i].node == node;
+    }
+    for (guint i = 0; i < s->faults->len; i++) {
+        const action *a = &g_array_index(s->faults, fault, i).action;
+        has |= a->kind == ACTION_REQUEST && a->who.kind == TARGET_NODE && a->who.number == node;
+    }
+    return has;
+}
+
+/* A split has two sides here: that of node 0, and all other nodes. */
+static majority majority_of(const scenario *s, const GArray *permanent, uint32_t nodes)
+{
+    enum { IS_SPLIT = 1, IS_STOPPED = 2 };
+    guint8 *marks = g_new0(guint8, nodes);
+    uint32_t count[(IS_SPLIT | IS_STOPPED) + 1] = {0};
+    for (guint i = 0; i < permanent->len; i++) {
+        const outage *o = &g_array_index(permanent, outage, i);
+        if (o->kind <= OUTAGE_SPLIT && o->node < nodes) {
+            marks[o->node] |= o->kind == OUTAGE_SPLIT ? IS_SPLIT : IS_STOPPED;
+        }
+    }
+    for (uint32_t node = 0; node < nodes; node++) {
+        count[marks[node]]++;
+    }
+    const guint8 smaller = count[0] < count[IS_SPLIT] ? 0 : IS_SPLIT;
+    majority m = {.exists = MAX(count[0], count[IS_SPLIT]) > nodes / 2};
+    for (uint32_t node = 0; node < nodes; node++) {
+        m.cut_off += marks[node] == smaller && has_work(s, node);
+    }
+    g_free(marks);
+    return m;
+}
+
 static int64_t time_of(const run_verdict *v)
 {
     return v && v->finding.record > 0 ? v->finding.at : -1;
@@ -90,6 +127,7 @@ static void take(trial *t, const run_result *result, const run_verdict *v)
     count_requests(t, result);
     g_clear_pointer(&t->permanent, g_array_unref);
     t->permanent = faults_permanent(result->session->faults, result->status != RUN_DONE);
+    t->majority = majority_of(result->session->scenario, t->permanent, t->nodes);
 }
 
 /* The function that failed in a foreign module, and its caller: "free, list_remove". */

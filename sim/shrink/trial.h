@@ -12,6 +12,12 @@
 
 enum { TRIAL_EVENTS_LONG = 200000 }; /* a run with more events is very long */
 
+/* More than half of the nodes, which work and are on the same side of all permanent splits. */
+typedef struct majority {
+    bool exists;
+    uint32_t cut_off; /* nodes on the other side that have a client or receive a request */
+} majority;
+
 typedef struct trial {
     const char *file; /* of the scenario: drafts are loaded under its name, with its data files */
     catalogue *modules;
@@ -42,6 +48,7 @@ typedef struct trial {
     GArray *permanent;         /* faults_permanent() */
     expected_verdict expected; /* of the property; EXPECT_HOLDS without one */
     uint32_t nodes;
+    majority majority;
     int requests;        /* in its `faults`, less the missed ones */
     int missed_requests; /* that no node has received, for example because it was down */
 

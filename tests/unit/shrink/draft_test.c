@@ -107,6 +107,8 @@ Test (draft, nodes_have_lower_ids_if_one_is_removed) {
             "drop(\"A\", nth(4), { from = 4, to = 0 })");
     changes(draft_remove_node("process(4, worker(0, 5))", 2), "process(3, worker(0, 5))");
     cr_expect_null(draft_remove_node("request(2, \"PUT\", { value = 7 })", 2));
+    changes(draft_remove_node("partition({ 0, 2 }, { 3 }, { lasts = 5 * ms })", 1),
+            "partition({ 0, 1 }, { 2 }, { lasts = 5 * ms })");
     cr_expect_null(draft_remove_node("mend(0, 2)", 2));
 }
 
