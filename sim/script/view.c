@@ -248,7 +248,11 @@ static int row_count(lua_State *L)
             count += lua_toboolean(L, -1);
             lua_pop(L, 1);
         } else {
-            count += leaf_get(entry, bytes, at) != none;
+            const int64_t value = leaf_get(entry, bytes, at);
+            count += value != none;
+            if (entry->kind == SHAPE_TIME) {
+                time_compare_stored(L, TIME_EQUAL, value, none);
+            }
         }
     }
     lua_pushinteger(L, count);
