@@ -36,6 +36,7 @@ typedef struct search {
     bool judges_endless; /* it notes all steps, so runs that never end can be judged */
     bool is_spoilt;      /* a handler has failed in a run that was only tried, see sequels.h */
     bool has_end;        /* some run has ended */
+    bool stops_clients;  /* see search_result */
     numbers *unmets;     /* of `unmet` */
     GArray *unmet_in;    /* uint32_t, by state: one of these numbers; 0: none */
     GArray *doubts;      /* uint16_t, by state: state_doubtful_servers() */
@@ -85,7 +86,7 @@ static search_end judge_run(search *x, bool is_end)
     return must_begin_again(x) ? SEARCH_AGAIN : x->steps.violated ? SEARCH_JUDGED : SEARCH_COMPLETE;
 }
 
-/* The same if the run goes on. A property that can become true again is only for its end. */
+/* The same if the run goes on. Only an end can violate a property that can become true again. */
 static search_end judge_run_so_far(search *x, uint32_t state)
 {
     property_judge *j = x->options->judge;
@@ -322,6 +323,7 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
                  : stops                                    ? SEARCH_STOPS
                  : x->options->elects & AGREEMENT_ON_LEADER ? SEARCH_DISAGREES
                                                             : SEARCH_WAITS;
+        x->stops_clients = b->end == SEARCH_JUDGED && x->steps.can_request;
     }
 }
 
@@ -602,6 +604,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
     result->problem = node_steps_problem(nodes, &result->need, &text);
     g_strlcpy(result->text, text, sizeof result->text);
     result->property = x->steps.violated;
+    result->stops_clients = x->stops_clients;
     result->end = must_begin_again(x)                                          ? SEARCH_AGAIN
                   : f->end == SEARCH_PROBLEM && result->problem == STEP_FAILED ? SEARCH_FAILED
                   : f->end != SEARCH_COMPLETE                                  ? f->end

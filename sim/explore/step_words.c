@@ -215,4 +215,9 @@ void explore_append_steps(const exploration *x, const char *indent, bool has_lin
             g_string_append_c(text, '\n');
         }
     }
+    if (x->result.end == SEARCH_JUDGED && x->result.stops_clients) {
+        g_string_append_printf(text,
+                               "%sThe clients think until `duration` is over, and make no %s.\n",
+                               indent, number > 0 ? "further request" : "request");
+    }
 }

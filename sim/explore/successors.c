@@ -63,6 +63,7 @@ static void finish_step(successors *s, uint32_t input, fate f, uint32_t choice)
         step_block_add(s->block, o, &s->row, is_left_out);
     }
     s->events += !o.is_optional;
+    s->can_request |= o.is_optional && f == FATE_ARRIVES && input_action(input) != UINT32_MAX;
     s->has_requests |= origin_can_stop(&o, s->options->clients);
     row_undo(&s->row);
 }
@@ -639,7 +640,7 @@ void successors_find(successors *s, uint32_t state)
 {
     s->state = state;
     s->events = 0;
-    s->has_requests = false;
+    s->has_requests = s->can_request = false;
     s->can_stay_down = is_left(s, RESTARTS) && can_be_down(s->options, down_nodes(s, s->row.n), 0);
     if (step_alone(s)) {
         return;

@@ -33,6 +33,7 @@ typedef struct successors {
     uint32_t events;    /* steps of this state that are not optional */
     bool can_stay_down; /* in this state, no node must restart */
     bool has_requests;  /* this state has steps for which origin_can_stop() is true */
+    bool can_request;   /* it has requests that a client can delay until the end of the run */
     /* The step that is being taken: from this state, by this node, with a message of that one. */
     uint32_t state, node, from;
     const struct property *violated; /* SEARCH_JUDGED: this one */
