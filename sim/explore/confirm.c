@@ -6,6 +6,7 @@
 #include "explore/judge.h"
 #include "explore/process_steps.h"
 #include "explore/schedule.h"
+#include "run/blocked.h"
 #include "run/run.h"
 #include "run/summary.h"
 #include "script/writer.h"
@@ -63,8 +64,15 @@ static bool may_try_more_seeds(const exploration *x)
            (x->options.end_at == 0 || g_get_monotonic_time() <= x->options.end_at);
 }
 
+/* A property() can be false where a limit cuts a run, and true at its end. */
+static bool needs_whole_run(const exploration *x)
+{
+    return x->result.end == SEARCH_JUDGED && scenario_owns(x->result.property);
+}
+
 /* Returns the scenario with a seed with which it fails as the search says, or NULL. If a function
- * of the scenario fails and `*error` is NULL, sets it. */
+ * of the scenario fails and `*error` is NULL, sets it. Sets the doubt if only the beginning of the
+ * run fails. */
 static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, char **error)
 {
     const bool draws_order = attempt == COUNTEREXAMPLE_EXACT && x->scenario->world.shuffle_ties;
@@ -83,10 +91,16 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ch
     trial_begin(&t);
     char *text = counterexample_text(x, x->scenario, attempt, t.seed);
     bool same = text && trial_fails(&t, text, NULL);
-    for (t.seed = 2; text && !same && t.seed <= seeds && may_try_more_seeds(x); t.seed++) {
+    while (text && !same && t.seed < seeds && may_try_more_seeds(x)) {
         g_free(text);
-        text = counterexample_text(x, x->scenario, attempt, t.seed);
+        text = counterexample_text(x, x->scenario, attempt, ++t.seed);
         same = text && trial_fails(&t, text, NULL);
+    }
+    if (same && t.is_long && needs_whole_run(x)) {
+        t.events = 0;
+        t.runs_max++;
+        same = trial_fails(&t, text, NULL);
+        doubt(x, same || t.error || is_interrupted(x) ? "" : judge_true_again);
     }
     if (same) {
         keep_reason(x, t.reason);
@@ -261,13 +275,19 @@ static void note_undecided(const exploration *x, const run_result *r)
 static char *violating_run(exploration *x, catalogue *modules, const char *wanted,
                            bool keeps_requests, char **detail)
 {
-    const run_options options = {.events = RANDOM_EVENTS, .interrupted = x->options.interrupted};
+    run_options options = {.events = RANDOM_EVENTS, .interrupted = x->options.interrupted};
     scenario_files *files = scenario_files_new();
     scenario *s = load_again(x, files, 1, modules, keeps_requests);
     char *words = NULL;
-    for (uint64_t seed = 1; s && seed <= RANDOM_RUNS && words == NULL; seed++) {
+    for (uint64_t seed = 1, last = RANDOM_RUNS; s && seed <= last && words == NULL; seed++) {
         run_result *r = run_scenario(s, seed, &options, NULL);
         const char *violated = r ? violated_in(x, r, wanted) : NULL;
+        if (violated && wanted && options.events > 0 && r->status == RUN_LIMIT &&
+            needs_whole_run(x)) {
+            violated = NULL;
+            options.events = 0;
+            last = seed--; /* this seed once more; whole runs can be long, so it is the last */
+        }
         if (violated) {
             words = words_for(x, seed, violated);
         }
@@ -328,8 +348,9 @@ static const char *gap_of(const exploration *x)
                  "other, and only some ages were tried; compare an age with a duration, as in "
                  "me:clock() - me.since > 5 * ms"
            : (r->omissions & OMITS_START) && (r->omissions & OMITS_BACKDATED)
-               ? "a handler stores a time minus a duration, which is negative early in a run, and "
-                 "a time is compared with 0; store the time itself, and subtract later"
+               ? "a handler stores a time minus a duration, and a time is compared with 0, but the "
+                 "search cannot tell whether the stored time is negative early in a run; "
+                 "store the time itself, and subtract later"
            : r->omissions & OMITS_CONVERSION
                ? "a process waits in p:flock() to change the kind of its lock, and the runs in "
                  "which others overtake it then were not searched; unlock the file first"
@@ -359,7 +380,7 @@ static int64_t time_of(const exploration *x, guint step)
     return step_at(x, step)->at * x->options.times.tick;
 }
 
-/* No run of the scenario goes on after this time. INT64_MAX: that is not known. */
+/* No run of the scenario goes on after this time. */
 static int64_t end_of_runs(const exploration *x)
 {
     const scenario *s = x->scenario;
@@ -369,9 +390,8 @@ static int64_t end_of_runs(const exploration *x)
         const property *p = x->expected->pdata[i];
         can_settle |= p->liveness || scenario_owns(p);
     }
-    return s->has_settle ? duration_after(s->duration, s->settle)
-           : can_settle  ? INT64_MAX
-                         : s->duration;
+    return can_settle ? duration_after(s->duration, settling_time_of_waits(s, x->world))
+                      : s->duration;
 }
 
 /* Says why the run that was found is too long for the scenario; NULL: it is not. */
@@ -385,11 +405,11 @@ static char *words_if_late(const exploration *x)
                               !x->clients[s->node].actions[index].releases;
         const int64_t end = requests ? duration : end_of_runs(x);
         if (time_of(x, i) > end) {
-            return g_strdup_printf("this run has a %s at %s, but %s at %s; try a longer `duration`",
-                                   requests ? "request" : "step",
-                                   duration_format(time_of(x, i)).text,
-                                   requests ? "the clients stop" : "the runs of the scenario end",
-                                   duration_format(end).text);
+            return g_strdup_printf(
+                "this run has a %s at %s, but %s at %s%s; try a longer `duration`",
+                requests ? "request" : "step", duration_format(time_of(x, i)).text,
+                requests ? "the clients stop" : "the runs of the scenario end",
+                duration_format(end).text, end > duration ? " at the latest" : "");
         }
     }
     return NULL;
@@ -434,14 +454,16 @@ static char *repeat_violation(exploration *x, catalogue *modules)
 {
     const char *violated = explore_violated(x);
     char *text = NULL, *error = NULL, *reason = NULL;
-    for (uint32_t i = 0; !text && i < COUNTEREXAMPLES; i++) {
+    for (uint32_t i = 0; !text && !x->doubt[0] && i < COUNTEREXAMPLES; i++) {
         text = that_fails(x, modules, i, &error);
     }
     if (text == NULL && x->result.repeats == x->result.steps->len) { /* the run has an end */
         char *words = violating_run(x, modules, violated ? violated : a_failure, false, &reason);
         keep_reason(x, reason);
         g_strlcpy(x->witness, words ? words : "", sizeof x->witness);
-        doubt(x, words ? "" : why_not_repeated(x));
+        if (words || !x->doubt[0]) {
+            doubt(x, words ? "" : why_not_repeated(x));
+        }
         if (error && !words) {
             g_snprintf(x->doubt, sizeof x->doubt,
                        "a function of the scenario fails in this run: %s", error);

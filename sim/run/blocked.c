@@ -166,14 +166,17 @@ int64_t settling_last_change(const session *s)
     return world_luck(s->world).lost > 0 || faults_series_hits(s->faults) > 0 ? now : last;
 }
 
-int64_t settling_time(const session *s)
+int64_t settling_time_of_waits(const scenario *s, const world *w)
 {
     enum { TRIES = 4 }; /* a module can repeat a request before it does something else */
-    if (s->scenario->has_settle || session_is_idle(s)) {
-        return s->scenario->settle;
-    }
-    return MAX(s->scenario->settle,
-               MIN(load_timeouts_in_a_row(s->world), INT64_MAX / TRIES) * TRIES);
+    return s->has_settle
+               ? s->settle
+               : MAX(s->settle, MIN(load_timeouts_in_a_row(w), INT64_MAX / TRIES) * TRIES);
+}
+
+int64_t settling_time(const session *s)
+{
+    return session_is_idle(s) ? s->scenario->settle : settling_time_of_waits(s->scenario, s->world);
 }
 
 bool settling_misses_timeout(const session *s, int64_t last_change)

@@ -105,6 +105,8 @@ bool settling_awaits_client(const session *s);
 int64_t settling_last_change(const session *s);
 /* `settle`. While clients wait, its default is several times load_timeouts_in_a_row(). */
 int64_t settling_time(const session *s);
+/* The same if clients wait. */
+int64_t settling_time_of_waits(const scenario *s, const world *w);
 /* A component can still wait for a time that follows from its parameters, such as the end of a
  * lease. `last_change`: see above. */
 bool settling_misses_timeout(const session *s, int64_t last_change);

@@ -1,6 +1,6 @@
 -- The assertion would fail at 100 ms.
 -- explore | 3 | but the runs of the scenario end at 50.0 ms
--- explore --set settle=true | 3 | but the runs of the scenario end at 70.0 ms
+-- explore --set settle=true | 3 | but the runs of the scenario end at 50.0 ms
 -- explore --set duration=1s | 1 | assertions +violated
 local counter = algorithm {
   name = "counter", state = { rounds = 0 },
