@@ -47,6 +47,9 @@ void fault_hits_free(fault_hits *h)
 static const char *state_before(const fault_hits *h, const world *w, const record *r)
 {
     uint32_t node = r->kind == RECORD_LOST ? r->peer : r->node;
+    if (world_is_in_epilogue(w)) {
+        return "after the workload";
+    }
     if (node == NOBODY) {
         return "links";
     }

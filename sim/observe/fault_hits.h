@@ -5,7 +5,8 @@
  * The state is the role that the algorithm gives to the node (leader, coordinator, token_holder).
  * Without a role, it is "holding" if a client of the node holds a resource, else "waiting" if one
  * waits for any service, else "idle". A node that does not run is "down". For a lost message, the
- * node is the receiver. Faults of all links have the state "links".
+ * node is the receiver. Faults of all links have the state "links". In the epilogue of a run,
+ * which the properties of dasim do not see, every fault has the state "after the workload".
  */
 #ifndef DASIM_OBSERVE_FAULT_HITS_H
 #define DASIM_OBSERVE_FAULT_HITS_H

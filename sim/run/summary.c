@@ -16,6 +16,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#define TOO_LATE "only after the workload, too late for the verdicts of dasim"
+
 enum { NOTES_MAX = 20, NOTE_TIME_WIDTH = 10, NOTE_INDENT = 18, MISSED_MAX = 5, FAILED_MAX = 5 };
 
 /* ------------------------------------------------------------------------------------ scenario */
@@ -140,10 +142,10 @@ static void put_verdicts(page *p, const scenario *s, const run_result *r)
 }
 
 /* Cases of `reach`: none of them is a mistake. */
-static void put_cases(page *p, const reach *r)
+static void put_cases(page *p, const run_result *r)
 {
     uint32_t count;
-    const reached_case *cases = reach_cases(r, &count);
+    const reached_case *cases = reach_cases(r->reach, &count);
     size_t width = LABEL_WIDTH;
     for (uint32_t i = 0; i < count; i++) {
         width = MAX(width, (size_t)g_utf8_strlen(cases[i].of->name, -1) + 1);
@@ -157,8 +159,13 @@ static void put_cases(page *p, const reach *r)
         put_padded(p, PLAIN, "", width - MIN(used, width));
         if (cases[i].record > 0) {
             put_padded(p, PLAIN, "reached", 14);
-            g_string_append_printf(p->text, "record %" PRIu64 ", at %s\n", cases[i].record,
+            g_string_append_printf(p->text, "record %" PRIu64 ", at %s", cases[i].record,
                                    duration_format(cases[i].at).text);
+            if (r->epilogue.record > 0 && cases[i].record > r->epilogue.record) {
+                put(p, YELLOW, ", after the workload");
+                keep_remark(p, "late_case", cases[i].of->name, "reached " TOO_LATE);
+            }
+            g_string_append_c(p->text, '\n');
         } else {
             put(p, YELLOW, "not reached");
             g_string_append_c(p->text, '\n');
@@ -475,6 +482,30 @@ static void put_unchecked_promises(page *p, const scenario *s, const run_result 
     }
 }
 
+/* A reader could think that all verdicts and counts include these faults and events. Events alone
+ * are no remark: the verdicts of dasim have then missed no test. */
+static void put_epilogue(page *p, const run_result *r)
+{
+    static const char label[] = "after the workload";
+    bool has_records = r->epilogue.record > 0 && world_records(r->world) > r->epilogue.record;
+    if (r->epilogue_faults > 0 || has_records) {
+        put_label(p, label);
+        if (r->epilogue_faults > 0) {
+            g_string_append_printf(p->text, "%" PRIu64 " fault%s; ", r->epilogue_faults,
+                                   plural_s(r->epilogue_faults));
+            keep_remark(p, "late_fault", label,
+                        "faults happened that only property() and measure() see");
+        }
+        g_string_append(p->text, "only property() and measure() see the run after ");
+        append_duration(p->text, r->epilogue.at);
+        g_string_append_c(p->text, '\n');
+    }
+    for (guint i = 0; r->late_lines && i < r->late_lines->len && i < MISSED_MAX; i++) {
+        put_remark(p, "late_fault", fault_label(g_array_index(r->late_lines, int, i)).text,
+                   g_strdup("happened " TOO_LATE));
+    }
+}
+
 static void put_remarks(page *p, const scenario *s, const run_result *r)
 {
     if (r->measure_remark) {
@@ -489,8 +520,12 @@ static void put_remarks(page *p, const scenario *s, const run_result *r)
 char *summary_remarks_json(const scenario *s, const run_result *r)
 {
     page p = {.text = g_string_new(NULL), .remarks = g_string_new("[")};
+    if (r->reach) {
+        put_cases(&p, r);
+    }
     put_programs(&p, s, r);
     put_mistakes(&p, s, r);
+    put_epilogue(&p, r);
     put_remarks(&p, s, r);
     g_string_free(p.text, TRUE);
     return g_string_free(g_string_append_c(p.remarks, ']'), FALSE);
@@ -516,22 +551,6 @@ static void append_stop(const scenario *s, const module_failure *f, GString *tex
     g_string_append_printf(text, "add --stop-at %" PRIu64 "%s%s to this command\n",
                            needs_name ? f->cause : record_to_stop_at(f), needs_name ? ":" : "",
                            needs_name ? s->world.stack[f->component].algorithm->name : "");
-}
-
-/* A reader could think that all verdicts and counts include these faults and events. */
-static void put_epilogue(page *p, const run_result *r)
-{
-    bool has_records = r->epilogue.record > 0 && world_records(r->world) > r->epilogue.record;
-    if (r->epilogue_faults > 0 || has_records) {
-        put_label(p, "after the workload");
-        if (r->epilogue_faults > 0) {
-            g_string_append_printf(p->text, "%" PRIu64 " fault%s; ", r->epilogue_faults,
-                                   plural_s(r->epilogue_faults));
-        }
-        g_string_append(p->text, "only property() and measure() see the run after ");
-        append_duration(p->text, r->epilogue.at);
-        g_string_append_c(p->text, '\n');
-    }
 }
 
 static void put_end(page *p, const scenario *s, const run_result *r)
@@ -586,7 +605,7 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
     mark_false_verdicts(text, from);
     put_verdicts(&p, s, r);
     if (r->reach) {
-        put_cases(&p, r->reach);
+        put_cases(&p, r);
     }
     if (r->notes) {
         put_notes(&p, r);
