@@ -135,7 +135,9 @@ void analysis_comparison_free(analysis_comparison *c); /* NULL is allowed */
 /* Returns true if the cell with this index has values and is not excluded; false for G_MAXUINT. */
 bool analysis_takes_part(const analysis *a, const analysis_metric *m, guint cell);
 
-/* One effect for each group; free it with g_free(). */
-effect *analysis_effects(const analysis *a, const analysis_comparison *c, const analysis_metric *m);
+/* One effect for each group; free it with g_free(). Fills `is_first`, which has the indexes of
+ * c->cells: no value of the group is better. */
+effect *analysis_effects(const analysis *a, const analysis_comparison *c, const analysis_metric *m,
+                         bool *is_first);
 
 #endif

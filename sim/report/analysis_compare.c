@@ -170,7 +170,8 @@ static void pair_runs(const analysis *a, const analysis_metric *m, const guint *
     g_free(seeds);
 }
 
-effect *analysis_effects(const analysis *a, const analysis_comparison *c, const analysis_metric *m)
+effect *analysis_effects(const analysis *a, const analysis_comparison *c, const analysis_metric *m,
+                         bool *is_first)
 {
     guint groups = c->labels->len, values = c->values->len;
     contender *all = g_new0(contender, groups * values);
@@ -180,6 +181,9 @@ effect *analysis_effects(const analysis *a, const analysis_comparison *c, const 
                   all + group * values);
     }
     effect_table(all, groups, values, m->kind->less_is_better, effects);
+    for (guint i = 0; i < groups * values; i++) {
+        is_first[i] = effect_is_first(&effects[i / values], all + i / values * values, i % values);
+    }
     for (guint i = 0; i < groups * values; i++) {
         g_free((observation *)(uintptr_t)all[i].runs);
     }

@@ -394,10 +394,10 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
         explain_other_measures(a, out);
     }
     if (has_partial) {
-        g_string_append(out,
-                        "\nfrom N runs: measure() has returned nothing in the other runs. Means "
-                        "leave these out,\nso a cell can look good because its "
-                        "worst runs have no value.\n");
+        g_string_append(
+            out, "\nfrom N runs: in the other runs, measure() has returned nothing, or a limit has "
+                 "ended the run first.\nMeans leave these out, so a cell can look good because its "
+                 "worst runs have no value.\n");
     }
     if (has_unanswered) {
         g_string_append(
@@ -531,10 +531,18 @@ static void add_compared_value(text_table *t, const analysis *a, const analysis_
     g_free(value);
 }
 
-/* Is one value better than all others? */
-static bool has_best(const effect *e)
+/* "lamport", or "lamport = ricart_agrawala" if they share the first place. */
+static char *first_names(const analysis_comparison *c, const bool *is_first)
 {
-    return e->winner != SIZE_MAX && (e->second == SIZE_MAX || e->lead.by.value != 0);
+    GString *names = g_string_new(NULL);
+    const char *separator = "";
+    for (guint i = 0; i < c->values->len; i++) {
+        if (is_first[i]) {
+            g_string_append_printf(names, "%s%s", separator, (const char *)c->values->pdata[i]);
+            separator = " = ";
+        }
+    }
+    return g_string_free(names, FALSE);
 }
 
 /* "±" makes the shorter side of an interval longer. If it would then contain `other`, both ends
@@ -547,13 +555,13 @@ static void keep_apart(estimate *e, double other)
 
 /* `lacks_runs`: the pairs are fewer than the runs of a mean. */
 static void add_effect(text_table *t, const analysis_comparison *c, const effect *e,
-                       bool lacks_runs, number_unit unit)
+                       const char *best, bool lacks_runs, number_unit unit)
 {
-    bool has_lead = e->second != SIZE_MAX, has_order = has_lead && has_best(e);
+    bool has_lead = e->second != SIZE_MAX, has_order = has_lead && e->lead.by.value != 0;
     estimate lead = e->lead.by;
     keep_apart(&lead, 0);
     char *text = has_lead ? number_with_interval(lead, unit) : g_strdup("-");
-    text_table_add(t, has_order ? c->values->pdata[e->winner] : has_lead ? "equal" : "-");
+    text_table_add(t, has_lead ? best : "-");
     text_table_add(t, has_order ? c->values->pdata[e->second] : "-");
     text_table_take(t, lacks_runs ? g_strdup_printf("%s from %" PRIu64 " pair%s", text, lead.runs,
                                                     plural_s(lead.runs))
@@ -565,9 +573,10 @@ static void add_effect(text_table *t, const analysis_comparison *c, const effect
 
 /* Adds the row of a group. Returns true if its comparison leaves out runs. */
 static bool add_group(text_table *t, const analysis *a, const analysis_comparison *c,
-                      const analysis_metric *m, guint group, const effect *e, number_unit unit)
+                      const analysis_metric *m, guint group, const effect *e, const bool *is_first,
+                      number_unit unit)
 {
-    guint count = c->values->len, compared = 0;
+    guint count = c->values->len, compared = 0, first = 0;
     const guint *cells = &g_array_index(c->cells, guint, group * count);
     estimate *means = g_new0(estimate, count);
     bool lacks_runs = false;
@@ -577,19 +586,23 @@ static bool add_group(text_table *t, const analysis *a, const analysis_compariso
         }
         if (analysis_takes_part(a, m, cells[i])) {
             compared++;
+            first += is_first[i];
             lacks_runs |= means[i].runs > e->lead.by.runs;
         }
     }
     lacks_runs &= compared > 1;
+    bool are_equal = first > 1 && first == compared;
     if (e->significant) {
         keep_apart(&means[e->winner], means[e->second].value);
         keep_apart(&means[e->second], means[e->winner].value);
     }
     text_table_add(t, report_cell_name(c->labels->pdata[group]));
     for (guint i = 0; i < count; i++) {
-        add_compared_value(t, a, m, cells[i], means[i], has_best(e) && e->winner == i, unit);
+        add_compared_value(t, a, m, cells[i], means[i], is_first[i] && !are_equal, unit);
     }
-    add_effect(t, c, e, lacks_runs, unit);
+    char *best = are_equal ? g_strdup("equal") : first_names(c, is_first);
+    add_effect(t, c, e, best, lacks_runs, unit);
+    g_free(best);
     g_free(means);
     return lacks_runs;
 }
@@ -616,14 +629,17 @@ bool report_append_comparison(const analysis *a, const analysis_comparison *c,
                               const analysis_metric *m, text_table_style style, GString *out)
 {
     number_unit unit = report_unit(a, m);
-    effect *effects = analysis_effects(a, c, m);
+    bool *is_first = g_new(bool, c->cells->len);
+    effect *effects = analysis_effects(a, c, m, is_first);
     text_table *t = comparison_table(c);
     bool lacks_runs = false;
     for (guint group = 0; group < c->labels->len; group++) {
-        lacks_runs |= add_group(t, a, c, m, group, &effects[group], unit);
+        lacks_runs |=
+            add_group(t, a, c, m, group, &effects[group], is_first + group * c->values->len, unit);
     }
     text_table_append(t, style, out);
     text_table_free(t);
     g_free(effects);
+    g_free(is_first);
     return lacks_runs;
 }

@@ -243,3 +243,9 @@ void effect_table(const contender *cells, size_t cell_count, size_t contenders, 
     free(t.pairs);
     free(t.p);
 }
+
+bool effect_is_first(const effect *e, const contender *cell, size_t index)
+{
+    return e->winner != SIZE_MAX && has_values(&cell[index]) &&
+           (index == e->winner || difference_of(&cell[index], &cell[e->winner]).by.value == 0);
+}

@@ -156,6 +156,9 @@ typedef struct effect {
 void effect_table(const contender *cells, size_t cell_count, size_t contenders, bool less_is_better,
                   effect *effects);
 
+/* Returns true if the contender with this index is the winner of its cell, or has the same mean. */
+bool effect_is_first(const effect *e, const contender *cell, size_t index);
+
 /* --------------------------------------------------------------------------------- enough runs */
 
 /* Number of runs before the interval is looked at for the first time. */
