@@ -175,7 +175,7 @@ static uint32_t count_lanes(const diagram *d)
 {
     uint32_t count = 0;
     for (uint32_t node = 0; node < d->picture.nodes; node++) {
-        count += d->picture.lanes[node] != LANE_NONE;
+        count += d->picture.lanes[node] >= LANE_OF_PEER;
     }
     return count;
 }
@@ -184,10 +184,10 @@ static uint32_t count_lanes(const diagram *d)
 static bool has_lane(diagram *d, uint32_t node)
 {
     lane_kind *lane = &d->picture.lanes[node];
-    if (*lane == LANE_NONE && !window_has_node(d->window, node) && count_lanes(d) < NODES_MAX) {
-        *lane = LANE_OF_PEER;
+    if (*lane == LANE_NONE && !window_has_node(d->window, node)) {
+        *lane = count_lanes(d) < NODES_MAX ? LANE_OF_PEER : LANE_LEFT_OUT;
     }
-    return *lane != LANE_NONE;
+    return *lane >= LANE_OF_PEER;
 }
 
 /* Time ends with the first message that has no room; otherwise later ones seem to be missing. */

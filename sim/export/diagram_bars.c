@@ -348,6 +348,23 @@ static void name_group(drawing *d, const box *area, uint32_t group, GArray *name
     g_free(name);
 }
 
+/* Lines can be closer than a text is high. The name of a group, which ends at `bottom`, must then
+ * cover no line of another group, and nothing above the first line. */
+static bool has_room_for_group(const drawing *d, const interval *own, int64_t bottom)
+{
+    const GArray *all = d->picture->intervals;
+    const int64_t top = bottom - TEXT_SIZE;
+    for (guint k = 0; d->step < TEXT_SIZE && k < all->len; k++) {
+        const interval *other = &g_array_index(all, interval, k);
+        if (other->from < own->to && own->from < other->to && other->resource != own->resource &&
+            shows_partition(d, other) && diagram_y(d, other->node) >= top &&
+            diagram_y(d, other->node) <= bottom) {
+            return false;
+        }
+    }
+    return top >= d->top;
+}
+
 void diagram_draw_partitions(drawing *d)
 {
     GArray *names = g_array_new(FALSE, FALSE, sizeof(box));
@@ -362,7 +379,11 @@ void diagram_draw_partitions(drawing *d)
                 place.right -= PARTITION_GAP;
             }
             diagram_rectangle(d, DIAGRAM_PARTITIONED, &place);
-            name_group(d, &place, i->resource, names);
+            if (has_room_for_group(d, i, place.bottom)) {
+                name_group(d, &place, i->resource, names);
+            } else {
+                d->needs_legend[DIAGRAM_PARTITIONED] = true;
+            }
         }
     }
     g_array_free(names, TRUE);

@@ -12,6 +12,7 @@ enum {
     TICK_WIDTH = 750, /* of the label of a time, with some room */
     LANE_EDGE = 260,  /* from the first and the last node to the edge of the diagram, at most */
     MARKS_MAX = 3,
+    STEP_MIN = 10,      /* distance of two nodes */
     USUAL_WIDTH = 8000, /* of a sheet */
     SWATCH = 240        /* width of a sign in the legend */
 };
@@ -137,7 +138,7 @@ static GArray *draw_marks(drawing *d)
 {
     const GArray *violations = d->picture->violations;
     GArray *marks = g_array_new(FALSE, FALSE, sizeof(mark));
-    for (guint i = 0; i < violations->len && marks->len < MARKS_MAX; i++) {
+    for (guint i = 0; i < violations->len && marks->len < d->marks_max; i++) {
         const violation_mark *violation = &g_array_index(violations, violation_mark, i);
         if (violation->at > d->last) {
             continue;
@@ -309,13 +310,43 @@ static void write_node(const drawing *d, text_kind kind, int64_t y, const char *
     g_free(fitting);
 }
 
-static void draw_nodes(const drawing *d)
+/* Chooses the name of this line, unless it would overlap one that is chosen already. */
+static void choose_name(const drawing *d, int64_t lane, bool *is_named)
+{
+    int64_t near = (LINE - 1) / d->step;
+    for (int64_t i = MAX(lane - near, 0); i <= lane + near && i < d->lanes; i++) {
+        if (is_named[i]) {
+            return;
+        }
+    }
+    is_named[lane] = true;
+}
+
+/* By line: does it have a name? If there is no room for all names, the first node of each selected
+ * range comes first, and then lines at a regular distance. To be freed. */
+static bool *choose_names(const drawing *d)
 {
     static const uint32_t distances[] = {1, 2, 5, 10, 20, 50, 100};
     size_t i = 0;
     while (i + 1 < G_N_ELEMENTS(distances) && distances[i] * d->step < LINE) {
         i++;
     }
+    const lane_kind *kinds = d->picture->lanes;
+    bool *is_named = g_new0(bool, (gsize)d->lanes);
+    for (uint32_t node = 0; node < d->picture->nodes; node++) {
+        if (kinds[node] == LANE_SELECTED && (node == 0 || kinds[node - 1] != LANE_SELECTED)) {
+            choose_name(d, d->lane_of[node], is_named);
+        }
+    }
+    for (int64_t lane = 0; lane < d->lanes; lane += distances[i]) {
+        choose_name(d, lane, is_named);
+    }
+    return is_named;
+}
+
+static void draw_nodes(const drawing *d)
+{
+    bool *is_named = choose_names(d);
     for (uint32_t node = 0; node < d->picture->nodes; node++) {
         bool is_peer = d->picture->lanes[node] == LANE_OF_PEER;
         if (d->lane_of[node] < 0) {
@@ -325,7 +356,7 @@ static void draw_nodes(const drawing *d)
             shows_roles(d) && !is_peer ? node_role_or_process(d->picture, node) : NULL;
         int64_t y = diagram_y(d, node);
         char *name = node_name(d->picture, node);
-        if (d->lane_of[node] % distances[i] == 0) {
+        if (is_named[d->lane_of[node]]) {
             write_node(d, is_peer ? TEXT_SMALL : TEXT_NODE, role ? y : y + 42, name);
         }
         if (role) {
@@ -337,6 +368,7 @@ static void draw_nodes(const drawing *d)
         g_array_append_val(d->taken, line);
         g_free(name);
     }
+    g_free(is_named);
 }
 
 /* -------------------------------------------------------------------------------------- legend */
@@ -385,6 +417,15 @@ static void add_count(legend *l, uint64_t count, const char *what, const char *t
         add_entry(l, 0, line);
         g_free(line);
     }
+}
+
+static uint64_t left_out_nodes(const drawing *d)
+{
+    uint64_t count = d->picture->left_out_nodes;
+    for (uint32_t node = 0; node < d->picture->nodes && d->sheet->has_messages; node++) {
+        count += d->picture->lanes[node] == LANE_LEFT_OUT;
+    }
+    return count;
 }
 
 /* Returns the height of the diagram with its legend. */
@@ -441,7 +482,7 @@ static int64_t draw_legend(drawing *d)
     }
     uint64_t late_bars = d->picture->left_out_from <= d->last ? d->picture->left_out_bars : 0;
     add_count(&l, late_bars + d->without_row, "bar", "left out");
-    add_count(&l, d->picture->left_out_nodes, "node", "left out");
+    add_count(&l, left_out_nodes(d), "node", "left out");
     return l.y + (l.x > d->sheet->margin ? 40 : -180) + d->sheet->margin;
 }
 
@@ -450,8 +491,7 @@ static int64_t draw_legend(drawing *d)
 /* The distance of two nodes. */
 static int64_t step_of(const drawing *d)
 {
-    const int64_t foot = 4 * LINE + d->sheet->margin; /* time and legend */
-    int64_t nodes = d->lanes, room = d->sheet->height - foot - d->top;
+    int64_t nodes = d->lanes, room = d->sheet->height - d->foot - d->top;
     int64_t usual = nodes <= 4 ? 960 : nodes <= 8 ? 640 : nodes <= 20 ? 400 : 220;
     usual = d->sheet->has_messages ? usual * CLAMP(d->out->width, 4800, USUAL_WIDTH) / USUAL_WIDTH
                                    : diagram_gantt_step(d);
@@ -460,7 +500,7 @@ static int64_t step_of(const drawing *d)
     }
     int64_t with_edges = (room - 2 * LANE_EDGE) / MAX(nodes - 1, 1);
     int64_t largest = d->sheet->has_messages ? MAX(room / nodes, with_edges) : room / nodes;
-    return MAX(d->sheet->is_full ? MIN(largest, 1200) : MIN(largest, usual), 20);
+    return MAX(d->sheet->is_full ? MIN(largest, 1200) : MIN(largest, usual), STEP_MIN);
 }
 
 static void draw_content(drawing *d)
@@ -498,7 +538,8 @@ static void clear_text(void *text)
     g_free(((diagram_text *)text)->text);
 }
 
-diagram_drawing *diagram_arrange(const picture *p, const diagram_sheet *sheet)
+/* Returns the drawing, of which only `out` and the numbers are still valid. */
+static drawing arrange(const picture *p, const diagram_sheet *sheet, int64_t foot, guint marks_max)
 {
     diagram_drawing *out = g_new0(diagram_drawing, 1);
     out->width = sheet->width;
@@ -509,6 +550,8 @@ diagram_drawing *diagram_arrange(const picture *p, const diagram_sheet *sheet)
     drawing d = {.picture = p,
                  .sheet = sheet,
                  .out = out,
+                 .foot = foot,
+                 .marks_max = marks_max,
                  .first = p->first,
                  .last = sheet->has_messages ? p->last : p->ended_at,
                  .segments = g_array_new(FALSE, FALSE, sizeof(segment)),
@@ -517,11 +560,26 @@ diagram_drawing *diagram_arrange(const picture *p, const diagram_sheet *sheet)
     draw_title(&d);
     draw_content(&d);
     out->height = draw_legend(&d);
-    out->height = sheet->is_full ? MAX(out->height, sheet->height) : out->height;
     g_array_free(d.segments, TRUE);
     g_array_free(d.taken, TRUE);
     g_free(d.lane_of);
-    return out;
+    return d;
+}
+
+/* The height of the legend is known only at the end. If the diagram is then too high, the next
+ * attempt has more room for the legend or, if the nodes cannot be closer, fewer violations. */
+diagram_drawing *diagram_arrange(const picture *p, const diagram_sheet *sheet)
+{
+    enum { ATTEMPTS = 6 };
+    drawing d = arrange(p, sheet, 4 * LINE + sheet->margin, MARKS_MAX);
+    for (int i = 1; i < ATTEMPTS && sheet->height > 0 && d.out->height > sheet->height; i++) {
+        int64_t foot = MAX(d.foot, d.out->height - d.bottom);
+        guint marks_max = d.marks_max - (d.step == STEP_MIN && d.marks_max > 0);
+        diagram_drawing_free(d.out);
+        d = arrange(p, sheet, foot, marks_max);
+    }
+    d.out->height = sheet->is_full ? MAX(d.out->height, sheet->height) : d.out->height;
+    return d.out;
 }
 
 void diagram_drawing_free(diagram_drawing *out)

@@ -46,7 +46,8 @@ typedef struct picture_name {
 
 typedef enum lane_kind {
     LANE_NONE,
-    LANE_OF_PEER, /* the node is not selected, but has messages with selected nodes */
+    LANE_LEFT_OUT, /* there was no room for a LANE_OF_PEER */
+    LANE_OF_PEER,  /* the node is not selected, but has messages with selected nodes */
     LANE_SELECTED
 } lane_kind;
 
@@ -97,6 +98,8 @@ typedef struct drawing {
     int64_t first, last; /* simulated time */
     int64_t left, right; /* ends of the lines of nodes */
     int64_t top, step, bottom;
+    int64_t foot;         /* the height that is kept free for time and legend */
+    guint marks_max;      /* violations that can have a box */
     int64_t usual_delay;  /* the median of the messages that arrived */
     uint64_t unnamed;     /* messages for whose names there was no room */
     uint64_t unmarked;    /* violations that have no box */

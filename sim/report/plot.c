@@ -12,6 +12,8 @@ static const plot_paper page = {"page", 17.5, 10, 23, 8, false},
                         slide = {"slide", 33.867, 19.05, 19.05, 18, true};
 const plot_paper *const plot_papers[] = {&page, &column, &slide, NULL};
 
+enum { TITLE_LINES_MAX = 4 };
+
 static const double wide_ratio = 20; /* max / min, from which an axis is logarithmic */
 
 /* -------------------------------------------------------------------------------------- values */
@@ -56,16 +58,19 @@ const char *plot_line_end(const char *text, size_t max)
 }
 
 /* Lines at the left, as in the diagrams of runs: gnuplot would centre a title above the axes, where
- * a long one has no room. Returns the height, in lines of the usual text. */
+ * a long one has no room. A text with more than `lines_max` lines ends with "...".
+ * Returns the height, in lines of the usual text. */
 static double append_lines(GString *out, const plot_paper *paper, const char *text, double size,
-                           double top, const char *look)
+                           double top, guint lines_max, const char *look)
 {
+    static const char more[] = " ...";
     const double character = 0.68; /* wider than the mean character of common fonts */
     size_t max = (size_t)(paper->width / 2.54 * 72 / (paper->points * size * character));
-    for (const char *rest = text, *end; *rest; rest = end + (*end == ' ')) {
+    for (const char *rest = text, *end; *rest && lines_max > 0; rest = end + (*end == ' ')) {
         char position[G_ASCII_DTOSTR_BUF_SIZE];
-        end = plot_line_end(rest, max);
-        char *line = g_strndup(rest, (gsize)(end - rest));
+        bool is_cut = --lines_max == 0 && *plot_line_end(rest, max) != '\0';
+        end = plot_line_end(rest, is_cut ? max - strlen(more) : max);
+        char *line = g_strdup_printf("%.*s%s", (int)(end - rest), rest, is_cut ? more : "");
         g_string_append(out, "set label ");
         append_gnuplot_text(out, line);
         g_ascii_formatd(position, sizeof position, "%.2f", -top - size / 2);
@@ -80,8 +85,8 @@ void plot_append_title(GString *text, const plot_paper *paper, const char *title
                        const char *details)
 {
     char margin[G_ASCII_DTOSTR_BUF_SIZE];
-    double top = append_lines(text, paper, title, 1.36, 0.4, "font face(1.36, 1)");
-    top = append_lines(text, paper, details, 1, top, "textcolor rgb '#59636e'");
+    double top = append_lines(text, paper, title, 1.36, 0.4, TITLE_LINES_MAX, "font face(1.36, 1)");
+    top = append_lines(text, paper, details, 1, top, G_MAXUINT, "textcolor rgb '#59636e'");
     g_ascii_formatd(margin, sizeof margin, "%.2f", top + 0.8);
     g_string_append_printf(text, "set tmargin %s\n", margin);
 }
@@ -291,7 +296,8 @@ static GPtrArray *keep_chosen(GPtrArray *all, const plot_choice *choice, GError 
     }
     if (all->len == 0) {
         g_set_error_literal(error, PLOT_ERROR, PLOT_ERROR_EMPTY,
-                            "there is nothing to draw: no metric has different values");
+                            "there is nothing to draw: no mean differs between cells, and no "
+                            "duration has a distribution; sweep more cells with --grid or --vary");
     } else if (kept->len == 0) {
         g_set_error(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
                     "there is no figure '%s'; choose one of %s", choice->only, names->str);
