@@ -220,7 +220,8 @@ const command command_complexity = {
         "reached          best or worst case: an operation has this cost, none exceeds it\n"
         "not reached      best or worst case: no operation has this cost, none exceeds it\n"
         "WRONG            the measurement contradicts the formula; exit status 1\n"
-        "FAILED           a run failed, so there is no measurement; exit status 1",
+        "FAILED           a run failed, or the algorithm does not fit the experiment; exit status "
+        "1",
     .access = CONFINES_ITSELF,
     .run = run,
 };

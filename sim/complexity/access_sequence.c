@@ -39,30 +39,31 @@ void access_sequence_add(access_sequence *s, uint32_t node, bool writes, uint32_
         (access_step){.node = node, .object = object, .writes = writes, .took = -1};
 }
 
-static void plan(const access_sequence *s, world *w, uint64_t i)
+/* The access begins at the next multiple of INTERVAL after this time. */
+static void plan(const access_sequence *s, world *w, uint64_t i, int64_t after)
 {
     if (i < s->count) {
-        int64_t now = world_now(w);
-        int64_t at = i == 0 ? 0 : duration_after(now - now % INTERVAL, INTERVAL);
+        int64_t at = duration_after(after - after % INTERVAL, INTERVAL);
         world_alarm(w, s->driver, at, s->steps[i].node, i);
     }
 }
 
 static void on_start(void *self, world *w)
 {
-    plan(self, w, 0);
+    plan(self, w, 0, 0);
 }
 
 static void on_alarm(void *self, world *w, uint32_t node, uint64_t i)
 {
     access_sequence *s = self;
-    if (i > 0 && s->arrives_at >= world_now(w)) {
-        plan(s, w, i);
+    int64_t busy_until = world_look_ahead(w).last_step;
+    if (busy_until >= world_now(w)) {
+        plan(s, w, i, busy_until);
         return;
     }
-    s->current = (uint32_t)i;
+    s->begun = (uint32_t)i + 1;
     s->began_at = world_now(w);
-    dasim_access access = {.object = s->steps[i].object, .tag = (uint32_t)i, .value = i + 1};
+    dasim_access access = {.object = s->steps[i].object, .value = i + 1};
     uint32_t request = s->steps[i].writes ? DASIM_WRITE : DASIM_READ;
     world_request(w, node, 0, request, &access, sizeof access);
 }
@@ -71,9 +72,8 @@ static void on_record(void *self, const world *w, const record *r)
 {
     access_sequence *s = self;
     (void)w;
-    if (r->kind == RECORD_SEND && r->node != r->peer) {
-        s->steps[s->current].messages++;
-        s->arrives_at = duration_after(r->at, COST_DELAY);
+    if (r->kind == RECORD_SEND && r->node != r->peer && s->begun > 0) {
+        s->steps[s->begun - 1].messages++;
     }
 }
 
@@ -81,12 +81,11 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
                           const void *arg, size_t size)
 {
     access_sequence *s = self;
-    const dasim_access *reply = arg;
-    access_step *step = &s->steps[s->current];
-    (void)node, (void)component, (void)op;
-    if (size >= sizeof *reply && reply->tag == s->current && step->took < 0) {
+    access_step *step = s->begun > 0 ? &s->steps[s->begun - 1] : NULL;
+    (void)component, (void)arg, (void)size;
+    if (step && op <= DASIM_WRITE_UNCERTAIN && step->node == node && step->took < 0) {
         step->took = world_now(w) - s->began_at;
-        plan(s, w, s->current + 1);
+        plan(s, w, s->begun, world_now(w));
     }
 }
 

@@ -3,7 +3,8 @@
  * else going on. The world has only the memory, links with a delay of 1 ms, and no faults.
  *
  * An access begins at the next multiple of 100 ms at which the one before it is complete and no
- * message is in flight. All messages until the next access belong to it.
+ * message or timer is pending. All messages until the next access belong to it. Each node has one
+ * client, and the promises of the memory are checked.
  */
 #ifndef DASIM_COMPLEXITY_ACCESS_SEQUENCE_H
 #define DASIM_COMPLEXITY_ACCESS_SEQUENCE_H
@@ -31,9 +32,8 @@ typedef struct access_sequence {
     int64_t params[ACCESS_PARAMS_MAX];
     access_step steps[ACCESS_STEPS_MAX];
     uint32_t count, driver;
-    uint32_t current;   /* the last access that has begun */
-    int64_t began_at;   /* of this access */
-    int64_t arrives_at; /* of the last message */
+    uint32_t begun;   /* number of accesses */
+    int64_t began_at; /* of the last one */
 } access_sequence;
 
 /* Without steps; all parameters have their defaults. */

@@ -16,18 +16,35 @@ world *cost_world_new(const dasim_algorithm *a, const int64_t *params, uint32_t 
     return world_new(&config, error);
 }
 
+/* Frees the text, and returns a static copy. */
+static const char *lasting(char *text)
+{
+    const char *copy = text ? g_intern_string(text) : NULL;
+    g_free(text);
+    return copy;
+}
+
 static const char *failure_text(const module_failure *f)
 {
-    char *text = g_strdup_printf("%s failed in %s on node %u: %s",
-                                 f->error == MODULE_CHECK ? "an assertion" : "the module",
-                                 module_function_name(f->function), f->node, f->text);
-    const char *lasting = g_intern_string(text);
-    g_free(text);
-    return lasting;
+    return lasting(g_strdup_printf("%s failed in %s on node %u: %s",
+                                   f->error == MODULE_CHECK ? "an assertion" : "the module",
+                                   module_function_name(f->function), f->node, f->text));
+}
+
+static const char *broken_promise(checker *c, const world *w, world_status status)
+{
+    GArray *verdicts = verdicts_new();
+    checker_finish(c, w, (run_end){.settled = true, .has_events = status != WORLD_IDLE}, verdicts);
+    const char *text = lasting(cost_unexpected_verdict(verdicts));
+    verdicts_free(verdicts);
+    return text;
 }
 
 const char *cost_world_run(world *w, int64_t until)
 {
+    const property **needed = verdicts_needed(w, property_all(), NULL, 0);
+    checker *c = checker_new(w, needed, NULL, 0);
+    checker_observe(c, w);
     world_limit_pending(w, PENDING_MAX, PENDING_BYTES_MAX);
     world_start(w);
     world_status status = world_run(w, until, EVENTS_MAX);
@@ -36,7 +53,11 @@ const char *cost_world_run(world *w, int64_t until)
         error = failure_text(world_failure(w));
     } else if (status != WORLD_IDLE && status != WORLD_LIMIT) {
         error = "its messages or timers never end";
+    } else {
+        error = broken_promise(c, w, status);
     }
+    checker_free(c);
+    g_free(needed);
     world_free(w);
     return error;
 }

@@ -45,7 +45,9 @@ static bool method_fits(const cost_method *m, const dasim_algorithm *a, const ch
 }
 
 static const cost_method *const all_methods[] = {cost_methods_of_deadlocks,
-                                                 cost_methods_of_elections, cost_methods_of_locks,
+                                                 cost_methods_of_detectors,
+                                                 cost_methods_of_elections,
+                                                 cost_methods_of_locks,
                                                  cost_methods_of_memories,
                                                  cost_methods_of_transports};
 

@@ -35,6 +35,10 @@ static bool measure_search(const experiment *e, uint32_t n, uint64_t run, cost_s
         cost_sample_add(s, measured_run_messages(&m, "PROBE"));
         measured_run_clear(&m);
     }
+    if (fine && s->max == 0) {
+        *error = g_strdup("no node has sent a message with the name PROBE");
+        fine = false;
+    }
     g_free(text);
     g_free(component);
     return fine;

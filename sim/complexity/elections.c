@@ -1,50 +1,151 @@
 /*
  * Elections: for each node that can start them, for different crashed nodes, and for different
- * orders of a ring. Failure detectors. Only messages of the measured election are counted; the
- * warm-up of the scenario ends before it begins.
+ * orders of a ring.
+ *
+ * A run consists of phases of 60 s, with at most one election in each. Only the messages of the
+ * last phase are counted. So each election must end: the second half of a phase must have none of
+ * the messages that the metric counts.
  */
 #include "complexity/internal.h"
 
 #include "base/rng.h"
+#include "observe/leadership.h"
 
 #include <string.h>
 
 enum {
     CRASHES_NODES_MAX = 9,   /* up to so many nodes, a second node also crashes */
     ARRANGED_NODES_MAX = 20, /* the parameter `arrangement` can describe the order of so many */
-    ARRANGEMENTS = 60,       /* random ones, besides the ascending and the descending order */
-    INTERVALS = 10           /* of a failure detector */
+    ARRANGEMENTS = 60        /* random ones, besides the ascending and the descending order */
 };
+
+/* In ms. An election is called CALL after the start of its phase, so a crash can precede it. */
+enum { PHASE = 60000, CALL = 10 };
 
 static bool is_mean(const experiment *e)
 {
     return strcmp(e->cost->when, "mean") == 0;
 }
 
-/* Runs the component with `params` and the rest of a scenario. */
-static bool run_with(const experiment *e, uint32_t n, const char *params, const char *rest,
-                     measured_run *run, char **error)
+/* ------------------------------------------------------------------------------------- one run */
+
+typedef struct election_run {
+    const char *params;
+    const char *message; /* the name of the messages that count; NULL: all */
+    uint32_t phase;      /* the last one, from 0 */
+    bool is_called;      /* in that phase */
+
+    int64_t sent;
+    bool sends_before; /* any message, before the counted ones */
+    bool never_ends;
+    uint32_t leader; /* at the end; NOBODY: no node or several nodes lead */
+    leadership *leadership;
+} election_run;
+
+static void on_record(void *self, const world *w, const record *r)
 {
-    char *component = cost_component(e, params);
-    char *text = g_strdup_printf("return scenario { nodes = %u, run = %s, "
-                                 "links = { latency = '1ms', fifo = true }, %s }",
-                                 n, component, rest);
-    bool fine = measured_run_start(e, text, e->seed, NULL, run, error);
+    election_run *run = self;
+    dasim_leader named;
+    run->leadership = run->leadership ? run->leadership : leadership_new(w);
+    leadership_record(run->leadership, r, &named);
+    if (r->kind != RECORD_SEND || r->node == r->peer) {
+        return;
+    }
+    const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
+    int64_t ms = r->at / DASIM_MS, begin = (int64_t)run->phase * PHASE;
+    bool is_before = ms < begin + (run->is_called ? CALL : 0);
+    run->sends_before |= is_before;
+    if (run->message == NULL || strcmp(a->messages[r->type].name, run->message) == 0) {
+        run->sent += !is_before;
+        run->never_ends |= ms % PHASE >= PHASE / 2 || ms >= begin + PHASE;
+    }
+}
+
+static uint32_t only_leader(const leadership *l, uint32_t n)
+{
+    uint32_t leader = NOBODY, count = 0;
+    for (uint32_t node = 0; l && node < n; node++) {
+        if (leadership_of(l, node) == node) {
+            leader = node;
+            count++;
+        }
+    }
+    return count == 1 ? leader : NOBODY;
+}
+
+/* Adds a fault to a phase. `after`: ms. */
+static void add_fault(GString *plan, uint32_t phase, uint32_t after, const char *verb,
+                      uint32_t node)
+{
+    g_string_append_printf(plan, "at('%ums', %s(", phase * PHASE + after, verb);
+    if (node == NOBODY) {
+        g_string_append(plan, "any())), ");
+    } else {
+        g_string_append_printf(plan, "%u)), ", node);
+    }
+}
+
+static bool run_election(const experiment *e, uint32_t n, const char *plan, election_run *run,
+                         char **error)
+{
+    measured_run m;
+    /* Before the first call, the nodes need not have a leader. */
+    const char *expect = run->is_called ? "" : "expect = { agreement_on_leader = 'any' }";
+    char *rest = g_strdup_printf("duration = '%ums', faults = { %s }, %s", (run->phase + 1) * PHASE,
+                                 plan, expect);
+    char *text = cost_scenario(e, n, run->params ? run->params : "", rest);
+    bool fine = measured_run_start(e, text, e->seed, &(observer){run, on_record}, &m, error);
+    run->leader = only_leader(run->leadership, n);
+    leadership_free(run->leadership);
+    run->leadership = NULL;
+    measured_run_clear(&m);
     g_free(text);
-    g_free(component);
+    g_free(rest);
+    if (fine && run->never_ends) {
+        *error = g_strdup_printf("nodes still send %s 30 s after an election has begun, so the "
+                                 "messages of one election cannot be counted",
+                                 run->message ? run->message : "messages");
+    } else if (fine && run->is_called && run->leader == NOBODY) {
+        *error = g_strdup("an election did not end with exactly one leader");
+    }
+    return *error == NULL;
+}
+
+/* ---------------------------------------------------------------------------- the first leader */
+
+/* Phase 0 is the start of the nodes. If it ends without a leader, node 0 calls an election in
+ * phase 1. */
+enum { WITH_LEADER = 2 }; /* the first phase that begins with a leader */
+
+/* Finds the first leader, and adds the faults that lead to it. */
+static bool elect_first_leader(const experiment *e, uint32_t n, GString *plan, uint32_t *leader,
+                               char **error)
+{
+    char *key = g_strdup_printf("first leader %u %" G_GUINT64_FORMAT, n, e->seed);
+    const election_run *known = g_hash_table_lookup(e->cache, key);
+    election_run run = known ? *known : (election_run){.phase = 1};
+    bool fine = known || run_election(e, n, "", &run, error);
+    if (fine && (run.is_called || run.leader == NOBODY)) {
+        add_fault(plan, 1, CALL, "elect", 0);
+        run.is_called = true;
+        fine = known || run_election(e, n, plan->str, &run, error);
+    }
+    if (fine && known == NULL) {
+        g_hash_table_insert(e->cache, g_strdup(key), g_memdup2(&run, sizeof run));
+    }
+    *leader = run.leader;
+    g_free(key);
     return fine;
 }
 
-/* Counts all messages after the warm-up. */
-static bool count_messages(const experiment *e, uint32_t n, const char *rest, int64_t *sent,
-                           char **error)
+/* Ends the faults with one that starts the measured election, and counts all of its messages. */
+static bool count_election(const experiment *e, uint32_t n, GString *plan, uint32_t phase,
+                           const char *verb, uint32_t node, cost_sample *s, char **error)
 {
-    measured_run run;
-    bool fine = run_with(e, n, "", rest, &run, error);
-    if (fine) {
-        *sent = (int64_t)run.result->metrics->sent;
-        measured_run_clear(&run);
-    }
+    election_run run = {.phase = phase, .is_called = true};
+    add_fault(plan, phase, CALL, verb, node);
+    bool fine = run_election(e, n, plan->str, &run, error);
+    cost_sample_add(s, run.sent);
     return fine;
 }
 
@@ -57,28 +158,29 @@ static uint64_t election_runs(const experiment *e, uint32_t n)
     return n - 1 + (n <= CRASHES_NODES_MAX && !is_mean(e) ? (uint64_t)(n - 1) * (n - 2) : 0);
 }
 
+/* The node with this index among all nodes except one. */
+static uint32_t other_than(uint32_t node, uint64_t index)
+{
+    return (uint32_t)index + (index >= node);
+}
+
 static bool measure_election(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
                              char **error)
 {
-    uint32_t starter = (uint32_t)run;
-    int64_t sent = 0;
-    char *crash = g_strdup("");
+    GString *plan = g_string_new(NULL);
+    uint32_t leader;
+    bool fine = elect_first_leader(e, n, plan, &leader, error);
+    uint64_t starter = run; /* index among the nodes that do not lead */
     if (run >= n - 1) {
         uint64_t pair = run - (n - 1);
         uint32_t crashed = (uint32_t)(pair / (n - 2));
-        starter = (uint32_t)(pair % (n - 2));
-        starter += starter >= crashed;
-        g_free(crash);
-        crash = g_strdup_printf("crash(%u), ", crashed);
+        starter = other_than(crashed, pair % (n - 2));
+        add_fault(plan, WITH_LEADER, 0, "crash", other_than(leader, crashed));
     }
-    char *rest =
-        g_strdup_printf("duration = '60s', warm_up = '5ms', "
-                        "faults = { at('10ms', %scrash(leader())), at('20ms', elect(%u)) }",
-                        crash, starter);
-    bool fine = count_messages(e, n, rest, &sent, error);
-    cost_sample_add(s, sent);
-    g_free(rest);
-    g_free(crash);
+    add_fault(plan, WITH_LEADER, 0, "crash", leader);
+    fine = fine &&
+           count_election(e, n, plan, WITH_LEADER, "elect", other_than(leader, starter), s, error);
+    g_string_free(plan, TRUE);
     return fine;
 }
 
@@ -89,79 +191,72 @@ static uint64_t runs_of_starters(const experiment *e, uint32_t n)
     return n;
 }
 
-/* `starters`: "3" or "any()", which means all nodes. */
-static bool count_suspicion(const experiment *e, uint32_t n, const char *starters, cost_sample *s,
+/* `starter`: NOBODY means all nodes. */
+static bool count_suspicion(const experiment *e, uint32_t n, uint32_t starter, cost_sample *s,
                             char **error)
 {
-    int64_t sent = 0;
-    char *rest = g_strdup_printf("duration = '60s', warm_up = '5ms', "
-                                 "faults = { at('10ms', elect(%s)) }",
-                                 starters);
-    bool fine = count_messages(e, n, rest, &sent, error);
-    cost_sample_add(s, sent);
-    g_free(rest);
+    GString *plan = g_string_new(NULL);
+    uint32_t leader;
+    bool fine = elect_first_leader(e, n, plan, &leader, error) &&
+                count_election(e, n, plan, WITH_LEADER, "elect", starter, s, error);
+    g_string_free(plan, TRUE);
     return fine;
 }
 
 static bool measure_suspicion_of_one(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
                                      char **error)
 {
-    char *starter = g_strdup_printf("%" G_GUINT64_FORMAT, run);
-    bool fine = count_suspicion(e, n, starter, s, error);
-    g_free(starter);
-    return fine;
+    return count_suspicion(e, n, (uint32_t)run, s, error);
 }
 
 static bool measure_suspicion_of_all(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
                                      char **error)
 {
     (void)run;
-    return count_suspicion(e, n, "any()", s, error);
+    return count_suspicion(e, n, NOBODY, s, error);
 }
 
 static bool measure_recovery(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
                              char **error)
 {
-    int64_t sent = 0;
+    GString *plan = g_string_new(NULL);
+    uint32_t leader;
     (void)run;
-    char *rest = g_strdup_printf("duration = '60s', warm_up = '10s', "
-                                 "faults = { at('10ms', crash(leader())), at('20ms', elect(0)), "
-                                 "at('20s', recover(%u)) }",
-                                 n - 1);
-    bool fine = count_messages(e, n, rest, &sent, error);
-    cost_sample_add(s, sent);
-    g_free(rest);
+    bool fine = elect_first_leader(e, n, plan, &leader, error);
+    add_fault(plan, WITH_LEADER, 0, "crash", n - 1);
+    add_fault(plan, WITH_LEADER, CALL, "elect", 0);
+    fine = fine && count_election(e, n, plan, WITH_LEADER + 1, "recover", n - 1, s, error);
+    g_string_free(plan, TRUE);
     return fine;
 }
 
 /* ------------------------------------------------------------------------ messages of one type */
 
-/* Counts the messages that the metric names. */
-static bool count_named(const experiment *e, uint32_t n, const char *params, const char *starters,
+/* Counts the messages that the metric names. `starter`: NOBODY means all nodes. The election is
+ * called before timeouts can start one. If the nodes send messages even earlier, the run is
+ * repeated with the call in the next phase. */
+static bool count_named(const experiment *e, uint32_t n, const char *params, uint32_t starter,
                         cost_sample *s, char **error)
 {
-    measured_run run;
-    char *rest = g_strdup_printf("duration = '60s', warm_up = '5ms', "
-                                 "faults = { at('10ms', elect(%s)) }",
-                                 starters);
-    bool fine = run_with(e, n, params, rest, &run, error);
-    if (fine) {
-        char *message = g_strndup(e->cost->metric, strcspn(e->cost->metric, " "));
-        cost_sample_add(s, measured_run_messages(&run, message));
-        g_free(message);
-        measured_run_clear(&run);
+    char *message = g_strndup(e->cost->metric, strcspn(e->cost->metric, " "));
+    GString *plan = g_string_new(NULL);
+    election_run run = {0};
+    bool fine = true;
+    for (uint32_t phase = 0; fine && (phase == 0 || (phase == 1 && run.sends_before)); phase++) {
+        run = (election_run){params, message, phase, .is_called = true};
+        add_fault(g_string_truncate(plan, 0), phase, CALL, "elect", starter);
+        fine = run_election(e, n, plan->str, &run, error);
     }
-    g_free(rest);
+    cost_sample_add(s, run.sent);
+    g_string_free(plan, TRUE);
+    g_free(message);
     return fine;
 }
 
 static bool measure_message_of_one(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
                                    char **error)
 {
-    char *starter = g_strdup_printf("%" G_GUINT64_FORMAT, run);
-    bool fine = count_named(e, n, "", starter, s, error);
-    g_free(starter);
-    return fine;
+    return count_named(e, n, "", (uint32_t)run, s, error);
 }
 
 static uint64_t arranged_runs(const experiment *e, uint32_t n)
@@ -192,48 +287,8 @@ static bool measure_message_of_all(const experiment *e, uint32_t n, uint64_t run
         return true;
     }
     char *params = arrangement(e, n, run);
-    bool fine = count_named(e, n, params, "any()", s, error);
+    bool fine = count_named(e, n, params, NOBODY, s, error);
     g_free(params);
-    return fine;
-}
-
-/* --------------------------------------------------------------------------- failure detectors */
-
-static int64_t interval_of(const dasim_algorithm *a)
-{
-    for (const dasim_param *p = a->params; p && p->name; p++) {
-        if (strcmp(p->name, "interval") == 0) {
-            return p->value;
-        }
-    }
-    return 0;
-}
-
-/* The run ends half an interval after the last heartbeat. */
-static bool count_heartbeats(const experiment *e, uint32_t n, int64_t intervals, int64_t *sent,
-                             char **error)
-{
-    int64_t interval = interval_of(e->algorithm);
-    char *rest =
-        g_strdup_printf("duration = '%" G_GINT64_FORMAT "ns'", intervals * interval + interval / 2);
-    bool fine = count_messages(e, n, rest, sent, error);
-    g_free(rest);
-    return fine;
-}
-
-/* The difference between a run and one of twice the length, so that the start cancels out. */
-static bool measure_heartbeats(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
-                               char **error)
-{
-    int64_t half = 0, whole = 0;
-    (void)run;
-    if (interval_of(e->algorithm) == 0) {
-        *error = g_strdup("it has no parameter `interval`");
-        return false;
-    }
-    bool fine = count_heartbeats(e, n, INTERVALS, &half, error) &&
-                count_heartbeats(e, n, 2 * INTERVALS, &whole, error);
-    *s = cost_sample_of(whole - half, INTERVALS);
     return fine;
 }
 
@@ -250,6 +305,5 @@ const cost_method cost_methods_of_elections[] = {
      measure_message_of_one},
     {DASIM_ELECTION, "* messages if all nodes start", false, false, 2, arranged_runs,
      measure_message_of_all},
-    {DASIM_DETECTOR, "messages per interval", false, false, 2, NULL, measure_heartbeats},
     {0},
 };

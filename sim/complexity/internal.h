@@ -38,13 +38,15 @@ typedef struct cost_method {
     uint32_t min_nodes;
     /* The number of different runs; 0: random runs, as many as needed. NULL: one run. */
     uint64_t (*runs)(const experiment *e, uint32_t n);
-    /* Does run 0, 1, ... with n nodes. Returns false if it fails; *error (g_free) is the reason. */
+    /* Does run 0, 1, ... with n nodes. Returns false if it fails, or if the algorithm does not
+     * behave as the experiment needs; *error (g_free) is the reason. */
     bool (*measure)(const experiment *e, uint32_t n, uint64_t run, cost_sample *s, char **error);
 } cost_method;
 
 /* The last method of a list has no metric. */
-extern const cost_method cost_methods_of_deadlocks[], cost_methods_of_elections[],
-    cost_methods_of_locks[], cost_methods_of_memories[], cost_methods_of_transports[];
+extern const cost_method cost_methods_of_deadlocks[], cost_methods_of_detectors[],
+    cost_methods_of_elections[], cost_methods_of_locks[], cost_methods_of_memories[],
+    cost_methods_of_transports[];
 
 void cost_sample_join(cost_sample *s, const cost_sample *more);
 void cost_sample_add(cost_sample *s, int64_t value);
@@ -56,12 +58,17 @@ bool cost_is_of_each(const dasim_cost *cost);
 bool cost_has_param(const dasim_algorithm *a, const char *name);
 /* "mutex.raymond { PARAMS }", for a scenario. */
 char *cost_component(const experiment *e, const char *params);
+/* The text of a scenario with this component on n nodes, links with the delay T, and other keys. */
+char *cost_scenario(const experiment *e, uint32_t n, const char *params, const char *rest);
+/* The first verdict (run_verdict) that is not as expected, for g_free(); NULL: there is none. */
+char *cost_unexpected_verdict(const GArray *verdicts);
 
 /* For experiments without a scenario: a world with only this algorithm, and links with the delay T.
  * Returns NULL and a static text if that is not possible. */
 world *cost_world_new(const dasim_algorithm *a, const int64_t *params, uint32_t nodes,
                       uint32_t resources, const char **error);
-/* Starts it, runs it and frees it. Returns NULL, or a static text that says what failed. */
+/* Starts it, runs it, checks the promises of the algorithm, and frees it. Returns NULL, or a static
+ * text that says what failed. */
 const char *cost_world_run(world *w, int64_t until);
 
 typedef struct measured_run {

@@ -46,6 +46,21 @@ static char *scenario_start(const experiment *e, uint32_t n, uint32_t partner)
     return text;
 }
 
+/* Like measured_run_start(). The run also fails if the clients do not complete all their entries,
+ * even if the lock promises nothing. */
+static bool run_entries(const experiment *e, const char *text, uint64_t seed, const observer *watch,
+                        uint64_t entries, measured_run *run, char **error)
+{
+    if (measured_run_start(e, text, seed, watch, run, error) &&
+        run->result->metrics->entries < entries) {
+        *error = g_strdup_printf("the clients completed only %" G_GUINT64_FORMAT
+                                 " of %" G_GUINT64_FORMAT " entries",
+                                 run->result->metrics->entries, entries);
+        measured_run_clear(run);
+    }
+    return *error == NULL;
+}
+
 /* ------------------------------------------------------------------------------------ saturated */
 
 typedef struct totals {
@@ -64,7 +79,8 @@ static bool run_saturated(const experiment *e, uint32_t n, uint32_t partner, uin
     char *start = scenario_start(e, n, partner);
     char *text = g_strdup_printf("%s think = 0, entries = %u } }", start, entries);
     const totals *known = g_hash_table_lookup(e->cache, text);
-    bool fine = known || measured_run_start(e, text, 1, NULL, &run, error);
+    uint64_t clients = partner == ALL_CLIENTS ? n : 2;
+    bool fine = known || run_entries(e, text, 1, NULL, clients * entries, &run, error);
     if (known) {
         *t = *known;
     } else if (fine) {
@@ -148,16 +164,15 @@ static bool measure_idle(const experiment *e, uint32_t n, uint64_t seed, idle_co
 {
     measured_run run;
     observer watch = {c, on_record};
-    uint32_t pause = 50 + n;
+    uint32_t pause = 50 + n, entries = WARM_UP_ENTRIES * n + IDLE_ENTRIES;
     *c = (idle_costs){.skipped = (uint64_t)WARM_UP_ENTRIES * n};
     char *start = scenario_start(e, n, ALL_CLIENTS);
-    char *text =
-        g_strdup_printf("%s think = uniform('%ums', '%u.999999ms'), isolated = true, "
-                        "entries = %u } }",
-                        start, pause, pause + 2 * n - 1, WARM_UP_ENTRIES * n + IDLE_ENTRIES);
+    char *text = g_strdup_printf("%s think = uniform('%ums', '%u.999999ms'), isolated = true, "
+                                 "entries = %u } }",
+                                 start, pause, pause + 2 * n - 1, entries);
     char *key = g_strdup_printf("%" G_GUINT64_FORMAT " %s", seed, text);
     const idle_costs *known = g_hash_table_lookup(e->cache, key);
-    bool fine = known || measured_run_start(e, text, seed, &watch, &run, error);
+    bool fine = known || run_entries(e, text, seed, &watch, entries, &run, error);
     if (known) {
         *c = *known;
     } else if (fine) {

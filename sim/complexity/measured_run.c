@@ -53,14 +53,20 @@ char *cost_component(const experiment *e, const char *params)
     return g_strdup_printf("%s.%s { %s }", e->algorithm->provides, e->algorithm->name, params);
 }
 
-/* The first thing that is not as expected; NULL if there is none. */
-static char *problem_of(const run_result *r)
+char *cost_scenario(const experiment *e, uint32_t n, const char *params, const char *rest)
 {
-    if (r->status != RUN_DONE) {
-        return g_strdup(r->explanation);
-    }
-    for (guint i = 0; i < r->verdicts->len; i++) {
-        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+    char *component = cost_component(e, params);
+    char *text = g_strdup_printf("return scenario { nodes = %u, run = %s, "
+                                 "links = { latency = '1ms', fifo = true }, %s }",
+                                 n, component, rest);
+    g_free(component);
+    return text;
+}
+
+char *cost_unexpected_verdict(const GArray *verdicts)
+{
+    for (guint i = 0; i < verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(verdicts, run_verdict, i);
         if (!v->as_expected) {
             return g_strdup_printf("%s is %s: %s", v->property->name,
                                    verdict_name(v->finding.verdict),
@@ -68,6 +74,12 @@ static char *problem_of(const run_result *r)
         }
     }
     return NULL;
+}
+
+/* The first thing that is not as expected; NULL if there is none. */
+static char *problem_of(const run_result *r)
+{
+    return r->status != RUN_DONE ? g_strdup(r->explanation) : cost_unexpected_verdict(r->verdicts);
 }
 
 static scenario *load(const experiment *e, const char *text, uint64_t seed, GError **error)

@@ -39,11 +39,12 @@ static int64_t cost_of(const experiment *e, const access_step *step)
     return is_about(e, "time") ? step->took : (int64_t)step->messages;
 }
 
-/* Adds the costs of all reads, or of all writes, that need at least `min` messages. */
-static void sample_accesses(const experiment *e, const access_sequence *a, uint64_t min,
-                            cost_sample *s)
+/* Adds the costs of the reads, or of the writes, from step `first` on that need at least `min`
+ * messages. */
+static void sample_accesses(const experiment *e, const access_sequence *a, uint32_t first,
+                            uint64_t min, cost_sample *s)
 {
-    for (uint32_t i = 0; i < a->count; i++) {
+    for (uint32_t i = first; i < a->count; i++) {
         if (a->steps[i].writes == is_about(e, "write") && a->steps[i].messages >= min) {
             cost_sample_add(s, cost_of(e, &a->steps[i]));
         }
@@ -59,16 +60,44 @@ static uint64_t fault_runs(const experiment *e, uint32_t n)
     return is_limit && !is_about(e, "if all read") ? SEQUENCES : PLACEMENTS;
 }
 
+/* A memory without a parameter `manager` can have a fixed one. It is taken to be the first node
+ * whose write needs the fewest messages in a new memory. */
+static bool find_manager(const experiment *e, uint32_t n, uint32_t *manager, char **error)
+{
+    char *key = g_strdup_printf("manager %u", n);
+    const uint32_t *known = g_hash_table_lookup(e->cache, key);
+    uint64_t fewest = UINT64_MAX;
+    bool fine = true;
+    *manager = known ? *known : 0;
+    for (uint32_t node = 0; known == NULL && fine && fewest > 0 && node < n; node++) {
+        access_sequence a;
+        access_sequence_init(&a, e->algorithm, n, 1);
+        access_sequence_add(&a, node, true, 0);
+        fine = run_accesses(&a, error);
+        if (a.steps[0].messages < fewest) {
+            fewest = a.steps[0].messages;
+            *manager = node;
+        }
+    }
+    if (known == NULL && fine) {
+        g_hash_table_insert(e->cache, g_strdup(key), g_memdup2(manager, sizeof *manager));
+    }
+    g_free(key);
+    return fine;
+}
+
 /* The owner writes, the other nodes read if they should have copies, then the reader has its
  * fault. */
 static bool cause_fault(const experiment *e, uint32_t n, uint64_t run, access_sequence *a,
                         char **error)
 {
-    uint32_t reader = (uint32_t)(run * n / PLACEMENTS), distance = 1 + (uint32_t)(run % (n - 2));
-    uint32_t manager = (reader + distance) % n, owner = (manager + 1) % n;
+    uint32_t distance = 1 + (uint32_t)(run % (n - 2)); /* from the reader to the manager */
+    uint32_t manager = ((uint32_t)(run * n / PLACEMENTS) + distance) % n;
+    if (!access_sequence_set(a, "manager", manager) && !find_manager(e, n, &manager, error)) {
+        return false;
+    }
+    uint32_t reader = (manager + n - distance) % n, owner = (manager + 1) % n;
     bool have_copies = is_about(e, "if all read");
-    access_sequence_init(a, e->algorithm, n, 1);
-    access_sequence_set(a, "manager", manager);
     access_sequence_add(a, owner, true, 0);
     for (uint32_t node = 0; have_copies && node < n; node++) {
         if (node != owner && node != reader) {
@@ -83,16 +112,21 @@ static bool measure_fault(const experiment *e, uint32_t n, uint64_t run, cost_sa
                           char **error)
 {
     access_sequence a;
-    if (fault_runs(e, n) == SEQUENCES) {
-        access_sequence_init(&a, e->algorithm, n, 1);
+    bool is_random = fault_runs(e, n) == SEQUENCES;
+    access_sequence_init(&a, e->algorithm, n, 1);
+    if (is_random) {
         add_random(&a, rng_key_of(1, n, run), 0, n);
-        bool fine = run_accesses(&a, error);
-        sample_accesses(e, &a, 1, s); /* an access without messages is no fault */
-        return fine;
     }
-    bool fine = cause_fault(e, n, run, &a, error);
-    cost_sample_add(s, cost_of(e, &a.steps[a.count - 1]));
-    return fine;
+    if (!(is_random ? run_accesses(&a, error) : cause_fault(e, n, run, &a, error))) {
+        return false;
+    }
+    sample_accesses(e, &a, is_random ? 0 : a.count - 1, 1, s);
+    if (s->sum.denominator == 0) {
+        *error = g_strdup_printf("a %s after the write of another node needs no message, so there "
+                                 "is no fault to measure",
+                                 is_about(e, "write") ? "write" : "read");
+    }
+    return *error == NULL;
 }
 
 /* ------------------------------------------------------------------------------------ accesses */
@@ -120,7 +154,7 @@ static bool measure_access(const experiment *e, uint32_t n, uint64_t run, cost_s
     }
     add_random(&a, rng_key_of(e->seed + 1, n, run), has_sequencer ? 1 : 0, n);
     bool fine = run_accesses(&a, error);
-    sample_accesses(e, &a, 0, s);
+    sample_accesses(e, &a, 0, 0, s);
     return fine;
 }
 

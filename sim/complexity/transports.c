@@ -1,7 +1,7 @@
 /*
  * Transports: node 0 sends frames to all others, one after the other, three to each. The first
  * frame to a node also establishes the connection and is not counted. All messages until the next
- * frame belong to a frame.
+ * frame belong to a frame, so no timer from before the frame may send one.
  */
 #include "complexity/internal.h"
 
@@ -13,7 +13,9 @@ enum { ROUNDS = 3, PARAMS_MAX = 256 };
 
 typedef struct sender {
     uint32_t nodes, driver, arrived;
-    GArray *messages; /* int64_t, one count for each frame */
+    GArray *messages;            /* int64_t, one count for each frame */
+    uint64_t request, old_timer; /* records: of the last frame; of a timer that was set before it */
+    bool old_timer_sends;
 } sender;
 
 typedef struct frame_call {
@@ -46,6 +48,11 @@ static void on_record(void *self, const world *w, const record *r)
     if (r->kind == RECORD_SEND && r->node != r->peer) {
         guint frame = (guint)MIN(r->at / INTERVAL, (int64_t)s->messages->len - 1);
         g_array_index(s->messages, int64_t, frame)++;
+        s->old_timer_sends |= frame >= s->nodes - 1 && r->cause == s->old_timer;
+    } else if (r->kind == RECORD_REQUEST) {
+        s->request = r->number;
+    } else if (r->kind == RECORD_TIMER && (r->cause < s->request || r->cause == s->old_timer)) {
+        s->old_timer = r->number;
     } else if (r->kind == RECORD_INDICATION && r->type == DASIM_INPUT) {
         s->arrived++;
     }
@@ -71,6 +78,10 @@ static const char *send_all(const experiment *e, sender *s)
     error = cost_world_run(w, (s->messages->len + 1) * INTERVAL);
     if (error) {
         return error;
+    }
+    if (s->old_timer_sends) {
+        return "a timer sends messages after the next frame has begun, 100 ms later, so the "
+               "messages of one frame cannot be counted";
     }
     return s->arrived == s->messages->len ? NULL : "a frame did not arrive";
 }
