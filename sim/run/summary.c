@@ -496,12 +496,12 @@ char *summary_remarks_json(const scenario *s, const run_result *r)
     return g_string_free(g_string_append_c(p.remarks, ']'), FALSE);
 }
 
-/* The record for --stop-at; 0: there is none. No record starts `accepts`, so gdb can stop in it
- * only when it fails: at its crash, or at the next record, which reports the failure. */
+/* The record for --stop-at, which starts the handler; 0: there is none. No record starts `accepts`,
+ * so gdb can stop in it only when it fails: at its crash, or at the next record, which reports the failure. */
 static uint64_t record_to_stop_at(const module_failure *f)
 {
     if (f->function != ACCEPTS) {
-        return f->record;
+        return f->cause;
     }
     return f->error == MODULE_WRITE || f->error == MODULE_LOOP ? 0 : f->record + 1;
 }
@@ -514,7 +514,7 @@ static void append_stop(const scenario *s, const module_failure *f, GString *tex
         needs_name |= s->world.stack[i].algorithm->on_boot != NULL;
     }
     g_string_append_printf(text, "add --stop-at %" PRIu64 "%s%s to this command\n",
-                           needs_name ? f->cause : record_to_stop_at(f), needs_name ? ":" : "",
+                           record_to_stop_at(f), needs_name ? ":" : "",
                            needs_name ? s->world.stack[f->component].algorithm->name : "");
 }
 
