@@ -51,9 +51,7 @@ static size_t whole_size(uint32_t index)
 /* Ends the run if the module has written to this block where it must not. */
 static void look_for_damage(const head *h)
 {
-    bool is_whole = h->index < SIZES &&
-                    (h->mark == FREE || (h->mark == USED && h->size < block_size(h->index)));
-    if (!is_whole) {
+    if (head_damage(h)) {
         dasim_leave(node(), "it wrote before the start of memory that it had allocated");
     }
     const unsigned char *at = block_damage(h);
@@ -158,7 +156,7 @@ static void *allocate(size_t requested)
         h = head_at(all->used);
         all->used += size + sizeof *h;
     }
-    *h = (head){.mark = USED, .index = index, .size = requested};
+    *h = (head){.mark = USED, .index = index, .size = requested ^ SIZE_PATTERN};
     memset((char *)(h + 1) + requested, AFTER, size - requested);
     return memset(h + 1, NEW, requested);
 }
@@ -239,7 +237,11 @@ void *reallocarray(void *p, size_t count, size_t size)
 /* Up to the end of what was requested. */
 size_t malloc_usable_size(void *p)
 {
-    return p ? block_requested(head_of(p, "realloc")) : 0;
+    const head *h = p ? head_of(p, "realloc") : NULL;
+    if (h && head_damage(h)) {
+        look_for_damage(h);
+    }
+    return h ? block_requested(h) : 0;
 }
 
 /* A larger block, with a second head before the aligned address. */
@@ -254,8 +256,8 @@ void *aligned_alloc(size_t alignment, size_t size)
     *((head *)(void *)p - 1) = (head){.mark = ALIGNED, .block = block};
     head *h = (head *)(void *)block - 1;
     size_t end = (size_t)(p - block) + size;
-    memset(p + size, AFTER, h->size - end);
-    h->size = end;
+    memset(p + size, AFTER, block_used(h) - end);
+    h->size = end ^ SIZE_PATTERN;
     h->skipped = (uint32_t)((p - block) / UNIT);
     return p;
 }

@@ -9,6 +9,7 @@
 #ifndef DASIM_FOREIGN_HEAP_H
 #define DASIM_FOREIGN_HEAP_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
@@ -17,13 +18,17 @@ enum { UNIT = 16, EXACT = 64, STEPS = 4, SIZES = EXACT + 1 + 26 * STEPS };
 enum { NEW = 0xA5, FREED = 0xDE, AFTER = 0xFD };                     /* patterns of bytes */
 enum { USED = 0x55534544, FREE = 0x46524545, ALIGNED = 0x414C4947 }; /* marks of heads */
 
+/* The size is directly before the memory of the module. With this pattern, the usual values that a
+ * module writes to index -1 are no valid sizes. */
+#define SIZE_PATTERN UINT64_C(0xFDFDFDFDFDFDFDFD)
+
 /* Before each block. */
 typedef struct head {
     uint32_t mark;
     uint32_t index : 8;    /* of its size */
-    uint32_t skipped : 24; /* units before an aligned address; `size` includes them */
+    uint32_t skipped : 24; /* units before an aligned address; block_used() includes them */
     union {
-        uint64_t size;     /* USED: as requested */
+        uint64_t size;     /* USED: as requested, xor SIZE_PATTERN */
         struct head *next; /* FREE */
         void *block;       /* ALIGNED: the block that contains this one */
     };
@@ -51,6 +56,33 @@ static inline size_t block_size(uint32_t index)
     return ((size_t)(EXACT + steps * (EXACT / STEPS)) << doubled) * UNIT;
 }
 
+/* USED: the bytes from the start of the block to the end of the memory of the module. */
+static inline uint64_t block_used(const head *h)
+{
+    return h->size ^ SIZE_PATTERN;
+}
+
+static inline bool head_has_mark(const head *h)
+{
+    return (h->mark == USED || h->mark == FREE) && h->index < SIZES;
+}
+
+/* A byte of the head that the module has changed; NULL: none is known. */
+static inline const unsigned char *head_damage(const head *h)
+{
+    if (!head_has_mark(h)) {
+        return (const unsigned char *)h;
+    }
+    if (h->mark == FREE || block_used(h) < block_size(h->index)) {
+        return NULL;
+    }
+    const unsigned char *at = (const unsigned char *)(h + 1) - 1; /* the highest byte of the size */
+    while (at > (const unsigned char *)&h->size && *at == (unsigned char)SIZE_PATTERN) {
+        at--;
+    }
+    return at;
+}
+
 /* USED: the memory that the module has received, and its size. */
 static inline const unsigned char *block_memory(const head *h)
 {
@@ -59,16 +91,17 @@ static inline const unsigned char *block_memory(const head *h)
 
 static inline size_t block_requested(const head *h)
 {
-    return h->size - (size_t)h->skipped * UNIT;
+    return block_used(h) - (size_t)h->skipped * UNIT;
 }
 
-/* The first byte that the module has changed, but must not change; NULL: none. */
+/* The first byte that the module has changed, but must not change; NULL: none. The head must have
+ * no damage. */
 static inline const unsigned char *block_damage(const head *h)
 {
     const unsigned char *block = (const unsigned char *)(h + 1),
                         *end = block + block_size(h->index);
     const unsigned char pattern = h->mark == FREE ? FREED : AFTER;
-    const unsigned char *at = h->mark == FREE ? block : block + h->size;
+    const unsigned char *at = h->mark == FREE ? block : block + block_used(h);
     if (at == end || (*at == pattern && memcmp(at, at + 1, (size_t)(end - at) - 1) == 0)) {
         return NULL;
     }

@@ -1,5 +1,5 @@
 /*
- * Damage in the heaps of foreign modules: writes past the end of a block, or to freed memory.
+ * Damage in the heaps of foreign modules: writes outside of a block, or to freed memory.
  *
  * malloc() and free() look at the block that they get (foreign/heap.h). With
  * world_check_all_writes(), the kernel looks at all blocks after each handler. So it knows which
@@ -73,14 +73,15 @@ bool module_steps(void)
 static void report(world *w, const head *h, const unsigned char *at)
 {
     char text[sizeof w->g.failure.text];
-    if (h->mark == USED) {
+    if (!head_damage(h) && h->mark == USED) {
         snprintf(text, sizeof text,
                  "it wrote after the end of %zu bytes that it had allocated, to byte %td",
                  block_requested(h), at - block_memory(h));
     } else {
         snprintf(text, sizeof text, "it wrote %s",
-                 h->mark == FREE ? "to memory after free()"
-                                 : "between two blocks of memory that it had allocated");
+                 !head_has_mark(h) ? "between two blocks of memory that it had allocated"
+                 : h->mark == FREE ? "to memory after free()"
+                                   : "before the start of memory that it had allocated");
     }
     module_fail_later(w, MODULE_WRITE, text);
     module_failure *f = &w->g.failure;
@@ -96,8 +97,7 @@ void heap_check(world *w, const unsigned char *begin)
     const heap *all = (const heap *)(const void *)begin;
     for (size_t at = heap_first(); at < all->used;) {
         const head *h = (const head *)(const void *)(begin + at);
-        bool is_head = (h->mark == USED || h->mark == FREE) && h->index < SIZES;
-        const unsigned char *damage = is_head ? block_damage(h) : (const unsigned char *)h;
+        const unsigned char *damage = head_damage(h) ? head_damage(h) : block_damage(h);
         if (damage) {
             report(w, h, damage);
             return;
