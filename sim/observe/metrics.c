@@ -295,6 +295,7 @@ static void on_response(metrics *m, const record *r)
     if (responses_on_record(m->responses, r, &since) && since >= m->warm_up) {
         measured_work_completed(m, since, r->at);
         histogram_add(m->response, r->at - since);
+        m->uncertain += responses_last_is_uncertain(m->responses);
         if (!m->has_lock && !m->accesses) {
             metrics_time_request(m, since, r->at);
         }

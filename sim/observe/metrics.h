@@ -73,6 +73,7 @@ typedef struct metrics {
     uint32_t service_records;  /* the kinds that need more than to be counted, now */
     responses *responses;      /* NULL: no service with answers */
     histogram *response;       /* their times */
+    uint64_t uncertain;        /* those of them that are a NAME_UNCERTAIN */
 
     /* Private to these files. */
     int64_t warm_up, last;

@@ -91,6 +91,19 @@ static void put_unanswered(page *p, const metrics *m)
     }
 }
 
+/* "40 of 42 answered requests: ..." */
+static void put_uncertain(page *p, const metrics *m)
+{
+    if (m->uncertain > 0) {
+        put_label(p, "given up");
+        append_grouped(p->text, m->uncertain);
+        g_string_append(p->text, " of ");
+        append_count(p->text, histogram_count(m->response), "answered request",
+                     "answered requests");
+        g_string_append(p->text, ": the answer was ..._UNCERTAIN\n");
+    }
+}
+
 /* "3 completed, 2 reads and 1 write, 85.106 per second" */
 static void put_accesses(page *p, const metrics *m)
 {
@@ -397,6 +410,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
     }
     if (m->responses) {
         put_unanswered(p, m);
+        put_uncertain(p, m);
         put_stray_answers(p, responses_stray_answers(m->responses), "service");
     }
     put_messages(p, s, m);
