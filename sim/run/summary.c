@@ -497,7 +497,8 @@ char *summary_remarks_json(const scenario *s, const run_result *r)
 }
 
 /* The record for --stop-at, which starts the handler; 0: there is none. No record starts `accepts`,
- * so gdb can stop in it only when it fails: at its crash, or at the next record, which reports the failure. */
+ * so gdb can stop in it only when it fails: at its crash, or at the next record, which
+ * reports the failure. */
 static uint64_t record_to_stop_at(const module_failure *f)
 {
     if (f->function != ACCEPTS) {
