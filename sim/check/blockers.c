@@ -171,6 +171,7 @@ char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint
             const open_end *end = end_at(c, target->descriptor);
             *out = (blocked_call){.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
             out->failures = c->failures;
+            out->since = c->first_failure;
             out->released = use_of(c, end->object).last_release;
             if (is_real_lock(c, end)) {
                 add_owners(d, c, end, out);

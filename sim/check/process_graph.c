@@ -298,7 +298,8 @@ bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_cert
 }
 
 /* Workers can take turns: each takes a lock, waits for a request, and releases the lock. But this
- * one has made the call by which the holder looks for requests after its own last release. */
+ * one has taken a request after its own last release, from the channel at which the holder looks
+ * for one. */
 static bool has_request_without_lock(const process_graph *g, const process *p,
                                      const blocked_call *lock, const process *holder)
 {
@@ -306,17 +307,14 @@ static bool has_request_without_lock(const process_graph *g, const process *p,
     for (uint32_t component = 0; component < STACK_MAX && !has; component++) {
         const caller *idle = find_caller(g->descriptors, p->node, component, holder->body.index);
         const caller *own = find_caller(g->descriptors, p->node, component, p->body.index);
-        if (idle && own) {
-            bool listens = idle->op == DASIM_INPUT || idle->op == DASIM_ACCEPT ||
-                           idle->listened_at > g->reported_at / 2;
-            bool accepts = idle->last_accept > idle->last_input;
-            has = listens && (accepts ? own->last_accept : own->last_input) > lock->released;
-        }
+        has = idle && own && own->last_request > lock->released &&
+              (call_listens(idle->op, &idle->call, idle->text) ||
+               idle->listened_at > g->reported_at / 2);
     }
     return has;
 }
 
-/* The same for a server that has tried a lock while the holder has waited for half of the run. */
+/* The same for a server that tries a lock again and again. */
 static bool polls_idle_holder(const process_graph *g, const process *p)
 {
     blocked_call attempt;
@@ -329,8 +327,8 @@ static bool polls_idle_holder(const process_graph *g, const process *p)
             ? NULL
             : find(g->processes, &g->by_index,
                    key_of(p->node, g_array_index(attempt.processes, uint32_t, 0)));
-    bool polls = holder && holder->step == PROCESS_WAITS && !attempt.can_be_request &&
-                 holder->body.since <= g->reported_at / 2 &&
+    bool polls = holder && holder->body.serves && !attempt.can_be_request &&
+                 attempt.since.at <= g->reported_at / 2 &&
                  has_request_without_lock(g, p, &attempt, holder);
     blocked_call_clear(&attempt);
     g_free(call);

@@ -351,15 +351,18 @@ bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32
 bool process_steps_has_request(const process_steps *p, uint32_t number, uint32_t holder)
 {
     uint32_t size;
-    const process_call *idle = process_steps_call(p, process_steps_view(p, holder)->call, &size);
-    if (!process_waits(holder) || idle->kind != PROCESS_MAKES_CALL ||
-        (idle->op != DASIM_INPUT && idle->op != DASIM_ACCEPT) ||
+    const process_view *idle = process_steps_view(p, holder);
+    if (!process_waits(holder) || !idle->listens ||
         process_steps_waits_in(p, number, PROCESS_LOCKS)) {
         return false;
     }
+    const uint32_t channel = process_steps_call(p, idle->call, &size)->components;
     for (uint32_t i = number / 2; i != 0; i = g_array_index(p->positions, position, i).before) {
-        const process_call *c = process_steps_call(p, process_steps_view(p, i * 2)->call, &size);
-        if (c->kind == idle->kind && c->op == idle->op && c->components == idle->components) {
+        const process_view *v = process_steps_view(p, i * 2);
+        const process_call *c = process_steps_call(p, v->call, &size);
+        bool is_named_pipe = !v->reads_socket && v->source == SOURCE_ANY;
+        if (c->kind == PROCESS_MAKES_CALL && c->components == channel &&
+            call_takes_request(c->op, &c->call, is_named_pipe)) {
             return !process_steps_is_blocked_by(p, number, i * 2);
         }
     }

@@ -255,7 +255,7 @@ static void end_process(descriptors *d, caller *c, const record *r)
     }
     map_clear(&c->uses);
     c->op = c->failed_op = 0;
-    c->looks = c->last_input = c->last_accept = 0;
+    c->looks = c->last_request = 0;
     note_leaving(d, NODE_BIT | c->node, r);
     note_leaving(d, NODE_BIT | NOBODY, r);
 }
@@ -518,6 +518,7 @@ static void count_failure(caller *c, call_target target)
         previous++;
     }
     c->failures = previous == 0 ? c->failures + 1 : 1;
+    c->first_failure = c->failures == 1 ? c->since : c->first_failure;
     if (previous < c->failed->len) {
         g_array_remove_range(c->failed, 0, previous + 1);
     }
@@ -599,8 +600,6 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
                 : call_listens(r->type, call, has_text ? call + 1 : NULL)) {
         c->listened_at = r->at;
     }
-    c->last_input = r->type == DASIM_INPUT ? r->number : c->last_input;
-    c->last_accept = r->type == DASIM_ACCEPT ? r->number : c->last_accept;
     g_free(c->text);
     c->text = NULL;
     if (has_text) {
@@ -609,6 +608,9 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
         c->call.size = size;
     }
     const open_end *end = end_at(c, call->descriptor);
+    if (call_takes_request(r->type, call, end && end->kind == KIND_NAMED_PIPE)) {
+        c->last_request = r->number;
+    }
     if (r->type == DASIM_WAIT) {
         release_before_wait(d, c);
     }

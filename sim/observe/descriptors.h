@@ -49,6 +49,14 @@ static inline bool call_listens(uint32_t op, const dasim_call *call, const void 
            (op == DASIM_SELECT && !dasim_needs_room(op, text, text ? call->size : 0));
 }
 
+/* Does this call take what any client can send? A read from one peer or child does not. */
+static inline bool call_takes_request(uint32_t op, const dasim_call *call, bool is_named_pipe)
+{
+    return op == DASIM_ACCEPT ||
+           (op == DASIM_INPUT &&
+            (call->descriptor < 0 || (call->flags & DASIM_CALL_ADDRESS) || is_named_pipe));
+}
+
 /* A descriptor of a process. Descriptors that were duplicated or inherited share `opened`, and the
  * lock of a file belongs to that. */
 typedef struct open_end {
@@ -79,16 +87,17 @@ typedef struct caller {
                     * otherwise 0 */
     GArray *failed;     /* call_target: those with which this call fails in turn ... */
     uint64_t failures;  /* ... and the number of failures in this order */
+    moment_of_run first_failure; /* of these */
     /* Without futile calls, see kernel/futile_calls.h: */
     uint64_t looks;          /* its last calls that were accesses and changed no word, ... */
     uint64_t first_look;     /* ... and the record of the first answer to them */
     uint64_t last_answer;    /* the record of its last answer, ... */
     int32_t last_descriptor; /* ... and the descriptor of that call */
 
-    bool has_stepped;    /* the timer with its index has expired since the call */
-    bool is_woken;       /* its wait for a condition has ended, but it needs the mutex again */
-    int64_t listened_at; /* its last call by which a request can arrive; 0: there was none */
-    uint64_t last_input, last_accept; /* the records of these calls; 0: there was none */
+    bool has_stepped;      /* the timer with its index has expired since the call */
+    bool is_woken;         /* its wait for a condition has ended, but it needs the mutex again */
+    int64_t listened_at;   /* its last call by which a request can arrive; 0: there was none */
+    uint64_t last_request; /* the record of its last call_takes_request(); 0: there was none */
     dasim_call call;
     char *text;
     moment_of_run since;

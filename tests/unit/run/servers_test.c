@@ -718,3 +718,24 @@ Test (servers, that_sleep_between_their_timeouts_are_serving) {
                                     "p:wait(s, { timeout = '100ms' }) p:sleep('1s') end"),
                    VERDICT_HOLDS, "serving");
 }
+
+Test (servers, that_take_turns_may_read_from_a_peer_or_a_child_without_the_lock) {
+#define READS_OWN_PIPE "local r, w = p:pipe() p:write(w, 'x') p:read(r) p:close(r) p:close(w) "
+#define SELECTS_IN_TURN                                                                            \
+    SERVES_ON(0, "p:mkfifo('q') local q, m = p:open('q', 'rw'), p:mutex('m') while true do "       \
+                 "p:lock(m) p:select({ q }, {}) p:read(q, 1) p:unlock(m) " READS_OWN_PIPE "end")
+    expect_verdict("",
+                   SELECTS_IN_TURN SELECTS_IN_TURN ON(0, "p:sleep('5ms') p:write(p:open('q', 'w'), "
+                                                         "'abc')"),
+                   VERDICT_HOLDS, "serving");
+}
+
+Test (servers, notice_a_forgotten_unlock_before_a_select) {
+#define TAKES_FROM(name, then)                                                                     \
+    SERVES_ON(0, "p:mkfifo('" name "') local q, m = p:open('" name "', 'rw'), p:mutex('m') "       \
+                 "while true do p:select({ q }, {}) p:read(q, 1) p:lock(m) " then " end")
+    expect_verdict("",
+                   TAKES_FROM("a", "") TAKES_FROM("b", "p:unlock(m)")
+                       ON(0, WRITES_TO("a") WRITES_TO("b")),
+                   VERDICT_INCONCLUSIVE, "unless a further client");
+}
