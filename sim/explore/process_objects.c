@@ -360,9 +360,8 @@ bool process_steps_has_request(const process_steps *p, uint32_t number, uint32_t
     for (uint32_t i = number / 2; i != 0; i = g_array_index(p->positions, position, i).before) {
         const process_view *v = process_steps_view(p, i * 2);
         const process_call *c = process_steps_call(p, v->call, &size);
-        bool is_named_pipe = !v->reads_socket && v->source == SOURCE_ANY;
-        if (c->kind == PROCESS_MAKES_CALL && c->components == channel &&
-            call_takes_request(c->op, &c->call, is_named_pipe)) {
+        if (c->kind == PROCESS_MAKES_CALL && c->components == channel && v->source == SOURCE_ANY &&
+            call_takes_request(c->op, &c->call, !v->reads_socket)) {
             return !process_steps_is_blocked_by(p, number, i * 2);
         }
     }

@@ -608,7 +608,8 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
         c->call.size = size;
     }
     const open_end *end = end_at(c, call->descriptor);
-    if (call_takes_request(r->type, call, end && end->kind == KIND_NAMED_PIPE)) {
+    if ((end == NULL || end->users != USERS_HEIRS) &&
+        call_takes_request(r->type, call, end && end->kind == KIND_NAMED_PIPE)) {
         c->last_request = r->number;
     }
     if (r->type == DASIM_WAIT) {
