@@ -170,8 +170,8 @@ static char *slow_words(const execution *x, deliveries left)
 {
     int64_t until = MAX(left.until, world_now(x->session->world));
     return g_strdup_printf(
-        left.can_grow ? "stopped after the default `settle` of %s, but a message needs more than "
-                        "%s to arrive and be handled: set a much longer `settle`"
+        left.can_grow ? "stopped after the default `settle` of %s, but a message is not handled "
+                        "before the time %s: set a much longer `settle`"
                       : "stopped after the default `settle` of %s, but a message can need until "
                         "%s to arrive and be handled: set a `settle` that includes it",
         duration_format(x->scenario->settle).text, duration_format(until).text);

@@ -111,7 +111,8 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
         break;
     case EFFECT_IS_PENDING:
         if (missed->action->kind == ACTION_REQUEST) {
-            g_string_append(text, " completely: the request was still waiting at its node");
+            g_string_append(text, " completely: the request was still waiting at its node when "
+                                  "the node crashed or the run ended");
             break;
         }
         sends = missed->action->sends;

@@ -157,6 +157,11 @@ Test (horizon, the_advice_names_no_time_that_is_too_early) {
                VERDICT_INCONCLUSIVE, "set a much longer `settle`");
 }
 
+Test (horizon, the_advice_does_not_call_a_time_a_duration) {
+    expect_end(TWO_MESSAGES(ON_A_LINE "links = { latency = '100s' }"), 1, "nodes_agree",
+               VERDICT_INCONCLUSIVE, "is not handled before the time ");
+}
+
 Test (horizon, a_waiting_client_hides_no_slow_message) {
     expect_end("return scenario { nodes = 4, duration = '3s', run = mutex.coordinator { election = "
                "election.bully { failure_detector = failure_detector.heartbeat {} } }, "

@@ -351,6 +351,10 @@ Test (summary, a_request_on_a_paused_node_is_made_when_the_pause_ends_or_is_name
     summary_has(REQUEST_AFTER("crash(1)"), DID_NOT "the node was down\n");
 }
 
+Test (summary, a_waiting_request_can_have_ended_with_a_crash) {
+    summary_has(REQUEST_AFTER("pause(1)), at('3ms', crash(1, { lasts = '1ms' })"), "crashed or");
+}
+
 Test (summary, a_lost_request_is_named_although_another_fault_has_the_same_action) {
     summary_has("local r = request(1, 'ACQUIRE') "
                 "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '1s',\n"
