@@ -215,8 +215,9 @@ static int64_t time_to_last_read(const request_clients *self)
 }
 
 /* While a message of the other requests is pending, `final_read` counts again from the end of its
- * present link or queue. The waits grow, so that a long queue needs few of them. They shrink before
- * the deadline: a read misses it only if a message does. */
+ * present link or queue. The waits grow, so that a long queue needs few of them. A shorter wait
+ * could make a correct algorithm miss a change. After the deadline, the clients read although a
+ * message is pending: check/stragglers.h excuses a miss. */
 static bool postpones_last_read(request_clients *self, world *w)
 {
     enum { GROWTH = 8 };
@@ -224,12 +225,11 @@ static bool postpones_last_read(request_clients *self, world *w)
     int64_t now = world_now(w);
     if (s->reads_at <= now && s->last_record > 0) {
         int64_t until = world_deliveries(w, s->last_record).until;
-        if (until < 0) {
+        if (until < 0 || (s->deadline > 0 && now > s->deadline)) {
             s->last_record = 0;
             return false;
         }
         int64_t wait = MAX(time_to_last_read(self), (now - s->ended_at) / GROWTH);
-        wait = until < s->deadline ? MIN(wait, (s->deadline - until + 1) / 2) : wait;
         s->reads_at = duration_after(until, wait);
     }
     return s->reads_at > now;
@@ -404,6 +404,11 @@ client_load *request_clients_make(world *w, const void *config)
 void request_clients_set_deadline(client_load *load, world *w, int64_t at)
 {
     state_of((request_clients *)load, w)->deadline = at;
+}
+
+int64_t request_clients_postponed_until(const client_load *load, const world *w)
+{
+    return state_of((const request_clients *)load, w)->reads_at;
 }
 
 uint32_t request_clients_yet_to_read(const client_load *load, const world *w)

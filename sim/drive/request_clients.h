@@ -66,9 +66,10 @@ char *request_service_flaw(const world_config *config, bool needs_read);
 client_load *request_clients_make(world *w, const void *config);
 bool request_clients_has_client(const void *config, uint32_t node);
 
-/* The run ends at time `at` at the latest. Last reads that wait for a message come before it, if
- * the message does. */
+/* After time `at`, no message postpones the last reads again. */
 void request_clients_set_deadline(client_load *load, world *w, int64_t at);
+/* The time to which messages have postponed the last reads; 0: they have not. */
+int64_t request_clients_postponed_until(const client_load *load, const world *w);
 /* A node that is not paused, and whose client has not begun its last read; NOBODY: none. */
 uint32_t request_clients_yet_to_read(const client_load *load, const world *w);
 

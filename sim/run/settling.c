@@ -72,6 +72,19 @@ static int64_t end_of_settling(const execution *x)
     return duration_after(world_now(s->world), is_certain ? 0 : length);
 }
 
+/* Final reads that messages have postponed also have `settle` for their answers. But the run does
+ * not wait for reads that are postponed far beyond its `end`. */
+static int64_t end_after_postponed_reads(const execution *x, int64_t end)
+{
+    const session *s = x->session;
+    int64_t at = has_final_reads(x->scenario) && !session_is_idle(s)
+                     ? request_clients_postponed_until(s->load, s->world)
+                     : 0;
+    return at > 0 && at - end <= longest_settling(x->scenario)
+               ? MAX(end, duration_after(at, x->scenario->settle))
+               : end;
+}
+
 static bool has_busy_node(const execution *x)
 {
     return world_look_ahead(x->session->world).has_busy_node;
@@ -102,7 +115,7 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
     int64_t progress = session_last_progress(x->session);
     /* Once clients are quiet, longer rounds save time. They must still show a late progress. */
     const int64_t long_round = (end - world_now(x->session->world)) / LONG_ROUNDS;
-    for (*rounds = 0; !is_idle(x, *rounds) && !has_reached(x, end, status);) {
+    while (!is_idle(x, *rounds) && !has_reached(x, end, status)) {
         if (!execution_run_round(x, MIN(end, round_end), &status)) {
             return false;
         }
@@ -188,6 +201,10 @@ static char *run_settling(execution *x, int64_t since)
         }
         session_drain(x->session);
         if (!settle(x, end, &rounds, &quiet)) {
+            return NULL;
+        }
+        x->settles_until = rounds < UINT32_MAX ? end_after_postponed_reads(x, end) : end;
+        if (x->settles_until > end && !settle(x, x->settles_until, &rounds, &quiet)) {
             return NULL;
         }
         /* A round is also short just before the end of a long delay, for which a client can wait.

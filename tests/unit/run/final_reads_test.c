@@ -194,6 +194,30 @@ Test (final_reads, take_place_if_the_messages_are_delivered_within_settle) {
     expect_counter(-1, THREE_REQUESTS "service_time = '7s'", VERDICT_HOLDS, NULL);
 }
 
+Test (final_reads, take_place_although_a_node_without_a_client_has_a_long_queue) {
+    expect_counter(-1,
+                   "nodes = 4, faults = { at(0, slow(3, '500ms')) }, "
+                   "workload = request_clients { clients = { 0, 1, 2 }, requests = 60 }",
+                   VERDICT_HOLDS, NULL);
+}
+
+Test (final_reads, wait_for_the_whole_time_after_a_message_near_the_end_of_settle) {
+    outcome o = perform(
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'exact_sum' },\n"
+        "  requests = { ADD = { value = 0 }, READ = {} }, state = { sum = 0, shown = 0 },\n"
+        "  indications = { ADD_OK = {}, READ_OK = { value = 0 } },\n"
+        "  answers = { ADD = 'ADD_OK', READ = 'READ_OK' }, messages = { M = { value = 0 } },\n"
+        "  on_request = { READ = function(me) me:indicate('READ_OK', { value = me.shown }) end,\n"
+        "    ADD = function(me, m) me:send(all(), 'M', m) me:indicate('ADD_OK') end },\n"
+        "  on_message = { M = function(me, m) me.sum = me.sum + m.value me:arm('t', '2s') end },\n"
+        "  on_timer = { t = function(me) me.shown = me.sum end } }\n"
+        "return scenario { nodes = 2, run = a {}, links = { latency = '68s' },\n"
+        "  workload = request_clients { requests = 3 } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "exact_sum")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
+
 Test (final_reads, at_the_last_instant_all_take_place) {
     expect_counter(2, THREE_REQUESTS "settle = 0", VERDICT_VIOLATED, NULL);
 }
