@@ -219,6 +219,7 @@ const command command_complexity = {
         "in the interval  the formula is in the 99.99 % interval of the mean\n"
         "reached          best or worst case: an operation has this cost, none exceeds it\n"
         "not reached      best or worst case: no operation has this cost, none exceeds it\n"
+        "undecided        mean or worst case: only one order of a ring was tried\n"
         "WRONG            the measurement contradicts the formula; exit status 1\n"
         "FAILED           a run failed, or the algorithm does not fit the experiment; exit status "
         "1",

@@ -10,6 +10,8 @@
 
 #define INTERVAL (100 * DASIM_MS)
 
+enum { DELAYS_MAX = 10000 }; /* of one access; after so many, the timers count as endless */
+
 void access_sequence_init(access_sequence *s, const dasim_algorithm *a, uint32_t nodes,
                           uint32_t objects)
 {
@@ -58,9 +60,13 @@ static void on_alarm(void *self, world *w, uint32_t node, uint64_t i)
     access_sequence *s = self;
     int64_t busy_until = world_look_ahead(w).last_step;
     if (busy_until >= world_now(w)) {
+        if (++s->delays > DELAYS_MAX) {
+            world_stop(w);
+        }
         plan(s, w, i, busy_until);
         return;
     }
+    s->delays = 0;
     s->begun = (uint32_t)i + 1;
     s->began_at = world_now(w);
     dasim_access access = {.object = s->steps[i].object, .value = i + 1};
@@ -73,7 +79,10 @@ static void on_record(void *self, const world *w, const record *r)
     access_sequence *s = self;
     (void)w;
     if (r->kind == RECORD_SEND && r->node != r->peer && s->begun > 0) {
-        s->steps[s->begun - 1].messages++;
+        access_step *step = &s->steps[s->begun - 1];
+        if (step->messages++ == 0) {
+            step->asked = r->peer;
+        }
     }
 }
 
@@ -102,7 +111,8 @@ static const char *error_of(const access_sequence *s)
 const char *access_sequence_run(access_sequence *s)
 {
     const char *error;
-    world *w = cost_world_new(s->algorithm, s->params, s->nodes, s->objects, &error);
+    world *w =
+        cost_world_new(s->algorithm, s->params, s->nodes, s->objects, s->interrupted, &error);
     if (w == NULL) {
         return error;
     }

@@ -23,6 +23,7 @@ typedef struct access_step {
     uint32_t node, object;
     bool writes;
     uint64_t messages; /* between different nodes */
+    uint32_t asked;    /* the receiver of the first of these messages */
     int64_t took;      /* ns; -1: the access did not complete */
 } access_step;
 
@@ -32,8 +33,10 @@ typedef struct access_sequence {
     int64_t params[ACCESS_PARAMS_MAX];
     access_step steps[ACCESS_STEPS_MAX];
     uint32_t count, driver;
-    uint32_t begun;   /* number of accesses */
-    int64_t began_at; /* of the last one */
+    uint32_t begun;                           /* number of accesses */
+    int64_t began_at;                         /* of the last one */
+    uint32_t delays;                          /* how often the next one was postponed */
+    const volatile sig_atomic_t *interrupted; /* or NULL */
 } access_sequence;
 
 /* Without steps; all parameters have their defaults. */

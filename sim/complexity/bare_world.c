@@ -6,14 +6,19 @@
 enum { EVENTS_MAX = 100000000, PENDING_MAX = 4000000, PENDING_BYTES_MAX = 256 << 20 };
 
 world *cost_world_new(const dasim_algorithm *a, const int64_t *params, uint32_t nodes,
-                      uint32_t resources, const char **error)
+                      uint32_t resources, const volatile sig_atomic_t *interrupted,
+                      const char **error)
 {
     world_config config = {.nodes = nodes, .resources = resources, .seed = 1, .stack_size = 1};
     config.stack[0] = (component_config){.algorithm = a, .params = params};
     config.network.usual.delay =
         (distribution){.kind = DISTRIBUTION_FIXED, .a = COST_DELAY, .min = 0, .max = INT64_MAX};
-    crashes_catch(NULL, 0);
-    return world_new(&config, error);
+    crashes_catch(interrupted, 0);
+    world *w = world_new(&config, error);
+    if (w) {
+        world_set_interrupt(w, interrupted);
+    }
+    return w;
 }
 
 /* Frees the text, and returns a static copy. */

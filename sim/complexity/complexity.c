@@ -140,6 +140,13 @@ static void judge(const evidence *v, const char *when, cost_point *p)
                                                                  : COST_WRONG;
 }
 
+/* One order of a ring cannot contradict a mean, and need not be the worst one. */
+static bool needs_all_orders(const char *when, cost_finding result)
+{
+    return (strcmp(when, "mean") == 0 && result == COST_WRONG) ||
+           (strcmp(when, "worst") == 0 && result == COST_REACHED);
+}
+
 /* ----------------------------------------------------------------------------------- measuring */
 
 typedef enum progress { CONTINUE, STOP, INTERRUPTED } progress;
@@ -208,6 +215,10 @@ static progress measure_point(const experiment *e, const cost_method *m, cost_ro
         p.runs += MAX(runs, 1);
     }
     judge(&v, e->cost->when, &p);
+    row->has_one_order = cost_lacks_orders(e, m);
+    if (row->has_one_order && needs_all_orders(e->cost->when, p.finding)) {
+        p.finding = COST_UNDECIDED;
+    }
     row->holds &= p.finding != COST_WRONG;
     g_array_append_val(row->points, p);
     return CONTINUE;

@@ -20,6 +20,7 @@ typedef enum cost_finding {
     COST_IN_INTERVAL, /* the formula is within the 99.99 % interval of the mean */
     COST_REACHED,     /* best or worst case: some operation has this cost, none exceeds it */
     COST_NOT_REACHED, /* best or worst case: no operation has this cost, none exceeds it */
+    COST_UNDECIDED,   /* mean or worst case: one order of a ring cannot decide it */
     COST_WRONG,       /* the measurement contradicts the formula */
     COST_FAILED       /* a run failed, see cost_row.error */
 } cost_finding;
@@ -36,11 +37,12 @@ typedef struct cost_point {
 /* The measurements of one formula. */
 typedef struct cost_row {
     const dasim_cost *cost;
-    const char *load; /* "idle", "saturated"; NULL if the metric does not depend on the load */
-    bool is_time;     /* in ns; else a count */
-    GArray *points;   /* cost_point, ascending by n */
-    char *error;      /* why it could not be measured; else NULL */
-    bool holds;       /* no point is wrong or failed */
+    const char *load;   /* "idle", "saturated"; NULL if the metric does not depend on the load */
+    bool is_time;       /* in ns; else a count */
+    GArray *points;     /* cost_point, ascending by n */
+    char *error;        /* why it could not be measured; else NULL */
+    bool has_one_order; /* the formula is about all orders of a ring, but only one was tried */
+    bool holds;         /* no point is wrong or failed */
 } cost_row;
 
 typedef struct complexity {

@@ -36,11 +36,38 @@ typedef struct election_run {
     bool is_called;      /* in that phase */
 
     int64_t sent;
-    bool sends_before; /* any message, before the counted ones */
+    bool sends_before, counts_before; /* before the call: any message; one of those that count */
+    uint64_t first_call, last_call;   /* records of the requests in the last phase */
+    bool reacts;                      /* a request causes a message, a timer or an indication */
     bool never_ends;
     uint32_t leader; /* at the end; NOBODY: no node or several nodes lead */
     leadership *leadership;
 } election_run;
+
+static void watch_call(election_run *run, const record *r)
+{
+    if (r->kind == RECORD_REQUEST && r->at / DASIM_MS >= (int64_t)run->phase * PHASE) {
+        run->first_call = run->first_call ? run->first_call : r->number;
+        run->last_call = r->number;
+    } else if (r->kind == RECORD_SEND || r->kind == RECORD_TIMER || r->kind == RECORD_INDICATION) {
+        run->reacts |= run->first_call && run->first_call <= r->cause && r->cause <= run->last_call;
+    }
+}
+
+static bool is_ignored(const election_run *run)
+{
+    return !run->reacts && run->sent == 0;
+}
+
+/* Only the leader may ignore a call. */
+static bool took_place(const election_run *run, uint32_t starter, char **error)
+{
+    if (is_ignored(run) && starter != run->leader) {
+        *error = g_strdup("the nodes have a leader and ignore ELECT, so there is no election to "
+                          "measure");
+    }
+    return *error == NULL;
+}
 
 static void on_record(void *self, const world *w, const record *r)
 {
@@ -48,6 +75,7 @@ static void on_record(void *self, const world *w, const record *r)
     dasim_leader named;
     run->leadership = run->leadership ? run->leadership : leadership_new(w);
     leadership_record(run->leadership, r, &named);
+    watch_call(run, r);
     if (r->kind != RECORD_SEND || r->node == r->peer) {
         return;
     }
@@ -57,6 +85,7 @@ static void on_record(void *self, const world *w, const record *r)
     run->sends_before |= is_before;
     if (run->message == NULL || strcmp(a->messages[r->type].name, run->message) == 0) {
         run->sent += !is_before;
+        run->counts_before |= is_before;
         run->never_ends |= ms % PHASE >= PHASE / 2 || ms >= begin + PHASE;
     }
 }
@@ -197,8 +226,11 @@ static bool count_suspicion(const experiment *e, uint32_t n, uint32_t starter, c
 {
     GString *plan = g_string_new(NULL);
     uint32_t leader;
-    bool fine = elect_first_leader(e, n, plan, &leader, error) &&
-                count_election(e, n, plan, WITH_LEADER, "elect", starter, s, error);
+    election_run run = {.phase = WITH_LEADER, .is_called = true};
+    bool fine = elect_first_leader(e, n, plan, &leader, error);
+    add_fault(plan, WITH_LEADER, CALL, "elect", starter);
+    fine = fine && run_election(e, n, plan->str, &run, error) && took_place(&run, starter, error);
+    cost_sample_add(s, run.sent);
     g_string_free(plan, TRUE);
     return fine;
 }
@@ -234,20 +266,28 @@ static bool measure_recovery(const experiment *e, uint32_t n, uint64_t run, cost
 
 /* Counts the messages that the metric names. `starter`: NOBODY means all nodes. The election is
  * called before timeouts can start one. If the nodes send messages even earlier, the run is
- * repeated with the call in the next phase. */
+ * repeated with the call in the next phase. If they ignore that call, the first run counts, provided
+ * that its call has started the election. */
 static bool count_named(const experiment *e, uint32_t n, const char *params, uint32_t starter,
                         cost_sample *s, char **error)
 {
     char *message = g_strndup(e->cost->metric, strcspn(e->cost->metric, " "));
     GString *plan = g_string_new(NULL);
-    election_run run = {0};
+    election_run run = {0}, first = {0};
     bool fine = true;
     for (uint32_t phase = 0; fine && (phase == 0 || (phase == 1 && run.sends_before)); phase++) {
+        first = run;
         run = (election_run){params, message, phase, .is_called = true};
         add_fault(g_string_truncate(plan, 0), phase, CALL, "elect", starter);
         fine = run_election(e, n, plan->str, &run, error);
     }
-    cost_sample_add(s, run.sent);
+    if (is_ignored(&run) && first.reacts && !first.counts_before) {
+        run = first;
+    }
+    fine = fine && took_place(&run, starter, error);
+    if (!is_ignored(&run)) {
+        cost_sample_add(s, run.sent);
+    }
     g_string_free(plan, TRUE);
     g_free(message);
     return fine;
@@ -290,6 +330,12 @@ static bool measure_message_of_all(const experiment *e, uint32_t n, uint64_t run
     bool fine = count_named(e, n, params, NOBODY, s, error);
     g_free(params);
     return fine;
+}
+
+bool cost_lacks_orders(const experiment *e, const cost_method *m)
+{
+    return m->runs == arranged_runs && !cost_has_param(e->algorithm, "arrangement") &&
+           g_strv_contains((const char *const[]){"best", "worst", "mean", NULL}, e->cost->when);
 }
 
 const cost_method cost_methods_of_elections[] = {

@@ -48,6 +48,9 @@ extern const cost_method cost_methods_of_deadlocks[], cost_methods_of_detectors[
     cost_methods_of_elections[], cost_methods_of_locks[], cost_methods_of_memories[],
     cost_methods_of_transports[];
 
+/* Is the formula about all orders of a ring, although the module can run only one? */
+bool cost_lacks_orders(const experiment *e, const cost_method *m);
+
 void cost_sample_join(cost_sample *s, const cost_sample *more);
 void cost_sample_add(cost_sample *s, int64_t value);
 /* For `count` operations of which only the sum is known: min and max are the rounded mean. */
@@ -64,9 +67,10 @@ char *cost_scenario(const experiment *e, uint32_t n, const char *params, const c
 char *cost_unexpected_verdict(const GArray *verdicts);
 
 /* For experiments without a scenario: a world with only this algorithm, and links with the delay T.
- * Returns NULL and a static text if that is not possible. */
+ * Returns NULL and a static text if that is not possible. `interrupted` may be NULL. */
 world *cost_world_new(const dasim_algorithm *a, const int64_t *params, uint32_t nodes,
-                      uint32_t resources, const char **error);
+                      uint32_t resources, const volatile sig_atomic_t *interrupted,
+                      const char **error);
 /* Starts it, runs it, checks the promises of the algorithm, and frees it. Returns NULL, or a static
  * text that says what failed. */
 const char *cost_world_run(world *w, int64_t until);

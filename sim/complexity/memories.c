@@ -13,8 +13,9 @@
 
 enum { PLACEMENTS = 9, SEQUENCES = 20, ACCESSES = 200 };
 
-static bool run_accesses(access_sequence *a, char **error)
+static bool run_accesses(const experiment *e, access_sequence *a, char **error)
 {
+    a->interrupted = e->interrupted;
     *error = g_strdup(access_sequence_run(a));
     return *error == NULL;
 }
@@ -60,8 +61,38 @@ static uint64_t fault_runs(const experiment *e, uint32_t n)
     return is_limit && !is_about(e, "if all read") ? SEQUENCES : PLACEMENTS;
 }
 
-/* A memory without a parameter `manager` can have a fixed one. It is taken to be the first node
- * whose write needs the fewest messages in a new memory. */
+static bool is_asked_by_all(const access_sequence *a, uint32_t node)
+{
+    uint32_t asking = 0;
+    for (uint32_t i = 0; i < a->count; i++) {
+        if (a->steps[i].node != node && a->steps[i].messages > 0) {
+            if (a->steps[i].asked != node) {
+                return false;
+            }
+            asking++;
+        }
+    }
+    return asking > 1;
+}
+
+/* Three nodes write in turn, twice. Changes *manager if one node receives the first message of each
+ * write of the others. */
+static bool find_asked_node(const experiment *e, uint32_t n, uint32_t *manager, char **error)
+{
+    access_sequence a;
+    access_sequence_init(&a, e->algorithm, n, 1);
+    for (uint32_t i = 0; i < 6; i++) {
+        access_sequence_add(&a, i % 3, true, 0);
+    }
+    bool fine = run_accesses(e, &a, error);
+    for (uint32_t node = 0; fine && node < n && !is_asked_by_all(&a, *manager); node++) {
+        *manager = is_asked_by_all(&a, node) ? node : *manager;
+    }
+    return fine;
+}
+
+/* A memory without a parameter `manager` can have a fixed one. It is the node that the others ask
+ * first, or else the first node whose write needs the fewest messages in a new memory. */
 static bool find_manager(const experiment *e, uint32_t n, uint32_t *manager, char **error)
 {
     char *key = g_strdup_printf("manager %u", n);
@@ -73,12 +104,13 @@ static bool find_manager(const experiment *e, uint32_t n, uint32_t *manager, cha
         access_sequence a;
         access_sequence_init(&a, e->algorithm, n, 1);
         access_sequence_add(&a, node, true, 0);
-        fine = run_accesses(&a, error);
+        fine = run_accesses(e, &a, error);
         if (a.steps[0].messages < fewest) {
             fewest = a.steps[0].messages;
             *manager = node;
         }
     }
+    fine = fine && (known || find_asked_node(e, n, manager, error));
     if (known == NULL && fine) {
         g_hash_table_insert(e->cache, g_strdup(key), g_memdup2(manager, sizeof *manager));
     }
@@ -105,7 +137,7 @@ static bool cause_fault(const experiment *e, uint32_t n, uint64_t run, access_se
         }
     }
     access_sequence_add(a, reader, is_about(e, "write"), 0);
-    return run_accesses(a, error);
+    return run_accesses(e, a, error);
 }
 
 static bool measure_fault(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
@@ -117,7 +149,7 @@ static bool measure_fault(const experiment *e, uint32_t n, uint64_t run, cost_sa
     if (is_random) {
         add_random(&a, rng_key_of(1, n, run), 0, n);
     }
-    if (!(is_random ? run_accesses(&a, error) : cause_fault(e, n, run, &a, error))) {
+    if (!(is_random ? run_accesses(e, &a, error) : cause_fault(e, n, run, &a, error))) {
         return false;
     }
     sample_accesses(e, &a, is_random ? 0 : a.count - 1, 1, s);
@@ -153,7 +185,7 @@ static bool measure_access(const experiment *e, uint32_t n, uint64_t run, cost_s
         access_sequence_set(&a, "acknowledge", 1);
     }
     add_random(&a, rng_key_of(e->seed + 1, n, run), has_sequencer ? 1 : 0, n);
-    bool fine = run_accesses(&a, error);
+    bool fine = run_accesses(e, &a, error);
     sample_accesses(e, &a, 0, 0, s);
     return fine;
 }

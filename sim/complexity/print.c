@@ -6,9 +6,10 @@
 #include <string.h>
 
 static const char *const findings[] = {
-    [COST_EXACT] = "exact",     [COST_IN_INTERVAL] = "in the interval",
-    [COST_REACHED] = "reached", [COST_NOT_REACHED] = "not reached",
-    [COST_WRONG] = "WRONG",     [COST_FAILED] = "FAILED",
+    [COST_EXACT] = "exact",         [COST_IN_INTERVAL] = "in the interval",
+    [COST_REACHED] = "reached",     [COST_NOT_REACHED] = "not reached",
+    [COST_WRONG] = "WRONG",         [COST_FAILED] = "FAILED",
+    [COST_UNDECIDED] = "undecided",
 };
 
 /* Up to three decimals, without zeros at the end; times in ms. */
@@ -72,6 +73,11 @@ static void append_row(const cost_row *row, GString *text)
     for (guint i = 0; i < row->points->len; i++) {
         append_point(row, &g_array_index(row->points, cost_point, i), text);
     }
+    if (row->has_one_order) {
+        g_string_append(text,
+                        "  only one order of the nodes was tried; other orders of a ring need "
+                        "the parameters `arrangement` and `descending`\n");
+    }
     if (row->error) {
         g_string_append_printf(text, "  %s\n", row->error);
     }
@@ -111,15 +117,16 @@ void complexity_append_line(const complexity *c, GString *text)
         }
     }
     g_string_append_printf(text, "%-22s %-6s %2u formula%s%3u point%s: ", c->algorithm->name,
-                           !c->holds    ? (counts[COST_WRONG] > 0 ? "WRONG" : "FAILED")
-                           : points > 0 ? "agrees"
-                                        : "-",
+                           !c->holds ? (counts[COST_WRONG] > 0 ? "WRONG" : "FAILED")
+                           : points > counts[COST_UNDECIDED] ? "agrees"
+                                                             : "-",
                            c->rows->len, plural_of(c->rows->len, ",  ", "s, "), points,
                            plural_s(points));
     g_string_append_printf(text, "%u exact", counts[COST_EXACT]);
     append_count(text, counts[COST_REACHED], "reached");
     append_count(text, counts[COST_IN_INTERVAL], "in the interval");
     append_count(text, counts[COST_NOT_REACHED], "not reached");
+    append_count(text, counts[COST_UNDECIDED], "undecided");
     append_count(text, counts[COST_WRONG], "WRONG");
     append_count(text, counts[COST_FAILED], "FAILED");
     append_count(text, unmeasured, "not measured");

@@ -1,21 +1,22 @@
 /*
  * Transports: node 0 sends frames to all others, one after the other, three to each. The first
  * frame to a node also establishes the connection and is not counted. All messages until the next
- * frame belong to a frame, so no timer from before the frame may send one.
+ * frame belong to a frame, so a frame must not cause later ones. To check this, runs stop sending
+ * after each round, and after each of the first counted frames: then the nodes must be silent.
  */
 #include "complexity/internal.h"
 
 #include <dasim_channel.h>
 
 #define INTERVAL (100 * DASIM_MS)
+#define SILENCE (500 * DASIM_MS) /* is checked for the time of a round, and so much longer */
 
-enum { ROUNDS = 3, PARAMS_MAX = 256 };
+enum { ROUNDS = 3, EARLY_STOPS = 8, PARAMS_MAX = 256 };
 
 typedef struct sender {
     uint32_t nodes, driver, arrived;
-    GArray *messages;            /* int64_t, one count for each frame */
-    uint64_t request, old_timer; /* records: of the last frame; of a timer that was set before it */
-    bool old_timer_sends;
+    GArray *messages; /* int64_t, one count for each frame */
+    bool sends_late;  /* after the interval of the last frame */
 } sender;
 
 typedef struct frame_call {
@@ -48,11 +49,7 @@ static void on_record(void *self, const world *w, const record *r)
     if (r->kind == RECORD_SEND && r->node != r->peer) {
         guint frame = (guint)MIN(r->at / INTERVAL, (int64_t)s->messages->len - 1);
         g_array_index(s->messages, int64_t, frame)++;
-        s->old_timer_sends |= frame >= s->nodes - 1 && r->cause == s->old_timer;
-    } else if (r->kind == RECORD_REQUEST) {
-        s->request = r->number;
-    } else if (r->kind == RECORD_TIMER && (r->cause < s->request || r->cause == s->old_timer)) {
-        s->old_timer = r->number;
+        s->sends_late |= r->at / INTERVAL > frame;
     } else if (r->kind == RECORD_INDICATION && r->type == DASIM_INPUT) {
         s->arrived++;
     }
@@ -67,7 +64,7 @@ static const char *send_all(const experiment *e, sender *s)
         g_assert(i < G_N_ELEMENTS(params));
         params[i] = e->algorithm->params[i].value;
     }
-    world *w = cost_world_new(e->algorithm, params, s->nodes, 1, &error);
+    world *w = cost_world_new(e->algorithm, params, s->nodes, 1, e->interrupted, &error);
     if (w == NULL) {
         return error;
     }
@@ -75,12 +72,12 @@ static const char *send_all(const experiment *e, sender *s)
     observer o = {s, on_record};
     s->driver = world_drive(w, &d);
     world_observe(w, &o);
-    error = cost_world_run(w, (s->messages->len + 1) * INTERVAL);
+    error = cost_world_run(w, (s->messages->len + s->nodes - 1) * INTERVAL + SILENCE);
     if (error) {
         return error;
     }
-    if (s->old_timer_sends) {
-        return "a timer sends messages after the next frame has begun, 100 ms later, so the "
+    if (s->sends_late) {
+        return "nodes still send messages 100 ms after a frame, so the "
                "messages of one frame cannot be counted";
     }
     return s->arrived == s->messages->len ? NULL : "a frame did not arrive";
@@ -89,14 +86,19 @@ static const char *send_all(const experiment *e, sender *s)
 static bool measure_frames(const experiment *e, uint32_t n, uint64_t run, cost_sample *sample,
                            char **error)
 {
-    sender s = {.nodes = n, .messages = g_array_new(FALSE, TRUE, sizeof(int64_t))};
     (void)run;
-    g_array_set_size(s.messages, ROUNDS * (n - 1));
-    *error = g_strdup(send_all(e, &s));
-    for (guint i = n - 1; i < s.messages->len; i++) {
-        cost_sample_add(sample, g_array_index(s.messages, int64_t, i));
+    for (uint32_t frames = n - 1; frames <= ROUNDS * (n - 1) && *error == NULL; frames++) {
+        if (frames % (n - 1) != 0 && frames > n - 1 + EARLY_STOPS) {
+            continue;
+        }
+        sender s = {.nodes = n, .messages = g_array_new(FALSE, TRUE, sizeof(int64_t))};
+        g_array_set_size(s.messages, frames);
+        *error = g_strdup(send_all(e, &s));
+        for (guint i = n - 1; frames == ROUNDS * (n - 1) && i < frames; i++) {
+            cost_sample_add(sample, g_array_index(s.messages, int64_t, i));
+        }
+        g_array_free(s.messages, TRUE);
     }
-    g_array_free(s.messages, TRUE);
     return *error == NULL;
 }
 
