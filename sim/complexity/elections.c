@@ -266,8 +266,8 @@ static bool measure_recovery(const experiment *e, uint32_t n, uint64_t run, cost
 
 /* Counts the messages that the metric names. `starter`: NOBODY means all nodes. The election is
  * called before timeouts can start one. If the nodes send messages even earlier, the run is
- * repeated with the call in the next phase. If they ignore that call, the first run counts, provided
- * that its call has started the election. */
+ * repeated with the call in the next phase. If they ignore that call, the first run counts,
+ * provided that its call has started the election. */
 static bool count_named(const experiment *e, uint32_t n, const char *params, uint32_t starter,
                         cost_sample *s, char **error)
 {
