@@ -138,8 +138,8 @@ bool process_steps_waits_for_room(const process_steps *p, uint32_t number);
 /* Does process `other` hold the lock that it wants, or the monitor in which the process waits? It
  * can be the same process. */
 bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32_t other);
-/* Process `holder` waits for a request. Did this process take its last one from that channel without
- * the lock that it now wants? Workers that take turns do so with the lock. */
+/* Does `holder` wait for a request, and did this process take its last one from that channel
+ * without the lock that it now wants? Workers that take turns do so with the lock. */
 bool process_steps_has_request(const process_steps *p, uint32_t number, uint32_t holder);
 /* A bit for each process that uses an object, in any run that the search has seen so far. */
 typedef struct object_roles {
