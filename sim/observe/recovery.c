@@ -55,7 +55,7 @@ struct recovery {
     map stopped; /* the nodes that they still keep down or paused */
     bool has_link_fault;
     bool has_latent;
-    fault latent;
+    fault latent;           /* the last fault, also if it is no longer latent */
     int64_t last_fault;     /* time of the last fault; -1: none */
     GArray *open;           /* fault */
     uint64_t origin;        /* of the running handler, and of the calls that follow from it */
@@ -156,7 +156,9 @@ static void close_faults(recovery *y, int64_t at, uint64_t origin)
     for (guint i = 0; i < y->open->len; i++) {
         fault next = g_array_index(y->open, fault, i);
         if (next.record < origin) {
-            closed_fault closed = {at - next.since, next.record, 0};
+            /* A later fault has ended the watch, so no more answers are needed. */
+            uint32_t answers = next.record < y->latent.record ? y->nodes : 0;
+            closed_fault closed = {at - next.since, next.record, answers};
             g_array_append_val(y->unconfirmed, closed);
         } else {
             g_array_index(y->open, fault, kept++) = next;

@@ -217,6 +217,7 @@ Test (recovery, is_the_longest_stop_soon_after_the_fault) {
         {"a client holds the lock for long", "1A1 1A2 5P0 7G1 99R1 100G2", 1, 0, 2, 2},
         {"a stop long after the fault", "5P0 " FIVE_ENTRIES "20A1 100G1", 1, 0, 1, 1},
         {"a stop after the next fault", "1A1 1A2 5P0 7G1 9R1 10P3 100G2", 2, 0, 2, 90},
+        {"the next fault precedes the grant", "1A1 1A2 5P0 6P3 7G1 9R1 100G2", 2, 0, 2, 91},
     };
     EXPECT_ALL(&stub_lock, all);
 }
@@ -228,6 +229,7 @@ Test (recovery, is_missing_if_few_later_requests_are_answered_and_clients_still_
         {"one later request is granted", "1A1 1A2 5X0 7G1 8R1 9A1 10G1", 0, 1, 0, 0},
         {"as many are granted as there are nodes", "1A2 5X0 " FIVE_ENTRIES, 1, 0, 2, 2},
         {"a second fault can be the reason", "1A1 1A2 5X0 7G1 8X4", 1, 1, 2, 2},
+        {"only the last of two open faults", "1A1 1A2 5X0 6X4 9G1", 1, 1, 4, 4},
     };
     EXPECT_ALL(&stub_lock, all);
 }
