@@ -143,8 +143,10 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
     {"waits_given_up", "waits given up",
      "waits of processes for a resource that ended without it, after a timeout or a kill", COUNT,
      LESS, .line = LINE_WITH_OTHERS, .read = waits_given_up},
-    {"messages_per_entry", "messages per entry", "messages of the lock per completed entry", RATIO,
-     LESS, .line = LINE_WITH_OTHERS, .read = messages_per_entry},
+    {"messages_per_entry", "messages per entry",
+     "messages of the lock per completed entry; without a `duration`, messages for clients that "
+     "wait in vain after the last entry do not count",
+     RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_entry},
     {"entries_per_second", "entries per second", "completed entries per second of simulated time",
      PER_SECOND, .line = LINE_WITH_OTHERS, .read = entries_per_second},
     {"fairness", "Jain's fairness", "1 if all nodes that request have the same number of entries",
@@ -184,7 +186,9 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
     {"accesses_per_second", "accesses per second",
      "completed accesses per second of simulated time", PER_SECOND, .line = LINE_WITH_OTHERS,
      .read = accesses_per_second},
-    {"messages_per_access", "messages per access", "messages of the memory per completed access",
+    {"messages_per_access", "messages per access",
+     "messages of the memory per completed access; without a `duration`, messages for clients that "
+     "wait in vain after the last access do not count",
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_access},
     {"messages_per_read", "messages per read", "messages that completed reads caused, per read",
      RATIO, LESS, .line = LINE_ALWAYS, .read = messages_per_read},
