@@ -38,10 +38,11 @@ static int64_t duration_named(const component_config *c, const char *name)
     return 0;
 }
 
-static const char *period_of(const metrics *m, slow_message slowest)
+static const char *period_of(const metrics *m, slow_message slowest, int64_t until)
 {
     if (slowest.delay < metrics_slowest_until(m, INT64_MAX).delay) {
-        return "until the violation, ";
+        bool was_in_flight = slowest.delay > until - slowest.sent_at;
+        return was_in_flight ? "among those sent until the violation, " : "until the violation, ";
     }
     if (slowest.delay <= histogram_max(m->delay)) {
         return "";
@@ -56,7 +57,7 @@ static timing timing_of(const component_config *c, const run_result *r, int64_t 
     timing t = {.timeout = component_timeout(c),
                 .slowest = slowest.delay,
                 .fastest = metrics_all_delays(r->metrics).min,
-                .period = period_of(r->metrics, slowest)};
+                .period = period_of(r->metrics, slowest, until)};
     int64_t half = t.timeout / 2;
     int64_t delay = t.slowest < half ? t.slowest : t.fastest; /* a pause can have delayed it */
     /* At most half of the timeout, because it can be meant for more than two messages. */
@@ -162,16 +163,17 @@ static int64_t append_faults(GString *text, const timing *t, const breaches *b, 
     return longest;
 }
 
-/* Names the last node or disk that became slow, of those that were so while the message was on its
- * way. Returns false if there is none. */
-static bool append_slow(GString *text, const run_result *r, slow_message message)
+/* Names the last node or disk that became slow, of those that were so while the slowest message was
+ * on its way, and not only after the violation. Returns false if there is none. */
+static bool append_slow(GString *text, const run_result *r, int64_t until)
 {
+    const slow_message message = metrics_slowest_until(r->metrics, until);
     uint32_t count;
     const timing_fault *all = breaches_timing_faults(r->breaches, &count);
     for (uint32_t i = count; i-- > 0;) {
         const timing_fault *f = &all[i];
         bool is_disk = f->kind == TIMING_SLOW_DISK && world_has_synced(r->world);
-        if ((is_disk || f->kind == TIMING_SLOW_NODE) &&
+        if ((is_disk || f->kind == TIMING_SLOW_NODE) && f->since.at <= until &&
             f->since.at < message.sent_at + message.delay &&
             f->amount > message.sent_at - f->since.at) {
             g_string_append_printf(text, "; %snode %" PRIu32 " became slow at %s",
@@ -203,8 +205,7 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
                                                 : "",
                                t.period, duration_format(t.slowest).text);
         append_timeout(text, is_alone ? t.timeout : 0);
-        if (!append_slow(text, r, metrics_slowest_until(r->metrics, until.at)) && is_alone &&
-            t.timeout > 0) {
+        if (!append_slow(text, r, until.at) && is_alone && t.timeout > 0) {
             g_string_append(text, ": choose a longer one, or shorter delays");
         }
     }
