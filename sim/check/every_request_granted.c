@@ -284,6 +284,11 @@ static void find_beginning(const granting *self, const world *w, request *oldest
         moment_of_run since = {last->record, last->since};
         endless_wait wait = {last->node, reason.resource, since, end.served, end.crash};
         since = setbacks_find(self->setbacks, w, &wait, why);
+        if (reason.text) {
+            g_string_append_printf(why, "%s, but the lock has granted it to others since then; ",
+                                   reason.text);
+            g_free(reason.text);
+        }
         take_later(&since, reason.since);
         oldest->record = since.record;
         oldest->since = since.at;

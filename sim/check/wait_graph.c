@@ -59,7 +59,7 @@ static inline void add(set *s, uint32_t id, moment_of_run since)
         s->capacity = s->capacity ? 2 * s->capacity : 2;
         s->members = g_renew(member, s->members, s->capacity);
     }
-    s->members[s->count++] = (member){id, since};
+    s->members[s->count++] = (member){.id = id, .since = since};
 }
 
 /* Keeps the order of the others. Returns false if the set does not contain the ID. */
@@ -188,6 +188,17 @@ static uint32_t on_wait(wait_graph *self, uint32_t id, uint32_t resource)
     return id;
 }
 
+/* Client `id` receives the resource, so the lock no longer waits for the release of other nodes. */
+static void replace_holders(wait_graph *self, uint32_t id, uint32_t resource)
+{
+    const set *holders = &self->holders[resource];
+    for (uint32_t i = 0; i < holders->count; i++) {
+        member *old = &holders->members[i];
+        old->is_replaced |= client_at(self, old->id)->node != client_at(self, id)->node &&
+                            !wait_graph_both_read(self, (wait_edge){id, resource}, old->id);
+    }
+}
+
 static uint32_t on_hold(wait_graph *self, uint32_t id, uint32_t resource)
 {
     client *c = client_at(self, id);
@@ -198,6 +209,7 @@ static uint32_t on_hold(wait_graph *self, uint32_t id, uint32_t resource)
     if (!take_out(&c->wanted, resource) || find(&c->held, resource)) {
         return NOBODY;
     }
+    replace_holders(self, id, resource);
     add(&c->held, resource, self->now);
     add(&self->holders[resource], id, self->now);
     self->has_shared |= self->holders[resource].count > 1;

@@ -83,7 +83,9 @@ typedef struct wait_reason {
 } wait_reason;
 
 /* Returns false if the edges do not show a reason: they lead to a resource that is free, or that
- * the waiting client could share. `node` waits for `resource`. */
+ * the waiting client could share, or that the lock has granted to another node since its holder
+ * received it. In the last case, `text` names this holder; else it is NULL. `node` waits for
+ * `resource`. */
 bool wait_graph_reason(const wait_graph *g, uint32_t node, uint32_t resource, wait_reason *reason);
 
 /* Is the client in a cycle if each reader waits for all others? Without readers, this is exact. */

@@ -7,7 +7,8 @@
 
 /* An element of a small set. */
 typedef struct member {
-    uint32_t id; /* of a resource or a client */
+    uint32_t id;      /* of a resource or a client */
+    bool is_replaced; /* a holder: the lock has since granted the resource to another node */
     moment_of_run since;
 } member;
 

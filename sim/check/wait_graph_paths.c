@@ -232,6 +232,20 @@ static const member *next_edge(const wait_graph *self, uint32_t id)
     return edge || wanted->count == 0 ? edge : &wanted->members[0];
 }
 
+/* As first_blocker(), but a holder that the lock has replaced blocks only its own node. */
+static const member *current_blocker(const wait_graph *self, uint32_t node, uint32_t resource)
+{
+    const set *holders = &self->holders[resource];
+    for (uint32_t i = 0; i < holders->count; i++) {
+        const member *holder = &holders->members[i];
+        if ((!holder->is_replaced || client_at(self, holder->id)->node == node) &&
+            wait_graph_waits_for(self, node, holder->id, resource)) {
+            return holder;
+        }
+    }
+    return NULL;
+}
+
 /* Follows the edges as wait_graph_end() does. In as many steps as there are clients, it has visited
  * every edge of a cycle. */
 bool wait_graph_reason(const wait_graph *self, uint32_t node, uint32_t resource,
@@ -241,8 +255,10 @@ bool wait_graph_reason(const wait_graph *self, uint32_t node, uint32_t resource,
     for (uint32_t i = 0; i < self->clients->len; i++) {
         reason->node = node;
         reason->resource = resource;
-        const member *holder = first_blocker(self, node, resource);
+        const member *holder = current_blocker(self, node, resource);
         if (holder == NULL) {
+            const member *replaced = first_blocker(self, node, resource);
+            reason->text = replaced ? holder_sentence(self, replaced, resource) : NULL;
             return false;
         }
         const member *edge = next_edge(self, holder->id);

@@ -30,6 +30,7 @@ typedef struct situation {
     uint32_t requested[NODES][RESOURCES]; /* index of the ACQUIRE + 1; 0: does not wait */
     uint32_t held[NODES][RESOURCES];      /* the same of the GRANTED after a request */
     bool in_section[NODES][RESOURCES];    /* was granted, with or without a request */
+    uint32_t last_held[RESOURCES];        /* the latest value of `held`, even after its release */
     uint32_t crashed[RESOURCES];          /* index of the last crash of a holder + 1 */
 } situation;
 
@@ -54,7 +55,7 @@ static situation situation_before(const play *p, uint32_t end)
             break;
         case GRANTED:
             if (s.requested[e->node][e->resource] > 0 && s.held[e->node][e->resource] == 0) {
-                s.held[e->node][e->resource] = i + 1;
+                s.held[e->node][e->resource] = s.last_held[e->resource] = i + 1;
             }
             s.requested[e->node][e->resource] = 0;
             s.in_section[e->node][e->resource] = true;
@@ -187,6 +188,20 @@ static uint32_t holder_of(const situation *s, uint32_t resource)
     return holder;
 }
 
+/* The same, but a holder that a later grant has replaced blocks only itself. */
+static uint32_t blocker_of(const situation *s, uint32_t node, uint32_t resource)
+{
+    if (s->held[node][resource] > 0) {
+        return node;
+    }
+    for (uint32_t n = 0; n < NODES; n++) {
+        if (s->held[n][resource] > 0 && s->held[n][resource] == s->last_held[resource]) {
+            return n;
+        }
+    }
+    return NODES;
+}
+
 /* The oldest request of a node, if possible for a resource that is held; RESOURCES: none. */
 static uint32_t blocked_request(const situation *s, uint32_t node)
 {
@@ -211,7 +226,7 @@ static uint32_t since_holders(const play *p, const situation *s, uint32_t node, 
 {
     uint32_t since = 0;
     for (uint32_t i = 0; i <= NODES; i++) {
-        uint32_t holder = holder_of(s, resource);
+        uint32_t holder = blocker_of(s, node, resource);
         if (holder == NODES) {
             return MAX(since, since_crash(p, s->requested[node][resource]));
         }

@@ -454,6 +454,36 @@ Test (explanations, the_slowest_message_can_arrive_after_the_measured_part) {
                  "after the measured part of the run, the slowest message took 301 ms", true);
 }
 
+#define LATE_HOLD                                                                                  \
+    "return scenario { nodes = 3, "                                                                \
+    "run = mutex.coordinator { request_timeout = '10ms', alive_timeout = '5ms' }, "                \
+    "workload = lock_clients { clients = { 1, 2 }, think = '10ms', hold = '50ms', entries = 9 }, " \
+    "faults = { delay('HOLD', nth(1), '300ms'), at('250ms', slow(0, '1ms')), "                     \
+    "delay('WAIT', nth(6), '400ms') } }"
+
+Test (explanations, the_slowest_message_can_be_in_flight_at_the_violation) {
+    expect_words(LATE_HOLD, "among those sent until the violation, the slowest message took 302",
+                 true);
+}
+
+Test (explanations, a_node_that_becomes_slow_after_the_violation_is_not_named) {
+    expect_words(LATE_HOLD, "became slow", false);
+}
+
+#define OLD_HOLDER(algorithm, fault)                                                               \
+    "return scenario { nodes = 4, run = mutex." algorithm ", settle = '1s', workload = "           \
+    "lock_clients { clients = { 1, 2, 3 }, think = '10ms', hold = '5ms', entries = 20 }, "         \
+    "faults = { at('13ms', pause(1)), " fault " } }"
+
+Test (explanations, a_holder_that_the_lock_has_replaced_does_not_hide_the_cause) {
+    expect_words(OLD_HOLDER("coordinator { request_timeout = '10ms', lease = '20ms' }",
+                            "at('300ms', crash(0))"),
+                 "possible cause: the REQUEST from node 2 to node 0 was lost", true);
+    expect_words(OLD_HOLDER(WATCHED("interval = '5ms', timeout = '20ms'"),
+                            "drop('REPLY', nth(40))"),
+                 "possible cause: the REPLY from node 0 to node 2 was lost", true);
+}
+
 #define ONE_LATE(first)                                                                            \
     ELECTION("bully { timeout = '10ms' }",                                                         \
              "faults = { " first "at('20ms', elect(0)), "                                          \
