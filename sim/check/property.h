@@ -33,6 +33,7 @@ typedef struct finding {
     char *parts[REASON_PARTS]; /* NULL: the reason has no such part */
     bool is_ambiguous;         /* inconclusive, because an answer can belong to several requests */
     bool lacks_request;        /* violated, because no client has made the request that is needed */
+    bool is_final;             /* a property() was false at a record that its `at` selects */
 } finding;
 
 /* Frees the reason and its parts. */

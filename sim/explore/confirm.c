@@ -16,6 +16,8 @@
 #include <string.h>
 
 enum { RANDOM_RUNS = 32, RANDOM_EVENTS = 5000, REPEATED_EVENTS = 100000, SEEDS_MAX = 512 };
+/* Limits of longer_run(). With this memory, a flood of messages ends early. */
+enum { LONGER_EVENTS = 500000, LONGER_MEMORY = 64 << 20 };
 
 static void doubt(exploration *x, const char *words)
 {
@@ -64,10 +66,59 @@ static bool may_try_more_seeds(const exploration *x)
            (x->options.end_at == 0 || g_get_monotonic_time() <= x->options.end_at);
 }
 
-/* A property() can be false where a limit cuts a run, and true at its end. */
-static bool needs_whole_run(const exploration *x)
+/* A property() can be false where a limit cuts a run, and true later. */
+static bool can_become_true(const exploration *x)
 {
     return x->result.end == SEARCH_JUDGED && scenario_owns(x->result.property);
+}
+
+/* Repeats a run that a limit has cut, with a higher limit. NULL if `s` is NULL or cannot run. */
+static run_result *longer_run(const exploration *x, scenario *s, uint64_t seed)
+{
+    const run_options options = {.events = LONGER_EVENTS,
+                                 .memory = LONGER_MEMORY,
+                                 .interrupted = x->options.interrupted};
+    return s ? run_scenario(s, seed, &options, NULL) : NULL;
+}
+
+/* What the run says about the property that the search has found false; NULL: nothing. */
+static const finding *finding_in(const exploration *x, const run_result *r)
+{
+    for (guint i = 0; r && i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (g_str_equal(v->property->name, x->result.property->name)) {
+            return &v->finding;
+        }
+    }
+    return NULL;
+}
+
+/* A property() that is true where a limit cuts the run is inconclusive, and has no reason. */
+static bool is_true_in(const exploration *x, const run_result *r)
+{
+    const finding *f = finding_in(x, r);
+    return f && (r->status == RUN_DONE || r->status == RUN_LIMIT) &&
+           (f->verdict == VERDICT_HOLDS || (f->verdict == VERDICT_INCONCLUSIVE && !f->reason));
+}
+
+/* The draft `text` has failed in a run that a limit has cut. This counts unless a longer run shows
+ * that the property becomes true, which sets the doubt, or that a function fails. */
+static bool still_fails(exploration *x, trial *t, const char *text)
+{
+    scenario *s = trial_load(t, text, NULL);
+    run_result *r = longer_run(x, s, t->seed);
+    const finding *f = finding_in(x, r);
+    const bool is_true = is_true_in(x, r);
+    if (is_true) {
+        doubt(x, judge_true_again);
+    } else if (f && f->verdict == VERDICT_VIOLATED) {
+        g_free(t->reason);
+        t->reason = g_strdup(f->reason);
+    }
+    t->error = r && r->status == RUN_CALLBACK ? g_strdup(r->explanation) : NULL;
+    run_result_free(r);
+    scenario_free(s);
+    return !is_true && !t->error;
 }
 
 /* Returns the scenario with a seed with which it fails as the search says, or NULL. If a function
@@ -96,11 +147,8 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ch
         text = counterexample_text(x, x->scenario, attempt, ++t.seed);
         same = text && trial_fails(&t, text, NULL);
     }
-    if (same && t.is_long && needs_whole_run(x)) {
-        t.events = 0;
-        t.runs_max++;
-        same = trial_fails(&t, text, NULL);
-        doubt(x, same || t.error || is_interrupted(x) ? "" : judge_true_again);
+    if (same && t.is_long && !t.is_final && can_become_true(x)) {
+        same = still_fails(x, &t, text);
     }
     if (same) {
         keep_reason(x, t.reason);
@@ -275,18 +323,21 @@ static void note_undecided(const exploration *x, const run_result *r)
 static char *violating_run(exploration *x, catalogue *modules, const char *wanted,
                            bool keeps_requests, char **detail)
 {
-    run_options options = {.events = RANDOM_EVENTS, .interrupted = x->options.interrupted};
+    const run_options options = {.events = RANDOM_EVENTS, .interrupted = x->options.interrupted};
     scenario_files *files = scenario_files_new();
     scenario *s = load_again(x, files, 1, modules, keeps_requests);
     char *words = NULL;
     for (uint64_t seed = 1, last = RANDOM_RUNS; s && seed <= last && words == NULL; seed++) {
         run_result *r = run_scenario(s, seed, &options, NULL);
         const char *violated = r ? violated_in(x, r, wanted) : NULL;
-        if (violated && wanted && options.events > 0 && r->status == RUN_LIMIT &&
-            needs_whole_run(x)) {
-            violated = NULL;
-            options.events = 0;
-            last = seed--; /* this seed once more; whole runs can be long, so it is the last */
+        if (violated && wanted && r->status == RUN_LIMIT && can_become_true(x) &&
+            !finding_in(x, r)->is_final) {
+            scenario *again = load_again(x, files, seed, modules, keeps_requests);
+            run_result *longer = longer_run(x, again, seed);
+            violated = is_true_in(x, longer) ? NULL : violated;
+            last = seed; /* longer runs take time, so there is only one */
+            run_result_free(longer);
+            scenario_free(again);
         }
         if (violated) {
             words = words_for(x, seed, violated);

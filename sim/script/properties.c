@@ -209,6 +209,7 @@ static void own_record(void *self, const world *w, const record *r)
         int64_t at = a.shown ? a.shown->at : r->at;
         c->violation = (finding){VERDICT_VIOLATED, a.shown ? a.shown->number : r->number, at,
                                  g_string_free(sentence_at(&a, at), FALSE)};
+        c->violation.is_final = true;
     }
     s->hides_states = false;
 }

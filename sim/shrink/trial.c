@@ -122,6 +122,7 @@ static void take(trial *t, const run_result *result, const run_verdict *v)
     t->reason = g_strdup(reason ? reason : "");
     t->at = time_of(v);
     t->is_long = result->status == RUN_LIMIT;
+    t->is_final = v && v->finding.is_final;
     t->expected = v ? v->expected : EXPECT_HOLDS;
     t->nodes = world_nodes(result->world);
     count_requests(t, result);

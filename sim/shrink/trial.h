@@ -41,6 +41,7 @@ typedef struct trial {
     uint32_t kept;         /* assumptions that it has not broken: DASIM_FIFO, DASIM_TIMELY, ... */
     int64_t at;            /* simulated time of the violation; -1: it has none */
     bool is_long;          /* the run goes on for more than `events` after the violation */
+    bool is_final;         /* see `finding` */
     int64_t decided_at; /* nothing after this time matters in the first run; INT64_MAX: all does */
     uint64_t events;    /* that a run needs at most to show it */
 
