@@ -269,6 +269,9 @@ bool faults_missed(const faults *f, const world *w, uint32_t *next, missed_fault
 /* For each fault, missed or not: 1 if the scenario lists it first in its line, then 2, ... The one
  * that faults_missed() has found has index *next - 1. To be freed. */
 uint32_t *faults_numbers_in_lines(const faults *f);
+/* int: the lines in which a fault or a rule has had an effect so far, each once, but not the lines
+ * in `except`, which can be NULL. To be freed. */
+GArray *faults_lines_done(const faults *f, const world *w, const GArray *except);
 
 /* Performs an action now, for callbacks of the scenario. Only from on_post() or on_alarm() of a
  * driver. */

@@ -105,3 +105,33 @@ bool faults_missed(const faults *f, const world *w, uint32_t *next, missed_fault
     }
     return found;
 }
+
+/* `i` is as for is_missed(). A heal() that finds nothing to heal is neither missed nor done. */
+static bool is_done(const faults *f, const world *w, uint32_t i, int *line)
+{
+    missed_fault state;
+    const bool missed = is_missed(f, w, i, &state);
+    *line = state.line;
+    return state.action == NULL
+               ? !missed
+               : state.effect == EFFECT_DONE ||
+                     (state.effect == EFFECT_NO_SYNC && state.action->kind != ACTION_DISK);
+}
+
+GArray *faults_lines_done(const faults *f, const world *w, const GArray *except)
+{
+    const uint32_t count = f->config.fault_count + f->config.rule_count + f->action_lines->len;
+    GArray *lines = g_array_new(FALSE, FALSE, sizeof(int));
+    map *counts = map_new();
+    for (guint i = 0; except && i < except->len; i++) {
+        count_fault(counts, g_array_index(except, int, i));
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        int line;
+        if (is_done(f, w, i, &line) && line > 0 && count_fault(counts, line) == 1) {
+            g_array_append_val(lines, line);
+        }
+    }
+    map_free(counts);
+    return lines;
+}

@@ -156,39 +156,3 @@ char *missed_faults_json(const run_result *r)
     g_string_append_c(out, ']');
     return g_string_free(out, FALSE);
 }
-
-typedef struct pending_fault {
-    uint32_t index;
-    int line;
-} pending_fault;
-
-GArray *missed_faults_now(const session *s)
-{
-    missed_fault missed;
-    GArray *all = g_array_new(FALSE, FALSE, sizeof(pending_fault));
-    for (uint32_t next = 0; faults_missed(s->faults, s->world, &next, &missed);) {
-        pending_fault pending = {next - 1, missed.line};
-        g_array_append_val(all, pending);
-    }
-    return all;
-}
-
-GArray *missed_faults_happened(const session *s, const GArray *missed_before)
-{
-    missed_fault missed;
-    GArray *lines = g_array_new(FALSE, FALSE, sizeof(int));
-    uint32_t next = 0;
-    bool has_missed = true; /* then the fault with the index next - 1 is still missed */
-    for (guint i = 0; i < missed_before->len; i++) {
-        const pending_fault *pending = &g_array_index(missed_before, pending_fault, i);
-        while (has_missed && next <= pending->index) {
-            has_missed = faults_missed(s->faults, s->world, &next, &missed);
-        }
-        bool is_listed =
-            lines->len > 0 && g_array_index(lines, int, lines->len - 1) == pending->line;
-        if (!(has_missed && next - 1 == pending->index) && !is_listed) {
-            g_array_append_val(lines, pending->line);
-        }
-    }
-    return lines;
-}

@@ -13,9 +13,5 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
 char *missed_fault_words(const missed_fault *missed, const run_result *r);
 /* The value of run_result.missed_faults. To be freed. */
 char *missed_faults_json(const run_result *r);
-/* The faults that have not happened so far, for missed_faults_happened(). To be freed. */
-GArray *missed_faults_now(const struct session *s);
-/* int: the lines of those faults in `missed_before` that have happened by now. To be freed. */
-GArray *missed_faults_happened(const struct session *s, const GArray *missed_before);
 
 #endif

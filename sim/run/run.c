@@ -386,15 +386,15 @@ static void run_epilogue(execution *x)
 {
     bool was_settled = x->result->settled;
     uint64_t faults_before = faults_done(x->session->faults, x->session->world);
-    GArray *missed_before = missed_faults_now(x->session);
+    GArray *lines_before = faults_lines_done(x->session->faults, x->session->world, NULL);
     begin_epilogue(x);
     bool can_settle = continue_experiment(x);
     x->result->epilogue_faults = faults_done(x->session->faults, x->session->world) - faults_before;
     if (can_settle) {
         execution_settle(x);
     }
-    x->result->late_lines = missed_faults_happened(x->session, missed_before);
-    g_array_free(missed_before, TRUE);
+    x->result->late_lines = faults_lines_done(x->session->faults, x->session->world, lines_before);
+    g_array_free(lines_before, TRUE);
     if (x->result->status == RUN_LIMIT && !has_own_property(x->scenario)) {
         x->result->settled = was_settled;
         cut_measures(x);

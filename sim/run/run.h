@@ -81,7 +81,7 @@ typedef struct run_result {
     int64_t stopped_at;             /* ns: the time of that call; -1: there was none */
     moment_of_run epilogue;         /* it begins after this record, at this time; record 0: none */
     uint64_t epilogue_faults;       /* those of `faults` that happened in it */
-    GArray *late_lines;             /* int: lines with a fault that happened only in it; or NULL */
+    GArray *late_lines;             /* int: lines whose faults happened only in it; or NULL */
     bool has_late_error;            /* a function of the scenario failed after the last record */
     run_status status_before;       /* that error */
     bool settled;                   /* the second phase took place */

@@ -16,7 +16,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define TOO_LATE "only after the workload, too late for the verdicts of dasim"
+#define TOO_LATE "only after the workload, too late for the properties of dasim"
 
 enum { NOTES_MAX = 20, NOTE_TIME_WIDTH = 10, NOTE_INDENT = 18, MISSED_MAX = 5, FAILED_MAX = 5 };
 
@@ -483,7 +483,7 @@ static void put_unchecked_promises(page *p, const scenario *s, const run_result 
 }
 
 /* A reader could think that all verdicts and counts include these faults and events. Events alone
- * are no remark: the verdicts of dasim have then missed no test. */
+ * are no remark: the properties of dasim have then missed no test. */
 static void put_epilogue(page *p, const run_result *r)
 {
     static const char label[] = "after the workload";
@@ -494,15 +494,24 @@ static void put_epilogue(page *p, const run_result *r)
             g_string_append_printf(p->text, "%" PRIu64 " fault%s; ", r->epilogue_faults,
                                    plural_s(r->epilogue_faults));
             keep_remark(p, "late_fault", label,
-                        "faults happened that only property() and measure() see");
+                        "faults happened too late for the properties of dasim");
         }
-        g_string_append(p->text, "only property() and measure() see the run after ");
+        g_string_append(p->text, "the properties and metrics of dasim end at ");
         append_duration(p->text, r->epilogue.at);
         g_string_append_c(p->text, '\n');
     }
-    for (guint i = 0; r->late_lines && i < r->late_lines->len && i < MISSED_MAX; i++) {
-        put_remark(p, "late_fault", fault_label(g_array_index(r->late_lines, int, i)).text,
-                   g_strdup("happened " TOO_LATE));
+    const guint lines = r->late_lines ? r->late_lines->len : 0;
+    for (guint i = 0; i < lines; i++) {
+        const short_label line = fault_label(g_array_index(r->late_lines, int, i));
+        if (i < MISSED_MAX) {
+            put_remark(p, "late_fault", line.text, g_strdup("happened " TOO_LATE));
+        } else {
+            keep_remark(p, "late_fault", line.text, "happened " TOO_LATE);
+        }
+    }
+    if (lines > MISSED_MAX) {
+        put(p, YELLOW, "  more faults happened only after the workload");
+        g_string_append_c(p->text, '\n');
     }
 }
 

@@ -733,7 +733,7 @@ Test (summary, says_that_verdicts_of_dasim_do_not_cover_the_epilogue) {
     summary_has("property('quiet', 'nothing', function() end)\n"
                 "return scenario { nodes = 3, run = mutex.token_ring {}, duration = '50ms', "
                 "workload = lock_clients { entries = 1 } }",
-                "only property() and measure() see the run after ");
+                "the properties and metrics of dasim end at ");
 }
 
 Test (summary, says_that_counts_do_not_cover_the_epilogue) {
@@ -742,7 +742,7 @@ Test (summary, says_that_counts_do_not_cover_the_epilogue) {
                 "local a = algorithm { name = 'a', messages = { M = {} }, on_boot = tick,\n"
                 "  on_message = { M = function() end }, on_timer = { t = tick } }\n"
                 "return scenario { nodes = 2, run = a {}, duration = '1s' }",
-                "only property() and measure() see the run after 1.00 s");
+                "the properties and metrics of dasim end at 1.00 s");
 }
 
 #define ELECTION_AT(time)                                                                          \
