@@ -101,6 +101,36 @@ static bool is_true_in(const exploration *x, const run_result *r)
            (f->verdict == VERDICT_HOLDS || (f->verdict == VERDICT_INCONCLUSIVE && !f->reason));
 }
 
+static scenario *load_again(const exploration *x, scenario_files *files, uint64_t seed,
+                            catalogue *modules, bool keeps_requests);
+
+/* Is the property false early in a run of the scenario itself, and true later? A counterexample can
+ * have such short latencies that it needs far more events to get there. */
+static bool becomes_true_in_scenario(const exploration *x, catalogue *modules)
+{
+    scenario_files *files = scenario_files_new();
+    run_options options = {.events = x->result.steps->len + 1,
+                           .interrupted = x->options.interrupted};
+    bool is_false = false, is_true = false;
+    for (; !is_false && options.events <= RANDOM_EVENTS; options.events *= 2) {
+        scenario *s = load_again(x, files, 1, modules, false);
+        run_result *r = s ? run_scenario(s, 1, &options, NULL) : NULL;
+        const finding *f = finding_in(x, r);
+        is_false = f && f->verdict == VERDICT_VIOLATED;
+        run_result_free(r);
+        scenario_free(s);
+    }
+    if (is_false) {
+        scenario *s = load_again(x, files, 1, modules, false);
+        run_result *r = longer_run(x, s, 1);
+        is_true = is_true_in(x, r);
+        run_result_free(r);
+        scenario_free(s);
+    }
+    scenario_files_free(files);
+    return is_true;
+}
+
 /* The draft `text` has failed in a run that a limit has cut. This counts unless a longer run shows
  * that the property becomes true, which sets the doubt, or that a function fails. */
 static bool still_fails(exploration *x, trial *t, const char *text)
@@ -108,16 +138,19 @@ static bool still_fails(exploration *x, trial *t, const char *text)
     scenario *s = trial_load(t, text, NULL);
     run_result *r = longer_run(x, s, t->seed);
     const finding *f = finding_in(x, r);
-    const bool is_true = is_true_in(x, r);
-    if (is_true) {
-        doubt(x, judge_true_again);
-    } else if (f && f->verdict == VERDICT_VIOLATED) {
+    const bool is_cut = r && r->status == RUN_LIMIT;
+    bool is_true = is_true_in(x, r);
+    if (f && f->verdict == VERDICT_VIOLATED) {
         g_free(t->reason);
         t->reason = g_strdup(f->reason);
     }
     t->error = r && r->status == RUN_CALLBACK ? g_strdup(r->explanation) : NULL;
     run_result_free(r);
     scenario_free(s);
+    is_true = is_true || (is_cut && becomes_true_in_scenario(x, t->modules));
+    if (is_true) {
+        doubt(x, judge_true_again);
+    }
     return !is_true && !t->error;
 }
 
