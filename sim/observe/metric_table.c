@@ -145,7 +145,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      LESS, .line = LINE_WITH_OTHERS, .read = waits_given_up},
     {"messages_per_entry", "messages per entry",
      "messages of the lock per completed entry; without a `duration`, messages for clients that "
-     "wait in vain after the last entry do not count",
+     "still wait after the last entry do not count",
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_entry},
     {"entries_per_second", "entries per second", "completed entries per second of simulated time",
      PER_SECOND, .line = LINE_WITH_OTHERS, .read = entries_per_second},
@@ -188,7 +188,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      .read = accesses_per_second},
     {"messages_per_access", "messages per access",
      "messages of the memory per completed access; without a `duration`, messages for clients that "
-     "wait in vain after the last access do not count",
+     "still wait after the last access do not count",
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_access},
     {"messages_per_read", "messages per read", "messages that completed reads caused, per read",
      RATIO, LESS, .line = LINE_ALWAYS, .read = messages_per_read},
