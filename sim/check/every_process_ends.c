@@ -7,6 +7,7 @@
  * room that no reader will make. To try a lock again and again is to wait for it; if the server
  * could still give up, the property is inconclusive. It is so, too, if the holder of the lock waits
  * for a semaphore, a condition or a socket: that is a deadlock unless it waits there for a request.
+ * So it is if the holder waits for a request, and the server has taken one without the lock.
  * The same is true of a server that only reads words which no other process changes, of servers
  * that wait for each other at semaphores, conditions, pipes or connections which are not for
  * requests, and of a long wait for processes that only repeat the same steps.

@@ -385,9 +385,7 @@ bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat)
     }
     process *blocker = holder_for(g, p);
     if (blocker || !p->blocked.needs_room) {
-        return blocker &&
-               (only_repeats(g, blocker) || (blocker->body.cycles && p->blocked.has_object &&
-                                             has_request_without_lock(g, p, &p->blocked, blocker)));
+        return blocker && only_repeats(g, blocker);
     }
     bool all = p->blocked.scope == BLOCKED_BY_ENDS;
     for (guint i = 0; all && nth_blocker(g, p, i, &blocker); i++) {
