@@ -240,6 +240,8 @@ soak: all $(SOAK) ## long random tests: 100,000 runs of each scenario in tests/s
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SRC='$(CURDIR)' CC='$(CC)' SEEDS=1..10000 tests/chaos/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
+	    SRC='$(CURDIR)' SEEDS=1..3000 tests/more_time/run
+	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SRC='$(CURDIR)' THOROUGH=1 tests/determinism/run
 
 # The programs that read the inputs have sanitizers; the one that makes the corpus has none.
