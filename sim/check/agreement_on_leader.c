@@ -7,6 +7,7 @@
  *
  * The agreement must last. A run can end at a good instant although it does not: so the property is
  * also violated if a node leaves the right leader again and again without a fault, until the end.
+ * It can also end at a bad instant: a disagreement that has just begun without a fault can pass.
  */
 #include "check/property.h"
 #include "check/setbacks.h"
@@ -28,6 +29,7 @@ typedef struct leader_agreement {
     moment_of_run last; /* a node changed its leader, started or crashed */
     uint64_t *changed;  /* by node: the record with which it did so */
     GArray *relapses;   /* relapse, since the last fault or call of an election */
+    relapse breach;     /* the last one that has ended an agreement of all nodes; record 0: none */
     uint64_t active;    /* the last record of a call, a message or a result of the election */
     record unnoticed;   /* the last start or crash; number 0: the election has been active since */
 } leader_agreement;
@@ -61,6 +63,7 @@ static void on_record(void *state, const world *w, const record *r)
     }
     setbacks_record(self->setbacks, r);
     uint32_t before = r->node < world_nodes(w) ? leadership_of(self->history, r->node) : NOBODY;
+    uint32_t agreed = leadership_agreed(self->history);
     leader_step step = leadership_record(self->history, r, &named);
     bool is_call =
         r->kind == RECORD_REQUEST && r->type == DASIM_ELECT && is_election(w, r->component);
@@ -74,11 +77,13 @@ static void on_record(void *state, const world *w, const record *r)
     if (self->relapses->len > 0 &&
         (RECORDS(r->kind) & DISTURBANCES || (is_call && r->cause == 0))) {
         g_array_set_size(self->relapses, 0);
+        self->breach = (relapse){0};
     }
     if (step == LEADER_NAMED && named.leader != before &&
         before == leadership_highest(self->history)) {
         const relapse new = {{r->number, r->at}, r->node};
         g_array_append_val(self->relapses, new);
+        self->breach = agreed == before ? new : self->breach;
     }
     if (step != LEADER_OTHER && (step != LEADER_NAMED || named.leader != before)) {
         self->last = (moment_of_run){r->number, r->at};
@@ -134,16 +139,20 @@ static GString *sentence(const leadership *l, const world *w, uint32_t highest, 
     return text;
 }
 
-/* Judges the node with the last relapse, from the end of the workload on, when faults stop. It has
- * come to rest if it has kept its leader for more than twice as long as between any two of them. If
- * the workload has never ended, the second half of the run counts. */
+/* Faults stop at the end of the workload. If it has never ended, the second half of the run counts. */
+static int64_t calm_since(const world *w)
+{
+    return world_worked_until(w) < INT64_MAX ? world_worked_until(w) : world_now(w) / 2;
+}
+
+/* Judges the node with the last relapse, from the time on when faults stop. It has come to rest if
+ * it has kept its leader for more than twice as long as between any two of them. */
 static void judge_relapses(const leader_agreement *self, const world *w, run_end end,
                            finding *result)
 {
     const relapse *all = (const relapse *)(const void *)self->relapses->data;
     const relapse *last = &all[self->relapses->len - 1], *first = last;
-    int64_t from = world_worked_until(w) < INT64_MAX ? world_worked_until(w) : world_now(w) / 2;
-    int64_t longest = 0;
+    int64_t from = calm_since(w), longest = 0;
     uint32_t count = 0;
     for (guint i = self->relapses->len; i-- > 0 && all[i].moment.at > from;) {
         if (all[i].node == last->node) {
@@ -163,6 +172,29 @@ static void judge_relapses(const leader_agreement *self, const world *w, run_end
                         duration_format(last->moment.at).text);
         *result = finding_at_end(end, first->moment.record, first->moment.at, reason);
     }
+}
+
+/* All nodes agreed until the last tenth of the time without faults. No fault explains the
+ * disagreement at the end, and the election has had little time to end it. */
+static bool judge_late_breach(const leader_agreement *self, const world *w, run_end end,
+                              finding *result)
+{
+    moment_of_run at = self->breach.moment;
+    if (!end.has_events || at.record == 0 ||
+        world_now(w) - at.at >= (world_now(w) - calm_since(w)) / 10) {
+        return false;
+    }
+    judge_relapses(self, w, end, result);
+    if (result->verdict == VERDICT_HOLDS) {
+        char *reason =
+            g_strdup_printf("node %" PRIu32 " has changed from node %" PRIu32
+                            " to another leader at %s, just "
+                            "before the end: a longer `settle` shows whether the nodes agree again",
+                            self->breach.node, leadership_highest(self->history),
+                            duration_format(at.at).text);
+        *result = (finding){VERDICT_INCONCLUSIVE, at.record, at.at, reason};
+    }
+    return true;
 }
 
 static void note_separation(void *leader, outage found)
@@ -229,6 +261,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         if (end.is_short && highest != NOBODY) {
             judge_unnoticed(w, highest, result);
         }
+        return;
+    }
+    if (judge_late_breach(self, w, end, result)) {
         return;
     }
     GString *reason = sentence(self->history, w, highest, end.notes);

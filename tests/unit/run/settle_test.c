@@ -626,3 +626,18 @@ Test (settle, a_leader_must_last_although_the_workload_never_ends) {
     cr_expect(f->reason && strstr(f->reason, "the leader does not last"), "%s", f->reason);
     outcome_clear(&o);
 }
+
+#define RARE_LONG_DELAYS(settle)                                                                   \
+    "return scenario { nodes = 2, duration = '1s', settle = '" settle "', links = { latency = "    \
+    "exponential('100ms') }, run = election.bully { failure_detector = "                           \
+    "failure_detector.heartbeat {} }, faults = { at('1ms', elect(0)) } }"
+
+/* With this seed, node 0 suspects its leader at 10.9 s, and names it again soon afterwards. */
+Test (settle, a_disagreement_that_begins_just_before_the_end_is_no_violation) {
+    outcome cut = perform(RARE_LONG_DELAYS("10s"), 35, NULL);
+    outcome longer = perform(RARE_LONG_DELAYS("11s"), 35, NULL);
+    cr_expect_eq(agreement_in(&cut), VERDICT_INCONCLUSIVE);
+    cr_expect_eq(agreement_in(&longer), VERDICT_HOLDS);
+    outcome_clear(&cut);
+    outcome_clear(&longer);
+}
