@@ -57,3 +57,17 @@ void faults_act(faults *f, world *w, const action *a)
         all->to = now->to;
     }
 }
+
+act_count faults_acts(const faults *f)
+{
+    act_count count = {0};
+    for (guint i = 0; i < f->action_lines->len; i++) {
+        const action_line *line = &g_array_index(f->action_lines, action_line, i);
+        action_kind kind = line->fault.action.kind;
+        if (line->progress.effect == EFFECT_DONE && kind != ACTION_CALL) {
+            count.requests += kind == ACTION_REQUEST;
+            count.faults += kind != ACTION_REQUEST;
+        }
+    }
+    return count;
+}

@@ -277,6 +277,12 @@ GArray *faults_lines_done(const faults *f, const world *w, const GArray *except)
  * driver. */
 void faults_act(faults *f, world *w, const action *a);
 
+/* Those of these actions that have had an effect. Each kind counts once in each line. */
+typedef struct act_count {
+    uint32_t faults, requests;
+} act_count;
+act_count faults_acts(const faults *f);
+
 /* From now on, appends to `log` (GArray of fault; NULL: none) each action of a fault that changes
  * something: as a fault at this time, on the same nodes. `line` is that of the scenario; random
  * faults (drive/chaos.h) have 0. The log can be used until faults_free(). */
