@@ -168,6 +168,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ch
                .seed = 1,
                .runs_max = seeds,
                .events = REPEATED_EVENTS,
+               .loss = LOSS_PERMANENT, /* any loss is allowed */
                .property = explore_violated(x),
                .is_of_function = x->result.end == SEARCH_RAISES || explore_mistake(x)};
     const module_failure *failure = world_failure(x->world);

@@ -17,6 +17,7 @@ typedef struct candidate {
     uint64_t entries;   /* of each client; 0: there are no such clients, or they have no limit */
     bool is_isolated;   /* `entries` is the number for all clients together */
     uint64_t seed;
+    act_count acts;           /* in its run; known only after it has failed */
     const char *entries_path; /* "workload.entries"; NULL: there is no such key */
     const char *parts_path;   /* "processes", or "workload" for programs { ... } */
     /* The values in `text`: those that did not change stay as the user has written them. */

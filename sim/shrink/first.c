@@ -275,13 +275,12 @@ static bool run_until(const shrink_options *o, trial *t, first_run *run, uint64_
                            .observer_count = 1,
                            .chaos = o->chaos ? chaos_kinds(o->chaos, &run->scenario->world) : 0,
                            .faults_log = run->log,
-                           .events = events,
-                           .interrupted = o->interrupted};
+                           .events = events};
     g_clear_pointer(&run->messages, witness_free);
     g_array_set_size(run->log, 0);
     run->messages = witness_new();
     watches = witness_observer(run->messages);
-    run->result = run_scenario(run->scenario, o->seed, &options, error);
+    run->result = trial_execute(t, run->scenario, options, error);
     return run->result && trial_learn(t, run->result, o->property);
 }
 

@@ -151,6 +151,7 @@ bool search_try(search *s, candidate c)
     uint32_t nodes = s->trial.nodes;
     int requests = s->trial.requests;
     const majority m = s->trial.majority;
+    c.acts = s->trial.acts;
     /* A file that draws random numbers can be another scenario with another seed. */
     fails = fails && nodes <= s->nodes && s->trial.expected == s->expected;
     fails = fails && !hides_lost_work(s) && !has_new_outage(s, &c, permanent) &&
@@ -371,12 +372,21 @@ static bool try_value(search *s, const char *path, const char *value)
     return search_try(s, c);
 }
 
+/* As in `fifo = param("fifo", false)`, with which the user can try a repair. */
+static bool computes_fifo(const char *text)
+{
+    char *fifo = draft_value(text, "links.fifo");
+    bool computes = fifo && !g_str_equal(fifo, "true") && !g_str_equal(fifo, "false");
+    g_free(fifo);
+    return computes;
+}
+
 /* Removes those of the keys that the failure does not need. */
 static void remove_keys(search *s, const char *const *keys)
 {
     for (; *keys; keys++) {
         char *value = draft_value(s->best.text, *keys);
-        if (value) {
+        if (value && !(g_str_equal(*keys, "links") && computes_fifo(s->best.text))) {
             try_value(s, *keys, NULL);
         }
         g_free(value);
@@ -466,7 +476,7 @@ static char *finished_text(search *s)
     t->events = MAX(needed, TRIAL_EVENTS_LONG);
     trial_fails(t, text, NULL);
     t->events = needed;
-    if (t->is_long) {
+    if (t->is_cut) {
         char *events = g_strdup_printf("%" PRIu64, needed);
         char *limited = draft_set(text, "events", events);
         g_free(events);
@@ -517,15 +527,18 @@ static shrink_size size_of(search *s)
     scenario *of = trial_load(&s->trial, text, NULL); /* it has failed in a run, so it is valid */
     candidate loaded = candidate_new(of, text, c->seed);
     bool has_programs = g_strcmp0(c->parts_path, "workload") == 0;
-    shrink_size size = {.processes = of->process_count,
+    shrink_size size = {.faults = of->rules->len + c->acts.faults,
+                        .requests = c->acts.requests,
+                        .processes = of->process_count,
                         .programs = has_programs && c->parts ? c->parts->len : 0,
                         .nodes = loaded.nodes,
                         .entries = candidate_entries(&loaded),
                         .has_accesses = g_strcmp0(c->entries_path, "workload.accesses") == 0};
     for (guint i = 0; i < of->faults->len; i++) {
-        size.requests += g_array_index(of->faults, fault, i).action.kind == ACTION_REQUEST;
+        action_kind kind = g_array_index(of->faults, fault, i).action.kind;
+        size.requests += kind == ACTION_REQUEST;
+        size.faults += kind != ACTION_REQUEST && kind != ACTION_CALL; /* its act() counts */
     }
-    size.faults = of->faults->len + of->rules->len - size.requests;
     candidate_clear(&loaded);
     scenario_free(of);
     g_free(text);
@@ -544,6 +557,7 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
     trial_begin(&s.trial);
     bool found = first_candidate(o, &s.trial, s.pool, &s.best, error);
     if (found) {
+        s.best.acts = s.trial.acts;
         result->before = size_of(&s);
         s.permanent = g_steal_pointer(&s.trial.permanent);
         s.nodes = s.trial.nodes;

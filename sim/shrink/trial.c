@@ -21,6 +21,7 @@ void trial_end(trial *t)
     scenario_files_free(t->files);
     g_hash_table_destroy(t->refused);
     g_clear_pointer(&t->permanent, g_array_unref);
+    losses_free(t->losses);
     g_free(t->reason);
     g_free(t->error);
 }
@@ -29,6 +30,33 @@ scenario *trial_load(trial *t, const char *text, GError **error)
 {
     scenario_files_add(t->files, t->file, text, strlen(text));
     return scenario_load_from(t->files, t->file, NULL, 0, t->seed, t->modules, error);
+}
+
+run_result *trial_execute(trial *t, scenario *s, run_options options, GError **error)
+{
+    run_observer observers[RUN_OBSERVERS_MAX];
+    g_assert(options.observer_count < RUN_OBSERVERS_MAX);
+    for (size_t i = 0; i < options.observer_count; i++) {
+        observers[i] = options.observers[i];
+    }
+    losses_free(t->losses);
+    t->losses = losses_new();
+    observers[options.observer_count++] = losses_observer(t->losses);
+    options.observers = observers;
+    options.interrupted = t->interrupted;
+    t->limit = options.events < s->events ? options.events : 0;
+    return run_scenario(s, t->seed, &options, error);
+}
+
+static bool is_cut(const trial *t, const run_result *result)
+{
+    return result->status == RUN_LIMIT && t->limit > 0 && result->events >= t->limit;
+}
+
+/* A property() that is checked at the end of a run can be true at the end of a longer one. */
+static bool depends_on_end(const run_verdict *v)
+{
+    return v && scenario_owns(v->property) && !v->finding.is_final;
 }
 
 static bool is_failure(run_status status)
@@ -115,6 +143,19 @@ static int64_t time_of(const run_verdict *v)
     return v && v->finding.record > 0 ? v->finding.at : -1;
 }
 
+static GArray *permanent_of(const run_result *result)
+{
+    return faults_permanent(result->session->faults, result->status != RUN_DONE);
+}
+
+static loss_kind loss_of(const trial *t, const run_result *result)
+{
+    GArray *permanent = permanent_of(result);
+    loss_kind loss = losses_of_working_nodes(t->losses, result->session->scenario, permanent);
+    g_array_unref(permanent);
+    return loss;
+}
+
 static void take(trial *t, const run_result *result, const run_verdict *v)
 {
     const char *reason = v ? v->finding.reason : result->explanation;
@@ -122,12 +163,14 @@ static void take(trial *t, const run_result *result, const run_verdict *v)
     t->reason = g_strdup(reason ? reason : "");
     t->at = time_of(v);
     t->is_long = result->status == RUN_LIMIT;
+    t->is_cut = is_cut(t, result);
     t->is_final = v && v->finding.is_final;
     t->expected = v ? v->expected : EXPECT_HOLDS;
     t->nodes = world_nodes(result->world);
     count_requests(t, result);
+    t->acts = faults_acts(result->session->faults);
     g_clear_pointer(&t->permanent, g_array_unref);
-    t->permanent = faults_permanent(result->session->faults, result->status != RUN_DONE);
+    t->permanent = permanent_of(result);
     t->majority = majority_of(result->session->scenario, t->permanent, t->nodes);
 }
 
@@ -171,7 +214,8 @@ static uint32_t broken_assumptions(const run_result *result, const run_verdict *
 /* Does the run fail for a reason that the first run has not had? */
 static bool has_new_reason(const trial *t, const run_result *result, const run_verdict *v)
 {
-    return (t->kept & broken_assumptions(result, v)) ||
+    return (t->kept & broken_assumptions(result, v)) || loss_of(t, result) > t->loss ||
+           (t->must_end && result->status == RUN_LIMIT) ||
            (t->has_requests && v && v->finding.lacks_request);
 }
 
@@ -181,7 +225,7 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     const run_verdict *v =
         unexpected ? unexpected : first_violation(result->verdicts, wanted, true);
     bool has_failed = is_failure(result->status) && wanted == NULL;
-    if (!has_failed && v == NULL) {
+    if (!has_failed && (v == NULL || (depends_on_end(v) && is_cut(t, result)))) {
         return false;
     }
     t->property = has_failed ? NULL : g_intern_string(v->property->name);
@@ -192,8 +236,11 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     /* A violated safety property stays violated, and nearly every event writes a record. */
     bool is_early = !has_failed && !v->property->liveness && v->finding.record > 0;
     uint64_t needed = is_early ? v->finding.record : result->events;
-    t->decided_at = is_early ? v->finding.at : INT64_MAX;
+    t->decided_at = is_early && !depends_on_end(v) ? v->finding.at : INT64_MAX;
     t->events = EVENTS_TIMES * needed + EVENTS_MORE;
+    t->must_end = result->status != RUN_LIMIT;
+    t->events_max = t->must_end ? EVENTS_TIMES * result->events + EVENTS_MORE : TRIAL_EVENTS_LONG;
+    t->loss = loss_of(t, result);
     t->has_race = has_race(result);
     t->kept = ~broken_assumptions(result, has_failed ? NULL : v);
     t->needs_majority = !has_failed && (v->property->liveness || scenario_owns(v->property)) &&
@@ -228,6 +275,8 @@ static draft_outcome take_unless_new(trial *t, const run_result *result, const r
      * that a later crash has destroyed now arrives late. That is no new reason. */
     if (t->is_replay && time_of(v) == t->at) {
         t->kept &= ~broken_assumptions(result, v);
+        t->loss = MAX(t->loss, loss_of(t, result));
+        t->must_end &= result->status != RUN_LIMIT;
     }
     if (!t->any_reason && has_new_reason(t, result, v)) {
         return DRAFT_HAS_NEW_REASON;
@@ -236,31 +285,46 @@ static draft_outcome take_unless_new(trial *t, const run_result *result, const r
     return DRAFT_FAILS;
 }
 
-static draft_outcome outcome_of(trial *t, const run_result *result)
+/* Does the run have the failure of the first one? Sets `*found` if that is a violation. */
+static bool has_failure(const trial *t, const run_result *result, const run_verdict **found)
 {
-    if (t->is_of_function && (result->status == RUN_CALLBACK || has_process_asserted(result))) {
-        return DRAFT_FAILS;
-    }
     if (result->status == RUN_CALLBACK && !t->has_error) { /* it can name a node that was removed */
-        return DRAFT_WORKS;
+        return false;
     }
     if (t->property == NULL) {
         const module_failure *failure = world_failure(result->world);
-        bool same = t->is_of_process ? has_process_asserted(result) &&
-                                           is_same_reason(result->explanation, t->reason) &&
-                                           (!t->has_race || has_race(result))
-                                     : failure && is_same_module_failure(failure, &t->module);
-        return same ? take_unless_new(t, result, NULL) : DRAFT_WORKS;
+        return t->is_of_process ? has_process_asserted(result) &&
+                                      is_same_reason(result->explanation, t->reason) &&
+                                      (!t->has_race || has_race(result))
+                                : failure && is_same_module_failure(failure, &t->module);
     }
     for (guint i = 0; i < result->verdicts->len && (!t->has_race || has_race(result)); i++) {
         const run_verdict *v = &g_array_index(result->verdicts, run_verdict, i);
         const char *reason = v->finding.reason ? v->finding.reason : "";
         if (v->finding.verdict == VERDICT_VIOLATED && strcmp(v->property->name, t->property) == 0 &&
             (!t->same_words || is_same_reason(reason, t->reason))) {
-            return take_unless_new(t, result, v);
+            *found = v;
+            return true;
         }
     }
-    return DRAFT_WORKS;
+    return false;
+}
+
+static draft_outcome outcome_of(trial *t, const run_result *result)
+{
+    const run_verdict *v = NULL;
+    if (t->is_of_function && (result->status == RUN_CALLBACK || has_process_asserted(result))) {
+        return DRAFT_FAILS;
+    }
+    return has_failure(t, result, &v) ? take_unless_new(t, result, v) : DRAFT_WORKS;
+}
+
+/* Most drafts work, and a short run is enough to refuse them. */
+static bool needs_longer_run(const trial *t, const run_result *result)
+{
+    const run_verdict *v = NULL;
+    return is_cut(t, result) && t->limit < t->events_max && has_failure(t, result, &v) &&
+           (t->must_end || depends_on_end(v));
 }
 
 bool trial_fails(trial *t, const char *text, const run_options *options)
@@ -275,9 +339,16 @@ bool trial_fails(trial *t, const char *text, const run_options *options)
         return false;
     }
     scenario *s = trial_load(t, text, NULL);
-    choices.events = t->events;
-    choices.interrupted = t->interrupted;
-    run_result *result = s ? run_scenario(s, t->seed, &choices, NULL) : NULL;
+    /* Observers must see only one run. */
+    choices.events = choices.observer_count > 0 ? MAX(t->events, t->events_max) : t->events;
+    run_result *result = s ? trial_execute(t, s, choices, NULL) : NULL;
+    if (result && needs_longer_run(t, result)) {
+        run_result_free(result);
+        scenario_free(s); /* the run can have changed its variables */
+        s = trial_load(t, text, NULL);
+        choices.events = t->events_max;
+        result = s ? trial_execute(t, s, choices, NULL) : NULL;
+    }
     draft_outcome outcome = result ? outcome_of(t, result) : DRAFT_WORKS;
     bool fails = outcome == DRAFT_FAILS;
     t->runs += result != NULL;

@@ -2,13 +2,14 @@
  * Runs drafts of a scenario, and says whether they still fail in the same way as the first run: the
  * same property is violated, or a module or an assertion of a process fails in the same way. If the
  * first run has a data race, this is probably the reason, so drafts must have one, too. And
- * a draft must not break an assumption of an algorithm that the first run has kept, or fail for
- * lack of a request if the first run does not.
+ * a draft must not break an assumption of an algorithm that the first run has kept, have worse
+ * losses (losses.h), fail for lack of a request, or end at a limit if the first run does not.
  */
 #ifndef DASIM_SHRINK_TRIAL_H
 #define DASIM_SHRINK_TRIAL_H
 
 #include "run/run.h"
+#include "shrink/losses.h"
 
 enum { TRIAL_EVENTS_LONG = 200000 }; /* a run with more events is very long */
 
@@ -39,11 +40,15 @@ typedef struct trial {
     bool has_requests;     /* it does not fail for lack of a request */
     bool needs_majority;   /* a right algorithm may have the failure, too, if no majority is left */
     uint32_t kept;         /* assumptions that it has not broken: DASIM_FIFO, DASIM_TIMELY, ... */
+    loss_kind loss;        /* the worst one between nodes that work */
+    bool must_end;         /* no limit has ended the first run */
     int64_t at;            /* simulated time of the violation; -1: it has none */
-    bool is_long;          /* the run goes on for more than `events` after the violation */
+    bool is_long;          /* a limit has ended the run */
+    bool is_cut;           /* it was the limit of events of the trial, which `dasim run` lacks */
     bool is_final;         /* see `finding` */
-    int64_t decided_at; /* nothing after this time matters in the first run; INT64_MAX: all does */
-    uint64_t events;    /* that a run needs at most to show it */
+    int64_t decided_at;  /* nothing after this time matters in the first run; INT64_MAX: all does */
+    uint64_t events;     /* that a run needs at most to show it */
+    uint64_t events_max; /* for a second run of a draft that fails, if the end of its run matters */
 
     /* Of the last run that failed. */
     GArray *permanent;         /* faults_permanent() */
@@ -52,11 +57,14 @@ typedef struct trial {
     majority majority;
     int requests;        /* in its `faults`, less the missed ones */
     int missed_requests; /* that no node has received, for example because it was down */
+    act_count acts;
 
     char *error; /* the last run was refused because a function of the scenario failed with this
                   * message; NULL: it was not */
 
     scenario_files *files; /* private */
+    losses *losses;        /* private: of the last run */
+    uint64_t limit;        /* private: its maximum of events; 0: none */
     GHashTable *refused;   /* private: seeds and drafts that were refused, char * -> why */
 } trial;
 
@@ -66,8 +74,12 @@ void trial_end(trial *t);
 /* Loads a draft. Returns NULL and an error if it is no valid scenario. */
 scenario *trial_load(trial *t, const char *text, GError **error);
 
-/* The failure of this run becomes the one that drafts must have. `wanted`: only its violation
- * counts; NULL: any. Returns false if there is none. */
+/* As run_scenario(), with the seed of the trial. */
+run_result *trial_execute(trial *t, scenario *s, run_options options, GError **error);
+
+/* The failure of this run, the last one of trial_execute(), becomes the one that drafts must have.
+ * `wanted`: only its violation counts; NULL: any. Returns false if there is none, or if only a
+ * longer run can show it. */
 bool trial_learn(trial *t, const run_result *result, const char *wanted);
 
 /* Runs the draft. Returns true if it fails in the same way. `options` may be NULL. */
