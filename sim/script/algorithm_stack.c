@@ -215,6 +215,28 @@ static bool is_rare(uint32_t op, const char *name)
                               dasim_is_update(op));
 }
 
+/* A handler could not know from which service an indication comes. `use`: index in `uses`. */
+static void refuse_common_indications(const builder *b, uint32_t use)
+{
+    const dasim_algorithm *a = &b->c->algorithm, *lower = b->c->lower[use];
+    for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
+        const dasim_message *o = operation_of(lower, false, op);
+        if (o == NULL || !operation_belongs(lower, a->uses[use].service, op) ||
+            is_rare(op, o->name)) {
+            continue;
+        }
+        for (uint32_t i = 0; i < use; i++) {
+            const dasim_algorithm *other = b->c->lower[i];
+            uint32_t same = other ? operation_find(other, false, o->name) : OPERATIONS_MAX;
+            if (same < OPERATIONS_MAX && operation_belongs(other, a->uses[i].service, same)) {
+                fail_at(b->L, algorithm_line(b->L, b->d, "uses", NULL),
+                        "%s uses %s and %s, which have the same indication %s; rename one", a->name,
+                        a->uses[i].service, a->uses[use].service, o->name);
+            }
+        }
+    }
+}
+
 /* The functions for the requests or the indications of `a`. */
 static void connect_operations(const builder *b, const dasim_algorithm *a, bool is_request,
                                const char *service, const char *key, int table, name_set *known,
@@ -266,6 +288,7 @@ static void connect_services(const builder *b, const dasim_algorithm *const lowe
             continue;
         }
         c->lower[i] = lower[i];
+        refuse_common_indications(b, i);
         connect_operations(b, lower[i], false, service, "on_indication", table, &known,
                            c->indication[i]);
         for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
