@@ -55,6 +55,7 @@ typedef struct answer_of_check {
     char *reason; /* NULL: the property holds */
     measured_value value;
     const operation_entry *shown;
+    bool reads_nodes;
 } answer_of_check;
 
 /* ------------------------------------------------------------------------- calling the function */
@@ -135,12 +136,13 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
     lua_pushcfunction(s->L, ask_function);
     lua_pushlightuserdata(s->L, a);
     s->is_judging = true;
-    s->lacks_states = false;
+    s->lacks_states = s->reads_nodes = false;
     searched_begin_function(s);
     bool fine =
         call_during_run(s, w, NULL, 1, &c->random,
                         SANDBOX_LOAD_INSTRUCTIONS + operations * INSTRUCTIONS_PER_OPERATION);
     s->is_judging = false;
+    a->reads_nodes = s->reads_nodes;
     read_only_note_call(s, of->line, &c->random);
     c->lacks_states = s->lacks_states; /* the function can have ignored the error */
     bool is_undecided = s->lacks_states || searched_is_undecided(s);
@@ -208,7 +210,7 @@ static void own_record(void *self, const world *w, const record *r)
         is_selected(c->of, w, r) && ask(c, w, &a) && a.reason) {
         int64_t at = a.shown ? a.shown->at : r->at;
         c->violation = (finding){VERDICT_VIOLATED, a.shown ? a.shown->number : r->number, at,
-                                 g_string_free(sentence_at(&a, at), FALSE)};
+                                 g_string_free(sentence_at(&a, r->at), FALSE)};
         c->violation.is_final = true;
     }
     s->hides_states = false;
@@ -217,6 +219,7 @@ static void own_record(void *self, const world *w, const record *r)
 /* At the end of the run. */
 static finding find_at_end(own_check *c, const world *w, run_end end)
 {
+    static const char at_end[] = "at the end of the run";
     answer_of_check a;
     if (!ask(c, w, &a)) {
         return (finding){.verdict = VERDICT_INCONCLUSIVE,
@@ -226,12 +229,14 @@ static finding find_at_end(own_check *c, const world *w, run_end end)
         return (finding){.verdict = VERDICT_HOLDS};
     }
     if (a.shown && !c->of->head.liveness && !end.cuts_event) {
+        /* At the time of the record, the nodes had other states, or a call has found nothing. */
+        GString *text =
+            a.reads_nodes || c->of->has_at ? sentence(&a, at_end) : sentence_at(&a, a.shown->at);
         return (finding){VERDICT_VIOLATED, a.shown->number, a.shown->at,
-                         g_string_free(sentence_at(&a, a.shown->at), FALSE)};
+                         g_string_free(text, FALSE)};
     }
     return finding_at_end(end, a.shown ? a.shown->number : world_records(w),
-                          a.shown ? a.shown->at : world_now(w),
-                          sentence(&a, "at the end of the run"));
+                          a.shown ? a.shown->at : world_now(w), sentence(&a, at_end));
 }
 
 static void own_judge(void *self, const world *w, run_end end, finding *result)

@@ -287,6 +287,7 @@ void run_reads_field(lua_State *L, uint32_t node, state_field f)
         fail_at(L, line_of_caller(L), "the trace does not contain the states of the nodes");
     }
     case_reads_field(s, node, f.component, f.is_stable, f.fields, f.index);
+    s->reads_nodes = true;
     searched_reads_nodes(s);
     if (field_is_from_clock(&f.fields[f.index])) {
         searched_reads_time(L, "a time of a node");
@@ -332,6 +333,7 @@ static int node_get(lua_State *L, uint32_t node)
             refuse_field_up(L, a, a->stable);
         }
         case_reads_node(s, node);
+        s->reads_nodes = true;
         searched_reads_nodes(s);
         lua_pushboolean(L, world_is_up(s->world, node));
         return 1;

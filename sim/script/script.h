@@ -258,6 +258,7 @@ struct script {
     bool is_judging;                        /* such a function runs, or one of `reach` */
     struct script_case *asked;              /* whose function runs; NULL: none */
     uint64_t kept_values;   /* the size of the copies of this call, see run_table.c */
+    bool reads_nodes;       /* this call has read a node */
     bool reads_history;     /* this call has read run.history */
     int watching_line;      /* of the last such function that was called */
     bool hides_states;      /* a trace does not contain them at this record */

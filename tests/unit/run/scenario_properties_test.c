@@ -2,6 +2,7 @@
 #include "test_run.h"
 
 #include <criterion/criterion.h>
+#include <string.h>
 
 static const char *const lock = "return scenario { nodes = 3, run = mutex.coordinator {}, "
                                 "workload = lock_clients { entries = 4 }";
@@ -185,4 +186,26 @@ Test (scenario_properties, a_long_run_can_be_checked_at_each_operation) {
                         1, NULL);
     cr_expect_eq(verdict_of(&o, "it")->finding.verdict, VERDICT_HOLDS);
     outcome_clear(&o);
+}
+
+Test (scenario_properties, are_not_called_false_at_a_time_when_they_were_true) {
+    static const struct {
+        const char *condition, *options, *words;
+    } cases[] = {{"run.nodes[0].x == 0", "{}", "is false at the end of the run"},
+                 {"run.nodes[0].x == 0", "{ at = 'SET' }", "is false at the end of the run"},
+                 {"#run.SET == 2", "{ at = 'SET' }", "is false at 500 ms"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "local a = algorithm { name = 'a', state = { x = 1 }, requests = { SET = { x = 0 } },\n"
+            "on_request = { SET = function(me, m) me.x = m.x end } }\n"
+            "property('p', 'q', function(run) if %s then return 'r', run.SET[1] end end, %s)\n"
+            "return scenario { nodes = 1, run = a {}, duration = '1s', faults = {\n"
+            "at('1ms', request(0, 'SET', { x = 7 })), at('500ms', request(0, 'SET')) } }",
+            cases[i].condition, cases[i].options);
+        outcome o = perform(text, 1, NULL);
+        const char *reason = verdict_of(&o, "p")->finding.reason;
+        cr_expect(strstr(reason, cases[i].words), "%s", reason);
+        outcome_clear(&o);
+        g_free(text);
+    }
 }
