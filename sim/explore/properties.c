@@ -16,6 +16,12 @@ static bool is_expected(const exploration *x, const property *p)
     return g_ptr_array_find(x->expected, p, NULL);
 }
 
+bool properties_concern_clients(const exploration *x, const property *p)
+{
+    uint32_t component = p->service ? world_component(x->world, p->service) : STACK_MAX;
+    return p->service == NULL || (component < STACK_MAX && world_is_heard(x->world, component));
+}
+
 static bool has_endless_client(const exploration *x)
 {
     bool has = false;
@@ -57,8 +63,7 @@ static bool has_callers(const exploration *x)
 static void set_election(exploration *x)
 {
     x->options.election = world_component(x->world, DASIM_ELECTION);
-    if (x->client_kind == CLIENTS_NONE && x->options.election < STACK_MAX &&
-        world_is_heard(x->world, x->options.election)) {
+    if (x->client_kind == CLIENTS_NONE && properties_concern_clients(x, &agreement_on_leader)) {
         x->options.elects = (is_expected(x, &one_leader_per_term) ? ONE_LEADER_PER_TERM : 0) |
                             (is_expected(x, &agreement_on_leader) ? AGREEMENT_ON_LEADER : 0);
         x->options.calls_elections = (x->options.elects & AGREEMENT_ON_LEADER) && !has_callers(x);
@@ -73,7 +78,8 @@ void properties_find(exploration *x)
     x->expected = verdicts_expected(x->world, all, named, s->expectations->len, true);
     x->inapplicable = verdicts_expected(x->world, all, named, s->expectations->len, false);
     set_election(x);
-    if ((x->options.promises & EVERY_PROCESS_ENDS) && is_expected(x, &every_request_granted)) {
+    if ((x->options.promises & EVERY_PROCESS_ENDS) && is_expected(x, &every_request_granted) &&
+        properties_concern_clients(x, &every_request_granted)) {
         x->options.promises |= EVERY_REQUEST_GRANTED;
     }
     x->options.judge = judge_new(x->scenario, x->expected);
@@ -147,7 +153,8 @@ const search_extent *explore_extent(const exploration *x, const property *p)
 static bool follows_from_ends(const exploration *x, const property *p)
 {
     return (x->options.promises & EVERY_PROCESS_ENDS) &&
-           (p == &every_request_granted || p == &every_access_completed);
+           (p == &every_request_granted || p == &every_access_completed) &&
+           properties_concern_clients(x, p);
 }
 
 bool explore_decides(const exploration *x, const property *p)

@@ -8,6 +8,9 @@
 
 #include "explore/explore.h"
 
+/* Do clients use the service of the property? A search does not follow the calls of a component to
+ * the lock or the memory below it. True if the property has no service. */
+bool properties_concern_clients(const exploration *x, const property *p);
 /* Prepares the searches for all properties that are promised or expected. The clients are known. */
 void properties_find(exploration *x);
 /* Chooses the properties that need the entries of the clients again, before their search. With

@@ -1,5 +1,6 @@
 #include "explore/sharing.h"
 
+#include "explore/properties.h"
 #include "check/property.h"
 #include "explore/process_steps.h"
 
@@ -84,8 +85,7 @@ bool sharing_restore_tables(exploration *x)
 /* Is the property about this scenario, and must it hold? */
 static bool is_wanted(const exploration *x, const property *p)
 {
-    return (p->applies == NULL || p->applies(&x->config)) &&
-           (p->service == NULL || world_component(x->world, p->service) < STACK_MAX) &&
+    return (p->applies == NULL || p->applies(&x->config)) && properties_concern_clients(x, p) &&
            !explore_allows_violation(x->scenario, p->name);
 }
 
